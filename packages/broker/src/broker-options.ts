@@ -12,7 +12,6 @@ import type {
 import type { EventLog } from "@sordini/model";
 import type { ConfigReport } from "@sordini/model/health";
 import type { applyEntries, BrokerEndpoint } from "@sordini/metadata";
-import type { ObjectStore } from "@sordini/object-storage";
 import type { RecordInspector } from "@sordini/storage";
 import type { MatchTopics } from "./groups/resolved-patterns.ts";
 import type { MetadataView } from "./api.ts";
@@ -20,7 +19,6 @@ import type { BrokerMeter, TrafficSource } from "./meter.ts";
 import type { NodeQuarantine } from "./node-quarantine.ts";
 import type { ConnectionTable, Peers } from "./ports.ts";
 import type { OpenLogDirectory } from "./maintenance/replica-logs.ts";
-import type { RemoteLimits } from "../../object-storage/src/context.ts";
 import type { AclSettings } from "./requests/acl-authorizer.ts";
 import type { PipelineOptions } from "./requests/pipeline.ts";
 import type { OpenSchemaRegistry } from "./schemas/api.ts";
@@ -57,9 +55,6 @@ export interface BrokerOptions extends PipelineOptions {
   readonly config: BrokerConfig;
   readonly directories: readonly OpenLogDirectory[];
   readonly peers: Peers;
-  /** The store that `sordini.object.store.url` names, if it is set. */
-  readonly objectStore?: ObjectStore | undefined;
-  readonly remoteLimits?: Partial<RemoteLimits> | undefined;
   /** Omit it if the broker runs without sockets, as it does in the simulator. */
   readonly connections?: ConnectionTable;
   readonly clock: Clock;

@@ -11,13 +11,13 @@ import type { Finding } from "@sordini/model/health";
 import {
   type Image,
   newestMetadataVersion,
-  remotePointerOf,
   replicaDefaultsOf,
   replicasOn,
 } from "@sordini/metadata";
 import type { LogDirectoryEvents, PartitionLog } from "@sordini/storage";
 import type { MetadataView } from "./api.ts";
 import type { BrokerOptions } from "./broker-options.ts";
+import { emptyColdLog } from "./cold-log.ts";
 import { type Components, createComponents } from "./components.ts";
 import { ControllerSession } from "./controller/controller-session.ts";
 import { MetadataFeed } from "./controller/metadata-feed.ts";
@@ -25,7 +25,6 @@ import { ProgressMonitor } from "./controller/progress-monitor.ts";
 import { createRecoveryReporter } from "./controller/recovery-reporter.ts";
 import { eventCalls } from "./controller/event-collector.ts";
 import type { BrokerFeature } from "./feature.ts";
-import { createObjectStorage, type StoreParts } from "../../object-storage/src/feature.ts";
 import { createQueues } from "./features/queues.ts";
 import type { GroupsApi } from "./groups/api.ts";
 import { diskReadsMax, shutdownMsMax } from "./limits.ts";
@@ -38,7 +37,6 @@ import { PartitionManager } from "./partition/partition-manager.ts";
 import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
-import type { RemoteStorage } from "../../object-storage/src/remote-storage.ts";
 import type { CallPeer, PeerCallTable } from "./peer-calls.ts";
 import type { ReplicaHosts } from "./partition/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
@@ -48,14 +46,22 @@ import { BrokerStatistics } from "./statistics/broker-statistics.ts";
 import type { CalleeEvents, CalleeStream, PeerHello } from "./peer-stream.ts";
 import type { TransactionsApi } from "./transactions/api.ts";
 
+/** Creates a feature on top of a broker's core. It must not do I/O before `start`. */
+export type FeatureFactory = (options: BrokerOptions, core: Components) => BrokerFeature;
+
+export interface BrokerSetup extends BrokerOptions {
+  /** The features of other packages. */
+  readonly features: readonly FeatureFactory[];
+}
+
 /** A broker's lifecycle: it starts and stops the components. Requests go through `api`. */
 export class Broker {
   /** The operations that the listeners call. */
   readonly api: BrokerApi;
   readonly statistics: BrokerStatistics;
+  readonly features: readonly BrokerFeature[];
   readonly #options: BrokerOptions;
-  readonly #components: Components & StoreParts;
-  readonly #features: readonly BrokerFeature[];
+  readonly #components: Components;
   readonly #retention: RetentionManager;
   readonly #cleaner: LogCleaner;
   readonly #scrubber: LogScrubber;
@@ -66,7 +72,7 @@ export class Broker {
   #manager: PartitionManager | undefined;
   #session: ControllerSession | undefined;
 
-  constructor(options: BrokerOptions) {
+  constructor(options: BrokerSetup) {
     const { config, timers, rng, log, events } = options;
     this.#options = options;
     const hasSession = () => this.#session?.isEstablished === true;
@@ -77,8 +83,8 @@ export class Broker {
     });
     const { view } = core;
     const queues = createQueues(options, core);
-    const objectStorage = createObjectStorage(options, core);
-    this.#components = { ...core, ...objectStorage.parts };
+    const added = options.features.map((create) => create(options, core));
+    this.#components = core;
     const { scheduler } = queues;
     this.statistics = new BrokerStatistics({ ...this.#components, scheduler, hasSession });
     this.#progress = new ProgressMonitor({
@@ -120,7 +126,7 @@ export class Broker {
       events,
       rng,
     });
-    this.#features = [...this.#coreFeatures(), queues, objectStorage];
+    this.features = [...this.#coreFeatures(), queues, ...added];
     this.api = this.#connectFeatures();
   }
 
@@ -139,11 +145,11 @@ export class Broker {
   /** Fills the table of peer calls, the health collector and the operation table. */
   #connectFeatures(): BrokerApi {
     const { router, health, authorizer } = this.#components;
-    for (const feature of this.#features) {
+    for (const feature of this.features) {
       router.table.add(feature.peerCalls ?? []);
       health.add(feature);
     }
-    const operations = this.#features.flatMap((feature) => feature.operations ?? []);
+    const operations = this.features.flatMap((feature) => feature.operations ?? []);
     return createBrokerApi(this.#components, { ...this.#options, authorizer }, operations);
   }
 
@@ -155,11 +161,6 @@ export class Broker {
   /** Whether the active controller keeps this broker from leading. A broker starts fenced. */
   get isFenced(): boolean {
     return this.#session?.fenced ?? true;
-  }
-
-  /** The component that uploads this broker's partitions, or undefined without an object store. */
-  get remote(): RemoteStorage | undefined {
-    return this.#components.remote;
   }
 
   /** The event log of this node. */
@@ -194,7 +195,7 @@ export class Broker {
     this.#session = this.#createSession(logs, this.#manager);
     this.#session.start();
     this.#progress.start();
-    for (const feature of this.#features) feature.start?.();
+    for (const feature of this.features) feature.start?.();
     return null;
   }
 
@@ -221,11 +222,10 @@ export class Broker {
       feed: new MetadataFeed(
         (change) => {
           const changesAcls = change.image.acls !== view.image.acls;
-          this.#components.partitions.updatePointers(change);
           manager.apply(change);
           if (changesAcls) view.publishAclChange();
           this.#components.credentials.onMetadata(change.image);
-          for (const feature of this.#features) feature.onMetadata?.(change);
+          for (const feature of this.features) feature.onMetadata?.(change);
           this.#components.quotas.onMetadata();
           this.#options.meter?.onMetadata(change.delta, { isReplay: !view.isCaughtUp });
           const { configs } = change.delta;
@@ -309,7 +309,7 @@ export class Broker {
     this.#manager?.stop();
     this.#components.receivers.stop();
     this.#components.isr.stop();
-    for (const feature of this.#features) feature.stop?.();
+    for (const feature of this.features) feature.stop?.();
     const reason = failure("NOT_LEADER_OR_FOLLOWER", "This broker is shutting down");
     this.#components.senders.closeAll(reason);
     this.#manager?.endRoles(reason);
@@ -394,9 +394,14 @@ export class Broker {
       staticConfigs,
       replicaLagMsMax,
       logs,
+      coldSpanOf: (ref) => this.#coldLogs?.spanOf(ref) ?? null,
       hosts: this.#createHosts(),
       log,
     });
+  }
+
+  get #coldLogs(): BrokerFeature["coldLogs"] {
+    return this.features.find((each) => each.coldLogs)?.coldLogs;
   }
 
   #createHosts(): ReplicaHosts {
@@ -411,8 +416,7 @@ export class Broker {
           replays,
           budget: producerBudget,
         },
-        hasObjectStore: this.remote !== undefined,
-        remotePointerOf: (ref) => remotePointerOf(this.#components.view.image, ref),
+        openColdLog: (partition) => this.#coldLogs?.open(partition) ?? emptyColdLog,
         decideAgain: (partition) => this.#manager?.decideAgain(partition),
         onCleaningNeeded: (partition) => this.#cleaner.onFetchWaiting(partition),
         onSuspect: (opened) => this.#scrubber.onCorruptRead(opened),
@@ -426,11 +430,10 @@ export class Broker {
         clock,
         wheel,
         produceBudget,
-        tiering: this.#components.tiering,
         onEpochStarted: (leader) => {
           isr.watch(leader);
           senders.onLeadershipStarted(leader);
-          for (const feature of this.#features) feature.onLeader?.(leader);
+          for (const feature of this.features) feature.onLeader?.(leader);
         },
         isCutOffFrom: ({ nodeId, attached }) =>
           this.#session?.isEstablished !== true &&

@@ -1,7 +1,11 @@
+import type { PartitionRef } from "@sordini/metadata";
+import type { ObjectEntries } from "valibot";
+import type { ColdLog, ColdSpan } from "./cold-log.ts";
 import type { MetadataChange } from "./controller/metadata-feed.ts";
 import type { ClusterHealthSource, HealthSource } from "./health-source.ts";
 import type { PeerCallRow } from "./peer-calls.ts";
 import type { LeaderReplica } from "./replicas/leader-replica.ts";
+import type { Partition } from "./replicas/partition.ts";
 import type { OperationSet } from "./requests/operation.ts";
 
 /**
@@ -14,7 +18,16 @@ export interface BrokerFeature {
   /** The calls that it serves to other brokers. They may arrive before `start`. */
   readonly peerCalls?: readonly PeerCallRow[];
   readonly healthFacts?: HealthSource | undefined;
+  /** The schemas of the fields that `healthFacts` adds, which validate other brokers' reports. */
+  readonly healthSchemas?: ObjectEntries;
   readonly clusterHealthFacts?: ClusterHealthSource;
+  /** At most one feature keeps records outside the local logs. */
+  readonly coldLogs?: {
+    /** Called once for each replica, when only its `ref` and `topicName` can be read. */
+    open(partition: Partition): ColdLog;
+    /** Returns `ColdLog.span` for a partition that this broker may no longer replicate. */
+    spanOf(ref: PartitionRef): ColdSpan | null;
+  };
   /** Called once the log directories are open, before any metadata has arrived. */
   start?(): void;
   /** Called when this broker starts a leader epoch in a partition of any topic. */

@@ -10,8 +10,6 @@ export type * from "./ports.ts";
 export type * from "./queue-ports.ts";
 export { type EncodedCall, PeerCallTable, serving } from "./peer-calls.ts";
 export { encodeBody } from "./peer-codec.ts";
-export { defaultRemoteLimits, type RemoteLimits } from "../../object-storage/src/context.ts";
-export type { RemoteStatus } from "../../object-storage/src/remote-storage.ts";
 export { Throttle } from "./quotas/throttle.ts";
 export * from "./limits.ts";
 export type * from "./groups/api.ts";
@@ -39,6 +37,7 @@ export {
   createBrokerApi,
   type ListenerSupport,
   type OperationName,
+  type OperationTable,
   operations,
 } from "./requests/broker-api.ts";
 export {

@@ -99,8 +99,8 @@ export const refusedProducerMsMax = 60_000;
 
 // Fetch and ListOffsets
 
-/** How long a request that is normally immediate waits for the object store. */
-export const remoteWaitMs = 500;
+/** How long a request that is normally immediate waits for a cold log. */
+export const coldWaitMs = 500;
 
 /** The open fetch cursors of all clients. */
 export const fetchCursorsMax = 20_000;

@@ -16,8 +16,7 @@ import {
   type StoragePorts,
 } from "@sordini/storage";
 import { MemoryFiles } from "@sordini/storage-testing";
-import { Broker } from "../src/broker.ts";
-import type { BrokerOptions } from "../src/broker-options.ts";
+import { Broker, type BrokerSetup } from "../src/broker.ts";
 import { logConfigOf } from "../src/maintenance/replica-logs.ts";
 import type { RequestObserver } from "../src/requests/pipeline.ts";
 import { callerAt, TestClient } from "./client.ts";
@@ -56,7 +55,7 @@ export class TestCluster {
   /** Observes the requests of the brokers that start from now on. */
   observer: RequestObserver | undefined;
   /** Further options for the brokers that start from now on. */
-  brokerOptions: Partial<BrokerOptions> = {};
+  brokerOptions: Partial<BrokerSetup> = {};
   retentionCheckMs = retentionCheckMs;
   readonly #rng = new Prng(1);
   readonly clusterId = randomUuid(this.#rng);
@@ -109,6 +108,7 @@ export class TestCluster {
       },
       directories: [(events) => this.#openDirectory(id, events)],
       peers: this.network.peersOf(id),
+      features: [],
       observer: this.observer,
       onReplaced: (reason) => this.replaced.push(`${id}: ${reason}`),
       onSpaceFreed: () => this.withFreeSpace.push(id),

@@ -1,8 +1,8 @@
 import { EpochHistory } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
-import type { RemotePointer } from "@sordini/model";
 import { FileError, type PartitionLog } from "@sordini/storage";
 import { expect, test, vi } from "vitest";
+import type { ColdSpan } from "../src/cold-log.ts";
 import { slowRetryMs } from "../src/limits.ts";
 import { latestLossEpochOf, possibleLossesOf, prepareDiscard } from "../src/replicas/quarantine.ts";
 import { MemoryLog, VirtualTime } from "./virtual-time.ts";
@@ -10,11 +10,11 @@ import { MemoryLog, VirtualTime } from "./virtual-time.ts";
 interface Discard extends Partial<PartitionState> {
   readonly at: number;
   readonly provenEnd?: number;
-  readonly pointer?: Partial<RemotePointer>;
+  readonly span?: Partial<ColdSpan> | null;
 }
 
 /** The log has offsets 2 to 5 of epoch 1, of which two are committed, and 6 to 9 of epoch 3. */
-function setUp({ at, provenEnd = at, pointer, ...state }: Discard) {
+function setUp({ at, provenEnd = at, span, ...state }: Discard) {
   const epochs = EpochHistory.empty.assign({ epoch: 1, start: 2 }).assign({ epoch: 3, start: 6 });
   const quarantineRecords = vi.fn<PartitionLog["quarantineRecords"]>().mockResolvedValue("/copy");
   const log = { logStart: 2, committedEnd: 4, logEnd: 10, epochs, online: true, quarantineRecords };
@@ -26,7 +26,7 @@ function setUp({ at, provenEnd = at, pointer, ...state }: Discard) {
     provenEnd,
     log: log as unknown as PartitionLog,
     losses: possibleLossesOf(state as PartitionState),
-    pointer: pointer && ({ isTiered: true, logStart: 0, ...pointer } as RemotePointer),
+    span: span ? ({ logStart: 0, ...span } as ColdSpan) : null,
   };
   return { log, host, prepare: () => prepareDiscard(planned, host) };
 }
@@ -42,9 +42,9 @@ test.each<[Discard, number, string]>([
   [{ at: 10, provenEnd: 5, salvageEpoch: 2 }, 5, "unconfirmed"],
   [{ at: 10, provenEnd: 5, quorumRecoveryEpoch: 2 }, 5, "unconfirmed"],
   [{ at: 3, provenEnd: 0, salvageEpoch: 2 }, 2, "committed"],
-  [{ ...restart, pointer: { end: 20, lastEpoch: 4 } }, 2, "unconfirmed"],
-  [{ ...restart, pointer: { end: 20, lastEpoch: 4, logStart: 8 } }, 8, "unconfirmed"],
-  [{ ...restart, pointer: { end: 3, lastEpoch: 2 } }, 2, "unconfirmed"],
+  [{ ...restart, span: { end: 20, lastEpoch: 4 } }, 2, "unconfirmed"],
+  [{ ...restart, span: { end: 20, lastEpoch: 4, logStart: 8 } }, 8, "unconfirmed"],
+  [{ ...restart, span: { end: 3, lastEpoch: 2 } }, 2, "unconfirmed"],
 ])("%j quarantines from offset %i, as %s (I80)", async (discard, from, status) => {
   const { log, host, prepare } = setUp(discard);
   expect(await prepare()).toBe(true);
@@ -58,11 +58,11 @@ test.each<Discard>([
   { at: 7, ...elected },
   { at: 7, salvageEpoch: 4 },
   { at: 10, provenEnd: 6, salvageEpoch: 3 },
-  { ...restart, pointer: { end: 6, lastEpoch: 1 } },
-  { ...restart, pointer: { end: 2, lastEpoch: 0 } },
-  { ...restart, pointer: { end: 20, lastEpoch: 4, isTiered: false } },
-  { ...restart, pointer: { end: 20, lastEpoch: 4, logStart: 10 } },
-  { ...restart, pointer: { end: 20, lastEpoch: 4 }, recoveryEpoch: 3 },
+  { ...restart, span: { end: 6, lastEpoch: 1 } },
+  { ...restart, span: { end: 2, lastEpoch: 0 } },
+  { ...restart, span: null },
+  { ...restart, span: { end: 20, lastEpoch: 4, logStart: 10 } },
+  { ...restart, span: { end: 20, lastEpoch: 4 }, recoveryEpoch: 3 },
 ])("%j needs no quarantine", async (discard) => {
   const { log, prepare } = setUp(discard);
   expect(await prepare()).toBe(true);

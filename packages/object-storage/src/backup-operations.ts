@@ -1,12 +1,11 @@
 import { failure, type Offset } from "@sordini/base";
+import { onCluster, operation } from "@sordini/broker/feature";
 import { auditedCluster } from "@sordini/metadata";
 import type { BackupSummary, GroupBackup } from "@sordini/model";
 import { requestReupload } from "./backup/peer-calls.ts";
 import { restorePositions } from "./restore/restore-group.ts";
 import { appendRestored, type RestoreRecordsRequest } from "./restore/restore-records.ts";
-import type { ObjectStorageCore } from "../../broker/src/requests/feature-cores.ts";
-import { operation } from "../../broker/src/requests/operation.ts";
-import { onCluster } from "../../broker/src/requests/rules.ts";
+import type { ObjectStorageCore } from "./core.ts";
 
 const noStore = failure(
   "INVALID_CONFIG",

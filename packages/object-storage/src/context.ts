@@ -1,9 +1,7 @@
 import type { Clock, LogSink, Millis, Rng, Timers } from "@sordini/base";
+import type { ClusterView, ControllerClient, MetadataSync } from "@sordini/broker/feature";
 import type { BrokerProcess } from "@sordini/metadata";
 import { ObjectStoreError, type WritePorts } from "./format/index.ts";
-import type { ClusterView } from "../../broker/src/controller/cluster-view.ts";
-import type { ControllerClient } from "../../broker/src/controller/controller-client.ts";
-import type { MetadataSync } from "../../broker/src/controller/metadata-sync.ts";
 
 /** Only tests and the simulator override these values. */
 export const defaultRemoteLimits = {

@@ -1,19 +1,53 @@
-import { isRestoring } from "@sordini/metadata";
+import {
+  type BrokerFeature,
+  type BrokerOptions,
+  type Components,
+  type FeatureFactory,
+  operationSet,
+  sampleItems,
+} from "@sordini/broker/feature";
+import { isRestoring, remotePointerOf } from "@sordini/metadata";
+import type { ObjectStoreStatus } from "@sordini/model";
+import * as v from "valibot";
+import * as backupOperations from "./backup-operations.ts";
 import { Backups } from "./backup/backups.ts";
 import { backupCalls } from "./backup/peer-calls.ts";
-import type { BrokerOptions } from "../../broker/src/broker-options.ts";
-import type { Components } from "../../broker/src/components.ts";
-import type { BrokerFeature } from "../../broker/src/feature.ts";
-import { sampleItems } from "../../broker/src/health-source.ts";
-import { defaultRemoteLimits } from "./context.ts";
+import { defaultRemoteLimits, type RemoteLimits } from "./context.ts";
+import type { ObjectStore } from "./format/index.ts";
+import * as storeOperations from "./object-store-operations.ts";
 import { objectStoreStatusOf } from "./ownership/object-store-status.ts";
-import { RemoteStorage } from "./remote-storage.ts";
+import { statusSchema } from "./ownership/status-schema.ts";
+import { ifTiered } from "./pointers.ts";
+import { type RemoteStatus, RemoteStorage } from "./remote-storage.ts";
+import { TieredLog } from "./tiering/tiered-log.ts";
 import { Tiering } from "./tiering/tiering.ts";
-import { objectStorageOperations } from "../../broker/src/requests/broker-api.ts";
-import { operationSet } from "../../broker/src/requests/operation.ts";
 
-/** The parts that replicas, retention and the metrics call. They are undefined without a store. */
-export interface StoreParts {
+export type { RemoteLimits };
+
+/** The rows that this feature adds to the broker's operation table. */
+export const objectStorageOperations = { ...backupOperations, ...storeOperations };
+type ObjectStorageOperations = typeof objectStorageOperations;
+
+declare module "@sordini/broker" {
+  interface OperationTable extends ObjectStorageOperations {}
+}
+
+export interface ObjectStorageSettings {
+  /** The store that `sordini.object.store.url` names, if it is set. */
+  readonly store: ObjectStore | undefined;
+  readonly limits?: Partial<RemoteLimits> | undefined;
+}
+
+export type StoreStatistics = RemoteStatus & ObjectStoreStatus;
+
+export interface ObjectStorage extends BrokerFeature {
+  readonly storeParts: StoreParts;
+  /** Returns the state of uploads and backups for the metrics, or null without a store. */
+  statistics(): StoreStatistics | null;
+}
+
+/** Tests and the simulator inspect these parts. They are undefined without a store. */
+interface StoreParts {
   readonly remote: RemoteStorage | undefined;
   readonly tiering: Tiering | undefined;
   readonly backups: Backups | undefined;
@@ -23,19 +57,39 @@ export interface StoreParts {
  * Creates the feature with uploads, tiering, backups and restores. Without a store it still accepts
  * a restore, and tells its other callers which setting is missing.
  */
-export function createObjectStorage(
-  options: BrokerOptions,
-  core: Components,
-): BrokerFeature & { readonly parts: StoreParts } {
+export function objectStorage(settings: ObjectStorageSettings): FeatureFactory {
+  return (options, core) => createObjectStorage({ ...options, settings }, core);
+}
+
+/** Finds this feature among those of a broker. */
+export function objectStorageOf(broker: {
+  readonly features: readonly BrokerFeature[];
+}): ObjectStorage | undefined {
+  return broker.features.find((each): each is ObjectStorage => "storeParts" in each);
+}
+
+type Options = BrokerOptions & { readonly settings: ObjectStorageSettings };
+
+function createObjectStorage(options: Options, core: Components): ObjectStorage {
   const remote = createRemoteStorage(options, core);
   const tiering = remote && new Tiering({ ...options, ...core, remote });
   const backups = remote && new Backups({ ...remote.context, ...core, remote });
   const own = { ...core, remote, backups, restore: { ...options, ...core, remote } };
+  const host = { view: core.view, log: options.log, remote, tiering };
   return {
-    parts: { remote, tiering, backups },
+    storeParts: { remote, tiering, backups },
+    statistics() {
+      const status = remote && objectStoreStatusOf(own);
+      return remote && status ? { ...remote.status(), ...status } : null;
+    },
+    coldLogs: {
+      open: (partition) => new TieredLog(partition, host),
+      spanOf: (ref) => ifTiered(remotePointerOf(core.view.image, ref)),
+    },
     operations: operationSet(objectStorageOperations, own),
     peerCalls: backupCalls(backups?.context),
     healthFacts: () => ({ objectStore: objectStoreStatusOf(own) }),
+    healthSchemas: { objectStore: v.exactOptional(v.nullable(statusSchema)) },
     clusterHealthFacts: async (scope) => ({
       restoring: await sampleItems(scope, core.view.topics(), ({ name }) => {
         return isRestoring(core.view.image, name) && { topic: name, text: name };
@@ -59,11 +113,12 @@ export function createObjectStorage(
   };
 }
 
-function createRemoteStorage(options: BrokerOptions, core: Components): RemoteStorage | undefined {
-  const { objectStore: store, crc32c, timers, rng, log } = options;
+function createRemoteStorage(options: Options, core: Components): RemoteStorage | undefined {
+  const { settings, crc32c, timers, rng, log } = options;
+  const { store } = settings;
   if (store === undefined) return undefined;
   const { view, client, sync, clock, sender, partitions } = core;
-  const limits = { ...defaultRemoteLimits, ...options.remoteLimits };
+  const limits = { ...defaultRemoteLimits, ...settings.limits };
   const context = { view, client, sync, clock, store, crc32c, timers, rng, log, limits, sender };
   return new RemoteStorage(context, partitions);
 }

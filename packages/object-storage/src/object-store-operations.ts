@@ -1,11 +1,11 @@
 import { isFailure } from "@sordini/base";
+import { mapInSlices, operation } from "@sordini/broker/feature";
 import { clusterResource, topicByName, topicResource } from "@sordini/metadata";
 import type { StoredPartition } from "@sordini/model";
 import type { CallRequest, CallResponse } from "@sordini/model/calls";
 import type { RemoteLog } from "./upload/remote-log.ts";
 import { objectStoreStatusOf } from "./ownership/object-store-status.ts";
-import type { ObjectStorageCore } from "../../broker/src/requests/feature-cores.ts";
-import { mapInSlices, operation } from "../../broker/src/requests/operation.ts";
+import type { ObjectStorageCore } from "./core.ts";
 
 /** Describes this broker's uploads, and the partitions of a topic that it leads. */
 export const describeObjectStore = operation<

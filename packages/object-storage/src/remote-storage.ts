@@ -1,12 +1,14 @@
 import { type Failure, failure, type Millis, type Offset, type Uuid } from "@sordini/base";
+import {
+  type LeaderReplica,
+  type MetadataChange,
+  offsetsTopic,
+  type Partition,
+  type PartitionTable,
+  type ReplicaObserver,
+  transactionStateTopic,
+} from "@sordini/broker/feature";
 import type { PartitionRef } from "@sordini/metadata";
-import type { MetadataChange } from "../../broker/src/controller/metadata-feed.ts";
-import { offsetsTopic } from "../../broker/src/groups/offsets-topic.ts";
-import type { LeaderReplica } from "../../broker/src/replicas/leader-replica.ts";
-import type { PartitionTable } from "../../broker/src/replicas/partition-table.ts";
-import type { Partition } from "../../broker/src/replicas/partition.ts";
-import type { ReplicaObserver } from "../../broker/src/replicas/readable-replica.ts";
-import { transactionStateTopic } from "../../broker/src/transactions/state-topic.ts";
 import { Collector } from "./collect/collector.ts";
 import { type RemoteContext, repeat } from "./context.ts";
 import { DeletionLease } from "./ownership/deletion-lease.ts";
@@ -16,6 +18,7 @@ import { TieredStateRebuilder } from "./tiering/tiered-state-rebuilder.ts";
 import { RemoteLog } from "./upload/remote-log.ts";
 import { StoreIdentity } from "./ownership/store-identity.ts";
 import { UploadQueue } from "./upload/upload-queue.ts";
+import { pointerOf } from "./pointers.ts";
 
 /** Describes the partitions that one broker leads. The counters start with the process. */
 export interface RemoteStatus {
@@ -128,8 +131,9 @@ export class RemoteStorage {
   }
 
   /** Returns the offset from which a leader must keep tombstones for the store (I96). */
-  tombstonesNeededFrom({ ref, remotePointer }: Partition): Offset {
-    return Math.min(remotePointer?.end ?? Infinity, this.#uploaderOf(ref)?.draftEnd ?? Infinity);
+  tombstonesNeededFrom(partition: Partition): Offset {
+    const draftEnd = this.#uploaderOf(partition.ref)?.draftEnd ?? Infinity;
+    return Math.min(pointerOf(partition)?.end ?? Infinity, draftEnd);
   }
 
   /** Returns the upload lag, errors and counters. It visits only the partitions that are behind. */

@@ -1,4 +1,5 @@
 import { crc32c, type Failure, isFailure, joinBytes, sleep } from "@sordini/base";
+import { ClusterClock, type Groups, MetadataSync } from "@sordini/broker/feature";
 import { emptyState, offsetsOf } from "@sordini/coordinators";
 import { restorePendingKey, type TransactionRef } from "@sordini/model";
 import { BatchBuilder, stampBatch, withoutProducer } from "@sordini/records";
@@ -6,12 +7,10 @@ import { backupNamesOf, getBackup, listBackups, putDocument } from "../src/forma
 import { copyRecords, storedPartitionsOf, verifyBackup } from "../src/restore/index.ts";
 import { fillerBatch } from "@sordini/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { ClusterClock } from "../../broker/src/controller/cluster-clock.ts";
-import { MetadataSync } from "../../broker/src/controller/metadata-sync.ts";
-import type { Groups } from "../../broker/src/groups/groups.ts";
-import { batchOf, callFrom } from "../../broker/test/client.ts";
-import { TransactionalPartition } from "../../broker/test/transactional-partition.ts";
+import { batchOf, callFrom } from "@sordini/broker/test-client";
+import { TransactionalPartition } from "@sordini/broker/test-transactional-partition";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
+import { remoteOf } from "./with-store.ts";
 
 const call = callFrom("test");
 const pending = { [restorePendingKey]: "true" };
@@ -25,8 +24,9 @@ async function start(replicas = [1]) {
   const limits = { backupWaitMs: 500, collectGraceMs: 6000, collectIntervalMs: 3000 };
   const base = await startUploading({ replicas }, limits);
   const { cluster, store, time, finish } = base;
-  const { api, groups, remote } = cluster.broker(1);
-  await time.until(() => remote!.deletionLease.isHeld, 10_000);
+  const { api, groups } = cluster.broker(1);
+  const remote = remoteOf(cluster.broker(1));
+  await time.until(() => remote.deletionLease.isHeld, 10_000);
   const ports = { store, crc32c, timers: time };
   const configure = (values: Record<string, string | null>, topic = "") => {
     const resource = { type: topic === "" ? "cluster" : "topic", name: topic } as const;

@@ -1,11 +1,11 @@
 import { crc32c, Prng, randomUuid } from "@sordini/base";
+import { type ClusterView, PartitionTable } from "@sordini/broker/feature";
 import { emptyImage, imageToRecords, replay } from "@sordini/metadata";
 import { type Backup, backupNamesOf, newBackupId, putDocument } from "../src/format/index.ts";
 import { expect, test } from "vitest";
-import type { ClusterView } from "../../broker/src/controller/cluster-view.ts";
 import { RemoteStorage } from "../src/remote-storage.ts";
-import { PartitionTable } from "../../broker/src/replicas/partition-table.ts";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
+import { remoteOf } from "./with-store.ts";
 
 /** Stores a backup that pins the current manifest, and returns the name of its document. */
 async function pin(started: Awaited<ReturnType<typeof startUploading>>): Promise<string> {
@@ -56,7 +56,7 @@ test("a backup stored between the passes keeps a deleted topic until it expires"
   const started = await startUploading();
   const { cluster, time, store, ref, upload, pointer, copy, files } = started;
   await upload("a=1");
-  await time.until(() => started.leader().remote!.deletionLease.isHeld);
+  await time.until(() => remoteOf(started.leader()).deletionLease.isHeld);
   const pinned = pointer()!;
   cluster.controller.commit([{ kind: "topicRemoved", v: 1, topicId: ref.topicId }]);
   expect(pointer()).toBeUndefined();
@@ -103,7 +103,7 @@ test("a pointer that a quorum recovery has set back frees nothing until its rebu
   store.onCall = ({ operation, name }) =>
     operation === "list" && name.startsWith(prefix) ? "unavailable" : undefined;
   await recoverQuorum(cluster, salvaged);
-  await time.until(() => leader().remote!.deletionLease.isHeld);
+  await time.until(() => remoteOf(leader()).deletionLease.isHeld);
   await time.advance(3000);
   expect(files()).toEqual(before);
   expect(status().collectorError).toBeNull();
@@ -114,7 +114,7 @@ test("a pointer that a quorum recovery has set back frees nothing until its rebu
 
 /** Starts the store's jobs for a cluster on copied disks, in which the topic has been deleted. */
 function startClone({ cluster, ref }: Awaited<ReturnType<typeof startUploading>>): RemoteStorage {
-  const { context } = cluster.broker(1).remote!;
+  const { context } = remoteOf(cluster.broker(1));
   const { nodeId, clusterId } = context.view;
   const incarnationId = randomUuid(context.rng);
   const sender = () => ({ ...context.sender(), incarnationId });
@@ -163,14 +163,14 @@ test("any broker of the original keeps a cluster on copied disks from deleting",
   const { cluster, time, upload, copy } = started;
   await upload("a=1");
   startClone(started);
-  cluster.broker(1).remote!.stop();
+  remoteOf(cluster.broker(1)).stop();
   await time.advance(10_000);
   expect((await copy()).records).toEqual(["a=1"]);
 });
 
 test("a broker that cannot check for other clusters deletes nothing", async () => {
   const { time, store, leader, upload, status } = await startUploading();
-  await time.until(() => leader().remote!.deletionLease.isHeld);
+  await time.until(() => remoteOf(leader()).deletionLease.isHeld);
   store.onCall = ({ name }) => (name.includes("/heartbeats/") ? "unavailable" : undefined);
   await upload("a=1");
   await upload("a=2");

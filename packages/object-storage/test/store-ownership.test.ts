@@ -1,9 +1,10 @@
 import { emptyImage } from "@sordini/metadata";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
-import { callFrom } from "../../broker/test/client.ts";
-import { TestCluster } from "../../broker/test/cluster.ts";
+import { callFrom } from "@sordini/broker/test-client";
+import { TestCluster } from "@sordini/broker/test-cluster";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
+import { remoteOf, withStore } from "./with-store.ts";
 
 test.each(["new", "moved"])(
   "a %s cluster leaves the store of another with its id alone",
@@ -25,8 +26,8 @@ test.each(["new", "moved"])(
     cluster.brokerOptions = first.cluster.brokerOptions;
     await cluster.startBroker(1);
     await cluster.time.advance(3000);
-    const { remote, api } = cluster.broker(1);
-    expect(remote!.status().error).toMatch(/^Another cluster .* another path/);
+    const { api } = cluster.broker(1);
+    expect(remoteOf(cluster.broker(1)).status().error).toMatch(/^Another cluster .* another path/);
     const listed = api.listBackups({ limit: 1 }, callFrom("test"));
     await cluster.time.advance(100);
     expect(await listed).toEqual([]);
@@ -36,10 +37,10 @@ test.each(["new", "moved"])(
 
 test("brokers that adopt a store at once all use it", async () => {
   const cluster = new TestCluster();
-  cluster.brokerOptions = { objectStore: new MemoryObjectStore(), remoteLimits: { retryMs: 100 } };
+  cluster.brokerOptions = withStore(new MemoryObjectStore(), { retryMs: 100 });
   const ids = [1, 2, 3];
   await Promise.all(ids.map((id) => cluster.startBroker(id)));
-  await cluster.time.until(() => ids.every((id) => cluster.broker(id).remote!.isVerified));
+  await cluster.time.until(() => ids.every((id) => remoteOf(cluster.broker(id)).isVerified));
   expect(JSON.stringify(cluster.log.lines)).not.toContain("Another cluster");
 });
 

@@ -1,9 +1,11 @@
 import type { NodeId } from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
 import { MemoryObjectStore } from "@sordini/storage-testing";
-import type { RemoteLimits } from "../../broker/src/index.ts";
-import { callFrom } from "../../broker/test/client.ts";
-import { TestCluster } from "../../broker/test/cluster.ts";
-import { committedRecordsOf, TransactionalTopic } from "../../broker/test/transactional-topic.ts";
+import type { RemoteLimits } from "../src/context.ts";
+import { callFrom } from "@sordini/broker/test-client";
+import { TestCluster } from "@sordini/broker/test-cluster";
+import { committedRecordsOf, TransactionalTopic } from "@sordini/broker/test-transactional-topic";
+import { withStore } from "./with-store.ts";
 
 const smallLimits = {
   blockBytes: 100,
@@ -18,7 +20,7 @@ export class TieredTopic extends TransactionalTopic {
   static async create(replicas: readonly NodeId[], limits: Partial<RemoteLimits> = {}) {
     const cluster = new TestCluster(Object.fromEntries(replicas.map((id) => [id, `${id}`])));
     const objectStore = new MemoryObjectStore({ timers: cluster.time });
-    cluster.brokerOptions = { objectStore, remoteLimits: { ...smallLimits, ...limits } };
+    cluster.brokerOptions = withStore(objectStore, { ...smallLimits, ...limits });
     cluster.retentionCheckMs = 100;
     for (const id of replicas) await cluster.startBroker(id);
     await cluster.time.until(() => cluster.controller.image.remote.storeId !== null);
@@ -27,11 +29,18 @@ export class TieredTopic extends TransactionalTopic {
     ] as const;
     cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
     const configs = { "remote.storage.enable": "true", "segment.ms": "1" };
-    return new TieredTopic(cluster, await cluster.topic("orders", { replicas, configs }));
+    return new TieredTopic(
+      cluster,
+      await cluster.topic("orders", { replicas, configs }),
+      objectStore,
+    );
   }
 
-  get store(): MemoryObjectStore {
-    return this.cluster.brokerOptions.objectStore as MemoryObjectStore;
+  readonly store: MemoryObjectStore;
+
+  constructor(cluster: TestCluster, ref: PartitionRef, store: MemoryObjectStore) {
+    super(cluster, ref);
+    this.store = store;
   }
 
   /** Returns the error message, or null. */

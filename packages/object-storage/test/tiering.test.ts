@@ -1,11 +1,12 @@
 import { sleep } from "@sordini/base";
+import { ClusterClock } from "@sordini/broker/feature";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { ClusterClock } from "../../broker/src/controller/cluster-clock.ts";
 import { RemoteReader } from "../src/tiering/remote-reader.ts";
-import { callFrom } from "../../broker/test/client.ts";
-import { TestCluster } from "../../broker/test/cluster.ts";
-import { Mover } from "../../broker/test/moving-cluster.ts";
+import { callFrom } from "@sordini/broker/test-client";
+import { TestCluster } from "@sordini/broker/test-cluster";
+import { Mover } from "@sordini/broker/test-moving-cluster";
 import { TieredTopic } from "./tiered-topic.ts";
+import { tieredPointerOf } from "../src/pointers.ts";
 
 const disable = { "remote.storage.enable": "false", "remote.log.delete.on.disable": "true" };
 const enable = { "remote.storage.enable": "true" };
@@ -18,7 +19,7 @@ async function start(...options: Parameters<typeof TieredTopic.create>) {
   const records = await topic.fill(20);
   await topic.offload();
   records.push(...(await topic.fill(4)));
-  await cluster.time.until(() => topic.leader.tieredPointer?.end === 24);
+  await cluster.time.until(() => tieredPointerOf(topic.leader)?.end === 24);
   const at = (offset: number) => ({ ...ref, leaderEpoch: -1, offset, bytesMax: 1 << 20 });
   return { topic, cluster, ref, store, records, at, time: cluster.time };
 }
@@ -199,7 +200,7 @@ test("DeleteRecords needs no store, and outlasts a leader change", async () => {
 test.each([0, 1, 2, 4, 8])("a deletion %i ms after enabling is never undone", async (delayMs) => {
   const { topic, records, time } = await start([1, 2]);
   topic.configure(disable);
-  await time.until(() => topic.leader.tieredPointer === null);
+  await time.until(() => tieredPointerOf(topic.leader) === null);
   expect(await topic.offsets(-2, -5)).toEqual([20, -1]);
   topic.configure(enable);
   await time.advance(delayMs);
@@ -226,7 +227,7 @@ test("total retention counts both tiers once, and distrusts a suspect clock", as
   onTestFinished,
 }) => {
   const { topic, records, store, time } = await start([1]);
-  topic.configure({ "retention.bytes": `${topic.leader.tieredPointer!.bytes >> 1}` });
+  topic.configure({ "retention.bytes": `${tieredPointerOf(topic.leader)!.bytes >> 1}` });
   await time.advance(300);
   const { logStart } = topic.leader;
   expect(logStart).toBeGreaterThan(7);
@@ -252,7 +253,7 @@ test("a retention that is raised while the store is slow deletes nothing", async
     isWaiting = true;
     await response.promise;
   };
-  topic.configure({ "retention.bytes": `${topic.leader.tieredPointer!.bytes >> 1}` });
+  topic.configure({ "retention.bytes": `${tieredPointerOf(topic.leader)!.bytes >> 1}` });
   await time.until(() => isWaiting);
   topic.configure({ "retention.bytes": "1000000" });
   await time.advance(50);
@@ -273,11 +274,11 @@ test("local records stay until a manifest says that the partition is tiered", as
   const topic = await TieredTopic.create([1]);
   const { cluster, store } = topic;
   store.onCall = ({ operation }) =>
-    operation === "put" && topic.leader.tieredPointer !== null ? "unavailable" : undefined;
+    operation === "put" && tieredPointerOf(topic.leader) !== null ? "unavailable" : undefined;
   topic.configure({ "local.retention.bytes": "0" });
   await topic.fill(3);
   await cluster.time.advance(2000);
-  expect(topic.leader.tieredPointer?.end).toBeGreaterThan(0);
+  expect(tieredPointerOf(topic.leader)?.end).toBeGreaterThan(0);
   expect(topic.leader.localStart).toBe(0);
   store.onCall = null;
   await cluster.time.until(() => topic.leader.localStart === 3);

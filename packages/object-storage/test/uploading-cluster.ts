@@ -13,9 +13,10 @@ import {
 } from "../src/format/index.ts";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect } from "vitest";
-import type { RemoteLimits } from "../../broker/src/index.ts";
-import { TestCluster, type TopicOptions } from "../../broker/test/cluster.ts";
-import { afterQuorumRecovery } from "../../broker/test/epoch-jumps.ts";
+import type { RemoteLimits } from "../src/context.ts";
+import { TestCluster, type TopicOptions } from "@sordini/broker/test-cluster";
+import { afterQuorumRecovery } from "@sordini/broker/test-epoch-jumps";
+import { remoteOf, withStore } from "./with-store.ts";
 
 const smallLimits: Partial<RemoteLimits> = {
   objectBytes: 400,
@@ -35,7 +36,7 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
   const cluster = new TestCluster();
   const { time, controller, clusterId } = cluster;
   const store = new MemoryObjectStore({ timers: time, pageLength: 5 });
-  cluster.brokerOptions = { objectStore: store, remoteLimits: { ...smallLimits, ...limits } };
+  cluster.brokerOptions = withStore(store, { ...smallLimits, ...limits });
   for (const id of topic.replicas ?? [1]) await cluster.startBroker(id);
   await time.until(() => controller.image.remote.storeId !== null);
   const ref = await cluster.topic("a", topic);
@@ -50,7 +51,7 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
     return promise;
   };
   const tryUpload = (timeoutMs: number) =>
-    finish(leader().remote!.uploadTo(ref, { end: log().logEnd, timeoutMs }));
+    finish(remoteOf(leader()).uploadTo(ref, { end: log().logEnd, timeoutMs }));
   /** Writes a batch for each `key=value`. A key alone is a tombstone. */
   const write = async (...records: string[]): Promise<void> => {
     for (const [key, value = null] of records.map((record) => record.split("="))) {
@@ -64,7 +65,7 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
       await time.advance(2);
     }
   };
-  await time.until(() => leader().remote!.isVerified);
+  await time.until(() => remoteOf(leader()).isVerified);
   return {
     cluster,
     time,
@@ -76,7 +77,7 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
     finish,
     write,
     tryUpload,
-    status: () => leader().remote!.status(),
+    status: () => remoteOf(leader()).status(),
     upload: async (...records: string[]) => {
       await write(...records);
       expect(await tryUpload(30_000)).toBeNull();
@@ -90,7 +91,7 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
         .sort(),
     restart: async (id: NodeId, objectStore: MemoryObjectStore | undefined) => {
       await cluster.shutdown(id);
-      cluster.brokerOptions = { ...cluster.brokerOptions, objectStore };
+      cluster.brokerOptions = withStore(objectStore, { ...smallLimits, ...limits });
       await cluster.startBroker(id);
       await time.advance(500);
     },

@@ -10,11 +10,12 @@ import {
 } from "@sordini/metadata";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { describe, expect, test, vi } from "vitest";
-import { batchOf } from "../../broker/test/client.ts";
-import { corruptSegment } from "../../broker/test/corrupt-segment.ts";
-import { TransactionalPartition } from "../../broker/test/transactional-partition.ts";
+import { batchOf } from "@sordini/broker/test-client";
+import { corruptSegment } from "@sordini/broker/test-corrupt-segment";
+import { TransactionalPartition } from "@sordini/broker/test-transactional-partition";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
-import type { TopicOptions } from "../../broker/test/cluster.ts";
+import type { TopicOptions } from "@sordini/broker/test-cluster";
+import { remoteOf, withStore } from "./with-store.ts";
 
 const many = Array.from({ length: 30 }, (_, i) => `k${i}=${i}`);
 
@@ -207,7 +208,7 @@ describe("a quorum recovery (I95)", () => {
   test("a broker without a store does not lead a tiered partition", async () => {
     const { cluster, time, store, upload, copy, restart, salvaged, role } =
       await startWithStaleReplica();
-    cluster.brokerOptions = { ...cluster.brokerOptions, objectStore: undefined };
+    cluster.brokerOptions = withStore(undefined);
     await recoverQuorum(cluster, salvaged);
     await time.advance(1000);
     expect(role()).toBe("offline");
@@ -220,7 +221,7 @@ describe("a quorum recovery (I95)", () => {
     const { cluster, time, write } = await startTiered({
       configs: { "remote.log.delete.on.disable": "true" },
     });
-    cluster.brokerOptions = { ...cluster.brokerOptions, objectStore: undefined };
+    cluster.brokerOptions = withStore(undefined);
     await recoverQuorum(cluster, cluster.controller.image);
     await time.advance(1000);
     await write("b=1");
@@ -272,7 +273,7 @@ describe("the identity of the store (I94)", () => {
     const other = new MemoryObjectStore();
     await restart(1, other);
     const error = expect.stringContaining("once these brokers see it too: 2");
-    expect(cluster.broker(1).remote?.status()).toMatchObject({ isVerified: false, error });
+    expect(remoteOf(cluster.broker(1)).status()).toMatchObject({ isVerified: false, error });
     const before = files();
     await restart(2, other);
     await time.until(() => [...other.objects.keys()].some((name) => name.endsWith(".data")));
@@ -287,7 +288,7 @@ describe("the identity of the store (I94)", () => {
     await restart(1, other);
     await write("b=1");
     expect((await tryUpload(500))?.message).toContain("Topics are tiered");
-    expect(leader().remote?.hasUsableCopy(ref)).toBe(false);
+    expect(remoteOf(leader()).hasUsableCopy(ref)).toBe(false);
     expect(other.objects.size).toBe(0);
     await restart(1, undefined);
     await restart(1, store);

@@ -37,6 +37,7 @@ import { clientLimitsOf, type ListenerContext } from "./connections/listener-con
 import { LazyUserClients } from "./delegation/lazy-user-clients.ts";
 import { relayHandlers } from "./delegation/relay-handlers.ts";
 import { createTokenCheck } from "./delegation/token.ts";
+import { featuresOf } from "./features.ts";
 import { NodeFiles } from "./files-node.ts";
 import {
   type Audience,
@@ -48,7 +49,6 @@ import {
 } from "./listen.ts";
 import { memoryLimitBytes } from "./memory-limit.ts";
 import type { NodeMetrics } from "./metrics/index.ts";
-import { openObjectStore } from "./object-store/open.ts";
 import type { OpenNodeSecurity } from "./peers/node-security.ts";
 import type { PeerAcceptance } from "./peers/peer-acceptance.ts";
 import { liveBrokersOf, watchPeers } from "./peers/watch-peers.ts";
@@ -259,7 +259,7 @@ function createBroker(
 ): Broker {
   const { config, clusterId, rng, log, listenerContext } = options;
   const { onFailed, onWantsRestart } = options;
-  const { replicationListener, objectStoreUrl } = config;
+  const { replicationListener } = config;
   assert(replicationListener !== null, "a broker must have a replication listener");
   return new Broker({
     config: {
@@ -280,7 +280,7 @@ function createBroker(
       retentionCheckMs: config.number("log.retention.check.interval.ms"),
     },
     directories: [(events, clock) => openDirectory(options, events, clock)],
-    objectStore: objectStoreUrl === null ? undefined : openObjectStore(objectStoreUrl),
+    features: featuresOf(config),
     peers,
     connections: listenerContext.connections,
     clock: systemClock,

@@ -3,8 +3,7 @@ import { type BatchHeader, deleteHorizonBit, iterateBatches } from "@sordini/rec
 import type { Call } from "../admission/caller.ts";
 import type { PartitionFailure } from "../api.ts";
 import type { LoadedAborts } from "../replicas/aborted-batches.ts";
-import { backlogReadBytes, backlogReadsMax, remoteWaitMs } from "../limits.ts";
-import { RemoteBlock } from "../../../object-storage/src/tiering/remote-block.ts";
+import { backlogReadBytes, backlogReadsMax } from "../limits.ts";
 import {
   findLeaderReplica,
   type PartitionWithEpoch,
@@ -72,9 +71,8 @@ export class BacklogReader {
   #queueFor(position: ConsumerPosition): TimeLookupQueue {
     const { partitions, timeLookups } = this.#options;
     const leader = leaderReplicaOf(partitions.get(position));
-    if (leader?.hasRemoteRecords !== true || position.offset >= leader.localStart)
-      return timeLookups;
-    return leader.remoteReader?.timeLookups ?? timeLookups;
+    if (leader?.hasColdRecords !== true || position.offset >= leader.localStart) return timeLookups;
+    return leader.cold.timeLookups ?? timeLookups;
   }
 
   #withoutReading(position: ConsumerPosition): Backlog | PartitionFailure {
@@ -128,7 +126,7 @@ async function firstTimestamp(
     // Retention may have raised the log start during the previous read.
     offset = Math.max(offset, leader.logStart);
     if (offset >= Math.min(end, leader.logEnd)) break;
-    const block = offset < leader.localStart ? await downloadBlockAt(leader, offset) : null;
+    const block = offset < leader.localStart ? await leader.cold.peek(leader, offset) : null;
     if (block === undefined) return "unknown";
     // The first batch is nearly always the right one, so the first read takes only that.
     const bytesMax = reads === 0 ? 1 : backlogReadBytes;
@@ -146,22 +144,6 @@ async function firstTimestamp(
     offset = read.nextOffset;
   }
   return offset >= end ? "noRecord" : "unknown";
-}
-
-/** Downloads the block with offset `from`. Returns undefined if the store fails or is slow. */
-async function downloadBlockAt(
-  leader: LeaderReplica,
-  from: Offset,
-): Promise<RemoteBlock | undefined> {
-  const block = await leader.remoteReader?.run(
-    leader,
-    async (log, pointer) => {
-      const { value: location } = await log.locate(pointer, { from }).next();
-      return location && log.download(location);
-    },
-    remoteWaitMs,
-  );
-  return block instanceof RemoteBlock ? block : undefined;
 }
 
 /** False for a marker, an aborted batch, and a batch that compaction has emptied. */

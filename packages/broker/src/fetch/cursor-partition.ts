@@ -14,7 +14,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   /** True if the replica may have changed since the cursor last checked it. */
   hasChanged = true;
   hasAwaitedLeader = false;
-  /** True if the latest read has to wait for the object store. */
+  /** True if the latest read has to wait for the cold log. */
   isDownloading = false;
   isRemoved = false;
   pendingIndex = -1;

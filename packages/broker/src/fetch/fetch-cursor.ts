@@ -22,10 +22,10 @@ import {
   diskReadsMax,
   fetchWaitMsMax,
   oversizedReadsMax,
-  remoteWaitMs,
+  coldWaitMs,
   reservedBytes,
 } from "../limits.ts";
-import { downloading } from "../../../object-storage/src/tiering/remote-reader.ts";
+import { downloading } from "../cold-log.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { endsInsideAbortedTransaction } from "./aborted-reads.ts";
@@ -282,9 +282,9 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     } else if (!isInOrder && this.#hasReachedLimit(round)) {
       this.#readAgain(round);
     } else if (this.#mustAwaitDownloads(round)) {
-      this.#round = { ...round, maxWaitMs: remoteWaitMs, minBytes: 1, isDue: false };
+      this.#round = { ...round, maxWaitMs: coldWaitMs, minBytes: 1, isDue: false };
       this.#host.wheel.remove(this.#deadline);
-      this.#host.wheel.add(this.#deadline, remoteWaitMs - Math.max(0, round.maxWaitMs));
+      this.#host.wheel.add(this.#deadline, coldWaitMs - Math.max(0, round.maxWaitMs));
       if (round.needsPass) this.#schedulePass();
     } else {
       this.#respond(round);
@@ -293,7 +293,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
 
   /** Returns true if all partitions are downloading, which extends a short wait, as in Kafka. */
   #mustAwaitDownloads({ maxWaitMs, isUrgent }: Round<P>): boolean {
-    if (maxWaitMs >= remoteWaitMs || isUrgent || this.#response.sizeBytes > 0) return false;
+    if (maxWaitMs >= coldWaitMs || isUrgent || this.#response.sizeBytes > 0) return false;
     for (const { isDownloading } of this.#partitions.values()) if (!isDownloading) return false;
     return this.size > 0;
   }

@@ -1,18 +1,9 @@
-import {
-  type EpochEnd,
-  type EpochHistory,
-  type Failure,
-  failure,
-  isFailure,
-  type NodeId,
-} from "@sordini/base";
+import { type EpochEnd, type Failure, failure, isFailure, type NodeId } from "@sordini/base";
 import { isLive } from "@sordini/metadata";
 import { checkClientEpoch, canServeConsumer } from "@sordini/replication";
 import type { ReadResult } from "@sordini/storage";
 import type { FetchedPartition, FetchPartition, Isolation, PartitionFailure } from "../api.ts";
-import { mayBeOutdated } from "../../../object-storage/src/tiering/outdated-pointers.ts";
-import type { RemoteBlock } from "../../../object-storage/src/tiering/remote-block.ts";
-import { downloading, noStoreError } from "../../../object-storage/src/tiering/remote-reader.ts";
+import { type ColdBlock, downloading } from "../cold-log.ts";
 import type { AbortedBatches } from "../replicas/aborted-batches.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
@@ -83,7 +74,7 @@ export class FetchReader {
     if (!(from instanceof LeaderReplica)) return null;
     // At the end of an epoch, a follower may be unable to check the consumer's position.
     const { offset, lastEpoch = -1 } = requested;
-    if (from.tieredPointer !== null && lastEpoch >= 0 && lastEpoch !== from.epochOf(offset))
+    if (from.cold.span !== null && lastEpoch >= 0 && lastEpoch !== from.epochOf(offset))
       return null;
     const nearby = from.state.followers.find(
       (follower) =>
@@ -113,11 +104,11 @@ export class FetchReader {
   ): ReadOutcome | Promise<PartitionRead | Failure> {
     if (!canServe(replica, requested)) return notYetKnown;
     const refused = this.#checkPosition(replica, requested);
-    if (refused !== null) return this.#mayBeOnlyRemote(replica, requested) ? notYetKnown : refused;
+    if (refused !== null) return this.#mayStillExist(replica, requested) ? notYetKnown : refused;
     const bounds = boundsOf(replica);
     const end = readableEnd(bounds, limit.isolation);
     if (requested.offset >= end) return emptyResult(replica, requested);
-    if (requested.offset < replica.localStart) return this.#readRemote(replica, requested, limit);
+    if (requested.offset < replica.localStart) return this.#readCold(replica, requested, limit);
     const partition = this.#options.partitions.get(requested);
     if (partition?.needsCleaningAt(requested.offset) === true) {
       partition.requestCleaning();
@@ -139,7 +130,7 @@ export class FetchReader {
     }
   }
 
-  /** Returns null if the requested position is valid for this log. The check may need the store. */
+  /** Returns null if the requested position is valid for this log. */
   #checkPosition(
     replica: ReadableReplica,
     requested: FetchPartition,
@@ -149,11 +140,7 @@ export class FetchReader {
     return checkEpoch(replica, requested, epochEnd) ?? checkOffset(replica, requested);
   }
 
-  /**
-   * Returns where the consumer's last fetched epoch ends, or null if it has none. For an epoch that
-   * has left the disk of a tiered partition, the local start is only an upper bound. If epoch 0
-   * ends at offset 36 and the local log starts at 62, that bound would skip offsets 36 to 61.
-   */
+  /** Returns where the consumer's last fetched epoch ends, or null if it has none. */
   #endOfLastEpoch(
     replica: ReadableReplica,
     requested: FetchPartition,
@@ -162,18 +149,10 @@ export class FetchReader {
     if (epoch < 0) return null;
     const local = replica.endOf(epoch);
     if (local.end < 0 || local.end > replica.localStart) return local;
-    const pointer = this.#options.partitions.get(requested)?.tieredPointer ?? null;
-    if (pointer === null || Math.min(offset, replica.localStart) <= pointer.logStart) return local;
-    // A consumer that has caught up with an idle partition must not depend on the store.
-    if (pointer.lastEpoch <= epoch && pointer.end >= replica.localStart) {
-      return { epoch: pointer.lastEpoch, end: local.end };
-    }
-    if (!(replica instanceof LeaderReplica)) return this.#onlyLeaderError(replica, requested);
-    if (pointer.lastEpoch <= epoch) return local;
-    const epochs = replica.remoteReader?.epochsBeyond(replica, epoch) ?? noStoreError(replica);
-    if (epochs === downloading || isFailure<EpochHistory>(epochs)) return epochs;
-    const found = epochs.endOf({ epoch, logEnd: local.end });
-    return found.epoch === -1 ? { epoch, end: pointer.logStart } : found;
+    const leader = replica instanceof LeaderReplica ? replica : null;
+    const fetched = { offset, epoch, local, localStart: replica.localStart };
+    const found = replica.cold.endOfFetchedEpoch(leader, fetched);
+    return found ?? this.#onlyLeaderError(replica, requested);
   }
 
   #onlyLeaderError({ name }: ReadableReplica, requested: FetchPartition): PartitionFailure {
@@ -181,24 +160,13 @@ export class FetchReader {
     return this.#options.view.withLeader(failure("NOT_LEADER_OR_FOLLOWER", message), requested);
   }
 
-  /**
-   * Returns true if an offset below the log start may still be in the store. After a quorum
-   * recovery, only the store may know that a partition was already tiered.
-   */
-  #mayBeOnlyRemote({ logStart }: ReadableReplica, requested: FetchPartition): boolean {
-    if (requested.offset >= logStart) return false;
-    const partition = this.#options.partitions.get(requested);
-    if (partition?.config.localRetention === undefined) return false;
-    const { remotePointer: pointer, ref } = partition;
-    const { image } = this.#options.view;
-    return pointer?.isTiered !== true && mayBeOutdated(image, ref, pointer);
+  /** Returns true if an offset is below the log start, but may not have been deleted. */
+  #mayStillExist(replica: ReadableReplica, { offset }: FetchPartition): boolean {
+    return offset < replica.logStart && replica.cold.mayHaveLostSpan;
   }
 
-  /**
-   * Reads tiered records from the cache, or starts their download and returns `downloading`. Only
-   * the leader serves them, because it knows the exact log start.
-   */
-  #readRemote(
+  /** Only the leader serves the offsets below the local start, as it knows the exact log start. */
+  #readCold(
     replica: ReadableReplica,
     requested: FetchPartition,
     limit: ReadLimit,
@@ -207,16 +175,14 @@ export class FetchReader {
     if (!(replica instanceof LeaderReplica)) return this.#onlyLeaderError(replica, requested);
     const { bytesMax, isStrict, isolation } = limit;
     if (isStrict && bytesMax === 0) return emptyResult(replica, requested);
-    const remote = replica.remoteReader;
-    if (remote === undefined) return noStoreError(replica);
-    const block = remote.blockAt(replica, offset);
+    const block = replica.cold.read(replica, offset);
     if (typeof block === "number") {
       return this.read(replica, { ...requested, offset: block, lastEpoch: -1 }, limit);
     }
-    if (block === downloading || isFailure<RemoteBlock>(block)) return block;
+    if (block === downloading || isFailure<ColdBlock>(block)) return block;
     const bounds = boundsOf(replica);
     const complete = (batches: ReadResult): PartitionRead => {
-      remote.onRead(replica, block, batches.nextOffset);
+      replica.cold.onRead(replica, block, batches.nextOffset);
       const aborted = isolation === "readCommitted" ? block : null;
       return withAbortedTransactions(resultOf(bounds, batches), aborted);
     };
@@ -283,7 +249,7 @@ export class FetchReader {
     if (isFailure<ReadableReplica>(replica)) return replica;
     const empty = emptyResult(replica, requested);
     if (!canServe(replica, requested)) return { ...empty, lastStable: unknownOffset };
-    if (this.#mayBeOnlyRemote(replica, requested)) return empty;
+    if (this.#mayStillExist(replica, requested)) return empty;
     const refused = this.#checkPosition(replica, requested);
     return refused === null || refused === downloading ? empty : refused;
   }

@@ -1,7 +1,6 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
 import type { Call } from "../admission/caller.ts";
 import type { ListedOffset, ListOffsetsPartition, PartitionFailure } from "../api.ts";
-import { findEpochOf, findOffsetByTime } from "./tiered-lookups.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { checkRestored } from "../replicas/restoring.ts";
@@ -48,20 +47,19 @@ export class OffsetLister {
   ): Promise<readonly (ListedOffset | PartitionFailure)[]> {
     const listOne = (partition: ListOffsetsPartition) => this.#listOne(partition, call);
     if (!requested.some(isByTime)) return Promise.all(requested.map(listOne));
-    const queue = this.#firstRemote(requested)?.remoteReader?.timeLookups ?? this.#timeLookups;
+    const queue = this.#firstCold(requested)?.cold.timeLookups ?? this.#timeLookups;
     return queue.run(requested, call, listOne);
   }
 
-  /** Returns whether `list` may have to wait for the disk or the object store. */
+  /** Returns whether `list` may have to wait for the disk or a cold log. */
   mayBeSlow(requested: readonly ListOffsetsPartition[]): boolean {
-    return requested.some(isByTime) || this.#firstRemote(requested) !== null;
+    return requested.some(isByTime) || this.#firstCold(requested) !== null;
   }
 
-  #firstRemote(requested: readonly ListOffsetsPartition[]): LeaderReplica | null {
-    if (this.#lookup.view.image.remote.storeId === null) return null;
+  #firstCold(requested: readonly ListOffsetsPartition[]): LeaderReplica | null {
     for (const ref of requested) {
       const leader = leaderReplicaOf(this.#lookup.partitions.get(ref));
-      if (leader?.hasRemoteRecords === true) return leader;
+      if (leader?.hasColdRecords === true) return leader;
     }
     return null;
   }
@@ -84,7 +82,8 @@ export class OffsetLister {
       // As in Kafka, the last stable offset has the current epoch even if an earlier one wrote it.
       if (requested.timestampMs === latest)
         return { ...found, leaderEpoch: leader.state.leaderEpoch };
-      const leaderEpoch = found.offset < 0 ? -1 : await findEpochOf(leader, found.offset);
+      const leaderEpoch =
+        found.offset < 0 ? -1 : await leader.cold.findEpochOf(leader, found.offset);
       return { ...found, leaderEpoch };
     } catch (error) {
       return leader.toReadError(error);
@@ -116,14 +115,13 @@ async function find(
   }
   if (timestampMs === latestTiered || timestampMs === earliestPendingUpload) {
     if (leader.config.localRetention === undefined) return notFound;
-    const remoteEnd = leader.tieredPointer?.end ?? 0;
-    const offset =
-      timestampMs === latestTiered ? remoteEnd - 1 : Math.max(remoteEnd, leader.logStart);
+    const coldEnd = leader.cold.span?.end ?? 0;
+    const offset = timestampMs === latestTiered ? coldEnd - 1 : Math.max(coldEnd, leader.logStart);
     return { offset, timestampMs: -1 };
   }
   if (timestampMs < largestTimestamp) {
     return failure("UNSUPPORTED_VERSION", `Unsupported ListOffsets timestamp ${timestampMs}`);
   }
   const wanted = timestampMs === largestTimestamp ? "largest" : timestampMs;
-  return (await findOffsetByTime(leader, wanted, { end, timeoutMs })) ?? notFound;
+  return (await leader.cold.findOffsetByTime(leader, wanted, { end, timeoutMs })) ?? notFound;
 }

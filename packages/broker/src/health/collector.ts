@@ -8,6 +8,7 @@ import {
   type Finding,
   type InspectedCluster,
 } from "@sordini/model/health";
+import type { ObjectEntries } from "valibot";
 import { yieldToEventLoop } from "@sordini/storage";
 import {
   type ClusterHealthSource,
@@ -32,13 +33,15 @@ export interface HealthCollectorOptions extends CoreFactsOptions, Omit<Inspectio
 
 /** The part of a `BrokerFeature` that the collector calls. */
 interface Sources {
+  readonly healthSchemas?: ObjectEntries;
   readonly healthFacts?: HealthSource | undefined;
   readonly clusterHealthFacts?: ClusterHealthSource;
 }
 
 /** Collects a broker's health facts for all of their readers (docs/design/broker-features.md). */
 export class HealthCollector {
-  readonly peerCalls = [serving(readReport, () => this.report())];
+  readonly peerCalls = [serving(readReport(), () => this.report())];
+  readonly #schemas: ObjectEntries = {};
   readonly #options: HealthCollectorOptions;
   readonly #sources: Sources[] = [];
 
@@ -49,6 +52,7 @@ export class HealthCollector {
   /** Adds the facts of a component to every later report. No two sources may set the same field. */
   add(source: Sources): void {
     this.#sources.push(source);
+    Object.assign(this.#schemas, source.healthSchemas);
   }
 
   /** Returns this broker's facts, and calls no other node. By default it names every topic. */
@@ -92,7 +96,7 @@ export class HealthCollector {
 
   async #probe(nodeId: NodeId): Promise<BrokerProbe> {
     const target = { nodeId, timeoutMs: internalTimeoutMs };
-    const report = await this.#options.callPeer(readReport, null, target);
+    const report = await this.#options.callPeer(readReport(this.#schemas), null, target);
     return isFailure(report)
       ? { kind: "silent", reason: report.message }
       : { ...report, kind: "report" };

@@ -5,7 +5,7 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { slowRetryMs } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
-import { possibleLossesOf, unprovenTieredStart } from "../replicas/quarantine.ts";
+import { possibleLossesOf, unprovenColdStart } from "../replicas/quarantine.ts";
 import type { OtherReplicas } from "./other-replicas.ts";
 
 export interface FullFollowersOptions {
@@ -41,8 +41,7 @@ export class FullFollowers {
     const ownEnd = Math.min(log.committedEnd, log.durableEnd - 1);
     if (start > ownEnd && !(await this.#matchesLeaderBelow(start, state, log))) start = ownEnd;
     const losses = possibleLossesOf(state);
-    const pointer = partition.remotePointer;
-    start = Math.min(start, unprovenTieredStart({ log, pointer, losses }));
+    start = Math.min(start, unprovenColdStart({ log, span: partition.cold.span, losses }));
     const isUnchanged = partitionOf(view.image, partition.ref) === state && partition.log === log;
     if (!isUnchanged || partition.isBusy || partition.replica.role !== "offline") return;
     // The replica must not be elected meanwhile, with a high watermark below its new log start.

@@ -19,7 +19,6 @@ import {
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { entriesPerStepMax } from "../limits.ts";
-import type { RemoteStorage } from "../../../object-storage/src/remote-storage.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { PausedWork } from "../replicas/paused-work.ts";
@@ -35,7 +34,6 @@ export interface LogCleanerOptions {
   readonly timers: Timers;
   readonly rng: Rng;
   readonly log: LogSink;
-  readonly remote?: RemoteStorage | undefined;
   readonly events: EventSink;
 }
 

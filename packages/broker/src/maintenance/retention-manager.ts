@@ -1,5 +1,6 @@
 import type { LogSink, Millis, Timer, Timers } from "@sordini/base";
 import type { EventSink } from "@sordini/model";
+import type { OffsetSpan } from "@sordini/replication";
 import {
   asStorageError,
   FileError,
@@ -10,8 +11,6 @@ import {
 } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import { entriesPerStepMax, producersExpiredPerTickMax } from "../limits.ts";
-import { recordRetention } from "../../../object-storage/src/tiering/expired-records.ts";
-import type { Tiering } from "../../../object-storage/src/tiering/tiering.ts";
 import { prepareDeletion } from "../replicas/deletable-end.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
@@ -23,7 +22,6 @@ export interface RetentionManagerOptions extends FullFollowersOptions {
   readonly partitions: PartitionTable;
   readonly clock: ClusterClock;
   readonly pauses: PausedWork;
-  readonly tiering: Tiering | undefined;
   readonly checkMs: Millis;
   readonly timers: Timers;
   readonly log: LogSink;
@@ -84,8 +82,8 @@ export class RetentionManager {
       if (!log.online) return this.#options.onOffline(partition);
       await this.#applyRetention(partition, log);
       await this.#expireProducers(partition, idleMs);
-      // The retention of a tiered partition ends later, and `Tiering` notes its outcome.
-      const isDone = partition.tieredPointer === null || partition.replica.role !== "leader";
+      // `scheduleRetention` ends later, and notes its own outcome.
+      const isDone = partition.cold.span === null || partition.replica.role !== "leader";
       if (isDone) this.#options.pauses.note(partition, "retention", null);
     });
   }
@@ -118,10 +116,8 @@ export class RetentionManager {
     const leader = leaderReplicaOf(partition);
     if (leader === null) return;
     const { end, isEndStalled } = prepareDeletion(leader, log);
-    const { tiering, clock } = this.#options;
-    if (tiering?.controls(partition) === true) return tiering.scheduleRetention(partition);
-    // A broker without the store cannot raise the log start of a tiered partition.
-    if (partition.tieredPointer !== null) return;
+    if (partition.cold.ownsLogStart) return partition.cold.scheduleRetention();
+    const { clock } = this.#options;
     const { logStart: from } = log;
     const start = log.sealExpired(end, { nowMs: clock.retentionTimeMs, isEndStalled });
     await partition.raiseLogStart(start);
@@ -137,4 +133,17 @@ export class RetentionManager {
     }
     await producers?.refreshSnapshot();
   }
+}
+
+/** Records the event for a log start that retention has raised. */
+export function recordRetention(events: EventSink, partition: Partition, span: OffsetSpan): void {
+  const { retentionMs, retentionBytes } = partition.config;
+  events.record({
+    type: "log.trimmed",
+    topic: partition.topicName,
+    partition: partition.ref.partition,
+    message:
+      `Retention deleted offsets ${span.from} to ${span.to - 1} of ${partition.name} ` +
+      `(retention.ms=${retentionMs}, retention.bytes=${retentionBytes})`,
+  });
 }

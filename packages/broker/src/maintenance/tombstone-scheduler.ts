@@ -2,7 +2,6 @@ import type { Clock, LogSink, Millis, Offset } from "@sordini/base";
 import { laggingCleaners } from "@sordini/replication";
 import type { DirtyPart, PartitionLog, TombstoneSummary } from "@sordini/storage";
 import { maintenanceDelayMsMax } from "../limits.ts";
-import type { RemoteStorage } from "../../../object-storage/src/remote-storage.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
@@ -12,7 +11,6 @@ export interface TombstoneSchedulerOptions {
   readonly clock: Clock;
   readonly log: LogSink;
   readonly pauses: PausedWork;
-  readonly remote?: RemoteStorage | undefined;
   /** The pause between two rounds of the cleaner. */
   readonly backoffMs: () => Millis;
 }
@@ -54,10 +52,9 @@ export class TombstoneScheduler {
     const leader = leaderReplicaOf(partition);
     // A loading coordinator may have read records whose tombstone or marker it has yet to reach.
     if (leader !== null && !leader.isBeingLoaded) {
-      // The object store counts as one more replica that must have stored the offset.
       const own = partition.cleaningProgress;
-      const uploadedEnd = this.#options.remote?.tombstonesNeededFrom(partition) ?? Infinity;
-      const storedCleanedByAll = Math.min(own.storedCleanedByAll, uploadedEnd);
+      const { tombstonesNeededFrom } = partition.cold;
+      const storedCleanedByAll = Math.min(own.storedCleanedByAll, tombstonesNeededFrom);
       leader.followers.advanceTombstoneBounds({ ...own, storedCleanedByAll });
       this.#reportLag(leader, { partition, state, retentionMs });
     }

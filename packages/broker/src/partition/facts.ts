@@ -11,10 +11,7 @@ import {
 import { isEpochStale, type ReplicaFacts, type UnassignedLogFacts } from "@sordini/replication";
 import type { LogId, PartitionLog } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { mayBeOutdated } from "../../../object-storage/src/tiering/outdated-pointers.ts";
 import type { ReplicaLogs } from "../maintenance/replica-logs.ts";
-import { hasDiverged } from "../../../object-storage/src/tiering/diverged-logs.ts";
-import type { TieredStateRebuilder } from "../../../object-storage/src/tiering/tiered-state-rebuilder.ts";
 import type { Partition } from "../replicas/partition.ts";
 import { latestLossEpochOf } from "../replicas/quarantine.ts";
 import type { ManagedPartition } from "./managed-partition.ts";
@@ -27,7 +24,6 @@ export interface FactSources {
   readonly nodeId: NodeId;
   readonly view: ClusterView;
   readonly logs: ReplicaLogs;
-  readonly remote?: { readonly rebuilder: TieredStateRebuilder } | undefined;
 }
 
 /** What a broker has learned from the remaining replicas since its own was removed. */
@@ -54,7 +50,7 @@ export function replicaFactsOf(
     leader,
     membership: membershipOf(partition, state, nodeId),
     mayHaveLostMove: state.quorumRecoveryEpoch !== undefined && state.replicas.length > 1,
-    store: isNewLeader ? storeFactOf(partition, sources) : "agrees",
+    store: isNewLeader ? partition.cold.compareLocalLog() : "agrees",
     isLoaded: hasProducers && missedLogStartOf(partition, state) === null,
     isEpochStale: log !== null && isEpochStale(replica, state, { log, nodeId }),
   };
@@ -162,26 +158,6 @@ function membershipOf(
     return state.replicas.length > 1 ? "complete" : "sole";
   }
   return attachedEpoch === state.leaderEpoch ? "attached" : "outside";
-}
-
-function storeFactOf(partition: Partition, { view, remote }: FactSources): ReplicaFacts["store"] {
-  const { log, tieredPointer: pointer } = partition;
-  if (remote === undefined && needsStoreToLead(partition, view)) return "unconfigured";
-  if (remote?.rebuilder.isPending(partition) === true) return "unread";
-  return pointer !== null && log !== null && hasDiverged(log, pointer) ? "diverged" : "agrees";
-}
-
-/**
- * Returns true if a leader that has not read the store could reuse the offsets of tiered records,
- * or store a retry of them. An operator accepts that risk with `remote.log.delete.on.disable`.
- */
-function needsStoreToLead(partition: Partition, view: ClusterView): boolean {
-  const { ref, log, topicName, remotePointer, tieredPointer } = partition;
-  if (tieredPointer === null && !view.topicSetting(topicName, "remote.storage.enable"))
-    return false;
-  if (view.topicSetting(topicName, "remote.log.delete.on.disable")) return false;
-  if (mayBeOutdated(view.image, ref, remotePointer)) return true;
-  return tieredPointer !== null && log !== null && hasDiverged(log, tieredPointer);
 }
 
 function metadataFactOf(

@@ -9,9 +9,10 @@ import {
   type Timers,
   unreachable,
 } from "@sordini/base";
-import { partitionOf, type PartitionState, remotePointerOf } from "@sordini/metadata";
+import { partitionOf, type PartitionState } from "@sordini/metadata";
 import { decideUnassignedLog, type UnassignedLogRow } from "@sordini/replication";
 import { asStorageError, type LogId } from "@sordini/storage";
+import type { ColdSpan } from "../cold-log.ts";
 import { type OtherReplicas, pollDelayMs } from "../maintenance/other-replicas.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { possibleLossesOf, prepareDiscard } from "../replicas/quarantine.ts";
@@ -20,6 +21,7 @@ import { type FactSources, type RemovalEvidence, unassignedLogFactsOf } from "./
 export interface LogRemoverOptions extends FactSources {
   readonly partitions: PartitionTable;
   readonly otherReplicas: OtherReplicas;
+  readonly coldSpanOf: (id: LogId) => ColdSpan | null;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly log: LogSink;
@@ -146,7 +148,7 @@ export class LogRemover {
 
   /** Quarantines the records that the leader lacks. Resolves to false if that must be retried. */
   async #compare(removal: Removal, state: PartitionState): Promise<boolean> {
-    const { logs, otherReplicas, view, log } = this.#options;
+    const { logs, otherReplicas, log } = this.#options;
     const { leader } = state;
     const losses = possibleLossesOf(state);
     const found = logs.find(removal.id);
@@ -155,8 +157,8 @@ export class LogRemover {
     try {
       const evidence = await otherReplicas.compare(leader, found, losses);
       if (evidence === null || this.#isStopped) return false;
-      const pointer = remotePointerOf(view.image, removal.id);
-      const planned = { ...fields, ...evidence, log: found, losses, pointer };
+      const span = this.#options.coldSpanOf(removal.id);
+      const planned = { ...fields, ...evidence, log: found, losses, span };
       if (!(await prepareDiscard(planned, this.#options))) return false;
       removal.comparedEpoch = state.leaderEpoch;
       return true;

@@ -29,7 +29,6 @@ import type { PartitionLog } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 import { slowRetryMs } from "../limits.ts";
 import { logConfigOf } from "../maintenance/replica-logs.ts";
-import { uploadStartOf } from "../../../object-storage/src/tiering/diverged-logs.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
@@ -320,23 +319,18 @@ export class ReplicaLifecycle {
   }
 
   #awaitStore(partition: ManagedPartition): void {
-    const { remote, log } = this.#options;
     const { name } = partition;
     partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", `${name} is waiting for the store`));
-    if (remote !== undefined) return remote.rebuilder.start(partition);
-    const reason = "sordini.object.store.url is not set on this broker";
-    log.error("A leader is waiting for the object store", { partition: name, reason });
+    partition.cold.prepareToLead();
   }
 
   /** Restarts the log at the store's end (I95), with the producer state of that offset (I27). */
   #quarantineAndRestart(partition: ManagedPartition): void {
-    const { remote, nodeId } = this.#options;
-    const { log, producers, tieredPointer, name } = partition;
+    const { nodeId } = this.#options;
+    const { log, producers, name } = partition;
     assert(log !== null && producers !== null, "only an open log can be restarted");
-    assert(tieredPointer !== null, "only a tiered log can diverge from the store");
     partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", `The log of ${name} is being restarted`));
-    const at = uploadStartOf(tieredPointer);
-    const snapshot = remote?.rebuilder.takeProducers(partition) ?? null;
+    const { at, snapshot } = partition.cold.takeRestart();
     const fields = { partition: name, leader: nodeId, logEnd: log.logEnd };
     const restart = async (): Promise<void> => {
       const losses = { recoveryEpoch: Infinity, salvageEpoch: 0 };

@@ -8,8 +8,8 @@ import {
 } from "@sordini/records";
 import { type ReadResult, type RecordInspector, runWithin } from "@sordini/storage";
 import type { CallerId } from "../admission/caller.ts";
-import { RemoteBlock } from "../../../object-storage/src/tiering/remote-block.ts";
-import { remoteWaitMs } from "../limits.ts";
+import { type ColdBlock, downloading } from "../cold-log.ts";
+import { coldWaitMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 /** A batch whose sequence numbers the log already has. */
@@ -48,8 +48,8 @@ export class RetryComparer {
   async compare(retry: Retry, source: ComparisonSource): Promise<Failure | null> {
     const { log } = source;
     // A slow store must not occupy the limiter, which the retries of local batches need too.
-    if (isOnlyRemote(log, retry.baseOffset)) {
-      await log.remoteReader?.prefetch(log, { offset: retry.baseOffset, timeoutMs: remoteWaitMs });
+    if (hasLeftDisk(log, retry.baseOffset)) {
+      await log.cold.prefetch(log, { offset: retry.baseOffset, timeoutMs: coldWaitMs });
     }
     return runWithin(this.#limiter, () => this.#compareBatch(retry, source));
   }
@@ -86,14 +86,14 @@ async function readBatch(
     }
   }
   // Local retention may also have removed the batch during the read.
-  if (!isOnlyRemote(log, offset)) return null;
-  const block = log.remoteReader?.blockAt(log, offset);
-  if (block instanceof RemoteBlock) return batchAt(block.read(request), offset);
-  const isGap = typeof block === "number";
-  return isGap ? null : notDownloaded;
+  if (!hasLeftDisk(log, offset)) return null;
+  const block = log.cold.read(log, offset);
+  if (block === downloading) return notReadInTime;
+  if (typeof block === "number") return null;
+  return isFailure<ColdBlock>(block) ? notReadInTime : batchAt(block.read(request), offset);
 }
 
-function isOnlyRemote({ logStart, localStart }: LeaderReplica, offset: Offset): boolean {
+function hasLeftDisk({ logStart, localStart }: LeaderReplica, offset: Offset): boolean {
   return offset >= logStart && offset < localStart;
 }
 
@@ -103,7 +103,7 @@ function batchAt({ recordSets: [bytes] }: ReadResult, offset: Offset): OpaqueBat
   return batch?.header.baseOffset === offset ? opaqueBatch(bytes, batch) : null;
 }
 
-const notDownloaded = failure(
+const notReadInTime = failure(
   "REQUEST_TIMED_OUT",
   "The first copy of this batch could not be read from the object store in time. Try again.",
 );

@@ -35,6 +35,7 @@ import {
   asStorageError,
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
+import type { ColdLog } from "../cold-log.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import { attachResponseOf } from "./attach-responses.ts";
 import {
@@ -364,8 +365,8 @@ export class FollowerReplica implements Role, ReadableReplica {
       const fields = { partition: this.name, leader: follower.leader, at, logEnd: log.logEnd };
       const { losses } = follower;
       const evidence = { at: isOutdated ? log.logEnd : at, provenEnd: at };
-      const pointer = action.kind === "restart" ? this.#partition.remotePointer : undefined;
-      const planned = { ...fields, ...evidence, log, losses, pointer };
+      const span = action.kind === "restart" ? this.cold.span : null;
+      const planned = { ...fields, ...evidence, log, losses, span };
       let isPrepared = false;
       // This also cancels a pending deletion, which must not remove what is being quarantined.
       await this.#producers.whileTruncating(async () => {
@@ -411,7 +412,11 @@ export class FollowerReplica implements Role, ReadableReplica {
   // Fetch from follower (KIP-392).
 
   get logStart(): Offset {
-    return this.#partition.lowestLogStartOf(this.#log);
+    return this.cold.lowestLogStart(this.#log.logStart);
+  }
+
+  get cold(): ColdLog {
+    return this.#partition.cold;
   }
 
   get localStart(): Offset {

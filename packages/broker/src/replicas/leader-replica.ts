@@ -10,7 +10,6 @@ import {
   type Offset,
 } from "@sordini/base";
 import type { PartitionRef, TopicConfig } from "@sordini/metadata";
-import type { RemotePointer } from "@sordini/model";
 import { type LocatedBatch, stampBatch } from "@sordini/records";
 import {
   appended,
@@ -45,10 +44,7 @@ import type { Acks, PartitionFailure } from "../api.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { controllerShortTimeoutMs } from "../limits.ts";
-import {
-  noStoreError,
-  type RemoteReader,
-} from "../../../object-storage/src/tiering/remote-reader.ts";
+import type { ColdLog } from "../cold-log.ts";
 import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager, ProducerView } from "./producer-state-manager.ts";
 import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";
@@ -56,7 +52,7 @@ import { Verifications } from "./verifications.ts";
 import { Followers, type Leadership } from "./followers.ts";
 import { checkRestored } from "./restoring.ts";
 import { logOfflineError, readErrorMessage } from "./log-outage.ts";
-import type { Partition, Role, TieringHost } from "./partition.ts";
+import type { Partition, Role } from "./partition.ts";
 import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
 /** The services that a leader replica needs from the broker. */
@@ -64,7 +60,6 @@ export interface LeaderHost {
   readonly clock: Clock;
   readonly wheel: DeadlineWheel;
   readonly produceBudget: Budget;
-  readonly tiering: TieringHost | undefined;
   /** Called when the replica becomes the leader, and each time it is re-elected. */
   onEpochStarted(leader: LeaderReplica): void;
   /** Schedules periodic ISR checks, because a follower may now fall behind. */
@@ -232,8 +227,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
    * keep the last value of every key.
    */
   checkDeletable(): Failure | null {
-    if (this.tieredPointer !== null && this.remoteReader === undefined) return noStoreError(this);
-    if (this.#partition.config.cleanupPolicy !== "compact") return null;
+    if (this.#partition.config.cleanupPolicy !== "compact") return this.cold.checkDeletable();
     return failure(
       "POLICY_VIOLATION",
       `Cannot delete records of ${this.name}, which has cleanup.policy=compact. ` +
@@ -318,24 +312,20 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   // Fetch and ListOffsets.
 
   get logStart(): Offset {
-    return this.#partition.logStartOf(this.#log);
+    return this.cold.span?.logStart ?? this.#log.logStart;
   }
 
   get localStart(): Offset {
     return this.#log.logStart;
   }
 
-  get tieredPointer(): RemotePointer | null {
-    return this.#partition.tieredPointer;
+  get cold(): ColdLog {
+    return this.#partition.cold;
   }
 
-  /** Whether some readable records are only in the object store. */
-  get hasRemoteRecords(): boolean {
+  /** Whether some readable records have left the disk. */
+  get hasColdRecords(): boolean {
     return this.logStart < this.localStart;
-  }
-
-  get remoteReader(): RemoteReader | undefined {
-    return this.#host.tiering?.reader;
   }
 
   get logEnd(): Offset {
@@ -419,13 +409,12 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
    * unbounded (I47).
    */
   async #raiseStart(): Promise<void> {
-    const { tiering } = this.#host;
     let failed: Failure | null = null;
     try {
       while (this.#wantedStart !== null && !this.#hasEnded && this.#log.acceptsDeletions) {
         const start = this.#wantedStart;
-        if (tiering?.controls(this.#partition) !== true) await this.#partition.raiseLogStart(start);
-        else failed = await tiering.deleteBelow(this.#partition, start);
+        if (this.cold.ownsLogStart) failed = await this.cold.deleteBelow(start);
+        else await this.#partition.raiseLogStart(start);
         if (failed !== null || this.#wantedStart === start) break;
       }
     } catch (error) {

@@ -1,6 +1,5 @@
-import { type PartitionRef, remotePointerOf } from "@sordini/metadata";
+import type { PartitionRef } from "@sordini/metadata";
 import type { TopicId } from "@sordini/base";
-import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { Partition } from "./partition.ts";
 
 /** This broker's replicas. Nested maps avoid building a string key for each lookup. */
@@ -34,14 +33,6 @@ export class PartitionTable implements Iterable<Partition> {
     topic?.delete(partition);
     if (topic?.size === 0) this.#topics.delete(topicId);
     this.#list = null;
-  }
-
-  /** Gives the replicas their new remote pointers. It must precede their changes of role. */
-  updatePointers({ delta, image }: MetadataChange): void {
-    for (const ref of delta.pointers ?? []) {
-      const partition = this.get(ref);
-      if (partition !== undefined) partition.remotePointer = remotePointerOf(image, ref);
-    }
   }
 
   ofTopic(topicId: TopicId): Iterable<Partition> {

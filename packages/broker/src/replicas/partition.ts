@@ -1,6 +1,5 @@
 import { type Epoch, type Failure, type Offset, sleep } from "@sordini/base";
 import { isInternalTopic, type PartitionRef, type TopicConfig } from "@sordini/metadata";
-import type { RemotePointer } from "@sordini/model";
 import { type CleaningProgress, noCleaningProgress, type Replica } from "@sordini/replication";
 import {
   LogClosedError,
@@ -9,16 +8,15 @@ import {
   asStorageError,
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
-import type { RemoteReader } from "../../../object-storage/src/tiering/remote-reader.ts";
+import type { ColdLog } from "../cold-log.ts";
 import { slowRetryMs } from "../limits.ts";
 import type { ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
 
 /** The services that a partition needs from the broker. */
 export interface PartitionHost {
   readonly producerState: ProducerStateContext;
-  remotePointerOf(ref: PartitionRef): RemotePointer | undefined;
-  readonly hasObjectStore: boolean;
-  /** Called when exclusive work or a download has finished, so that the lifecycle continues. */
+  openColdLog(partition: Partition): ColdLog;
+  /** Called when exclusive work or `prepareToLead` has finished, so that the lifecycle continues. */
   decideAgain(partition: Partition): void;
   /** Called when the log has gone offline and no error has been recorded for it yet. */
   onCorrupt(partition: Partition): void;
@@ -27,13 +25,6 @@ export interface PartitionHost {
   /** Called when a fetch has to wait until the log is compacted below `cleanedByAll`. */
   onCleaningNeeded(partition: Partition): void;
   failed(partition: Partition, reason: unknown): void;
-}
-
-/** What the leader of a tiered partition needs from the broker. See `Tiering`. */
-export interface TieringHost {
-  readonly reader: RemoteReader;
-  controls(partition: Partition): boolean;
-  deleteBelow(partition: Partition, start: Offset): Promise<Failure | null>;
 }
 
 /**
@@ -82,8 +73,7 @@ export abstract class Partition implements ReplicaView {
   /** The error for clients if the log is offline or could not be opened. */
   abstract readonly logError: Failure | null;
   abstract readonly config: TopicConfig;
-  /** The pointer in the latest metadata, even if this broker has no object store. */
-  remotePointer: RemotePointer | undefined;
+  readonly cold: ColdLog;
   /** How far the cleaner's passes in this process may have read, including a running one. */
   cleanerReadEnd: Offset = 0;
   /**
@@ -107,7 +97,7 @@ export abstract class Partition implements ReplicaView {
     this.ref = ref;
     this.topicName = topicName;
     this.isInternal = isInternalTopic(topicName);
-    this.remotePointer = host.remotePointerOf(ref);
+    this.cold = host.openColdLog(this);
     this.host = host;
   }
 
@@ -117,28 +107,6 @@ export abstract class Partition implements ReplicaView {
 
   get replica(): Replica {
     return this.role.state;
-  }
-
-  /** Returns the log start that clients see. Storage and replication know only the local start. */
-  logStartOf(log: PartitionLog): Offset {
-    return this.tieredPointer?.logStart ?? log.logStart;
-  }
-
-  /**
-   * Returns an offset that is not above the leader's log start. A follower may delete its local
-   * records before its metadata shows that they are tiered.
-   */
-  lowestLogStartOf(log: PartitionLog): Offset {
-    const pointer = this.remotePointer;
-    if (pointer?.isTiered === true) return pointer.logStart;
-    if (!this.host.hasObjectStore || this.isInternal) return log.logStart;
-    return Math.min(pointer?.logStart ?? 0, log.logStart);
-  }
-
-  /** The committed remote pointer if the partition is tiered, otherwise null. */
-  get tieredPointer(): RemotePointer | null {
-    const pointer = this.remotePointer;
-    return pointer?.isTiered === true ? pointer : null;
   }
 
   /** Every replica has cleaned its log below this offset (docs/adr/0029). */

@@ -7,9 +7,9 @@ import {
   type Timers,
 } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
-import type { RemotePointer } from "@sordini/model";
 import { type PossibleLosses, recordsAtRisk } from "@sordini/replication";
 import { FileError, type PartitionLog } from "@sordini/storage";
+import type { ColdSpan } from "../cold-log.ts";
 import { slowRetryMs } from "../limits.ts";
 
 /** What a replica knows about the leader's log when it is about to discard records. */
@@ -26,8 +26,8 @@ interface PlannedDiscard extends LeaderEvidence {
   readonly log: PartitionLog;
   readonly leader: NodeId;
   readonly losses: PossibleLosses;
-  /** The partition's remote pointer. It is needed only if the whole log is discarded. */
-  readonly pointer?: RemotePointer | undefined;
+  /** It is needed only if the whole log is discarded. */
+  readonly span?: ColdSpan | null;
 }
 
 /**
@@ -83,7 +83,7 @@ export async function prepareDiscard(
 
 /**
  * Between `provenEnd` and `at`, the leader has the offsets, but a salvage may have dropped their
- * records, or the object store may have other ones.
+ * records, or the cold log may have other ones.
  */
 function recordsToQuarantine(planned: PlannedDiscard): ReturnType<typeof recordsAtRisk> {
   const { log, at, provenEnd, losses } = planned;
@@ -91,24 +91,24 @@ function recordsToQuarantine(planned: PlannedDiscard): ReturnType<typeof records
   const unproven = Math.max(provenEnd, log.logStart);
   const mayBeDropped =
     unproven < log.logEnd && Math.max(log.epochs.epochOf(unproven), 0) < losses.salvageEpoch;
-  const tieredStart = Math.max(unprovenTieredStart(planned), log.logStart);
-  const from = Math.min(mayBeDropped ? unproven : Infinity, tieredStart);
+  const coldStart = Math.max(unprovenColdStart(planned), log.logStart);
+  const from = Math.min(mayBeDropped ? unproven : Infinity, coldStart);
   if (from >= Math.min(at, log.logEnd)) return missing;
   return { from, status: missing?.status ?? "unconfirmed" };
 }
 
 /**
- * Returns the offset from which this log may differ from the tiered records, or Infinity if it is
- * known to agree. Offsets below a tiered leader's local start are not deleted, and the store may
+ * Returns the offset from which this log may differ from the cold records, or Infinity if it is
+ * known to agree. Offsets below the leader's local start are not deleted, and the cold log may
  * have other records there.
  */
-export function unprovenTieredStart({
+export function unprovenColdStart({
   log,
-  pointer,
+  span,
   losses,
-}: Pick<PlannedDiscard, "log" | "pointer" | "losses">): Offset {
-  if (pointer?.isTiered !== true || log.epochs.lastEpoch >= losses.recoveryEpoch) return Infinity;
-  const last = Math.min(pointer.end, log.logEnd) - 1;
-  const agrees = last < log.logStart || log.epochs.epochOf(last) === pointer.lastEpoch;
-  return agrees ? Infinity : pointer.logStart;
+}: Pick<PlannedDiscard, "log" | "span" | "losses">): Offset {
+  if (!span || log.epochs.lastEpoch >= losses.recoveryEpoch) return Infinity;
+  const last = Math.min(span.end, log.logEnd) - 1;
+  const agrees = last < log.logStart || log.epochs.epochOf(last) === span.lastEpoch;
+  return agrees ? Infinity : span.logStart;
 }

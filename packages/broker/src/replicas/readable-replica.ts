@@ -1,6 +1,7 @@
 import type { Epoch, EpochEnd, Failure, Offset } from "@sordini/base";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
+import type { ColdLog } from "../cold-log.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 
 /**
@@ -13,6 +14,7 @@ export interface ReadableReplica {
   readonly logStart: Offset;
   /** The first offset on this broker's disk, below which `read` must not be called. */
   readonly localStart: Offset;
+  readonly cold: ColdLog;
   readonly logEnd: Offset;
   /** Records below this offset are committed and may be read. */
   readonly highWatermark: Offset;

@@ -19,7 +19,6 @@ import * as aclOperations from "./acl-operations.ts";
 import { adminOperations, changeQuorum } from "./admin-operations.ts";
 import { Permissions } from "./authorizer.ts";
 import { describeBacklogs } from "./backlog-operations.ts";
-import * as backupOperations from "../../../object-storage/src/backup-operations.ts";
 import { planBalance } from "./balance-operations.ts";
 import { listConnections } from "./connection-operations.ts";
 import type { BrokerCore } from "./core.ts";
@@ -29,7 +28,6 @@ import * as shareGroupOperations from "./share-group-operations.ts";
 import * as healthOperations from "./health-operations.ts";
 import * as metadataOperations from "./metadata-operations.ts";
 import { describeMoves } from "./move-operations.ts";
-import { describeObjectStore } from "../../../object-storage/src/object-store-operations.ts";
 import type { Operation, OperationSet, RequestContext } from "./operation.ts";
 import type { ClientCursor, CursorRequest } from "./partition-operations.ts";
 import * as partitionOperations from "./partition-operations.ts";
@@ -68,12 +66,15 @@ const coreOperations = {
 
 // The listeners need the types of these rows. A broker serves them only through its features.
 export const queueOperations = { ...shareGroupOperations, ...schedulerOperations, shareFetch };
-export const objectStorageOperations = { ...backupOperations, describeObjectStore };
 
-/** The operation table: everything that a client can request from a broker (docs/adr/0034). */
-export const operations = { ...coreOperations, ...queueOperations, ...objectStorageOperations };
+/** The operation table: what a client can request from every broker (docs/adr/0034). */
+export const operations = { ...coreOperations, ...queueOperations };
 
-export type OperationName = keyof typeof operations;
+/** A feature in another package adds the types of its rows here, with `declare module`. */
+export interface OperationTable extends BuiltInOperations {}
+type BuiltInOperations = typeof operations;
+
+export type OperationName = keyof OperationTable;
 
 /**
  * The broker as its listeners see it. It has one method for each row of the table, so a listener
@@ -82,7 +83,7 @@ export type OperationName = keyof typeof operations;
 export type BrokerApi = Omit<Methods, "fetch"> & FetchMethod & ListenerSupport;
 
 type Methods = {
-  readonly [Name in OperationName]: (typeof operations)[Name] extends Operation<
+  readonly [Name in OperationName]: OperationTable[Name] extends Operation<
     infer Request,
     infer Response,
     never

@@ -28,6 +28,7 @@ import {
   createMetadataSupport,
   type ListenerSupport,
   type OperationName,
+  type OperationTable,
   operations,
 } from "./broker-api.ts";
 import type { NodeCore } from "./core.ts";
@@ -36,9 +37,7 @@ import { RequestPipeline } from "./pipeline.ts";
 
 /** The names of the rows that use no component that only a broker has. */
 type NodeOperationName = {
-  [Name in OperationName]: NodeCore extends Parameters<
-    (typeof operations)[Name]["handle"]
-  >[1]["core"]
+  [Name in OperationName]: NodeCore extends Parameters<OperationTable[Name]["handle"]>[1]["core"]
     ? Name
     : never;
 }[OperationName];

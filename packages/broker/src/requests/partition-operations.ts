@@ -19,7 +19,6 @@ import type {
 import { entriesPerStepMax } from "../limits.ts";
 import { scheduleProduce } from "../produce/produce-slices.ts";
 import { withRequestMemory } from "../produce/request-memory.ts";
-import { findEpochEnd } from "../fetch/tiered-lookups.ts";
 import { findActiveProducers } from "../replicas/active-producers.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
@@ -159,11 +158,11 @@ export const findEpochEnds = operation<
   authorize: eachItem(onTopicOf("describe")),
   cost: (partitions) => partitions.length,
   async handle(partitions, { core, pause, releaseSlot }) {
-    // The results are wrapped, so that the partitions wait for the object store concurrently.
+    // The results are wrapped, so that the partitions wait for their lookups concurrently.
     const started = await mapInSlices(partitions, pause, (requested) => {
       const leader = findLeaderReplica(core, requested);
       if (isFailure<LeaderReplica>(leader)) return { result: leader };
-      return { result: findEpochEnd(leader, requested.epoch) };
+      return { result: leader.cold.findEpochEnd(leader, requested.epoch) };
     });
     releaseSlot();
     const results: (EpochEnd | PartitionFailure)[] = [];

@@ -12,7 +12,7 @@ import type { RecordInspector } from "@sordini/storage";
 import type { FetchedPartition, Isolation } from "../api.ts";
 import type { FetchReader } from "../fetch/fetch-reader.ts";
 import { shareReadBytesMin } from "../limits.ts";
-import { downloading } from "../../../object-storage/src/tiering/remote-reader.ts";
+import { downloading } from "../cold-log.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 /** A span of a log. Offsets that none of its batches covers have nothing to deliver. */
@@ -66,8 +66,8 @@ export class ChunkReader {
     const limit = { bytesMax, isolation, isStrict: false };
     let read = await reader.read(this.#leader, position, limit);
     if (read === downloading) {
-      await this.#leader.remoteReader?.downloaded(this.#leader, offset);
-      // The leadership may have ended during the download.
+      await this.#leader.cold.prefetch(this.#leader, { offset, timeoutMs: Infinity });
+      // The leadership may have ended meanwhile.
       const isLeader = reader.find(position, { rack: "", listener: "" }) === this.#leader;
       if (isLeader) read = await reader.read(this.#leader, position, limit);
     }

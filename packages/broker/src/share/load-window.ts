@@ -13,7 +13,6 @@ import { boundsOf, readableEnd } from "../fetch/fetch-reader.ts";
 import { highWatermarkNotKnown } from "../fetch/list-offsets.ts";
 import { internalTimeoutMs } from "../limits.ts";
 import type { LoadedShareState, ShareStateStore } from "../queue-ports.ts";
-import { findEpochEnd, findOffsetByTime } from "../fetch/tiered-lookups.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 export interface LoadOptions {
@@ -68,10 +67,14 @@ async function initialOffsetOf(
   const end = readableEnd(boundsOf(leader), isolation);
   if (offsetReset === "latest") return end;
   try {
-    const found = await findOffsetByTime(leader, Math.max(0, clock.wallMs() - offsetReset), {
-      end,
-      timeoutMs: internalTimeoutMs,
-    });
+    const found = await leader.cold.findOffsetByTime(
+      leader,
+      Math.max(0, clock.wallMs() - offsetReset),
+      {
+        end,
+        timeoutMs: internalTimeoutMs,
+      },
+    );
     if (found === null) return end;
     return "error" in found ? found : found.offset;
   } catch (error) {
@@ -87,7 +90,7 @@ async function validEndOf(
   leader: LeaderReplica,
   { lastEpoch }: ShareProgress,
 ): Promise<Offset | Failure> {
-  const found = await findEpochEnd(leader, lastEpoch);
+  const found = await leader.cold.findEpochEnd(leader, lastEpoch);
   if ("error" in found) return found;
   const { end } = found;
   return end < 0 ? leader.logEnd : Math.min(end, leader.logEnd);

@@ -35,7 +35,7 @@ import {
   sweepIntervalMs,
 } from "../limits.ts";
 import type { LoadedShareState, PartitionLeaders, ShareStateStore } from "../queue-ports.ts";
-import { downloading } from "../../../object-storage/src/tiering/remote-reader.ts";
+import { downloading } from "../cold-log.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { ReplicaObserver } from "../replicas/readable-replica.ts";
 import { acquireChunk, type FetchDemand } from "./acquire-chunk.ts";
@@ -129,14 +129,14 @@ export class SharePartition implements ReplicaObserver {
   }
 
   /**
-   * Returns the offsets of `acquirable` if they can be read now. If they must first be downloaded
-   * from the object store, it starts the download and returns null.
+   * Returns the offsets of `acquirable` if they can be read now. If they have left the disk, it
+   * starts to load them and returns null.
    */
   findReadable(): OffsetSpan | null {
     const { leader } = this.#options;
     const span = this.acquirable;
     if (span === null || span.from >= leader.localStart || span.from < leader.logStart) return span;
-    return leader.remoteReader?.blockAt(leader, span.from) === downloading ? null : span;
+    return leader.cold.read(leader, span.from) === downloading ? null : span;
   }
 
   /** See `StateWriter.confirmSince`. */

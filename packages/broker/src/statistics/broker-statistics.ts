@@ -7,29 +7,23 @@ import {
   type Timers,
 } from "@sordini/base";
 import { type Image, partitionOf, type PartitionRef, type PartitionState } from "@sordini/metadata";
-import type { ObjectStoreStatus } from "@sordini/model";
 import { effectiveMinIsr, type Replica } from "@sordini/replication";
 import type { Call } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { Backlog, BacklogReader } from "../fetch/backlogs.ts";
 import type { Groups } from "../groups/groups.ts";
 import type { ScrubCounts } from "../meter.ts";
-import type { RemoteStatus } from "../../../object-storage/src/remote-storage.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { MoveReporter } from "../replicate/move-progress.ts";
 import type { Scheduler, TopicScheduleCounts } from "../scheduler/scheduler.ts";
 import { type GroupReport, reportGroups } from "./group-progress.ts";
-import {
-  type ObjectStoreParts,
-  objectStoreStatusOf,
-} from "../../../object-storage/src/ownership/object-store-status.ts";
 import { serving } from "../peer-calls.ts";
 import { type BacklogQuery, readBacklogs, readGroups } from "./peer-calls.ts";
 import { runInSlices } from "./run-in-slices.ts";
 import type { Budgets } from "../quotas/budgets.ts";
 
-export interface BrokerStatisticsOptions extends ObjectStoreParts {
+export interface BrokerStatisticsOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly view: ClusterView;
@@ -99,13 +93,6 @@ export class BrokerStatistics {
   > {
     const { budgets, schemas } = this.#options;
     return schemas.budget === undefined ? budgets : { ...budgets, schemaBytes: schemas.budget };
-  }
-
-  /** The state of uploads and backups, or null without an object store. */
-  get objectStore(): (RemoteStatus & ObjectStoreStatus) | null {
-    const { remote } = this.#options;
-    const status = remote && objectStoreStatusOf(this.#options);
-    return remote && status ? { ...remote.status(), ...status } : null;
   }
 
   get scrubCounts(): Readonly<ScrubCounts> {

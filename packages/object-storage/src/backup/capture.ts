@@ -1,6 +1,7 @@
 // Group offsets are captured before records, so a restored consumer skips nothing (docs/adr/0111).
 
 import { isFailure, type Offset, quoted, sleep } from "@sordini/base";
+import { internalTimeoutMs, offsetsTopic } from "@sordini/broker/feature";
 import {
   isRestoring,
   partitionOf,
@@ -13,8 +14,6 @@ import {
 } from "@sordini/metadata";
 import { schemasTopic } from "@sordini/model/schemas";
 import type { Backup, BackupGroup, BackupPartition, BackupTopic } from "../format/index.ts";
-import { offsetsTopic } from "../../../broker/src/groups/offsets-topic.ts";
-import { internalTimeoutMs } from "../../../broker/src/limits.ts";
 import { isUploadedTopic } from "../remote-storage.ts";
 import { cutStartOf, isAppTopic, type LogHistory, type Uploaded } from "./app-topics.ts";
 import { type BackupContext, BackupError } from "./context.ts";

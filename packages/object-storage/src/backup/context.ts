@@ -1,10 +1,7 @@
 import type { NodeId } from "@sordini/base";
-import type { ClusterClock } from "../../../broker/src/controller/cluster-clock.ts";
-import type { Groups } from "../../../broker/src/groups/groups.ts";
+import type { CallPeer, ClusterClock, Groups, PartitionTable } from "@sordini/broker/feature";
 import type { RemoteContext } from "../context.ts";
 import type { RemoteStorage } from "../remote-storage.ts";
-import type { PartitionTable } from "../../../broker/src/replicas/partition-table.ts";
-import type { CallPeer } from "../../../broker/src/peer-calls.ts";
 
 export interface BackupContext extends RemoteContext {
   readonly nodeId: NodeId;

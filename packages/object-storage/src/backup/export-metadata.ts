@@ -1,3 +1,4 @@
+import type { ClusterView } from "@sordini/broker/feature";
 import {
   allEntries,
   configsOf,
@@ -9,7 +10,6 @@ import {
   userNamesOf,
 } from "@sordini/metadata";
 import type { Backup, BackupTopic } from "../format/index.ts";
-import type { ClusterView } from "../../../broker/src/controller/cluster-view.ts";
 
 /** Another cluster's defaults for these settings could delete or refuse the topic's records. */
 const inheritedKeys = [

@@ -1,6 +1,18 @@
 // The calls with which the broker that creates a backup reaches coordinators and leaders.
 
 import { type Failure, failure, isFailure, type Millis, type NodeId, quoted } from "@sordini/base";
+import {
+  findLeaderReplica,
+  highWatermarkNotKnown,
+  internalTimeoutMs,
+  type LeaderReplica,
+  type OffsetsCut,
+  partitionFields,
+  type PeerCallRow,
+  peerMethod,
+  type PeerMethod,
+  serving,
+} from "@sordini/broker/feature";
 import type { CoordinatorState } from "@sordini/coordinators";
 import { partitionsOf, remotePointerOf, topicByName } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
@@ -13,19 +25,7 @@ import {
   quantity,
 } from "../format/index.ts";
 import * as v from "valibot";
-import { highWatermarkNotKnown } from "../../../broker/src/fetch/list-offsets.ts";
-import type { OffsetsCut } from "../../../broker/src/groups/offset-transactions.ts";
-import { internalTimeoutMs } from "../../../broker/src/limits.ts";
 import { isUploadedTopic } from "../remote-storage.ts";
-import { findLeaderReplica } from "../../../broker/src/replicas/find-leader.ts";
-import type { LeaderReplica } from "../../../broker/src/replicas/leader-replica.ts";
-import {
-  partitionFields,
-  type PeerCallRow,
-  peerMethod,
-  type PeerMethod,
-  serving,
-} from "../../../broker/src/peer-calls.ts";
 import { appTopicsOf } from "./app-topics.ts";
 import type { BackupContext } from "./context.ts";
 import { exportGroups } from "./export-groups.ts";

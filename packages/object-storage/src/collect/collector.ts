@@ -1,4 +1,5 @@
 import type { Millis, TopicId } from "@sordini/base";
+import { internalTimeoutMs } from "@sordini/broker/feature";
 import { type Image, partitionOf, type PartitionRef, remotePointerOf } from "@sordini/metadata";
 import {
   callOptionsFor,
@@ -14,9 +15,8 @@ import {
   walkExtents,
 } from "../format/index.ts";
 import { yieldToEventLoop } from "@sordini/storage";
-import { internalTimeoutMs } from "../../../broker/src/limits.ts";
 import { asStoreError, type RemoteContext } from "../context.ts";
-import { mayBeOutdated } from "../tiering/outdated-pointers.ts";
+import { mayBeOutdated } from "../upload/outdated-pointers.ts";
 import type { DeletionLease } from "../ownership/deletion-lease.ts";
 
 /** The files of one partition that may be garbage, and the manifests that may reach them. */

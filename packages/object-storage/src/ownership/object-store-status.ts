@@ -1,7 +1,7 @@
 import type { Clock } from "@sordini/base";
+import type { ClusterView } from "@sordini/broker/feature";
 import { hasTieredPartitions } from "@sordini/metadata";
 import type { BackupProgress, BackupStatus, ObjectStoreStatus } from "@sordini/model";
-import type { ClusterView } from "../../../broker/src/controller/cluster-view.ts";
 import type { RemoteStorage } from "../remote-storage.ts";
 
 export interface ObjectStoreParts {

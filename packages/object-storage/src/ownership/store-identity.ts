@@ -1,7 +1,7 @@
 import { isFailure, type Millis, randomUuid, type Uuid } from "@sordini/base";
+import { internalTimeoutMs } from "@sordini/broker/feature";
 import { brokersOf, hasTieredPartitions } from "@sordini/metadata";
 import { callOptionsFor, listAll, markersPrefix, putDocument } from "../format/index.ts";
-import { internalTimeoutMs } from "../../../broker/src/limits.ts";
 import { asStoreError, type RemoteContext } from "../context.ts";
 
 /**

@@ -1,11 +1,14 @@
 import { type Failure, failure, hexDecode, isFailure, isHex, quoted } from "@sordini/base";
+import {
+  type Call,
+  type ClusterView,
+  type GroupsApi,
+  type LoadedShareState,
+  notBeingRestored,
+  type ShareStateStore,
+} from "@sordini/broker/feature";
 import { isRestoring } from "@sordini/metadata";
 import type { GroupBackup, ShareBackup } from "@sordini/model";
-import type { Call } from "../../../broker/src/admission/caller.ts";
-import type { ClusterView } from "../../../broker/src/controller/cluster-view.ts";
-import type { GroupsApi } from "../../../broker/src/groups/api.ts";
-import type { LoadedShareState, ShareStateStore } from "../../../broker/src/queue-ports.ts";
-import { notBeingRestored } from "../../../broker/src/replicas/restoring.ts";
 
 interface Ports {
   readonly view: ClusterView;

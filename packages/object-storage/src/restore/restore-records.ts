@@ -6,6 +6,18 @@ import {
   type Offset,
   recordBatchBytesMax,
 } from "@sordini/base";
+import {
+  type Call,
+  callerIdOf,
+  findLeaderReplica,
+  type LeaderReplica,
+  notBeingRestored,
+  type PartitionWithEpoch,
+  type Pause,
+  type RecordDeleter,
+  type ReplicaLookup,
+  validatePushedBatches,
+} from "@sordini/broker/feature";
 import { configsOf } from "@sordini/metadata";
 import { type RestoredRecords, restoredOffsetsMax } from "@sordini/model";
 import {
@@ -20,18 +32,7 @@ import {
   type RecordsQuery,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
-import { type Call, callerIdOf } from "../../../broker/src/admission/caller.ts";
-import type { Pause } from "../../../broker/src/admission/large-requests.ts";
 import type { RemoteStorage } from "../remote-storage.ts";
-import type { RecordDeleter } from "../../../broker/src/replicas/delete-records.ts";
-import {
-  findLeaderReplica,
-  type PartitionWithEpoch,
-  type ReplicaLookup,
-} from "../../../broker/src/replicas/find-leader.ts";
-import type { LeaderReplica } from "../../../broker/src/replicas/leader-replica.ts";
-import { validatePushedBatches } from "../../../broker/src/replicas/pushed-batches.ts";
-import { notBeingRestored } from "../../../broker/src/replicas/restoring.ts";
 
 export interface RestorePorts extends ReplicaLookup {
   readonly crc32c: Crc32c;

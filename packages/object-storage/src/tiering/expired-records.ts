@@ -1,7 +1,5 @@
 import type { Millis, Offset } from "@sordini/base";
-import type { EventSink, RemotePointer } from "@sordini/model";
-import type { OffsetSpan } from "@sordini/replication";
-import type { Partition } from "../../../broker/src/replicas/partition.ts";
+import type { RemotePointer } from "@sordini/model";
 import type { CachedObjects } from "./cached-objects.ts";
 
 export interface RemoteRetention {
@@ -30,17 +28,4 @@ export async function* expiredEnds(
     } else if (level === 0) return;
     else stack.push(...(await objects.readPage(extent)).toReversed());
   }
-}
-
-/** Records the event for a log start that retention has raised. */
-export function recordRetention(events: EventSink, partition: Partition, span: OffsetSpan): void {
-  const { retentionMs, retentionBytes } = partition.config;
-  events.record({
-    type: "log.trimmed",
-    topic: partition.topicName,
-    partition: partition.ref.partition,
-    message:
-      `Retention deleted offsets ${span.from} to ${span.to - 1} of ${partition.name} ` +
-      `(retention.ms=${retentionMs}, retention.bytes=${retentionBytes})`,
-  });
 }

@@ -1,8 +1,8 @@
 import type { Offset } from "@sordini/base";
+import { abortedTransactionOf, groupByProducer } from "@sordini/broker/feature";
 import type { AbortedTransaction } from "@sordini/model";
 import { type BatchHeader, baseOffsetAt, batchSizeAt, nextOffsetAt } from "@sordini/records";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
-import { abortedTransactionOf, groupByProducer } from "../../../broker/src/aborted-transactions.ts";
 
 /** The position of a block in the cache and in its partition. */
 export interface BlockSpan {

@@ -13,6 +13,12 @@ import {
   type Uuid,
   within,
 } from "@sordini/base";
+import {
+  type ColdLeader,
+  downloading,
+  limitLogIntervalMs,
+  TimeLookupQueue,
+} from "@sordini/broker/feature";
 import type { PartitionRef } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
 import {
@@ -22,11 +28,10 @@ import {
   type ReadPorts,
 } from "../format/index.ts";
 import type { RecordInspector } from "@sordini/storage";
-import { TimeLookupQueue } from "../../../broker/src/admission/time-lookup-queue.ts";
-import { limitLogIntervalMs } from "../../../broker/src/limits.ts";
 import { DownloadCache } from "./download-cache.ts";
 import type { RemoteBlock } from "./remote-block.ts";
 import { CachedObjects } from "./cached-objects.ts";
+import { tieredPointerOf } from "../pointers.ts";
 
 export interface RemoteReaderOptions extends ReadPorts {
   readonly clusterId: Uuid;
@@ -38,18 +43,6 @@ export interface RemoteReaderOptions extends ReadPorts {
   /** Returns a manifest that the uploader has in memory. */
   readonly knownManifest: (ref: PartitionRef, file: string) => Manifest | undefined;
 }
-
-/** The part of a leader replica that remote reads use. */
-export interface TieredLeader {
-  readonly ref: PartitionRef;
-  readonly name: string;
-  readonly localStart: Offset;
-  readonly tieredPointer: RemotePointer | null;
-  wakeReaders(): void;
-}
-
-/** The batches are being downloaded. The replica's observers get `onCommitted` afterwards. */
-export const downloading = "downloading";
 
 /** The result of a download. An offset means that the store has no batch from here up to it. */
 type Found = RemoteBlock | Failure | Offset;
@@ -81,7 +74,7 @@ export class RemoteReader {
   readonly #options: RemoteReaderOptions;
   readonly #cache: DownloadCache;
   readonly #warnings: RateLimitedLogger;
-  readonly #leaders = new WeakMap<TieredLeader, LeaderReads>();
+  readonly #leaders = new WeakMap<ColdLeader, LeaderReads>();
   #nextId = 0;
   #tasks = 0;
 
@@ -96,7 +89,7 @@ export class RemoteReader {
   }
 
   /** Returns the block for a fetch below the local start, or starts to download it. */
-  blockAt(leader: TieredLeader, offset: Offset): Found | typeof downloading {
+  blockAt(leader: ColdLeader, offset: Offset): Found | typeof downloading {
     const { log, loads } = this.#readsOf(leader);
     const block = log.cachedBlockAt(offset);
     if (block !== undefined) return block;
@@ -107,22 +100,18 @@ export class RemoteReader {
     return downloading;
   }
 
-  /** Resolves when the download that `blockAt` has started has ended. */
-  async downloaded(leader: TieredLeader, offset: Offset): Promise<void> {
-    await this.#readsOf(leader).loads.get(offset);
-  }
-
   /** Resolves once `blockAt` has a block or an error for this offset, or after the timeout. */
   async prefetch(
-    leader: TieredLeader,
+    leader: ColdLeader,
     { offset, timeoutMs }: { readonly offset: Offset; readonly timeoutMs: Millis },
   ): Promise<void> {
     if (this.blockAt(leader, offset) !== downloading) return;
-    await within(this.#options, this.downloaded(leader, offset), timeoutMs);
+    const load = Promise.resolve(this.#readsOf(leader).loads.get(offset));
+    await (timeoutMs === Infinity ? load : within(this.#options, load, timeoutMs));
   }
 
   /** Called after a fetch has read a block up to `nextOffset`. */
-  onRead(leader: TieredLeader, block: RemoteBlock, nextOffset: Offset): void {
+  onRead(leader: ColdLeader, block: RemoteBlock, nextOffset: Offset): void {
     this.#cache.touch(block.key);
     if (nextOffset >= block.logEnd) this.#cache.release(block.key);
     if (block.readAhead > 0) this.#readAhead(leader, block);
@@ -133,7 +122,7 @@ export class RemoteReader {
    * Returns a history in which `epoch` has ended, or starts to download one. The partition's
    * pointer must have a later epoch.
    */
-  epochsBeyond(leader: TieredLeader, epoch: Epoch): EpochHistory | Failure | typeof downloading {
+  epochsBeyond(leader: ColdLeader, epoch: Epoch): EpochHistory | Failure | typeof downloading {
     const { epochs, epochsLoad } = this.#readsOf(leader);
     if (epochs !== undefined && epochs.lastEpoch > epoch) return epochs.history;
     if (epochsLoad !== undefined) return epochsLoad;
@@ -146,11 +135,11 @@ export class RemoteReader {
    * store error or the timeout. Its downloads then continue, so that a retry gets further.
    */
   async run<T>(
-    leader: TieredLeader,
+    leader: ColdLeader,
     task: (log: CachedObjects, pointer: RemotePointer) => Promise<T>,
     timeoutMs: Millis = Infinity,
   ): Promise<T | Failure> {
-    const pointer = leader.tieredPointer;
+    const pointer = tieredPointerOf(leader);
     if (pointer === null) return unavailable(leader, "The partition is no longer tiered");
     if (this.#tasks >= tasksMax) return tooManyReads;
     this.#tasks += 1;
@@ -165,7 +154,7 @@ export class RemoteReader {
     return Promise.race([result, late.promise]).finally(() => timer.cancel());
   }
 
-  async #loadEpochs(leader: TieredLeader): Promise<void> {
+  async #loadEpochs(leader: ColdLeader): Promise<void> {
     const reads = this.#readsOf(leader);
     reads.epochsLoad = downloading;
     const error = await this.run(leader, async (log, pointer) => {
@@ -178,7 +167,7 @@ export class RemoteReader {
     leader.wakeReaders();
   }
 
-  async #load(leader: TieredLeader, offset: Offset): Promise<void> {
+  async #load(leader: ColdLeader, offset: Offset): Promise<void> {
     const reads = this.#readsOf(leader);
     const found = await this.run(leader, async (log, pointer) => {
       const { value: location } = await log.locate(pointer, { from: offset }).next();
@@ -202,7 +191,7 @@ export class RemoteReader {
   }
 
   /** Prefetches the blocks after this one: one at first, and more if the consumer reads on. */
-  #readAhead(leader: TieredLeader, { logEnd: from, readAhead }: RemoteBlock): void {
+  #readAhead(leader: ColdLeader, { logEnd: from, readAhead }: RemoteBlock): void {
     if (from >= leader.localStart) return;
     void this.run(leader, async (log, pointer) => {
       let remaining = readAhead;
@@ -219,7 +208,7 @@ export class RemoteReader {
     });
   }
 
-  #report(leader: TieredLeader, error: unknown): Failure {
+  #report(leader: ColdLeader, error: unknown): Failure {
     if (!(error instanceof ObjectStoreError)) throw error;
     this.#warnings.report(error.kind, {
       logMessage: "Failed to read from the object store",
@@ -228,7 +217,7 @@ export class RemoteReader {
     return unavailable(leader, error.message);
   }
 
-  #readsOf(leader: TieredLeader): LeaderReads {
+  #readsOf(leader: ColdLeader): LeaderReads {
     let reads = this.#leaders.get(leader);
     if (reads === undefined) {
       const { store, crc32c, clusterId, limits } = this.#options;
@@ -251,11 +240,11 @@ export class RemoteReader {
 }
 
 /** Returns the error of a broker that leads a tiered partition without having a store. */
-export function noStoreError(leader: TieredLeader): Failure {
+export function noStoreError(leader: { readonly name: string }): Failure {
   return unavailable(leader, "Set sordini.object.store.url on this broker");
 }
 
-function unavailable({ name }: TieredLeader, reason: string): Failure {
+function unavailable({ name }: { readonly name: string }, reason: string): Failure {
   return failure("OFFSET_NOT_AVAILABLE", `Cannot access the remote records of ${name}. ${reason}`);
 }
 

@@ -1,17 +1,18 @@
 import { type Epoch, joinBytes, sleep } from "@sordini/base";
+import type { Partition } from "@sordini/broker/feature";
 import { partitionOf, pointerRevisionOf, remotePointerOf } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
 import { ObjectStoreError, partitionPrefixOf, type PartitionTarget } from "../format/index.ts";
 import { encodeProducers } from "@sordini/replication";
 import type { LogSnapshot } from "@sordini/storage";
-import { mayBeOutdated } from "./outdated-pointers.ts";
-import type { Partition } from "../../../broker/src/replicas/partition.ts";
+import { mayBeOutdated } from "../upload/outdated-pointers.ts";
 import { asStoreError, type RemoteContext } from "../context.ts";
-import { hasDiverged } from "./diverged-logs.ts";
+import { hasDiverged } from "../upload/diverged-logs.ts";
 import type { PointerCommitter } from "../upload/pointer-committer.ts";
 import { rebuildManifest } from "../upload/recovered-pointers.ts";
 import type { StoreIdentity } from "../ownership/store-identity.ts";
 import { downloadProducers } from "../upload/uploaded-producers.ts";
+import { pointerOf, tieredPointerOf } from "../pointers.ts";
 
 interface DownloadedProducers {
   /** The copy at whose end the snapshot was taken. */
@@ -65,7 +66,7 @@ export class TieredStateRebuilder {
   takeProducers(partition: Partition): LogSnapshot | null {
     const downloaded = this.#producers.get(partition);
     this.#producers.delete(partition);
-    return downloaded?.pointer === partition.tieredPointer ? downloaded.snapshot : null;
+    return downloaded?.pointer === tieredPointerOf(partition) ? downloaded.snapshot : null;
   }
 
   #isWaiting(partition: Partition): boolean {
@@ -74,7 +75,8 @@ export class TieredStateRebuilder {
 
   #needsProducers(partition: Partition): boolean {
     const { image, nodeId } = this.#context.view;
-    const { ref, log, tieredPointer: pointer } = partition;
+    const { ref, log } = partition;
+    const pointer = tieredPointerOf(partition);
     if (pointer === null || pointer.end <= pointer.logStart) return false;
     if (log?.online !== true || partitionOf(image, ref)?.leader !== nodeId) return false;
     return hasDiverged(log, pointer) && this.#producers.get(partition)?.pointer !== pointer;
@@ -83,12 +85,12 @@ export class TieredStateRebuilder {
   /** Returns the leader epoch that needs a rebuilt pointer, or null if the pointer is current. */
   #waitingEpochOf(partition: Partition): Epoch | null {
     const { image, nodeId } = this.#context.view;
-    const { ref, log, isInternal, remotePointer: pointer } = partition;
+    const { ref, log, isInternal } = partition;
     const state = partitionOf(image, ref);
     if (state?.leader !== nodeId) return null;
     const canBeTiered = !isInternal && log?.config.compaction === null;
     if (!canBeTiered || this.#manifestsLostIn.get(partition) === state.leaderEpoch) return null;
-    return mayBeOutdated(image, ref, pointer) ? state.leaderEpoch : null;
+    return mayBeOutdated(image, ref, pointerOf(partition)) ? state.leaderEpoch : null;
   }
 
   #startQueued(): void {
@@ -123,7 +125,7 @@ export class TieredStateRebuilder {
 
   async #downloadProducers(partition: Partition): Promise<void> {
     const { view, clock, timers, log } = this.#context;
-    const pointer = partition.tieredPointer as RemotePointer;
+    const pointer = tieredPointerOf(partition) as RemotePointer;
     const options = { clock, log, expirationMs: view.setting("producer.id.expiration.ms") };
     const state = await downloadProducers(
       { ...this.#targetOf(partition), timers },

@@ -1,21 +1,23 @@
 import type { Failure, Offset, Timer } from "@sordini/base";
+import {
+  type ClusterClock,
+  isEndStalled,
+  type LeaderReplica,
+  leaderReplicaOf,
+  type MetadataChange,
+  type Partition,
+  type PartitionTable,
+  type PausedWork,
+  recordRetention,
+} from "@sordini/broker/feature";
 import { partitionOf } from "@sordini/metadata";
 import type { EventSink, RemotePointer } from "@sordini/model";
 import type { PartitionLog, RecordInspector } from "@sordini/storage";
-import type { ClusterClock } from "../../../broker/src/controller/cluster-clock.ts";
-import type { MetadataChange } from "../../../broker/src/controller/metadata-feed.ts";
-import { isEndStalled } from "../../../broker/src/replicas/deletable-end.ts";
-import {
-  type LeaderReplica,
-  leaderReplicaOf,
-} from "../../../broker/src/replicas/leader-replica.ts";
-import type { Partition, TieringHost } from "../../../broker/src/replicas/partition.ts";
-import type { PartitionTable } from "../../../broker/src/replicas/partition-table.ts";
-import type { PausedWork } from "../../../broker/src/replicas/paused-work.ts";
-import { expiredEnds, recordRetention } from "./expired-records.ts";
+import { expiredEnds } from "./expired-records.ts";
 import type { RemoteLog } from "../upload/remote-log.ts";
 import { RemoteReader } from "./remote-reader.ts";
 import type { RemoteStorage } from "../remote-storage.ts";
+import { pointerOf, tieredPointerOf } from "../pointers.ts";
 
 export interface TieringOptions {
   readonly remote: RemoteStorage;
@@ -33,7 +35,7 @@ const jobsMax = 16;
  * records of tiered partitions (docs/adr/0110). A partition runs one job at a time. Total retention
  * reads the store, so it has its own queue, and no job waits for it.
  */
-export class Tiering implements TieringHost {
+export class Tiering {
   readonly reader: RemoteReader;
   readonly #options: TieringOptions;
   /** The partitions that need a job, and whether it applies retention. */
@@ -64,8 +66,7 @@ export class Tiering implements TieringHost {
     const { partitions } = this.#options;
     for (const ref of delta.pointers ?? []) {
       const partition = partitions.get(ref);
-      if (partition?.remotePointer?.isTiered === true)
-        leaderReplicaOf(partition)?.onLogStartRaised();
+      if (partition?.cold.span) leaderReplicaOf(partition)?.onLogStartRaised();
       this.#check(partition);
     }
     for (const { resource } of delta.configs) {
@@ -82,7 +83,7 @@ export class Tiering implements TieringHost {
 
   /** Whether the partition's log start is in its pointer, or may be about to move there. */
   controls(partition: Partition): boolean {
-    return partition.tieredPointer !== null || this.#running.has(partition);
+    return tieredPointerOf(partition) !== null || this.#running.has(partition);
   }
 
   /** Applies both kinds of retention in the background, since they may wait for the store. */
@@ -123,15 +124,15 @@ export class Tiering implements TieringHost {
    */
   #shouldBeTiered(partition: Partition): boolean {
     if (this.#isEnabled(partition)) return true;
-    const { tieredPointer, ref, topicName } = partition;
-    if (tieredPointer === null) return false;
+    const { ref, topicName } = partition;
+    if (tieredPointerOf(partition) === null) return false;
     const { view } = this.#options.remote.context;
     if (partitionOf(view.image, ref)?.quorumRecoveryEpoch === undefined) return false;
     return !view.topicSetting(topicName, "remote.log.delete.on.disable");
   }
 
   #needsJob(partition: Partition): boolean {
-    const { remotePointer: pointer } = partition;
+    const pointer = pointerOf(partition);
     const leader = leaderReplicaOf(partition);
     if (pointer === undefined || leader === null) return false;
     return (
@@ -143,7 +144,7 @@ export class Tiering implements TieringHost {
     if (partition === undefined) return;
     const { pauses } = this.#options;
     const needsJob = this.#needsJob(partition);
-    const isTiered = partition.tieredPointer !== null;
+    const isTiered = tieredPointerOf(partition) !== null;
     const isSwitching = needsJob && isTiered !== this.#shouldBeTiered(partition);
     const awaited = isTiered ? "waiting for its replicas" : "waiting for a usable copy";
     pauses.note(partition, "tieringChange", isSwitching ? awaited : null);
@@ -228,8 +229,8 @@ export class Tiering implements TieringHost {
 
   async #applyLocalRetention({ partition, leader }: RemoteLog, log: PartitionLog): Promise<void> {
     const { clock, pauses } = this.#options;
-    const { tieredPointer: pointer, config } = partition;
-    const limits = config.localRetention;
+    const pointer = tieredPointerOf(partition);
+    const limits = partition.config.localRetention;
     const obstacle = pointer === null ? null : this.#checkLocalDeletion(partition);
     pauses.note(partition, "localRetention", obstacle);
     if (pointer === null || limits === undefined || log.config.compaction !== null) return;

@@ -1,4 +1,5 @@
 import { type Epoch, EpochHistory, type Offset } from "@sordini/base";
+import { abortedTransactionsIn } from "@sordini/broker/feature";
 import type { RemotePointer } from "@sordini/model";
 import { deleteHorizonOf, iterateBatches } from "@sordini/records";
 import {
@@ -12,9 +13,8 @@ import {
   trimExtents,
 } from "../format/index.ts";
 import { type PartitionLog, type ReadResult, yieldToEventLoop } from "@sordini/storage";
-import { abortedTransactionsIn } from "../../../broker/src/fetch/aborted-reads.ts";
 import type { RemoteContext } from "../context.ts";
-import { uploadStartOf } from "../tiering/diverged-logs.ts";
+import { uploadStartOf } from "./diverged-logs.ts";
 import type { RemoteLog } from "./remote-log.ts";
 
 interface DraftOptions {

@@ -4,7 +4,7 @@ import { type Manifest, ObjectStoreError } from "../format/index.ts";
 import type { PartitionLog } from "@sordini/storage";
 import { asStoreError, type RemoteContext } from "../context.ts";
 import { CopyDraft, type StoredManifest } from "./copy-draft.ts";
-import { hasDiverged, uploadStartOf } from "../tiering/diverged-logs.ts";
+import { hasDiverged, uploadStartOf } from "./diverged-logs.ts";
 import { rebuildManifest } from "./recovered-pointers.ts";
 import type { RemoteLog } from "./remote-log.ts";
 
@@ -62,7 +62,7 @@ export class PartitionUploader {
   /** Whether a pointer that is rebuilt from the current manifest would be tiered. */
   get hasTieredManifest(): boolean {
     // If records have left the disk, an earlier leader must have written such a manifest.
-    return this.#written?.isTiered ?? this.remote.leader.hasRemoteRecords;
+    return this.#written?.isTiered ?? this.remote.leader.hasColdRecords;
   }
 
   /** The end of the unfinished draft. The cleaner must keep the tombstones from there on (I96). */

@@ -1,11 +1,11 @@
 import { isFailure, sleep, type Uuid } from "@sordini/base";
+import { internalTimeoutMs, slowRetryMs } from "@sordini/broker/feature";
 import {
   partitionOf,
   type PointerChange,
   pointerRevisionOf,
   pointersPerCommitMax,
 } from "@sordini/metadata";
-import { internalTimeoutMs, slowRetryMs } from "../../../broker/src/limits.ts";
 import type { RemoteContext } from "../context.ts";
 
 interface PendingChange {

@@ -1,4 +1,5 @@
 import { type Epoch, type Failure, failure, type Uuid } from "@sordini/base";
+import type { LeaderReplica, Partition } from "@sordini/broker/feature";
 import { partitionOf, pointerRevisionOf, remotePointerOf } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
 import {
@@ -7,11 +8,9 @@ import {
   partitionPrefixOf,
   type PartitionTarget,
 } from "../format/index.ts";
-import type { LeaderReplica } from "../../../broker/src/replicas/leader-replica.ts";
-import type { Partition } from "../../../broker/src/replicas/partition.ts";
 import type { RemoteContext } from "../context.ts";
 import type { PointerCommitter } from "./pointer-committer.ts";
-import { mayBeOutdated } from "../tiering/outdated-pointers.ts";
+import { mayBeOutdated } from "./outdated-pointers.ts";
 
 type Edit = (current: RemotePointer | undefined) => RemotePointer | undefined;
 

@@ -12,7 +12,7 @@ import {
 } from "../format/index.ts";
 import { type ProducerSnapshot, ProducerTable } from "@sordini/replication";
 import { asStoreError } from "../context.ts";
-import { uploadStartOf } from "../tiering/diverged-logs.ts";
+import { uploadStartOf } from "./diverged-logs.ts";
 
 interface DownloadOptions {
   readonly clock: Clock;

@@ -7,6 +7,7 @@ import {
   readGroups,
 } from "@sordini/broker";
 import { emptyImage, type Image } from "@sordini/metadata";
+import { objectStorageOf } from "@sordini/object-storage/feature";
 import { budgetLines } from "./budget-lines.ts";
 import { OffsetExchange } from "./exchange.ts";
 import type { Brokers, Scope } from "./exchange-round.ts";
@@ -28,7 +29,7 @@ import { replicaLines, replicaRowsOf } from "./replica-lines.ts";
 import { type Lines, single } from "./text.ts";
 
 /** The part of a `Broker` that metrics read. */
-export interface MeasuredBroker extends Pick<Broker, "checkHealth" | "callPeer"> {
+export interface MeasuredBroker extends Pick<Broker, "checkHealth" | "callPeer" | "features"> {
   readonly statistics: Omit<BrokerStatistics, "peerCalls">;
   readonly isFenced: boolean;
   readonly offlineDirectories: readonly string[];
@@ -83,7 +84,7 @@ export class BrokerMetrics {
     yield* single("sordini_log_scrubbed_bytes_total", verifiedBytes);
     yield* single("sordini_log_corrupt_ranges_total", corruptRanges);
     yield* single("sordini_log_repaired_ranges_total", repairedRanges);
-    yield* objectStoreLines(statistics.objectStore);
+    yield* objectStoreLines(objectStorageOf(broker)?.statistics() ?? null);
     yield* budgetLines(statistics.budgets);
     const replicas = yield* replicaRowsOf(statistics);
     yield* replicaLines(replicas);

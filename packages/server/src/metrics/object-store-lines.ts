@@ -1,8 +1,8 @@
-import type { BrokerStatistics } from "@sordini/broker";
+import type { StoreStatistics } from "@sordini/object-storage/feature";
 import { type Lines, single } from "./text.ts";
 
 /** Writes the state of this broker's uploads, and of the backups if it runs them. */
-export function* objectStoreLines(status: BrokerStatistics["objectStore"]): Lines {
+export function* objectStoreLines(status: StoreStatistics | null): Lines {
   if (status === null) return;
   yield* single("sordini_object_store_failing", status.error !== null);
   yield* single("sordini_upload_lag_seconds", status.behindMs / 1000);

@@ -86,7 +86,6 @@ export class ScriptedBroker {
       hasControllerSession: true,
       budgets: {},
       bytesLeftToMove: 0,
-      objectStore: null,
       scrubCounts: { verifiedBytes: 0, corruptRanges: 0, repairedRanges: 0 },
       image,
       replicas: () => this.#replicas(),
@@ -100,6 +99,7 @@ export class ScriptedBroker {
       nodeId: 1,
       broker: {
         statistics,
+        features: [],
         isFenced: false,
         offlineDirectories: [],
         checkHealth: async () => this.findings,

@@ -13,7 +13,7 @@ import {
 import { EventLog } from "@sordini/model";
 import {
   Broker,
-  type BrokerOptions,
+  type BrokerSetup,
   logConfigOf,
   type PipelineOptions,
   NodeQuarantine,
@@ -33,6 +33,7 @@ import {
   topicConfig,
   newestMetadataVersion,
 } from "@sordini/metadata";
+import { objectStorage } from "@sordini/object-storage/feature";
 import {
   type LogDirectory,
   type LogDirectoryEvents,
@@ -74,7 +75,7 @@ export interface NodeHost {
   readonly pipeline: PipelineOptions;
   readonly security: NodeSecurity | null;
   readonly retentionCheckMs: Millis;
-  readonly applyEntries: BrokerOptions["applyEntries"];
+  readonly applyEntries: BrokerSetup["applyEntries"];
   readonly log: (node: SimNode) => LogSink;
   /** Called after the node has run, so that it is checked. */
   readonly onRan: (node: SimNode) => void;
@@ -87,7 +88,7 @@ export interface NodeHost {
 /** What the nodes of a run with security have in addition. */
 export interface NodeSecurity {
   readonly initialUsers: readonly InitialCredential[];
-  createBroker(process: SimProcess, options: BrokerOptions): Promise<Broker>;
+  createBroker(process: SimProcess, options: BrokerSetup): Promise<Broker>;
 }
 
 export interface NodeRoles {
@@ -301,7 +302,7 @@ export class SimNode implements NodeView {
     return controller;
   }
 
-  #brokerOptions(process: SimProcess, eventLog: EventLog): Omit<BrokerOptions, "quarantine"> {
+  #brokerOptions(process: SimProcess, eventLog: EventLog): Omit<BrokerSetup, "quarantine"> {
     const { shape, clusterId, network, listeners, log, onMetadata, objectStore } = this.#host;
     const inspector = new SimInspector(process, new Chance(this.#rng("inspector")));
     const ports = { clock: process, timers: process, crc32c, log: log(this), inspector };
@@ -346,10 +347,9 @@ export class SimNode implements NodeView {
       events: eventLog,
       ...this.#host.pipeline,
       matchTopics,
-      ...(objectStore && {
-        objectStore: objectStore.connect(process),
-        remoteLimits: remoteLimitsOf(shape),
-      }),
+      features: [
+        objectStorage({ store: objectStore?.connect(process), limits: remoteLimitsOf(shape) }),
+      ],
       applyEntries: this.#host.applyEntries,
       openSchemaRegistry: simSchemaRegistry(process, new Chance(this.#rng("schema checker"))),
       onSpaceFreed: (reason) => this.#died(process, new DiskSpaceFreedError(reason)),

@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import type { BrokerOptions } from "@sordini/broker";
+import type { RemoteLimits } from "@sordini/object-storage/feature";
 import type { Chance } from "../chance.ts";
 
 /** The part of a shape that concerns the object store. */
@@ -36,9 +36,7 @@ export function drawStoreShape(chance: Chance, hasStreamsApp: boolean): StoreSha
 }
 
 /** Returns limits with which a run has many objects, pages, backups and rounds of the collector. */
-export function remoteLimitsOf(
-  shape: StoreShape & Speeds,
-): NonNullable<BrokerOptions["remoteLimits"]> {
+export function remoteLimitsOf(shape: StoreShape & Speeds): Partial<RemoteLimits> {
   // A backup must finish within half of the grace period.
   const isFast = shape.syncMs.max + shape.ioMs.max + shape.network.latencyMs.max < 10;
   return {

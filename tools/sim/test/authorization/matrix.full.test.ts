@@ -1,4 +1,5 @@
 import { operations } from "@sordini/broker";
+import { objectStorageOperations } from "@sordini/object-storage/feature";
 import { type ConnectionIdentity, plaintextIdentity } from "@sordini/security";
 import { SaslListener } from "@sordini/security/sasl";
 import { apis, sdkSoftwareName } from "@sordini/wire";
@@ -280,7 +281,9 @@ describe("an allowed request has the result that it has for a super user", () =>
   });
 
   test("and these requests have reached every row of the operation table", () => {
-    expect([...reached].sort()).toEqual(Object.keys(operations).sort());
+    expect([...reached].sort()).toEqual(
+      Object.keys({ ...operations, ...objectStorageOperations }).sort(),
+    );
   });
 });
 

@@ -8,6 +8,7 @@ import {
 } from "@sordini/base";
 import { type OperationName, operations } from "@sordini/broker";
 import type { CallName, CallRequest } from "@sordini/model/calls";
+import { objectStorageOperations } from "@sordini/object-storage/feature";
 import { callApi } from "@sordini/wire";
 import * as v from "valibot";
 import { methods } from "../../calls/methods.ts";
@@ -22,7 +23,7 @@ import { handler } from "../handler.ts";
 export const call = handler({
   api: callApi,
   versions: [0, 0],
-  operations: Object.keys(operations) as OperationName[],
+  operations: Object.keys({ ...operations, ...objectStorageOperations }) as OperationName[],
   async handle({ name, json, timeoutMs }, context) {
     const scope = {
       broker: context.broker,

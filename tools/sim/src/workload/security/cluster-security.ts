@@ -1,5 +1,5 @@
 import { assert } from "@sordini/base";
-import { Broker, type BrokerOptions } from "@sordini/broker";
+import { Broker, type BrokerSetup } from "@sordini/broker";
 import { SaslListener } from "@sordini/security/sasl";
 import { SecurityHistory } from "../../checkers/security/security-history.ts";
 import { listenerName, type NodeSecurity } from "../../cluster/sim-node.ts";
@@ -38,7 +38,7 @@ export class ClusterSecurity implements NodeSecurity {
     this.#world = world;
   }
 
-  async createBroker(process: SimProcess, options: BrokerOptions): Promise<Broker> {
+  async createBroker(process: SimProcess, options: BrokerSetup): Promise<Broker> {
     const watch = new BrokerWatch(this.#world, process, this.history);
     const broker = new Broker({ ...options, aclSettings, audit: watch, observer: watch });
     watch.attach(broker);

@@ -4,23 +4,34 @@
 import {
   type Epoch,
   type EpochEnd,
+  type EpochHistory,
   type Failure,
   failure,
   isFailure,
   type Millis,
   type Offset,
 } from "@sordini/base";
+import {
+  type ColdLeader,
+  coldWaitMs,
+  downloading,
+  type FetchedEpoch,
+} from "@sordini/broker/feature";
 import type { RemotePointer } from "@sordini/model";
 import { type FoundRecord, iterateBatches, opaqueBatch } from "@sordini/records";
-import type { Extent } from "@sordini/object-storage";
+import type { Extent } from "../format/index.ts";
 import type { RecordInspector, TimedOffset } from "@sordini/storage";
-import { remoteWaitMs } from "../limits.ts";
-import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { RemoteBlock } from "../../../object-storage/src/tiering/remote-block.ts";
-import type { CachedObjects } from "../../../object-storage/src/tiering/cached-objects.ts";
-import { noStoreError } from "../../../object-storage/src/tiering/remote-reader.ts";
+import { RemoteBlock } from "./remote-block.ts";
+import type { CachedObjects } from "./cached-objects.ts";
+import { noStoreError, type RemoteReader } from "./remote-reader.ts";
 
 type Found = TimedOffset | null | Failure;
+
+interface Tiers {
+  readonly leader: ColdLeader;
+  /** It is undefined on a broker without a store. */
+  readonly reader: RemoteReader | undefined;
+}
 
 interface Search {
   readonly log: CachedObjects;
@@ -29,42 +40,81 @@ interface Search {
   readonly end: Offset;
 }
 
+/** Downloads the block with offset `from`. Returns undefined if the store fails or is slow. */
+export async function downloadBlockAt(
+  { leader, reader }: Tiers,
+  from: Offset,
+): Promise<RemoteBlock | undefined> {
+  const block = await reader?.run(
+    leader,
+    async (log, pointer) => {
+      const { value: location } = await log.locate(pointer, { from }).next();
+      return location && log.download(location);
+    },
+    coldWaitMs,
+  );
+  return block instanceof RemoteBlock ? block : undefined;
+}
+
+/**
+ * For an epoch that has left the disk, the local start is only an upper bound of its end. If epoch
+ * 0 ends at offset 36 and the local log starts at 62, that bound would skip offsets 36 to 61. A
+ * follower has no `tiers`, and gets null if it would need them.
+ */
+export function endOfFetchedEpoch(
+  tiers: Tiers | null,
+  pointer: RemotePointer,
+  { offset, epoch, local, localStart }: FetchedEpoch,
+): EpochEnd | Failure | typeof downloading | null {
+  if (Math.min(offset, localStart) <= pointer.logStart) return local;
+  // A consumer that has caught up with an idle partition must not depend on the store.
+  if (pointer.lastEpoch <= epoch && pointer.end >= localStart) {
+    return { epoch: pointer.lastEpoch, end: local.end };
+  }
+  if (tiers === null) return null;
+  if (pointer.lastEpoch <= epoch) return local;
+  const epochs = tiers.reader?.epochsBeyond(tiers.leader, epoch) ?? noStoreError(tiers.leader);
+  if (epochs === downloading || isFailure<EpochHistory>(epochs)) return epochs;
+  const found = epochs.endOf({ epoch, logEnd: local.end });
+  return found.epoch === -1 ? { epoch, end: pointer.logStart } : found;
+}
+
 /** Returns the end offset of a leader epoch, from the manifest if the epoch is no longer local. */
 export function findEpochEnd(
-  leader: LeaderReplica,
+  { leader, reader }: Tiers,
   epoch: Epoch,
 ): EpochEnd | Failure | Promise<EpochEnd | Failure> {
   const local = leader.endOf(epoch);
-  if (!leader.hasRemoteRecords || local.end < 0 || local.end > leader.localStart) return local;
+  if (leader.logStart >= leader.localStart || local.end < 0 || local.end > leader.localStart)
+    return local;
   // A consumer that has caught up with an idle partition must not depend on the store.
-  if (epoch === leader.tieredPointer?.lastEpoch) return local;
+  if (epoch === leader.cold.span?.lastEpoch) return local;
   const find = async (log: CachedObjects, pointer: RemotePointer): Promise<EpochEnd> => {
     const found = (await log.epochs(pointer)).endOf({ epoch, logEnd: local.end });
     return found.epoch === -1 ? { epoch, end: pointer.logStart } : found;
   };
-  return leader.remoteReader?.run(leader, find, remoteWaitMs) ?? noStoreError(leader);
+  return reader?.run(leader, find, coldWaitMs) ?? noStoreError(leader);
 }
 
 /** Returns the epoch of an offset. It is -1, which clients accept, if the store is unavailable. */
-export async function findEpochOf(leader: LeaderReplica, offset: Offset): Promise<Epoch> {
+export async function findEpochOf({ leader, reader }: Tiers, offset: Offset): Promise<Epoch> {
   if (offset >= leader.localStart) return leader.epochOf(offset);
   const find = async (log: CachedObjects, pointer: RemotePointer) =>
     (await log.epochs(pointer)).epochOf(offset);
-  const found = await leader.remoteReader?.run(leader, find, remoteWaitMs);
+  const found = await reader?.run(leader, find, coldWaitMs);
   return typeof found === "number" ? found : -1;
 }
 
 /** Like `LeaderReplica.offsetByTime`, for both tiers. Rejects on an error of the local disk. */
 export async function findOffsetByTime(
-  leader: LeaderReplica,
+  { leader, reader }: Tiers,
   timestampMs: Millis | "largest",
   { end, timeoutMs }: { readonly end: Offset; readonly timeoutMs: Millis },
 ): Promise<Found> {
   // The disk is searched first, so the store has whatever local retention deletes meanwhile.
   const local = await leader.offsetByTime(timestampMs, { end });
-  if (leader.tieredPointer === null || (local !== null && "error" in local)) return local;
-  if (!leader.hasRemoteRecords) return checkRetained(leader, local);
-  const reader = leader.remoteReader;
+  if (leader.cold.span === null || (local !== null && "error" in local)) return local;
+  if (leader.logStart >= leader.localStart) return checkRetained(leader, local);
   if (reader === undefined) return noStoreError(leader);
   const find = async (log: CachedObjects, pointer: RemotePointer): Promise<Found> => {
     const { inspector } = reader;
@@ -78,7 +128,7 @@ export async function findOffsetByTime(
   return checkRetained(leader, (await reader.run(leader, find, timeoutMs)) ?? local);
 }
 
-function checkRetained({ logStart, name }: LeaderReplica, found: Found): Found {
+function checkRetained({ logStart, name }: ColdLeader, found: Found): Found {
   if (found === null || "error" in found || found.offset >= logStart) return found;
   return failure("OFFSET_NOT_AVAILABLE", `Records of ${name} were deleted during the lookup`);
 }
