@@ -34,8 +34,8 @@ export {
   type CallPeer,
   partitionFields,
   type PeerCallRow,
-  peerMethod,
   type PeerMethod,
+  peerMethod,
   quantity,
   serving,
 } from "./peer-calls.ts";
@@ -48,6 +48,7 @@ export {
   type ReplicaLookup,
 } from "./replicas/find-leader.ts";
 export { type LeaderReplica, leaderReplicaOf } from "./replicas/leader-replica.ts";
+export type { LogPin } from "./replicas/log-pins.ts";
 export { PartitionTable } from "./replicas/partition-table.ts";
 export type { Partition } from "./replicas/partition.ts";
 export type { PausedWork } from "./replicas/paused-work.ts";

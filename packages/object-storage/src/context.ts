@@ -12,8 +12,13 @@ export const defaultRemoteLimits = {
   cacheBytes: 128 * 1024 * 1024,
   /** The number of extents in a page of a manifest. */
   pageLength: 64,
-  /** How long a partition with less than `objectBytes` of new records waits for its upload. */
-  uploadDelayMs: 300_000,
+  /**
+   * How long less than `objectBytes` of new records wait for their upload if no cut asks for it. It
+   * is well above the default interval of backups, so that it adds no puts to theirs.
+   */
+  uploadDelayMs: 420_000,
+  /** How long retention or DeleteRecords waits for a cut's upload before that voids the cut. */
+  deletionWaitMs: 10_000,
   /** How often the partitions that have changed are checked. */
   uploadCheckMs: 1000,
   /** The pause after an error. */

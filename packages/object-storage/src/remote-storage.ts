@@ -15,6 +15,7 @@ import { DeletionLease } from "./ownership/deletion-lease.ts";
 import { PartitionUploader } from "./upload/partition-uploader.ts";
 import { PointerCommitter } from "./upload/pointer-committer.ts";
 import { TieredStateRebuilder } from "./tiering/tiered-state-rebuilder.ts";
+import type { RetainedCut } from "./upload/retained-cut.ts";
 import { RemoteLog } from "./upload/remote-log.ts";
 import { StoreIdentity } from "./ownership/store-identity.ts";
 import { UploadQueue } from "./upload/upload-queue.ts";
@@ -102,23 +103,30 @@ export class RemoteStorage {
   }
 
   /**
-   * Uploads without the usual delay. Resolves to null once this broker's metadata has a pointer
-   * that reaches `end` and the present log start. A partition that never had a record gets no
-   * pointer. Fails with NOT_LEADER_OR_FOLLOWER, or with REQUEST_TIMED_OUT and the reason.
+   * Takes a cut of a partition at its high watermark, in constant time, and keeps it uploadable for
+   * up to `retainMs` (docs/design/uploads.md). Fails if this broker is not the leader, or does not
+   * know the high watermark yet.
    */
-  uploadTo(
-    ref: PartitionRef,
-    { end, timeoutMs }: { readonly end: Offset; readonly timeoutMs: Millis },
-  ): Promise<Failure | null> {
+  retain(ref: PartitionRef, { retainMs }: { readonly retainMs: Millis }): RetainedCut | Failure {
     const uploader = this.#uploaderOf(ref);
-    if (uploader === undefined) return Promise.resolve(this.context.view.notLeaderError(ref));
-    const result = uploader.request(end, timeoutMs, () => this.#sharedError);
+    if (uploader === undefined) return this.context.view.notLeaderError(ref);
+    const { visibleHighWatermark, lastStable, name } = uploader.remote.leader;
+    if (visibleHighWatermark === undefined || lastStable === undefined) {
+      const message = `The leader of ${name} does not know yet which records are committed`;
+      return failure("OFFSET_NOT_AVAILABLE", message);
+    }
     this.#queue.watch(uploader);
-    this.#queue.check(uploader);
-    return result;
+    return uploader.cuts.add({
+      retainMs,
+      explain: () => uploader.error ?? this.#sharedError,
+      schedule: ({ isUrgent }) => {
+        this.#queue.check(uploader);
+        if (isUrgent) this.#queue.prioritize(uploader);
+      },
+    });
   }
 
-  /** Begins a fresh copy, for which `uploadTo` then waits. A leader change abandons it. */
+  /** Begins a fresh copy, for which cuts then wait. A leader change abandons it. */
   reupload(ref: PartitionRef): Failure | null {
     const uploader = this.#uploaderOf(ref);
     if (uploader === undefined) return this.context.view.notLeaderError(ref);
@@ -217,6 +225,6 @@ export class RemoteStorage {
     this.#queue.remove(uploader);
     uploader.remote.leader.unobserve(observer);
     const message = `The leader or the object store of ${partition.name} has changed`;
-    uploader.end(failure("NOT_LEADER_OR_FOLLOWER", message));
+    uploader.cuts.failAll(failure("NOT_LEADER_OR_FOLLOWER", message));
   }
 }

@@ -67,7 +67,6 @@ test("a backup names open transactions, offline partitions and missing groups", 
   cluster.killAndFence(2);
   expect((await create()).problems).toEqual([
     expect.stringMatching(/^The groups of __consumer_offsets-\d are missing: It has no leader/),
-    expect.stringMatching(/^a-0 ends at offset 1: .* a transaction is still open/),
     "b-0 ends at offset 0: It has no leader",
   ]);
 });

@@ -3,7 +3,7 @@ import { BatchBuilder } from "@sordini/records";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import {
-  appendExtent,
+  foldExtents,
   DataObjectBuilder,
   type Extent,
   type FileKind,
@@ -40,7 +40,7 @@ function createPartition() {
       builder.add([batchAt(from), batchAt(from + 1)], [aborted, aborted]);
       const fields = { file: nameOf("data"), from, to: from + 2, uploadedAtMs: 0 };
       const options = { target, newPageName: () => nameOf("page"), pageLength: 3 };
-      extents = await appendExtent(extents, await builder.put(target, fields), options);
+      extents = await foldExtents([...extents, await builder.put(target, fields)], options);
     }
     return extents;
   };

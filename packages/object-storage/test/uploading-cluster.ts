@@ -1,4 +1,4 @@
-import { crc32c, type NodeId } from "@sordini/base";
+import { crc32c, isFailure, type NodeId } from "@sordini/base";
 import { emptyImage, type Image, remotePointerOf } from "@sordini/metadata";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import {
@@ -50,8 +50,19 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
     await time.until(() => isDone, 60_000);
     return promise;
   };
-  const tryUpload = (timeoutMs: number) =>
-    finish(remoteOf(leader()).uploadTo(ref, { end: log().logEnd, timeoutMs }));
+  const retain = (retainMs = 60_000) => {
+    const cut = remoteOf(leader()).retain(ref, { retainMs });
+    if (isFailure(cut)) throw new Error(cut.message);
+    return cut;
+  };
+  const tryUpload = async (timeoutMs: number) => {
+    const replica = () => remoteOf(leader()).logOf(ref)?.leader;
+    await time.until(() => replica()?.visibleHighWatermark === log().logEnd);
+    const cut = retain();
+    const result = await finish(cut.upload(timeoutMs));
+    cut.release();
+    return isFailure(result) ? result : null;
+  };
   /** Writes a batch for each `key=value`. A key alone is a tombstone. */
   const write = async (...records: string[]): Promise<void> => {
     for (const [key, value = null] of records.map((record) => record.split("="))) {
@@ -76,6 +87,7 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
     log,
     finish,
     write,
+    retain,
     tryUpload,
     status: () => remoteOf(leader()).status(),
     upload: async (...records: string[]) => {
@@ -126,7 +138,7 @@ async function readCopy(source: PartitionSource, file: string) {
     for (const block of footer.blocks)
       records.push(...textsOf(await getBlock(source, extent, block)));
   }
-  return { ...manifest, files: files.sort(), records, aborted };
+  return { ...manifest, files: [...new Set(files)].sort(), records, aborted };
 }
 
 function* textsOf(bytes: Uint8Array): Generator<string> {

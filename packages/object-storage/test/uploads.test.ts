@@ -71,10 +71,11 @@ describe("uploads", () => {
   });
 
   test("an open transaction holds the upload, and each footer lists it once aborted", async () => {
-    const { cluster, ref, tryUpload, upload, copy } = await startUploading();
+    const { cluster, ref, time, pointer, upload, copy } = await startUploading();
     const partition = new TransactionalPartition(cluster, ref);
     for (const sequence of [0, 1]) await partition.write({ sequence, value: "x".repeat(400) });
-    expect((await tryUpload(200))?.message).toContain("a transaction is still open");
+    await time.advance(1000);
+    expect(pointer()).toBeUndefined();
     await partition.mark();
     await upload();
     const aborted = [{ producerId: 1, firstOffset: 0, markerOffset: 2 }];

@@ -190,6 +190,7 @@ export class LogCleaner {
         pace: (bytes) => this.#throttler.take(bytes),
       });
       if (report === null) return false;
+      if (report.removedBytes !== 0) partition.compactionCount += 1;
       pauses.note(partition, "compaction", null);
       this.#tombstones.onCleaned(log);
       partition.role.onCleaned?.();
@@ -238,9 +239,11 @@ function repairOf(partition: Partition): Candidate | null {
  * Returns the offset below which a pass may rewrite segments. A repair copies the batches from
  * `repairEnd` on unchanged, so an open transaction among them need not keep its consumers waiting.
  */
-function cleanableEndOf({ producers, replica }: Partition, repairEnd?: Offset): Offset | undefined {
+function cleanableEndOf(partition: Partition, repairEnd?: Offset): Offset | undefined {
+  const { producers, replica, pins } = partition;
   const lastStable = producers?.lastStable;
-  if (lastStable === undefined || repairEnd === undefined) return lastStable;
+  if (lastStable === undefined) return undefined;
+  if (repairEnd === undefined) return Math.min(lastStable, pins.cleanableEnd);
   return lastStable >= repairEnd ? replica.highWatermark : lastStable;
 }
 

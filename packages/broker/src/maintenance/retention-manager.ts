@@ -68,7 +68,7 @@ export class RetentionManager {
     });
   }
 
-  /** Applies retention to a partition that this broker leads, because a follower's disk is full. */
+  /** Applies retention to a partition that this broker leads, without waiting for its pins. */
   request(partition: Partition): void {
     if (partition.log?.online !== true || this.#requested.has(partition)) return;
     this.#requested.add(partition);
@@ -80,7 +80,7 @@ export class RetentionManager {
     const idleMs = this.#options.view.setting("producer.id.expiration.ms");
     return this.#forEachLog(async (partition, log) => {
       if (!log.online) return this.#options.onOffline(partition);
-      await this.#applyRetention(partition, log);
+      await this.#applyRetention(partition, log, { awaitsPins: true });
       await this.#expireProducers(partition, idleMs);
       // `scheduleRetention` ends later, and notes its own outcome.
       const isDone = partition.cold.span === null || partition.replica.role !== "leader";
@@ -112,7 +112,11 @@ export class RetentionManager {
     }
   }
 
-  async #applyRetention(partition: Partition, log: PartitionLog): Promise<void> {
+  async #applyRetention(
+    partition: Partition,
+    log: PartitionLog,
+    { awaitsPins = false } = {},
+  ): Promise<void> {
     const leader = leaderReplicaOf(partition);
     if (leader === null) return;
     const { end, isEndStalled } = prepareDeletion(leader, log);
@@ -120,6 +124,9 @@ export class RetentionManager {
     const { clock } = this.#options;
     const { logStart: from } = log;
     const start = log.sealExpired(end, { nowMs: clock.retentionTimeMs, isEndStalled });
+    const unpinned = start > from ? partition.pins.announceDeletion(start) : null;
+    // The other logs must not wait for this one.
+    if (unpinned !== null && awaitsPins) return void unpinned.then(() => this.request(partition));
     await partition.raiseLogStart(start);
     if (log.logStart <= from) return;
     recordRetention(this.#options.events, partition, { from, to: log.logStart });

@@ -413,6 +413,9 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     try {
       while (this.#wantedStart !== null && !this.#hasEnded && this.#log.acceptsDeletions) {
         const start = this.#wantedStart;
+        const unpinned = this.#partition.pins.announceDeletion(start);
+        if (unpinned !== null && this.isWritable) await unpinned;
+        if (this.#hasEnded || !this.#log.acceptsDeletions) break;
         if (this.cold.ownsLogStart) failed = await this.cold.deleteBelow(start);
         else await this.#partition.raiseLogStart(start);
         if (failed !== null || this.#wantedStart === start) break;

@@ -10,6 +10,7 @@ import {
 import type { PartitionFailure } from "../api.ts";
 import type { ColdLog } from "../cold-log.ts";
 import { slowRetryMs } from "../limits.ts";
+import { LogPins } from "./log-pins.ts";
 import type { ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
 
 /** The services that a partition needs from the broker. */
@@ -83,6 +84,9 @@ export abstract class Partition implements ReplicaView {
   abstract readonly mayBeRolledBack: boolean;
   /** The number of unfinished operations that raise the log start or the local start. */
   runningDeletions = 0;
+  readonly pins = new LogPins();
+  /** The number of the cleaner's passes in this process that have changed the log's size. */
+  compactionCount = 0;
   /** The `cleanedByAll` offset of earlier leader epochs, which may not be stored yet. */
   protected inheritedCleanedByAll: Offset = 0;
   /** True while a follower loads its producer state, or waits to retry a failed load. */

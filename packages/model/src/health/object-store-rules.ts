@@ -6,7 +6,7 @@ import { nodes, sampleOf } from "./wording.ts";
 
 type Report = BrokerReport & { readonly nodeId: NodeId };
 
-/** Uploads are overdue after this time. Even a quiet partition is uploaded in a third of it. */
+/** Uploads are overdue after this time. Even a quiet partition is uploaded in half of it. */
 const uploadOverdueMs: Millis = 15 * 60_000;
 
 /** A backup is overdue after two intervals and this time, which it may need for its uploads. */

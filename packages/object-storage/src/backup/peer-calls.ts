@@ -9,12 +9,12 @@ import {
   type OffsetsCut,
   partitionFields,
   type PeerCallRow,
-  peerMethod,
   type PeerMethod,
+  peerMethod,
   serving,
 } from "@sordini/broker/feature";
 import type { CoordinatorState } from "@sordini/coordinators";
-import { partitionsOf, remotePointerOf, topicByName } from "@sordini/metadata";
+import { partitionsOf, topicByName } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
 import { isNamedAfterApp } from "@sordini/model/internal-topics";
 import {
@@ -165,14 +165,15 @@ async function upload(
   if (isFailure<LeaderReplica>(leader)) return { end: request.end, problem: leader.message };
   const end = request.end ?? leader.visibleHighWatermark;
   if (end === undefined) return { end: null, problem: highWatermarkNotKnown(leader).message };
-  const failed = await context.remote.uploadTo(leader.ref, { end, timeoutMs });
-  if (failed !== null) return { end, problem: failed.message };
+  const cut = context.remote.retain(leader.ref, { retainMs: timeoutMs });
+  const copy = isFailure(cut) ? cut : await cut.upload(timeoutMs);
+  if (isFailure(copy)) return { end, problem: copy.message };
   const history = {
     leaderEpoch: request.leaderEpoch,
     cleanerReadEnd: context.partitions.get(request)?.cleanerReadEnd ?? leader.logEnd,
     version1CommitEnd: leader.version1CommitEnd,
   };
-  return { copy: copyOf(remotePointerOf(context.view.image, request)), history };
+  return { copy, history };
 }
 
 /** Returns what a backup stores of a pointer. */

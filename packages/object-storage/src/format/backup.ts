@@ -18,7 +18,7 @@ export const backupPartitionSchema = v.object({
   /** The high watermark at the cut. The backup has the offsets from `logStart` to just below it. */
   end: quantity,
   bytes: quantity,
-  /** The data objects from the end of the manifest to `end`. The first may overlap the manifest. */
+  /** The data objects from the end of the manifest to `end`. */
   tail: v.optional(v.array(extentSchema)),
   /** What a restore leaves out, besides the aborted transactions that the footers list. */
   omitted: v.optional(v.array(omittedSchema)),

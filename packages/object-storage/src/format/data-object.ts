@@ -1,13 +1,15 @@
 // A data object has unchanged record batches, followed by a footer. The batches are divided into
 // blocks, each of which is downloaded and verified as a whole. A block's checksum also covers the
-// base offsets and leader epochs, which the CRC of a batch leaves out.
+// base offsets and leader epochs, which the CRC of a batch leaves out. The last object of an upload
+// also has the new manifest, after its footer, which saves a second put.
 
 import type { Crc32c, Millis, Offset } from "@sordini/base";
 import { type AbortedTransaction, producerBatchesMax } from "@sordini/model";
 import { type BatchHeader, iterateBatches } from "@sordini/records";
 import * as v from "valibot";
 import { corruptObject, decodeDocument, encodeDocument, quantity } from "./documents.ts";
-import type { Extent, PartitionSource, PartitionTarget } from "./manifest.ts";
+import type { Extent, Manifest, PartitionSource, PartitionTarget } from "./manifest.ts";
+import { parseFileName, withManifestRange } from "./names.ts";
 import { callOptionsFor } from "./object-store.ts";
 
 const blockSchema = v.object({
@@ -42,7 +44,7 @@ type ProducerBatch = v.InferOutput<typeof producerBatchSchema>;
 export type Block = Readonly<v.InferOutput<typeof blockSchema>>;
 export type Footer = Readonly<v.InferOutput<typeof footerSchema>>;
 
-/** Collects consecutive reads of a log below its last stable offset, without copying them. */
+/** Collects consecutive reads of a log, without copying them. */
 export class DataObjectBuilder {
   readonly #crc32c: Crc32c;
   readonly #blockBytes: number;
@@ -85,24 +87,38 @@ export class DataObjectBuilder {
     }
   }
 
-  /** Stores the object, which covers the given offsets. Rejects with an ObjectStoreError. */
+  /**
+   * Stores the object, which covers the given offsets. If `manifestWith` is given, the object ends
+   * with the manifest that it returns for the object's own extent, and gets a longer file name.
+   * Rejects with an ObjectStoreError.
+   */
   async put(
     { store, prefix, crc32c }: PartitionTarget,
     fields: Pick<Extent, "file" | "from" | "to"> & { readonly uploadedAtMs: Millis },
+    manifestWith?: (extent: Extent) => Manifest,
   ): Promise<Extent> {
-    const name = prefix + fields.file;
     const blocks = this.#blocks;
     const bytes = this.#sizeBytes;
     const producerBatches = [...this.#batchesByProducer.values()]
       .flat()
       .sort((a, b) => a.baseOffset - b.baseOffset);
-    const footer = encodeDocument(
-      { blocks, aborted: [...this.#aborted.values()], producerBatches },
-      { name, crc32c },
-    );
-    await store.put(name, [...this.#parts, footer], callOptionsFor(bytes + footer.length));
+    const footer = { blocks, aborted: [...this.#aborted.values()], producerBatches };
+    const sizeOf = (value: object) => encodeDocument(value, { name: "", crc32c }).length;
     const maxTimestampMs = Math.max(-1, ...blocks.map((block) => block.maxTimestampMs));
-    return { ...fields, level: 0, bytes, footerBytes: footer.length, maxTimestampMs };
+    const extent = { ...fields, level: 0, bytes, footerBytes: sizeOf(footer), maxTimestampMs };
+    const documents: object[] = [footer];
+    if (manifestWith !== undefined) {
+      // The manifest contains the name, which contains the manifest's length.
+      const position = bytes + extent.footerBytes;
+      const placeholder = withManifestRange(fields.file, { position, length: 0 });
+      const length = sizeOf(manifestWith({ ...extent, file: placeholder }));
+      extent.file = withManifestRange(fields.file, { position, length });
+      documents.push(manifestWith(extent));
+    }
+    const name = prefix + extent.file;
+    const encoded = documents.map((each) => encodeDocument(each, { name, crc32c }));
+    await store.put(name, [...this.#parts, ...encoded], callOptionsFor(objectBytesOf(extent)));
+    return extent;
   }
 
   #addProducerBatch(header: BatchHeader): void {
@@ -114,6 +130,11 @@ export class DataObjectBuilder {
     if (baseSequence !== -1 && batches.length === producerBatchesMax) batches.shift();
     batches.push({ producerId, producerEpoch, baseSequence, baseOffset, lastOffsetDelta });
   }
+}
+
+/** Returns the size of a whole data object, as the store lists it. */
+export function objectBytesOf({ file, bytes, footerBytes }: Extent): number {
+  return bytes + footerBytes + (parseFileName(file)?.manifestRange?.length ?? 0);
 }
 
 /** Downloads and verifies the footer of a data object. Rejects with an ObjectStoreError. */

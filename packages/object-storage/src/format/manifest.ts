@@ -1,13 +1,15 @@
 import type { Millis, Offset } from "@sordini/base";
 import * as v from "valibot";
 import {
+  decodeDocument,
   getDocument,
   putDocument,
   quantity,
   type ReadPorts,
   type WritePorts,
 } from "./documents.ts";
-import { filePattern } from "./names.ts";
+import { filePattern, hasManifest, parseFileName } from "./names.ts";
+import { callOptionsFor, listAll, ObjectStoreError } from "./object-store.ts";
 
 export const extentSchema = v.object({
   /** The name of the object, below the partition's prefix. */
@@ -53,12 +55,45 @@ export type Manifest = Readonly<v.InferOutput<typeof manifestSchema>>;
 export type PartitionSource = ReadPorts & { readonly prefix: string };
 export type PartitionTarget = WritePorts & { readonly prefix: string };
 
-/** Downloads and verifies a manifest. Rejects with an ObjectStoreError. */
-export function getManifest(source: PartitionSource, file: string): Promise<Manifest> {
-  return getDocument(source, source.prefix + file, manifestSchema);
+/** Downloads and verifies the manifest that a file has. Rejects with an ObjectStoreError. */
+export async function getManifest(source: PartitionSource, file: string): Promise<Manifest> {
+  const name = source.prefix + file;
+  const range = parseFileName(file)?.manifestRange;
+  if (range === undefined) return getDocument(source, name, manifestSchema);
+  const bytes = await source.store.get(name, { ...callOptionsFor(range.length), range });
+  return decodeDocument(bytes, manifestSchema, { name, crc32c: source.crc32c });
 }
 
-/** Stores a manifest below the partition's prefix. Rejects with an ObjectStoreError. */
+/**
+ * Returns the newest readable manifest that precedes a lost one, or null. It usually lists all the
+ * records except those of the lost object. Rejects if the store is unavailable.
+ */
+export async function findEarlierManifest(
+  source: PartitionSource,
+  lostFile: string,
+): Promise<Manifest | null> {
+  const lostSequence = parseFileName(lostFile)?.sequence ?? 0;
+  const earlier = [];
+  for await (const { name } of listAll(source.store, source.prefix)) {
+    const file = name.slice(source.prefix.length);
+    const origin = parseFileName(file);
+    if (origin === null || !hasManifest(file)) continue;
+    if (origin.sequence >= lostSequence) break;
+    earlier.push({ ...origin, file });
+  }
+  earlier.sort((a, b) => b.sequence - a.sequence || b.leaderEpoch - a.leaderEpoch);
+  for (const { file } of earlier) {
+    try {
+      return await getManifest(source, file);
+    } catch (error) {
+      if (!(error instanceof ObjectStoreError)) throw error;
+      if (error.kind !== "missing" && error.kind !== "corrupt") throw error;
+    }
+  }
+  return null;
+}
+
+/** Stores a manifest as an object of its own. Rejects with an ObjectStoreError. */
 export function putManifest(
   target: PartitionTarget,
   file: string,
@@ -72,34 +107,34 @@ export async function getPage(source: PartitionSource, page: Extent): Promise<re
   return (await getDocument(source, source.prefix + page.file, pageSchema)).extents;
 }
 
-export interface AppendOptions {
+export interface FoldOptions {
   readonly target: PartitionTarget;
   readonly newPageName: () => string;
   /** The number of extents in a page. */
   readonly pageLength: number;
 }
 
-/** Adds a data object to a manifest's extents, and stores the pages that this fills. */
-export async function appendExtent(
+/** Moves the last extents into pages, if they fill any. Call it before adding a data object. */
+export async function foldExtents(
   before: readonly Extent[],
-  added: Extent,
-  { target, newPageName, pageLength }: AppendOptions,
+  { target, newPageName, pageLength }: FoldOptions,
 ): Promise<Extent[]> {
-  const all = [...before, added];
+  const all = [...before];
   for (let level = 0; ; level++) {
     const extents = all.slice(-pageLength);
     if (extents.filter((each) => each.level === level).length < pageLength) return all;
+    const last = extents.at(-1) as Extent;
     const file = newPageName();
     await putDocument(target, target.prefix + file, { extents });
     all.splice(-pageLength, pageLength, {
       file,
       level: level + 1,
       from: (extents[0] as Extent).from,
-      to: added.to,
+      to: last.to,
       bytes: extents.reduce((sum, { bytes }) => sum + bytes, 0),
       footerBytes: 0,
       maxTimestampMs: Math.max(...extents.map(({ maxTimestampMs }) => maxTimestampMs)),
-      uploadedAtMs: added.uploadedAtMs,
+      uploadedAtMs: last.uploadedAtMs,
     });
   }
 }

@@ -8,6 +8,7 @@
 //   <cluster id>/topics/<topic id>/<partition>/<file>      data objects, pages and manifests
 
 import { type Epoch, hexEncode, type Rng, type TopicId, type Uuid } from "@sordini/base";
+import type { ByteRange } from "./object-store.ts";
 
 export const markersPrefix = "clusters/";
 
@@ -26,7 +27,14 @@ export interface FileOrigin {
 
 export type FileKind = "data" | "page" | "manifest";
 
-export const filePattern = /^(\d{12})-(\d+)-[\da-f]{24}\.(data|page|manifest)$/;
+export interface ParsedFileName extends FileOrigin {
+  readonly kind: FileKind;
+  /** Set for a data object that ends with a manifest. */
+  readonly manifestRange?: ByteRange;
+}
+
+export const filePattern =
+  /^(\d{12})-(\d+)-[\da-f]{24}(?:-([\da-f]{8})-([\da-f]{8}))?\.(data|page|manifest)$/;
 
 export function backupsPrefixOf(clusterId: Uuid): string {
   return `${clusterId}/backups/`;
@@ -50,9 +58,27 @@ export function newFileName(
   return `${String(sequence).padStart(12, "0")}-${leaderEpoch}-${random}.${kind}`;
 }
 
-/** Parses a name from `newFileName`. Returns null for any other name. */
-export function parseFileName(file: string): (FileOrigin & { readonly kind: FileKind }) | null {
-  const [, sequence, leaderEpoch, kind] = filePattern.exec(file) ?? [];
+/**
+ * Adds the range of its manifest to the name of a data object, so that the name alone suffices to
+ * read the manifest. The length of the result does not depend on the range.
+ */
+export function withManifestRange(file: string, { position, length }: ByteRange): string {
+  const range = [position, length].map((each) => each.toString(16).padStart(8, "0"));
+  return file.replace(/\.data$/, `-${range.join("-")}.data`);
+}
+
+/** Parses a name from `newFileName` or `withManifestRange`. Returns null for any other name. */
+export function parseFileName(file: string): ParsedFileName | null {
+  const [, sequence, epoch, position, length, kind] = filePattern.exec(file) ?? [];
   if (kind === undefined) return null;
-  return { sequence: Number(sequence), leaderEpoch: Number(leaderEpoch), kind: kind as FileKind };
+  const parsed = { sequence: Number(sequence), leaderEpoch: Number(epoch), kind: kind as FileKind };
+  if (position === undefined) return parsed;
+  const manifestRange = { position: Number(`0x${position}`), length: Number(`0x${length}`) };
+  return { ...parsed, manifestRange };
+}
+
+/** Returns true if the file is a manifest, or a data object that ends with one. */
+export function hasManifest(file: string): boolean {
+  const parsed = parseFileName(file);
+  return parsed?.kind === "manifest" || parsed?.manifestRange !== undefined;
 }

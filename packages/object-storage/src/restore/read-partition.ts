@@ -3,7 +3,13 @@ import { type BatchHeader, iterateBatches } from "@sordini/records";
 import type { Backup, BackupPartition, BackupTopic } from "../format/backup.ts";
 import { getBlock, getFooter } from "../format/data-object.ts";
 import { corruptObject } from "../format/documents.ts";
-import { type Extent, getManifest, getPage, walkExtents } from "../format/manifest.ts";
+import {
+  type Extent,
+  findEarlierManifest,
+  getManifest,
+  getPage,
+  walkExtents,
+} from "../format/manifest.ts";
 import { partitionPrefixOf } from "../format/names.ts";
 import { withRetries } from "../format/retries.ts";
 import type { SourcePorts } from "./ports.ts";
@@ -12,7 +18,6 @@ import type { SourcePorts } from "./ports.ts";
 export interface StoredPartition extends SourcePorts, BackupPartition {
   readonly partition: number;
   readonly prefix: string;
-  readonly producers: Backup["producers"];
 }
 
 export interface StoredBatch {
@@ -23,31 +28,42 @@ export interface StoredBatch {
 /** Returns the partitions of one topic of a backup. */
 export function storedPartitionsOf(
   ports: SourcePorts,
-  { clusterId, producers }: Backup,
+  { clusterId }: Backup,
   { topicId, partitions }: BackupTopic,
 ): StoredPartition[] {
   return partitions.map((each, partition) => {
     const prefix = partitionPrefixOf({ clusterId, topicId, partition });
-    return { ...ports, ...each, partition, prefix, producers };
+    return { ...ports, ...each, partition, prefix };
   });
 }
 
 /**
  * Yields the data objects from an offset to the end of the backup. It rejects if they leave out an
- * offset, or if a page is unreadable and `onBadPage` is absent or rethrows.
+ * offset, or if a manifest or page is unreadable and `onBadPage` is absent or rethrows.
  */
 export async function* dataObjectsOf(
   source: StoredPartition,
   start: Offset,
   onBadPage?: (error: unknown) => void,
 ): AsyncGenerator<Extent> {
-  const { manifest, prefix, end } = source;
+  const { manifest, prefix, end, tail = [] } = source;
   const from = Math.max(start, source.logStart);
   if (from >= end) return;
   let next = from;
   const gap = () => corruptObject(prefix + manifest, `it lists no object for offset ${next}`);
-  if (manifest === null) throw gap();
-  const { extents } = await withRetries(source, () => getManifest(source, manifest));
+  let extents: readonly Extent[] = [];
+  let isManifestLost = false;
+  if (manifest !== null) {
+    try {
+      ({ extents } = await withRetries(source, () => getManifest(source, manifest)));
+    } catch (error) {
+      if (onBadPage === undefined) throw error;
+      onBadPage(error);
+      isManifestLost = true;
+      const earlier = await withRetries(source, () => findEarlierManifest(source, manifest));
+      extents = earlier?.extents ?? [];
+    }
+  }
   const readPage = (page: Extent) =>
     withRetries(source, () => getPage(source, page)).catch((error: unknown) => {
       if (onBadPage === undefined) throw error;
@@ -55,13 +71,14 @@ export async function* dataObjectsOf(
       next = page.to;
       return [];
     });
-  for await (const extent of walkExtents(extents, { from, readPage })) {
-    if (extent.from > next) throw gap();
+  for await (const extent of walkExtents([...extents, ...tail], { from, readPage })) {
+    if (next >= end) return;
+    if (extent.from > next && !isManifestLost) throw gap();
     if (extent.level > 0) continue;
     yield extent;
     next = extent.to;
   }
-  if (next < end) throw gap();
+  if (next < end && !isManifestLost) throw gap();
 }
 
 /** Yields the batches that a `read_committed` consumer would get, one block at a time. */
@@ -78,6 +95,9 @@ export async function* committedBlocksOf(
     while ((later.at(-1)?.markerOffset ?? Infinity) < baseOffset) later.pop();
     return (later.at(-1)?.firstOffset ?? Infinity) <= baseOffset;
   };
+  const omitted = Map.groupBy(source.omitted ?? [], ({ producerId }) => producerId);
+  const isOmitted = ({ producerId, baseOffset }: BatchHeader): boolean =>
+    (omitted.get(producerId) ?? []).some((each) => each.from <= baseOffset && baseOffset < each.to);
   const start = Math.max(from, extent.from, source.logStart);
   for (const block of footer.blocks.filter(({ to }) => to > start)) {
     const bytes = await withRetries(source, () => getBlock(source, extent, block));
@@ -85,32 +105,23 @@ export async function* committedBlocksOf(
     for (const { header, position } of iterateBatches(bytes)) {
       if (header.nextOffset <= start || header.isControl || header.recordCount === 0) continue;
       if (header.isTransactional && isAborted(header)) continue;
+      if (header.baseOffset >= source.end || (header.isTransactional && isOmitted(header)))
+        continue;
       batches.push({ header, bytes: bytes.subarray(position, position + header.sizeBytes) });
     }
     yield batches;
+    if (block.to >= source.end) return;
   }
 }
 
-/**
- * Yields the committed batches that end after `from`, except those that a Streams app wrote after
- * its offsets were captured. Rejects with an ObjectStoreError.
- */
+/** Yields the committed batches that end after `from`. Rejects with an ObjectStoreError. */
 export async function* committedBatchesOf(
   source: StoredPartition,
   from: Offset,
 ): AsyncGenerator<StoredBatch> {
-  const { cutStart = Infinity, producers = [] } = source;
-  const endEpochs = new Map<number, number>();
-  for (const { producerId, endEpoch } of cutStart < source.end ? producers : []) {
-    endEpochs.set(producerId, Math.max(endEpoch, endEpochs.get(producerId) ?? 0));
-  }
-  const isIncluded = ({ header }: StoredBatch): boolean =>
-    !header.isTransactional ||
-    header.baseOffset < cutStart ||
-    header.producerEpoch < (endEpochs.get(header.producerId) ?? 0);
   for await (const extent of dataObjectsOf(source, from)) {
     for await (const batches of committedBlocksOf(source, extent, from)) {
-      yield* batches.filter(isIncluded);
+      yield* batches;
     }
   }
 }

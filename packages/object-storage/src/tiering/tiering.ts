@@ -38,7 +38,7 @@ const jobsMax = 16;
 export class Tiering {
   readonly reader: RemoteReader;
   readonly #options: TieringOptions;
-  /** The partitions that need a job, and whether it applies retention. */
+  /** The partitions that need a job, and whether total retention follows it. */
   readonly #due = new Map<Partition, boolean>();
   readonly #running = new Set<Partition>();
   readonly #expiryDue = new Set<Partition>();
@@ -149,7 +149,9 @@ export class Tiering {
     const awaited = isTiered ? "waiting for its replicas" : "waiting for a usable copy";
     pauses.note(partition, "tieringChange", isSwitching ? awaited : null);
     if (!isTiered) pauses.note(partition, "localRetention", null);
-    if (!needsJob || this.#due.has(partition)) return;
+    // Each upload may free local records, which a filling disk cannot keep until the next check.
+    const mayFreeSpace = isTiered && leaderReplicaOf(partition) !== null;
+    if (!(needsJob || mayFreeSpace) || this.#due.has(partition)) return;
     this.#due.set(partition, false);
     this.#startJobs();
   }
@@ -188,9 +190,10 @@ export class Tiering {
     if (!acceptsDeletions(copy)) return;
     // An earlier leader may have raised only the pointer.
     await partition.raiseLogStart(Math.min(leader.logStart, leader.highWatermark));
-    if (!appliesRetention || !acceptsDeletions(copy)) return;
+    if (!acceptsDeletions(copy)) return;
     const log = partition.log as PartitionLog;
     await this.#applyLocalRetention(copy, log);
+    if (!appliesRetention) return;
     this.#expiryDue.add(partition);
     this.#startExpiries();
   }
@@ -271,8 +274,7 @@ export class Tiering {
       return null;
     });
     pauses.note(partition, "retention", failed ? failed.message : null);
-    // An operator may have raised the retention while the store was slow.
-    if (!acceptsDeletions(copy) || log.config !== config) return;
+    if (!acceptsDeletions(copy)) return;
     // Remote records can have later timestamps than local ones, but they only add to the size.
     const nowMs = start < log.logStart ? -Infinity : clock.retentionTimeMs;
     const localEnd = log.sealExpired(leader.highWatermark, {
@@ -281,7 +283,12 @@ export class Tiering {
     });
     if (localEnd > log.logStart) start = Math.max(start, localEnd);
     start = Math.min(start, leader.highWatermark);
-    if (start <= leader.logStart || (await this.deleteBelow(partition, start)) !== null) return;
+    if (start <= leader.logStart) return;
+    const unpinned = partition.pins.announceDeletion(start);
+    if (unpinned !== null && !isEndStalled(leader)) await unpinned;
+    // An operator may have raised the retention while the store was slow.
+    if (!acceptsDeletions(copy) || log.config !== config) return;
+    if ((await this.deleteBelow(partition, start)) !== null) return;
     recordRetention(events, partition, { from, to: start });
   }
 }

@@ -1,26 +1,30 @@
-import { type Epoch, EpochHistory, type Offset } from "@sordini/base";
-import { abortedTransactionsIn } from "@sordini/broker/feature";
+import { EpochHistory, type Offset } from "@sordini/base";
 import type { RemotePointer } from "@sordini/model";
-import { deleteHorizonOf, iterateBatches } from "@sordini/records";
 import {
-  appendExtent,
-  DataObjectBuilder,
+  type Extent,
   type FileKind,
+  foldExtents,
   type Manifest,
   newFileName,
   type PartitionTarget,
   putManifest,
   trimExtents,
 } from "../format/index.ts";
-import { type PartitionLog, type ReadResult, yieldToEventLoop } from "@sordini/storage";
+import type { PartitionLog } from "@sordini/storage";
 import type { RemoteContext } from "../context.ts";
 import { uploadStartOf } from "./diverged-logs.ts";
+import { readObject } from "./read-object.ts";
 import type { RemoteLog } from "./remote-log.ts";
 
 interface DraftOptions {
   readonly sequence: number;
   /** The manifest to continue, or null for a fresh copy. */
   readonly base: Manifest | null;
+}
+
+interface ManifestName {
+  readonly file: string;
+  readonly sequence: number;
 }
 
 /** A stored manifest, and the pointer that names it. */
@@ -38,9 +42,13 @@ export function emptyManifest(topic: string): Manifest {
 export async function storeManifest(
   target: PartitionTarget,
   manifest: Manifest,
-  { file, sequence }: { readonly file: string; readonly sequence: number },
+  name: ManifestName,
 ): Promise<StoredManifest> {
-  await putManifest(target, file, manifest);
+  await putManifest(target, name.file, manifest);
+  return withPointer(manifest, name);
+}
+
+function withPointer(manifest: Manifest, { file, sequence }: ManifestName): StoredManifest {
   const { logStart, end, epochs, extents, isTiered } = manifest;
   const lastEpoch = epochs.at(-1)?.epoch ?? -1;
   const bytes = extents.reduce((sum, extent) => sum + extent.bytes, 0);
@@ -55,8 +63,8 @@ export async function storeManifest(
  */
 export class CopyDraft {
   readonly isFresh: boolean;
-  /** Whether the draft has reached `#requiredEnd`, so that it may be committed. */
-  isComplete = false;
+  /** Set once the draft has reached `#requiredEnd`, so that it may be committed. */
+  stored: StoredManifest | null = null;
   /** True if the cleaner may have removed a tombstone whose value the continued copy has. */
   hasMissedTombstone = false;
   readonly #remote: RemoteLog;
@@ -88,37 +96,47 @@ export class CopyDraft {
     this.#manifest = { ...before, logStart, end, extents, epochs: [...entries] };
   }
 
-  /** Uploads the next stable records as one object, if there are any. Returns their size. */
-  async extend(bytesMax: number): Promise<number> {
-    const { crc32c, limits, clock } = this.#context;
-    const { target } = this.#remote;
+  /**
+   * Uploads the next stable records as one object, with the manifest if that completes the draft.
+   * Returns the size of the records.
+   */
+  async extend(sizeMax: number): Promise<number> {
+    const remote = this.#remote;
+    const { target } = remote;
+    const { limits, clock } = this.#context;
+    const sequence = this.#sequence;
     const from = this.end;
     const { epochs: localEpochs } = this.#log;
-    const builder = new DataObjectBuilder({ crc32c, blockBytes: limits.blockBytes });
-    const to = await this.#read(builder, bytesMax);
-    if (!this.#remote.isCurrent || this.hasMissedTombstone) return 0;
+    const request = { from, end: remote.leader.lastStable ?? 0, sizeMax };
+    const { builder, to, mayLackTombstone } = await readObject(remote, this.#context, request);
+    this.hasMissedTombstone = mayLackTombstone && !this.isFresh;
+    if (!remote.isCurrent || this.hasMissedTombstone) return 0;
     const isComplete = to >= this.#requiredEnd();
-    if (to > from) {
-      const file = this.#newName("data");
-      const extent = await builder.put(target, { file, from, to, uploadedAtMs: clock.wallMs() });
-      const extents = await appendExtent(this.#manifest.extents, extent, {
-        target,
-        newPageName: () => this.#newName("page"),
-        pageLength: limits.pageLength,
-      });
-      const known = this.#manifest.epochs;
-      const { entries } = localEpochs.startFrom(from).truncateTo(to);
-      const added = entries.filter(({ epoch }) => epoch > (known.at(-1)?.epoch ?? -1));
-      this.#manifest = { ...this.#manifest, end: to, extents, epochs: [...known, ...added] };
+    const before = { ...this.#manifest, isTiered: remote.pointer?.isTiered ?? false };
+    if (to === from) {
+      const file = this.#newName("manifest");
+      if (isComplete) this.stored = await storeManifest(target, before, { file, sequence });
+      return 0;
     }
-    this.isComplete = isComplete;
+    const folded = await foldExtents(before.extents, {
+      target,
+      newPageName: () => this.#newName("page"),
+      pageLength: limits.pageLength,
+    });
+    const { entries } = localEpochs.startFrom(from).truncateTo(to);
+    const added = entries.filter(({ epoch }) => epoch > (before.epochs.at(-1)?.epoch ?? -1));
+    const epochs = [...before.epochs, ...added];
+    const manifestWith = (last: Extent) => ({
+      ...before,
+      end: to,
+      epochs,
+      extents: [...folded, last],
+    });
+    const fields = { file: this.#newName("data"), from, to, uploadedAtMs: clock.wallMs() };
+    const extent = await builder.put(target, fields, isComplete ? manifestWith : undefined);
+    this.#manifest = manifestWith(extent);
+    if (isComplete) this.stored = withPointer(this.#manifest, { file: extent.file, sequence });
     return builder.sizeBytes;
-  }
-
-  /** Stores the manifest, and returns it with the pointer that names it. */
-  store(isTiered: boolean): Promise<StoredManifest> {
-    const name = { file: this.#newName("manifest"), sequence: this.#sequence };
-    return storeManifest(this.#remote.target, { ...this.#manifest, isTiered }, name);
   }
 
   /**
@@ -134,44 +152,8 @@ export class CopyDraft {
     return Math.min(wanted, leader.lastStable ?? 0);
   }
 
-  /** Adds stable batches to `builder`, and returns the next offset. The log verifies their CRCs. */
-  async #read(builder: DataObjectBuilder, sizeMax: number): Promise<Offset> {
-    const { leader, leaderEpoch, partition } = this.#remote;
-    const { limits, timers } = this.#context;
-    const needsTombstones = !this.isFresh && this.#remote.pointer?.isTiered !== true;
-    const end = leader.lastStable ?? 0;
-    let offset = this.end;
-    while (offset < end && builder.sizeBytes < sizeMax && this.#remote.isCurrent) {
-      if (offset < leader.localStart || partition.needsCleaningAt(offset)) break;
-      if (leader.lastStable === undefined) break;
-      const aborted = leader.abortedBatches();
-      const bytesMax = Math.min(Math.ceil(limits.blockBytes / 2), sizeMax - builder.sizeBytes);
-      const read = await this.#log.read({ offset, bytesMax, end });
-      if (read.sizeBytes === 0 || (await aborted?.load(offset, read)) === false) break;
-      if (needsTombstones && hasDeleteHorizon(read, leaderEpoch)) this.hasMissedTombstone = true;
-      builder.add(read.recordSets, aborted === null ? [] : abortedTransactionsIn(read, aborted));
-      offset = read.nextOffset;
-      await yieldToEventLoop(timers);
-    }
-    return offset;
-  }
-
   #newName(kind: FileKind): string {
     const origin = { sequence: this.#sequence, leaderEpoch: this.#remote.leaderEpoch };
     return newFileName(kind, origin, this.#context.rng);
   }
-}
-
-/**
- * Returns true if a batch of an earlier leader epoch has a delete horizon, so that the cleaner may
- * have removed a tombstone. The empty batch that replaces a removed one keeps the flag
- * (docs/adr/0029). The current leader keeps its own tombstones until they are uploaded.
- */
-function hasDeleteHorizon({ recordSets }: ReadResult, currentEpoch: Epoch): boolean {
-  for (const bytes of recordSets) {
-    for (const { header } of iterateBatches(bytes)) {
-      if (header.leaderEpoch < currentEpoch && deleteHorizonOf(header) !== null) return true;
-    }
-  }
-  return false;
 }

@@ -1,18 +1,14 @@
-import { type Failure, failure, type Millis, type Offset } from "@sordini/base";
+import type { Millis, Offset } from "@sordini/base";
 import type { RemotePointer } from "@sordini/model";
 import { type Manifest, ObjectStoreError } from "../format/index.ts";
 import type { PartitionLog } from "@sordini/storage";
 import { asStoreError, type RemoteContext } from "../context.ts";
 import { CopyDraft, type StoredManifest } from "./copy-draft.ts";
 import { hasDiverged, uploadStartOf } from "./diverged-logs.ts";
+import { CopyRenewal } from "./copy-renewal.ts";
+import { PendingCuts } from "./pending-cuts.ts";
 import { rebuildManifest } from "./recovered-pointers.ts";
 import type { RemoteLog } from "./remote-log.ts";
-
-interface UploadRequest {
-  readonly end: Offset;
-  readonly logStart: Offset;
-  readonly finish: (error: Failure | null) => void;
-}
 
 /** A download can be corrupted in transit, so a manifest counts as lost only after several. */
 const manifestReadsMax = 3;
@@ -20,13 +16,14 @@ const manifestReadsMax = 3;
 /** Keeps the copy of one partition up to date. `UploadQueue` runs its steps, one at a time. */
 export class PartitionUploader {
   readonly remote: RemoteLog;
+  readonly cuts: PendingCuts;
   /** The error message of the latest step, or null if it succeeded. */
   error: string | null = null;
   /** Since when the copy has been behind, on the monotonic clock, or null if it is not. */
   behindSinceMs: Millis | null = null;
   readonly #context: RemoteContext;
   readonly #log: PartitionLog;
-  readonly #requests = new Set<UploadRequest>();
+  readonly #renewal: CopyRenewal;
   #draft: CopyDraft | null = null;
   #uncommitted: StoredManifest | null = null;
   /** When the latest step began, and how far it could have read. */
@@ -47,6 +44,8 @@ export class PartitionUploader {
     this.remote = remote;
     this.#context = context;
     this.#log = remote.partition.log as PartitionLog;
+    this.cuts = new PendingCuts(remote, context);
+    this.#renewal = new CopyRenewal(remote, context);
     this.#mustRebuild = remote.mayBeOutdated;
     // The previous leader may have changed a tiered pointer without writing a manifest.
     this.#written = remote.pointer?.isTiered === true ? undefined : remote.pointer;
@@ -80,46 +79,9 @@ export class PartitionUploader {
     return Math.max(1, Math.round(this.#log.sizeBytesFrom(from) - this.#log.sizeBytesFrom(to)));
   }
 
-  /** See `RemoteStorage.uploadTo`. `explain` returns the broker's reason for a delay, if any. */
-  request(end: Offset, timeoutMs: Millis, explain: () => string | null): Promise<Failure | null> {
-    const { leader } = this.remote;
-    return new Promise((resolve) => {
-      const timer = this.#context.timers.after(timeoutMs, () => {
-        const isOpen = (leader.lastStable ?? end) < Math.min(end, leader.highWatermark);
-        const state = isOpen ? "a transaction is still open" : "the upload is still running";
-        const reason = this.error ?? explain() ?? state;
-        const message = `${leader.name} was not uploaded to offset ${end} in time: ${reason}`;
-        request.finish(failure("REQUEST_TIMED_OUT", message));
-      });
-      const request: UploadRequest = {
-        end,
-        logStart: leader.logStart,
-        finish: (error) => {
-          timer.cancel();
-          this.#requests.delete(request);
-          resolve(error);
-        },
-      };
-      this.#requests.add(request);
-    });
-  }
-
   /** Makes the next step begin a fresh copy, unless the partition is tiered by then. */
   discardCopy(): void {
     this.#isDiscarded = true;
-  }
-
-  end(error: Failure): void {
-    for (const request of this.#requests) request.finish(error);
-  }
-
-  /** Finishes the requests that the pointer satisfies. */
-  finishRequests(): void {
-    if (this.#requests.size === 0 || !this.isConsistent || !this.remote.isCurrent) return;
-    const copy = this.remote.pointer ?? { logStart: 0, end: 0 };
-    for (const { end, logStart, finish } of this.#requests) {
-      if (uploadStartOf(copy) >= end && copy.logStart >= logStart) finish(null);
-    }
   }
 
   /** Returns whether a step should run now, later, or only after the partition has changed. */
@@ -127,11 +89,13 @@ export class PartitionUploader {
     const { pointer, leader } = this.remote;
     const { clock, limits } = this.#context;
     const { pendingBytes } = this;
+    const renewal = this.#renewal.poll();
+    if (this.remote.isCurrent && (renewal === "undated" || this.#tailEnd !== null)) return "due";
     const isUrgent = this.#draft !== null || this.#needsFreshCopy || this.#hasChangedTier;
     const isTrimmed = leader.logStart > (this.#written?.logStart ?? 0);
     if (pendingBytes === 0 && !isUrgent && !isTrimmed) {
       this.behindSinceMs = null;
-      return this.#requests.size > 0 ? "waiting" : "idle";
+      return this.cuts.isEmpty && renewal === "current" ? "idle" : "waiting";
     }
     this.behindSinceMs ??= clock.monotonicMs();
     if (!this.remote.isCurrent) return "waiting";
@@ -140,12 +104,12 @@ export class PartitionUploader {
     if (leader.visibleHighWatermark === undefined && pointer?.isTiered !== true) return "waiting";
     // A quorum recovery would undo a deletion that no manifest records.
     if (isTrimmed && pointer?.isTiered === true) return "due";
-    if (isUrgent || this.#requests.size > 0 || pendingBytes >= limits.objectBytes) return "due";
+    if (isUrgent || this.cuts.needsUpload || pendingBytes >= limits.objectBytes) return "due";
     return clock.monotonicMs() - this.behindSinceMs >= limits.uploadDelayMs ? "due" : "waiting";
   }
 
   /**
-   * Stores at most one data object, and then a manifest if the draft is complete. Returns the size
+   * Stores at most one data object, and a manifest if the draft is complete. Returns the size
    * of the uploaded batches. Rejects with an error of the store or the disk.
    */
   async upload(bytesMax: number): Promise<number> {
@@ -157,19 +121,29 @@ export class PartitionUploader {
     this.#isDiscarded = false;
     this.#checkTieredCopy();
     if (this.#draft?.isFresh === true && remote.pointer?.isTiered === true) this.#draft = null;
+    if (this.#renewal.poll() === "undated") {
+      await this.#renewal.readAge(await this.#loadManifest());
+      if (this.poll() !== "due") return 0;
+    }
+    const tailEnd = this.#tailEnd;
+    if (tailEnd !== null) {
+      const { tail } = this.cuts;
+      const tailBytes = await tail.extend({ end: tailEnd, sizeMax: bytesMax });
+      if (tail.hasMissedTombstone) this.#requireFreshCopy("it may have missed a tombstone");
+      return tailBytes;
+    }
     if (this.#draft === null) {
       const base = this.#needsFreshCopy ? null : await this.#loadManifest();
       if (!remote.isCurrent) return 0;
-      const sequence = (remote.pointer?.sequence ?? 0) + 1;
-      this.#draft = new CopyDraft(remote, this.#context, { sequence, base });
+      if (base === null) this.#renewal.onFreshCopyStarted();
+      this.#draft = new CopyDraft(remote, this.#context, { sequence: remote.nextSequence, base });
     }
     const draft = this.#draft;
     const { pointer, leader } = remote;
     await draft.trim(pointer?.isTiered === true ? pointer.logStart : leader.localStart);
-    const sizeBytes = draft.isComplete ? 0 : await draft.extend(bytesMax);
+    const sizeBytes = await draft.extend(bytesMax);
     if (draft.hasMissedTombstone) this.#requireFreshCopy("it may have missed a tombstone");
-    else if (draft.isComplete)
-      this.#uncommitted = await draft.store(remote.pointer?.isTiered ?? false);
+    this.#uncommitted = draft.stored;
     return sizeBytes;
   }
 
@@ -189,6 +163,7 @@ export class PartitionUploader {
     if (this.remote.pointer?.manifest !== pointer.manifest) return;
     this.remote.cacheManifest(pointer.manifest, manifest);
     this.#written = pointer;
+    if (isFresh) this.#renewal.onFreshCopyCommitted();
     this.#mustRebuild = false;
     this.#isUnusable = false;
     const { atMs, lastStable } = this.#stepStart;
@@ -202,10 +177,13 @@ export class PartitionUploader {
   }
 
   get #needsFreshCopy(): boolean {
-    const { pointer } = this.remote;
-    if (!this.isConsistent) return true;
-    if (pointer === undefined || pointer.isTiered) return false;
-    return this.#log.config.compaction !== null && pointer.bytes > 2 * this.#log.sizeBytes;
+    return !this.isConsistent || this.#renewal.poll() === "due";
+  }
+
+  /** The offset up to which the next step extends the tail instead of the copy, or null. */
+  get #tailEnd(): Offset | null {
+    const isRenewing = this.#draft?.isFresh === true && this.remote.pointer !== undefined;
+    return this.isConsistent ? this.cuts.wantedTailEnd({ isRenewing }) : null;
   }
 
   /**

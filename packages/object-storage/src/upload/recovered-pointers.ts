@@ -6,6 +6,7 @@ import type { RemotePointer } from "@sordini/model";
 import {
   type FileOrigin,
   getManifest,
+  hasManifest,
   listAll,
   type Manifest,
   newFileName,
@@ -59,7 +60,7 @@ async function findNewestManifest(
   }
   const candidates = [...files].flatMap((file) => {
     const origin = parseFileName(file);
-    return origin?.kind === "manifest" ? [{ ...origin, file }] : [];
+    return origin !== null && hasManifest(file) ? [{ ...origin, file }] : [];
   });
   let best: (FileOrigin & { readonly manifest: Manifest }) | null = null;
   for (const candidate of candidates.toSorted(newestFirst)) {

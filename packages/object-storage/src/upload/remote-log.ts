@@ -1,4 +1,4 @@
-import { type Epoch, type Failure, failure, type Uuid } from "@sordini/base";
+import { type Epoch, type Failure, failure, type Offset, type Uuid } from "@sordini/base";
 import type { LeaderReplica, Partition } from "@sordini/broker/feature";
 import { partitionOf, pointerRevisionOf, remotePointerOf } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
@@ -10,6 +10,7 @@ import {
 } from "../format/index.ts";
 import type { RemoteContext } from "../context.ts";
 import type { PointerCommitter } from "./pointer-committer.ts";
+import { uploadStartOf } from "./diverged-logs.ts";
 import { mayBeOutdated } from "./outdated-pointers.ts";
 
 type Edit = (current: RemotePointer | undefined) => RemotePointer | undefined;
@@ -47,6 +48,16 @@ export class RemoteLog {
 
   get pointer(): RemotePointer | undefined {
     return remotePointerOf(this.#context.view.image, this.leader.ref);
+  }
+
+  /** The offset at which the committed copy continues. */
+  get uploadStart(): Offset {
+    return uploadStartOf(this.pointer ?? { logStart: 0, end: 0 });
+  }
+
+  /** The sequence of the next manifest. */
+  get nextSequence(): number {
+    return (this.pointer?.sequence ?? 0) + 1;
   }
 
   /** False once the leader epoch has ended, or the cluster has changed its store. */

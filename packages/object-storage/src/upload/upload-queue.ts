@@ -16,6 +16,8 @@ export class UploadQueue {
   /** The partitions that may be behind, with the time before which they must not run. */
   readonly #watched = new Map<PartitionUploader, Millis>();
   readonly #due = new Set<PartitionUploader>();
+  /** The due partitions that run first, because a deletion waits for them. */
+  readonly #urgent = new Set<PartitionUploader>();
   readonly #running = new Set<PartitionUploader>();
   readonly #context: RemoteContext;
   readonly #identity: StoreIdentity;
@@ -42,6 +44,7 @@ export class UploadQueue {
   remove(uploader: PartitionUploader): void {
     this.#watched.delete(uploader);
     this.#due.delete(uploader);
+    this.#urgent.delete(uploader);
     if (this.#watched.size > 0) return;
     this.#timer?.cancel();
     this.#timer = null;
@@ -52,13 +55,22 @@ export class UploadQueue {
     const notBeforeMs = this.#watched.get(uploader);
     if (notBeforeMs === undefined) return;
     const { isVerified } = this.#identity;
-    if (isVerified) uploader.finishRequests();
+    this.#settleCuts(uploader);
     if (this.#running.has(uploader) || this.#due.has(uploader)) return;
     const state = uploader.poll();
     if (state === "idle") this.remove(uploader);
     if (state !== "due" || !isVerified || this.#context.clock.monotonicMs() < notBeforeMs) return;
     this.#due.add(uploader);
     this.#startSteps();
+  }
+
+  /** Moves a partition that is due to the front of the queue. */
+  prioritize(uploader: PartitionUploader): void {
+    if (this.#due.has(uploader)) this.#urgent.add(uploader);
+  }
+
+  #settleCuts({ cuts, isConsistent, remote }: PartitionUploader): void {
+    cuts.settle({ isCopyUsable: this.#identity.isVerified && isConsistent && remote.isCurrent });
   }
 
   #scheduleCheck(): void {
@@ -70,12 +82,15 @@ export class UploadQueue {
   }
 
   #startSteps(): void {
-    for (const uploader of this.#due) {
+    for (;;) {
+      const [uploader] = this.#urgent.size > 0 ? this.#urgent : this.#due;
+      if (uploader === undefined) return;
       // The size is an estimate, so a single slot must have space to spare.
       const isSmall = 2 * uploader.pendingBytes < this.#context.limits.objectBytes / slotsPerObject;
       const slots = isSmall ? 1 : slotsPerObject;
       if (slots > this.#freeSlots) return;
       this.#due.delete(uploader);
+      this.#urgent.delete(uploader);
       if (this.#identity.isVerified) void this.#run(uploader, slots);
     }
   }
@@ -96,7 +111,7 @@ export class UploadQueue {
     await uploader.commit();
     this.#running.delete(uploader);
     // A step without records waits for the next check, so that it cannot spin.
-    if (sizeBytes === 0) return uploader.finishRequests();
+    if (sizeBytes === 0) return this.#settleCuts(uploader);
     this.counts.uploadedBytes += sizeBytes;
     this.counts.uploadedObjects += 1;
     this.check(uploader);

@@ -228,7 +228,7 @@ const requests = {
 const objectStore = {
   sordini_object_store_failing: gauge("1 if this broker has an error from the object store."),
   sordini_upload_lag_seconds: gauge(
-    "The longest time for which a partition's upload has been behind. Up to 300 is normal.",
+    "The longest time for which a partition's upload has been behind. Up to 420 is normal.",
   ),
   sordini_upload_lag_bytes: gauge("The estimated size of the records that await their upload."),
   sordini_upload_bytes_total: counter("The bytes of the records that this broker has uploaded."),

@@ -44,8 +44,10 @@ export class Bucket {
   listedBy(copy: RemoteCopy, file = copy.manifest): string[] {
     const name = this.#nameOf(copy, file ?? "");
     if (!this.objects.has(name)) return [];
-    const extents = name.endsWith(".data") ? [] : (this.#documentAt(name) as Manifest).extents;
-    return [name, ...extents.flatMap((each) => this.listedBy(copy, each.file))];
+    const listed = (this.#documentAt(name) as Manifest).extents.flatMap((each) =>
+      each.level > 0 ? this.listedBy(copy, each.file) : this.#nameOf(copy, each.file),
+    );
+    return [name, ...listed.filter((each) => this.objects.has(each))];
   }
 
   /** Returns what a `read_committed` consumer of the copy receives. */
@@ -73,7 +75,9 @@ export class Bucket {
     const bytes = this.#bytesAt(name);
     const known = this.#records.get(bytes);
     if (known !== undefined) return known;
-    const { aborted } = parse(bytes.subarray(extent.bytes)) as Footer;
+    const { aborted } = parse(
+      bytes.subarray(extent.bytes, extent.bytes + extent.footerBytes),
+    ) as Footer;
     const records = [...iterateBatches(bytes.subarray(0, extent.bytes))].flatMap((batch) => {
       const { producerId, baseOffset, isControl, isTransactional } = batch.header;
       const isAborted = aborted
@@ -116,7 +120,7 @@ export function copiesOf({ topics }: Backup) {
   );
 }
 
-function parse(document: Uint8Array): unknown {
-  const text = utf8Decode(document);
-  return JSON.parse(text.slice(text.indexOf("\n")));
+/** Parses the last line, which is the manifest if the bytes are a whole data object. */
+function parse(bytes: Uint8Array): unknown {
+  return JSON.parse(utf8Decode(bytes.subarray(bytes.lastIndexOf(0x0a))));
 }
