@@ -34,8 +34,8 @@ export {
   type CallPeer,
   partitionFields,
   type PeerCallRow,
-  type PeerMethod,
   peerMethod,
+  type PeerMethod,
   quantity,
   serving,
 } from "./peer-calls.ts";

@@ -1,4 +1,5 @@
-import { type Image, imageToRecords, type MetadataRecord } from "@sordini/metadata";
+import { emptyImage, type Image, imageToRecords, type MetadataRecord } from "@sordini/metadata";
+import type { TestCluster } from "./cluster.ts";
 
 /** Returns the metadata as it would be after `count` more elections and broker registrations. */
 export function afterElections(image: Image, count: number): MetadataRecord[] {
@@ -19,4 +20,20 @@ export function afterQuorumRecovery(salvaged: Image, gap = 100): MetadataRecord[
   return afterElections(salvaged, gap).map((record) =>
     record.kind === "partition" ? { ...record, quorumRecoveryEpoch: record.leaderEpoch } : record,
   );
+}
+
+/** All brokers must be down. */
+export function raiseEpochs({ controller }: TestCluster, count: number): void {
+  const records = afterElections(controller.image, count);
+  controller.image = emptyImage;
+  controller.entries.length = 0;
+  controller.commit(records);
+}
+
+export async function restartWithRaisedEpochs(cluster: TestCluster, count: number): Promise<void> {
+  await cluster.shutdown(1);
+  await cluster.time.advance(10);
+  raiseEpochs(cluster, count);
+  await cluster.startBroker(1);
+  await cluster.time.advance(500);
 }

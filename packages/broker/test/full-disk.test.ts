@@ -2,7 +2,7 @@ import { FileError } from "@sordini/storage";
 import { describe, expect, test } from "vitest";
 import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
-import { TieredTopic } from "../../object-storage/test/tiered-topic.ts";
+import { limit } from "./disk-limit.ts";
 
 const keepsAll = { "retention.ms": "-1" };
 
@@ -110,17 +110,6 @@ describe("a broker whose disk is full", () => {
   });
 });
 
-/** Limits the disk to its present contents, so that only deletions free space. */
-function limit(cluster: TestCluster, broker: number): void {
-  const disk = cluster.disks.get(broker)!;
-  const used = () => disk.paths().reduce((sum, path) => sum + disk.bytesOf(path).length, 0);
-  const capacity = used();
-  disk.onOperation = ({ kind, path }) => {
-    if (kind === "write" || kind === "freeBytes") disk.free = Math.max(0, capacity - used());
-    if (kind === "write" && disk.free === 0) throw new FileError("ENOSPC", path);
-  };
-}
-
 /** Fills the disks of `full` with a topic that has one segment, and ten committed records. */
 async function filledByTopic(brokers: readonly number[], full: readonly number[]) {
   const cluster = new TestCluster();
@@ -207,18 +196,6 @@ describe.each(["retention", "deleteRecords"] as const)("%s frees", (means) => {
     await filled[means]();
     await filled.expectRecovery();
   });
-});
-
-test("tiering frees a full disk, and the records stay readable", async () => {
-  const topic = await TieredTopic.create([1]);
-  const { cluster, ref } = topic;
-  const values = ["a".repeat(30_000)];
-  await cluster.at(1).produce(ref, values);
-  limit(cluster, 1);
-  expect(await cluster.at(1).produce(ref, ["b"])).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
-  topic.configure({ "local.retention.ms": "1" });
-  await cluster.time.until(() => cluster.withFreeSpace.length > 0, 20_000);
-  expect(await cluster.at(1).read(ref)).toEqual(values);
 });
 
 test.each([

@@ -1,30 +1,12 @@
-import { emptyImage, remotePointerOf } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { assignmentOf } from "../src/partition/change-role.ts";
 import { TestCluster } from "./cluster.ts";
-import { afterElections } from "./epoch-jumps.ts";
+import { raiseEpochs, restartWithRaisedEpochs } from "./epoch-jumps.ts";
 import { Mover } from "./moving-cluster.ts";
-import { TieredTopic } from "../../object-storage/test/tiered-topic.ts";
 
 // Each of these tests would end differently after a quorum recovery, which also raises the epochs.
 
 describe.each([10, 10_000])("after %i elections and broker registrations", (count) => {
-  /** All brokers must be down. */
-  function raiseEpochs({ controller }: TestCluster): void {
-    const records = afterElections(controller.image, count);
-    controller.image = emptyImage;
-    controller.entries.length = 0;
-    controller.commit(records);
-  }
-
-  async function restartWithRaisedEpochs(cluster: TestCluster): Promise<void> {
-    await cluster.shutdown(1);
-    await cluster.time.advance(10);
-    raiseEpochs(cluster);
-    await cluster.startBroker(1);
-    await cluster.time.advance(500);
-  }
-
   test("an in-sync replica that has not created its log yet leads", async () => {
     const cluster = await TestCluster.start([1, 2]);
     for (const id of [2, 1]) await cluster.shutdown(id);
@@ -35,7 +17,7 @@ describe.each([10, 10_000])("after %i elections and broker registrations", (coun
       { kind: "topic", v: 1, topicId: ref.topicId, name: "flights", internal: false },
       { kind: "partition", v: 1, ...ref, replicas: [1, 2], ...leadership },
     ]);
-    raiseEpochs(cluster);
+    raiseEpochs(cluster, count);
     await cluster.startBroker(1);
     await cluster.time.advance(50);
     expect(await cluster.at(1).produce(ref, ["a"])).not.toHaveProperty("error");
@@ -49,7 +31,7 @@ describe.each([10, 10_000])("after %i elections and broker registrations", (coun
     await cluster.at(1).produce(ref, ["a"]);
     cluster.killAndFence(2);
     await mover.move(ref, [1]);
-    await restartWithRaisedEpochs(cluster);
+    await restartWithRaisedEpochs(cluster, count);
     await cluster.startBroker(2);
     await cluster.time.advance(3_000);
     expect(mover.filesOn(2, ref)).toEqual([]);
@@ -58,31 +40,7 @@ describe.each([10, 10_000])("after %i elections and broker registrations", (coun
   test("a follower has no reason to quarantine an uncommitted tail", async () => {
     const cluster = await TestCluster.start([1]);
     const ref = await cluster.topic("flights", { replicas: [1] });
-    await restartWithRaisedEpochs(cluster);
+    await restartWithRaisedEpochs(cluster, count);
     expect(assignmentOf(cluster.state(ref)).losses?.recoveryEpoch).toBe(0);
-  });
-
-  test("the leader of a tiered partition does not wait for the store", async () => {
-    const topic = await TieredTopic.create([1]);
-    await topic.fill(3);
-    await topic.offload();
-    topic.store.onCall = () => "unavailable";
-    await restartWithRaisedEpochs(topic.cluster);
-    expect(await topic.cluster.at(1).produce(topic.ref, ["a"])).not.toHaveProperty("error");
-  });
-
-  test("a partition stops being tiered if tiering was disabled while it was offline", async () => {
-    const topic = await TieredTopic.create([1]);
-    const { cluster, ref } = topic;
-    await topic.fill(3);
-    await topic.offload();
-    await cluster.shutdown(1);
-    await cluster.time.advance(10);
-    topic.configure({ "remote.storage.enable": "false", "remote.log.delete.on.disable": "true" });
-    expect(topic.configure({ "remote.log.delete.on.disable": null })).toBeNull();
-    raiseEpochs(cluster);
-    await cluster.startBroker(1);
-    await cluster.time.advance(1_000);
-    expect(remotePointerOf(cluster.controller.image, ref)?.isTiered).toBe(false);
   });
 });

@@ -1,6 +1,4 @@
-import { crc32c } from "@sordini/base";
-import type { PartitionRef } from "@sordini/metadata";
-import { BatchBuilder, stampBatch } from "@sordini/records";
+import { stampBatch } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import type { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test, vi } from "vitest";
@@ -8,32 +6,12 @@ import { offsetsDelayMsMax, pushedSnapshotBytesMax } from "../src/limits.ts";
 import { type Replay, replayProducers } from "../src/replicas/producer-replay.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
-import { TieredTopic } from "../../object-storage/test/tiered-topic.ts";
+import { bytesOf, send } from "./idempotent-batches.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 const refused = { error: "NOT_ENOUGH_REPLICAS" };
 /** Retention, and with it the expiry of producers, runs this often. */
 const checkMs = 300_000;
-
-interface Batch {
-  readonly id: number;
-  readonly sequence?: number;
-  readonly value?: string;
-  /** The batch has one record for each timestamp. */
-  readonly timestamps?: readonly number[];
-}
-
-function bytesOf({ id, sequence = 0, value = "x", timestamps = [1000] }: Batch): Uint8Array {
-  const builder = new BatchBuilder({ bytesMax: 1000 });
-  for (const timestamp of timestamps) builder.append({ key: "k", value }, timestamp);
-  return builder.build({ crc32c, producer: { id, epoch: 0, baseSequence: sequence } });
-}
-
-async function send(cluster: TestCluster, ref: PartitionRef, batch: Batch) {
-  const { responses } = cluster.at(cluster.state(ref).leader).sendBatches(ref, bytesOf(batch));
-  await cluster.time.until(() => responses.length > 0);
-  return responses[0];
-}
 
 function configure(cluster: TestCluster, key: string, value: number): Promise<void> {
   const changes = [{ resource: { type: "cluster", name: "" } as const, key, value: `${value}` }];
@@ -175,40 +153,6 @@ describe("a retry with another CRC", () => {
     await restart(cluster, 1);
     expect(await send(cluster, a, { id: 1, timestamps: [9, 9] })).toMatchObject({ baseOffset: 0 });
     expect(await cluster.at(1).read(a)).toEqual(["x", "x"]);
-  });
-
-  // The simulator found this with seed 771200407.
-  test("is compared with a copy that only the object store has", async () => {
-    const topic = await TieredTopic.create([1]);
-    const { cluster, ref, store } = topic;
-    const rebuilt = { id: 1, timestamps: [9, 9] };
-    await send(cluster, ref, { id: 1, timestamps: [1000, 1005] });
-    await topic.offload();
-    store.onCall = () => "unavailable";
-    expect(await send(cluster, ref, rebuilt)).toMatchObject({ error: "REQUEST_TIMED_OUT" });
-    store.onCall = null;
-    await cluster.time.advance(1000);
-    expect(await send(cluster, ref, rebuilt)).toMatchObject({ baseOffset: 0 });
-    expect(await send(cluster, ref, { ...rebuilt, value: "y" })).toMatchObject({
-      message: expect.stringContaining("records that differ"),
-    });
-    expect(await topic.readAll()).toEqual(["k=x", "k=x"]);
-  });
-
-  test("that waits for the object store does not delay the retry of a local batch", async () => {
-    const topic = await TieredTopic.create([1]);
-    const { cluster, ref, store } = topic;
-    await send(cluster, ref, { id: 1, timestamps: [1000, 1005] });
-    await topic.offload();
-    await send(cluster, ref, { id: 2, timestamps: [1000, 1005] });
-    store.onCall = () => "hang";
-    const { responses } = cluster.at(1).sendBatches(ref, bytesOf({ id: 1, timestamps: [9, 9] }));
-    expect(await send(cluster, ref, { id: 2, timestamps: [9, 9] })).toMatchObject({
-      baseOffset: 2,
-    });
-    expect(responses).toEqual([]);
-    await cluster.time.until(() => responses.length > 0);
-    expect(responses).toMatchObject([{ error: "REQUEST_TIMED_OUT" }]);
   });
 
   test("is refused if its records differ, or if the stored ones are gone", async () => {

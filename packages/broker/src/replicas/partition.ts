@@ -17,7 +17,7 @@ import type { ProducerStateContext, ProducerStateManager } from "./producer-stat
 export interface PartitionHost {
   readonly producerState: ProducerStateContext;
   openColdLog(partition: Partition): ColdLog;
-  /** Called when exclusive work or `prepareToLead` has finished, so that the lifecycle continues. */
+  /** Called when exclusive work or `prepareToLead` has ended, so that the lifecycle continues. */
   decideAgain(partition: Partition): void;
   /** Called when the log has gone offline and no error has been recorded for it yet. */
   onCorrupt(partition: Partition): void;

@@ -9,8 +9,8 @@ import {
   type OffsetsCut,
   partitionFields,
   type PeerCallRow,
-  type PeerMethod,
   peerMethod,
+  type PeerMethod,
   serving,
 } from "@sordini/broker/feature";
 import type { CoordinatorState } from "@sordini/coordinators";
