@@ -44,6 +44,8 @@ import { kafka } from "./commands/kafka.ts";
 import { logDump } from "./commands/log-dump.ts";
 import { logRepair } from "./commands/log-repair.ts";
 import { offsets } from "./commands/offsets.ts";
+import { objectStoreAdopt } from "./commands/object-store-adopt.ts";
+import { objectStoreForget } from "./commands/object-store-forget.ts";
 import { partitionCancel } from "./commands/partition-cancel.ts";
 import { partitionMove } from "./commands/partition-move.ts";
 import { partitionStatus } from "./commands/partition-status.ts";
@@ -240,6 +242,10 @@ function operations(context: Context): Command[] {
       backupVerify(context),
     ]),
     restore(context),
+    noun("object-store", "Adopt or forget the object store.", [
+      objectStoreAdopt(context),
+      objectStoreForget(context),
+    ]),
     noun("quorum", "Inspect and manage the controller quorum.", [
       quorumStatus(context),
       quorumAdd(context),

@@ -24,6 +24,7 @@ const requiredWords: Readonly<Record<string, string>> = {
   "quota set": "--user u producer_byte_rate=1",
   "quota delete": "--user u",
   "partition move": "t --replicas 1",
+  "object-store adopt": "--yes",
   "quarantine delete": "--all",
   "partition cancel": "--all",
 };

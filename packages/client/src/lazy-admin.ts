@@ -41,6 +41,8 @@ const methods: Record<MethodName, true> = {
   checkStop: true,
   close: true,
   createAcls: true,
+  adoptObjectStore: true,
+  forgetObjectStore: true,
   createBackup: true,
   createPartitions: true,
   createTopics: true,

@@ -3,7 +3,7 @@ import { anyText, boolean, type ConfigType, integer } from "./config-types.ts";
 import { clusterWide } from "./setting-types.ts";
 
 export const backupSettings = {
-  "sordini.backup.interval.ms": clusterWide("900000", {
+  "sordini.backup.interval.ms": clusterWide("300000", {
     type: integer("long", { min: 0 }),
     doc:
       "How often a cluster with an object store creates a backup. A restore loses what was " +

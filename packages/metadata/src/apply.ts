@@ -98,7 +98,7 @@ class Touched {
         this.pointers.push(record);
         break;
       case "objectStoreSet":
-        this.#addPointers(image);
+        if (record.state === null) this.#addPointers(image);
         break;
       default: // Other record kinds do not appear in a delta.
     }

@@ -1,5 +1,6 @@
 import type { BrokerEpoch, Epoch, Failure, NodeId, TopicId, Uuid } from "@sordini/base";
 import type { RemotePointer } from "@sordini/model";
+import type { StoreState } from "./remote.ts";
 import type { LeaderlessPartition } from "./log-comparison.ts";
 import type { PartitionState } from "./records.ts";
 import type { Registration } from "./session.ts";
@@ -8,11 +9,7 @@ import type { Registration } from "./session.ts";
 // them. The admin commands are in `admin/`.
 
 /** Commands that a broker sends on its own behalf. */
-export type LeaderCommand =
-  | AlterPartition
-  | AllocateProducerIds
-  | CommitPointers
-  | AdoptObjectStore;
+export type LeaderCommand = AlterPartition | AllocateProducerIds | CommitPointers | SetStoreState;
 
 /** Commands that the controller submits when a broker registers, sends a heartbeat or times out. */
 export type BrokerCommand =
@@ -101,11 +98,10 @@ export interface PointerChange {
   readonly pointer: RemotePointer;
 }
 
-/** Makes the store with this marker the cluster's, if `previousStoreId` is still current. */
-export interface AdoptObjectStore extends BrokerProcess {
-  readonly kind: "adoptObjectStore";
-  readonly storeId: Uuid;
-  readonly previousStoreId: Uuid | null;
+/** Changes the state of the store, if `state.revision` is the next one. It may be resent. */
+export interface SetStoreState extends BrokerProcess {
+  readonly kind: "setStoreState";
+  readonly state: StoreState;
 }
 
 /** An empty reply. The broker reads the outcome from the metadata, since a reply can be lost. */

@@ -184,6 +184,22 @@ const replicaDefaults = v.object(
   { minInsyncReplicas: count, isSynced: flag },
   "a minimum ISR with a durability",
 );
+const storeState = v.object(
+  {
+    storeId: uuid,
+    url: text,
+    revision: count,
+    generation: count,
+    token: uuid,
+    writerId: count,
+    validFrom: count,
+    backupAtMs: v.nullable(count),
+    problemCount: count,
+    completeAtMs: v.nullable(count),
+  },
+  "the state of an object store",
+);
+
 const pointer = v.object(
   {
     manifest: v.pipe(text, v.regex(/^[\w.-]{1,100}$/, "a file name")),
@@ -270,7 +286,7 @@ const layouts: {
   },
   scramCredentialRemoved: { user: text, mechanism: scramMechanism },
   scramCredentialIdGiven: { lastCredentialId: count },
-  objectStoreSet: { storeId: uuid },
+  objectStoreSet: { state: v.nullable(storeState) },
   deletedTopicsSet: { topicIds: list(uuid) },
   remotePointerSet: { ...partitionFields, revision: count, pointer },
   aclCreated: { acl },

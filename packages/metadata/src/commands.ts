@@ -41,7 +41,7 @@ export interface CommandReplies extends AdminReplies {
   readonly alterPartition: AlterPartitionReply;
   readonly allocateProducerIds: AllocateProducerIdsReply;
   readonly commitPointers: RemoteReply<"commitPointers">;
-  readonly adoptObjectStore: RemoteReply<"adoptObjectStore">;
+  readonly setStoreState: RemoteReply<"setStoreState">;
   readonly registerBroker: RegisterBrokerReply;
   readonly unfenceBroker: UnfenceBrokerReply;
   readonly fenceBroker: FenceBrokerReply;

@@ -29,7 +29,7 @@ import { planConfirmMoves } from "./plan/confirm-moves.ts";
 import { planElectByLogs } from "./plan/log-elections.ts";
 import { planAlterPartition } from "./plan/partitions.ts";
 import { planAllocateProducerIds } from "./plan/producer-ids.ts";
-import { planAdoptObjectStore, planCommitPointers } from "./plan/remote-pointers.ts";
+import { planSetStoreState, planCommitPointers } from "./plan/remote-pointers.ts";
 
 /**
  * Returns the records and the reply for `command`, without changing anything. The records take
@@ -93,8 +93,8 @@ function planCommand(
       return planAllocateProducerIds(image, command);
     case "commitPointers":
       return planCommitPointers(image, command);
-    case "adoptObjectStore":
-      return planAdoptObjectStore(image, command);
+    case "setStoreState":
+      return planSetStoreState(image, command);
     case "registerBroker":
       return planRegisterBroker(image, command, context);
     case "unfenceBroker":

@@ -1,14 +1,37 @@
 // What the metadata log knows about the object store (docs/adr/0109).
 
-import type { TopicId, Uuid } from "@sordini/base";
+import type { Millis, NodeId, TopicId, Uuid } from "@sordini/base";
 import type { RemotePointer } from "@sordini/model";
 import { PersistentMap } from "./persistent-map.ts";
 
-/** Makes a store the cluster's, and removes all pointers into the previous one. */
+/** The cluster's store and its newest backups (docs/design/store-ownership.md). */
+export interface StoreState {
+  /** A random id, which lasts until an operator makes the cluster forget the store. */
+  readonly storeId: Uuid;
+  /** The setting of the broker `writerId`. A URL cannot contain credentials. */
+  readonly url: string;
+  /** Counts the changes of this state from 1, so that a late copy of a change has no effect. */
+  readonly revision: number;
+  /** The newest generation. Its object is written only after this state has been committed. */
+  readonly generation: number;
+  /** Distinguishes the generation from one with the same number that a clone has announced. */
+  readonly token: Uuid;
+  /** The broker that has announced the generation. */
+  readonly writerId: NodeId;
+  /** The first generation since the store was last adopted, moved, rolled back or emptied. */
+  readonly validFrom: number;
+  /** When the newest backup was created, and how many problems it has. */
+  readonly backupAtMs: Millis | null;
+  readonly problemCount: number;
+  /** When the newest complete backup was created. */
+  readonly completeAtMs: Millis | null;
+}
+
+/** Replaces the state of the store. Null forgets the store, and removes all pointers into it. */
 export interface ObjectStoreSet {
   readonly kind: "objectStoreSet";
   readonly v: 1;
-  readonly storeId: Uuid;
+  readonly state: StoreState | null;
 }
 
 export interface RemotePointerSet {
@@ -24,12 +47,15 @@ export interface RemotePointerSet {
 export type RemoteRecord = ObjectStoreSet | RemotePointerSet;
 
 export interface RemoteImage {
-  /** Names the marker object that every broker must see. Null until a store has been used. */
+  /** Null while the cluster has no store. */
+  readonly state: StoreState | null;
+  /** The store that the pointers refer to, as in `state`. */
   readonly storeId: Uuid | null;
   readonly pointers: PersistentMap<TopicId, PersistentMap<number, RemotePointerSet>>;
 }
 
 export const emptyRemoteImage: RemoteImage = {
+  state: null,
   storeId: null,
   pointers: PersistentMap.empty(),
 };
@@ -55,7 +81,10 @@ export function hasTieredPartitions({ remote }: WithRemote): boolean {
 
 /** Returns the image after one record. */
 export function replayRemote(remote: RemoteImage, record: RemoteRecord): RemoteImage {
-  if (record.kind === "objectStoreSet") return { ...emptyRemoteImage, storeId: record.storeId };
+  if (record.kind === "objectStoreSet") {
+    const { state } = record;
+    return state === null ? emptyRemoteImage : { ...remote, state, storeId: state.storeId };
+  }
   const { topicId, partition } = record;
   const topic = remote.pointers.get(topicId) ?? PersistentMap.empty<number, RemotePointerSet>();
   return { ...remote, pointers: remote.pointers.set(topicId, topic.set(partition, record)) };
@@ -69,8 +98,8 @@ export function withoutPointers(remote: RemoteImage, topicId: TopicId): RemoteIm
 
 /** Yields the records of a snapshot, in an order that does not depend on the history. */
 export function* remoteRecords(remote: RemoteImage): Generator<RemoteRecord, void, undefined> {
-  const { storeId, pointers } = remote;
-  if (storeId !== null) yield { kind: "objectStoreSet", v: 1, storeId };
+  const { state, pointers } = remote;
+  if (state !== null) yield { kind: "objectStoreSet", v: 1, state };
   for (const [, topic] of [...pointers].sort((a, b) => (a[0] < b[0] ? -1 : 1))) {
     yield* topic.values().toSorted((a, b) => a.partition - b.partition);
   }

@@ -15,17 +15,6 @@ export interface BackupSummary {
   readonly bytes: number;
 }
 
-/** What the broker that runs the periodic backups knows about them. */
-export interface BackupStatus {
-  /** `sordini.backup.interval.ms`. */
-  readonly intervalMs: number;
-  readonly latest: BackupSummary | null;
-  /** When the newest backup without problems was created, if one is known. */
-  readonly completeAtMs: number | null;
-  /** Why the last attempt has failed, or null if it has not. */
-  readonly error: string | null;
-}
-
 /** The topic setting that hides a topic from clients while it is being restored. */
 export const restorePendingKey = "sordini.restore.pending";
 /** The topic setting that names the origin of a restored topic, as `<backup id>/<topic id>`. */

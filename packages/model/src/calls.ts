@@ -55,6 +55,8 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
   /** Plans the drain of these brokers or, if there are none, a balancing run. */
   planBalance: Exchange<{ drain: readonly NodeId[] }, BalancePlan>;
   createBackup: Exchange<{ readonly reupload?: string | undefined }, BackupSummary>;
+  adoptObjectStore: Exchange<NoFields, NoFields>;
+  forgetObjectStore: Exchange<{ url: string; loseTieredRecords: boolean }, NoFields>;
   listBackups: Exchange<{ limit: number }, readonly BackupSummary[]>;
   /** Stores a group's positions in topics that are being restored. Send it to the coordinator. */
   restoreGroup: Exchange<GroupBackup, NoFields>;

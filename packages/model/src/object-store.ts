@@ -1,5 +1,7 @@
 /** What one broker knows about the object store. It uploads the partitions that it leads. */
 export interface ObjectStoreStatus {
+  /** The store that the metadata records, or null if the cluster has not used one yet. */
+  readonly url: string | null;
   /** Why the broker cannot use the store, upload to it or delete from it, or null. */
   readonly error: string | null;
   readonly partitionsBehind: number;
@@ -7,11 +9,10 @@ export interface ObjectStoreStatus {
   readonly bytesBehind: number;
   /** The longest time for which a partition has been behind. Up to five minutes is normal. */
   readonly behindMs: number;
-  /** Null except on the broker that runs the periodic backups. */
-  readonly backups: BackupProgress | null;
+  readonly backups: BackupProgress;
 }
 
-/** The state of the periodic backups. */
+/** The state of the backups, which every broker knows from the metadata. */
 export interface BackupProgress {
   /** `sordini.backup.interval.ms`. It is 0 if they are disabled. */
   readonly intervalMs: number;
@@ -19,7 +20,7 @@ export interface BackupProgress {
   readonly completeAgeMs: number | null;
   /** How many problems the newest backup has. */
   readonly problemCount: number;
-  /** Why the latest attempt has failed, or null. */
+  /** Why the periodic backups fail, or null. Only the broker that runs them knows it. */
   readonly error: string | null;
 }
 

@@ -298,7 +298,14 @@ describe("queues", () => {
 
 describe("the object store", () => {
   const backups = { intervalMs: 900_000, completeAgeMs: 1_000_000, problemCount: 0, error: null };
-  const usual = { error: null, partitionsBehind: 1, bytesBehind: 9, behindMs: 300_000, backups };
+  const usual = {
+    url: "s3://bucket",
+    error: null,
+    partitionsBehind: 1,
+    bytesBehind: 9,
+    behindMs: 300_000,
+    backups,
+  };
   const withBackups = (more: object) => ({ backups: { ...backups, ...more } });
 
   test.each([
@@ -313,7 +320,8 @@ describe("the object store", () => {
     [withBackups({ completeAgeMs: 3_000_000, intervalMs: 0 }), /^$/],
   ])("%j is reported as %s", (more, expected) => {
     const brokers = healthy.brokers.map((broker) => {
-      const own = broker.nodeId === 3 ? more : { backups: null };
+      const shared = { backups: { ...{ ...usual, ...more }.backups, error: null } };
+      const own = broker.nodeId === 3 ? more : shared;
       return { ...broker, ...reporting({ objectStore: own && { ...usual, ...own } }) };
     });
     const { findings } = assessHealth({ ...healthy, brokers });

@@ -2,6 +2,7 @@ import { failure, type Offset } from "@sordini/base";
 import { onCluster, operation } from "@sordini/broker/feature";
 import { auditedCluster } from "@sordini/metadata";
 import type { BackupSummary, GroupBackup } from "@sordini/model";
+import { toFailure } from "./backup/backups.ts";
 import { requestReupload } from "./backup/peer-calls.ts";
 import { restorePositions } from "./restore/restore-group.ts";
 import { appendRestored, type RestoreRecordsRequest } from "./restore/restore-records.ts";
@@ -25,6 +26,14 @@ export const createBackup = operation<
     const failed = reupload === undefined ? null : await requestReupload(backups.context, reupload);
     return failed ?? backups.create();
   },
+});
+
+/** Makes this cluster the owner of the store. */
+export const adoptObjectStore = operation<object, object, ObjectStorageCore>({
+  authorize: onCluster("alter"),
+  audit: () => [{ resource: auditedCluster, detail: "adopt the object store" }],
+  handle: (_, { core: { remote } }) =>
+    remote?.ownership.adopt().then(() => ({}), toFailure) ?? noStore,
 });
 
 /** Lists the newest backups of this cluster. */

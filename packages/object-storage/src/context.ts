@@ -23,8 +23,8 @@ export const defaultRemoteLimits = {
   uploadCheckMs: 1000,
   /** The pause after an error. */
   retryMs: 5000,
-  /** How often a broker checks that the store still has the cluster's marker. */
-  markerCheckMs: 60_000,
+  /** How often a broker checks who owns the store, and the cluster begins a generation. */
+  ownershipCheckMs: 60_000,
   /** How long each step of a backup waits for leaders, uploads and open transactions. */
   backupWaitMs: 30_000,
   collectIntervalMs: 1_800_000,
@@ -38,6 +38,8 @@ export type RemoteLimits = Readonly<typeof defaultRemoteLimits>;
 
 /** What all users of the object store within a broker share. */
 export interface RemoteContext extends WritePorts {
+  /** This broker's `sordini.object.store.url`. */
+  readonly url: string;
   readonly limits: RemoteLimits;
   readonly view: ClusterView;
   readonly client: Pick<ControllerClient, "submit">;

@@ -20,6 +20,7 @@ import { statusSchema } from "./ownership/status-schema.ts";
 import { ifTiered } from "./pointers.ts";
 import { type RemoteStatus, RemoteStorage } from "./remote-storage.ts";
 import { TieredLog } from "./tiering/tiered-log.ts";
+import { TieringDisabler } from "./tiering/tiering-disabler.ts";
 import { Tiering } from "./tiering/tiering.ts";
 
 export type { RemoteLimits };
@@ -38,7 +39,9 @@ export interface ObjectStorageSettings {
   readonly limits?: Partial<RemoteLimits> | undefined;
 }
 
-export type StoreStatistics = RemoteStatus & ObjectStoreStatus;
+export type StoreStatistics = ObjectStoreStatus & Pick<RemoteStatus, keyof typeof noCounts>;
+
+const noCounts = { uploadedBytes: 0, failedUploads: 0, deletedObjects: 0 };
 
 export interface ObjectStorage extends BrokerFeature {
   readonly storeParts: StoreParts;
@@ -75,12 +78,13 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
   const tiering = remote && new Tiering({ ...options, ...core, remote });
   const backups = remote && new Backups({ ...remote.context, ...core, remote });
   const own = { ...core, remote, backups, restore: { ...options, ...core, remote } };
+  const disabler = remote ? undefined : new TieringDisabler({ ...core, timers: options.timers });
   const host = { view: core.view, log: options.log, remote, tiering };
   return {
     storeParts: { remote, tiering, backups },
     statistics() {
-      const status = remote && objectStoreStatusOf(own);
-      return remote && status ? { ...remote.status(), ...status } : null;
+      const status = objectStoreStatusOf(own);
+      return status && { ...(remote?.status() ?? noCounts), ...status };
     },
     coldLogs: {
       open: (partition) => new TieredLog(partition, host),
@@ -102,13 +106,15 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
     onLeader(leader) {
       remote?.onLeader(leader);
       tiering?.onLeader(leader);
+      disabler?.schedule();
     },
     onMetadata(change) {
       remote?.onMetadata(change);
       tiering?.onMetadata(change);
+      if (change.delta.configs.length > 0) disabler?.schedule();
     },
     stop() {
-      for (const part of [remote, tiering, backups]) part?.stop();
+      for (const part of [remote, tiering, backups, disabler]) part?.stop();
     },
   };
 }
@@ -120,5 +126,6 @@ function createRemoteStorage(options: Options, core: Components): RemoteStorage 
   const { view, client, sync, clock, sender, partitions } = core;
   const limits = { ...defaultRemoteLimits, ...settings.limits };
   const context = { view, client, sync, clock, store, crc32c, timers, rng, log, limits, sender };
-  return new RemoteStorage(context, partitions);
+  const url = options.config.staticConfigs.get("sordini.object.store.url") ?? "";
+  return new RemoteStorage({ ...context, url }, partitions);
 }

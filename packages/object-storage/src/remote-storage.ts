@@ -11,13 +11,12 @@ import {
 import type { PartitionRef } from "@sordini/metadata";
 import { Collector } from "./collect/collector.ts";
 import { type RemoteContext, repeat } from "./context.ts";
-import { DeletionLease } from "./ownership/deletion-lease.ts";
 import { PartitionUploader } from "./upload/partition-uploader.ts";
 import { PointerCommitter } from "./upload/pointer-committer.ts";
 import { TieredStateRebuilder } from "./tiering/tiered-state-rebuilder.ts";
 import type { RetainedCut } from "./upload/retained-cut.ts";
 import { RemoteLog } from "./upload/remote-log.ts";
-import { StoreIdentity } from "./ownership/store-identity.ts";
+import { StoreOwnership } from "./ownership/store-ownership.ts";
 import { UploadQueue } from "./upload/upload-queue.ts";
 import { pointerOf } from "./pointers.ts";
 
@@ -52,9 +51,8 @@ export function isUploadedTopic(name: string): boolean {
 export class RemoteStorage {
   readonly context: RemoteContext;
   readonly rebuilder: TieredStateRebuilder;
-  readonly deletionLease: DeletionLease;
+  readonly ownership: StoreOwnership;
   readonly #partitions: PartitionTable;
-  readonly #identity: StoreIdentity;
   readonly #committer: PointerCommitter;
   readonly #queue: UploadQueue;
   readonly #collector: Collector;
@@ -65,22 +63,21 @@ export class RemoteStorage {
   constructor(context: RemoteContext, partitions: PartitionTable) {
     this.context = context;
     this.#partitions = partitions;
-    this.#identity = new StoreIdentity(context);
+    this.ownership = new StoreOwnership(context);
     this.#committer = new PointerCommitter(context);
-    this.rebuilder = new TieredStateRebuilder(context, this.#identity, this.#committer);
-    this.#queue = new UploadQueue(context, this.#identity);
-    this.deletionLease = new DeletionLease(context, this.#identity);
-    this.#collector = new Collector(context, this.deletionLease);
+    this.rebuilder = new TieredStateRebuilder(context, this.ownership, this.#committer);
+    this.#queue = new UploadQueue(context, this.ownership);
+    this.#collector = new Collector(context, this.ownership);
   }
 
   /** Whether this broker sees the cluster's store. It must not write or delete otherwise. */
   get isVerified(): boolean {
-    return this.#identity.isVerified;
+    return this.ownership.isVerified;
   }
 
   /** Whether the store belongs to another cluster with the same id. */
   get isRefused(): boolean {
-    return this.#identity.isRefused;
+    return this.ownership.isRefused;
   }
 
   /** Returns a partition's remote log, or undefined unless this broker leads and uploads it. */
@@ -155,7 +152,7 @@ export class RemoteStorage {
       lag.error ??= error;
     }
     const { deletedObjects } = this.#collector;
-    const collectorError = this.deletionLease.error ?? this.#collector.error;
+    const collectorError = this.#collector.error;
     const { isVerified } = this;
     return { isVerified, ...lag, ...this.#queue.counts, deletedObjects, collectorError };
   }
@@ -163,8 +160,7 @@ export class RemoteStorage {
   start(): void {
     const { timers, limits } = this.context;
     this.#jobs = [
-      repeat(timers, 0, () => this.#identity.check()),
-      repeat(timers, 0, () => this.deletionLease.renew()),
+      repeat(timers, 0, () => this.ownership.check()),
       repeat(timers, limits.collectIntervalMs, () => this.#collector.runPass()),
     ];
   }
@@ -209,7 +205,7 @@ export class RemoteStorage {
   }
 
   get #sharedError(): string | null {
-    return this.rebuilder.error ?? this.#identity.error ?? this.#committer.error;
+    return this.rebuilder.error ?? this.ownership.error ?? this.#committer.error;
   }
 
   #uploaderOf(ref: PartitionRef): PartitionUploader | undefined {

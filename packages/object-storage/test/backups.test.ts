@@ -3,7 +3,7 @@ import { ClusterClock, type Groups, MetadataSync } from "@sordini/broker/feature
 import { emptyState, offsetsOf } from "@sordini/coordinators";
 import { restorePendingKey, type TransactionRef } from "@sordini/model";
 import { BatchBuilder, stampBatch, withoutProducer } from "@sordini/records";
-import { backupNamesOf, getBackup, listBackups, putDocument } from "../src/format/index.ts";
+import { backupNamesOf, getBackup, listBackups } from "../src/format/index.ts";
 import { copyRecords, storedPartitionsOf, verifyBackup } from "../src/restore/index.ts";
 import { fillerBatch } from "@sordini/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -26,7 +26,7 @@ async function start(replicas = [1]) {
   const { cluster, store, time, finish } = base;
   const { api, groups } = cluster.broker(1);
   const remote = remoteOf(cluster.broker(1));
-  await time.until(() => remote.deletionLease.isHeld, 10_000);
+  await time.until(() => remote.ownership.isResponsible, 10_000);
   const ports = { store, crc32c, timers: time };
   const configure = (values: Record<string, string | null>, topic = "") => {
     const resource = { type: topic === "" ? "cluster" : "topic", name: topic } as const;
@@ -333,23 +333,6 @@ test("replacing all settings of a topic does not end its restore", async () => {
   cluster.controller.run({ kind: "alterConfigs", changes: [], replaced, validateOnly: false });
   await time.advance(10);
   expect(await cluster.at(1).produce(ref, ["x"])).toMatchObject({ error: "REPLICA_NOT_AVAILABLE" });
-});
-
-test("no backup expires while a second cluster may use the store (I97)", async () => {
-  const { cluster, time, store, ports, status, create, configure, ids } = await start();
-  const oldest = await create();
-  await create();
-  // The other cluster's heartbeat is back whenever this one checks for it.
-  const prefix = `${cluster.clusterId}/heartbeats/`;
-  store.onCall = async ({ operation, name }) => {
-    if (operation === "list" && name === prefix) await putDocument(ports, `${prefix}other`, {});
-  };
-  await time.until(() => status().collectorError !== null, 10_000);
-  await configure({ "sordini.backup.interval.ms": "500", "sordini.backup.retention.ms": "1" });
-  await time.advance(2000);
-  expect(await ids()).toContain(oldest.id);
-  store.onCall = null;
-  await time.until(() => !store.objects.has(backupNamesOf(oldest).document), 10_000);
 });
 
 test("a broker whose retention setting may be outdated expires no backup", async () => {

@@ -1,9 +1,7 @@
-import { crc32c, Prng, randomUuid } from "@sordini/base";
-import { type ClusterView, PartitionTable } from "@sordini/broker/feature";
-import { emptyImage, imageToRecords, replay } from "@sordini/metadata";
+import { crc32c, Prng } from "@sordini/base";
+import { replay } from "@sordini/metadata";
 import { type Backup, backupNamesOf, newBackupId, putDocument } from "../src/format/index.ts";
 import { expect, test } from "vitest";
-import { RemoteStorage } from "../src/remote-storage.ts";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
 import { remoteOf } from "./with-store.ts";
 
@@ -56,7 +54,7 @@ test("a backup stored between the passes keeps a deleted topic until it expires"
   const started = await startUploading();
   const { cluster, time, store, ref, upload, pointer, copy, files } = started;
   await upload("a=1");
-  await time.until(() => remoteOf(started.leader()).deletionLease.isHeld);
+  await time.until(() => remoteOf(started.leader()).ownership.isResponsible);
   const pinned = pointer()!;
   cluster.controller.commit([{ kind: "topicRemoved", v: 1, topicId: ref.topicId }]);
   expect(pointer()).toBeUndefined();
@@ -103,89 +101,11 @@ test("a pointer that a quorum recovery has set back frees nothing until its rebu
   store.onCall = ({ operation, name }) =>
     operation === "list" && name.startsWith(prefix) ? "unavailable" : undefined;
   await recoverQuorum(cluster, salvaged);
-  await time.until(() => remoteOf(leader()).deletionLease.isHeld);
+  await time.until(() => remoteOf(leader()).ownership.isResponsible);
   await time.advance(3000);
   expect(files()).toEqual(before);
   expect(status().collectorError).toBeNull();
   store.onCall = null;
   await time.until(() => status().deletedObjects > 0, 60_000);
   expect((await copy()).records).toEqual(["a=1", "a=2"]);
-});
-
-/** Starts the store's jobs for a cluster on copied disks, in which the topic has been deleted. */
-function startClone({ cluster, ref }: Awaited<ReturnType<typeof startUploading>>): RemoteStorage {
-  const { context } = remoteOf(cluster.broker(1));
-  const { nodeId, clusterId } = context.view;
-  const incarnationId = randomUuid(context.rng);
-  const sender = () => ({ ...context.sender(), incarnationId });
-  const records = imageToRecords(context.view.image).map((each) =>
-    "incarnationId" in each ? { ...each, incarnationId } : each,
-  );
-  const copied = records.reduce(replay, emptyImage);
-  const image = replay(copied, { kind: "topicRemoved", v: 1, topicId: ref.topicId });
-  const view = { nodeId, clusterId, image, isCaughtUp: true } as ClusterView;
-  const clone = new RemoteStorage({ ...context, view, sender }, new PartitionTable());
-  clone.start();
-  return clone;
-}
-
-test("a cluster on copied disks deletes nothing, and both clusters report it", async () => {
-  const started = await startUploading();
-  const { time, upload, copy, files, status } = started;
-  await upload("a=1");
-  const clone = startClone(started);
-  await time.advance(200);
-  await upload("a=2");
-  await time.advance(10_000);
-  expect((await copy()).records).toEqual(["a=1", "a=2"]);
-  expect(status().collectorError).toContain("copies of this cluster's disks");
-  expect(clone.status().collectorError).toContain("copies of this cluster's disks");
-  clone.stop();
-  await time.until(() => status().deletedObjects > 0 && status().collectorError === null);
-  expect((await copy()).files).toEqual(files());
-});
-
-test("a cluster on copied disks deletes nothing after an outage of the store", async () => {
-  const started = await startUploading();
-  const { time, store, upload, copy } = started;
-  await upload("a=1");
-  startClone(started);
-  await time.advance(600);
-  store.onCall = ({ operation }) => (operation === "put" ? "unavailable" : undefined);
-  await time.advance(5000);
-  store.onCall = null;
-  await time.advance(5000);
-  expect((await copy()).records).toEqual(["a=1"]);
-});
-
-test("any broker of the original keeps a cluster on copied disks from deleting", async () => {
-  const started = await startUploading({ replicas: [2, 1] });
-  const { cluster, time, upload, copy } = started;
-  await upload("a=1");
-  startClone(started);
-  remoteOf(cluster.broker(1)).stop();
-  await time.advance(10_000);
-  expect((await copy()).records).toEqual(["a=1"]);
-});
-
-test("a broker that cannot check for other clusters deletes nothing", async () => {
-  const { time, store, leader, upload, status } = await startUploading();
-  await time.until(() => remoteOf(leader()).deletionLease.isHeld);
-  store.onCall = ({ name }) => (name.includes("/heartbeats/") ? "unavailable" : undefined);
-  await upload("a=1");
-  await upload("a=2");
-  await time.advance(3000);
-  expect(status().deletedObjects).toBe(0);
-  store.onCall = null;
-  await time.until(() => status().deletedObjects > 0);
-});
-
-test("a restarted broker does not report its earlier process as another cluster", async () => {
-  const { time, store, upload, restart, status } = await startUploading();
-  await time.advance(1000);
-  await restart(1, store);
-  await upload("a=1");
-  await upload("a=2");
-  await time.until(() => status().deletedObjects > 0 || status().collectorError !== null);
-  expect(status().collectorError).toBeNull();
 });

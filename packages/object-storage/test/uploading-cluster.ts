@@ -25,7 +25,7 @@ const smallLimits: Partial<RemoteLimits> = {
   uploadDelayMs: 500,
   uploadCheckMs: 50,
   retryMs: 100,
-  markerCheckMs: 1000,
+  ownershipCheckMs: 1000,
   collectIntervalMs: 500,
   collectGraceMs: 500,
   collectWindow: 1000,
@@ -110,16 +110,20 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
   };
 }
 
-/** Restarts broker 1 with older metadata, as after `sordini quorum recover`. */
+/**
+ * Restarts broker 1 with older metadata, as after `sordini quorum recover`. The metadata keeps the
+ * newest generation, so the store need not be adopted.
+ */
 export async function recoverQuorum(cluster: TestCluster, salvaged: Image): Promise<void> {
   const { controller } = cluster;
   await cluster.shutdown(1);
   await cluster.time.advance(10);
   // The broker epochs include the gap of an earlier recovery, which `salvaged` may predate.
   const gap = controller.image.lastBrokerEpoch + 100;
+  const remote = { ...salvaged.remote, state: controller.image.remote.state };
   controller.image = emptyImage;
   controller.entries.length = 0;
-  controller.commit(afterQuorumRecovery(salvaged, gap));
+  controller.commit(afterQuorumRecovery({ ...salvaged, remote }, gap));
   await cluster.startBroker(1);
 }
 

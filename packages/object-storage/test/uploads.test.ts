@@ -8,14 +8,13 @@ import {
   remotePointerOf,
   replayAll,
 } from "@sordini/metadata";
-import { MemoryObjectStore } from "@sordini/storage-testing";
 import { describe, expect, test, vi } from "vitest";
 import { batchOf } from "@sordini/broker/test-client";
 import { corruptSegment } from "@sordini/broker/test-corrupt-segment";
 import { TransactionalPartition } from "@sordini/broker/test-transactional-partition";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
 import type { TopicOptions } from "@sordini/broker/test-cluster";
-import { remoteOf, withStore } from "./with-store.ts";
+import { withStore } from "./with-store.ts";
 
 const many = Array.from({ length: 30 }, (_, i) => `k${i}=${i}`);
 
@@ -262,39 +261,6 @@ describe("a quorum recovery (I95)", () => {
     await recoverQuorum(cluster, salvaged);
     await time.advance(1000);
     expect(pointer()).toMatchObject({ logStart: 1, isTiered: true });
-  });
-});
-
-describe("the identity of the store (I94)", () => {
-  test("a different store is refused until every broker sees it", async () => {
-    const { cluster, time, store, upload, restart, files } = await startUploading({
-      replicas: [1, 2],
-    });
-    await upload("a=1");
-    const other = new MemoryObjectStore();
-    await restart(1, other);
-    const error = expect.stringContaining("once these brokers see it too: 2");
-    expect(remoteOf(cluster.broker(1)).status()).toMatchObject({ isVerified: false, error });
-    const before = files();
-    await restart(2, other);
-    await time.until(() => [...other.objects.keys()].some((name) => name.endsWith(".data")));
-    store.onCall = () => "unavailable";
-    await upload("b=1");
-    expect(files()).toEqual(before);
-  });
-
-  test("a cluster with a tiered topic keeps its store", async () => {
-    const { store, ref, leader, restart, write, tryUpload, upload, copy } = await startTiered();
-    const other = new MemoryObjectStore();
-    await restart(1, other);
-    await write("b=1");
-    expect((await tryUpload(500))?.message).toContain("Topics are tiered");
-    expect(remoteOf(leader()).hasUsableCopy(ref)).toBe(false);
-    expect(other.objects.size).toBe(0);
-    await restart(1, undefined);
-    await restart(1, store);
-    await upload();
-    expect((await copy()).records).toEqual(["a=1", "b=1"]);
   });
 });
 

@@ -47,7 +47,7 @@ const senders = new Map<Method, Sender>([
   row(controllerService.alterPartition, "broker", ({ brokerId }) => brokerId),
   row(controllerService.allocateProducerIds, "broker", ({ brokerId }) => brokerId),
   row(controllerService.commitPointers, "broker", ({ brokerId }) => brokerId),
-  row(controllerService.adoptObjectStore, "broker", ({ brokerId }) => brokerId),
+  row(controllerService.setStoreState, "broker", ({ brokerId }) => brokerId),
   row(controllerService.reportLogs, "broker", ({ brokerId }) => brokerId),
   row(controllerService.reportDiskUsage, "broker", ({ brokerId }) => brokerId),
   row(controllerService.forward, "broker", namesNoNode),

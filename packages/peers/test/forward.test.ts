@@ -212,8 +212,25 @@ testRoundTrip({
 });
 
 testRoundTrip({
-  command: { kind: "adoptObjectStore", ...uploader, previousStoreId: null },
-  reply: { kind: "adoptObjectStore" },
+  command: {
+    kind: "setStoreState",
+    brokerId: 1,
+    brokerEpoch: 5,
+    incarnationId,
+    state: {
+      storeId: incarnationId,
+      url: "s3://bucket",
+      revision: 3,
+      generation: 2,
+      token: incarnationId,
+      writerId: 0,
+      validFrom: 1,
+      backupAtMs: 1_800_000_000_000,
+      problemCount: 1,
+      completeAtMs: null,
+    },
+  },
+  reply: { kind: "setStoreState" },
 });
 
 testRoundTrip({

@@ -138,9 +138,9 @@ async function objectStoreFor({ data, objectStore }: Options): Promise<boolean |
     return (data !== undefined && objectStoreIn(data)) || objectStore === true;
   }
   const { openObjectStore } = await import("@sordini/server/object-store");
-  const { callOptionsFor, markersPrefix } = await import("@sordini/object-storage");
+  const { callOptionsFor } = await import("@sordini/object-storage");
   try {
-    await openObjectStore(objectStore).list(markersPrefix, callOptionsFor());
+    await openObjectStore(objectStore).list("", callOptionsFor());
     return objectStore;
   } catch (cause) {
     throw new UserError((cause as Error).message, { cause });

@@ -21,6 +21,15 @@ export function backupAdmin(calls: AdminCalls): BackupAdmin {
       const call = { name: "createBackup", request: options } as const;
       return callAny({ brokers }, call, { timeoutMs: backupTimeoutMs });
     },
+    async adoptObjectStore() {
+      await calls.command("adoptObjectStore", {});
+    },
+    async forgetObjectStore(options) {
+      const fields = { url: is.string, loseTieredRecords: is.boolean };
+      checkOptions(options, { subject: "forgetObjectStore", fields });
+      const { url, loseTieredRecords = false } = options;
+      await calls.command("forgetObjectStore", { url, loseTieredRecords });
+    },
     async listBackups(options = {}) {
       checkOptions(options, { subject: "listBackups", fields: { limit: is.anything } });
       const { limit = 100 } = options;

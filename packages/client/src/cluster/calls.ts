@@ -19,6 +19,7 @@ interface Call<Name extends CallName> {
 
 /** The features that have no substitute on Kafka. */
 const features: Partial<Record<CallName, string>> = {
+  adoptObjectStore: "Adopting an object store",
   alterReplicationFactor: "Changing a replication factor without naming the brokers",
   checkAcl: "Checking an access against the ACLs",
   createBackup: "A backup",
@@ -27,6 +28,7 @@ const features: Partial<Record<CallName, string>> = {
   describeObjectStore: "Describing the object store",
   describeTraffic: "Describing traffic",
   findSchemaRegistry: "A schema registry without the client option schemaRegistry: { url }",
+  forgetObjectStore: "Forgetting an object store",
   listBackups: "A backup",
   listConnections: "Listing connections",
   listEvents: "The event log",

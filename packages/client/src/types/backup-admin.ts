@@ -12,4 +12,19 @@ export interface BackupAdmin {
   createBackup(options?: { readonly reupload?: string | undefined }): Promise<BackupSummary>;
   /** Lists backups, newest first. `limit` is 100 by default. It needs Describe on the cluster. */
   listBackups(options?: { readonly limit?: number }): Promise<readonly BackupSummary[]>;
+  /**
+   * Makes this cluster the owner of a store that another cluster with its id has used since. That
+   * cluster stops uploading, and this one deletes its objects as its backups expire. It needs Alter
+   * on the cluster.
+   */
+  adoptObjectStore(): Promise<void>;
+  /**
+   * Makes the cluster forget the store at `url`, without deleting any object. Brokers with a new URL
+   * then upload everything again. If topics are tiered, it rejects with POLICY_VIOLATION unless
+   * `loseTieredRecords` is set. It needs Alter on the cluster, and no access to the store.
+   */
+  forgetObjectStore(options: {
+    readonly url: string;
+    readonly loseTieredRecords?: boolean | undefined;
+  }): Promise<void>;
 }

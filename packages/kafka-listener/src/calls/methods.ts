@@ -73,6 +73,10 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
     }),
   abortTransaction: (request, { broker, context, encode }) =>
     broker.abortTransaction(request, context, encode),
+  adoptObjectStore: (request, { broker, context, encode }) =>
+    broker.adoptObjectStore(request, context, () => encode({})),
+  forgetObjectStore: (request, { broker, context, encode }) =>
+    broker.forgetObjectStore({ kind: "forgetObjectStore", ...request }, context, () => encode({})),
   createBackup: (request, { broker, context, encode }) =>
     broker.createBackup(request, context, encode),
   listBackups: (request, { broker, context, encode }) =>

@@ -112,6 +112,8 @@ export const requestSchemas: {
   describeMoves: noFields,
   planBalance: v.object({ drain: list(int32, entriesPerRequestMax) }),
   abortTransaction: v.object({ transactionalId: text }),
+  adoptObjectStore: v.object({}),
+  forgetObjectStore: v.object({ url: text, loseTieredRecords: v.boolean() }),
   createBackup: v.object({ reupload: v.optional(text) }),
   listBackups: v.object({ limit: int32 }),
   restoreGroup: v.object({

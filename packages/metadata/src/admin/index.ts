@@ -12,6 +12,7 @@ export * from "./create-topics.ts";
 export * from "./delete-acls.ts";
 export * from "./delete-topics.ts";
 export * from "./elect-leaders.ts";
+export * from "./forget-object-store.ts";
 export * from "./set-balancing.ts";
 export * from "./set-broker-mode.ts";
 export * from "./unregister-broker.ts";

@@ -1,13 +1,13 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
 import type {
-  AdoptObjectStore,
+  SetStoreState,
   CommitPointers,
   PointerChange,
   RemoteReply,
 } from "../broker-commands.ts";
 import { type Image, partitionOf } from "../image.ts";
 import { pointersPerCommitMax } from "../limits.ts";
-import { hasTieredPartitions, pointerRevisionOf, remotePointerOf } from "../remote.ts";
+import { pointerRevisionOf, remotePointerOf } from "../remote.ts";
 import { registeredProcess } from "./brokers.ts";
 import { Draft, type Plan } from "./draft.ts";
 
@@ -38,20 +38,18 @@ function followsCurrent(image: Image, change: PointerChange): boolean {
   return isNext && change.pointer.sequence >= sequence;
 }
 
-/** Records the cluster's store, unless another broker was first. */
-export function planAdoptObjectStore(
+/** Records the state of the store, unless another broker was first. */
+export function planSetStoreState(
   image: Image,
-  command: AdoptObjectStore,
-): Plan<RemoteReply<"adoptObjectStore">> | Failure {
+  command: SetStoreState,
+): Plan<RemoteReply<"setStoreState">> | Failure {
   const broker = registeredProcess(image, command);
   if (isFailure(broker)) return broker;
   const draft = new Draft(image);
-  const { storeId } = image.remote;
-  if (command.previousStoreId === storeId && command.storeId !== storeId) {
-    if (hasTieredPartitions(image)) {
-      return failure("POLICY_VIOLATION", "Cannot replace the object store while a topic is tiered");
-    }
-    draft.add({ kind: "objectStoreSet", v: 1, storeId: command.storeId });
+  const { state } = command;
+  const { storeId = state.storeId, revision = 0 } = image.remote.state ?? {};
+  if (state.storeId === storeId && state.revision === revision + 1) {
+    draft.add({ kind: "objectStoreSet", v: 1, state });
   }
-  return draft.plan({ kind: "adoptObjectStore" });
+  return draft.plan({ kind: "setStoreState" });
 }

@@ -38,15 +38,17 @@ export function checkUploads(reports: readonly Report[]): Finding[] {
 
 /** Finds out whether a recent and complete backup exists, unless periodic backups are disabled. */
 export function checkBackups(reports: readonly Report[]): Finding[] {
-  const report = reports.find(({ objectStore }) => objectStore?.backups);
-  if (!report?.objectStore?.backups) return [];
+  const report =
+    reports.find(({ objectStore }) => objectStore?.backups.error) ??
+    reports.find(({ objectStore }) => objectStore);
+  if (!report?.objectStore) return [];
   const { intervalMs, completeAgeMs, problemCount, error } = report.objectStore.backups;
   if (intervalMs === 0) return [];
   const sample = sampleOf([report.nodeId]);
   const advice = "See `sordini backup list`, fix the cause, and run `sordini backup create`.";
   const problem =
     problemCount === 0 ? null : `The newest backup has ${counted(problemCount, "problem")}`;
-  const cause = error === null ? problem : `Creating or expiring a backup failed: ${error}`;
+  const cause = error === null ? problem : `Creating a backup failed: ${error}`;
   const isOverdue =
     completeAgeMs === null ? cause !== null : completeAgeMs > 2 * intervalMs + backupDurationMs;
   if (!isOverdue) {

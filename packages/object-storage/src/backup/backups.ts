@@ -1,64 +1,50 @@
 import { type Failure, failure, isFailure, type Millis } from "@sordini/base";
-import { brokersOf, isLive } from "@sordini/metadata";
-import type { BackupStatus, BackupSummary } from "@sordini/model";
+import type { StoreState } from "@sordini/metadata";
+import type { BackupSummary } from "@sordini/model";
 import {
-  type BackupEntry,
   backupNamesOf,
-  callOptionsFor,
-  getBackupSummary,
-  isUnreadable,
-  listBackupEntries,
   listBackups,
   newBackupId,
   putDocument,
   summaryOf,
 } from "../format/index.ts";
 import { asStoreError, repeat } from "../context.ts";
-import { capture, findDeletedPositions, refreshMetadata, retryForAWhile } from "./capture.ts";
+import { isFirstBroker, updateStoreState } from "../ownership/store-state.ts";
+import { capture, findDeletedPositions } from "./capture.ts";
 import { type BackupContext, BackupError } from "./context.ts";
 
 const capturesMax = 3;
-/** How often the store is listed, and how soon a failed backup is repeated. */
-const reviewIntervalMs = 60_000;
+/** While a cluster is starting, a backup would find many partitions offline. */
+const startDelayMs = 60_000;
+const retryPauseMsMax = 60_000;
 
-/** Creates and expires backups. The live broker with the lowest id does so periodically. */
+/** Creates backups. The live broker with the lowest id does so periodically. */
 export class Backups {
+  /** Why the latest periodic backup has failed, or null if this broker has created one since. */
+  error: string | null = null;
   readonly context: BackupContext;
   #job: { cancel(): void } | null = null;
   #running: Promise<unknown> = Promise.resolve();
   /** The callers that arrive during one backup share the next one. */
   #queued: Promise<BackupSummary | Failure> | null = null;
-  /** The summaries from the newest backup back to the newest complete one. Null until listed. */
-  #recent: readonly BackupSummary[] | null = null;
-  #error: string | null = null;
+  #failureCount = 0;
   /** These times are on the monotonic clock. */
-  #reviewedAtMs: Millis;
-  #latestAtMs: Millis = -Infinity;
+  readonly #startedAtMs: Millis;
+  /** When the latest periodic backup began. It is null if the metadata has to tell. */
+  #latestAtMs: Millis | null = null;
 
   constructor(context: BackupContext) {
     this.context = context;
-    // While a cluster is starting, a backup would find many partitions offline.
-    this.#reviewedAtMs = context.clock.monotonicMs();
+    this.#startedAtMs = context.clock.monotonicMs();
   }
 
   start(): void {
     const { timers, limits } = this.context;
-    this.#job = repeat(timers, limits.retryMs, () => this.#check().then(() => limits.retryMs));
+    this.#job = repeat(timers, limits.retryMs, () => this.#check());
   }
 
   stop(): void {
     this.#job?.cancel();
-  }
-
-  /** Returns the state of the periodic backups from memory, or null if another broker runs them. */
-  status(): BackupStatus | null {
-    if (!this.#isResponsible || (this.#recent === null && this.#error === null)) return null;
-    return {
-      intervalMs: this.context.view.setting("sordini.backup.interval.ms"),
-      latest: this.#recent?.[0] ?? null,
-      completeAtMs: this.#recent?.find(isComplete)?.createdAtMs ?? null,
-      error: this.#error,
-    };
   }
 
   /** Creates a backup that starts after this call. */
@@ -78,85 +64,46 @@ export class Backups {
     return listBackups(this.context, view.clusterId, limit).catch(toFailure);
   }
 
-  get #isResponsible(): boolean {
-    return brokersOf(this.context.view.image).find(isLive)?.brokerId === this.context.nodeId;
-  }
-
-  async #check(): Promise<void> {
-    const { view, clock, remote, log } = this.context;
-    if (!this.#isResponsible) this.#recent = null;
-    if (!this.#isResponsible || !remote.isVerified) return;
-    const intervalMs = view.setting("sordini.backup.interval.ms") || Infinity;
+  /** Creates a backup if one is due, and returns the pause before the next check. */
+  async #check(): Promise<Millis> {
+    const { view, clock, limits, log } = this.context;
+    const intervalMs = view.setting("sordini.backup.interval.ms");
+    if (intervalMs === 0 || !view.isCaughtUp || !isFirstBroker(view)) {
+      this.#latestAtMs = null;
+      this.error = null;
+      return limits.retryMs;
+    }
     const nowMs = clock.monotonicMs();
-    if (nowMs - this.#reviewedAtMs < Math.min(intervalMs, reviewIntervalMs)) return;
-    this.#reviewedAtMs = nowMs;
-    // A store that refuses deletions must not stop the backups.
-    let failed = await this.#review().catch(toFailure);
-    if (intervalMs < Infinity && nowMs - this.#latestAtMs >= intervalMs) {
-      const created = await this.create();
-      failed = isFailure(created) ? created : await this.#review().catch(toFailure);
-      if (!isFailure(created)) this.#latestAtMs = nowMs;
+    const completeAtMs = view.image.remote.state?.completeAtMs ?? -Infinity;
+    this.#latestAtMs ??= nowMs - Math.max(0, clock.wallMs() - completeAtMs);
+    const readyAtMs = this.#startedAtMs + Math.min(intervalMs, startDelayMs);
+    const waitMs = Math.max(readyAtMs, this.#latestAtMs + intervalMs) - nowMs;
+    if (waitMs > 0) return Math.min(Math.ceil(waitMs), limits.retryMs);
+    const created = await this.create();
+    if (!isFailure(created)) {
+      this.#latestAtMs = nowMs;
+      return Math.min(intervalMs, limits.uploadCheckMs);
     }
-    this.#error = failed?.message ?? null;
-    if (failed !== null) log.warn("Failed to create or expire a backup", { error: failed.message });
-  }
-
-  /** Reads the newest markers, which any broker may have written, and deletes expired backups. */
-  async #review(): Promise<null> {
-    const { view, clock, store, remote } = this.context;
-    const entries = await listBackupEntries(this.context, view.clusterId);
-    const readable = this.#recent?.filter((each) => !isUnreadable(each));
-    const known = new Map(readable?.map((each) => [each.id, each]));
-    const recent: BackupSummary[] = [];
-    for (const entry of entries.filter(({ isMarked }) => isMarked).toReversed()) {
-      const summary = known.get(entry.id) ?? (await getBackupSummary(this.context, entry));
-      if (summary === null) continue;
-      recent.push(summary);
-      if (isComplete(summary)) break;
-    }
-    const [latest] = recent;
-    if (this.#recent === null && latest !== undefined) {
-      this.#latestAtMs = clock.monotonicMs() - Math.max(0, clock.wallMs() - latest.createdAtMs);
-    }
-    this.#recent = recent;
-    // A backup that was only corrupted in transit may be the newest complete one.
-    const unreadable = recent.filter(isUnreadable).map(({ id }) => id);
-    const kept = [latest?.id, recent.find(isComplete)?.id, ...unreadable];
-    const expired = entries.filter((entry) => !kept.includes(entry.id) && this.#hasExpired(entry));
-    // An isolated or starting broker may not know that the retention has been raised.
-    if (expired.length > 0) await refreshMetadata(this.context);
-    for (const entry of expired) {
-      if (!this.#hasExpired(entry) || !remote.deletionLease.isHeld) continue;
-      const { marker, document } = backupNamesOf(entry);
-      await store.delete(marker, callOptionsFor());
-      await store.delete(document, callOptionsFor());
-    }
-    return null;
-  }
-
-  #hasExpired({ createdAtMs, isMarked }: BackupEntry): boolean {
-    const { view, clock, limits } = this.context;
-    const nowMs = clock.confirmedTime()?.earliestMs ?? clock.wallMs();
-    const retentionMs = view.setting("sordini.backup.retention.ms");
-    // The marker of an unfinished backup may still arrive.
-    const keptMs = isMarked ? retentionMs : retentionMs + 2 * limits.collectGraceMs;
-    return !clock.isSuspect && nowMs - createdAtMs > keptMs;
+    if (created.message !== this.error)
+      log.warn("Failed to create a backup", { error: created.message });
+    this.#failureCount = this.error === null ? 1 : this.#failureCount + 1;
+    this.error = created.message;
+    return Math.min(limits.retryMs * this.#failureCount, intervalMs, retryPauseMsMax);
   }
 
   async #create(): Promise<BackupSummary> {
     const { context } = this;
     const { view, clock, remote, limits, rng, log } = context;
     const { clusterId } = view;
-    const previous = (await listBackupEntries(context, clusterId)).at(-1);
-    if (!(await retryForAWhile(context, async () => remote.isVerified))) {
-      throw new BackupError(remote.status().error ?? "The object store is not in use yet");
-    }
-    const { storeId } = view.image.remote;
+    await remote.ownership.advance();
+    const { storeId, validFrom, backupAtMs } = view.image.remote.state ?? {};
+    const isSameStore = (state: StoreState | null) =>
+      state?.storeId === storeId && state?.validFrom === validFrom;
     for (let attempt = 1; ; attempt++) {
       const startMs = clock.monotonicMs();
       // Ids keep their order even if this broker's clock is wrong.
       const nowMs = Math.floor(clock.confirmedTime()?.earliestMs ?? clock.wallMs());
-      const createdAtMs = Math.max(nowMs, (previous?.createdAtMs ?? 0) + 1);
+      const createdAtMs = Math.max(nowMs, (backupAtMs ?? 0) + 1);
       const { races, ...captured } = await capture(context);
       const retriable = [...races, ...(await findDeletedPositions(context, captured))];
       if (retriable.length > 0 && attempt < capturesMax) continue;
@@ -164,6 +111,9 @@ export class Backups {
       const problems = [...captured.problems, ...retriable];
       const backup = { ...captured, id, clusterId, createdAtMs, problems };
       const names = backupNamesOf(backup);
+      if (!remote.isVerified || !isSameStore(view.image.remote.state)) {
+        throw new BackupError("The object store or its owner has changed during the backup");
+      }
       await putDocument(context, names.document, backup);
       const isLate = clock.monotonicMs() - startMs > limits.collectGraceMs / 2;
       if (isLate || view.image.remote.storeId !== storeId) {
@@ -171,12 +121,23 @@ export class Backups {
       }
       const summary = summaryOf(backup);
       await putDocument(context, names.marker, summary);
-      this.#reviewedAtMs = -Infinity;
+      await updateStoreState(context, (state) =>
+        isSameStore(state) ? withBackup(state, summary) : state,
+      );
+      this.error = null;
       if (isComplete(summary)) log.info("Created a backup", { id });
       else log.warn("Created an incomplete backup", { id, problems: summary.problems.join("; ") });
       return summary;
     }
   }
+}
+
+/** Records a backup, unless another broker has recorded a later one. */
+function withBackup(state: StoreState, summary: BackupSummary): StoreState {
+  const { createdAtMs, problems } = summary;
+  if (createdAtMs <= (state.backupAtMs ?? -1)) return state;
+  const completeAtMs = isComplete(summary) ? createdAtMs : state.completeAtMs;
+  return { ...state, backupAtMs: createdAtMs, problemCount: problems.length, completeAtMs };
 }
 
 function isComplete({ problems }: BackupSummary): boolean {
@@ -187,7 +148,7 @@ function isComplete({ problems }: BackupSummary): boolean {
  * Converts an error of a backup or the store to a Failure. The error is not retriable, so that a
  * client reports it instead of waiting for minutes.
  */
-function toFailure(error: unknown): Failure {
+export function toFailure(error: unknown): Failure {
   const { message } = error instanceof BackupError ? error : asStoreError(error);
   return failure("UNKNOWN_SERVER_ERROR", message);
 }

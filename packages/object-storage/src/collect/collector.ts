@@ -17,7 +17,7 @@ import {
 import { yieldToEventLoop } from "@sordini/storage";
 import { asStoreError, type RemoteContext } from "../context.ts";
 import { mayBeOutdated } from "../upload/outdated-pointers.ts";
-import type { DeletionLease } from "../ownership/deletion-lease.ts";
+import type { StoreOwnership } from "../ownership/store-ownership.ts";
 
 /** The files of one partition that may be garbage, and the manifests that may reach them. */
 interface Candidates {
@@ -38,7 +38,7 @@ export class Collector {
   /** The last error of the latest scan of the store, or null. The affected objects were kept. */
   error: string | null = null;
   readonly #context: RemoteContext;
-  readonly #lease: DeletionLease;
+  readonly #lease: StoreOwnership;
   /** The names that await their second pass. There are at most about twice `collectWindow`. */
   #unreachable: string[] = [];
   /** The name after which the listing continues. It is empty once the whole store is scanned. */
@@ -46,7 +46,7 @@ export class Collector {
   #scanError: string | null = null;
   #isStopped = false;
 
-  constructor(context: RemoteContext, lease: DeletionLease) {
+  constructor(context: RemoteContext, lease: StoreOwnership) {
     this.#context = context;
     this.#lease = lease;
   }
@@ -77,7 +77,7 @@ export class Collector {
   }
 
   get #mayRun(): boolean {
-    return !this.#isStopped && this.#lease.isHeld;
+    return !this.#isStopped && this.#lease.isResponsible;
   }
 
   async #scan(): Promise<void> {
@@ -105,6 +105,7 @@ export class Collector {
   async #deleteConfirmed(): Promise<void> {
     const confirmed = await this.#unreachableAmong(this.#unreachable);
     this.#unreachable = [];
+    if (!(await this.#lease.mayDelete())) return;
     await this.#forEach(confirmed, async (name) => {
       await this.#context.store.delete(name, callOptionsFor());
       this.deletedObjects += 1;

@@ -1,5 +1,6 @@
 export * from "./backup.ts";
 export * from "./backup-store.ts";
+export * from "./cluster-ids.ts";
 export * from "./data-object.ts";
 export * from "./documents.ts";
 export * from "./manifest.ts";

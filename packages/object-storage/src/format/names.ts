@@ -1,16 +1,11 @@
 // A cluster writes and deletes only names that contain its own id:
 //
-//   clusters/<cluster id>                                  lets a restore find the cluster
-//   <cluster id>/stores/<store id>                         the marker that all its brokers must see
-//   <cluster id>/claims/<store id>.<directory id>          keeps out a new cluster with this id
-//   <cluster id>/heartbeats/<incarnation id>               reveals a cluster on copied disks
+//   <cluster id>/generations/<number>.<store id>.<token>   shows which cluster owns the others
 //   <cluster id>/backups/...                               the backups
 //   <cluster id>/topics/<topic id>/<partition>/<file>      data objects, pages and manifests
 
 import { type Epoch, hexEncode, type Rng, type TopicId, type Uuid } from "@sordini/base";
 import type { ByteRange } from "./object-store.ts";
-
-export const markersPrefix = "clusters/";
 
 /** Identifies the objects of one partition. */
 export interface RemotePartition {

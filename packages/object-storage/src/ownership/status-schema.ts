@@ -12,9 +12,10 @@ const backups = v.looseObject({
 
 /** Validates the status in the health report of another broker. */
 export const statusSchema: v.GenericSchema<unknown, ObjectStoreStatus> = v.looseObject({
+  url: v.nullable(v.string()),
   error,
   partitionsBehind: quantity,
   bytesBehind: v.number(),
   behindMs: v.number(),
-  backups: v.nullable(backups),
+  backups,
 });

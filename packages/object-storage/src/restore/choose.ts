@@ -1,9 +1,8 @@
 import type { Millis } from "@sordini/base";
 import type { Backup } from "../format/backup.ts";
 import { type BackupEntry, getBackup, listBackupEntries } from "../format/backup-store.ts";
-import type { ReadPorts } from "../format/documents.ts";
-import { markersPrefix } from "../format/names.ts";
-import { listAll, ObjectStoreError } from "../format/object-store.ts";
+import { listClusterIds } from "../format/cluster-ids.ts";
+import { ObjectStoreError } from "../format/object-store.ts";
 import { withRetries } from "../format/retries.ts";
 import { RestoreError, type SourcePorts } from "./ports.ts";
 
@@ -22,15 +21,6 @@ interface ChoosingCluster {
   readonly clusterId: string;
   /** Returns the ids of the newest backups that it has created itself. */
   readonly listOwnIds: () => Promise<readonly string[]>;
-}
-
-/** Lists the clusters that have used a store. */
-export async function listClusterIds({ store }: ReadPorts): Promise<string[]> {
-  const ids: string[] = [];
-  for await (const { name } of listAll(store, markersPrefix)) {
-    ids.push(name.slice(markersPrefix.length));
-  }
-  return ids;
 }
 
 /**

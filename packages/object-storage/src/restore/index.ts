@@ -5,3 +5,4 @@ export * from "./run.ts";
 export * from "./verify.ts";
 export { copyRecords } from "./copy-records.ts";
 export { storedPartitionsOf } from "./read-partition.ts";
+export { listClusterIds } from "../format/cluster-ids.ts";

@@ -10,7 +10,7 @@ import { asStoreError, type RemoteContext } from "../context.ts";
 import { hasDiverged } from "../upload/diverged-logs.ts";
 import type { PointerCommitter } from "../upload/pointer-committer.ts";
 import { rebuildManifest } from "../upload/recovered-pointers.ts";
-import type { StoreIdentity } from "../ownership/store-identity.ts";
+import type { StoreOwnership } from "../ownership/store-ownership.ts";
 import { downloadProducers } from "../upload/uploaded-producers.ts";
 import { pointerOf, tieredPointerOf } from "../pointers.ts";
 
@@ -31,7 +31,7 @@ export class TieredStateRebuilder {
   /** The latest error of the store that keeps a leader waiting, or null. */
   error: string | null = null;
   readonly #context: RemoteContext;
-  readonly #identity: StoreIdentity;
+  readonly #ownership: StoreOwnership;
   readonly #committer: PointerCommitter;
   readonly #queued = new Set<Partition>();
   readonly #running = new Set<Partition>();
@@ -40,9 +40,9 @@ export class TieredStateRebuilder {
   readonly #producers = new WeakMap<Partition, DownloadedProducers>();
   #isStopped = false;
 
-  constructor(context: RemoteContext, identity: StoreIdentity, committer: PointerCommitter) {
+  constructor(context: RemoteContext, ownership: StoreOwnership, committer: PointerCommitter) {
     this.#context = context;
-    this.#identity = identity;
+    this.#ownership = ownership;
     this.#committer = committer;
   }
 
@@ -147,7 +147,7 @@ export class TieredStateRebuilder {
     const { image } = view;
     const { storeId } = image.remote;
     const { ref, topicName: topic } = partition;
-    const { isVerified, error } = this.#identity;
+    const { isVerified, error } = this.#ownership;
     if (!isVerified && error !== null) throw new ObjectStoreError("unavailable", error);
     if (!isVerified || storeId === null) return sleep(timers, limits.uploadCheckMs);
     const target = this.#targetOf(partition);

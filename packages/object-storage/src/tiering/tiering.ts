@@ -16,6 +16,7 @@ import type { PartitionLog, RecordInspector } from "@sordini/storage";
 import { expiredEnds } from "./expired-records.ts";
 import type { RemoteLog } from "../upload/remote-log.ts";
 import { RemoteReader } from "./remote-reader.ts";
+import { towardsUntiered } from "./tiering-disabler.ts";
 import type { RemoteStorage } from "../remote-storage.ts";
 import { pointerOf, tieredPointerOf } from "../pointers.ts";
 
@@ -220,14 +221,10 @@ export class Tiering {
     const isTiered = this.#shouldBeTiered(partition);
     // A running deletion may have seen a pointer that is not tiered, and will not raise it.
     if (isTiered === current.isTiered || partition.runningDeletions > 0) return current;
+    if (!isTiered) return towardsUntiered(current, leader);
     const logStart = Math.max(current.logStart, leader.localStart);
-    if (isTiered) {
-      const isUsable = this.#options.remote.hasUsableCopy(partition.ref);
-      return isUsable ? { ...current, isTiered, logStart } : current;
-    }
-    if (logStart > current.logStart) return { ...current, logStart };
-    // Afterwards the local start of any electable replica may become the log start.
-    return leader.lowWatermark >= logStart ? { ...current, isTiered } : current;
+    const isUsable = this.#options.remote.hasUsableCopy(partition.ref);
+    return isUsable ? { ...current, isTiered, logStart } : current;
   }
 
   async #applyLocalRetention({ partition, leader }: RemoteLog, log: PartitionLog): Promise<void> {

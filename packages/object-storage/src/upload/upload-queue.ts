@@ -3,7 +3,7 @@ import { ObjectStoreError } from "../format/index.ts";
 import { asStorageError } from "@sordini/storage";
 import type { RemoteContext } from "../context.ts";
 import type { PartitionUploader } from "./partition-uploader.ts";
-import type { StoreIdentity } from "../ownership/store-identity.ts";
+import type { StoreOwnership } from "../ownership/store-ownership.ts";
 
 /** A slot is a quarter of `objectBytes`, so that 4 full objects or 16 small ones are in flight. */
 const slotsPerObject = 4;
@@ -20,14 +20,14 @@ export class UploadQueue {
   readonly #urgent = new Set<PartitionUploader>();
   readonly #running = new Set<PartitionUploader>();
   readonly #context: RemoteContext;
-  readonly #identity: StoreIdentity;
+  readonly #ownership: StoreOwnership;
   #freeSlots = slotsMax;
   #timer: Timer | null = null;
   #loggedAtMs = -Infinity;
 
-  constructor(context: RemoteContext, identity: StoreIdentity) {
+  constructor(context: RemoteContext, ownership: StoreOwnership) {
     this.#context = context;
-    this.#identity = identity;
+    this.#ownership = ownership;
   }
 
   get watched(): Iterable<PartitionUploader> {
@@ -54,7 +54,7 @@ export class UploadQueue {
   check(uploader: PartitionUploader): void {
     const notBeforeMs = this.#watched.get(uploader);
     if (notBeforeMs === undefined) return;
-    const { isVerified } = this.#identity;
+    const { isVerified } = this.#ownership;
     this.#settleCuts(uploader);
     if (this.#running.has(uploader) || this.#due.has(uploader)) return;
     const state = uploader.poll();
@@ -70,7 +70,7 @@ export class UploadQueue {
   }
 
   #settleCuts({ cuts, isConsistent, remote }: PartitionUploader): void {
-    cuts.settle({ isCopyUsable: this.#identity.isVerified && isConsistent && remote.isCurrent });
+    cuts.settle({ isCopyUsable: this.#ownership.isVerified && isConsistent && remote.isCurrent });
   }
 
   #scheduleCheck(): void {
@@ -91,7 +91,7 @@ export class UploadQueue {
       if (slots > this.#freeSlots) return;
       this.#due.delete(uploader);
       this.#urgent.delete(uploader);
-      if (this.#identity.isVerified) void this.#run(uploader, slots);
+      if (this.#ownership.isVerified) void this.#run(uploader, slots);
     }
   }
 

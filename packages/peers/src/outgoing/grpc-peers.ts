@@ -128,9 +128,8 @@ async function send(
     await call(target, controllerService.commitPointers, { ...command, changes });
     return { kind: command.kind };
   }
-  if (command.kind === "adoptObjectStore") {
-    const previousStoreId = command.previousStoreId ?? "";
-    await call(target, controllerService.adoptObjectStore, { ...command, previousStoreId });
+  if (command.kind === "setStoreState") {
+    await call(target, controllerService.setStoreState, { ...command, ...command.state });
     return { kind: command.kind };
   }
   const encoded = encodeCommand(command);

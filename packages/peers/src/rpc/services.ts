@@ -95,11 +95,11 @@ export const controllerService = {
     ...request(codec(peer.CommitPointersRequest), { 5: partitions }),
     ...response(codec(peer.CommitPointersResponse)),
   },
-  adoptObjectStore: {
+  setStoreState: {
     ...unary,
-    ...path("sordini.peer.v1.ControllerService/AdoptObjectStore"),
-    ...request(codec(peer.AdoptObjectStoreRequest)),
-    ...response(codec(peer.AdoptObjectStoreResponse)),
+    ...path("sordini.peer.v1.ControllerService/SetStoreState"),
+    ...request(codec(peer.SetStoreStateRequest)),
+    ...response(codec(peer.SetStoreStateResponse)),
   },
   forward: {
     ...unary,

@@ -1,6 +1,12 @@
 import { errorCode, type Failure, failure, isFailure } from "@sordini/base";
 import type { Controller, SessionHandle, SessionSink } from "@sordini/controller";
-import type { DiskReport, LeaderCommand, Registration, ReplyTo } from "@sordini/metadata";
+import type {
+  DiskReport,
+  LeaderCommand,
+  Registration,
+  ReplyTo,
+  StoreState,
+} from "@sordini/metadata";
 import type {
   controllerService,
   Handlers,
@@ -56,9 +62,10 @@ export function controllerHandlers(
       await submit({ kind: "commitPointers", ...broker, storeId, changes });
       return {};
     },
-    async adoptObjectStore({ brokerId, brokerEpoch, incarnationId, storeId, previousStoreId }) {
-      const ids = { storeId, previousStoreId: previousStoreId === "" ? null : previousStoreId };
-      await submit({ kind: "adoptObjectStore", brokerId, brokerEpoch, incarnationId, ...ids });
+    async setStoreState(request) {
+      const { brokerId, brokerEpoch, incarnationId } = request;
+      const state = toStoreState(request);
+      await submit({ kind: "setStoreState", brokerId, brokerEpoch, incarnationId, state });
       return {};
     },
     forward: forwardHandler(controller, options),
@@ -202,4 +209,20 @@ function sinkOf(stream: SessionStream): SessionSink {
 /** Protobuf represents an unknown leadership id as 0. */
 function withLeadershipId<T extends { readonly leadershipId?: number | undefined }>(value: T) {
   return { ...value, leadershipId: value.leadershipId ?? 0 };
+}
+
+/** Copies each field, because a decoded message inherits its default values. */
+function toStoreState(request: StoreState): StoreState {
+  return {
+    storeId: request.storeId,
+    url: request.url,
+    revision: request.revision,
+    generation: request.generation,
+    token: request.token,
+    writerId: request.writerId,
+    validFrom: request.validFrom,
+    backupAtMs: request.backupAtMs,
+    problemCount: request.problemCount,
+    completeAtMs: request.completeAtMs,
+  };
 }

@@ -235,7 +235,7 @@ const objectStore = {
   sordini_upload_failures_total: counter("The uploads that have failed. They are retried."),
   sordini_object_store_deleted_objects_total: counter("The unused objects that were deleted."),
   sordini_backup_age_seconds: gauge(
-    "The age of the newest complete backup. Only the broker that runs the backups reports it.",
+    "The age of the newest complete backup. Every broker reports it, once there is one.",
   ),
 };
 

@@ -1,7 +1,7 @@
 import type { StoreStatistics } from "@sordini/object-storage/feature";
 import { type Lines, single } from "./text.ts";
 
-/** Writes the state of this broker's uploads, and of the backups if it runs them. */
+/** Writes the state of this broker's uploads, and of the backups. */
 export function* objectStoreLines(status: StoreStatistics | null): Lines {
   if (status === null) return;
   yield* single("sordini_object_store_failing", status.error !== null);
@@ -10,6 +10,6 @@ export function* objectStoreLines(status: StoreStatistics | null): Lines {
   yield* single("sordini_upload_bytes_total", status.uploadedBytes);
   yield* single("sordini_upload_failures_total", status.failedUploads);
   yield* single("sordini_object_store_deleted_objects_total", status.deletedObjects);
-  const ageMs = status.backups?.completeAgeMs ?? null;
+  const ageMs = status.backups.completeAgeMs;
   if (ageMs !== null) yield* single("sordini_backup_age_seconds", ageMs / 1000);
 }

@@ -52,7 +52,7 @@ const peerMethods: readonly PeerMethod[] = [
   { ...onController, method: controller.alterPartition, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.allocateProducerIds, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.commitPointers, asNode1: { brokerId: 1 } },
-  { ...onController, method: controller.adoptObjectStore, asNode1: { brokerId: 1 } },
+  { ...onController, method: controller.setStoreState, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.reportLogs, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.reportDiskUsage, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.forward },

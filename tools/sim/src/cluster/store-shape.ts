@@ -47,7 +47,7 @@ export function remoteLimitsOf(shape: StoreShape & Speeds): Partial<RemoteLimits
     uploadDelayMs: shape.uploadDelayMs,
     uploadCheckMs: 100,
     retryMs: 200,
-    markerCheckMs: 5_000,
+    ownershipCheckMs: 5_000,
     collectIntervalMs: 1_000,
     collectGraceMs: isFast ? 2_000 : 8_000,
     backupWaitMs: 600,

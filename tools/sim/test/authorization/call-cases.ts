@@ -92,6 +92,8 @@ const methods: Record<CallName, Variant | Variant[]> = {
   describeMoves: describesCluster({}),
   planBalance: describesCluster({ drain: [1] }),
   abortTransaction: writes([onId("write")], ({ transactionalId }) => ({ transactionalId })),
+  adoptObjectStore: reads([onCluster("alter")], () => ({})),
+  forgetObjectStore: reads([onCluster("alter")], () => ({ url: "", loseTieredRecords: false })),
   createBackup: reads([onCluster("alter")], () => ({})),
   listBackups: describesCluster({ limit: 1 }),
   restoreGroup: reads([onCluster("alter")], ({ groupId, topicId }) => ({

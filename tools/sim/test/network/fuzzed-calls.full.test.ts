@@ -272,7 +272,7 @@ describe("a node responds to any request", () => {
           .record({ sender, changes: few(isrChange) })
           .map((each) => ({ ...each.sender, changes: each.changes })),
         allocateProducerIds: sender,
-        adoptObjectStore: sender,
+        setStoreState: sender,
         commitPointers: fc
           .record({ sender, changes: few(isrChange) })
           .map((each) => ({ ...each.sender, changes: each.changes })),

@@ -3355,151 +3355,199 @@ export namespace sordini {
             }
 
             /**
-             * Properties of an AdoptObjectStoreRequest.
-             * @deprecated Use sordini.peer.v1.AdoptObjectStoreRequest.$Properties instead.
+             * Properties of a SetStoreStateRequest.
+             * @deprecated Use sordini.peer.v1.SetStoreStateRequest.$Properties instead.
              */
-            interface IAdoptObjectStoreRequest extends sordini.peer.v1.AdoptObjectStoreRequest.$Properties {
+            interface ISetStoreStateRequest extends sordini.peer.v1.SetStoreStateRequest.$Properties {
             }
 
-            /** Represents an AdoptObjectStoreRequest. */
-            class AdoptObjectStoreRequest {
+            /** Represents a SetStoreStateRequest. */
+            class SetStoreStateRequest {
 
                 /**
-                 * Constructs a new AdoptObjectStoreRequest.
+                 * Constructs a new SetStoreStateRequest.
                  * @param [properties] Properties to set
                  */
-                constructor(properties?: sordini.peer.v1.AdoptObjectStoreRequest.$Properties);
+                constructor(properties?: sordini.peer.v1.SetStoreStateRequest.$Properties);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** AdoptObjectStoreRequest brokerId. */
+                /** SetStoreStateRequest brokerId. */
                 brokerId: number;
 
-                /** AdoptObjectStoreRequest brokerEpoch. */
+                /** SetStoreStateRequest brokerEpoch. */
                 brokerEpoch: number;
 
-                /** AdoptObjectStoreRequest incarnationId. */
+                /** SetStoreStateRequest incarnationId. */
                 incarnationId: string;
 
-                /** AdoptObjectStoreRequest storeId. */
+                /** SetStoreStateRequest storeId. */
                 storeId: string;
 
-                /** AdoptObjectStoreRequest previousStoreId. */
-                previousStoreId: string;
+                /** SetStoreStateRequest url. */
+                url: string;
+
+                /** SetStoreStateRequest revision. */
+                revision: number;
+
+                /** SetStoreStateRequest generation. */
+                generation: number;
+
+                /** SetStoreStateRequest token. */
+                token: string;
+
+                /** SetStoreStateRequest writerId. */
+                writerId: number;
+
+                /** SetStoreStateRequest validFrom. */
+                validFrom: number;
+
+                /** SetStoreStateRequest backupAtMs. */
+                backupAtMs?: (number|null);
+
+                /** SetStoreStateRequest problemCount. */
+                problemCount: number;
+
+                /** SetStoreStateRequest completeAtMs. */
+                completeAtMs?: (number|null);
 
                 /**
-                 * Creates a new AdoptObjectStoreRequest instance using the specified properties.
+                 * Creates a new SetStoreStateRequest instance using the specified properties.
                  * @param [properties] Properties to set
-                 * @returns AdoptObjectStoreRequest instance
+                 * @returns SetStoreStateRequest instance
                  */
-                static create(properties: sordini.peer.v1.AdoptObjectStoreRequest.$Shape): sordini.peer.v1.AdoptObjectStoreRequest & sordini.peer.v1.AdoptObjectStoreRequest.$Shape;
-                static create(properties?: sordini.peer.v1.AdoptObjectStoreRequest.$Properties): sordini.peer.v1.AdoptObjectStoreRequest;
+                static create(properties: sordini.peer.v1.SetStoreStateRequest.$Shape): sordini.peer.v1.SetStoreStateRequest & sordini.peer.v1.SetStoreStateRequest.$Shape;
+                static create(properties?: sordini.peer.v1.SetStoreStateRequest.$Properties): sordini.peer.v1.SetStoreStateRequest;
 
                 /**
-                 * Encodes the specified AdoptObjectStoreRequest message. Does not implicitly {@link sordini.peer.v1.AdoptObjectStoreRequest.verify|verify} messages.
-                 * @param message AdoptObjectStoreRequest message or plain object to encode
+                 * Encodes the specified SetStoreStateRequest message. Does not implicitly {@link sordini.peer.v1.SetStoreStateRequest.verify|verify} messages.
+                 * @param message SetStoreStateRequest message or plain object to encode
                  * @param [writer] Writer to encode to
                  * @returns Writer
                  */
-                static encode(message: sordini.peer.v1.AdoptObjectStoreRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+                static encode(message: sordini.peer.v1.SetStoreStateRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
 
                 /**
-                 * Decodes an AdoptObjectStoreRequest message from the specified reader or buffer.
+                 * Decodes a SetStoreStateRequest message from the specified reader or buffer.
                  * @param reader Reader or buffer to decode from
                  * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.AdoptObjectStoreRequest & sordini.peer.v1.AdoptObjectStoreRequest.$Shape} AdoptObjectStoreRequest
+                 * @returns {sordini.peer.v1.SetStoreStateRequest & sordini.peer.v1.SetStoreStateRequest.$Shape} SetStoreStateRequest
                  * @throws {Error} If the payload is not a reader or valid buffer
                  * @throws {$protobuf.util.ProtocolError} If required fields are missing
                  */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.AdoptObjectStoreRequest & sordini.peer.v1.AdoptObjectStoreRequest.$Shape;
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.SetStoreStateRequest & sordini.peer.v1.SetStoreStateRequest.$Shape;
             }
 
-            namespace AdoptObjectStoreRequest {
+            namespace SetStoreStateRequest {
 
-                /** Properties of an AdoptObjectStoreRequest. */
+                /** Properties of a SetStoreStateRequest. */
                 interface $Properties {
 
-                    /** AdoptObjectStoreRequest brokerId */
+                    /** SetStoreStateRequest brokerId */
                     brokerId?: (number|null);
 
-                    /** AdoptObjectStoreRequest brokerEpoch */
+                    /** SetStoreStateRequest brokerEpoch */
                     brokerEpoch?: (number|null);
 
-                    /** AdoptObjectStoreRequest incarnationId */
+                    /** SetStoreStateRequest incarnationId */
                     incarnationId?: (string|null);
 
-                    /** AdoptObjectStoreRequest storeId */
+                    /** SetStoreStateRequest storeId */
                     storeId?: (string|null);
 
-                    /** AdoptObjectStoreRequest previousStoreId */
-                    previousStoreId?: (string|null);
+                    /** SetStoreStateRequest url */
+                    url?: (string|null);
+
+                    /** SetStoreStateRequest revision */
+                    revision?: (number|null);
+
+                    /** SetStoreStateRequest generation */
+                    generation?: (number|null);
+
+                    /** SetStoreStateRequest token */
+                    token?: (string|null);
+
+                    /** SetStoreStateRequest writerId */
+                    writerId?: (number|null);
+
+                    /** SetStoreStateRequest validFrom */
+                    validFrom?: (number|null);
+
+                    /** SetStoreStateRequest backupAtMs */
+                    backupAtMs?: (number|null);
+
+                    /** SetStoreStateRequest problemCount */
+                    problemCount?: (number|null);
+
+                    /** SetStoreStateRequest completeAtMs */
+                    completeAtMs?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
-                /** Shape of an AdoptObjectStoreRequest. */
-                type $Shape = sordini.peer.v1.AdoptObjectStoreRequest.$Properties;
+                /** Shape of a SetStoreStateRequest. */
+                type $Shape = sordini.peer.v1.SetStoreStateRequest.$Properties;
             }
 
             /**
-             * Properties of an AdoptObjectStoreResponse.
-             * @deprecated Use sordini.peer.v1.AdoptObjectStoreResponse.$Properties instead.
+             * Properties of a SetStoreStateResponse.
+             * @deprecated Use sordini.peer.v1.SetStoreStateResponse.$Properties instead.
              */
-            interface IAdoptObjectStoreResponse extends sordini.peer.v1.AdoptObjectStoreResponse.$Properties {
+            interface ISetStoreStateResponse extends sordini.peer.v1.SetStoreStateResponse.$Properties {
             }
 
-            /** Represents an AdoptObjectStoreResponse. */
-            class AdoptObjectStoreResponse {
+            /** Represents a SetStoreStateResponse. */
+            class SetStoreStateResponse {
 
                 /**
-                 * Constructs a new AdoptObjectStoreResponse.
+                 * Constructs a new SetStoreStateResponse.
                  * @param [properties] Properties to set
                  */
-                constructor(properties?: sordini.peer.v1.AdoptObjectStoreResponse.$Properties);
+                constructor(properties?: sordini.peer.v1.SetStoreStateResponse.$Properties);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
                 /**
-                 * Creates a new AdoptObjectStoreResponse instance using the specified properties.
+                 * Creates a new SetStoreStateResponse instance using the specified properties.
                  * @param [properties] Properties to set
-                 * @returns AdoptObjectStoreResponse instance
+                 * @returns SetStoreStateResponse instance
                  */
-                static create(properties: sordini.peer.v1.AdoptObjectStoreResponse.$Shape): sordini.peer.v1.AdoptObjectStoreResponse & sordini.peer.v1.AdoptObjectStoreResponse.$Shape;
-                static create(properties?: sordini.peer.v1.AdoptObjectStoreResponse.$Properties): sordini.peer.v1.AdoptObjectStoreResponse;
+                static create(properties: sordini.peer.v1.SetStoreStateResponse.$Shape): sordini.peer.v1.SetStoreStateResponse & sordini.peer.v1.SetStoreStateResponse.$Shape;
+                static create(properties?: sordini.peer.v1.SetStoreStateResponse.$Properties): sordini.peer.v1.SetStoreStateResponse;
 
                 /**
-                 * Encodes the specified AdoptObjectStoreResponse message. Does not implicitly {@link sordini.peer.v1.AdoptObjectStoreResponse.verify|verify} messages.
-                 * @param message AdoptObjectStoreResponse message or plain object to encode
+                 * Encodes the specified SetStoreStateResponse message. Does not implicitly {@link sordini.peer.v1.SetStoreStateResponse.verify|verify} messages.
+                 * @param message SetStoreStateResponse message or plain object to encode
                  * @param [writer] Writer to encode to
                  * @returns Writer
                  */
-                static encode(message: sordini.peer.v1.AdoptObjectStoreResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+                static encode(message: sordini.peer.v1.SetStoreStateResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
 
                 /**
-                 * Decodes an AdoptObjectStoreResponse message from the specified reader or buffer.
+                 * Decodes a SetStoreStateResponse message from the specified reader or buffer.
                  * @param reader Reader or buffer to decode from
                  * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.AdoptObjectStoreResponse & sordini.peer.v1.AdoptObjectStoreResponse.$Shape} AdoptObjectStoreResponse
+                 * @returns {sordini.peer.v1.SetStoreStateResponse & sordini.peer.v1.SetStoreStateResponse.$Shape} SetStoreStateResponse
                  * @throws {Error} If the payload is not a reader or valid buffer
                  * @throws {$protobuf.util.ProtocolError} If required fields are missing
                  */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.AdoptObjectStoreResponse & sordini.peer.v1.AdoptObjectStoreResponse.$Shape;
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.SetStoreStateResponse & sordini.peer.v1.SetStoreStateResponse.$Shape;
             }
 
-            namespace AdoptObjectStoreResponse {
+            namespace SetStoreStateResponse {
 
-                /** Properties of an AdoptObjectStoreResponse. */
+                /** Properties of a SetStoreStateResponse. */
                 interface $Properties {
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
-                /** Shape of an AdoptObjectStoreResponse. */
-                type $Shape = sordini.peer.v1.AdoptObjectStoreResponse.$Properties;
+                /** Shape of a SetStoreStateResponse. */
+                type $Shape = sordini.peer.v1.SetStoreStateResponse.$Properties;
             }
 
             /**

@@ -4990,26 +4990,48 @@ export const sordini = $root.sordini = (() => {
                 return CommitPointersResponse;
             })();
 
-            v1.AdoptObjectStoreRequest = (function() {
+            v1.SetStoreStateRequest = (function() {
 
-                const AdoptObjectStoreRequest = function (properties) {
+                const SetStoreStateRequest = function (properties) {
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
                                 this[keys[i]] = properties[keys[i]];
                 };
 
-                AdoptObjectStoreRequest.prototype.brokerId = 0;
-                AdoptObjectStoreRequest.prototype.brokerEpoch = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
-                AdoptObjectStoreRequest.prototype.incarnationId = "";
-                AdoptObjectStoreRequest.prototype.storeId = "";
-                AdoptObjectStoreRequest.prototype.previousStoreId = "";
+                SetStoreStateRequest.prototype.brokerId = 0;
+                SetStoreStateRequest.prototype.brokerEpoch = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                SetStoreStateRequest.prototype.incarnationId = "";
+                SetStoreStateRequest.prototype.storeId = "";
+                SetStoreStateRequest.prototype.url = "";
+                SetStoreStateRequest.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                SetStoreStateRequest.prototype.generation = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                SetStoreStateRequest.prototype.token = "";
+                SetStoreStateRequest.prototype.writerId = 0;
+                SetStoreStateRequest.prototype.validFrom = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                SetStoreStateRequest.prototype.backupAtMs = null;
+                SetStoreStateRequest.prototype.problemCount = 0;
+                SetStoreStateRequest.prototype.completeAtMs = null;
 
-                AdoptObjectStoreRequest.create = function(properties) {
-                    return new AdoptObjectStoreRequest(properties);
+                let $oneOfFields;
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(SetStoreStateRequest.prototype, "_backupAtMs", {
+                    get: $util.oneOfGetter($oneOfFields = ["backupAtMs"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(SetStoreStateRequest.prototype, "_completeAtMs", {
+                    get: $util.oneOfGetter($oneOfFields = ["completeAtMs"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                SetStoreStateRequest.create = function(properties) {
+                    return new SetStoreStateRequest(properties);
                 };
 
-                AdoptObjectStoreRequest.encode = function (message, writer, _depth) {
+                SetStoreStateRequest.encode = function (message, writer, _depth) {
                     if (!writer)
                         writer = $Writer.create();
                     if (_depth === $undefined)
@@ -5024,15 +5046,31 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(26).string(message.incarnationId);
                     if (message.storeId != null && $Object.hasOwnProperty.call(message, "storeId") && message.storeId !== "")
                         writer.uint32(34).string(message.storeId);
-                    if (message.previousStoreId != null && $Object.hasOwnProperty.call(message, "previousStoreId") && message.previousStoreId !== "")
-                        writer.uint32(42).string(message.previousStoreId);
+                    if (message.url != null && $Object.hasOwnProperty.call(message, "url") && message.url !== "")
+                        writer.uint32(42).string(message.url);
+                    if (message.revision != null && $Object.hasOwnProperty.call(message, "revision") && (typeof message.revision === "object" ? message.revision.low || message.revision.high : message.revision !== 0))
+                        writer.uint32(48).int64(message.revision);
+                    if (message.generation != null && $Object.hasOwnProperty.call(message, "generation") && (typeof message.generation === "object" ? message.generation.low || message.generation.high : message.generation !== 0))
+                        writer.uint32(56).int64(message.generation);
+                    if (message.token != null && $Object.hasOwnProperty.call(message, "token") && message.token !== "")
+                        writer.uint32(66).string(message.token);
+                    if (message.writerId != null && $Object.hasOwnProperty.call(message, "writerId") && message.writerId !== 0)
+                        writer.uint32(72).int32(message.writerId);
+                    if (message.validFrom != null && $Object.hasOwnProperty.call(message, "validFrom") && (typeof message.validFrom === "object" ? message.validFrom.low || message.validFrom.high : message.validFrom !== 0))
+                        writer.uint32(80).int64(message.validFrom);
+                    if (message.backupAtMs != null && $Object.hasOwnProperty.call(message, "backupAtMs"))
+                        writer.uint32(88).int64(message.backupAtMs);
+                    if (message.problemCount != null && $Object.hasOwnProperty.call(message, "problemCount") && message.problemCount !== 0)
+                        writer.uint32(96).int32(message.problemCount);
+                    if (message.completeAtMs != null && $Object.hasOwnProperty.call(message, "completeAtMs"))
+                        writer.uint32(104).int64(message.completeAtMs);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
                     return writer;
                 };
 
-                AdoptObjectStoreRequest.decode = function (reader, length, _end, _depth, _target) {
+                SetStoreStateRequest.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
                         reader = $Reader.create(reader);
                     if (_depth === $undefined)
@@ -5049,7 +5087,7 @@ export const sordini = $root.sordini = (() => {
                         length = reader.len;
                         reader.len = end;
                     }
-                    message = _target || new $root.sordini.peer.v1.AdoptObjectStoreRequest();
+                    message = _target || new $root.sordini.peer.v1.SetStoreStateRequest();
                     while (reader.pos < end) {
                         let start = reader.pos;
                         let tag = reader.tag();
@@ -5099,9 +5137,77 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 2)
                                     break;
                                 if ((value = reader.stringVerify()).length)
-                                    message.previousStoreId = value;
+                                    message.url = value;
                                 else
-                                    delete message.previousStoreId;
+                                    delete message.url;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.revision = value;
+                                else
+                                    delete message.revision;
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.generation = value;
+                                else
+                                    delete message.generation;
+                                continue;
+                            }
+                        case 8: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.token = value;
+                                else
+                                    delete message.token;
+                                continue;
+                            }
+                        case 9: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.writerId = value;
+                                else
+                                    delete message.writerId;
+                                continue;
+                            }
+                        case 10: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.validFrom = value;
+                                else
+                                    delete message.validFrom;
+                                continue;
+                            }
+                        case 11: {
+                                if (wireType !== 0)
+                                    break;
+                                message.backupAtMs = reader.int64();
+                                message._backupAtMs = "backupAtMs";
+                                continue;
+                            }
+                        case 12: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.problemCount = value;
+                                else
+                                    delete message.problemCount;
+                                continue;
+                            }
+                        case 13: {
+                                if (wireType !== 0)
+                                    break;
+                                message.completeAtMs = reader.int64();
+                                message._completeAtMs = "completeAtMs";
                                 continue;
                             }
                         }
@@ -5121,23 +5227,23 @@ export const sordini = $root.sordini = (() => {
                     return message;
                 };
 
-                return AdoptObjectStoreRequest;
+                return SetStoreStateRequest;
             })();
 
-            v1.AdoptObjectStoreResponse = (function() {
+            v1.SetStoreStateResponse = (function() {
 
-                const AdoptObjectStoreResponse = function (properties) {
+                const SetStoreStateResponse = function (properties) {
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
                                 this[keys[i]] = properties[keys[i]];
                 };
 
-                AdoptObjectStoreResponse.create = function(properties) {
-                    return new AdoptObjectStoreResponse(properties);
+                SetStoreStateResponse.create = function(properties) {
+                    return new SetStoreStateResponse(properties);
                 };
 
-                AdoptObjectStoreResponse.encode = function (message, writer, _depth) {
+                SetStoreStateResponse.encode = function (message, writer, _depth) {
                     if (!writer)
                         writer = $Writer.create();
                     if (_depth === $undefined)
@@ -5150,7 +5256,7 @@ export const sordini = $root.sordini = (() => {
                     return writer;
                 };
 
-                AdoptObjectStoreResponse.decode = function (reader, length, _end, _depth, _target) {
+                SetStoreStateResponse.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
                         reader = $Reader.create(reader);
                     if (_depth === $undefined)
@@ -5167,7 +5273,7 @@ export const sordini = $root.sordini = (() => {
                         length = reader.len;
                         reader.len = end;
                     }
-                    message = _target || new $root.sordini.peer.v1.AdoptObjectStoreResponse();
+                    message = _target || new $root.sordini.peer.v1.SetStoreStateResponse();
                     while (reader.pos < end) {
                         let start = reader.pos;
                         let tag = reader.tag();
@@ -5191,7 +5297,7 @@ export const sordini = $root.sordini = (() => {
                     return message;
                 };
 
-                return AdoptObjectStoreResponse;
+                return SetStoreStateResponse;
             })();
 
             v1.ReportDiskUsageRequest = (function() {

@@ -1,0 +1,36 @@
+// Each of these errors keeps a broker from using a store, and names the ways forward.
+
+import type { StoreState } from "@sordini/metadata";
+
+export const foreignStoreError =
+  "Another cluster with this id has used the object store, or this cluster has lost or forgotten " +
+  "that metadata. It uploads and deletes nothing, and creates no backups. If it is a copy or a new " +
+  "cluster, set sordini.object.store.url to another path. If it replaces the other one, run " +
+  "`sordini object-store adopt`. `sordini restore --from` can still read the store.";
+
+/** Returns the error of a broker whose store at `url` lacks the cluster's generation. */
+export function wrongStoreError(state: StoreState, url: string): string {
+  if (url !== state.url) {
+    return (
+      `The cluster's object store is ${state.url}, and ${url} is not a current copy of it. ` +
+      `Correct sordini.object.store.url, or ${forgetAdvice(state)}`
+    );
+  }
+  return (
+    `The object store ${url} lacks what broker ${state.writerId} has written to it. Check that all ` +
+    "brokers share the store, and that it is mounted. If its objects are lost for good, run " +
+    "`sordini object-store adopt`."
+  );
+}
+
+/** Returns the error of a broker without the setting in a cluster that has a store. */
+export function missingUrlError(state: StoreState): string {
+  return (
+    "sordini.object.store.url is not set, so this broker cannot back up its partitions or read " +
+    `tiered records. Set it to ${state.url}, or ${forgetAdvice(state)}`
+  );
+}
+
+function forgetAdvice({ url }: StoreState): string {
+  return `give that store up with \`sordini object-store forget '${url}'\`.`;
+}

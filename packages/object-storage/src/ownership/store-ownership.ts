@@ -1,0 +1,255 @@
+import { type Millis, randomUuid, type Uuid } from "@sordini/base";
+import { hasTieredPartitions, isLive, type StoreState } from "@sordini/metadata";
+import { asStoreError, type RemoteContext } from "../context.ts";
+import { callOptionsFor, ObjectStoreError, putDocument } from "../format/index.ts";
+import {
+  type Generation,
+  generationNameOf,
+  listGenerations,
+  newestOf,
+  type Standing,
+  standingOf,
+} from "./generations.ts";
+import { foreignStoreError, wrongStoreError } from "./refusals.ts";
+import {
+  awaitMetadata,
+  isFirstBroker,
+  proposeStoreState,
+  updateStoreState,
+} from "./store-state.ts";
+
+/** One listing of the generations, and the metadata with which it was compared. */
+interface Inspection {
+  readonly state: StoreState | null;
+  readonly stored: readonly Generation[];
+  readonly standing: Standing;
+}
+
+/**
+ * Decides whether this broker may write to the store and delete from it (I94, I97). It may if the
+ * newest generation in the store is one that its metadata has announced. The asynchronous methods
+ * run one at a time, and all but `check` reject with an ObjectStoreError.
+ */
+export class StoreOwnership {
+  /** Why the latest check has failed, or null. */
+  error: string | null = null;
+  readonly #context: RemoteContext;
+  #latest: Inspection | null = null;
+  /** The store in which this process has found one of the cluster's generations. */
+  #knownStoreId: Uuid | null = null;
+  /** The generation that this process has announced and not yet written. */
+  #unwrittenToken: Uuid | null = null;
+  #hasAdvanced = false;
+  #running: Promise<unknown> = Promise.resolve();
+  /** These times are on the monotonic clock. */
+  #checkAtMs: Millis = -Infinity;
+  #advanceAtMs: Millis;
+  #failingSinceMs: Millis | null = null;
+
+  constructor(context: RemoteContext) {
+    this.#context = context;
+    // A clone waits so long that a running original begins the next generation first.
+    this.#advanceAtMs = context.clock.monotonicMs() + 2 * context.limits.ownershipCheckMs;
+  }
+
+  /** Whether this broker may write. An outage of the store leaves it true. */
+  get isVerified(): boolean {
+    const standing = this.#latest?.standing;
+    return (standing === "current" || standing === "pending") && !this.#isOutdated;
+  }
+
+  /** Whether another cluster with the same id owns the store. */
+  get isRefused(): boolean {
+    return this.#latest?.standing === "foreign";
+  }
+
+  /** Whether this broker runs the cluster's periodic jobs on the store. */
+  get isResponsible(): boolean {
+    return this.isVerified && isFirstBroker(this.#context.view);
+  }
+
+  /** Checks the store if that is due, and returns the pause before the next call. */
+  async check(): Promise<Millis> {
+    const { view, clock, limits, log } = this.#context;
+    if (!view.isCaughtUp) return limits.uploadCheckMs / 10;
+    const nowMs = clock.monotonicMs();
+    const isDue = nowMs >= this.#checkAtMs || (this.#isOutdated && this.error === null);
+    if (!isDue) return limits.uploadCheckMs;
+    try {
+      await this.#enqueue(() => this.#maintain());
+      this.error = null;
+      this.#failingSinceMs = null;
+      this.#checkAtMs = nowMs + limits.ownershipCheckMs;
+    } catch (error) {
+      const { message: reason, kind } = asStoreError(error);
+      this.#checkAtMs = nowMs;
+      this.#failingSinceMs ??= nowMs;
+      // Another broker may be about to write the generation that it has just announced.
+      if (kind === "missing" && nowMs - this.#failingSinceMs < limits.retryMs)
+        return limits.retryMs / 20;
+      if (reason !== this.error) log.error("Cannot use the object store", { reason });
+      this.error = reason;
+      return limits.retryMs;
+    }
+    return limits.uploadCheckMs;
+  }
+
+  /** Begins a generation, after which every earlier copy of the cluster's disks is refused. */
+  advance(): Promise<void> {
+    return this.#enqueue(() => this.#advance());
+  }
+
+  /** Returns whether this broker may delete objects now, by current metadata and a new listing. */
+  mayDelete(): Promise<boolean> {
+    return this.#enqueue(async () => {
+      if (!this.isResponsible) return false;
+      await awaitMetadata(this.#context);
+      // Until one of them advances, a clone and its original both find their own generation.
+      await (this.#hasAdvanced ? this.#verify() : this.#advance());
+      return this.isResponsible;
+    });
+  }
+
+  /** Takes the store over, by announcing a generation above all that it has. */
+  adopt(): Promise<void> {
+    return this.#enqueue(async () => {
+      const found = await this.#inspect();
+      const isElsewhere = found.standing === "missing" && found.state?.url !== this.#context.url;
+      if (found.state !== null && isElsewhere) throw this.#refusal(found);
+      if (!this.isVerified) await this.#announce(found);
+      await this.#verify();
+      this.error = null;
+    });
+  }
+
+  /** Whether the store has been replaced, repaired or adopted since the latest listing. */
+  get #isOutdated(): boolean {
+    const { state } = this.#context.view.image.remote;
+    const listed = this.#latest?.state;
+    return state?.storeId !== listed?.storeId || state?.validFrom !== listed?.validFrom;
+  }
+
+  #enqueue<T>(action: () => Promise<T>): Promise<T> {
+    const result = this.#running.then(action, action);
+    this.#running = result;
+    return result;
+  }
+
+  async #maintain(): Promise<void> {
+    const { view, clock, store, limits } = this.#context;
+    const isDue = this.isResponsible && clock.monotonicMs() >= this.#advanceAtMs;
+    await (isDue ? this.#advance() : this.#verify());
+    if (isDue) this.#advanceAtMs = clock.monotonicMs() + limits.ownershipCheckMs / 2;
+    if (!this.isResponsible) return;
+    const stored = this.#latest?.stored ?? [];
+    // A listing that is running may miss the newest generation, so the one before it stays.
+    const oldestKept = newestOf(stored) - 1;
+    for (const each of stored.filter(({ generation }) => generation < oldestKept)) {
+      await store.delete(generationNameOf(view.clusterId, each), callOptionsFor());
+    }
+  }
+
+  async #advance(): Promise<void> {
+    const found = await this.#verify({ mustWrite: true });
+    // Otherwise another broker has just announced one, which serves the same purpose.
+    if (found.standing === "current") await this.#announce(found);
+    await this.#verify({ mustWrite: true });
+    this.#hasAdvanced = true;
+  }
+
+  /** Rejects unless the store is the cluster's. It first writes a generation that is lacking. */
+  async #verify({ mustWrite = false } = {}): Promise<Inspection> {
+    const { view } = this.#context;
+    let found = await this.#inspect();
+    const { state, standing } = found;
+    const isWriter =
+      mustWrite || state === null || state.writerId === view.nodeId || isFirstBroker(view);
+    if (isWriter && (standing === "pending" || standing === "missing")) {
+      const isUnwritten = standing === "pending" || state?.token === this.#unwrittenToken;
+      if (state !== null && isUnwritten) await this.#write(state);
+      else if (state === null || (await this.#isSameStore(state))) await this.#announce(found);
+      found = await this.#inspect();
+    }
+    if (!this.isVerified) throw this.#refusal(found);
+    return found;
+  }
+
+  async #inspect(): Promise<Inspection> {
+    const context = this.#context;
+    const { view } = context;
+    for (;;) {
+      const before = view.image.remote.state;
+      const stored = await listGenerations(context, view.clusterId);
+      // The store may have lost only the generations of an earlier cluster with this id.
+      const isOccupied = before === null && (await hasObjects(context));
+      if (standingOf(before, stored) !== "current") await awaitMetadata(context);
+      const { state } = view.image.remote;
+      const standing = state === null && isOccupied ? "foreign" : standingOf(state, stored);
+      const isOwn = standing === "current" || standing === "pending";
+      // A listing cannot show what was announced after it.
+      if (!isOwn && state?.token !== before?.token) continue;
+      if (isOwn) this.#knownStoreId = view.image.remote.storeId;
+      this.#latest = { state, stored, standing };
+      return this.#latest;
+    }
+  }
+
+  /**
+   * Returns true if a store without the current generation is the cluster's, and has lost objects.
+   * An empty directory may instead be one that the brokers do not share, or one that is not mounted.
+   */
+  async #isSameStore(state: StoreState): Promise<boolean> {
+    const { view, url } = this.#context;
+    if (url !== state.url) return false;
+    if (this.#knownStoreId === state.storeId || (await hasObjects(this.#context))) return true;
+    if (state.writerId === view.nodeId) return !hasTieredPartitions(view.image);
+    // The broker that announced the first generation may have crashed before its put.
+    const writer = view.image.brokers.get(state.writerId);
+    return view.image.remote.pointers.size === 0 && (writer === undefined || !isLive(writer));
+  }
+
+  /** Commits and writes the generation that follows a listing, unless another broker was first. */
+  async #announce({ state, stored, standing }: Inspection): Promise<void> {
+    const context = this.#context;
+    const { view, url, rng, log } = context;
+    const generation = Math.max(state?.generation ?? 0, newestOf(stored)) + 1;
+    const isContinued = standing === "current" && state?.url === url;
+    const validFrom = isContinued ? state.validFrom : generation;
+    const next = { url, generation, token: randomUuid(rng), writerId: view.nodeId, validFrom };
+    // The recorded backup may have been lost with the generation.
+    const backups = standing === "current" ? {} : { completeAtMs: null };
+    this.#unwrittenToken = next.token;
+    if (state === null) {
+      await proposeStoreState(context, { storeId: next.token, revision: 1, ...next, ...noBackups });
+    } else {
+      await updateStoreState(context, (current) =>
+        current.token === state.token ? { ...current, ...next, ...backups } : current,
+      );
+    }
+    const announced = view.image.remote.state;
+    if (announced?.token !== next.token) return;
+    if (state !== null && standing === "missing") {
+      log.warn("The object store has lost recent objects", { url });
+    }
+    await this.#write(announced);
+  }
+
+  async #write(state: StoreState): Promise<void> {
+    await putDocument(this.#context, generationNameOf(this.#context.view.clusterId, state), {});
+    this.#unwrittenToken = null;
+  }
+
+  #refusal({ state, standing }: Inspection): ObjectStoreError {
+    if (standing === "foreign") return new ObjectStoreError("misconfigured", foreignStoreError);
+    if (state === null)
+      return new ObjectStoreError("missing", "The object store is not in use yet");
+    return new ObjectStoreError("missing", wrongStoreError(state, this.#context.url));
+  }
+}
+
+const noBackups = { backupAtMs: null, problemCount: 0, completeAtMs: null };
+
+async function hasObjects({ store, view }: RemoteContext): Promise<boolean> {
+  const { objects } = await store.list(`${view.clusterId}/`, callOptionsFor());
+  return objects.length > 0;
+}

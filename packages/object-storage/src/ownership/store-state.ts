@@ -1,0 +1,45 @@
+import { isFailure } from "@sordini/base";
+import { internalTimeoutMs } from "@sordini/broker/feature";
+import { brokersOf, isLive, type StoreState } from "@sordini/metadata";
+import type { RemoteContext } from "../context.ts";
+import { ObjectStoreError } from "../format/index.ts";
+
+const conflictsMax = 10;
+
+/** Returns true on the live broker with the lowest id, which runs the cluster's periodic jobs. */
+export function isFirstBroker({ image, nodeId }: RemoteContext["view"]): boolean {
+  return brokersOf(image).find(isLive)?.brokerId === nodeId;
+}
+
+/**
+ * Commits `change` until the metadata shows it, so applying it twice must change nothing more. It
+ * does nothing if the cluster has no store. Rejects with an ObjectStoreError.
+ */
+export async function updateStoreState(
+  context: RemoteContext,
+  change: (state: StoreState) => StoreState,
+): Promise<void> {
+  for (let attempt = 0; attempt < conflictsMax; attempt++) {
+    const { state } = context.view.image.remote;
+    if (state === null) return;
+    const next = change(state);
+    const keys = Object.keys(state) as (keyof StoreState)[];
+    if (keys.every((key) => next[key] === state[key])) return;
+    await proposeStoreState(context, { ...next, revision: state.revision + 1 });
+  }
+  throw new ObjectStoreError("unavailable", "Other brokers keep changing the state of the store");
+}
+
+/** Resolves once the metadata has this revision, from this broker or from one that was first. */
+export async function proposeStoreState(context: RemoteContext, state: StoreState): Promise<void> {
+  const command = { kind: "setStoreState", ...context.sender(), state } as const;
+  const reply = await context.client.submit(command, internalTimeoutMs);
+  if (isFailure(reply)) throw new ObjectStoreError("unavailable", reply.message);
+  await awaitMetadata(context);
+}
+
+/** Waits for all metadata that was committed before the call. Rejects with an ObjectStoreError. */
+export async function awaitMetadata({ sync }: RemoteContext): Promise<void> {
+  if (await sync.barrier(internalTimeoutMs)) return;
+  throw new ObjectStoreError("unavailable", "This broker's metadata may be out of date");
+}
