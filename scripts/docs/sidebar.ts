@@ -104,6 +104,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Groups in the SDK": "design/sdk-groups",
     "Timeouts in the SDK": "design/sdk-timeouts",
     "The SDK's producer": "design/sdk-producer",
+    "The cut of a backup": "design/backup-cut",
     "Full disks": "design/full-disks",
     "The NestJS transport": "design/nestjs-transport",
     "Dispatch in the SDK": "design/sdk-dispatch",

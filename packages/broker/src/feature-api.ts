@@ -22,10 +22,8 @@ export type { MetadataChange } from "./controller/metadata-feed.ts";
 export { MetadataSync } from "./controller/metadata-sync.ts";
 export type { BrokerFeature } from "./feature.ts";
 export { abortedTransactionsIn } from "./fetch/aborted-reads.ts";
-export { highWatermarkNotKnown } from "./fetch/list-offsets.ts";
 export type { GroupsApi } from "./groups/api.ts";
 export type { Groups } from "./groups/groups.ts";
-export type { OffsetsCut } from "./groups/offset-transactions.ts";
 export { offsetsTopic } from "./groups/offsets-topic.ts";
 export { sampleItems } from "./health-source.ts";
 export { coldWaitMs, internalTimeoutMs, limitLogIntervalMs, slowRetryMs } from "./limits.ts";
@@ -39,7 +37,9 @@ export {
   quantity,
   serving,
 } from "./peer-calls.ts";
+export type { PeerCall } from "./peer-stream.ts";
 export type { LoadedShareState, ShareStateStore } from "./queue-ports.ts";
+export { CommitHold } from "./replicas/commit-hold.ts";
 export { isEndStalled } from "./replicas/deletable-end.ts";
 export type { RecordDeleter } from "./replicas/delete-records.ts";
 export {
@@ -58,4 +58,5 @@ export { notBeingRestored } from "./replicas/restoring.ts";
 export type { BrokerCore } from "./requests/core.ts";
 export { mapInSlices, operation, operationSet } from "./requests/operation.ts";
 export { onCluster } from "./requests/rules.ts";
+export type { TransactionCoordinator } from "./transactions/coordinator.ts";
 export { transactionStateTopic } from "./transactions/state-topic.ts";

@@ -22,8 +22,9 @@ export class TransactionCluster extends TestCluster {
   b!: NamedPartition;
 
   /** `minIsr` is that of the transaction log. */
-  static async create({ minIsr = 2 } = {}): Promise<TransactionCluster> {
+  static async create({ minIsr = 2, brokerOptions = {} } = {}): Promise<TransactionCluster> {
     const cluster = new TransactionCluster();
+    cluster.brokerOptions = brokerOptions;
     for (const id of [1, 2, 3]) await cluster.startBroker(id);
     const configs = { "cleanup.policy": "compact", "min.insync.replicas": String(minIsr) };
     cluster.stateLog = await cluster.topic(transactionStateTopic, { replicas: [1, 2, 3], configs });

@@ -11,6 +11,7 @@ import type { ObjectStoreStatus } from "@sordini/model";
 import * as v from "valibot";
 import * as backupOperations from "./backup-operations.ts";
 import { Backups } from "./backup/backups.ts";
+import { LocalCuts } from "./backup/local-cuts.ts";
 import { backupCalls } from "./backup/peer-calls.ts";
 import { defaultRemoteLimits, type RemoteLimits } from "./context.ts";
 import type { ObjectStore } from "./format/index.ts";
@@ -77,6 +78,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
   const remote = createRemoteStorage(options, core);
   const tiering = remote && new Tiering({ ...options, ...core, remote });
   const backups = remote && new Backups({ ...remote.context, ...core, remote });
+  const cuts = backups && new LocalCuts(backups.context);
   const own = { ...core, remote, backups, restore: { ...options, ...core, remote } };
   const disabler = remote ? undefined : new TieringDisabler({ ...core, timers: options.timers });
   const host = { view: core.view, log: options.log, remote, tiering };
@@ -91,7 +93,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
       spanOf: (ref) => ifTiered(remotePointerOf(core.view.image, ref)),
     },
     operations: operationSet(objectStorageOperations, own),
-    peerCalls: backupCalls(backups?.context),
+    peerCalls: backupCalls(cuts),
     healthFacts: () => ({ objectStore: objectStoreStatusOf(own) }),
     healthSchemas: { objectStore: v.exactOptional(v.nullable(statusSchema)) },
     clusterHealthFacts: async (scope) => ({
@@ -104,6 +106,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
       backups?.start();
     },
     onLeader(leader) {
+      cuts?.onLeader(leader);
       remote?.onLeader(leader);
       tiering?.onLeader(leader);
       disabler?.schedule();
@@ -114,7 +117,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
       if (change.delta.configs.length > 0) disabler?.schedule();
     },
     stop() {
-      for (const part of [remote, tiering, backups, disabler]) part?.stop();
+      for (const part of [cuts, remote, tiering, backups, disabler]) part?.stop();
     },
   };
 }

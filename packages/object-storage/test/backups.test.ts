@@ -1,14 +1,12 @@
-import { crc32c, type Failure, isFailure, joinBytes, sleep } from "@sordini/base";
+import { crc32c, type Failure, isFailure, joinBytes } from "@sordini/base";
 import { ClusterClock, type Groups, MetadataSync } from "@sordini/broker/feature";
-import { emptyState, offsetsOf } from "@sordini/coordinators";
 import { restorePendingKey, type TransactionRef } from "@sordini/model";
-import { BatchBuilder, stampBatch, withoutProducer } from "@sordini/records";
+import { stampBatch, withoutProducer } from "@sordini/records";
 import { backupNamesOf, getBackup, listBackups } from "../src/format/index.ts";
 import { copyRecords, storedPartitionsOf, verifyBackup } from "../src/restore/index.ts";
 import { fillerBatch } from "@sordini/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { batchOf, callFrom } from "@sordini/broker/test-client";
-import { TransactionalPartition } from "@sordini/broker/test-transactional-partition";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
 import { remoteOf } from "./with-store.ts";
 
@@ -56,14 +54,13 @@ async function start(replicas = [1]) {
   };
 }
 
-test("a backup names open transactions, offline partitions and missing groups", async () => {
-  const { cluster, ref, groups, create, write, configure, finish } = await start([1, 2]);
+test("a backup names offline partitions and missing groups", async () => {
+  const { cluster, groups, create, write, configure, finish } = await start([1, 2]);
   await write("a=1");
   await cluster.topic("b", { replicas: [2] });
   await configure({ "offsets.topic.num.partitions": "2" });
   await finish(groups.coordinatorOf("app", call));
   expect((await create()).problems).toEqual([]);
-  await new TransactionalPartition(cluster, ref).write();
   cluster.killAndFence(2);
   expect((await create()).problems).toEqual([
     expect.stringMatching(/^The groups of __consumer_offsets-\d are missing: It has no leader/),
@@ -110,23 +107,6 @@ test("a reupload replaces a lost object, but never a tiered copy", async () => {
   expect(await reupload("b")).toMatchObject({ error: "INVALID_REQUEST" });
   await configure({ "remote.storage.enable": "true" }, "a");
   expect(await reupload("a")).toMatchObject({ message: expect.stringContaining("is tiered") });
-});
-
-test("the capture is repeated if a group's next records are deleted meanwhile", async () => {
-  const { cluster, api, store, ref, create, write, commit, finish } = await start();
-  await write("a=1", "a=2", "a=3");
-  await finish(commit(1));
-  const changelog = await cluster.topic("counts-changelog");
-  await cluster.at(1).produce(changelog, ["state"]);
-  store.onCall = async ({ name }) => {
-    if (!name.includes(changelog.topicId)) return;
-    store.onCall = null;
-    await commit(2);
-    await api.deleteRecords([{ ...ref, leaderEpoch: -1, beforeOffset: 2 }], call);
-  };
-  expect(await create()).toMatchObject({ problems: [], groups: [{ offsets: [{ offset: 2 }] }] });
-  await finish(commit(0));
-  expect((await create()).problems).toEqual([]);
 });
 
 test("a backup whose document is stored too late is not listed", async () => {
@@ -346,68 +326,3 @@ test("a broker whose retention setting may be outdated expires no backup", async
   await time.advance(5000);
   expect(await ids()).toHaveLength(2);
 });
-
-test("a transaction whose marker reaches its group last is captured with its offsets", async () => {
-  const { cluster, ref, groups, time, create, commit, finish } = await start();
-  await cluster.topic("app-counts-changelog");
-  await finish(commit(0));
-  const coordinator = new TransactionalPartition(cluster, ref);
-  const transaction = {
-    transactionalId: "t",
-    producerId: 1,
-    producerEpoch: 0,
-    version: 2,
-  } as const;
-  const committing = commit(1, transaction);
-  await coordinator.verify(null);
-  await finish(committing);
-  expect(await create()).toMatchObject({
-    problems: [expect.stringContaining('App "app" may not match its offsets')],
-    groups: [{ offsets: [{ offset: 0 }] }],
-  });
-  const cut = groups.cutShard(0, () => true, 1000);
-  await time.advance(10);
-  const topicId = cluster.controller.image.topicIds.get("__consumer_offsets")!;
-  const marker = { ...transaction, producerEpoch: 1, coordinatorEpoch: 0 };
-  await finish(
-    groups.writeMarker({ ...marker, result: "commit", partition: { topicId, partition: 0 } }, 1000),
-  );
-  const { offsets, ...rest } = succeeded(await finish(cut));
-  expect(rest).toEqual({ producers: [{ producerId: 1, endEpoch: 1 }], openGroups: [] });
-  expect(offsetsOf({ ...emptyState.image, offsets }, "app")).toMatchObject([
-    { committed: { offset: 1 } },
-  ]);
-});
-
-test.each([
-  { cleanup: "delete", problems: [] },
-  { cleanup: "compact", problems: [expect.stringContaining("it was compacted meanwhile")] },
-])(
-  "a changelog is cut unless the cleaner passes the cut: $cleanup",
-  async ({ cleanup, problems }) => {
-    const { cluster, groups, time, create, commit, configure, finish } = await start();
-    await configure({ "log.cleaner.backoff.ms": "10" });
-    const configs = {
-      "cleanup.policy": cleanup,
-      "segment.ms": "1",
-      "min.cleanable.dirty.ratio": "0",
-    };
-    const changelog = await cluster.topic("app-counts-changelog", { configs });
-    await finish(commit(0));
-    const readShard = groups.readShard.bind(groups);
-    const reads = vi.spyOn(groups, "readShard").mockImplementation(async (...args) => {
-      for (const value of ["1", "2", "3"]) {
-        const builder = new BatchBuilder({ bytesMax: 1000 });
-        builder.append({ key: "a", value }, time.wallMs());
-        cluster.at(1).sendBatches(changelog, builder.build({ crc32c }));
-        await sleep(time, 100);
-      }
-      return readShard(...args);
-    });
-    const backup = await create();
-    const { partitions } = backup.topics.find(({ topicId }) => topicId === changelog.topicId)!;
-    expect(backup.problems).toEqual(problems);
-    expect(partitions[0]!.cutStart).toBe(cleanup === "compact" ? undefined : 0);
-    expect(reads).toHaveBeenCalledTimes(cleanup === "compact" ? 3 : 1);
-  },
-);

@@ -35,6 +35,7 @@ export function isUnderMinIsr(leader: Leader): boolean {
  */
 export function advanceHighWatermark(leader: Leader): boolean {
   if (isUnderMinIsr(leader) || leader.elr.length > 0) return false;
+  if (leader.holdCount > 0) return false;
   let end = leader.durableEnd;
   for (const follower of leader.followers) {
     const counts = follower.inMaximalIsr || follower.isAwaited;

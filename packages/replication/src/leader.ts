@@ -50,6 +50,7 @@ export function newLeader(
     logEnd: log.logEnd,
     durableEnd: log.durableEnd,
     highWatermark,
+    holdCount: 0,
     tombstoneBounds: withCleanedByAll(noTombstoneBounds, context.cleanedByAll ?? 0),
   };
   updateMembership(leader);
@@ -120,6 +121,18 @@ export function detachedBelowLogStart(leader: Leader): FollowerProgress[] {
 /** Records a log start offset that the leader has polled. A position on a stream is more recent. */
 export function logStartPolled(follower: FollowerProgress, logStart: Offset): void {
   if (!follower.attached) follower.logStart = logStart;
+}
+
+/** Stops the high watermark until `releaseHighWatermark`. Appends and replication continue. */
+export function holdHighWatermark(leader: Leader): void {
+  leader.holdCount += 1;
+}
+
+/** Ends one hold. After the last one, the high watermark catches up. */
+export function releaseHighWatermark(leader: Leader): LeaderOutput {
+  assert(leader.holdCount > 0, "only a held high watermark can be released");
+  leader.holdCount -= 1;
+  return leaderOutput(advanceHighWatermark(leader));
 }
 
 /** Raises the high watermark to an offset that was committed before this broker restarted. */

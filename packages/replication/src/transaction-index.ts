@@ -12,6 +12,12 @@ export interface TransactionSnapshot {
   readonly evictedEnd: Offset;
 }
 
+/** A transaction in one log. */
+export interface TransactionStart {
+  readonly producerId: number;
+  readonly firstOffset: Offset;
+}
+
 /** The marker of a transaction that was the oldest open one, and so held back the stable offset. */
 interface Release {
   readonly firstOffset: Offset;
@@ -31,6 +37,8 @@ export class TransactionIndex {
    * need them, because it covers only committed batches.
    */
   readonly #releases = new Fifo<Release>();
+  /** The abort markers that are not committed yet. `aborted` may already have evicted them. */
+  readonly #aborts = new Fifo<TransactionStart & Release>();
 
   constructor(snapshot?: TransactionSnapshot) {
     this.#open = new Map(snapshot?.open);
@@ -64,6 +72,20 @@ export class TransactionIndex {
     this.#open.delete(producerId);
     if (firstOffset === oldestOpen) this.#releases.push({ firstOffset, markerOffset });
     if (result === "abort") this.aborted.add({ producerId, firstOffset, markerOffset }, oldestOpen);
+    if (result === "abort") this.#aborts.push({ producerId, firstOffset, markerOffset });
+  }
+
+  /**
+   * Returns the transactions that begin below the high watermark, and have either no marker or an
+   * abort marker that is not committed yet. Even an uncommitted commit marker proves the decision.
+   */
+  unfinishedAt(highWatermark: Offset): TransactionStart[] {
+    if (this.advanceTo(highWatermark) === highWatermark) return [];
+    const open = Array.from(this.#open, ([producerId, firstOffset]) => ({
+      producerId,
+      firstOffset,
+    }));
+    return [...this.#aborts, ...open].filter(({ firstOffset }) => firstOffset < highWatermark);
   }
 
   /**
@@ -76,6 +98,7 @@ export class TransactionIndex {
     while (releases.first !== undefined && releases.first.markerOffset < highWatermark) {
       releases.shift();
     }
+    while ((this.#aborts.first?.markerOffset ?? Infinity) < highWatermark) this.#aborts.shift();
     return Math.min(highWatermark, releases.first?.firstOffset ?? this.oldestOpen);
   }
 

@@ -126,6 +126,8 @@ export interface Leader {
   durableEnd: Offset;
   /** Every record below this offset is durable on the maximal ISR. It never decreases (I15). */
   highWatermark: Offset;
+  /** The high watermark stays where it is while this is above 0. See `holdHighWatermark`. */
+  holdCount: number;
   tombstoneBounds: TombstoneBounds;
 }
 

@@ -232,8 +232,8 @@ export class ClusterView implements MetadataView {
     return values.get(key) as DynamicValue<K>;
   }
 
-  topicSetting<K extends TopicConfigKey>(topic: string, key: K): TopicValue<K> {
-    return topicConfigValue(this.image, { topic, key }, this.#configs);
+  topicSetting<K extends TopicConfigKey>(topic: string, key: K, image = this.image): TopicValue<K> {
+    return topicConfigValue(image, { topic, key }, this.#configs);
   }
 
   /** Whether the metadata names this broker as the partition's leader. */

@@ -16,7 +16,7 @@ import { Conditions } from "../admission/conditions.ts";
 import { InternalTopic, type InternalTopicOptions } from "./internal-topic.ts";
 import { PendingCall } from "./pending-call.ts";
 import { CoordinatorShard, type ShardOptions } from "./shard.ts";
-import type { CoordinatorTypes, ShardHandler } from "./state-machine.ts";
+import type { CoordinatorTypes, ImageOf, ShardHandler } from "./state-machine.ts";
 
 /** The services that every coordinator needs from the broker. */
 export interface CoordinatorPorts
@@ -75,6 +75,16 @@ export class CoordinatorRuntime<T extends CoordinatorTypes, H extends ShardHandl
   /** The shards on this broker by partition, including those that are still loading. */
   get shards(): ReadonlyMap<number, CoordinatorShard<T, H>> {
     return this.#shards;
+  }
+
+  /**
+   * Returns the immutable image of a leader's shard, which has everything that the shard has
+   * acknowledged and nothing beyond the high watermark. Undefined unless that shard is active.
+   */
+  committedImageOf(leader: LeaderReplica): ImageOf<T> | undefined {
+    const shard = this.#shards.get(leader.ref.partition);
+    const isActive = shard?.leader === leader && shard.checkActive() === null;
+    return isActive ? shard.committedImage : undefined;
   }
 
   /** Starts a shard if `leader` is a partition of the internal topic and has none yet. */

@@ -69,7 +69,6 @@ import { groupStateMachine, type GroupTypes } from "./group-state-machine.ts";
 import { parsePattern } from "./internal-topic-patterns.ts";
 import type { MayDescribe } from "./member-permissions.ts";
 import { GroupMemory } from "./group-memory.ts";
-import type { OffsetsCut } from "./offset-transactions.ts";
 import { offsetsTopicSpec } from "./offsets-topic.ts";
 import type { MatchTopics } from "./resolved-patterns.ts";
 import { groupSettingsOf } from "./settings.ts";
@@ -145,22 +144,9 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
     }
   }
 
-  /** Returns a state of one shard with everything that was committed before the call. */
-  readShard(partition: number, timeoutMs: Millis): Promise<CoordinatorState | Failure> {
-    return this.#runtime.readPartition(partition, { timeoutMs, isLinearizable: true });
-  }
-
-  /**
-   * Returns a shard's offsets for a backup (see `OffsetTransactions.cut`). It does not confirm that
-   * this broker still leads the shard, so call `readShard` first.
-   */
-  async cutShard(
-    partition: number,
-    isAwaited: (groupId: string) => boolean,
-    timeoutMs: Millis,
-  ): Promise<OffsetsCut | Failure> {
-    const shard = this.#runtime.shardAt(partition);
-    return "handler" in shard ? shard.handler.transactions.cut(isAwaited, timeoutMs) : shard;
+  /** See `CoordinatorRuntime.committedImageOf`. */
+  committedImageOf(leader: LeaderReplica): CoordinatorState["image"] | undefined {
+    return this.#runtime.committedImageOf(leader);
   }
 
   coordinatorOf(groupId: string, { timeoutMs }: Call): Promise<NodeId | Failure> {

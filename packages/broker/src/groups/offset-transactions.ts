@@ -1,12 +1,6 @@
 import { type Failure, failure, type Millis, quoted } from "@sordini/base";
 import type { TransactionRef } from "@sordini/model";
-import {
-  type CommitOffsets,
-  type GroupReply,
-  type Image,
-  isPending,
-  replayMarker,
-} from "@sordini/coordinators";
+import { type CommitOffsets, type GroupReply, isPending } from "@sordini/coordinators";
 import type { TopicPartition } from "@sordini/metadata";
 import { checkMarker, type ProducerTransactionState } from "@sordini/replication";
 import type { Call } from "../admission/caller.ts";
@@ -26,15 +20,6 @@ export interface OffsetTransactionsOptions {
   readonly wheel: DeadlineWheel;
 }
 
-/** A snapshot of a shard's offsets for a backup, which says what transactions it includes. */
-export interface OffsetsCut {
-  readonly offsets: Image["offsets"];
-  /** The offsets include each producer's transactions below this epoch (KIP-890). */
-  readonly producers: { producerId: number; endEpoch: number }[];
-  /** The awaited groups whose transactions have not ended in time. */
-  readonly openGroups: string[];
-}
-
 /**
  * Writes the transactional offsets and the markers of one partition of `__consumer_offsets`.
  * Offsets that followed their transaction's marker would stay pending, or join the next transaction
@@ -44,10 +29,9 @@ export interface OffsetsCut {
 export class OffsetTransactions {
   readonly #shard: Shard<GroupTypes>;
   readonly #options: OffsetTransactionsOptions;
-  /** The offset fetches and the backups that are waiting for a marker. */
+  /** The offset fetches that are waiting for a marker. */
   readonly #markerWaits: Conditions;
   readonly #connections: OffsetConnections;
-  readonly #markerListeners = new Set<(marker: MarkerRequest) => void>();
 
   constructor(shard: Shard<GroupTypes>, options: OffsetTransactionsOptions) {
     this.#shard = shard;
@@ -85,49 +69,9 @@ export class OffsetTransactions {
     const refused = this.#shard.checkActive() ?? checkMarker(request, state);
     if (refused !== null) return refused;
     this.#shard.leader.verifications.onMarker(request);
-    // A later call of `cut` finds this marker in the shard's state, and must not apply it twice.
-    const listeners = [...this.#markerListeners];
     const failed = await this.#shard.appendMarker(request);
-    if (failed === null) for (const listener of listeners) listener(request);
     this.#markerWaits.recheck();
     return failed;
-  }
-
-  /**
-   * Takes a snapshot of the offsets for a backup. It waits for the open transactions of the groups
-   * that `isAwaited` selects and applies their outcomes, because other partitions of the backup may
-   * already have their markers (docs/adr/0111).
-   */
-  async cut(
-    isAwaited: (groupId: string) => boolean,
-    timeoutMs: Millis,
-  ): Promise<OffsetsCut | Failure> {
-    const { leader, isInDoubt } = this.#shard;
-    const refused = this.#shard.checkActive();
-    if (refused !== null) return refused;
-    if (isInDoubt || !leader.isWritable) {
-      return failure("COORDINATOR_NOT_AVAILABLE", `The writes to ${leader.name} are failing`);
-    }
-    let { image } = this.#shard.state;
-    const endEpochs = new Map<number, number>();
-    const open = new Map<number, string>();
-    for (const { producerId, epoch } of leader.producers.snapshot().entries()) {
-      const pending = image.pending.byProducer.get(producerId)?.values() ?? [];
-      const group = [...new Set(pending.map((each) => each.group))].find(isAwaited);
-      if (group !== undefined) open.set(producerId, group);
-      const isSuperseded = pending.length === 0 && leader.producers.hasOpenTransaction(producerId);
-      endEpochs.set(producerId, isSuperseded ? epoch + 1 : epoch);
-    }
-    const listener = (marker: MarkerRequest): void => {
-      if (!open.delete(marker.producerId)) return;
-      image = replayMarker(image, marker);
-      endEpochs.set(marker.producerId, marker.producerEpoch);
-    };
-    this.#markerListeners.add(listener);
-    await this.#markerWaits.until(() => open.size === 0, timeoutMs);
-    this.#markerListeners.delete(listener);
-    const producers = Array.from(endEpochs, ([producerId, endEpoch]) => ({ producerId, endEpoch }));
-    return { offsets: image.offsets, producers, openGroups: [...new Set(open.values())] };
   }
 
   /** Resolves when none of the group's partitions has a pending offset, or after the timeout. */

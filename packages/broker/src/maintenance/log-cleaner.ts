@@ -175,8 +175,6 @@ export class LogCleaner {
       // The log may have been truncated or closed meanwhile.
       if (retained === null || cleanableEnd === undefined) return false;
       const aborted = producers.abortedBatches();
-      const readEnd = Math.min(cleanableEnd, log.activeSegmentBase);
-      partition.cleanerReadEnd = Math.max(partition.cleanerReadEnd, readEnd);
       const report = await log.clean({
         lastStable: Math.min(cleanableEnd, retained.end),
         isAborted: (header) => aborted?.transactionOf(header) !== undefined,

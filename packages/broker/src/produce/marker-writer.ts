@@ -51,7 +51,6 @@ export class PartitionMarkerWriter implements MarkerWriter {
     const baseOffset = leader.logEnd;
     leader.verifications.onMarker(request);
     const end = leader.append(bytes, [...iterateBatches(bytes)]);
-    if (request.version < 2 && request.result === "commit") leader.version1CommitEnd = end;
     const location = { baseOffset, end, sizeBytes: bytes.length, appendTimeMs: -1 };
     return new Promise((resolve) => {
       const done = (_: number, result: ProduceSuccess | Failure) => resolve(result);

@@ -94,8 +94,6 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   /** Produced batches that wait for validation before they are appended. */
   readonly validationQueue = new ValidationQueue<ValidationResult>();
   readonly verifications = new Verifications();
-  /** The offset after this leader's last commit marker of transaction version 1, or 0. */
-  version1CommitEnd: Offset = 0;
   readonly followers: Followers;
   readonly #observers = new Set<ReplicaObserver>();
   readonly #deletions = new Set<PendingDeletion>();

@@ -75,8 +75,6 @@ export abstract class Partition implements ReplicaView {
   abstract readonly logError: Failure | null;
   abstract readonly config: TopicConfig;
   readonly cold: ColdLog;
-  /** How far the cleaner's passes in this process may have read, including a running one. */
-  cleanerReadEnd: Offset = 0;
   /**
    * True if the log has records from an earlier process or leader epoch, and has not been in the
    * ISR since. They may come from a disk that was rolled back, either this one or a leader's.

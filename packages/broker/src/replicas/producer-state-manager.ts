@@ -16,6 +16,7 @@ import {
   type ProducerSnapshot,
   ProducerTable,
   type Replica,
+  type TransactionStart,
 } from "@sordini/replication";
 import { type PartitionLog, runWithin } from "@sordini/storage";
 import {
@@ -106,6 +107,11 @@ export class ProducerStateManager {
     if (stable === undefined) return undefined;
     // Retention can delete the first records of an open transaction.
     return Math.min(Math.max(stable, this.#log.logStart), highWatermark);
+  }
+
+  /** See `TransactionIndex.unfinishedAt`. Returns undefined while the state is not loaded. */
+  unfinishedTransactions(): TransactionStart[] | undefined {
+    return this.#table?.transactions.unfinishedAt(this.#owner.replica.highWatermark);
   }
 
   /** See `ReadableReplica.abortedBatches`. */

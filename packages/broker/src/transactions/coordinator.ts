@@ -106,6 +106,11 @@ export class TransactionCoordinator implements TransactionsApi {
     this.#runtime.onMetadata();
   }
 
+  /** See `CoordinatorRuntime.committedImageOf`. */
+  committedImageOf(leader: LeaderReplica): TransactionTypes["state"]["image"] | undefined {
+    return this.#runtime.committedImageOf(leader);
+  }
+
   async coordinatorOf(
     transactionalId: string,
     { timeoutMs }: Pick<Call, "timeoutMs">,

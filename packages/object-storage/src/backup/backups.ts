@@ -10,10 +10,9 @@ import {
 } from "../format/index.ts";
 import { asStoreError, repeat } from "../context.ts";
 import { isFirstBroker, updateStoreState } from "../ownership/store-state.ts";
-import { capture, findDeletedPositions } from "./capture.ts";
+import { capture } from "./capture.ts";
 import { type BackupContext, BackupError } from "./context.ts";
 
-const capturesMax = 3;
 /** While a cluster is starting, a backup would find many partitions offline. */
 const startDelayMs = 60_000;
 const retryPauseMsMax = 60_000;
@@ -99,36 +98,31 @@ export class Backups {
     const { storeId, validFrom, backupAtMs } = view.image.remote.state ?? {};
     const isSameStore = (state: StoreState | null) =>
       state?.storeId === storeId && state?.validFrom === validFrom;
-    for (let attempt = 1; ; attempt++) {
-      const startMs = clock.monotonicMs();
-      // Ids keep their order even if this broker's clock is wrong.
-      const nowMs = Math.floor(clock.confirmedTime()?.earliestMs ?? clock.wallMs());
-      const createdAtMs = Math.max(nowMs, (backupAtMs ?? 0) + 1);
-      const { races, ...captured } = await capture(context);
-      const retriable = [...races, ...(await findDeletedPositions(context, captured))];
-      if (retriable.length > 0 && attempt < capturesMax) continue;
-      const id = newBackupId(createdAtMs, rng);
-      const problems = [...captured.problems, ...retriable];
-      const backup = { ...captured, id, clusterId, createdAtMs, problems };
-      const names = backupNamesOf(backup);
-      if (!remote.isVerified || !isSameStore(view.image.remote.state)) {
-        throw new BackupError("The object store or its owner has changed during the backup");
-      }
-      await putDocument(context, names.document, backup);
-      const isLate = clock.monotonicMs() - startMs > limits.collectGraceMs / 2;
-      if (isLate || view.image.remote.storeId !== storeId) {
-        throw new BackupError("The backup took so long that its objects may have been deleted");
-      }
-      const summary = summaryOf(backup);
-      await putDocument(context, names.marker, summary);
-      await updateStoreState(context, (state) =>
-        isSameStore(state) ? withBackup(state, summary) : state,
-      );
-      this.error = null;
-      if (isComplete(summary)) log.info("Created a backup", { id });
-      else log.warn("Created an incomplete backup", { id, problems: summary.problems.join("; ") });
-      return summary;
+    const startMs = clock.monotonicMs();
+    // Ids keep their order even if this broker's clock is wrong.
+    const nowMs = Math.floor(clock.confirmedTime()?.earliestMs ?? clock.wallMs());
+    const createdAtMs = Math.max(nowMs, (backupAtMs ?? 0) + 1);
+    const captured = await capture(context);
+    const id = newBackupId(createdAtMs, rng);
+    const backup = { ...captured, id, clusterId, createdAtMs };
+    const names = backupNamesOf(backup);
+    if (!remote.isVerified || !isSameStore(view.image.remote.state)) {
+      throw new BackupError("The object store or its owner has changed during the backup");
     }
+    await putDocument(context, names.document, backup);
+    const isLate = clock.monotonicMs() - startMs > limits.collectGraceMs / 2;
+    if (isLate || view.image.remote.storeId !== storeId) {
+      throw new BackupError("The backup took so long that its objects may have been deleted");
+    }
+    const summary = summaryOf(backup);
+    await putDocument(context, names.marker, summary);
+    await updateStoreState(context, (state) =>
+      isSameStore(state) ? withBackup(state, summary) : state,
+    );
+    this.error = null;
+    if (isComplete(summary)) log.info("Created a backup", { id });
+    else log.warn("Created an incomplete backup", { id, problems: summary.problems.join("; ") });
+    return summary;
   }
 }
 

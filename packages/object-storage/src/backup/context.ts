@@ -1,5 +1,13 @@
-import type { NodeId } from "@sordini/base";
-import type { CallPeer, ClusterClock, Groups, PartitionTable } from "@sordini/broker/feature";
+import type { Millis, NodeId } from "@sordini/base";
+import type {
+  CallPeer,
+  ClusterClock,
+  Groups,
+  PartitionTable,
+  TransactionCoordinator,
+} from "@sordini/broker/feature";
+import type { RemotePointer } from "@sordini/model";
+import type { BackupPartition } from "../format/index.ts";
 import type { RemoteContext } from "../context.ts";
 import type { RemoteStorage } from "../remote-storage.ts";
 
@@ -8,11 +16,23 @@ export interface BackupContext extends RemoteContext {
   readonly clock: ClusterClock;
   readonly remote: RemoteStorage;
   readonly partitions: PartitionTable;
-  readonly groups: Pick<Groups, "readShard" | "cutShard">;
+  readonly groups: Pick<Groups, "committedImageOf">;
+  readonly transactions: Pick<TransactionCoordinator, "committedImageOf">;
   readonly callPeer: CallPeer;
 }
 
 /** Ends an attempt to create a backup. */
 export class BackupError extends Error {
   override readonly name = "BackupError";
+}
+
+/** Returns how long one step of a backup waits for leaders or uploads. */
+export function stepLimitMs({ limits }: BackupContext): Millis {
+  return Math.min(limits.backupWaitMs, limits.collectGraceMs / 12);
+}
+
+/** Returns what a backup stores of a pointer. */
+export function copyOf(pointer: RemotePointer | undefined): BackupPartition {
+  const { manifest = null, logStart = 0, end = 0, bytes = 0 } = pointer ?? {};
+  return { manifest, logStart, end: Math.max(logStart, end), bytes };
 }

@@ -6,35 +6,61 @@ import {
   type Image,
   partsOfEntity,
   targetReplicas,
+  type TopicConfigKey,
   type TopicImage,
   userNamesOf,
 } from "@sordini/metadata";
 import type { Backup, BackupTopic } from "../format/index.ts";
 
-/** Another cluster's defaults for these settings could delete or refuse the topic's records. */
-const inheritedKeys = [
-  "cleanup.policy",
-  "delete.retention.ms",
-  "local.retention.bytes",
-  "local.retention.ms",
-  "max.compaction.lag.ms",
-  "max.decompressed.message.bytes",
-  "max.message.bytes",
-  "message.timestamp.after.max.ms",
-  "message.timestamp.before.max.ms",
-  "message.timestamp.type",
-  "min.compaction.lag.ms",
-  "retention.bytes",
-  "retention.ms",
-] as const;
+/**
+ * Whether a backup stores a setting that a topic only inherits. That is needed if another cluster's
+ * default could delete or refuse the topic's records. A new setting does not compile without a row.
+ */
+const isInheritedValueKept: Readonly<Record<TopicConfigKey, boolean>> = {
+  "cleanup.policy": true,
+  "compression.gzip.level": false,
+  "compression.type": false,
+  "compression.zstd.level": false,
+  "delete.retention.ms": true,
+  "errors.deadletterqueue.group.enable": false,
+  "flush.messages": false,
+  "flush.ms": false,
+  "follower.replication.throttled.replicas": false,
+  "index.interval.bytes": false,
+  "leader.replication.throttled.replicas": false,
+  "local.retention.bytes": true,
+  "local.retention.ms": true,
+  "max.compaction.lag.ms": true,
+  "max.decompressed.message.bytes": true,
+  "max.message.bytes": true,
+  "message.timestamp.after.max.ms": true,
+  "message.timestamp.before.max.ms": true,
+  "message.timestamp.type": true,
+  "min.cleanable.dirty.ratio": false,
+  "min.compaction.lag.ms": true,
+  "min.insync.replicas": false,
+  "remote.log.copy.disable": false,
+  "remote.log.delete.on.disable": false,
+  "remote.storage.enable": false,
+  "retention.bytes": true,
+  "retention.ms": true,
+  "segment.bytes": false,
+  "segment.ms": false,
+  "sordini.durability": false,
+  "unclean.leader.election.enable": false,
+};
 
-/** Describes a topic of the current metadata. */
-export function exportTopic(view: ClusterView, topic: TopicImage): Omit<BackupTopic, "partitions"> {
+/** Describes a topic as it is in `image`. */
+export function exportTopic(
+  view: ClusterView,
+  image: Image,
+  topic: TopicImage,
+): Omit<BackupTopic, "partitions"> {
   const { name, topicId } = topic;
-  const configs = Object.fromEntries(configsOf(view.image, { type: "topic", name }));
-  const inherited = inheritedKeys
-    .filter((key) => !(key in configs))
-    .map((key) => [key, textOf(view.topicSetting(name, key))] as const);
+  const configs = Object.fromEntries(configsOf(image, { type: "topic", name }));
+  const inherited = (Object.keys(isInheritedValueKept) as TopicConfigKey[])
+    .filter((key) => isInheritedValueKept[key] && !(key in configs))
+    .map((key) => [key, textOf(view.topicSetting(name, key, image))] as const);
   const first = topic.partitions.get(0);
   const replicationFactor = first === undefined ? 1 : targetReplicas(first).length;
   const inheritedConfigs = Object.fromEntries(inherited);
@@ -42,7 +68,7 @@ export function exportTopic(view: ClusterView, topic: TopicImage): Omit<BackupTo
 }
 
 /** A number cannot hold the largest long, which is the default of the unlimited settings. */
-function textOf(value: string | number): string {
+function textOf(value: string | number | boolean): string {
   const isUnlimited = typeof value === "number" && value >= Number.MAX_SAFE_INTEGER;
   return isUnlimited ? "9223372036854775807" : String(value).replace(/^none$/, "");
 }

@@ -22,11 +22,7 @@ export const backupPartitionSchema = v.object({
   tail: v.optional(v.array(extentSchema)),
   /** What a restore leaves out, besides the aborted transactions that the footers list. */
   omitted: v.optional(v.array(omittedSchema)),
-  /** From this offset on, only the transactions that `Backup.producers` includes are restored. */
-  cutStart: v.optional(quantity),
 });
-
-export const backupProducerSchema = v.object({ producerId: quantity, endEpoch: quantity });
 
 const topicSchema = v.object({
   name: text,
@@ -110,8 +106,6 @@ export const backupSchema = v.object({
   gaps: v.optional(v.array(gapSchema)),
   topics: v.array(topicSchema),
   groups: v.array(backupGroupSchema),
-  /** The offsets include the transactions below `endEpoch`. A producer may be listed repeatedly. */
-  producers: v.optional(v.array(backupProducerSchema)),
   /** The dynamic settings of the cluster and of groups. */
   configs: v.array(
     v.object({ type: v.picklist(["cluster", "group"]), name: text, values: settings }),

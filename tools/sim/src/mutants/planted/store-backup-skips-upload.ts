@@ -8,9 +8,9 @@ export default {
   breaks: ["I99"],
   edits: [
     {
-      file: "packages/object-storage/src/backup/peer-calls.ts",
-      fragment: "request.end ?? leader.visibleHighWatermark",
-      replacement: "0",
+      file: "packages/object-storage/src/backup/capture.ts",
+      fragment: 'if (!("copy" in result)) return copyOf(',
+      replacement: "if (true) return copyOf(",
     },
   ],
 } satisfies Mutant;

@@ -1,0 +1,118 @@
+// Collects the parts of a cut from the leaders, after their holds have ended.
+
+import { type Failure, failure, isFailure, type NodeId } from "@sordini/base";
+import {
+  internalTimeoutMs,
+  offsetsTopic,
+  type PeerMethod,
+  transactionStateTopic,
+} from "@sordini/broker/feature";
+import {
+  isRestoring,
+  partitionsOf,
+  type PartitionState,
+  topicByName,
+  topicsOf,
+} from "@sordini/metadata";
+import { isUploadedTopic } from "../remote-storage.ts";
+import { type BackupContext, stepLimitMs } from "./context.ts";
+import {
+  cutCalls,
+  type CutGroups,
+  type CutPartition,
+  type CutTransaction,
+  type UploadResult,
+  uploadsPerCallMax,
+} from "./cut-calls.ts";
+import { Decisions } from "./decisions.ts";
+import type { Cut } from "./take-cut.ts";
+
+export interface CutParts {
+  readonly decisions: Decisions;
+  /** The groups by partition of `__consumer_offsets`. */
+  readonly groups: readonly (CutGroups | Failure)[];
+  /** The keys are the partitions in the cut's image. */
+  readonly uploads: ReadonlyMap<PartitionState, UploadResult>;
+}
+
+type Reader = BackupContext & { readonly cut: Cut };
+
+/** Reads the coordinators' states, and makes the leaders upload their records. Never rejects. */
+export async function readCut(context: BackupContext, cut: Cut): Promise<CutParts> {
+  const reader = { ...context, cut };
+  const [coordinators, uploads] = await Promise.all([readCoordinators(reader), uploadAll(reader)]);
+  return { ...coordinators, uploads };
+}
+
+async function readCoordinators(reader: Reader) {
+  const { cutId, image } = reader.cut;
+  const shardsOf = (topic: string) => topicByName(image, topic)?.partitions.values() ?? [];
+  const transactions: (CutTransaction[] | Failure)[] = await Promise.all(
+    shardsOf(transactionStateTopic).map((shard) => {
+      const request = { cutId, shard: withEpoch(shard) };
+      return callLeader(reader, cutCalls.readTransactions, { nodeId: shard.leader, request });
+    }),
+  );
+  const decisions = new Decisions(transactions);
+  const groups = await Promise.all(
+    shardsOf(offsetsTopic).map((shard) => {
+      const committed = decisions.committedIn({ topic: offsetsTopic, partition: shard.partition });
+      const request = { cutId, shard: withEpoch(shard), committed };
+      return callLeader(reader, cutCalls.readGroups, { nodeId: shard.leader, request });
+    }),
+  );
+  return { decisions, groups };
+}
+
+async function uploadAll(reader: Reader): Promise<CutParts["uploads"]> {
+  const { image } = reader.cut;
+  const partitions = topicsOf(image)
+    .filter(({ name }) => isUploadedTopic(name) && !isRestoring(image, name))
+    .flatMap(partitionsOf);
+  const byLeader = Map.groupBy(partitions, ({ leader }) => leader);
+  const uploads = Array.from(byLeader, ([nodeId, own]) => uploadFrom(reader, nodeId, own));
+  return new Map((await Promise.all(uploads)).flatMap((each) => [...each]));
+}
+
+/** Waits for the uploads of one leader, until none has finished for the time limit of a step. */
+async function uploadFrom(reader: Reader, nodeId: NodeId, all: readonly PartitionState[]) {
+  const { clock, cut } = reader;
+  const results = new Map<PartitionState, UploadResult>();
+  const running = [...all];
+  let progressAtMs = clock.monotonicMs();
+  const send = async (chunk: readonly PartitionState[]): Promise<void> => {
+    const request = { cutId: cut.cutId, partitions: chunk.map(withEpoch) };
+    const reply = await callLeader(reader, cutCalls.upload, { nodeId, request });
+    for (const [index, partition] of chunk.entries()) {
+      const result = isFailure<UploadResult[]>(reply)
+        ? { problem: reply.message, isRunning: false }
+        : (reply[index] ?? { problem: "Its leader did not report it", isRunning: false });
+      results.set(partition, result);
+      if ("copy" in result) progressAtMs = clock.monotonicMs();
+      else if (result.isRunning) running.push(partition);
+    }
+  };
+  do {
+    const calls: Promise<void>[] = [];
+    while (running.length > 0) calls.push(send(running.splice(0, uploadsPerCallMax)));
+    await Promise.all(calls);
+  } while (running.length > 0 && clock.monotonicMs() - progressAtMs < stepLimitMs(reader));
+  return results;
+}
+
+async function callLeader<Request, Response>(
+  { callPeer, limits, cut }: Reader,
+  method: PeerMethod<Request, Response>,
+  { nodeId, request }: { readonly nodeId: NodeId; readonly request: NoInfer<Request> },
+): Promise<Response | Failure> {
+  if (!cut.nodeIds.includes(nodeId)) {
+    const message = nodeId < 0 ? "It has no leader" : "Its leader was starting";
+    return cut.absent.get(nodeId) ?? failure("LEADER_NOT_AVAILABLE", message);
+  }
+  const timeoutMs = Math.min(internalTimeoutMs / 2, limits.backupWaitMs);
+  return callPeer(method, request, { nodeId, timeoutMs });
+}
+
+function withEpoch({ topicId, partition, leaderEpoch }: PartitionState): CutPartition {
+  return { topicId, partition, leaderEpoch };
+}

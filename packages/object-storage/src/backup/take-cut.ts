@@ -1,0 +1,85 @@
+// Finds one instant at which no leader commits anything (docs/design/backup-cut.md).
+
+import { type Failure, type Millis, type NodeId, randomUuid } from "@sordini/base";
+import type { PeerMethod } from "@sordini/broker/feature";
+import { brokersOf, type Image } from "@sordini/metadata";
+import type { BackupContext } from "./context.ts";
+import { callWithin, cutCalls, holdMsMax } from "./cut-calls.ts";
+
+const holdMsMin = 50;
+
+/** The brokers that take part in a cut. */
+export interface Participants {
+  readonly nodeIds: readonly NodeId[];
+  /** Why each of the other unfenced brokers does not. */
+  readonly absent: ReadonlyMap<NodeId, Failure>;
+  /** How long a call to the slowest of them took. */
+  readonly roundTripMs: Millis;
+}
+
+/** An instant at which all participants held their high watermarks. */
+export interface Cut extends Participants {
+  readonly cutId: string;
+  /** The metadata at that instant. */
+  readonly image: Image;
+}
+
+/** Finds the brokers that respond quickly enough for a hold. */
+export async function findParticipants(context: BackupContext): Promise<Participants> {
+  const { view, clock } = context;
+  const unfenced = brokersOf(view.image).flatMap((each) => (each.fenced ? [] : each.brokerId));
+  const absent = new Map<NodeId, Failure>();
+  const startMs = clock.monotonicMs();
+  let roundTripMs = 0;
+  const probes = unfenced.map(async (nodeId) => {
+    const call = { nodeId, request: null, timeoutMs: holdMsMax / 2 };
+    const failed = await callWithin(context, cutCalls.probe, call);
+    if (failed === null) roundTripMs = clock.monotonicMs() - startMs;
+    else absent.set(nodeId, failed);
+  });
+  await Promise.all(probes);
+  return { nodeIds: unfenced.filter((nodeId) => !absent.has(nodeId)), absent, roundTripMs };
+}
+
+/**
+ * Returns when a hold expires. It needs about three round trips: one to the leaders, one to the
+ * active controller, and one from there to the quorum. Each void cut doubles the limit.
+ */
+export function holdLimitMs({ roundTripMs }: Participants, voidCount: number): Millis {
+  return Math.ceil(Math.min(holdMsMax, Math.max(holdMsMin, 4 * roundTripMs) * 2 ** voidCount));
+}
+
+/**
+ * Holds all participants, reads the metadata, and releases them. Returns the reason if the cut is
+ * void. Otherwise the leaders keep their parts until `discardCut`.
+ */
+export async function takeCut(
+  context: BackupContext,
+  participants: Participants,
+  holdMs: Millis,
+): Promise<Cut | string> {
+  const { sync, view, rng } = context;
+  const cutId = randomUuid(rng);
+  const { nodeIds } = participants;
+  const callAll = async <Request>(method: PeerMethod<Request, null>, request: Request) => {
+    const replies = nodeIds.map((nodeId) =>
+      callWithin(context, method, { nodeId, request, timeoutMs: holdMsMax }),
+    );
+    return (await Promise.all(replies)).find((each) => each !== null)?.message;
+  };
+  let problem = await callAll(cutCalls.hold, { cutId, holdMs });
+  if (problem === undefined && !(await sync.barrier(holdMs))) {
+    problem = "The active controller did not respond during the hold";
+  }
+  const cut = { ...participants, cutId, image: view.image };
+  problem ??= await callAll(cutCalls.release, { cutId });
+  if (problem !== undefined) discardCut(context, cut);
+  return problem ?? cut;
+}
+
+/** Frees the leaders' parts of a cut. A leader that misses the call does so after a timeout. */
+export function discardCut({ callPeer }: BackupContext, { nodeIds, cutId }: Cut): void {
+  for (const nodeId of nodeIds) {
+    void callPeer(cutCalls.discard, { cutId }, { nodeId, timeoutMs: holdMsMax });
+  }
+}

@@ -1,0 +1,247 @@
+import { crc32c, isFailure, type NodeId } from "@sordini/base";
+import type { PeerCall } from "@sordini/broker/feature";
+import type { BackupSummary, TransactionVersion } from "@sordini/model";
+import { MemoryObjectStore } from "@sordini/storage-testing";
+import { expect, test } from "vitest";
+import { batchOf, callFrom, valuesOf } from "@sordini/broker/test-client";
+import { type NamedPartition, TransactionCluster } from "@sordini/broker/test-transaction-cluster";
+import { type Backup, getBackup } from "../src/format/index.ts";
+import { committedBatchesOf, storedPartitionsOf } from "../src/restore/read-partition.ts";
+import { remoteOf, withStore } from "./with-store.ts";
+
+const call = callFrom("test", 60_000);
+
+/** Broker 1 coordinates transactions, 2 leads `a`, and 3 leads `b` and coordinates groups. */
+async function start() {
+  const store = new MemoryObjectStore();
+  const brokerOptions = withStore(store, { retryMs: 100, backupWaitMs: 2000 });
+  const cluster = await TransactionCluster.create({ brokerOptions });
+  const { time, network } = cluster;
+  const resource = { type: "cluster", name: "" } as const;
+  const changes = [{ resource, key: "offsets.topic.num.partitions", value: "1" }];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  await time.advance(10);
+  await cluster.run(cluster.broker(1).groups.coordinatorOf("app", call));
+  const partitions = [{ topic: "__consumer_offsets", partition: 0, replicas: [3] }];
+  cluster.controller.run({
+    kind: "alterReassignments",
+    partitions,
+    allowReplicationFactorChange: true,
+    validateOnly: false,
+  });
+  await time.advance(100);
+  await time.until(() => [1, 2, 3].every((id) => remoteOf(cluster.broker(id)).isVerified));
+  const ports = { store, crc32c, timers: time };
+  const backUp = async (brokerId = 1): Promise<Backup> => {
+    const summary = await cluster.broker(brokerId).api.createBackup({}, call);
+    if (isFailure<BackupSummary>(summary)) throw new Error(summary.message);
+    return getBackup(ports, summary);
+  };
+  return {
+    cluster,
+    time,
+    backUp,
+    create: (brokerId?: NodeId) => cluster.run(backUp(brokerId)),
+    /** Returns the values that a restore of the topic would have. */
+    restored: async (backup: Backup, name: string): Promise<string[]> => {
+      const topic = backup.topics.find((each) => each.name === name)!;
+      const batches = committedBatchesOf(storedPartitionsOf(ports, backup, topic)[0]!, 0);
+      const values: string[] = [];
+      for await (const { bytes } of batches) values.push(...valuesOf(bytes));
+      return values;
+    },
+    /** Delays each call between brokers by the milliseconds that `delayOf` returns. */
+    delayCalls: (delayOf: (name: string, to: NodeId) => number) => {
+      const nameOf = ({ request }: PeerCall) =>
+        "method" in request ? request.method : request.kind;
+      network.onPeerCalls = (to, calls, deliver) => {
+        const delayMs = Math.max(...calls.map((each) => delayOf(nameOf(each), to)));
+        if (delayMs === 0) deliver();
+        else if (delayMs < Infinity) time.after(delayMs, deliver);
+      };
+    },
+    write: ({ topicId, partition }: NamedPartition, value: string) =>
+      new Promise((resolve) => {
+        const partitions = [{ topicId, partition, leaderEpoch: -1, batches: batchOf([value]) }];
+        const { api } = cluster.broker(cluster.state({ topicId, partition }).leader);
+        void api.produce({ acks: -1, partitions, onResult: resolve }, call);
+      }),
+  };
+}
+
+/** Writes to both topics and commits an offset, but does not end the transaction. */
+async function beginTransfer(cluster: TransactionCluster, version: TransactionVersion) {
+  const producer = await cluster.producer(version);
+  await producer.send(cluster.a, "debit");
+  await producer.send(cluster.b, "credit");
+  const partitions = [{ topic: "__consumer_offsets", partition: 0 }];
+  if (version === 1) {
+    await cluster.run(
+      cluster.transactions.addPartitions({ ...producer.identity, partitions }, call),
+    );
+  }
+  const offsets = [{ topic: "a", partition: 0, offset: 1, leaderEpoch: -1, metadata: "" }];
+  const sender = { groupId: "app", memberId: "", instanceId: null, generation: -1 };
+  const transaction = { ...producer.identity, version };
+  const command = {
+    kind: "commitOffsets",
+    ...sender,
+    retentionMs: -1,
+    offsets,
+    transaction,
+  } as const;
+  const reply = await cluster.run(cluster.broker(3).groups.submit(command, call).reply);
+  expect(reply).toMatchObject({ offsets: [{ failure: null }] });
+  return producer;
+}
+
+test.each([
+  { version: 1, result: "commit" },
+  { version: 2, result: "commit" },
+  { version: 2, result: "abort" },
+  { version: 1, result: "open" },
+] as const)("a transaction with missing markers: $result, version $version", async (each) => {
+  const { cluster, time, create, restored, delayCalls, write } = await start();
+  const producer = await beginTransfer(cluster, each.version);
+  await cluster.run(write(cluster.b, "plain"));
+  delayCalls((name, to) => (name === "marker" && to === 3 ? Infinity : 0));
+  if (each.result !== "open") await producer.end(each.result);
+  await time.advance(10);
+  const backup = await create();
+  const ifCommitted = <T>(item: T) => (each.result === "commit" ? [item] : []);
+  expect(await cluster.contentOf(cluster.b)).toEqual(["credit", "plain"]);
+  expect(backup).toMatchObject({ problems: [], groups: ifCommitted({ offsets: [{ offset: 1 }] }) });
+  expect(await restored(backup, "a")).toEqual(ifCommitted("debit"));
+  expect(await restored(backup, "b")).toEqual([...ifCommitted("credit"), "plain"]);
+});
+
+test("a transaction that commits between the cut and the uploads is absent", async () => {
+  const { cluster, time, backUp, restored, delayCalls } = await start();
+  const producer = await beginTransfer(cluster, 2);
+  let isCut = false;
+  delayCalls((name) => {
+    isCut ||= name === "uploadCut";
+    return name === "uploadCut" || name === "readCutGroups" ? 500 : 0;
+  });
+  const running = backUp();
+  await time.until(() => isCut);
+  expect(await producer.end("commit")).toBeNull();
+  const backup = await cluster.run(running);
+  expect(backup).toMatchObject({ problems: [], groups: [] });
+  expect([await restored(backup, "a"), await restored(backup, "b")]).toEqual([[], []]);
+});
+
+test("a transaction whose abort marker is not replicated yet is absent", async () => {
+  const { cluster, create, restored } = await start();
+  const producer = await beginTransfer(cluster, 2);
+  cluster.network.cut(2, 3);
+  await producer.end("abort");
+  await cluster.time.advance(10);
+  expect(await restored(await create(), "a")).toEqual([]);
+});
+
+test.each([20, 120])("no effect precedes its cause if one hold is %i ms late", async (lateMs) => {
+  const { cluster, create, restored, delayCalls, write } = await start();
+  cluster.network.latencyMs = 2;
+  delayCalls((name, to) => (name === "holdCut" && to === 3 ? lateMs : 0));
+  const load = { isRunning: true };
+  const writing = (async () => {
+    while (load.isRunning) for (const topic of [cluster.a, cluster.b]) await write(topic, "x");
+  })();
+  await cluster.time.advance(30);
+  const backup = await create();
+  load.isRunning = false;
+  await cluster.run(writing);
+  const [causes, effects] = [await restored(backup, "a"), await restored(backup, "b")];
+  expect(backup.problems).toEqual([]);
+  expect(effects.length).toBeGreaterThan(0);
+  expect([0, 1]).toContain(causes.length - effects.length);
+});
+
+test("a hold ends after 50 ms if the broker that creates the backup falls silent", async () => {
+  const { cluster, time, backUp, delayCalls, write } = await start();
+  let isHeld = false;
+  delayCalls((name) => ((isHeld ||= name === "releaseCut") ? Infinity : 0));
+  const running = backUp();
+  await time.until(() => isHeld);
+  const startMs = time.monotonicMs();
+  const waitedMs = await cluster.run(
+    write(cluster.a, "x").then(() => time.monotonicMs() - startMs),
+  );
+  expect(waitedMs).toBeGreaterThan(30);
+  expect(waitedMs).toBeLessThanOrEqual(50);
+  delayCalls(() => 0);
+  expect((await cluster.run(running)).problems).toEqual([]);
+});
+
+test("a backup fails with advice if even the longest holds expire", async () => {
+  const { create, delayCalls } = await start();
+  delayCalls((name) => (name === "releaseCut" ? 2100 : 0));
+  await expect(create()).rejects.toThrow(/within 2000 ms: .* slow network/);
+});
+
+test("a leader that changes during the hold causes another cut", async () => {
+  const { cluster, create, restored, delayCalls, write } = await start();
+  await cluster.run(write(cluster.a, "x"));
+  let holdCount = 0;
+  delayCalls((name, to) => {
+    if (name === "holdCut" && to === 3 && ++holdCount === 1) cluster.controller.fence(2);
+    return 0;
+  });
+  const backup = await create();
+  expect(holdCount).toBeGreaterThan(1);
+  expect(backup.problems).toEqual([]);
+  expect(await restored(backup, "a")).toEqual(["x"]);
+});
+
+test("a backup is complete despite slow links and topics that come and go", async () => {
+  const { cluster, backUp } = await start();
+  cluster.network.latencyMs = 80;
+  const backups: Backup[] = [];
+  const running = backUp().then((backup) => backups.push(backup));
+  for (let i = 0; backups.length === 0 && i < 500; i++) {
+    await cluster.topic(`t${i}`, { replicas: [1 + (i % 3)] });
+    if (i >= 5) cluster.deleteTopic(`t${i - 5}`);
+    await cluster.time.advance(60);
+  }
+  expect(backups).toMatchObject([{ problems: [] }]);
+  await running;
+  expect(JSON.stringify(cluster.log.lines)).not.toContain("is void");
+});
+
+test("a frozen broker costs only its own partitions, and the backup names who uses them", async () => {
+  const { cluster, create, restored, delayCalls } = await start();
+  const producer = await beginTransfer(cluster, 2);
+  delayCalls((_, to) => (to === 2 ? Infinity : 0));
+  await producer.end("commit");
+  const backup = await create();
+  expect(backup.gaps).toMatchObject([
+    { topics: ["a"], groups: ["app"], transactions: ["payments"] },
+  ]);
+  expect(backup.problems).toEqual([
+    "a-0 ends at offset 0: Broker 2 did not respond within 1000 ms " +
+      '(affected groups: "app"; transactions: "payments")',
+  ]);
+  expect(await restored(backup, "b")).toEqual(["credit"]);
+});
+
+test("a missing transaction coordinator matters only while markers are missing", async () => {
+  const { cluster, create, delayCalls } = await start();
+  const producer = await beginTransfer(cluster, 2);
+  delayCalls((name, to) => (name === "probeCut" && to === 1 ? 1100 : 0));
+  const gap = { kind: "transactions", topics: ["a", "b"], groups: ["app"] };
+  expect((await create(2)).gaps).toMatchObject([gap]);
+  await producer.end("commit");
+  expect((await create(2)).problems).toEqual([]);
+});
+
+test("records that are deleted between the cut and the upload are in the backup", async () => {
+  const { cluster, create, restored, delayCalls, write } = await start();
+  for (const value of ["1", "2"]) await cluster.run(write(cluster.a, value));
+  delayCalls((name, to) => {
+    if (name !== "uploadCut" || to !== 2) return 0;
+    void cluster.at(2).deleteRecords([{ ...cluster.a, leaderEpoch: -1, beforeOffset: 2 }], call);
+    return 200;
+  });
+  expect(await restored(await create(), "a")).toEqual(["1", "2"]);
+});
