@@ -28,3 +28,11 @@ export function stringHash(text: string): number {
   }
   return hash;
 }
+
+/** Returns the partition of an internal topic that has a coordinator's key, as Kafka does. */
+export function coordinatorPartitionOf(key: string, partitions: number): number {
+  const hash = stringHash(key);
+  return hash === minInt32 ? 0 : Math.abs(hash) % partitions;
+}
+
+const minInt32 = -0x8000_0000;

@@ -24,7 +24,7 @@ export type * from "./peer-stream.ts";
 export { transactionStateTopic } from "./transactions/state-topic.ts";
 export { excludeInternalTopics } from "./groups/internal-topic-patterns.ts";
 export { offsetsTopic } from "./groups/offsets-topic.ts";
-export { coordinatorPartitionOf } from "./coordinator/internal-topic.ts";
+export { coordinatorPartitionOf } from "@sordini/base";
 export type { ReplicaView } from "./replicas/partition.ts";
 export type { MoveProgress, MoveWait, ReplicaProgress } from "@sordini/model/calls";
 export * from "./replication-stream.ts";

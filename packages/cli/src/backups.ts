@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import type { BackupSummary } from "@sordini/client";
+import type { Admin, BackupSummary } from "@sordini/client";
 import type * as restore from "@sordini/object-storage/restore";
 import { pastTime } from "./arguments.ts";
 import type { Context } from "./context.ts";
@@ -34,10 +34,25 @@ export function withChoiceOptions(context: Context, command: Command): Command {
     .option("--cluster <id>", "The cluster that created the backup, if the store has several");
 }
 
-/** Runs `action` with read-only access to a store. Its code loads lazily to keep `--help` fast. */
+/** Returns the URL of the cluster's object store, or null if it has none. */
+export async function findStoreUrl(admin: Admin): Promise<string | null> {
+  const brokers = await admin.describeObjectStore();
+  const error = brokers[0]?.error;
+  if (error && brokers.every((each) => each.error !== null)) throw error;
+  return brokers.find(({ status }) => status?.url)?.status?.url ?? null;
+}
+
+export function noStoreError(): UserError {
+  return new UserError("This cluster has no sordini.object.store.url: name a store with --from");
+}
+
+/** Runs `action` with access to a store. Its code loads lazily to keep `--help` fast. */
 export async function withStore<T>(
   url: string,
-  action: (ports: restore.SourcePorts, code: typeof restore) => Promise<T>,
+  action: (
+    ports: Pick<restore.RestorePorts, "store" | "crc32c" | "timers">,
+    code: typeof restore,
+  ) => Promise<T>,
 ): Promise<T> {
   const { openObjectStore } = await import("@sordini/server/object-store");
   const { systemCrc32c: crc32c } = await import("@sordini/compression/crc");

@@ -171,7 +171,9 @@ test("a backup of three brokers restores onto one, and brings a deleted topic ba
   await using target = await startCluster({ brokers: 1, objectStore: url, settings });
   await using client = new Client({ bootstrap: target.bootstrap });
   const restore = `restore --from ${url}`;
-  expect(await run(target, `${restore} --dry-run`)).toContain("factor is 1 instead of 3");
+  const dryRun = await run(target, `${restore} --dry-run`);
+  expect(dryRun).toContain("factor is 1 instead of 3");
+  expect(dryRun).toContain("user alice\n  ACL allow User:alice from *: read on topic secret");
   expect(await client.admin().listTopics()).toEqual([]);
   expect(await run(source, `${restore} --topic orders`, 1)).toContain("already exists");
 
@@ -179,7 +181,8 @@ test("a backup of three brokers restores onto one, and brings a deleted topic ba
   const none = { bootstrap: "localhost:1" };
   expect(await run(none, `backup list --from ${url}`)).toContain(id);
   expect(await run(none, `backup verify --from ${url}`, 3)).toMatch(/orders-0: .* is corrupt/);
-  expect(await run(target, restore, 1)).toContain("is corrupt");
+  expect(await run(target, restore, 1)).toMatch(/is corrupt.*--accept-gaps orders/);
+  expect(await read(client, "prices")).toEqual(expected.prices);
   await repair();
   await live.admin().deleteTopics(["orders"]);
   await live.admin().createBackup();

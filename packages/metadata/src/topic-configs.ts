@@ -46,7 +46,7 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
   // Total retention applies to the disk too, so -2 needs no limit of its own.
   const localLimit = (key: "local.retention.ms" | "local.retention.bytes") =>
     value("remote.log.copy.disable") ? -1 : Math.max(-1, value(key));
-  return {
+  const config: TopicConfig = {
     cleanupPolicy: value("cleanup.policy"),
     dirtyRatioMin: value("min.cleanable.dirty.ratio"),
     compactionLagMsMin: value("min.compaction.lag.ms"),
@@ -75,6 +75,12 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     uncleanLeaderElection: value("unclean.leader.election.enable"),
     durability: hasFlushLimit ? "fsync" : value("sordini.durability"),
   };
+  if (!config.isRestoring) return config;
+  // The record that keeps a segment from expiring may not have arrived yet.
+  const unlimited = { ...config, retentionMs: -1, retentionBytes: -1 };
+  if (config.localRetention === undefined || value("remote.log.copy.disable")) return unlimited;
+  // A tiered topic arrives much faster than it was written, and may be larger than the disks.
+  return { ...unlimited, localRetention: { retentionMs: -1, retentionBytes: 0 } };
 }
 
 /** Returns whether a restore is filling the topic, which clients cannot use until it has ended. */

@@ -10,19 +10,26 @@ export interface EntryTopicIds {
   readonly sourceStarts: readonly { readonly topicId: string }[];
 }
 
+/** Returns the name of the topic that has an app's entries. */
+export function metadataTopicOf(app: string): string {
+  return `${app}-metadata`;
+}
+
+/** Whether a topic's first record is the header with which an app has marked it as its own. */
+export function isAppHeader(text: string, { topic }: { readonly topic: string }): boolean {
+  const entry = parseEntry(text);
+  if (entry?.kind !== "header" || typeof entry.app !== "string") return false;
+  return metadataTopicOf(entry.app) === topic;
+}
+
 /** Replaces an entry's topic ids, given the new ids by the old. Returns null for other text. */
 export function replaceEntryTopicIds(
   text: string,
   newIds: ReadonlyMap<string, string>,
 ): string | null {
-  let entry: Partial<EntryTopicIds> & { readonly format?: unknown };
-  try {
-    entry = Object(JSON.parse(text));
-  } catch {
-    return null;
-  }
-  const { format, topicIds, sourceStarts } = entry;
-  if (format !== streamsEntryFormat) return null;
+  const entry = parseEntry(text);
+  if (entry === null) return null;
+  const { topicIds, sourceStarts } = entry;
   if (!topicIds || !Array.isArray(sourceStarts)) return text;
   const newIdOf = (id: string) => newIds.get(id) ?? id;
   const replaced: EntryTopicIds = {
@@ -30,4 +37,13 @@ export function replaceEntryTopicIds(
     sourceStarts: sourceStarts.map((start) => ({ ...start, topicId: newIdOf(start?.topicId) })),
   };
   return JSON.stringify({ ...entry, ...replaced });
+}
+
+function parseEntry(text: string): (Partial<EntryTopicIds> & Record<string, unknown>) | null {
+  try {
+    const entry = Object(JSON.parse(text));
+    return entry.format === streamsEntryFormat ? entry : null;
+  } catch {
+    return null;
+  }
 }

@@ -20,6 +20,7 @@ import { objectStoreStatusOf } from "./ownership/object-store-status.ts";
 import { statusSchema } from "./ownership/status-schema.ts";
 import { ifTiered } from "./pointers.ts";
 import { type RemoteStatus, RemoteStorage } from "./remote-storage.ts";
+import { DiskPacer } from "./restore/disk-pacer.ts";
 import { TieredLog } from "./tiering/tiered-log.ts";
 import { TieringDisabler } from "./tiering/tiering-disabler.ts";
 import { Tiering } from "./tiering/tiering.ts";
@@ -79,8 +80,9 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
   const tiering = remote && new Tiering({ ...options, ...core, remote });
   const backups = remote && new Backups({ ...remote.context, ...core, remote });
   const cuts = backups && new LocalCuts(backups.context);
-  const own = { ...core, remote, backups, restore: { ...options, ...core, remote } };
   const disabler = remote ? undefined : new TieringDisabler({ ...core, timers: options.timers });
+  const pacer = remote && new DiskPacer(remote);
+  const own = { ...core, remote, backups, restore: { ...options, ...core, pacer } };
   const host = { view: core.view, log: options.log, remote, tiering };
   return {
     storeParts: { remote, tiering, backups },

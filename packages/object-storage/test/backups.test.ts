@@ -161,7 +161,7 @@ test.each([
     const send = () => api.restoreRecords({ ...ref, leaderEpoch: -1, logStart, batches }, call);
     return succeeded((await Promise.all([send(), send()]))[1]).logEnd;
   };
-  await finish(copyRecords(source, { append, isStopped: () => false }));
+  await finish(copyRecords(source, { append, onLost: () => false, isStopped: () => false }));
   await configure({ [restorePendingKey]: null }, "b");
   cluster.killAndFence(1);
   await time.advance(100);

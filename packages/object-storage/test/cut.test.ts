@@ -6,7 +6,8 @@ import { expect, test } from "vitest";
 import { batchOf, callFrom, valuesOf } from "@sordini/broker/test-client";
 import { type NamedPartition, TransactionCluster } from "@sordini/broker/test-transaction-cluster";
 import { type Backup, getBackup } from "../src/format/index.ts";
-import { committedBatchesOf, storedPartitionsOf } from "../src/restore/read-partition.ts";
+import { storedPartitionsOf } from "../src/restore/read-partition.ts";
+import { committedBatchesOf } from "./stored-batches.ts";
 import { remoteOf, withStore } from "./with-store.ts";
 
 const call = callFrom("test", 60_000);

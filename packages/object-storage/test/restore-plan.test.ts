@@ -2,13 +2,7 @@ import { crc32c } from "@sordini/base";
 import { restoreSourceKey } from "@sordini/model";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test, vi } from "vitest";
-import {
-  type Backup,
-  backupNamesOf,
-  listBackups,
-  putDocument,
-  summaryOf,
-} from "../src/format/index.ts";
+import { type Backup, backupNamesOf, putDocument, summaryOf } from "../src/format/index.ts";
 import { planRestore, type RestorePorts, runRestore } from "../src/restore/index.ts";
 
 const topic = {
@@ -34,20 +28,47 @@ async function portsWith(...backups: Partial<Backup>[]): Promise<RestorePorts> {
   const admin = {
     describeCluster: async () => ({ clusterId: "new", brokers: [{ mode: "active" }] }),
     listTopics: async () => [],
-    listBackups: () => listBackups(ports, "new"),
     createTopics: async () => [],
   };
-  return { ...ports, clock: { wallMs: () => 5000 }, target: { admin } } as unknown as RestorePorts;
+  // A retry follows at once, and a pin is never renewed.
+  const after = (delayMs: number, run: () => void) => {
+    if (delayMs < 60_000) queueMicrotask(run);
+    return { cancel() {} };
+  };
+  return {
+    ...ports,
+    timers: { after },
+    clock: { wallMs: () => 5000 },
+    target: { admin },
+  } as unknown as RestorePorts;
 }
 
-test("an incomplete or ambiguous backup, or the target's own, is never the default", async () => {
-  const ports = await portsWith({}, { problems: ["a-0 is offline"] }, { clusterId: "new" });
-  await expect(planRestore(ports, {})).rejects.toThrow("a-0 is offline");
+test("a whole restore passes over the empty target, and chooses among no others", async () => {
+  const empty = { clusterId: "new", topics: [] };
+  const ports = await portsWith({}, { problems: ["a-0 is offline"] }, empty);
+  expect((await planRestore(ports, {})).notes[0]).toContain("a-0 is offline");
   expect((await planRestore(ports, { atMs: 0 })).backup.createdAtMs).toBe(0);
-  const named = await planRestore(ports, { backupId: "0000000000001-00000000" });
-  expect(named.notes[0]).toContain("a-0 is offline");
   await expect(planRestore(await portsWith({}, { clusterId: "b" }), {})).rejects.toThrow("b, old");
-  await expect(planRestore(await portsWith({ clusterId: "new" }), {})).rejects.toThrow("no backup");
+  await expect(planRestore(await portsWith(empty), {})).rejects.toThrow("no backup");
+});
+
+test.each([{ topic: "a" }, { isOwnOnly: true }])(
+  "%o needs --cluster for another's backup",
+  async (request) => {
+    const ports = await portsWith({}, { clusterId: "new", topics: [] });
+    await expect(planRestore(ports, request)).rejects.toThrow("--cluster=old");
+    expect((await planRestore(ports, { ...request, clusterId: "old" })).topics).toHaveLength(1);
+  },
+);
+
+test("after a topic was created again, the advice names the deleted one's backup", async () => {
+  const again = { topics: [{ ...topic, topicId: "again" }] };
+  const ports = await portsWith({}, {}, { topics: [] }, again, again);
+  ports.target.admin.listTopics = async () => again.topics;
+  ports.target.admin.describeConfigs = async () => [];
+  const advice = "--backup 0000000000001-00000000 --as NAME";
+  await expect(planRestore(ports, { topic: "a" })).rejects.toThrow(advice);
+  expect((await planRestore(ports, { topic: "a", as: "b" })).notes[0]).toContain(advice);
 });
 
 test("retention does not delete the records of an old backup at once", async () => {
@@ -58,25 +79,20 @@ test("retention does not delete the records of an old backup at once", async () 
 
 test("a cluster restores the backups of an earlier one with its id", async () => {
   const ports = await portsWith({ clusterId: "new" });
-  ports.target.admin.listBackups = async () => [];
   expect((await planRestore(ports, {})).backup.clusterId).toBe("new");
 });
 
 test("a corrupt document matters only if its cluster is chosen", async () => {
-  const timers = { after: (_: number, run: () => void) => queueMicrotask(run) };
-  const ports = {
-    ...(await portsWith({}, { clusterId: "new" })),
-    timers,
-  } as unknown as RestorePorts;
+  const ports = await portsWith({}, { clusterId: "new" });
   const { document } = backupNamesOf({ clusterId: "new", id: "0000000000001-00000000" });
   (ports.store as MemoryObjectStore).objects.set(document, new Uint8Array(1));
-  expect((await planRestore(ports, {})).backup.clusterId).toBe("old");
+  expect((await planRestore(ports, { clusterId: "old" })).backup.clusterId).toBe("old");
   await expect(planRestore(ports, { topic: "a" })).rejects.toThrow("corrupt");
 });
 
-test("a whole restore resumes only its own backup, and checks that it is complete", async () => {
-  const planAfter = async (first: { topic?: string }, problems: string[] = []) => {
-    const ports = await portsWith({ problems }, {});
+test("a whole restore resumes only its own backup", async () => {
+  const planAfter = async (first: { topic?: string }) => {
+    const ports = await portsWith({}, {});
     const { topics } = await planRestore(ports, { ...first, backupId: "0000000000000-00000000" });
     const entries = Object.entries(topics[0]!.definition.config).map(([key, value]) => ({
       key,
@@ -89,8 +105,7 @@ test("a whole restore resumes only its own backup, and checks that it is complet
     return planRestore(ports, {});
   };
   expect((await planAfter({})).backup.createdAtMs).toBe(0);
-  await expect(planAfter({ topic: "a" })).rejects.toThrow("not from backup 0000000000001");
-  await expect(planAfter({}, ["a-0 is offline"])).rejects.toThrow("incomplete");
+  await expect(planAfter({ topic: "a" })).rejects.toThrow("from backup 0000000000001");
 });
 
 test("a large document has more time for its download", async () => {
@@ -165,19 +180,4 @@ test("a tiered topic is created with the retention that its local retention need
   const ports = await portsWith({ topics: [{ ...topic, configs, inheritedConfigs }] });
   const { topics } = await planRestore(ports, {});
   expect(topics[0]?.definition.config).toMatchObject({ ...configs, ...inheritedConfigs });
-});
-
-test("no topic is opened before its ACLs exist", async () => {
-  const resource = { resourceType: "topic", resourceName: "a", patternType: "literal" };
-  const entry = { principal: "User:eve", host: "*", operation: "read", permission: "deny" };
-  const ports = await portsWith({ acls: [{ ...resource, ...entry }] });
-  const steps: string[] = [];
-  Object.assign(ports.target.admin, {
-    describeConfigs: async () => [],
-    describeUsers: async () => [],
-    createAcls: async () => steps.push("ACLs"),
-    alterConfigs: async () => steps.push("open"),
-  });
-  await runRestore(ports, await planRestore(ports, {}), { onNote() {}, onProgress() {} });
-  expect(steps).toEqual(["ACLs", "open"]);
 });

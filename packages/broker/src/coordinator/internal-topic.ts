@@ -1,4 +1,11 @@
-import { type Failure, failure, isFailure, type Millis, type NodeId } from "@sordini/base";
+import {
+  coordinatorPartitionOf,
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  type NodeId,
+} from "@sordini/base";
 import {
   coordinatorTopicConfigs,
   type CoordinatorTopicSettings,
@@ -96,12 +103,3 @@ export function createCommandOf(spec: InternalTopicSpec): CreateTopics {
   };
   return { kind: "createTopics", topics: [topic], validateOnly: false };
 }
-
-/** Returns the partition number of a key. As in Kafka, it derives from Java's `String.hashCode`. */
-export function coordinatorPartitionOf(key: string, partitions: number): number {
-  let hash = 0;
-  for (let i = 0; i < key.length; i++) hash = (Math.imul(hash, 31) + key.charCodeAt(i)) | 0;
-  return hash === minInt32 ? 0 : Math.abs(hash) % partitions;
-}
-
-const minInt32 = -0x8000_0000;

@@ -1,8 +1,15 @@
 import type { Command } from "commander";
-import { type ChoiceOptions, fromHelp, withChoiceOptions, withStore } from "../backups.ts";
+import {
+  type ChoiceOptions,
+  findStoreUrl,
+  fromHelp,
+  noStoreError,
+  withChoiceOptions,
+  withStore,
+} from "../backups.ts";
 import { adminCommand, withClient } from "../command.ts";
 import type { Context } from "../context.ts";
-import { Exit, exitCodes, UserError } from "../errors.ts";
+import { Exit, exitCodes } from "../errors.ts";
 import { counted, inBytes } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
 import { printWarnings } from "../output/listing.ts";
@@ -42,11 +49,8 @@ export function backupVerify(context: Context): Command {
 function findStore(context: Context, command: Command) {
   return withClient(context, { command }, async (client) => {
     const admin = client.admin();
-    const { clusterId, brokers } = await admin.describeCluster();
-    const name = String(brokers.find(({ fenced }) => !fenced)?.nodeId);
-    const [configs] = await admin.describeConfigs([{ type: "broker", name }]);
-    const url = configs?.entries.find(({ key }) => key === "sordini.object.store.url")?.value;
-    if (url) return { url, clusterId };
-    throw new UserError("This cluster has no sordini.object.store.url: name a store with --from");
+    const url = await findStoreUrl(admin);
+    if (url === null) throw noStoreError();
+    return { url, clusterId: (await admin.describeCluster()).clusterId };
   });
 }

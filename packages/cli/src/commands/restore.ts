@@ -1,7 +1,14 @@
 import { type Command, InvalidArgumentError } from "commander";
 import type { ClusterClient } from "@sordini/client/internal";
 import type { RestorePlan, RestorePorts } from "@sordini/object-storage/restore";
-import { type ChoiceOptions, fromHelp, withChoiceOptions, withStore } from "../backups.ts";
+import {
+  type ChoiceOptions,
+  findStoreUrl,
+  fromHelp,
+  noStoreError,
+  withChoiceOptions,
+  withStore,
+} from "../backups.ts";
 import { clusterCommand, requireSordini, withClient } from "../command.ts";
 import type { Context } from "../context.ts";
 import { oneLine } from "../errors.ts";
@@ -13,10 +20,11 @@ import { ProgressLine } from "../output/progress-line.ts";
 import { interruptible, whenAborted } from "../signals.ts";
 
 interface Options extends ChoiceOptions {
-  readonly from: string;
+  readonly from?: string;
   readonly topic?: string;
   readonly as?: string;
   readonly repeatAccess?: boolean;
+  readonly acceptGaps?: true | string[];
   readonly dryRun?: boolean;
 }
 
@@ -25,13 +33,13 @@ export function restore(context: Context): Command {
   const base = clusterCommand("restore", {
     summary:
       "Restore a backup, or one topic of it, into a running cluster of any size.\n" +
-      "It only reads the store. After an interruption, run the same command again.",
+      "Each topic opens when it is complete. After an interruption, run the command again.",
     examples: [
       "sordini restore --from s3://backups/prod --dry-run",
-      "sordini restore --from s3://backups/prod --topic orders",
-      "sordini restore --from s3://backups/prod --at 2h --topic orders --as orders-old",
+      "sordini restore --topic orders",
+      "sordini restore --at 2h --topic orders --as orders-old",
     ],
-  }).requiredOption("--from <url>", fromHelp);
+  }).option("--from <url>", `${fromHelp} (default: the cluster's own)`);
   return withChoiceOptions(context, base)
     .option(
       "--topic <name>",
@@ -39,28 +47,35 @@ export function restore(context: Context): Command {
       parseSingleTopic,
     )
     .option("--as <name>", "Give the topic another name")
-    .option("--repeat-access", "Restore users, quotas and ACLs again after a finished restore")
+    .option("--accept-gaps [topics...]", "Open these topics, or all, even if records are lost")
+    .option("--repeat-access", "Restore users, quotas and ACLs again after topics have opened")
     .option("--dry-run", "Show what would be restored without changing anything")
     .action(async (options: Options, command: Command) => {
       const { backup: backupId, at: atMs, cluster: clusterId, topic, as, dryRun } = options;
       if (as !== undefined && topic === undefined) command.error("error: --as needs --topic");
-      const { repeatAccess } = options;
+      const { repeatAccess, acceptGaps, from } = options;
       if (repeatAccess && topic !== undefined)
         command.error("error: --repeat-access cannot be used with --topic");
       const { restoreTargetOf } = await import("@sordini/client/internal");
       const { nodeCompression: compression } = await import("@sordini/compression");
-      await withStore(options.from, (source, { planRestore }) =>
-        withClient(context, { command }, async (client) => {
-          await requireSordini(client.admin(), "A restore");
+      await withClient(context, { command }, async (client) => {
+        await requireSordini(client.admin(), "A restore");
+        const mayBeOwn = from === undefined || topic !== undefined;
+        const ownUrl = mayBeOwn ? await findStoreUrl(client.admin()) : null;
+        const url = from ?? ownUrl;
+        if (url === null) throw noStoreError();
+        const choice = { backupId, atMs, clusterId, topic, isOwnOnly: url === ownUrl };
+        await withStore(url, async (source, { planRestore }) => {
           const target = restoreTargetOf(client as ClusterClient);
           const ports = { ...source, target, compression, clock: { wallMs: context.now } };
-          const request = { backupId, atMs, clusterId, topic, as, repeatAccess };
+          const request = { ...choice, as, repeatAccess, acceptGaps };
           const plan = await planRestore(ports, request);
           await write(context.stdout, describePlan(plan, dryRun ? "would restore" : "restoring"));
+          if (dryRun && plan.hasAccess) await write(context.stdout, describeAccess(plan));
           printWarnings(context, plan.notes);
           if (dryRun !== true) await run(context, ports, plan);
-        }),
-      );
+        });
+      });
     });
 }
 
@@ -72,7 +87,7 @@ function parseSingleTopic(name: string, previous: string | undefined): string {
 }
 
 async function run(context: Context, ports: RestorePorts, plan: RestorePlan): Promise<void> {
-  const { runRestore } = await import("@sordini/object-storage/restore");
+  const { runRestore, RestoreError } = await import("@sordini/object-storage/restore");
   const line = new ProgressLine(context.stderr, { quiet: false });
   const onNote = (text: string): void => {
     line.clear();
@@ -89,6 +104,8 @@ async function run(context: Context, ports: RestorePorts, plan: RestorePlan): Pr
       // A restore can resume from any point, so Ctrl-C does not wait for the running requests.
       await Promise.race([start(stop), whenAborted(stop).then(() => stop.throwIfAborted())]);
     } catch (error) {
+      line.clear();
+      if (error instanceof RestoreError) throw error;
       const advice = stop.aborted
         ? "Its unfinished topics are unavailable until you"
         : "Fix the following error, and";
@@ -100,6 +117,19 @@ async function run(context: Context, ports: RestorePorts, plan: RestorePlan): Pr
   const kept = plan.topics.filter(({ existing }) => existing?.isPending === false).length;
   const rest = kept === 0 ? "" : `, and left ${kept} unchanged`;
   await write(context.stdout, `restored ${counted(plan.topics.length - kept, "topic")}${rest}\n`);
+}
+
+/** A backup is not signed, so the operator must be able to see whom it would let in. */
+function describeAccess({ backup: { users, acls } }: RestorePlan): string {
+  const lines = [
+    ...users.map(({ user }) => `user ${user}`),
+    ...acls.map(
+      ({ permission, principal, host, operation, resourceType, resourceName, patternType }) =>
+        `ACL ${permission} ${principal} from ${host}: ${operation} on ${resourceType} ` +
+        `${resourceName} (${patternType})`,
+    ),
+  ];
+  return lines.map((line) => `  ${oneLine(line)}\n`).join("");
 }
 
 function describePlan({ backup, topics, hasAccess }: RestorePlan, verb: string): string {

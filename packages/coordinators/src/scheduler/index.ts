@@ -13,4 +13,4 @@ export {
 } from "./image.ts";
 export * from "./machine.ts";
 export type { DuePosition, JobContent, SchedulerRecord } from "./records.ts";
-export { decodeRecord } from "./records.ts";
+export { decodeRecord, encodeRecord } from "./records.ts";

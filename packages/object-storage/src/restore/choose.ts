@@ -1,10 +1,11 @@
 import type { Millis } from "@sordini/base";
-import type { Backup } from "../format/backup.ts";
+import { isInternalTopic } from "@sordini/model/internal-topics";
+import type { Backup, BackupTopic } from "../format/backup.ts";
 import { type BackupEntry, getBackup, listBackupEntries } from "../format/backup-store.ts";
 import { listClusterIds } from "../format/cluster-ids.ts";
-import { ObjectStoreError } from "../format/object-store.ts";
 import { withRetries } from "../format/retries.ts";
-import { RestoreError, type SourcePorts } from "./ports.ts";
+import { readAhead } from "./concurrency.ts";
+import { isLoss, RestoreError, type SourcePorts } from "./ports.ts";
 
 export interface BackupChoice {
   readonly backupId?: string | undefined;
@@ -14,79 +15,128 @@ export interface BackupChoice {
   readonly atMs?: Millis | undefined;
   /** Excludes the backups that lack this topic. */
   readonly topic?: string | undefined;
+  /** Excludes the backups of all clusters but the target, unless an id above names one. */
+  readonly isOwnOnly?: boolean | undefined;
 }
 
-/** The cluster into which the backup will be restored. */
-interface ChoosingCluster {
-  readonly clusterId: string;
-  /** Returns the ids of the newest backups that it has created itself. */
-  readonly listOwnIds: () => Promise<readonly string[]>;
-}
+/** How many backups from before a topic's creation are searched for an earlier topic. */
+const earlierBackupsMax = 100;
 
 /**
- * Returns the newest backup that matches. If several clusters have one, a topic comes from the
- * target cluster itself, and a whole cluster from the only other one. Throws a RestoreError.
+ * Returns the newest backup that matches, or throws a RestoreError. It never decides between
+ * clusters, except that a target which uses this store gets its own topic or none.
+ * @param targetId The cluster into which the backup will be restored, if any.
  */
 export async function chooseBackup(
   ports: SourcePorts,
   choice: BackupChoice,
-  target?: ChoosingCluster,
+  targetId?: string,
 ): Promise<Backup> {
-  const { backupId, clusterId, atMs = Infinity, topic } = choice;
-  const matches = ({ id, isMarked, createdAtMs }: BackupEntry) =>
-    isMarked && (backupId === undefined ? createdAtMs <= atMs : id === backupId);
-  const ids = clusterId ? [clusterId] : await withRetries(ports, () => listClusterIds(ports));
-  const isExplicit = (backupId ?? clusterId ?? topic) !== undefined;
-  const found: { clusterId: string; isOwn: boolean; backup: Backup | ObjectStoreError }[] = [];
-  for (const id of ids) {
-    const entries = await withRetries(ports, () => listBackupEntries(ports, id));
-    const backup = await findNewest(ports, entries.filter(matches), topic);
+  const { backupId, clusterId, topic } = choice;
+  const all = clusterId ? [clusterId] : await withRetries(ports, () => listClusterIds(ports));
+  const isNamed = (backupId ?? clusterId) !== undefined;
+  const wantsOwnTopic = topic !== undefined && all.some((id) => id === targetId);
+  const isOwnOnly = !isNamed && (choice.isOwnOnly === true || wantsOwnTopic);
+  const found = new Map<string, Backup | RestoreError>();
+  for (const id of all.filter((each) => !isOwnOnly || each === targetId)) {
+    const backup = await findNewest(ports, id, choice);
     if (backup === null) continue;
-    // The target may have the id of the cluster that it replaces.
-    const isOwn = id === target?.clusterId && (isExplicit || (await hasCreated(target, entries)));
-    found.push({ clusterId: id, isOwn, backup });
+    // A new cluster backs itself up at once, and that backup must not pass for the one to restore.
+    const isUnwanted = !isNamed && topic === undefined && id === targetId && isEmpty(backup);
+    if (!isUnwanted) found.set(id, backup);
   }
-  // A new cluster backs itself up at once, and that backup must not pass for the one to restore.
-  const preferred = found.filter(({ isOwn }) => isOwn === (topic !== undefined));
-  const [chosen, other] = preferred.length === 0 && isExplicit ? found : preferred;
-  if (chosen === undefined) {
-    const wanted = [
-      backupId ?? (atMs === Infinity ? "" : "from that time or earlier"),
-      topic === undefined ? "" : `with topic "${topic}"`,
-      clusterId === undefined ? "" : `of cluster "${clusterId}"`,
-      found.length > 0 ? "of another cluster" : "",
-    ];
-    const words = ["The store has no backup", ...wanted.filter((each) => each !== "")];
-    throw new RestoreError(`${words.join(" ")}. See \`sordini backup list --from URL\`.`);
+  if (found.size > 1) {
+    const clusters = [...found.keys()].join(", ");
+    throw new RestoreError(
+      `The store has backups of the clusters ${clusters}. Choose with --cluster or --backup.`,
+    );
   }
-  if (other === undefined) {
-    if (chosen.backup instanceof ObjectStoreError) throw chosen.backup;
-    return chosen.backup;
-  }
-  const clusters = found.map((each) => each.clusterId).join(", ");
-  throw new RestoreError(
-    `The store has backups of the clusters ${clusters}. Choose with --cluster or --backup.`,
-  );
+  const [chosen] = found.values();
+  if (chosen instanceof RestoreError) throw chosen;
+  return chosen ?? throwNotFound(choice, isOwnOnly ? all.filter((id) => id !== targetId) : []);
 }
 
 /**
- * Returns the newest backup with the topic, or null. The error of an unreadable document is
- * returned instead of thrown, because it matters only if this cluster is chosen.
+ * Returns the id of the last backup in which a topic's name belonged to an earlier topic, which was
+ * then deleted. Returns null if no such backup shortly precedes the topic's creation.
  */
-async function findNewest(ports: SourcePorts, entries: readonly BackupEntry[], topic?: string) {
-  for (const entry of entries.toReversed()) {
-    try {
-      const backup = await withRetries(ports, () => getBackup(ports, entry));
-      if (topic === undefined || backup.topics.some(({ name }) => name === topic)) return backup;
-    } catch (error) {
-      if (error instanceof ObjectStoreError) return error;
-      throw error;
-    }
+export async function findPredecessor(
+  ports: SourcePorts,
+  backup: Backup,
+  { name, topicId }: BackupTopic,
+): Promise<string | null> {
+  const entries = await listMatching(ports, backup.clusterId, { atMs: backup.createdAtMs });
+  const idIn = (each: Backup | RestoreError) =>
+    each instanceof RestoreError ? undefined : each.topics.find((it) => it.name === name)?.topicId;
+  // The backups that have this topic are the newest ones, so a bisection finds the last other one.
+  let [low, high] = [0, entries.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (idIn(await readBackup(ports, entries[middle] as BackupEntry)) === topicId) low = middle + 1;
+    else high = middle;
+  }
+  for await (const each of readBackups(ports, entries.slice(low, low + earlierBackupsMax))) {
+    if (!(each instanceof RestoreError) && (idIn(each) ?? topicId) !== topicId) return each.id;
   }
   return null;
 }
 
-async function hasCreated(target: ChoosingCluster, entries: readonly BackupEntry[]) {
-  const ownIds = await target.listOwnIds();
-  return entries.some(({ id }) => ownIds.includes(id));
+/**
+ * Returns a cluster's newest matching backup, or null. The error of an unreadable document is
+ * returned instead of thrown, because it matters only if this cluster is chosen.
+ */
+async function findNewest(ports: SourcePorts, clusterId: string, choice: BackupChoice) {
+  const { topic } = choice;
+  for await (const backup of readBackups(ports, await listMatching(ports, clusterId, choice))) {
+    if (backup instanceof RestoreError) return backup;
+    if (topic === undefined || backup.topics.some(({ name }) => name === topic)) return backup;
+  }
+  return null;
+}
+
+/** Lists the finished backups with the chosen id or time, newest first. */
+async function listMatching(ports: SourcePorts, clusterId: string, choice: BackupChoice) {
+  const { backupId, atMs = Infinity } = choice;
+  const matches = ({ id, isMarked, createdAtMs }: BackupEntry) =>
+    isMarked && (backupId === undefined ? createdAtMs <= atMs : id === backupId);
+  const entries = await withRetries(ports, () => listBackupEntries(ports, clusterId));
+  return entries.filter(matches).reverse();
+}
+
+/** Reads ahead only after the first document, which is usually the wanted one. */
+async function* readBackups(ports: SourcePorts, [first, ...rest]: readonly BackupEntry[]) {
+  const read = (entry: BackupEntry) => readBackup(ports, entry);
+  if (first !== undefined) yield await read(first);
+  yield* readAhead(rest, read, ({ documentBytes = 0 }) => documentBytes);
+}
+
+async function readBackup(ports: SourcePorts, entry: BackupEntry): Promise<Backup | RestoreError> {
+  try {
+    return await withRetries(ports, () => getBackup(ports, entry));
+  } catch (cause) {
+    if (!isLoss(cause)) throw cause;
+    const advice = "Choose an earlier backup with --backup or --at.";
+    return new RestoreError(`${cause.message}. ${advice}`, { cause });
+  }
+}
+
+function isEmpty(backup: Backup | RestoreError): boolean {
+  if (backup instanceof RestoreError) return false;
+  return backup.topics.every(({ name }) => isInternalTopic(name));
+}
+
+function throwNotFound(choice: BackupChoice, excludedClusters: readonly string[]): never {
+  const { backupId, clusterId, atMs, topic } = choice;
+  const words = [
+    "The store has no backup",
+    backupId ?? (atMs === undefined ? "" : "from that time or earlier"),
+    topic === undefined ? "" : `with topic "${topic}"`,
+    clusterId === undefined ? "" : `of cluster "${clusterId}"`,
+  ];
+  const problem = words.filter((each) => each !== "").join(" ");
+  if (excludedClusters.length === 0) {
+    throw new RestoreError(`${problem}. See \`sordini backup list --from URL\`.`);
+  }
+  const options = excludedClusters.map((id) => `--cluster=${id}`).join(" or ");
+  throw new RestoreError(`${problem} of this cluster's data. To use another's, add ${options}`);
 }

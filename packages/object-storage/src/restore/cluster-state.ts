@@ -2,8 +2,9 @@
 
 import { type Acl, quotaEntityTypesByName, quotaKeysByName } from "@sordini/model";
 import type { Backup } from "../format/backup.ts";
+import { eachConcurrently } from "./concurrency.ts";
 import type { RestorePlan } from "./plan.ts";
-import { chunksOf, eachConcurrently, hasCode, type RestorePorts } from "./ports.ts";
+import { chunksOf, hasCode, type RestorePorts } from "./ports.ts";
 
 type Note = (text: string) => void;
 
@@ -30,7 +31,7 @@ export async function restoreConfigs(
   }
 }
 
-/** Restores users, quotas and ACLs. They follow the records, whose copy they could slow or stop. */
+/** Restores users, quotas and ACLs. A user that exists keeps its password. */
 export async function restoreAccess(
   { target }: RestorePorts,
   { users, quotas, acls }: Backup,

@@ -1,21 +1,35 @@
-import { chunkBytesMax, type Crc32c, joinBytes, type Offset, viewOf } from "@sordini/base";
+import {
+  chunkBytesMax,
+  type Crc32c,
+  joinBytes,
+  type Millis,
+  type Offset,
+  viewOf,
+} from "@sordini/base";
 import { restoredOffsetsMax } from "@sordini/model";
 import {
   attributesAtByte,
   deleteHorizonBit,
-  isBatchIntact,
   nextOffsetAt,
   withoutProducer,
 } from "@sordini/records";
 import { fillerBatch } from "@sordini/storage";
 import { corruptObject } from "../format/documents.ts";
-import { committedBatchesOf, type StoredBatch, type StoredPartition } from "./read-partition.ts";
+import {
+  isLost,
+  type LostRange,
+  readPartition,
+  type StoredBatch,
+  type StoredPartition,
+} from "./read-partition.ts";
 
 export interface CopyOptions {
   /** Returns the log end of the target. */
   readonly append: (batches: Uint8Array) => Promise<Offset>;
   /** Returns a replacement with the same offsets, or null to keep the batch. */
   readonly rewrite?: ((batch: StoredBatch) => Uint8Array | null) | undefined;
+  /** Returns true to continue after lost offsets, or false to end the copy before them. */
+  readonly onLost: (range: LostRange) => boolean;
   readonly isStopped: () => boolean;
 }
 
@@ -23,37 +37,56 @@ export interface CopyOptions {
 export async function copyRecords(source: StoredPartition, options: CopyOptions): Promise<void> {
   if (source.end === 0) return;
   let logEnd = await options.append(new Uint8Array());
-  while (logEnd < source.end) {
+  let expectedEnd: Offset;
+  do {
+    expectedEnd = logEnd;
     for await (const { bytes, to } of requestsOf(batchesOf(source, logEnd, options), logEnd)) {
       if (options.isStopped()) return;
+      expectedEnd = to;
       logEnd = await options.append(bytes);
-      if (logEnd !== to) break;
+      // The log ends elsewhere if another run of this restore is also appending.
+      if (logEnd !== expectedEnd) break;
     }
-  }
+  } while (logEnd !== expectedEnd);
 }
 
-/** Yields batches for all offsets from `from`. Empty batches cover the offsets without a record. */
-async function* batchesOf(source: StoredPartition, from: Offset, { rewrite }: CopyOptions) {
-  const { crc32c, prefix, manifest } = source;
+/**
+ * Yields batches for all offsets from `from`. Fillers cover the offsets without a record, and keep
+ * the newest timestamp of what they replace. For example, results with last month's timestamps
+ * survive retention only because their transaction's marker is from today.
+ */
+async function* batchesOf(source: StoredPartition, from: Offset, options: CopyOptions) {
+  const { crc32c, prefix } = source;
   let next = from;
-  for await (const batch of committedBatchesOf(source, from)) {
-    const { baseOffset, nextOffset } = batch.header;
-    // The batch gets a new CRC, which would hide that it was corrupt before its upload.
-    if (baseOffset < next || !isBatchIntact(batch.bytes, 0, crc32c)) {
-      const reason = `its batch at offset ${baseOffset} has a wrong offset or CRC`;
-      throw corruptObject(prefix + manifest, reason);
+  let timestampMs = -1;
+  for await (const block of readPartition(source, from)) {
+    if (isLost(block)) {
+      if (options.onLost(block)) continue;
+      return;
     }
-    yield* fillersOf({ from: next, to: baseOffset }, crc32c);
-    yield rewrite?.(batch) ?? plainBatchOf(batch, crc32c);
-    next = nextOffset;
+    for (const batch of block.batches) {
+      if (typeof batch === "number") {
+        timestampMs = Math.max(timestampMs, batch);
+        continue;
+      }
+      const { baseOffset, nextOffset } = batch.header;
+      if (baseOffset < next) {
+        const reason = `its batch at offset ${baseOffset} overlaps the previous one`;
+        throw corruptObject(prefix + block.extent.file, reason);
+      }
+      yield* fillersOf({ from: next, to: baseOffset, timestampMs }, crc32c);
+      yield options.rewrite?.(batch) ?? plainBatchOf(batch, crc32c);
+      next = nextOffset;
+      timestampMs = -1;
+    }
   }
-  yield* fillersOf({ from: next, to: source.end }, crc32c);
+  yield* fillersOf({ from: next, to: source.end, timestampMs }, crc32c);
 }
 
-function* fillersOf(range: { readonly from: Offset; readonly to: Offset }, crc32c: Crc32c) {
+function* fillersOf(range: { from: Offset; to: Offset; timestampMs: Millis }, crc32c: Crc32c) {
   for (let { from } = range; from < range.to; from += restoredOffsetsMax) {
     const to = Math.min(range.to, from + restoredOffsetsMax);
-    yield fillerBatch({ from, to, epoch: 0 }, crc32c);
+    yield fillerBatch({ ...range, from, to, epoch: 0 }, crc32c);
   }
 }
 
@@ -85,5 +118,5 @@ async function* requestsOf(batches: AsyncIterable<Uint8Array>, start: Offset) {
     request.sizeBytes += batch.length;
     to = next;
   }
-  yield { bytes: joinBytes(request.parts), to };
+  if (request.sizeBytes > 0) yield { bytes: joinBytes(request.parts), to };
 }

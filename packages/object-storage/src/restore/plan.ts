@@ -1,22 +1,19 @@
 import { counted, type TopicId } from "@sordini/base";
 import { restorePendingKey, restoreSourceKey } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
-import type { Backup, BackupTopic } from "../format/backup.ts";
-import { type BackupChoice, chooseBackup } from "./choose.ts";
-import {
-  chunksOf,
-  eachConcurrently,
-  hasCode,
-  type NewTopic,
-  RestoreError,
-  type RestorePorts,
-} from "./ports.ts";
+import type { Backup, BackupGap, BackupTopic } from "../format/backup.ts";
+import { type BackupChoice, chooseBackup, findPredecessor } from "./choose.ts";
+import { eachConcurrently } from "./concurrency.ts";
+import { chunksOf, hasCode, type NewTopic, RestoreError, type RestorePorts } from "./ports.ts";
+import { type AcceptedGaps, acceptsGaps } from "./problems.ts";
 
 export interface RestoreRequest extends BackupChoice {
   /** The new name of `topic`. */
   readonly as?: string | undefined;
-  /** Restores users, quotas and ACLs even if the whole restore has finished before. */
+  /** Restores users, quotas and ACLs even if an earlier run has done so. */
   readonly repeatAccess?: boolean | undefined;
+  /** The topics, by their restored names, that may open without what the backup has lost. */
+  readonly acceptGaps?: AcceptedGaps | undefined;
 }
 
 export interface PlannedTopic {
@@ -32,6 +29,11 @@ export interface RestorePlan {
   readonly hasConfigs: boolean;
   /** Whether users, quotas and ACLs are restored. */
   readonly hasAccess: boolean;
+  /** Whether a single topic returns under its name, by which running clients may know it. */
+  readonly replacesDeleted: boolean;
+  /** What the backup is known to lack, each with the planned topics that it keeps closed. */
+  readonly gaps: readonly Pick<BackupGap, "problem" | "topics">[];
+  readonly acceptGaps: AcceptedGaps | undefined;
   readonly brokerCount: number;
   readonly topics: readonly PlannedTopic[];
   /** How the result will differ from the source, as sentences. */
@@ -56,35 +58,38 @@ export async function planRestore(
 ): Promise<RestorePlan> {
   const { clusterId, brokers } = await ports.target.admin.describeCluster();
   const brokerCount = brokers.filter(({ fenced, mode }) => !fenced && mode === "active").length;
-  const present = await describeExisting(ports, request.as ?? request.topic);
+  const listed = await ports.target.admin.listTopics();
+  const liveIds = new Set(listed.map(({ topicId }) => topicId));
+  const relevant = listed.filter(({ name }) => name === (request.as ?? request.topic ?? name));
+  const present = await describeExisting(ports, relevant);
   const backupId = request.backupId ?? resumedIdOf([...present.values()], request);
-  const target = { clusterId, listOwnIds: () => listOwnBackupIds(ports) };
-  const backup = await chooseBackup(ports, { ...request, backupId }, target);
-  if (request.backupId === undefined && backup.problems.length > 0) {
-    throw new RestoreError(
-      `Backup ${backup.id} is incomplete (${backup.problems[0]}). Name it with --backup to ` +
-        "restore it anyway, or choose another one from `sordini backup list --from URL`.",
-    );
-  }
+  const backup = await chooseBackup(ports, { ...request, backupId }, clusterId);
   const notes = backup.problems.map((problem) => `The backup is incomplete: ${problem}`);
-  const isFinished = request.topic === undefined && hasFinished(backup, [...present.values()]);
-  if (isFinished) notes.push(finishedNote);
+  const isInUse = request.topic === undefined && hasOpenTopic(backup, [...present.values()]);
+  if (isInUse) notes.push(inUseNote);
   const sources = backup.topics
     .filter(({ name }) => name !== scheduledRecordsTopic && name === (request.topic ?? name))
-    .filter(({ name }) => !isFinished || isFromWholeRestore(backup, present.get(name)));
+    .filter(({ name }) => !isInUse || isFromWholeRestore(backup, present.get(name)));
   const topics: PlannedTopic[] = [];
   await eachConcurrently([...sources.entries()], async ([index, source]) => {
     const name = request.as ?? source.name;
     const existing = present.get(name);
     const origin = `${backup.id}/${source.topicId}`;
+    const isLive = request.topic !== undefined && liveIds.has(source.topicId);
+    const earlierId = isLive ? await findPredecessor(ports, backup, source) : null;
+    const recreated =
+      earlierId &&
+      `An earlier topic "${source.name}" was deleted. For its records, use ` +
+        `--backup ${earlierId} --as NAME`;
+    if (recreated !== null) notes.push(recreated);
     if (existing !== undefined && existing.origin !== origin) {
       const advice =
         request.topic === undefined
           ? "Restore into an empty cluster, or choose one topic with --topic"
-          : "Choose another name with --as NAME";
+          : (recreated ?? "Choose another name with --as NAME, and an earlier state with --at");
       throw new RestoreError(
-        `Topic "${name}" already exists, and is not from backup ${backup.id}. ${advice}. ` +
-          "Delete the existing topic only if you do not need its records.",
+        `Topic "${name}" already exists, and was not restored from backup ${backup.id}. ` +
+          `${advice}. Delete the existing topic only if you do not need its records.`,
       );
     }
     if (existing?.isPending === false) await checkFinished(ports, name, source);
@@ -96,22 +101,58 @@ export async function planRestore(
     topics[index] = { source, definition, existing };
   });
   if (request.topic === undefined) checkUnused([...present.keys()], topics);
-  const hasConfigs = request.topic === undefined && !isFinished;
-  const hasAccess = isFinished ? request.repeatAccess === true : hasConfigs;
-  return { backup, hasConfigs, hasAccess, brokerCount, topics, notes };
+  const hasConfigs = request.topic === undefined && !isInUse;
+  const hasAccess = isInUse ? request.repeatAccess === true : hasConfigs;
+  const { topic, as = topic, acceptGaps } = request;
+  const replacesDeleted = topic !== undefined && as === topic;
+  if (replacesDeleted && topics[0]?.existing?.isPending !== false) notes.push(restartNote);
+  const gaps = gapsOf(backup, topics, request);
+  const steps = { hasConfigs, hasAccess, replacesDeleted };
+  return { ...steps, backup, gaps, acceptGaps, brokerCount, topics, notes };
 }
 
-const finishedNote =
-  "This restore has already finished. A topic that was deleted since returns only with --topic, " +
-  "and users, quotas and ACLs only with --repeat-access.";
+const inUseNote =
+  "This restore has already opened topics. A topic that was deleted since returns only with " +
+  "--topic, and users, quotas and ACLs only with --repeat-access.";
+
+const restartNote =
+  "Restart any Kafka client that had assigned itself partitions of the deleted topic. It would " +
+  "keep its old position, and could skip new records. The members of groups need no restart.";
 
 /**
- * Returns true if an earlier run has restored the whole backup. Opening the topics is the last
- * step, so whatever is missing after it was deleted on purpose.
+ * Returns the gaps that concern this restore. Throws a RestoreError if the request accepts gaps in
+ * an unknown topic, or if its only topic could not open.
  */
-function hasFinished(backup: Backup, present: readonly ExistingTopic[]): boolean {
-  const restored = present.filter((each) => isFromWholeRestore(backup, each));
-  return restored.length > 0 && restored.every(({ isPending }) => !isPending);
+function gapsOf(backup: Backup, planned: readonly PlannedTopic[], request: RestoreRequest) {
+  const { acceptGaps = [] } = request;
+  for (const name of acceptGaps === true ? [] : acceptGaps) {
+    if (planned.some(({ definition }) => definition.name === name)) continue;
+    throw new RestoreError(`--accept-gaps takes topics of this restore, and "${name}" is not one`);
+  }
+  const unopened = planned.filter(({ existing }) => existing?.isPending !== false);
+  const names = new Map(unopened.map(({ source, definition }) => [source.name, definition.name]));
+  const opened = new Set(planned.map(({ source }) => source.name).filter((it) => !names.has(it)));
+  const unsettled = (backup.gaps ?? []).filter(
+    ({ topics }) => topics.length === 0 || topics.some((name) => !opened.has(name)),
+  );
+  const gaps = unsettled.map(({ problem, topics }) => {
+    return { problem, topics: topics.flatMap((name) => names.get(name) ?? []) };
+  });
+  if (request.topic === undefined) return gaps;
+  const own = gaps.filter(({ topics }) => topics.length > 0);
+  if (own[0] === undefined || acceptsGaps(acceptGaps, request.as ?? request.topic)) return own;
+  throw new RestoreError(
+    `Topic "${request.topic}" is incomplete in backup ${backup.id} (${own[0].problem}). Choose ` +
+      "another backup with --backup or --at, or restore it as it is with --accept-gaps.",
+  );
+}
+
+/**
+ * Returns true if an earlier run of the whole restore has opened a topic. It had created all
+ * topics, users and ACLs by then, so whichever is missing now was deleted on purpose.
+ */
+function hasOpenTopic(backup: Backup, present: readonly ExistingTopic[]): boolean {
+  return present.some((each) => isFromWholeRestore(backup, each) && !each.isPending);
 }
 
 function isFromWholeRestore({ id }: Backup, topic: ExistingTopic | undefined): boolean {
@@ -148,8 +189,10 @@ async function checkFinished({ target }: RestorePorts, name: string, source: Bac
   }
 }
 
-async function describeExisting({ target: { admin } }: RestorePorts, only: string | undefined) {
-  const listed = (await admin.listTopics()).filter(({ name }) => name === (only ?? name));
+async function describeExisting(
+  { target: { admin } }: RestorePorts,
+  listed: readonly { readonly name: string; readonly topicId: TopicId }[],
+) {
   const topics = new Map<string, ExistingTopic>();
   for (const chunk of chunksOf(listed, 100)) {
     const configs = await admin.describeConfigs(chunk.map(({ name }) => ({ type: "topic", name })));
@@ -162,16 +205,6 @@ async function describeExisting({ target: { admin } }: RestorePorts, only: strin
     }
   }
   return topics;
-}
-
-async function listOwnBackupIds({ target }: RestorePorts): Promise<string[]> {
-  try {
-    return (await target.admin.listBackups({ limit: 10 })).map(({ id }) => id);
-  } catch (error) {
-    // The cluster has no object store.
-    if (hasCode(error, "INVALID_CONFIG")) return [];
-    throw error;
-  }
 }
 
 /** Returns the id of the backup that an earlier run used, since a newer one may exist by now. */

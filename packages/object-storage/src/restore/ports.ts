@@ -10,11 +10,14 @@ import type {
 } from "@sordini/model";
 import type { Compression } from "@sordini/records";
 import type { ReadPorts } from "../format/documents.ts";
+import { type ObjectStore, ObjectStoreError } from "../format/object-store.ts";
 import type { RetryPorts } from "../format/retries.ts";
 
 export interface SourcePorts extends ReadPorts, RetryPorts {}
 
 export interface RestorePorts extends SourcePorts {
+  /** The restore writes nothing but its pin. */
+  readonly store: ObjectStore;
   readonly target: RestoreTarget;
   readonly clock: Pick<Clock, "wallMs">;
   readonly compression: Compression;
@@ -57,7 +60,6 @@ export interface TargetAdmin {
     topics: readonly string[],
     at: "latest",
   ): List<{ partition: number; offset: Offset | null }>;
-  listBackups(options: { readonly limit: number }): List<{ id: string }>;
   createTopics(
     topics: readonly NewTopic[],
     options?: { readonly validateOnly: boolean },
@@ -79,23 +81,9 @@ export function hasCode(error: unknown, code: string): error is Error {
   return error instanceof Error && "code" in error && error.code === code;
 }
 
-const concurrency = 8;
-
-/** Runs a few items at a time. After an error, it starts no more and awaits the running ones. */
-export async function eachConcurrently<T>(
-  items: readonly T[],
-  run: (item: T, isStopped: () => boolean) => Promise<unknown>,
-): Promise<void> {
-  const errors: unknown[] = [];
-  const isStopped = () => errors.length > 0;
-  let next = 0;
-  const work = async (): Promise<void> => {
-    while (next < items.length && !isStopped()) {
-      await run(items[next++] as T, isStopped).catch((error: unknown) => errors.push(error));
-    }
-  };
-  await Promise.all(Array.from({ length: concurrency }, work));
-  if (isStopped()) throw errors[0];
+/** Returns whether an object is missing or corrupt, as opposed to its store being unusable. */
+export function isLoss(error: unknown): error is ObjectStoreError {
+  return error instanceof ObjectStoreError && ["missing", "corrupt"].includes(error.kind);
 }
 
 /** Splits `items` into consecutive chunks of at most `size` items. */

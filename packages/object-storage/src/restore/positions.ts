@@ -10,8 +10,17 @@ import {
 } from "@sordini/model";
 import { iterateRecords, recordBytesOf } from "@sordini/records";
 import type { Backup, BackupTopic } from "../format/backup.ts";
-import { chunksOf, eachConcurrently, type RestorePorts } from "./ports.ts";
-import { committedBatchesOf, type StoredPartition } from "./read-partition.ts";
+import { eachConcurrently } from "./concurrency.ts";
+import { scheduledRecordsTopic } from "./plan.ts";
+import { chunksOf, type RestorePorts } from "./ports.ts";
+import type { Problems } from "./problems.ts";
+import {
+  describeLoss,
+  isLost,
+  type LostRange,
+  readPartition,
+  type StoredPartition,
+} from "./read-partition.ts";
 
 export interface CreatedTopic {
   readonly source: BackupTopic;
@@ -89,14 +98,24 @@ function rewound(share: ShareBackup, end: Offset): ShareBackup {
   return { ...share, progress: { start, next: start, counts }, pages: [] };
 }
 
-/** Schedules the jobs of one scheduler partition. It reads twice, to keep only ids in memory. */
+/**
+ * Schedules the jobs of the topics that one scheduler partition has. It reads twice, to keep only
+ * ids in memory. A job that was being delivered at the cut is delivered again, as after a crash.
+ */
 export async function restoreJobs(
   { target }: RestorePorts,
   source: StoredPartition,
-  topics: PendingTopics,
+  { topics, problems }: { readonly topics: PendingTopics; readonly problems: Problems },
 ): Promise<void> {
+  const names = Array.from(topics.values(), ({ name }) => name);
+  const reported = new Set<Offset>();
+  const onLost = (range: LostRange): void => {
+    if (reported.has(range.from)) return;
+    reported.add(range.from);
+    problems.addGap(names, describeLoss(`${scheduledRecordsTopic}-${source.partition}`, range));
+  };
   const latest = new Map<string, Offset>();
-  for await (const { topic, id, value, offset } of jobRecordsOf(source, topics)) {
+  for await (const { topic, id, value, offset } of jobRecordsOf(source, topics, onLost)) {
     if (value === null) latest.delete(`${topic}/${id}`);
     else latest.set(`${topic}/${id}`, offset);
   }
@@ -106,10 +125,12 @@ export async function restoreJobs(
   const flush = async (): Promise<void> => {
     waitingBytes = 0;
     for (const [topic, jobs] of Map.groupBy(waiting.splice(0), (job) => job.topic)) {
-      await target.schedule(topic, jobs);
+      // A lost object may have cancelled these jobs, and may yet be repaired.
+      if (!problems.mayOpen(topic)) continue;
+      await problems.attempt([topic], () => target.schedule(topic, jobs));
     }
   };
-  for await (const { topic, id, value, offset } of jobRecordsOf(source, topics)) {
+  for await (const { topic, id, value, offset } of jobRecordsOf(source, topics, onLost)) {
     if (value === null || latest.get(`${topic}/${id}`) !== offset) continue;
     const bytes = contentBytesOf(value);
     if (waiting.length === jobsPerRequest || waitingBytes + bytes > chunkBytesMax) await flush();
@@ -119,15 +140,25 @@ export async function restoreJobs(
   await flush();
 }
 
-async function* jobRecordsOf(source: StoredPartition, topics: PendingTopics) {
-  for await (const { header, bytes } of committedBatchesOf(source, 0)) {
-    const records = iterateRecords(recordBytesOf(bytes, { header, position: 0 }), header);
-    for (const { key, value, offset } of records) {
-      if (key === null) continue;
-      // A view would keep its whole block in memory.
-      const record = decodeRecord({ key, value: value && new Uint8Array(value) });
-      const topic = topics.get(record.topicId)?.name;
-      if (record.kind === "job" && topic !== undefined) yield { ...record, topic, offset };
+async function* jobRecordsOf(
+  source: StoredPartition,
+  topics: PendingTopics,
+  onLost: (range: LostRange) => void,
+) {
+  for await (const block of readPartition(source, 0)) {
+    if (isLost(block)) {
+      onLost(block);
+      continue;
+    }
+    for (const { header, bytes } of block.batches.filter((each) => typeof each !== "number")) {
+      const records = iterateRecords(recordBytesOf(bytes, { header, position: 0 }), header);
+      for (const { key, value, offset } of records) {
+        if (key === null) continue;
+        // A view would keep its whole block in memory.
+        const record = decodeRecord({ key, value: value && new Uint8Array(value) });
+        const topic = topics.get(record.topicId)?.name;
+        if (record.kind === "job" && topic !== undefined) yield { ...record, topic, offset };
+      }
     }
   }
 }

@@ -1,18 +1,17 @@
-import type { Offset } from "@sordini/base";
-import { type BatchHeader, iterateBatches } from "@sordini/records";
+// Reads a partition of a backup in three stages, each of which runs ahead of the next: its list of
+// objects, their footers, and their blocks. What cannot be read passes through them as a gap.
+
+import type { Millis, Offset } from "@sordini/base";
+import { type BatchHeader, isBatchIntact, iterateBatches } from "@sordini/records";
 import type { Backup, BackupPartition, BackupTopic } from "../format/backup.ts";
-import { getBlock, getFooter } from "../format/data-object.ts";
+import { type Block, type Footer, getBlock, getFooter } from "../format/data-object.ts";
 import { corruptObject } from "../format/documents.ts";
-import {
-  type Extent,
-  findEarlierManifest,
-  getManifest,
-  getPage,
-  walkExtents,
-} from "../format/manifest.ts";
+import { type Extent, findEarlierManifest, getManifest, getPage } from "../format/manifest.ts";
 import { partitionPrefixOf } from "../format/names.ts";
+import { callOptionsFor, type ObjectStore, type ObjectStoreError } from "../format/object-store.ts";
 import { withRetries } from "../format/retries.ts";
-import type { SourcePorts } from "./ports.ts";
+import { limiterOf, readAhead, weightOf } from "./concurrency.ts";
+import { isLoss, type SourcePorts } from "./ports.ts";
 
 /** One partition of a backup, with the ports to read it. */
 export interface StoredPartition extends SourcePorts, BackupPartition {
@@ -24,6 +23,32 @@ export interface StoredBatch {
   readonly header: BatchHeader;
   readonly bytes: Uint8Array;
 }
+
+/** The offsets from `from` to just below `to`, whose object is missing or corrupt. */
+export interface LostRange {
+  readonly from: Offset;
+  readonly to: Offset;
+  readonly error: ObjectStoreError;
+}
+
+/** The content of one block. */
+export interface ReadBlock {
+  readonly extent: Extent;
+  /** The batches that a `read_committed` consumer gets, and the timestamp of each other batch. */
+  readonly batches: readonly (StoredBatch | Millis)[];
+}
+
+interface LocatedBlock {
+  readonly extent: Extent;
+  readonly footer: Footer;
+  readonly block: Block;
+  readonly from: Offset;
+  /** Present if the block was downloaded together with the footer. */
+  readonly bytes?: Uint8Array;
+}
+
+/** An object of up to this size is downloaded in one request. */
+const smallObjectBytes = 1024 * 1024;
 
 /** Returns the partitions of one topic of a backup. */
 export function storedPartitionsOf(
@@ -37,91 +62,164 @@ export function storedPartitionsOf(
   });
 }
 
+/** Limits the downloads of all partitions that share the result to 128 requests or 16 MiB. */
+export function withDownloadLimit({ store, ...ports }: SourcePorts): SourcePorts {
+  const limit = limiterOf(128);
+  const get: ObjectStore["get"] = (name, options) =>
+    limit(weightOf(options.range?.length ?? 0), () => store.get(name, options));
+  return { ...ports, store: { get, list: (prefix, options) => store.list(prefix, options) } };
+}
+
 /**
- * Yields the data objects from an offset to the end of the backup. It rejects if they leave out an
- * offset, or if a manifest or page is unreadable and `onBadPage` is absent or rethrows.
+ * Yields the verified blocks and the lost ranges from `start` to the end of the backup, in offset
+ * order. Rejects with an ObjectStoreError if the store is unavailable or refuses the credentials.
  */
-export async function* dataObjectsOf(
+export async function* readPartition(
   source: StoredPartition,
   start: Offset,
-  onBadPage?: (error: unknown) => void,
-): AsyncGenerator<Extent> {
-  const { manifest, prefix, end, tail = [] } = source;
+): AsyncGenerator<ReadBlock | LostRange> {
   const from = Math.max(start, source.logStart);
-  if (from >= end) return;
-  let next = from;
-  const gap = () => corruptObject(prefix + manifest, `it lists no object for offset ${next}`);
-  let extents: readonly Extent[] = [];
-  let isManifestLost = false;
-  if (manifest !== null) {
-    try {
-      ({ extents } = await withRetries(source, () => getManifest(source, manifest)));
-    } catch (error) {
-      if (onBadPage === undefined) throw error;
-      onBadPage(error);
-      isManifestLost = true;
-      const earlier = await withRetries(source, () => findEarlierManifest(source, manifest));
-      extents = earlier?.extents ?? [];
-    }
+  if (from >= source.end) return;
+  const blocks = readAhead(
+    blocksOf(source, from),
+    async (each) => (isLost(each) ? each : readBlock(source, each)),
+    (each) => (isLost(each) ? 0 : each.block.length),
+  );
+  for await (const each of blocks) {
+    yield isLost(each) ? { ...each, to: Math.min(each.to, source.end) } : each;
   }
-  const readPage = (page: Extent) =>
-    withRetries(source, () => getPage(source, page)).catch((error: unknown) => {
-      if (onBadPage === undefined) throw error;
-      onBadPage(error);
-      next = page.to;
-      return [];
-    });
-  for await (const extent of walkExtents([...extents, ...tail], { from, readPage })) {
-    if (next >= end) return;
-    if (extent.from > next && !isManifestLost) throw gap();
-    if (extent.level > 0) continue;
-    yield extent;
-    next = extent.to;
-  }
-  if (next < end && !isManifestLost) throw gap();
 }
 
-/** Yields the batches that a `read_committed` consumer would get, one block at a time. */
-export async function* committedBlocksOf(
-  source: StoredPartition,
-  extent: Extent,
-  from: Offset,
-): AsyncGenerator<StoredBatch[]> {
-  const footer = await withRetries(source, () => getFooter(source, extent));
-  const aborted = Map.groupBy(footer.aborted, ({ producerId }) => producerId);
-  for (const each of aborted.values()) each.sort((a, b) => b.markerOffset - a.markerOffset);
-  const isAborted = ({ producerId, baseOffset }: BatchHeader): boolean => {
-    const later = aborted.get(producerId) ?? [];
-    while ((later.at(-1)?.markerOffset ?? Infinity) < baseOffset) later.pop();
-    return (later.at(-1)?.firstOffset ?? Infinity) <= baseOffset;
+export function isLost(value: object): value is LostRange {
+  return "error" in value;
+}
+
+/** Returns a sentence that names a lost range of a partition such as `orders-0`. */
+export function describeLoss(partitionName: string, { from, to, error }: LostRange): string {
+  return `${partitionName}: offsets ${from} to ${to - 1} are lost. ${error.message}`;
+}
+
+/** Yields the data objects. The `from` of each is the first offset that no earlier one has. */
+async function* dataObjectsOf(source: StoredPartition, start: Offset) {
+  const { manifest, prefix, end, tail = [] } = source;
+  const listed = await readManifest(source);
+  let next = start;
+  const unlisted = (to: Offset): LostRange => {
+    const reason = `it lists no object for offset ${next}`;
+    return { from: next, to, error: listed.error ?? corruptObject(prefix + manifest, reason) };
   };
-  const omitted = Map.groupBy(source.omitted ?? [], ({ producerId }) => producerId);
-  const isOmitted = ({ producerId, baseOffset }: BatchHeader): boolean =>
-    (omitted.get(producerId) ?? []).some((each) => each.from <= baseOffset && baseOffset < each.to);
-  const start = Math.max(from, extent.from, source.logStart);
-  for (const block of footer.blocks.filter(({ to }) => to > start)) {
-    const bytes = await withRetries(source, () => getBlock(source, extent, block));
-    const batches: StoredBatch[] = [];
+  const stack = [...listed.extents, ...tail].reverse();
+  for (let extent = stack.pop(); extent !== undefined; extent = stack.pop()) {
+    if (next >= end || extent.from >= end) break;
+    if (extent.to <= next) continue;
+    if (extent.from > next) yield unlisted(extent.from);
+    next = Math.max(next, extent.from);
+    const rest = { ...extent, from: next };
+    const page = rest.level > 0 ? await orLost(source, rest, () => getPage(source, rest)) : null;
+    if (page === null || isLost(page)) {
+      yield page ?? rest;
+      next = extent.to;
+    } else stack.push(...page.toReversed());
+  }
+  if (next < end) yield unlisted(end);
+}
+
+/** Returns the manifest's extents. If it is lost, an earlier one still lists most of them. */
+async function readManifest(source: StoredPartition) {
+  const { manifest: file, logStart: from, end: to } = source;
+  if (file === null) return { extents: [], error: null };
+  const manifest = await orLost(source, { from, to }, () => getManifest(source, file));
+  if (!isLost(manifest)) return { extents: manifest.extents, error: null };
+  const earlier = await withRetries(source, () => findEarlierManifest(source, file));
+  return { extents: earlier?.extents ?? [], error: manifest.error };
+}
+
+async function* blocksOf(source: StoredPartition, start: Offset) {
+  const objects = readAhead(
+    dataObjectsOf(source, start),
+    async (each) => (isLost(each) ? each : orLost(source, each, () => openObject(source, each))),
+    (each) => (isLost(each) ? 0 : Math.min(each.bytes, smallObjectBytes)),
+  );
+  for await (const each of objects) yield* isLost(each) ? [each] : each;
+}
+
+/** Reads an object's footer, and returns the blocks that have wanted offsets. */
+async function openObject(source: StoredPartition, extent: Extent): Promise<LocatedBlock[]> {
+  const isSmall = extent.bytes <= smallObjectBytes;
+  const object = isSmall ? await downloaded(source, extent) : source;
+  const footer = await getFooter(object, extent);
+  const blocks: LocatedBlock[] = [];
+  let { from } = extent;
+  for (const block of footer.blocks) {
+    if (block.to <= from || from >= source.end) continue;
+    const content = isSmall ? { bytes: await getBlock(object, extent, block) } : {};
+    blocks.push({ extent, footer, block, from, ...content });
+    from = block.to;
+  }
+  return blocks;
+}
+
+/** Downloads an object, and returns a source that serves its ranges from memory. */
+async function downloaded(source: StoredPartition, extent: Extent): Promise<StoredPartition> {
+  const whole = { position: 0, length: extent.bytes + extent.footerBytes };
+  const options = { ...callOptionsFor(whole.length), range: whole };
+  const bytes = await source.store.get(source.prefix + extent.file, options);
+  const get: ObjectStore["get"] = async (_, { range = whole }) =>
+    bytes.subarray(range.position, range.position + range.length);
+  return { ...source, store: { ...source.store, get } };
+}
+
+function readBlock(source: StoredPartition, located: LocatedBlock): Promise<ReadBlock | LostRange> {
+  const { extent, footer, block, from } = located;
+  return orLost(source, { from, to: block.to }, async () => {
+    const bytes = located.bytes ?? (await getBlock(source, extent, block));
+    const isAborted = abortFilterOf(source, footer);
+    const batches: (StoredBatch | Millis)[] = [];
+    let next = 0;
     for (const { header, position } of iterateBatches(bytes)) {
-      if (header.nextOffset <= start || header.isControl || header.recordCount === 0) continue;
-      if (header.isTransactional && isAborted(header)) continue;
-      if (header.baseOffset >= source.end || (header.isTransactional && isOmitted(header)))
+      if (header.baseOffset >= source.end) break;
+      const hasRecords = header.nextOffset > from && !header.isControl && header.recordCount > 0;
+      if (!hasRecords || (header.isTransactional && isAborted(header))) {
+        batches.push(header.maxTimestamp);
         continue;
+      }
+      // A restored batch gets a new CRC, which would hide that it was corrupt before its upload.
+      const isInOrder = header.baseOffset >= next && header.nextOffset <= extent.to;
+      if (!isInOrder || !isBatchIntact(bytes, position, source.crc32c)) {
+        const reason = `the batch at offset ${header.baseOffset} has a wrong offset or CRC`;
+        throw corruptObject(source.prefix + extent.file, reason);
+      }
+      next = header.nextOffset;
       batches.push({ header, bytes: bytes.subarray(position, position + header.sizeBytes) });
     }
-    yield batches;
-    if (block.to >= source.end) return;
-  }
+    return { extent, batches };
+  });
 }
 
-/** Yields the committed batches that end after `from`. Rejects with an ObjectStoreError. */
-export async function* committedBatchesOf(
+/** Returns a test for the transactional batches of an object. Call it in offset order. */
+function abortFilterOf({ omitted = [] }: StoredPartition, footer: Footer) {
+  const aborted = footer.aborted.map(({ producerId, firstOffset, markerOffset }) => {
+    return { producerId, from: firstOffset, to: markerOffset };
+  });
+  const latestFirst = [...aborted, ...omitted].sort((a, b) => b.from - a.from);
+  const byProducer = Map.groupBy(latestFirst, ({ producerId }) => producerId);
+  return ({ producerId, baseOffset }: BatchHeader): boolean => {
+    const ranges = byProducer.get(producerId) ?? [];
+    while ((ranges.at(-1)?.to ?? Infinity) <= baseOffset) ranges.pop();
+    return (ranges.at(-1)?.from ?? Infinity) <= baseOffset;
+  };
+}
+
+/** Reads with retries, and returns the range as lost if its object is missing or stays corrupt. */
+async function orLost<T>(
   source: StoredPartition,
-  from: Offset,
-): AsyncGenerator<StoredBatch> {
-  for await (const extent of dataObjectsOf(source, from)) {
-    for await (const batches of committedBlocksOf(source, extent, from)) {
-      yield* batches;
-    }
+  { from, to }: Pick<LostRange, "from" | "to">,
+  read: () => Promise<T>,
+): Promise<T | LostRange> {
+  try {
+    return await withRetries(source, read);
+  } catch (error) {
+    if (!isLoss(error)) throw error;
+    return { from, to, error };
   }
 }

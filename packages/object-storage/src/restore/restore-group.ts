@@ -64,9 +64,11 @@ async function restoreShare(
     return failure("INVALID_REQUEST", message);
   }
   const pages = share.pages.map(({ index, content }) => ({ index, content: hexDecode(content) }));
-  const ref = { groupId, partition: { topicId, partition } };
+  // Every leader's epoch is higher. A second restore that has not yet seen the topic open therefore
+  // cannot overwrite the progress of a queue that is running again.
+  const ref = { groupId, partition: { topicId, partition }, leaderEpoch: -1 };
   const loaded = await store.loadShareState(
-    { kind: "loadShareState", ...ref, leaderEpoch: 0, initialOffset: progress.start },
+    { kind: "loadShareState", ...ref, initialOffset: progress.start },
     timeoutMs,
   );
   if (isFailure<LoadedShareState>(loaded)) return loaded;

@@ -18,7 +18,6 @@ import {
   type ReplicaLookup,
   validatePushedBatches,
 } from "@sordini/broker/feature";
-import { configsOf } from "@sordini/metadata";
 import { type RestoredRecords, restoredOffsetsMax } from "@sordini/model";
 import {
   baseOffsetAt,
@@ -32,13 +31,13 @@ import {
   type RecordsQuery,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
-import type { RemoteStorage } from "../remote-storage.ts";
+import type { DiskPacer } from "./disk-pacer.ts";
 
 export interface RestorePorts extends ReplicaLookup {
   readonly crc32c: Crc32c;
   readonly inspector: RecordInspector;
   readonly deleter: RecordDeleter;
-  readonly remote: RemoteStorage | undefined;
+  readonly pacer: DiskPacer | undefined;
 }
 
 export type RestoreRecordsRequest = RestoredRecords & PartitionWithEpoch;
@@ -62,6 +61,8 @@ export async function appendRestored(
   const batches = await validate(ports, bytes, scope);
   scope.releaseSlot();
   if (isFailure<readonly LocatedBatch[]>(batches)) return batches;
+  const full = await ports.pacer?.waitForSpace(request, scope.context.timeoutMs / 4);
+  if (full) return full;
   const leader = findRestoringLeader(ports, request);
   if (isFailure<LeaderReplica>(leader)) return leader;
   const isNext = batches[0]?.header.baseOffset === leader.logEnd;
@@ -89,24 +90,7 @@ function findRestoringLeader(
   if (isFailure<LeaderReplica>(leader)) return leader;
   const { name, config } = leader;
   if (!config.isRestoring) return notBeingRestored(name);
-  if (isUploadBehind(ports, leader)) {
-    const message = `The restore of ${name} waits for its uploads to the object store`;
-    return failure("THROTTLING_QUOTA_EXCEEDED", message);
-  }
   return leader.checkAppendable(-1) ?? leader;
-}
-
-/**
- * Returns true if the restore must wait for uploads. A tiered topic may be larger than the disks,
- * which are freed only as fast as it is uploaded.
- */
-function isUploadBehind({ remote, view }: RestorePorts, { ref }: LeaderReplica): boolean {
-  const copy = remote?.logOf(ref);
-  if (remote === undefined || copy === undefined || remote.isRefused) return false;
-  const { topicName: name, log } = copy.partition;
-  const isTiered = configsOf(view.image, { type: "topic", name }).get("remote.storage.enable");
-  const waitingBytes = log?.sizeBytesFrom(Math.max(copy.pointer?.end ?? 0, log.logStart)) ?? 0;
-  return isTiered === "true" && waitingBytes > 8 * remote.context.limits.objectBytes;
 }
 
 const fullQueries: readonly RecordsQuery[] = [

@@ -1,22 +1,24 @@
-// Every step can be repeated, so a restore resumes by running again (docs/adr/0112).
+// Every step can be repeated, so a restore resumes by running again (docs/design/restore.md).
 
-import type { Offset, TopicId } from "@sordini/base";
-import { restorePendingKey } from "@sordini/model";
-import { appsAmong } from "@sordini/model/internal-topics";
-import type { Backup } from "../format/backup.ts";
+import { coordinatorPartitionOf, type Offset, type TopicId } from "@sordini/base";
+import { type RestoredRecords, restorePendingKey } from "@sordini/model";
+import { schemasTopic } from "@sordini/model/schemas";
+import type { BackupPartition } from "../format/backup.ts";
 import { restoreAccess, restoreConfigs } from "./cluster-state.ts";
+import { eachConcurrently } from "./concurrency.ts";
 import { copyRecords } from "./copy-records.ts";
+import { whilePinned } from "./pin.ts";
 import { type PlannedTopic, type RestorePlan, scheduledRecordsTopic } from "./plan.ts";
-import { chunksOf, eachConcurrently, hasCode, type RestorePorts } from "./ports.ts";
+import { hasCode, type RestorePorts, type SourcePorts } from "./ports.ts";
+import { type CreatedTopic, restoreGroup, restoreJobs, rewindSubscribers } from "./positions.ts";
+import { Problems } from "./problems.ts";
 import {
-  type CreatedTopic,
-  type PendingTopics,
-  restoreGroup,
-  restoreJobs,
-  rewindSubscribers,
-} from "./positions.ts";
-import { type StoredBatch, type StoredPartition, storedPartitionsOf } from "./read-partition.ts";
-import { withNewTopicIds } from "./streams.ts";
+  describeLoss,
+  type StoredPartition,
+  storedPartitionsOf,
+  withDownloadLimit,
+} from "./read-partition.ts";
+import { hasAppEntries, withNewTopicIds } from "./streams.ts";
 
 export interface RestoreEvents {
   /** The bytes are estimated from the offsets. */
@@ -24,44 +26,153 @@ export interface RestoreEvents {
   readonly onNote: (text: string) => void;
 }
 
-/** Carries out a plan. Rejects with an ObjectStoreError, or with an error of the target. */
-export async function runRestore(
+/**
+ * Restores as much of a plan as it can, and opens each topic as soon as it is complete. Afterwards
+ * it rejects with the first error of the store or the target, or with a RestoreError if there are
+ * gaps that the request has not accepted. `onNote` gets each of them.
+ */
+export function runRestore(
   ports: RestorePorts,
   plan: RestorePlan,
   events: RestoreEvents,
 ): Promise<void> {
-  const { backup, hasConfigs, hasAccess } = plan;
-  if (hasConfigs) await restoreConfigs(ports, plan, events.onNote);
-  const newIds = new Map<TopicId, TopicId>();
-  const pending = new Map<TopicId, CreatedTopic>();
-  await eachConcurrently(plan.topics, async (topic) => {
-    ports.signal?.throwIfAborted();
-    const { source, definition, existing } = topic;
-    const topicId = existing?.isPending === false ? existing.topicId : await create(ports, topic);
-    newIds.set(source.topicId, topicId);
-    if (existing?.isPending === false) return;
-    pending.set(source.topicId, { source, name: definition.name, topicId });
-  });
-  for (const topic of pending.values()) {
-    // Neither a whole restore nor a renamed copy replaces a topic that this cluster has served.
-    const replacesDeleted = !hasConfigs && topic.name === topic.source.name;
-    if (replacesDeleted) await rewindSubscribers(ports, backup, topic);
+  const restore = new Restore(ports, plan, events);
+  return whilePinned(ports, { backup: plan.backup, onNote: events.onNote }, () => restore.run());
+}
+
+class Restore {
+  readonly #ports: RestorePorts;
+  readonly #source: SourcePorts;
+  readonly #plan: RestorePlan;
+  readonly #events: RestoreEvents;
+  readonly #problems: Problems;
+  /** Both maps use the topic ids of the backup. A topic is pending until it opens. */
+  readonly #newIds = new Map<TopicId, TopicId>();
+  readonly #pending = new Map<TopicId, CreatedTopic>();
+  readonly #progress = { bytes: 0, bytesTotal: 0 };
+
+  constructor(ports: RestorePorts, plan: RestorePlan, events: RestoreEvents) {
+    this.#ports = ports;
+    this.#source = withDownloadLimit(ports);
+    this.#plan = plan;
+    this.#events = events;
+    this.#problems = new Problems(plan.acceptGaps, events.onNote);
   }
-  // The members of a live group wait for these offsets, so they precede the slow copy.
-  await eachConcurrently(backup.groups, (group) => restoreGroup(ports, group, pending));
-  await copyTopics(ports, { backup, pending, newIds }, events);
-  const scheduled = backup.topics.find(({ name }) => name === scheduledRecordsTopic);
-  if (scheduled !== undefined && pending.size > 0) {
-    const sources = storedPartitionsOf(ports, backup, scheduled);
-    await eachConcurrently(sources, (source) => restoreJobs(ports, source, pending));
+
+  async run(): Promise<void> {
+    const { backup, hasConfigs, hasAccess, gaps } = this.#plan;
+    if (hasConfigs) await restoreConfigs(this.#ports, this.#plan, this.#events.onNote);
+    // All topics exist before any client can log in, so that no client creates an empty one.
+    await this.#createTopics();
+    // With `allow.everyone.if.no.acl.found`, anyone could read an open topic that lacks its ACLs.
+    if (hasAccess) await restoreAccess(this.#ports, backup, this.#events.onNote);
+    for (const { topics, problem } of gaps) this.#problems.addGap(topics, problem);
+    // The members of a live group wait for their offsets, so these precede the slow copy.
+    await this.#restoreGroups();
+    await this.#restoreJobs();
+    const topics = [...this.#pending.values()].sort((a, b) => sizeOf(a) - sizeOf(b));
+    this.#progress.bytesTotal = topics.reduce((sum, topic) => sum + sizeOf(topic), 0);
+    // Any record may need a schema.
+    await this.#copyTopics(topics.filter(({ name }) => name === schemasTopic));
+    await this.#copyTopics(topics.filter(({ name }) => name !== schemasTopic));
+    this.#problems.throwIfAny(Array.from(this.#pending.values(), ({ name }) => name));
   }
-  ports.signal?.throwIfAborted();
-  // With `allow.everyone.if.no.acl.found`, anyone could read an open topic that lacks its ACLs.
-  if (hasAccess) await restoreAccess(ports, backup, events.onNote);
-  const openings = Array.from(pending.values(), ({ name }) => {
-    return { resource: { type: "topic", name }, key: restorePendingKey, value: null } as const;
-  });
-  for (const chunk of chunksOf(openings, 500)) await ports.target.admin.alterConfigs(chunk);
+
+  #createTopics(): Promise<void> {
+    return eachConcurrently(this.#plan.topics, async (topic) => {
+      this.#ports.signal?.throwIfAborted();
+      const { source, definition, existing } = topic;
+      const isOpen = existing?.isPending === false;
+      const topicId = isOpen ? existing.topicId : await create(this.#ports, topic);
+      this.#newIds.set(source.topicId, topicId);
+      if (!isOpen) this.#pending.set(source.topicId, { source, name: definition.name, topicId });
+    });
+  }
+
+  async #restoreGroups(): Promise<void> {
+    const { backup, replacesDeleted } = this.#plan;
+    for (const topic of replacesDeleted ? this.#pending.values() : []) {
+      await rewindSubscribers(this.#ports, backup, topic);
+    }
+    await eachConcurrently(backup.groups, (group) => {
+      const ids = new Set([...group.offsets, ...group.shares].map(({ topicId }) => topicId));
+      const names = [...ids].flatMap((id) => this.#pending.get(id)?.name ?? []);
+      return this.#problems.attempt(names, () => restoreGroup(this.#ports, group, this.#pending));
+    });
+  }
+
+  async #restoreJobs(): Promise<void> {
+    const { backup } = this.#plan;
+    const problems = this.#problems;
+    const scheduled = backup.topics.find(({ name }) => name === scheduledRecordsTopic);
+    if (scheduled === undefined) return;
+    const sources = storedPartitionsOf(this.#source, backup, scheduled);
+    const shards = Map.groupBy(this.#pending, ([id]) => coordinatorPartitionOf(id, sources.length));
+    await eachConcurrently(sources, (source) => {
+      const topics = new Map(shards.get(source.partition));
+      const names = Array.from(topics.values(), ({ name }) => name);
+      return problems.attempt(names, () => restoreJobs(this.#ports, source, { topics, problems }));
+    });
+  }
+
+  /** Copies the topics in order, and opens each one after its last partition. */
+  #copyTopics(topics: readonly CreatedTopic[]): Promise<void> {
+    const partitions = topics.flatMap((topic) => {
+      const sources = storedPartitionsOf(this.#source, this.#plan.backup, topic.source);
+      const unfinished = new Set(sources);
+      return sources.map((source) => ({ topic, source, unfinished }));
+    });
+    return eachConcurrently(
+      partitions,
+      ({ topic, source, unfinished }, isStopped) =>
+        this.#problems.attempt([topic.name], async () => {
+          await this.#copyPartition(topic, source, isStopped);
+          unfinished.delete(source);
+          if (unfinished.size === 0 && !isStopped()) await this.#openIfComplete(topic);
+        }),
+      ({ source }) => source.bytes,
+    );
+  }
+
+  async #copyPartition(topic: CreatedTopic, source: StoredPartition, isStopped: () => boolean) {
+    const { name, topicId } = topic;
+    const { partition, logStart } = source;
+    const ports = this.#ports;
+    const isOfApp = partition === 0 && (await hasAppEntries(ports, source, name));
+    let logEnd = 0;
+    await copyRecords(source, {
+      isStopped,
+      rewrite: isOfApp ? (batch) => withNewTopicIds(ports, batch, this.#newIds) : undefined,
+      onLost: (range) => this.#problems.addGap([name], describeLoss(`${name}-${partition}`, range)),
+      append: async (batches) => {
+        const before = bytesBelow(source, logEnd);
+        logEnd = await this.#append(name, { topicId, partition, logStart, batches });
+        this.#progress.bytes += bytesBelow(source, logEnd) - before;
+        this.#events.onProgress({ ...this.#progress });
+        return logEnd;
+      },
+    });
+  }
+
+  /** Appends, and waits for as long as the leader has to make space by uploading. */
+  async #append(topic: string, records: RestoredRecords): Promise<Offset> {
+    for (;;) {
+      this.#ports.signal?.throwIfAborted();
+      try {
+        return await this.#ports.target.append(topic, records);
+      } catch (error) {
+        if (!hasCode(error, "THROTTLING_QUOTA_EXCEEDED")) throw error;
+        this.#events.onNote(error.message);
+      }
+    }
+  }
+
+  async #openIfComplete({ name, source }: CreatedTopic): Promise<void> {
+    if (!this.#problems.mayOpen(name) || !this.#problems.mayOpen(schemasTopic)) return;
+    const change = { resource: { type: "topic", name }, key: restorePendingKey } as const;
+    await this.#ports.target.admin.alterConfigs([{ ...change, value: null }]);
+    this.#pending.delete(source.topicId);
+  }
 }
 
 /** Creates the topic if necessary, and overrides the defaults that differ from the source's. */
@@ -81,48 +192,10 @@ async function create(
   return created?.topicId as TopicId;
 }
 
-interface Copy {
-  readonly backup: Backup;
-  readonly pending: PendingTopics;
-  readonly newIds: ReadonlyMap<TopicId, TopicId>;
+function sizeOf({ source }: CreatedTopic): number {
+  return source.partitions.reduce((sum, each) => sum + bytesBelow(each, each.end), 0);
 }
 
-async function copyTopics(
-  ports: RestorePorts,
-  { backup, pending, newIds }: Copy,
-  { onProgress, onNote }: RestoreEvents,
-): Promise<void> {
-  const appMetadataTopics = new Set(appsAmong(backup.topics).map((app) => `${app}-metadata`));
-  const replaceIds = (batch: StoredBatch) => withNewTopicIds(ports, batch, newIds);
-  const partitions = [...pending.values()].flatMap((topic) =>
-    storedPartitionsOf(ports, backup, topic.source).map((source) => ({ topic, source })),
-  );
-  const bytesTotal = partitions.reduce(
-    (sum, { source }) => sum + bytesBelow(source, source.end),
-    0,
-  );
-  let bytes = 0;
-  await eachConcurrently(partitions, ({ topic: { name, topicId }, source }, isStopped) => {
-    const { partition, logStart } = source;
-    let logEnd = 0;
-    const append = async (batches: Uint8Array): Promise<Offset> => {
-      ports.signal?.throwIfAborted();
-      const before = bytesBelow(source, logEnd);
-      try {
-        logEnd = await ports.target.append(name, { topicId, partition, logStart, batches });
-      } catch (error) {
-        if (!hasCode(error, "THROTTLING_QUOTA_EXCEEDED")) throw error;
-        onNote(error.message);
-      }
-      bytes += bytesBelow(source, logEnd) - before;
-      onProgress({ bytes, bytesTotal });
-      return logEnd;
-    };
-    const rewrite = appMetadataTopics.has(name) ? replaceIds : undefined;
-    return copyRecords(source, { append, rewrite, isStopped });
-  });
-}
-
-function bytesBelow({ logStart, end, bytes }: StoredPartition, offset: Offset): number {
+function bytesBelow({ logStart, end, bytes }: BackupPartition, offset: Offset): number {
   return Math.round((bytes * Math.max(0, offset - logStart)) / Math.max(1, end - logStart));
 }

@@ -1,64 +1,50 @@
-import { isBatchIntact } from "@sordini/records";
 import type { Backup } from "../format/backup.ts";
-import { corruptObject } from "../format/documents.ts";
-import type { Extent } from "../format/manifest.ts";
-import { ObjectStoreError } from "../format/object-store.ts";
-import { eachConcurrently, type SourcePorts } from "./ports.ts";
+import { eachConcurrently } from "./concurrency.ts";
+import type { SourcePorts } from "./ports.ts";
 import {
-  committedBlocksOf,
-  dataObjectsOf,
-  type StoredPartition,
+  describeLoss,
+  isLost,
+  readPartition,
   storedPartitionsOf,
+  withDownloadLimit,
 } from "./read-partition.ts";
 
 export interface Verification {
+  /** The number and the size of the data objects that could be read. */
   objectCount: number;
   bytes: number;
-  /** One sentence for each corrupt or missing object. */
+  /** One sentence for each range of offsets whose object is corrupt or missing. */
   readonly errors: string[];
 }
 
-/** Downloads and checks everything that a restore needs. It rejects if the store is unavailable. */
+/** Reads everything exactly as a restore does. It rejects if the store is unavailable. */
 export async function verifyBackup(
   ports: SourcePorts,
   backup: Backup,
   onProgress?: (bytes: number) => void,
 ): Promise<Verification> {
   const result: Verification = { objectCount: 0, bytes: 0, errors: [] };
+  const limited = withDownloadLimit(ports);
   const partitions = backup.topics.flatMap((topic) =>
-    storedPartitionsOf(ports, backup, topic).map((source) => ({ topic, source })),
+    storedPartitionsOf(limited, backup, topic).map((source) => ({ topic, source })),
   );
-  await eachConcurrently(partitions, async ({ topic, source }, isStopped) => {
-    const report = (error: unknown): void => {
-      if (!(error instanceof ObjectStoreError)) throw error;
-      if (error.kind !== "corrupt" && error.kind !== "missing") throw error;
-      result.errors.push(`${topic.name}-${source.partition}: ${error.message}`);
-    };
-    try {
-      for await (const extent of dataObjectsOf(source, 0, report)) {
+  await eachConcurrently(
+    partitions,
+    async ({ topic, source }, isStopped) => {
+      let lastFile = "";
+      for await (const each of readPartition(source, 0)) {
         if (isStopped()) return;
-        await verifyObject(source, extent).catch(report);
-        result.objectCount += 1;
-        result.bytes += extent.bytes;
-        onProgress?.(result.bytes);
+        if (isLost(each)) {
+          result.errors.push(describeLoss(`${topic.name}-${source.partition}`, each));
+        } else if (each.extent.file !== lastFile) {
+          lastFile = each.extent.file;
+          result.objectCount += 1;
+          result.bytes += each.extent.bytes;
+          onProgress?.(result.bytes);
+        }
       }
-    } catch (error) {
-      report(error);
-    }
-  });
+    },
+    ({ source }) => source.bytes,
+  );
   return result;
-}
-
-async function verifyObject(source: StoredPartition, extent: Extent): Promise<void> {
-  let next = 0;
-  for await (const batches of committedBlocksOf(source, extent, 0)) {
-    for (const { header, bytes } of batches) {
-      const isInOrder = header.baseOffset >= next && header.nextOffset <= extent.to;
-      if (!isInOrder || !isBatchIntact(bytes, 0, source.crc32c)) {
-        const reason = `the batch at offset ${header.baseOffset} has a wrong offset or CRC`;
-        throw corruptObject(source.prefix + extent.file, reason);
-      }
-      next = header.nextOffset;
-    }
-  }
 }

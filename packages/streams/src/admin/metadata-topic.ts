@@ -1,4 +1,5 @@
 import type { ClientApi, Producer } from "@sordini/client";
+import { metadataTopicOf } from "@sordini/model";
 import { StreamsError } from "../errors.ts";
 import { createTopics, describeSettings, listTopics, recoverFrom } from "./cluster.ts";
 import {
@@ -11,12 +12,10 @@ import {
 } from "./metadata-entries.ts";
 import { hasMetadataSignature, settingsOf } from "./topic-settings.ts";
 
-const suffix = "-metadata";
+const suffix = metadataTopicOf("");
 const utf8 = new TextDecoder();
 
-export function metadataTopicOf(app: string): string {
-  return app + suffix;
-}
+export { metadataTopicOf };
 
 /** Reads an app's metadata, after creating the topic and the secret if they do not exist. */
 export async function openMetadata(

@@ -1,0 +1,49 @@
+import { Client } from "@sordini/client";
+import { startCluster } from "@sordini/testing";
+import { expect, test } from "vitest";
+import { runInProcess } from "./support/console.ts";
+
+const settings = {
+  "offsets.topic.num.partitions": "1",
+  "transaction.state.log.num.partitions": "1",
+  "log.retention.check.interval.ms": "50",
+  "sordini.backup.interval.ms": "0",
+};
+
+test("a deleted topic returns with its offsets, and its retention counts as before", async () => {
+  await using cluster = await startCluster({ brokers: 1, objectStore: true, settings });
+  const { bootstrap } = cluster;
+  await using client = new Client({ bootstrap });
+  const admin = client.admin();
+  const run = async (line: string) => {
+    const { exitCode, stderr } = await runInProcess(line.split(" "), { bootstrap });
+    expect(exitCode, `${line}: ${stderr}`).toBe(0);
+  };
+  const old = { value: "old", timestampMs: Date.now() - 30 * 86_400_000 };
+  await admin.createTopics([{ name: "totals", partitions: 1, config: { "retention.ms": "-1" } }]);
+  await using producer = client.producer({ transactionalId: "totals" });
+  const transaction = await producer.transaction();
+  await transaction.sendMany("totals", [old, old]);
+  await transaction.commit();
+  // From now on, only the marker at offset 2 keeps the records from expiring.
+  await expect.poll(() => admin.listOffsets(["totals"], "latest")).toMatchObject([{ offset: 3 }]);
+  await run("config delete --topic totals retention.ms");
+  await admin.resetGroupOffsets("billing", { to: 1, topics: ["totals"] });
+
+  await run("backup create");
+  await run("backup verify");
+  await run("topic delete totals");
+  await run("restore --topic totals");
+
+  // The expiry of another topic shows that retention has run.
+  await admin.createTopics([{ name: "probe", partitions: 1 }]);
+  await using plain = client.producer();
+  await plain.send("probe", old);
+  await expect
+    .poll(() => admin.listOffsets(["probe"], "earliest"), { timeout: 10_000 })
+    .toMatchObject([{ offset: 1 }]);
+  await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
+  const records = await Array.fromAsync(consumer.subscribe("totals"));
+  expect(records.map(({ value }) => String(value))).toEqual(["old", "old"]);
+  expect(await admin.listGroupOffsets("billing")).toMatchObject([{ offset: 1 }]);
+});

@@ -1,0 +1,72 @@
+import { crc32c, isFailure } from "@sordini/base";
+import type { GroupsApi, ShareStateStore } from "@sordini/broker/feature";
+import { callFrom } from "@sordini/broker/test-client";
+import type { PartitionRef } from "@sordini/metadata";
+import { restorePendingKey } from "@sordini/model";
+import { BatchBuilder, stampBatch } from "@sordini/records";
+import { expect, test } from "vitest";
+import { progressAt } from "@sordini/coordinators";
+import { TieredTopic } from "./tiered-topic.ts";
+import { startUploading } from "./uploading-cluster.ts";
+
+const call = callFrom("test");
+const pending = { [restorePendingKey]: "true" };
+
+/** Returns a request with one record from 1970. */
+function requestOf(ref: PartitionRef, baseOffset: number) {
+  const builder = new BatchBuilder({ bytesMax: 1000 });
+  builder.append({ key: null, value: "x".repeat(100) }, 1);
+  const batches = builder.build({ crc32c });
+  stampBatch(batches, 0, { baseOffset, leaderEpoch: 0 });
+  return { ...ref, leaderEpoch: -1, logStart: 0, batches };
+}
+
+test("tiered partitions share a bounded part of the disk, even while uploads fail", async () => {
+  const { cluster, store, leader, finish } = await startUploading({}, { uploadDelayMs: 300_000 });
+  const configs = { ...pending, "remote.storage.enable": "true" };
+  const refs = [];
+  for (const name of "bcdef") refs.push(await cluster.topic(name, { configs }));
+  const localRecords = () =>
+    [...leader().replicas].reduce((sum, { log }) => sum + log!.logEnd - log!.logStart, 0);
+  store.onCall = ({ name }) => (name.endsWith(".data") ? "unavailable" : undefined);
+  for (let offset = 0; offset < 8; offset++) {
+    for (const ref of refs) {
+      const append = () => finish(leader().api.restoreRecords(requestOf(ref, offset), call));
+      const first = await append();
+      if (isFailure(first)) store.onCall = null;
+      expect(isFailure(first) ? await append() : first).toEqual({ logEnd: offset + 1 });
+      expect(localRecords()).toBeLessThanOrEqual(10);
+    }
+  }
+  expect(store.onCall).toBeNull();
+});
+
+test("retention waits until a topic has opened", async () => {
+  const topic = await TieredTopic.create([1]);
+  const { cluster, ref } = topic;
+  expect(topic.configure({ ...pending, "retention.ms": "1" })).toBeNull();
+  await cluster.time.advance(10);
+  await topic.settled(cluster.broker(1).api.restoreRecords(requestOf(ref, 0), call));
+  await cluster.time.advance(1000);
+  expect(topic.leader).toMatchObject({ logStart: 0, logEnd: 1 });
+  topic.configure({ [restorePendingKey]: null });
+  await cluster.time.until(() => topic.leader.logStart === 1);
+});
+
+test("a late restore cannot rewind a queue that a leader has loaded", async () => {
+  const { cluster, ref, leader, finish, time } = await startUploading({ configs: pending });
+  const changes = ["offsets.topic.num.partitions", "offsets.topic.replication.factor"].map(
+    (key) => ({ resource: { type: "cluster", name: "" }, key, value: "1" }) as const,
+  );
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  await time.advance(10);
+  const { api } = leader();
+  const groups = leader().groups as GroupsApi & ShareStateStore;
+  await finish(groups.coordinatorOf("q", call));
+  const shares = [{ ...ref, progress: progressAt(0), pages: [] }];
+  const restore = () => finish(api.restoreGroup({ groupId: "q", offsets: [], shares }, call));
+  expect([await restore(), await restore()]).toEqual([{}, {}]);
+  const load = { groupId: "q", partition: ref, leaderEpoch: 0, initialOffset: 0 };
+  await finish(groups.loadShareState({ kind: "loadShareState", ...load }, 1000));
+  expect(await restore()).toMatchObject({ error: "FENCED_LEADER_EPOCH" });
+});

@@ -1,0 +1,151 @@
+import { sleep } from "@sordini/base";
+import { encodeRecord } from "@sordini/coordinators/scheduler";
+import { streamsEntryFormat as format } from "@sordini/model";
+import { expect, test } from "vitest";
+import { listPins, pinLifetimeMs } from "../src/format/index.ts";
+import { RestoreFixture } from "./restore-fixture.ts";
+
+async function fixtureWith(...topics: string[]): Promise<RestoreFixture> {
+  const fixture = new RestoreFixture();
+  for (const name of topics) await fixture.addTopic(name, ["0", "1", "2"]);
+  return fixture;
+}
+
+test("access, offsets and schemas precede a topic, which waits for no other topic", async () => {
+  const f = await fixtureWith("slow", "a", "_schemas");
+  const resource = { resourceType: "topic", resourceName: "a", patternType: "literal" };
+  const entry = { principal: "User:eve", host: "*", operation: "read", permission: "deny" };
+  f.backup.acls.push({ ...resource, ...entry });
+  const offsets = [{ topicId: "a", partition: 0, offset: 1, metadata: "" }];
+  f.backup.groups.push({ groupId: "g", offsets, shares: [] });
+  f.store.onCall = async ({ name }) => {
+    if (/slow|_schemas/.test(name)) await sleep(f.time, 10);
+  };
+  await f.restore();
+  expect(f.steps).toEqual(["ACLs", "group g", "open _schemas", "open a", "open slow"]);
+});
+
+test("a lost object keeps only its topic closed, until it is repaired or accepted", async () => {
+  const f = await fixtureWith("debug", "audit", "orders");
+  f.backup.users.push({ user: "shop", credentials: [] });
+  f.lose("debug", 0);
+  const repair = f.lose("audit", 1);
+  await expect(f.restore()).rejects.toThrow(/2 gaps.*--accept-gaps( debug| audit){2}$/);
+  expect(f.steps.splice(0)).toEqual(["user shop", "open orders"]);
+  await expect(f.restore({ acceptGaps: ["typo"] })).rejects.toThrow('"typo" is not one');
+  await expect(f.restore({ acceptGaps: ["debug"] })).rejects.toThrow("audit-0: offsets 1 to 1");
+  expect(f.notes).toContainEqual(expect.stringMatching(/^Accepted gap: debug-0: offsets 0 to 0/));
+  repair();
+  await f.restore();
+  expect(f.steps).toEqual(["open debug", "open audit"]);
+  expect(f.values.get("debug")).toEqual(["1", "2"]);
+  expect(f.values.get("audit")).toEqual(["0", "1", "2"]);
+});
+
+test("an object that the store refuses is no gap, and stops no other topic", async () => {
+  const f = await fixtureWith("a", "b");
+  f.store.onCall = ({ name }) => (name.includes("/a/") ? "misconfigured" : undefined);
+  await expect(f.restore({ acceptGaps: true })).rejects.toMatchObject({ kind: "misconfigured" });
+  expect(f.steps).toEqual(["open b"]);
+});
+
+test("a topic stays closed without its offsets", async () => {
+  const f = await fixtureWith("a", "b");
+  const offsets = [{ topicId: "a", partition: 0, offset: 1, metadata: "" }];
+  f.backup.groups.push({ groupId: "g", offsets, shares: [] });
+  f.target.restoreGroup = () => Promise.reject(Object.assign(new Error("down"), { code: "X" }));
+  await expect(f.restore()).rejects.toThrow("down");
+  expect(f.steps).toEqual(["open b"]);
+});
+
+test("a topic stays closed without the schemas", async () => {
+  const f = await fixtureWith("a", "_schemas");
+  f.lose("_schemas", 2);
+  await expect(f.restore()).rejects.toThrow(/--accept-gaps _schemas$/);
+  expect(f.steps).toEqual([]);
+  await f.restore({ acceptGaps: ["_schemas"] });
+  expect(f.steps).toEqual(["open _schemas", "open a"]);
+});
+
+test("a lost cancellation revives no job, and a claimed job is scheduled again", async () => {
+  const f = await fixtureWith("a");
+  const job = { dueMs: 1, partition: 0, key: null, value: null, headers: [] };
+  const topicId = "AAAAAAAAAAAAAAAAAAAAAg";
+  await f.addTopic(topicId, []);
+  await f.addTopic("__scheduled_records", [
+    encodeRecord({ kind: "job", topicId, id: "claimed", value: job }),
+    encodeRecord({ kind: "claim", topicId, id: "", value: { dueMs: 1, offset: 0 } }),
+    encodeRecord({ kind: "job", topicId, id: "cancelled", value: job }),
+    encodeRecord({ kind: "job", topicId, id: "cancelled", value: null }),
+  ]);
+  const repair = f.lose("__scheduled_records", 3);
+  await expect(f.restore({ topic: topicId })).rejects.toThrow("1 gap (__scheduled_records-0");
+  repair();
+  await f.restore({ topic: topicId });
+  expect(f.steps).toEqual(["job claimed", `open ${topicId}`]);
+});
+
+test("an incomplete backup restores the topics that its gaps do not name", async () => {
+  const f = await fixtureWith("a", "b");
+  const gap = { kind: "records", problem: "a-0 is offline" } as const;
+  f.backup.gaps = [{ ...gap, topics: ["a"], groups: [], transactions: [] }];
+  await expect(f.restore({ topic: "a" })).rejects.toThrow("a-0 is offline");
+  await expect(f.restore()).rejects.toThrow("a-0 is offline");
+  await f.restore({ topic: "b", as: "copy" });
+  await f.restore({ acceptGaps: true });
+  expect(f.steps).toEqual(["open b", "open copy", "open a"]);
+});
+
+test("a backup stays pinned through a long restore and an interruption", async () => {
+  const f = await fixtureWith("a");
+  const isPinned = async () =>
+    (await listPins(f, "old")).some((pin) => pin.expiresAtMs > f.time.wallMs());
+  await f.restore({ topic: "a", as: "copy" });
+  expect(await listPins(f, "old")).toEqual([]);
+  f.target.append = async () => {
+    await sleep(f.time, 2 * pinLifetimeMs);
+    throw new Error("interrupted");
+  };
+  await expect(f.restore({ topic: "a" }, 3_600_000)).rejects.toThrow("interrupted");
+  expect(await isPinned()).toBe(true);
+  await f.time.advance(pinLifetimeMs);
+  expect(await isPinned()).toBe(false);
+});
+
+test("a read-only store can be restored from", async () => {
+  const f = await fixtureWith("a");
+  f.store.onCall = ({ name }) => (name.includes("/pins/") ? "misconfigured" : undefined);
+  await f.restore();
+  expect(f.notes).toEqual([expect.stringContaining("cannot be pinned")]);
+});
+
+test("topic ids are replaced only in a topic that an app has marked as its own", async () => {
+  const f = await fixtureWith("a");
+  const entries = (id: string) => [
+    JSON.stringify({ format, kind: "header", app: "shop" }),
+    JSON.stringify({ format, topicIds: { a: id }, sourceStarts: [] }),
+  ];
+  for (const name of ["shop-metadata", "copy-metadata"]) await f.addTopic(name, entries("a"));
+  await f.addTopic("copy-streams-status", []);
+  await f.restore();
+  expect(f.values.get("shop-metadata")).toEqual(entries("new-a"));
+  expect(f.values.get("copy-metadata")).toEqual(entries("a"));
+});
+
+test.each([
+  { partitions: 1, objects: 300 },
+  { partitions: 40, objects: 40 },
+])("small objects are fetched ahead: %o", async ({ partitions, objects }) => {
+  const f = new RestoreFixture();
+  await f.addTopic(
+    "a",
+    Array.from({ length: objects }, (_, index) => `${index}`),
+    partitions,
+  );
+  f.store.onCall = async () => void (await sleep(f.time, 25));
+  const startMs = f.time.monotonicMs();
+  await f.restore();
+  const oneByOneMs = Math.ceil(partitions / 8) * objects * 2 * 25;
+  expect(f.time.monotonicMs() - startMs).toBeLessThan(oneByOneMs / 10);
+  expect(f.values.get("a")).toHaveLength(partitions * objects);
+});
