@@ -18,7 +18,7 @@ export interface TopicConfig {
   readonly localRetention?: { readonly retentionMs: Millis; readonly retentionBytes: number };
   readonly segmentBytes: number;
   readonly segmentMs: Millis;
-  readonly isRestoring: boolean;
+  readonly isImporting: boolean;
   readonly maxMessageBytes: number;
   readonly decompressedRecordBytesMax: number;
   /** The codec for stored batches. The leader recompresses batches that use another codec. */
@@ -62,7 +62,7 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     }),
     segmentBytes: value("segment.bytes"),
     segmentMs: value("segment.ms"),
-    isRestoring: isRestoring(image, topic),
+    isImporting: isImporting(image, topic),
     maxMessageBytes: value("max.message.bytes"),
     decompressedRecordBytesMax: value("max.decompressed.message.bytes"),
     compression,
@@ -75,7 +75,7 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     uncleanLeaderElection: value("unclean.leader.election.enable"),
     durability: hasFlushLimit ? "fsync" : value("sordini.durability"),
   };
-  if (!config.isRestoring) return config;
+  if (!config.isImporting) return config;
   // The record that keeps a segment from expiring may not have arrived yet.
   const unlimited = { ...config, retentionMs: -1, retentionBytes: -1 };
   if (config.localRetention === undefined || value("remote.log.copy.disable")) return unlimited;
@@ -84,7 +84,7 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
 }
 
 /** Returns whether a restore is filling the topic, which clients cannot use until it has ended. */
-export function isRestoring(image: Image, name: string): boolean {
+export function isImporting(image: Image, name: string): boolean {
   const isMarked = configsOf(image, { type: "topic", name }).get(restorePendingKey) === "true";
   return isMarked && !isInternalTopic(name);
 }

@@ -43,7 +43,7 @@ const defaults: TopicConfig = {
   retentionBytes: -1,
   segmentBytes: 1_073_741_824,
   segmentMs: 604_800_000,
-  isRestoring: false,
+  isImporting: false,
   maxMessageBytes: 1_048_588,
   decompressedRecordBytesMax: 2_147_483_639,
   compression: "producer",

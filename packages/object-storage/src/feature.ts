@@ -6,7 +6,7 @@ import {
   operationSet,
   sampleItems,
 } from "@sordini/broker/feature";
-import { isRestoring, remotePointerOf } from "@sordini/metadata";
+import { isImporting, remotePointerOf } from "@sordini/metadata";
 import type { ObjectStoreStatus } from "@sordini/model";
 import * as v from "valibot";
 import * as backupOperations from "./backup-operations.ts";
@@ -100,7 +100,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
     healthSchemas: { objectStore: v.exactOptional(v.nullable(statusSchema)) },
     clusterHealthFacts: async (scope) => ({
       restoring: await sampleItems(scope, core.view.topics(), ({ name }) => {
-        return isRestoring(core.view.image, name) && { topic: name, text: name };
+        return isImporting(core.view.image, name) && { topic: name, text: name };
       }),
     }),
     start() {

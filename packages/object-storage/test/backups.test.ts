@@ -256,7 +256,7 @@ test("restored overdue jobs are delivered in the order of their due times", asyn
   const { cluster, api, time, configure, finish } = await start();
   const ref = await cluster.topic("b", { configs: pending });
   for (const [sequence, atMs] of [3, 1, 2].entries()) {
-    const request = { ...scheduling({ topic: "b", sequence, atMs }), isRestore: true };
+    const request = { ...scheduling({ topic: "b", sequence, atMs }), isImport: true };
     succeeded(await finish(api.alterSchedule(request, call)));
     await time.advance(1000);
   }
@@ -268,8 +268,8 @@ test("restored overdue jobs are delivered in the order of their due times", asyn
 test("only a restore schedules jobs for a pending topic, and only until it opens", async () => {
   const { cluster, api, configure, finish } = await start();
   await cluster.topic("b", { configs: { ...pending, "cleanup.policy": "compact" } });
-  const send = (sequence: number, isRestore: boolean) => {
-    const request = { ...scheduling({ topic: "b", sequence, atMs: 1 }), isRestore };
+  const send = (sequence: number, isImport: boolean) => {
+    const request = { ...scheduling({ topic: "b", sequence, atMs: 1 }), isImport };
     return finish(api.alterSchedule(request, call));
   };
   expect(await send(0, false)).toMatchObject({ error: "REPLICA_NOT_AVAILABLE" });

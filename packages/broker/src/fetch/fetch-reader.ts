@@ -8,7 +8,7 @@ import type { AbortedBatches } from "../replicas/aborted-batches.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { LeaderReplica } from "../replicas/leader-replica.ts";
-import { checkRestored } from "../replicas/restoring.ts";
+import { checkImported } from "../replicas/importing.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { withAbortedTransactions } from "./aborted-reads.ts";
 import { readSkippingEmptyBatches } from "./empty-batches.ts";
@@ -54,8 +54,8 @@ export class FetchReader {
   /** Returns the local leader replica, or a follower if the consumer is in this broker's rack. */
   find(requested: FetchPartition, { rack }: ConsumerLocation): ReadableReplica | PartitionFailure {
     const { partitions, view } = this.#options;
-    const restoring = checkRestored(partitions.get(requested));
-    if (restoring !== null) return restoring;
+    const importing = checkImported(partitions.get(requested));
+    if (importing !== null) return importing;
     const isInSameRack = rack !== "" && rack === this.#options.rack;
     const follower = isInSameRack ? followerReplicaOf(partitions.get(requested)) : null;
     if (follower === null) return findLeaderReplica(this.#options, requested);

@@ -3,7 +3,7 @@ import type { Call } from "../admission/caller.ts";
 import type { ListedOffset, ListOffsetsPartition, PartitionFailure } from "../api.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
-import { checkRestored } from "../replicas/restoring.ts";
+import { checkImported } from "../replicas/importing.ts";
 import { boundsOf, readableEnd } from "./fetch-reader.ts";
 import type { TimeLookupQueue } from "../admission/time-lookup-queue.ts";
 
@@ -70,8 +70,8 @@ export class OffsetLister {
   ): Promise<ListedOffset | PartitionFailure> {
     const leader = findLeaderReplica(this.#lookup, requested);
     if (isFailure<LeaderReplica>(leader)) return leader;
-    const restoring = checkRestored(leader);
-    if (restoring !== null) return restoring;
+    const importing = checkImported(leader);
+    if (importing !== null) return importing;
     const highWatermark = leader.visibleHighWatermark;
     if (highWatermark === undefined && (requested.timestampMs === latest || isByTime(requested))) {
       return highWatermarkNotKnown(leader);

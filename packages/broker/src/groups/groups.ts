@@ -36,7 +36,7 @@ import {
   shareStateOf,
   stateOf,
 } from "@sordini/coordinators";
-import { compareText, isRestoring, type TopicDelta, type TopicPartition } from "@sordini/metadata";
+import { compareText, isImporting, type TopicDelta, type TopicPartition } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
@@ -263,7 +263,7 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
     // A consumer that found no offset now would later start where `auto.offset.reset` says.
     const pending = fetched.find(
       ({ topic, committed }) =>
-        committed === null && (isRestoring(before, topic) || isRestoring(cluster, topic)),
+        committed === null && (isImporting(before, topic) || isImporting(cluster, topic)),
     );
     if (pending !== undefined && partitions !== null) {
       const message = `The offsets of topic ${quoted(pending.topic)} are being restored; retry`;

@@ -10,9 +10,9 @@ import { operation } from "./operation.ts";
 
 /** Schedules, replaces and cancels records. It is authorized and charged like a produce request. */
 export const alterSchedule = operation<AlterScheduleRequest, readonly ChangeResult[], QueueCore>({
-  authorize: ({ topic, isRestore = false }, permissions) =>
+  authorize: ({ topic, isImport = false }, permissions) =>
     permissions.check("write", topicResource(topic)) ??
-    (isRestore ? permissions.check("alter", clusterResource) : null),
+    (isImport ? permissions.check("alter", clusterResource) : null),
   quota: {
     key: "producer_byte_rate",
     apply({ changes }, account) {

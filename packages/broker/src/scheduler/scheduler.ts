@@ -7,7 +7,7 @@ import {
   schedulerMachine,
 } from "@sordini/coordinators/scheduler";
 import {
-  isRestoring,
+  isImporting,
   scheduledRecordsTopic,
   topicByName,
   type TopicImage,
@@ -15,7 +15,7 @@ import {
 import type { Call } from "../admission/caller.ts";
 import { CoordinatorRuntime } from "../coordinator/runtime.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import { awaitsRestore, notBeingRestored } from "../replicas/restoring.ts";
+import { awaitsImport, notImporting } from "../replicas/importing.ts";
 import { RecordRules } from "./record-rules.ts";
 import { SchedulerShard } from "./scheduler-shard.ts";
 import { schedulerTopicSpec } from "./topic.ts";
@@ -95,17 +95,17 @@ export class Scheduler {
     const { topicId } = topic;
     const refused = await this.#checkCoordinator(topicId, call);
     if (refused !== null) return refused;
-    const { writerId, sequence, isRestore = false } = request;
+    const { writerId, sequence, isImport = false } = request;
     // A second restore must not bring back a job that has since been delivered or cancelled, and a
     // restore must not overwrite a client's change.
-    if (isRestore !== isRestoring(view.image, topic.name)) {
-      return isRestore ? notBeingRestored(topic.name) : awaitsRestore(topic.name);
+    if (isImport !== isImporting(view.image, topic.name)) {
+      return isImport ? notImporting(topic.name) : awaitsImport(topic.name);
     }
     const time = clock.schedulingTime();
     if (time === null && request.changes.some(({ isCancel }) => !isCancel)) return clockUnconfirmed;
     const rules = new RecordRules(view, topic);
     const nowMs = time?.latestMs ?? 0;
-    const changes = request.changes.map((each) => toChange(each, rules, { nowMs, isRestore }));
+    const changes = request.changes.map((each) => toChange(each, rules, { nowMs, isImport }));
     const pending = this.#runtime.newCall(call.timeoutMs, call.caller.principal);
     void this.#runtime.submit({ kind: "alter", topicId, writerId, sequence, changes }, pending);
     const reply = await pending.reply;

@@ -16,7 +16,7 @@ import {
   type SchedulerCommand,
   type SchedulerReply,
 } from "@sordini/coordinators/scheduler";
-import { isRestoring, isTopicDeleted, type TopicImage } from "@sordini/metadata";
+import { isImporting, isTopicDeleted, type TopicImage } from "@sordini/metadata";
 import type { Shard } from "../coordinator/shard.ts";
 import { slowRetryMs } from "../limits.ts";
 import { JobSender } from "./job-sender.ts";
@@ -101,7 +101,7 @@ export class TopicDelivery {
     // A restore adds overdue jobs in any order. Claiming some before it has finished would deliver
     // them ahead of jobs that were due earlier.
     const { view } = this.#options;
-    if (isRestoring(view.image, view.topicName(this.#topicId) ?? "")) return Infinity;
+    if (isImporting(view.image, view.topicName(this.#topicId) ?? "")) return Infinity;
     const { byDue, claim } = this.#schedule;
     const [next] = byDue.after(claim);
     const untilRetryMs = this.waiting.readyAtMs - this.#options.clock.monotonicMs();

@@ -39,7 +39,7 @@ export interface AlterScheduleRequest {
   readonly topic: string;
   readonly writerId: string;
   readonly sequence: number;
-  readonly isRestore?: boolean;
+  readonly isImport?: boolean;
   readonly changes: readonly RequestedChange[];
 }
 

@@ -31,13 +31,13 @@ export function checkRequest({ topic, writerId, changes }: AlterScheduleRequest)
 export function toChange(
   change: RequestedChange,
   rules: RecordRules,
-  { nowMs, isRestore }: { readonly nowMs: Millis; readonly isRestore: boolean },
+  { nowMs, isImport }: { readonly nowMs: Millis; readonly isImport: boolean },
 ): ScheduleChange {
   const { id, isCancel, atMs, delayMs, headers } = change;
   const invalidId = checkId(id, { name: "scheduled record", lengthMax: 255 });
   if (invalidId !== null) return { kind: "invalid", reason: invalidId };
   if (isCancel) return { kind: "cancel", id };
-  const dueMs = atMs === -1 ? nowMs + delayMs : Math.max(atMs, isRestore ? 0 : nowMs);
+  const dueMs = atMs === -1 ? nowMs + delayMs : Math.max(atMs, isImport ? 0 : nowMs);
   if (atMs < -1 || delayMs < 0 || dueMs > dueMsMax) {
     const message = `The time (${atMs}) and the delay (${delayMs}) must be 0 to ${dueMsMax} ms`;
     return { kind: "invalid", reason: failure("INVALID_TIMESTAMP", message) };
@@ -46,7 +46,7 @@ export function toChange(
     const message = `A scheduled record may have ${headersMax} headers, not ${headers.length}`;
     return { kind: "invalid", reason: failure("INVALID_RECORD", message) };
   }
-  const reason = isRestore ? null : rules.check(change);
+  const reason = isImport ? null : rules.check(change);
   if (reason !== null) return { kind: "invalid", reason };
   return { kind: "schedule", id, dueMs, content: change };
 }

@@ -77,7 +77,7 @@ export class RegistryStore {
   }
 
   onLeader(leader: LeaderReplica): void {
-    if (leader.ref.partition === 0 && !leader.config.isRestoring) this.#runtime.onLeader(leader);
+    if (leader.ref.partition === 0 && !leader.config.isImporting) this.#runtime.onLeader(leader);
   }
 
   onMetadata(): void {
@@ -144,7 +144,7 @@ export class RegistryStore {
   async #shard(): Promise<Shard | Failure> {
     const topicId = this.#topicId ?? "";
     const leader = leaderReplicaOf(this.#options.partitions.get({ topicId, partition: 0 }));
-    if (leader?.config.isRestoring) return unavailable("It is being restored");
+    if (leader?.config.isImporting) return unavailable("It is being restored");
     if (leader !== null) this.onLeader(leader);
     const shard = await this.#runtime.shardOf(registryKey);
     if (!isFailure<Shard>(shard)) return shard;

@@ -29,7 +29,7 @@ import {
 import { type Budgets, createStateBudget } from "../quotas/budgets.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import { checkRestored } from "../replicas/restoring.ts";
+import { checkImported } from "../replicas/importing.ts";
 import type {
   AcknowledgedPartition,
   AcquiredRecords,
@@ -242,8 +242,8 @@ export class SharePath {
     if (existing !== undefined) return existing;
     const leader = findLeaderReplica(this.#host, { ...ref, leaderEpoch: -1 });
     if (isFailure<LeaderReplica>(leader)) return leader;
-    const restoring = checkRestored(leader);
-    if (restoring !== null) return restoring;
+    const importing = checkImported(leader);
+    if (importing !== null) return importing;
     if (!this.#host.memory.isWithinShare(principal)) return noMemory;
     const onClosed = () => this.#partitions.delete(key);
     const share = new SharePartition(this.#host, { groupId, leader, principal, onClosed });

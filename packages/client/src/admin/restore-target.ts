@@ -26,7 +26,7 @@ export function restoreTargetOf(client: { admin(): Admin; leadersContext(): Lead
     async schedule(topic: string, changes: readonly RestoredJob[]): Promise<void> {
       sequence += 1;
       const route = new SchedulerRoute(context, topic);
-      const request = { topic, writerId, sequence, changes, isRestore: true };
+      const request = { topic, writerId, sequence, changes, isImport: true };
       const { results } = await route.alter(request);
       for (const result of results) throwIfError(result);
     },

@@ -216,7 +216,7 @@ export interface CommitOffsets extends Identity {
   /** If set, the offsets take effect only when this transaction commits (KIP-447). */
   readonly transaction?: TransactionRef | undefined;
   /** True for a restore's commit, which is not checked against the group's members. */
-  readonly isRestore?: boolean;
+  readonly isImport?: boolean;
   /** If true, the offsets of topics to which no member subscribes are ignored. */
   readonly onlyIfSubscribed?: boolean;
 }

@@ -9,7 +9,7 @@ function restoreOffset({ coordinator }: World, topic: string, onlyIfSubscribed =
   coordinator.cluster = replayAll(coordinator.cluster, [
     { kind: "configSet", v: 1, resource, key: restorePendingKey, value: "true" },
   ]);
-  const sender = { groupId: "g", memberId: "", instanceId: null, generation: -1, isRestore: true };
+  const sender = { groupId: "g", memberId: "", instanceId: null, generation: -1, isImport: true };
   const offsets = [{ topic, partition: 0, offset: 3, leaderEpoch: -1, metadata: "" }];
   const command = { kind: "commitOffsets", ...sender, retentionMs: -1, offsets } as const;
   return coordinator.submit({ ...command, onlyIfSubscribed }).plan;

@@ -4,7 +4,7 @@ import { sleep } from "@sordini/base";
 import { internalTimeoutMs } from "@sordini/broker/feature";
 import {
   type Image,
-  isRestoring,
+  isImporting,
   partitionsOf,
   remotePointerOf,
   type TopicImage,
@@ -60,7 +60,7 @@ export async function capture(context: BackupContext): Promise<Captured> {
     const gaps = gapsOf(cut.image, parts);
     if (gaps.length > 0 && !isLast) continue;
     for (const { name } of topicsOf(cut.image)) {
-      if (isRestoring(cut.image, name)) gaps.push(restoringGapOf(name));
+      if (isImporting(cut.image, name)) gaps.push(restoringGapOf(name));
     }
     const problems = gaps.map(({ problem }) => problem);
     return { problems, gaps, ...contentOf(context, cut.image, parts) };

@@ -8,7 +8,7 @@ import {
   transactionStateTopic,
 } from "@sordini/broker/feature";
 import {
-  isRestoring,
+  isImporting,
   partitionsOf,
   type PartitionState,
   topicByName,
@@ -67,7 +67,7 @@ async function readCoordinators(reader: Reader) {
 async function uploadAll(reader: Reader): Promise<CutParts["uploads"]> {
   const { image } = reader.cut;
   const partitions = topicsOf(image)
-    .filter(({ name }) => isUploadedTopic(name) && !isRestoring(image, name))
+    .filter(({ name }) => isUploadedTopic(name) && !isImporting(image, name))
     .flatMap(partitionsOf);
   const byLeader = Map.groupBy(partitions, ({ leader }) => leader);
   const uploads = Array.from(byLeader, ([nodeId, own]) => uploadFrom(reader, nodeId, own));

@@ -68,7 +68,7 @@ export class DiskPacer {
 
   /** Waiting helps only if uploaded records leave the disk. See `topicConfig`. */
   #isPaced({ isCurrent, partition: { config } }: RemoteLog): boolean {
-    const isOffloaded = config.isRestoring && config.localRetention?.retentionBytes === 0;
+    const isOffloaded = config.isImporting && config.localRetention?.retentionBytes === 0;
     return isCurrent && isOffloaded && !this.#remote.isRefused;
   }
 }

@@ -4,10 +4,10 @@ import {
   type ClusterView,
   type GroupsApi,
   type LoadedShareState,
-  notBeingRestored,
+  notImporting,
   type ShareStateStore,
 } from "@sordini/broker/feature";
-import { isRestoring } from "@sordini/metadata";
+import { isImporting } from "@sordini/metadata";
 import type { GroupBackup, ShareBackup } from "@sordini/model";
 
 interface Ports {
@@ -29,13 +29,13 @@ export async function restorePositions(
     if (topic === undefined) {
       return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic with id ${quoted(topicId)} not found`);
     }
-    if (!isRestoring(view.image, topic)) return notBeingRestored(topic);
+    if (!isImporting(view.image, topic)) return notImporting(topic);
   }
   if (offsets.length > 0) {
     const named = offsets.map((each) => {
       return { ...each, topic: view.topicName(each.topicId) ?? "", leaderEpoch: -1 };
     });
-    const sender = { memberId: "", instanceId: null, generation: -1, isRestore: true };
+    const sender = { memberId: "", instanceId: null, generation: -1, isImport: true };
     const command = { ...sender, groupId, retentionMs: -1, offsets: named, onlyIfSubscribed };
     const reply = await groups.submit({ kind: "commitOffsets", ...command }, call).reply;
     const failed = isFailure(reply) ? reply : reply.offsets.find((each) => each.failure)?.failure;

@@ -11,7 +11,7 @@ import {
   callerIdOf,
   findLeaderReplica,
   type LeaderReplica,
-  notBeingRestored,
+  notImporting,
   type PartitionWithEpoch,
   type Pause,
   type RecordDeleter,
@@ -89,7 +89,7 @@ function findRestoringLeader(
   const leader = findLeaderReplica(ports, partition);
   if (isFailure<LeaderReplica>(leader)) return leader;
   const { name, config } = leader;
-  if (!config.isRestoring) return notBeingRestored(name);
+  if (!config.isImporting) return notImporting(name);
   return leader.checkAppendable(-1) ?? leader;
 }
 

@@ -37,7 +37,7 @@ export const alterSchedule = api({
      * True if a restore sends the request, which then needs Alter on the cluster. It must be true
      * while the topic is being restored, and false at any other time.
      */
-    isRestore: bool({ default: false }),
+    isImport: bool({ default: false }),
     /** A request has 1 to 1,000 changes. */
     changes: array({
       /** 1 to 255 characters. A record replaces the scheduled record with the same id. */

@@ -12,7 +12,7 @@ const constants: Partial<Record<keyof TopicConfig, string>> = {
   deleteRetentionMs: "`KeyedLoad` sets it for its own topic, from `Shape.tombstoneMs`",
   segmentBytes: "the minimum is 1 MiB, and `Shape.segmentBytes` limits segments far below that",
   decompressedRecordBytesMax: "it is a stateless check of one batch, with a test of its own",
-  isRestoring: "the restore of `StoreLoad` sets it for its own topic",
+  isImporting: "the restore of `StoreLoad` sets it for its own topic",
   uncleanLeaderElection: "it gives up the guarantees that the checkers verify",
 };
 

@@ -1,5 +1,5 @@
 import { type Failure, failure, groupTextLengthMax, type Millis, quoted } from "@sordini/base";
-import { isRestoring, topicByName } from "@sordini/metadata";
+import { isImporting, topicByName } from "@sordini/metadata";
 import { checkGeneration, checkMember, renewSession } from "../classic/membership.ts";
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
 import { checkConsumerCommit } from "../consumer/check-epoch.ts";
@@ -31,7 +31,7 @@ export function planCommitOffsets(
     return { topic, partition, failure: failed };
   });
   const isWritten = offsets.some((each) => each.failure === null);
-  if (isWritten && command.isRestore === true) {
+  if (isWritten && command.isImport === true) {
     const topics = offsets.map(({ topic }) => topic);
     removeSubscribers(draft, topics);
   }
@@ -68,7 +68,7 @@ function checkSize({ groupId, offsets }: CommitOffsets): Failure | null {
 function checkCommitter(draft: Draft, command: CommitOffsets): Failure | null {
   const { groupId, group, consumerGroup, membership } = draft;
   const { generation } = command;
-  if (command.isRestore === true || (generation < 0 && !draft.hasMembers)) return null;
+  if (command.isImport === true || (generation < 0 && !draft.hasMembers)) return null;
   if (consumerGroup !== undefined) return checkConsumerCommit(draft, command);
   if (group === undefined && !draft.hasMembers) return noSuchGroup(groupId);
   if (isNonMember(command)) {
@@ -101,7 +101,7 @@ function isNonMember({ memberId, instanceId, generation }: CommitOffsets): boole
 
 /**
  * Refuses a client's commit that would move an offset of a topic that is being restored, and a
- * restore's commit for any other topic (docs/adr/0112).
+ * restore's commit for any other topic (docs/design/restore.md).
  */
 function checkRestore(
   draft: Draft,
@@ -109,8 +109,8 @@ function checkRestore(
   command: CommitOffsets,
 ): Failure | null {
   const { cluster } = draft.context;
-  const isPending = isRestoring(cluster, topic);
-  if (isPending === (command.isRestore === true)) return null;
+  const isPending = isImporting(cluster, topic);
+  if (isPending === (command.isImport === true)) return null;
   if (!isPending)
     return failure("POLICY_VIOLATION", `Topic ${quoted(topic)} is not being restored`);
   // A consumer that waits for the topic keeps committing the restored offset.

@@ -1,5 +1,5 @@
 import { type Failure, failure, quoted } from "@sordini/base";
-import { isRestoring, topicByName } from "@sordini/metadata";
+import { isImporting, topicByName } from "@sordini/metadata";
 import type { Draft } from "../draft.ts";
 import { beingRestored, notEmpty } from "../errors.ts";
 import type { AlterShareOffsets, DeleteShareOffsets, ShareOffsetsReply } from "./commands.ts";
@@ -37,7 +37,7 @@ function resetPartition(
     const message = `Partition ${partition} of topic ${quoted(topic)} not found`;
     return failure("UNKNOWN_TOPIC_OR_PARTITION", message);
   }
-  if (isRestoring(draft.context.cluster, topic)) return beingRestored(topic);
+  if (isImporting(draft.context.cluster, topic)) return beingRestored(topic);
   if (offset < -1)
     return failure("OFFSET_OUT_OF_RANGE", `Cannot start at the negative offset ${offset}`);
   const key = { groupId: draft.groupId, topicId: known.topicId, partition };
@@ -65,7 +65,7 @@ export function planDeleteShareOffsets(
       const message = `The group has no offsets for topic ${quoted(topic)}`;
       return failure("UNKNOWN_TOPIC_OR_PARTITION", message);
     }
-    if (isRestoring(context.cluster, topic)) return beingRestored(topic);
+    if (isImporting(context.cluster, topic)) return beingRestored(topic);
     topicIds.add(topicId);
     return null;
   });
