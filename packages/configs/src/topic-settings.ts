@@ -182,7 +182,7 @@ export const effectiveConfigs = {
     type: boolean(),
     doc:
       "Keeps a tiered topic's new records on disk, while its remote records stay readable until " +
-      "they expire. Uploads continue, because backups need them.",
+      "they expire. Only backups still upload its records.",
   }),
   "remote.log.delete.on.disable": define("remote.log.delete.on.disable", "false", {
     type: boolean(),

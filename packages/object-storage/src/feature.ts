@@ -21,7 +21,7 @@ import { statusSchema } from "./ownership/status-schema.ts";
 import { ifTiered } from "./pointers.ts";
 import { type RemoteStatus, RemoteStorage } from "./remote-storage.ts";
 import { DiskPacer } from "./restore/disk-pacer.ts";
-import { TieredLog } from "./tiering/tiered-log.ts";
+import { resumeLeaders, TieredLog, type TieredLogHost } from "./tiering/tiered-log.ts";
 import { TieringDisabler } from "./tiering/tiering-disabler.ts";
 import { Tiering } from "./tiering/tiering.ts";
 
@@ -83,7 +83,13 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
   const disabler = remote ? undefined : new TieringDisabler({ ...core, timers: options.timers });
   const pacer = remote && new DiskPacer(remote);
   const own = { ...core, remote, backups, restore: { ...options, ...core, pacer } };
-  const host = { view: core.view, log: options.log, remote, tiering };
+  const host: TieredLogHost = {
+    view: core.view,
+    log: options.log,
+    remote,
+    tiering,
+    waiting: new Set(),
+  };
   return {
     storeParts: { remote, tiering, backups },
     statistics() {
@@ -116,6 +122,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
     onMetadata(change) {
       remote?.onMetadata(change);
       tiering?.onMetadata(change);
+      resumeLeaders(host);
       if (change.delta.configs.length > 0) disabler?.schedule();
     },
     stop() {

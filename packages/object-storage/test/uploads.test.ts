@@ -350,14 +350,6 @@ describe("an unclean election (I95)", () => {
     }
   });
 
-  test("does not wait for a tiered object that the store has lost", async () => {
-    const started = await startTiered({ replicas: [1, 2], configs });
-    const lost = started.files().find((file) => file.endsWith(".data"));
-    expect(started.store.objects.delete(`${started.prefix}${lost}`)).toBe(true);
-    await electStaleReplica(started);
-    expect(started.pointer()?.end).toBe(6);
-  });
-
   test("restarts the log at the end of a tiered copy", async () => {
     const started = await startTiered({ replicas: [1, 2], configs });
     await electStaleReplica(started);

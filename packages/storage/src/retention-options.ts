@@ -9,6 +9,11 @@ export interface RetentionOptions {
    * committed records, although it also has uncommitted ones.
    */
   readonly isEndStalled?: boolean;
+  /**
+   * Makes a segment at least as old as its last append. Otherwise one record that is dated next
+   * year retains all later ones too. Use it only for records that remain readable elsewhere.
+   */
+  readonly ignoresFutureTimestamps?: boolean;
   /** Replaces the limits of the log's configuration. */
   readonly limits?: { readonly retentionMs: Millis; readonly retentionBytes: number };
 }

@@ -31,6 +31,17 @@ export interface TieredLogHost {
   readonly log: LogSink;
   readonly remote: RemoteStorage | undefined;
   readonly tiering: Tiering | undefined;
+  /** The elected leaders that wait because this broker has no store. */
+  readonly waiting: Set<Partition>;
+}
+
+/** Lets the waiting leaders continue once an operator has given up their records or the store. */
+export function resumeLeaders({ waiting }: TieredLogHost): void {
+  for (const partition of waiting) {
+    if (partition.cold.compareLocalLog() === "unconfigured") continue;
+    waiting.delete(partition);
+    partition.decideAgain();
+  }
 }
 
 /**
@@ -148,6 +159,7 @@ export class TieredLog extends PointerCache implements ColdLog {
   prepareToLead(): void {
     const { remote, log } = this.#host;
     if (remote !== undefined) return remote.rebuilder.start(this.#partition);
+    this.#host.waiting.add(this.#partition);
     const reason = "sordini.object.store.url is not set on this broker";
     const fields = { partition: this.#partition.name, reason };
     log.error("A leader is waiting for the object store", fields);
@@ -171,8 +183,12 @@ export class TieredLog extends PointerCache implements ColdLog {
    */
   get #needsStoreToLead(): boolean {
     const { view } = this.#host;
-    const { ref, topicName } = this.#partition;
-    if (this.span === null && !view.topicSetting(topicName, "remote.storage.enable")) return false;
+    const { ref, topicName, isInternal, log } = this.#partition;
+    const isEnabled = this.span !== null || view.topicSetting(topicName, "remote.storage.enable");
+    // A quorum recovery may have forgotten that tiering was enabled.
+    const canBeTiered =
+      view.image.remote.storeId !== null && !isInternal && log?.config.compaction === null;
+    if (!isEnabled && !canBeTiered) return false;
     if (view.topicSetting(topicName, "remote.log.delete.on.disable")) return false;
     return mayBeOutdated(view.image, ref, this.pointer) || this.#hasDiverged;
   }

@@ -126,7 +126,12 @@ export class TieredStateRebuilder {
   async #downloadProducers(partition: Partition): Promise<void> {
     const { view, clock, timers, log } = this.#context;
     const pointer = tieredPointerOf(partition) as RemotePointer;
-    const options = { clock, log, expirationMs: view.setting("producer.id.expiration.ms") };
+    const options = {
+      clock,
+      log,
+      expirationMs: view.setting("producer.id.expiration.ms"),
+      acceptsLosses: view.topicSetting(partition.topicName, "remote.log.delete.on.disable"),
+    };
     const state = await downloadProducers(
       { ...this.#targetOf(partition), timers },
       pointer,

@@ -236,7 +236,12 @@ export class Tiering {
     if (pointer === null || limits === undefined || log.config.compaction !== null) return;
     if (obstacle !== null) return;
     const end = Math.min(pointer.end, leader.highWatermark);
-    const options = { limits, nowMs: clock.retentionTimeMs, isEndStalled: isEndStalled(leader) };
+    const options = {
+      limits,
+      nowMs: clock.retentionTimeMs,
+      ignoresFutureTimestamps: true,
+      isEndStalled: isEndStalled(leader),
+    };
     await partition.raiseLogStart(log.sealExpired(end, options));
   }
 

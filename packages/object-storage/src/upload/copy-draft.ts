@@ -98,16 +98,22 @@ export class CopyDraft {
 
   /**
    * Uploads the next stable records as one object, with the manifest if that completes the draft.
-   * Returns the size of the records.
+   * They lie below `end`. Returns the size of the records.
    */
-  async extend(sizeMax: number): Promise<number> {
+  async extend({
+    end,
+    sizeMax,
+  }: {
+    readonly end: Offset;
+    readonly sizeMax: number;
+  }): Promise<number> {
     const remote = this.#remote;
     const { target } = remote;
     const { limits, clock } = this.#context;
     const sequence = this.#sequence;
     const from = this.end;
     const { epochs: localEpochs } = this.#log;
-    const request = { from, end: remote.leader.lastStable ?? 0, sizeMax };
+    const request = { from, end, sizeMax };
     const { builder, to, mayLackTombstone } = await readObject(remote, this.#context, request);
     this.hasMissedTombstone = mayLackTombstone && !this.isFresh;
     if (!remote.isCurrent || this.hasMissedTombstone) return 0;

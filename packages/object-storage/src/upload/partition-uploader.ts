@@ -74,7 +74,7 @@ export class PartitionUploader {
     const { pointer, leader } = this.remote;
     const copied = pointer === undefined || this.#needsFreshCopy ? 0 : uploadStartOf(pointer);
     const from = Math.max(this.#draft?.end ?? copied, leader.localStart);
-    const to = leader.lastStable ?? 0;
+    const to = this.#uploadEnd;
     if (from >= to) return 0;
     return Math.max(1, Math.round(this.#log.sizeBytesFrom(from) - this.#log.sizeBytesFrom(to)));
   }
@@ -95,7 +95,9 @@ export class PartitionUploader {
     const isTrimmed = leader.logStart > (this.#written?.logStart ?? 0);
     if (pendingBytes === 0 && !isUrgent && !isTrimmed) {
       this.behindSinceMs = null;
-      return this.cuts.isEmpty && renewal === "current" ? "idle" : "waiting";
+      return this.cuts.isEmpty && renewal === "current" && !this.#isCopyDisabled
+        ? "idle"
+        : "waiting";
     }
     this.behindSinceMs ??= clock.monotonicMs();
     if (!this.remote.isCurrent) return "waiting";
@@ -141,7 +143,7 @@ export class PartitionUploader {
     const draft = this.#draft;
     const { pointer, leader } = remote;
     await draft.trim(pointer?.isTiered === true ? pointer.logStart : leader.localStart);
-    const sizeBytes = await draft.extend(bytesMax);
+    const sizeBytes = await draft.extend({ end: this.#uploadEnd, sizeMax: bytesMax });
     if (draft.hasMissedTombstone) this.#requireFreshCopy("it may have missed a tombstone");
     this.#uncommitted = draft.stored;
     return sizeBytes;
@@ -169,6 +171,21 @@ export class PartitionUploader {
     const { atMs, lastStable } = this.#stepStart;
     const isBacklog = this.pendingBytes >= this.#context.limits.objectBytes;
     if (pointer.end >= lastStable || !isBacklog) this.behindSinceMs = atMs;
+  }
+
+  /** Where uploads stop. With `remote.log.copy.disable`, only a backup adds records to the copy. */
+  get #uploadEnd(): Offset {
+    const { leader, pointer, partition } = this.remote;
+    const isPaused = this.#isCopyDisabled && this.cuts.isEmpty;
+    // No manifest may end below these offsets (see `CopyDraft`).
+    const requiredEnd = Math.max(pointer?.end ?? 0, partition.cleanedByAll);
+    return Math.min(leader.lastStable ?? 0, isPaused ? requiredEnd : Infinity);
+  }
+
+  get #isCopyDisabled(): boolean {
+    const { config, topicName } = this.remote.partition;
+    if (config.localRetention === undefined) return false;
+    return this.#context.view.topicSetting(topicName, "remote.log.copy.disable");
   }
 
   /** Whether the manifest's `isTiered` is out of date. A quorum recovery relies on that flag. */

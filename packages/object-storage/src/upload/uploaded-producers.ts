@@ -5,6 +5,7 @@ import {
   getFooter,
   getManifest,
   getPage,
+  ObjectStoreError,
   type PartitionSource,
   type RetryPorts,
   walkExtents,
@@ -18,11 +19,13 @@ interface DownloadOptions {
   readonly clock: Clock;
   readonly log: LogSink;
   readonly expirationMs: Millis;
+  /** True if the operator accepts that retries of the batches in lost objects are stored again. */
+  readonly acceptsLosses?: boolean;
 }
 
 const concurrentFooters = 16;
-/** A download can be corrupted in transit, so a footer counts as lost only after this many. */
-const footerReadsMax = 10;
+/** A download can be corrupted in transit, so an object counts as lost only after this many. */
+const readsMax = 10;
 
 /**
  * Rebuilds the producer state at the end of a partition's copy from the footers of its objects,
@@ -36,21 +39,25 @@ const footerReadsMax = 10;
 export async function downloadProducers(
   source: PartitionSource & RetryPorts,
   pointer: RemotePointer,
-  { clock, log, expirationMs }: DownloadOptions,
+  options: DownloadOptions,
 ): Promise<ProducerSnapshot> {
-  const { extents } = await getManifest(source, pointer.manifest);
+  const { clock, expirationMs } = options;
+  const read = <T>(get: () => Promise<T>) => unlessLost(() => withRetries(source, get), options);
+  const manifest = await unlessLost(() => getManifest(source, pointer.manifest), options);
+  const extents = manifest?.extents ?? [];
   // Either this broker's clock or the last uploader's may be ahead.
   const nowMs = Math.min(clock.wallMs(), extents.at(-1)?.uploadedAtMs ?? 0);
   // Once an object is recent, all later ones are too, whatever their uploader's clock showed.
   let hasRecent = false;
   const isRecent = (extent: Extent) => hasRecent || extent.uploadedAtMs >= nowMs - expirationMs;
   const readPage = async (page: Extent) =>
-    isRecent(page) ? withRetries(source, () => getPage(source, page)) : [];
+    isRecent(page) ? ((await read(() => getPage(source, page))) ?? []) : [];
   const table = new ProducerTable();
   const waiting: Extent[] = [];
   const replayWaiting = async (): Promise<void> => {
-    const downloads = waiting.splice(0).map((each) => producerBatchesOf(source, each, log));
-    for (const batch of (await Promise.all(downloads)).flat()) {
+    const downloads = waiting.splice(0).map((each) => read(() => getFooter(source, each)));
+    const footers = await Promise.all(downloads);
+    for (const batch of footers.flatMap((footer) => footer?.producerBatches ?? [])) {
       table.replay({ ...batch, ...unknownContent }, clock.monotonicMs());
     }
   };
@@ -64,24 +71,27 @@ export async function downloadProducers(
   return { ...table.snapshot(), end: uploadStartOf(pointer) };
 }
 
-/**
- * Returns the batches that an object's footer lists, or none if the store has lost that footer. No
- * consumer can read such an object, and the operator needs a leader to delete its offsets.
- */
-async function producerBatchesOf(
-  source: PartitionSource & RetryPorts,
-  extent: Extent,
-  log: LogSink,
-) {
+/** Reads an object. If it is lost, this rejects unless the operator has accepted that. */
+async function unlessLost<T>(
+  get: () => Promise<T>,
+  { log, acceptsLosses = false }: DownloadOptions,
+): Promise<T | null> {
   for (let attempt = 1; ; attempt++) {
     try {
-      return (await withRetries(source, () => getFooter(source, extent))).producerBatches;
+      return await get();
     } catch (error) {
       const { kind, message: reason } = asStoreError(error);
       if (kind !== "missing" && kind !== "corrupt") throw error;
-      if (attempt < footerReadsMax) continue;
+      if (attempt < readsMax) continue;
+      if (!acceptsLosses) {
+        throw new ObjectStoreError(
+          kind,
+          `${reason}. Put the object back, or set remote.log.delete.on.disable=true on the topic ` +
+            "to accept that retries of its records may be stored twice",
+        );
+      }
       log.warn("Failed to read from the object store", { reason });
-      return [];
+      return null;
     }
   }
 }

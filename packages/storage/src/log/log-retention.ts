@@ -42,6 +42,7 @@ export class LogRetention {
       logEnd,
       end: Math.min(highWatermark, writtenEnd),
       isEndStalled,
+      ignoresFutureTimestamps: options.ignoresFutureTimestamps,
       lostBytes,
       nowMs,
     });

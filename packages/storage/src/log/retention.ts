@@ -28,6 +28,7 @@ export function retentionStart(
     readonly end: Offset;
     /** See `RetentionOptions.isEndStalled`. */
     readonly isEndStalled?: boolean | undefined;
+    readonly ignoresFutureTimestamps?: boolean | undefined;
     /** The appends that a full disk has refused. They must not displace stored records. */
     readonly lostBytes?: number;
     readonly nowMs: Millis;
@@ -42,7 +43,9 @@ export function retentionStart(
     const segmentEnd = next?.baseOffset ?? limits.logEnd;
     if (segment.sizeBytes === 0) break;
     const { maxTimestamp } = segment;
-    const newestMs = maxTimestamp >= 0 ? maxTimestamp : (next?.createdMs ?? segment.appendedMs);
+    const appendedMs = next?.createdMs ?? segment.appendedMs;
+    const isIgnored = limits.ignoresFutureTimestamps === true && maxTimestamp > appendedMs;
+    const newestMs = maxTimestamp < 0 || isIgnored ? appendedMs : maxTimestamp;
     const isTooOld = retentionMs >= 0 && limits.nowMs - newestMs > retentionMs;
     if (segmentEnd > limits.end) {
       return isTooOld && limits.isEndStalled === true ? Math.max(start, limits.end) : start;
