@@ -111,6 +111,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Dispatch in the SDK": "design/sdk-dispatch",
     "Paused work": "design/pauses",
     "The quarantine": "design/quarantine",
+    "Who owns an object store": "design/store-ownership",
     "Quorum recovery": "design/quorum-recovery",
     "Features of the broker": "design/broker-features",
   },

@@ -21,8 +21,13 @@ describeConsole("the views of the object store", { objectStore: true }, (fixture
       .locator(".stat-value")
       .getByText(/ago|now/)
       .waitFor();
+    const url = fixture.cluster.objectStoreUrl;
+    await page.getByText(url, { exact: true }).waitFor();
+    await page.getByText(`sordini restore --from ${url} --cluster`).waitFor();
     await expectAccessible(page);
     await screenshot(page, "backups");
+    await page.getByRole("row").filter({ hasText: backup!.id }).getByRole("link").click();
+    await page.getByText(`sordini restore --from ${url} --backup ${backup!.id}`).waitFor();
 
     await page.goto(new URL("/ui/topics/orders/partitions", page.url()).href);
     await page.getByText(/The store has [1-9].* of this topic/).waitFor();

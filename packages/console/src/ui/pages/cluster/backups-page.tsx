@@ -21,7 +21,7 @@ import {
   Warnings,
 } from "../../components/index.ts";
 import { hrefWith, setUrlParameters, urlParameter } from "../../routing/location.ts";
-import { cli } from "../../text/cli.ts";
+import { cli, type CliFlags } from "../../text/cli.ts";
 import {
   formatAge,
   formatBytes,
@@ -69,7 +69,7 @@ export function BackupsPage() {
           brokers.some(({ status }) => status !== null) ? (
             <>
               <Uploads brokers={brokers} />
-              <Backups />
+              <Backups url={storeUrlOf(brokers)} />
             </>
           ) : (
             <EmptyState title="This cluster has no object store">
@@ -82,9 +82,13 @@ export function BackupsPage() {
   );
 }
 
+function storeUrlOf(brokers: Brokers): string | null {
+  return brokers.find(({ status }) => status?.url)?.status?.url ?? null;
+}
+
 function Uploads({ brokers }: { brokers: Brokers }) {
   const statuses = brokers.flatMap(({ status }) => status ?? []);
-  const backups = statuses.find((each) => each.backups !== null)?.backups;
+  const backups = (statuses.find((each) => each.backups.error !== null) ?? statuses[0])?.backups;
   const sum = (key: "bytesBehind" | "partitionsBehind") =>
     statuses.reduce((total, each) => total + each[key], 0);
   const failing = brokers.filter(({ status, error }) => error === null && status?.error !== null);
@@ -101,7 +105,7 @@ function Uploads({ brokers }: { brokers: Brokers }) {
         </Notice>
       )}
       {failing.length === 0 && backups?.error && (
-        <Notice tone="warning">Creating or expiring a backup failed: {backups.error}</Notice>
+        <Notice tone="warning">Creating a backup failed: {backups.error}</Notice>
       )}
       <Warnings sentences={brokers.map(({ error }) => error && `Uploads are unknown: ${error}`)} />
       <Stats>
@@ -125,7 +129,30 @@ function Uploads({ brokers }: { brokers: Brokers }) {
   );
 }
 
-function Backups() {
+/** Names the store. It does not need the list of backups, which fails while the store is down. */
+function Store({ url, clusterId }: { url: string; clusterId: string | undefined }) {
+  return (
+    <Card title="Object store" description={url}>
+      <RestoreCommands whole={{ from: url, cluster: clusterId }} topic={{}} />
+    </Card>
+  );
+}
+
+function RestoreCommands({ whole, topic }: { whole: CliFlags; topic: CliFlags }) {
+  return (
+    <div class="stack">
+      <p>To restore everything, run this against a new cluster. Keep a copy of it elsewhere.</p>
+      <CodeBlock label="command that restores everything" text={cli("restore", [], whole)} />
+      <p>To bring one topic back into this cluster:</p>
+      <CodeBlock
+        label="command that restores a topic"
+        text={cli("restore", [], { ...topic, topic: "TOPIC" })}
+      />
+    </div>
+  );
+}
+
+function Backups({ url }: { url: string | null }) {
   const query = useQuery("backups.list", {}, { refreshMs: listRefreshMs });
   const [isCreating, setCreating] = useState(false);
   const selected = query.data?.find(({ id }) => id === urlParameter("id"));
@@ -135,48 +162,55 @@ function Backups() {
     </Button>
   );
   return (
-    <Card title="Latest backups" description="Backups share their records." actions={action} flush>
-      <QueryView query={query}>
-        {(backups) => (
-          <Table
-            label="Backups"
-            rows={backups}
-            columns={columns}
-            rowKey={({ id }) => id}
-            defaultSort="-created"
-            empty={<EmptyState title="No backup yet" />}
-          />
+    <>
+      {url !== null && <Store url={url} clusterId={query.data?.[0]?.clusterId} />}
+      <Card
+        title="Latest backups"
+        description="Backups share their records."
+        actions={action}
+        flush
+      >
+        <QueryView query={query}>
+          {(backups) => (
+            <Table
+              label="Backups"
+              rows={backups}
+              columns={columns}
+              rowKey={({ id }) => id}
+              defaultSort="-created"
+              empty={<EmptyState title="No backup yet" />}
+            />
+          )}
+        </QueryView>
+        {selected && <BackupDialog {...selected} url={url} />}
+        {isCreating && (
+          <ChangeDialog
+            title="Back up now"
+            action="Create backup"
+            endpoint="backups.create"
+            input={{}}
+            command={cli("backup create", [])}
+            success={({ problems }) =>
+              problems.length === 0
+                ? "Created a backup."
+                : "Created a backup, but it is incomplete."
+            }
+            onClose={() => setCreating(false)}
+          >
+            <p>The brokers first upload all committed records. Clients keep running.</p>
+          </ChangeDialog>
         )}
-      </QueryView>
-      {selected && <BackupDialog {...selected} />}
-      {isCreating && (
-        <ChangeDialog
-          title="Back up now"
-          action="Create backup"
-          endpoint="backups.create"
-          input={{}}
-          command={cli("backup create", [])}
-          success={({ problems }) =>
-            problems.length === 0 ? "Created a backup." : "Created a backup, but it is incomplete."
-          }
-          onClose={() => setCreating(false)}
-        >
-          <p>The brokers first upload all committed records. Clients keep running.</p>
-        </ChangeDialog>
-      )}
-    </Card>
+      </Card>
+    </>
   );
 }
 
-function BackupDialog({ id, createdAtMs, problems }: BackupSummary) {
+function BackupDialog({ id, createdAtMs, problems, url }: BackupSummary & { url: string | null }) {
   const title = `Backup of ${formatDateTime(createdAtMs)}`;
   return (
     <Dialog title={title} onClose={() => setUrlParameters({ id: null })}>
       <Warnings sentences={problems} />
-      <p>
-        Use this id with <code>sordini backup verify</code> or <code>sordini restore</code>.
-      </p>
-      <CodeBlock label="id" text={id} />
+      <RestoreCommands whole={{ from: url, backup: id }} topic={{ backup: id }} />
     </Dialog>
   );
 }
