@@ -59,7 +59,8 @@ export class CachedObjects {
     const known = this.#options.knownManifest(manifest);
     if (known !== undefined) return Promise.resolve(known);
     const run = () => getManifest(source, manifest);
-    return cache.get(source.prefix + manifest, { sizeBytes, run });
+    // The same object usually has a footer too, which is cached under its plain name.
+    return cache.get(`${source.prefix}${manifest}/manifest`, { sizeBytes, run });
   }
 
   async epochs(pointer: RemotePointer): Promise<EpochHistory> {
