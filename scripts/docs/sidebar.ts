@@ -106,6 +106,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Timeouts in the SDK": "design/sdk-timeouts",
     "The SDK's producer": "design/sdk-producer",
     "The cut of a backup": "design/backup-cut",
+    "Reconciling the object store": "design/reconciliation",
     "Full disks": "design/full-disks",
     "The NestJS transport": "design/nestjs-transport",
     "Dispatch in the SDK": "design/sdk-dispatch",

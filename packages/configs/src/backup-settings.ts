@@ -13,7 +13,8 @@ export const backupSettings = {
     type: integer("long", { min: 1 }),
     doc:
       "How long a backup is kept, including the records and topics that have since been deleted. " +
-      "The newest backup and the newest complete one never expire.",
+      "The newest backup and the newest complete one never expire. A shorter value applies to " +
+      "existing backups after a day.",
   }),
 };
 

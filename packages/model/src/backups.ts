@@ -7,6 +7,10 @@ export interface BackupSummary {
   readonly clusterId: string;
   /** The backup has everything that was committed before this time, apart from its `problems`. */
   readonly createdAtMs: number;
+  /** The value of `sordini.backup.retention.ms` when the backup was created. */
+  readonly retentionMs?: number | undefined;
+  /** True if it has only the topics that were about to be deleted. */
+  readonly isPartial?: boolean | undefined;
   /** What the backup lacks, such as an offline partition. It is complete if there are none. */
   readonly problems: readonly string[];
   readonly topicCount: number;

@@ -4,6 +4,8 @@ export interface ObjectStoreStatus {
   readonly url: string | null;
   /** Why the broker cannot use the store, upload to it or delete from it, or null. */
   readonly error: string | null;
+  /** The lost records that cannot be uploaded again. One broker reports them for the cluster. */
+  readonly losses?: { readonly partitionCount: number; readonly example: string };
   readonly partitionsBehind: number;
   /** The estimated size of the committed records that the store lacks. */
   readonly bytesBehind: number;

@@ -312,6 +312,7 @@ describe("the object store", () => {
     [{}, /^$/],
     [null, /^object-store-failing .* broker 3: sordini.object.store.url is not set/],
     [{ error: "no bucket" }, /^object-store-failing .* broker 3: no bucket/],
+    [{ losses: { partitionCount: 2, example: "Lost a" } }, /^objects-lost .*Lost a.* 2 partitions/],
     [{ behindMs: 1_000_000 }, /^uploads-behind .* broker 3/],
     [withBackups({ problemCount: 2 }), /^backup-incomplete .* 2 problems/],
     [withBackups({ completeAgeMs: 3_000_000, error: "slow" }), /^backup-overdue .* old.*slow/],

@@ -27,11 +27,12 @@ export const defaultRemoteLimits = {
   ownershipCheckMs: 60_000,
   /** How long each step of a backup waits for leaders, uploads and open transactions. */
   backupWaitMs: 30_000,
+  /** How long a broker waits for its first pass over the store. */
   collectIntervalMs: 1_800_000,
-  /** The time between the two passes that must find an object unreachable. */
+  /** The time between two passes, both of which must find an object unused. */
   collectGraceMs: 1_800_000,
-  /** The number of names that the collector examines together. */
-  collectWindow: 100_000,
+  /** How long after a change of the retention a backup keeps the one under which it was created. */
+  retentionChangeDelayMs: 86_400_000,
 };
 
 export type RemoteLimits = Readonly<typeof defaultRemoteLimits>;

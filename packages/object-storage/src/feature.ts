@@ -13,6 +13,7 @@ import * as backupOperations from "./backup-operations.ts";
 import { Backups } from "./backup/backups.ts";
 import { LocalCuts } from "./backup/local-cuts.ts";
 import { backupCalls } from "./backup/peer-calls.ts";
+import { repairCall } from "./collect/repair-calls.ts";
 import { defaultRemoteLimits, type RemoteLimits } from "./context.ts";
 import type { ObjectStore } from "./format/index.ts";
 import * as storeOperations from "./object-store-operations.ts";
@@ -101,7 +102,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
       spanOf: (ref) => ifTiered(remotePointerOf(core.view.image, ref)),
     },
     operations: operationSet(objectStorageOperations, own),
-    peerCalls: backupCalls(cuts),
+    peerCalls: [...backupCalls(cuts), repairCall(remote)],
     healthFacts: () => ({ objectStore: objectStoreStatusOf(own) }),
     healthSchemas: { objectStore: v.exactOptional(v.nullable(statusSchema)) },
     clusterHealthFacts: async (scope) => ({
@@ -139,5 +140,5 @@ function createRemoteStorage(options: Options, core: Components): RemoteStorage 
   const limits = { ...defaultRemoteLimits, ...settings.limits };
   const context = { view, client, sync, clock, store, crc32c, timers, rng, log, limits, sender };
   const url = options.config.staticConfigs.get("sordini.object.store.url") ?? "";
-  return new RemoteStorage({ ...context, url }, partitions);
+  return new RemoteStorage({ ...context, url, callPeer: core.callPeer }, partitions);
 }

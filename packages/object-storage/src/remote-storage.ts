@@ -9,7 +9,10 @@ import {
   transactionStateTopic,
 } from "@sordini/broker/feature";
 import type { PartitionRef } from "@sordini/metadata";
-import { Collector } from "./collect/collector.ts";
+import { type CollectContext, lineageOf } from "./collect/context.ts";
+import type { Loss } from "./collect/inventory.ts";
+import { Reconciler } from "./collect/reconciler.ts";
+import type { RepairResponse } from "./collect/repair-calls.ts";
 import { type RemoteContext, repeat } from "./context.ts";
 import { PartitionUploader } from "./upload/partition-uploader.ts";
 import { PointerCommitter } from "./upload/pointer-committer.ts";
@@ -31,6 +34,8 @@ export interface RemoteStatus {
   /** Why uploads are failing now, or null. */
   readonly error: string | null;
   readonly collectorError: string | null;
+  /** Describes the lost records of the whole cluster, if this broker reconciles the store. */
+  readonly lostRecords: readonly string[];
   readonly uploadedBytes: number;
   readonly uploadedObjects: number;
   readonly failedUploads: number;
@@ -55,19 +60,20 @@ export class RemoteStorage {
   readonly #partitions: PartitionTable;
   readonly #committer: PointerCommitter;
   readonly #queue: UploadQueue;
-  readonly #collector: Collector;
+  readonly #reconciler: Reconciler;
   readonly #leaderships = new Map<Partition, Leadership>();
-  #jobs: readonly { cancel(): void }[] = [];
+  #checks: { cancel(): void } | null = null;
+  #lineage = "";
   #storeId: Uuid | null = null;
 
-  constructor(context: RemoteContext, partitions: PartitionTable) {
+  constructor(context: Omit<CollectContext, "ownership">, partitions: PartitionTable) {
     this.context = context;
     this.#partitions = partitions;
     this.ownership = new StoreOwnership(context);
     this.#committer = new PointerCommitter(context);
     this.rebuilder = new TieredStateRebuilder(context, this.ownership, this.#committer);
     this.#queue = new UploadQueue(context, this.ownership);
-    this.#collector = new Collector(context, this.ownership);
+    this.#reconciler = new Reconciler({ ...context, ownership: this.ownership });
   }
 
   /** Whether this broker sees the cluster's store. It must not write or delete otherwise. */
@@ -135,6 +141,19 @@ export class RemoteStorage {
     return null;
   }
 
+  /**
+   * Makes the leader check its copy, and upload again what is lost and still on its disk. Cuts wait
+   * for that. `failed` has the objects whose content is known to be corrupt.
+   */
+  repair(ref: PartitionRef, failed: readonly Loss[] = []): RepairResponse {
+    const uploader = this.#uploaderOf(ref);
+    if (uploader === undefined) return this.context.view.notLeaderError(ref);
+    uploader.suspectLosses(failed);
+    this.#queue.watch(uploader);
+    const { leader } = uploader.remote;
+    return { from: leader.hasColdRecords ? leader.localStart : 0 };
+  }
+
   /** Returns the offset from which a leader must keep tombstones for the store (I96). */
   tombstonesNeededFrom(partition: Partition): Offset {
     const draftEnd = this.#uploaderOf(partition.ref)?.draftEnd ?? Infinity;
@@ -151,24 +170,27 @@ export class RemoteStorage {
       lag.behindMs = Math.max(lag.behindMs, nowMs - (behindSinceMs ?? nowMs));
       lag.error ??= error;
     }
-    const { deletedObjects } = this.#collector;
-    const collectorError = this.#collector.error;
+    const { deletedObjects, losses: lostRecords, error: collectorError } = this.#reconciler;
     const { isVerified } = this;
-    return { isVerified, ...lag, ...this.#queue.counts, deletedObjects, collectorError };
+    return {
+      isVerified,
+      ...lag,
+      ...this.#queue.counts,
+      deletedObjects,
+      lostRecords,
+      collectorError,
+    };
   }
 
   start(): void {
-    const { timers, limits } = this.context;
-    this.#jobs = [
-      repeat(timers, 0, () => this.ownership.check()),
-      repeat(timers, limits.collectIntervalMs, () => this.#collector.runPass()),
-    ];
+    this.#checks = repeat(this.context.timers, 0, () => this.ownership.check());
+    this.#reconciler.start();
   }
 
   stop(): void {
-    for (const job of this.#jobs) job.cancel();
+    this.#checks?.cancel();
     this.rebuilder.stop();
-    this.#collector.stop();
+    this.#reconciler.stop();
     this.#committer.stop();
   }
 
@@ -193,6 +215,13 @@ export class RemoteStorage {
 
   onMetadata({ delta, image }: MetadataChange): void {
     this.#committer.onMetadata();
+    const lineage = lineageOf(image);
+    const isSetBack = this.#storeId !== null && lineage !== this.#lineage;
+    this.#lineage = lineage;
+    if (isSetBack && this.context.view.isCaughtUp) {
+      this.#reconciler.restart();
+      for (const { ref } of this.#leaderships.keys()) this.repair(ref);
+    }
     if (image.remote.storeId !== this.#storeId) {
       this.#storeId = image.remote.storeId;
       for (const { uploader } of [...this.#leaderships.values()])

@@ -129,6 +129,7 @@ test("backups expire, but not by a suspect clock, and never the newest complete 
   await time.advance(2000);
   expect((await ids()).length).toBeGreaterThan(4);
   suspect.mockRestore();
+  await configure({ "sordini.backup.interval.ms": "0" });
   await time.advance(1000);
   expect(await ids()).toEqual([expect.any(String), complete.id]);
 });

@@ -57,7 +57,7 @@ test("fetches, offsets and backlogs cover both tiers", async () => {
   expect(await topic.offsets(-3, 0, 4000)).toEqual([26, 25, -1]);
 });
 
-test("a store that hangs does not delay local retention", async () => {
+test("total retention that waits for the store does not delay local retention", async () => {
   const { topic, time } = await start([1]);
   const read = vi.spyOn(RemoteReader.prototype, "run").mockReturnValue(new Promise(() => {}));
   onTestFinished(() => read.mockRestore());
@@ -210,14 +210,15 @@ test.each([0, 1, 2, 4, 8])("a deletion %i ms after enabling is never undone", as
   expect(await topic.readAll()).toEqual(records.slice(22));
 });
 
-test("without the store, only total retention goes beyond the remote end", async () => {
+test("without uploads, only total retention goes beyond the remote end", async () => {
   const { topic, store, time } = await start([1, 2]);
-  store.onCall = () => "unavailable";
+  store.onCall = ({ operation }) => (operation === "put" ? "unavailable" : undefined);
   await topic.failOver();
   await topic.fill(4);
   topic.configure({ "local.retention.ms": "0" });
   await time.advance(300);
   expect(await topic.offsets(-2, -4)).toEqual([0, 24]);
+  store.onCall = () => "unavailable";
   topic.configure({ "retention.bytes": "100" });
   await time.advance(300);
   expect(await topic.offsets(-2, -4)).toEqual([26, 26]);

@@ -28,7 +28,7 @@ const smallLimits: Partial<RemoteLimits> = {
   ownershipCheckMs: 1000,
   collectIntervalMs: 500,
   collectGraceMs: 500,
-  collectWindow: 1000,
+  retentionChangeDelayMs: 0,
 };
 
 /** Starts brokers that share an object store, with one topic. */

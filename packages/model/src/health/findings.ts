@@ -14,6 +14,7 @@ export const severities = {
   "partitions-under-min-isr": "critical",
   "replicas-offline": "critical",
   "replicas-corrupt": "critical",
+  "objects-lost": "critical",
   "hanging-transactions": "critical",
   "brokers-down": "warning",
   "brokers-unresponsive": "warning",

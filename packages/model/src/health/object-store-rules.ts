@@ -25,6 +25,7 @@ export function checkUploads(reports: readonly Report[]): Finding[] {
   const time = inLongTime(Math.max(0, ...behind.map(({ behindMs }) => behindMs)));
   const size = inBytes(behind.reduce((sum, { bytesBehind }) => sum + bytesBehind, 0));
   return [
+    ...reports.flatMap(checkLosses),
     ...finding("object-store-failing", sampleOf(failingIds), {
       message: `The object store fails on ${nodes("broker", failingIds)}: ${reason}`,
       advice: "Fix the store; the brokers keep retrying. Watch the disks if topics are tiered.",
@@ -34,6 +35,15 @@ export function checkUploads(reports: readonly Report[]): Finding[] {
       advice: "Check the store and the bandwidth to it. A first upload can also take this long.",
     }),
   ];
+}
+
+function checkLosses({ nodeId, objectStore }: Report): Finding[] {
+  if (objectStore?.losses === undefined) return [];
+  const { partitionCount, example } = objectStore.losses;
+  return finding("objects-lost", sampleOf([nodeId]), {
+    message: `${example}. No leader can repair ${counted(partitionCount, "partition")}`,
+    advice: "Put the objects back, or delete the records up to the last lost offset.",
+  });
 }
 
 /** Finds out whether a recent and complete backup exists, unless periodic backups are disabled. */

@@ -8,6 +8,8 @@ import {
   putDocument,
   summaryOf,
 } from "../format/index.ts";
+import { findKnownLosses } from "../collect/backup-losses.ts";
+import { lineageOf } from "../collect/context.ts";
 import { asStoreError, repeat } from "../context.ts";
 import { isFirstBroker, updateStoreState } from "../ownership/store-state.ts";
 import { capture } from "./capture.ts";
@@ -104,7 +106,10 @@ export class Backups {
     const createdAtMs = Math.max(nowMs, (backupAtMs ?? 0) + 1);
     const captured = await capture(context);
     const id = newBackupId(createdAtMs, rng);
-    const backup = { ...captured, id, clusterId, createdAtMs };
+    const problems = [...captured.problems, ...(await findKnownLosses(context, captured.topics))];
+    const retentionMs = view.setting("sordini.backup.retention.ms");
+    const lineage = lineageOf(view.image);
+    const backup = { ...captured, id, clusterId, createdAtMs, retentionMs, lineage, problems };
     const names = backupNamesOf(backup);
     if (!remote.isVerified || !isSameStore(view.image.remote.state)) {
       throw new BackupError("The object store or its owner has changed during the backup");

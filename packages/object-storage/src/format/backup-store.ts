@@ -1,11 +1,12 @@
 // A backup has two objects. Its document pins manifests from the moment at which it exists, and its
-// marker says that the document was stored before the collector could have deleted any of them.
+// marker says that the document was stored before the reconciler could have deleted any of them.
 
 import { type Millis, type Rng, type Uuid } from "@sordini/base";
 import type { BackupSummary } from "@sordini/model";
 import { type Backup, backupSchema, backupSummarySchema } from "./backup.ts";
 import { getDocument, type ReadPorts } from "./documents.ts";
-import { backupsPrefixOf, type RemotePartition } from "./names.ts";
+import { getLossReport, withLosses } from "./loss-report.ts";
+import { backupsPrefixOf } from "./names.ts";
 import { listAll, ObjectStoreError } from "./object-store.ts";
 
 export interface BackupRef extends Pick<Backup, "clusterId" | "id"> {
@@ -17,10 +18,12 @@ export interface BackupRef extends Pick<Backup, "clusterId" | "id"> {
 export interface BackupEntry extends BackupRef {
   readonly createdAtMs: Millis;
   readonly isMarked: boolean;
+  readonly hasDocument: boolean;
 }
 
 const namePattern = /^(\d{13,16}-[\da-f]{8})\.(backup|done)$/;
 const unreadableProblem = "Its marker and its document are corrupt, so it cannot be restored";
+const noDocumentProblem = "Its document is missing, so it cannot be restored";
 const summaryProblemsMax = 10;
 const concurrentReadsMax = 16;
 
@@ -38,17 +41,32 @@ export function backupNamesOf({ clusterId, id }: BackupRef) {
 
 /** Lists a cluster's backups, oldest first, including unfinished ones. It downloads nothing. */
 export async function listBackupEntries(ports: ReadPorts, clusterId: Uuid): Promise<BackupEntry[]> {
+  const entries: BackupEntry[] = [];
+  for await (const entry of iterateBackupEntries(ports, clusterId)) entries.push(entry);
+  return entries;
+}
+
+/** Like `listBackupEntries`, but lists only as far as the caller reads. */
+export async function* iterateBackupEntries(
+  ports: ReadPorts,
+  clusterId: Uuid,
+): AsyncGenerator<BackupEntry> {
   const prefix = backupsPrefixOf(clusterId);
-  const entries = new Map<string, BackupEntry>();
-  for await (const { name, sizeBytes } of listAll(ports.store, prefix)) {
+  let entry: BackupEntry | undefined;
+  for await (const { name, sizeBytes: documentBytes } of listAll(ports.store, prefix)) {
     const [, id, kind] = namePattern.exec(name.slice(prefix.length)) ?? [];
     if (id === undefined) continue;
-    const createdAtMs = Number.parseInt(id, 10);
+    const isMarked = kind === "done";
     // The marker's name sorts after that of the document.
-    const documentBytes = entries.get(id)?.documentBytes ?? sizeBytes;
-    entries.set(id, { clusterId, id, createdAtMs, documentBytes, isMarked: kind === "done" });
+    if (entry?.id === id) {
+      entry = { ...entry, isMarked };
+      continue;
+    }
+    if (entry !== undefined) yield entry;
+    const createdAtMs = Number.parseInt(id, 10);
+    entry = { clusterId, id, createdAtMs, documentBytes, isMarked, hasDocument: !isMarked };
   }
-  return [...entries.values()];
+  if (entry !== undefined) yield entry;
 }
 
 /** Lists a cluster's finished backups, newest first. Rejects with an ObjectStoreError. */
@@ -65,7 +83,8 @@ export async function listBackups(
     const reads = unread.splice(0, concurrentReadsMax).map((each) => getBackupSummary(ports, each));
     summaries.push(...(await Promise.all(reads)));
   }
-  return summaries.filter((each) => each !== null);
+  const report = await getLossReport(ports, clusterId);
+  return summaries.filter((each) => each !== null).map((each) => withLosses(each, report));
 }
 
 /**
@@ -77,6 +96,7 @@ export function getBackupSummary(
   ref: BackupEntry,
 ): Promise<BackupSummary | null> {
   return getDocument<BackupSummary>(ports, backupNamesOf(ref).marker, backupSummarySchema)
+    .then((summary) => (ref.hasDocument ? summary : { ...summary, problems: [noDocumentProblem] }))
     .catch(async (error: unknown) => {
       if (!isCorruption(error)) throw error;
       return summaryOf(await getBackup(ports, ref));
@@ -102,38 +122,21 @@ export function getBackup(ports: ReadPorts, ref: BackupRef): Promise<Backup> {
 
 /** Returns the content of a backup's marker. */
 export function summaryOf(backup: Backup): BackupSummary {
-  const { id, clusterId, createdAtMs, topics, groups } = backup;
+  const { id, clusterId, createdAtMs, retentionMs, isPartial, topics, groups } = backup;
   const problems = backup.problems.slice(0, summaryProblemsMax);
   const omitted = backup.problems.length - problems.length;
   if (omitted > 0) problems.push(`"sordini backup verify" lists ${omitted} more problems`);
   const bytes = topics.flatMap((each) => each.partitions).reduce((sum, p) => sum + p.bytes, 0);
   const counts = { topicCount: topics.length, groupCount: groups.length, bytes };
-  return { id, clusterId, createdAtMs, problems, ...counts };
-}
-
-/**
- * Yields the manifests that a cluster's backups pin, finished or not. A manifest may repeat. If
- * this rejects with an ObjectStoreError, the pins are unknown and nothing may be collected.
- */
-export async function* pinnedManifests(
-  ports: ReadPorts,
-  clusterId: Uuid,
-): AsyncGenerator<RemotePartition & { readonly manifest: string }> {
-  for (const entry of await listBackupEntries(ports, clusterId)) {
-    const backup = await getBackup(ports, entry).catch(nullIfMissing);
-    for (const { topicId, partitions } of backup?.topics ?? []) {
-      for (const [partition, { manifest }] of partitions.entries()) {
-        if (manifest !== null) yield { clusterId, topicId, partition, manifest };
-      }
-    }
-  }
+  return { id, clusterId, createdAtMs, retentionMs, isPartial, problems, ...counts };
 }
 
 function isCorruption(error: unknown): boolean {
   return error instanceof ObjectStoreError && error.kind === "corrupt";
 }
 
-function nullIfMissing(error: unknown): null {
+/** Returns null for the error of a missing object, and throws any other. */
+export function nullIfMissing(error: unknown): null {
   if (error instanceof ObjectStoreError && error.kind === "missing") return null;
   throw error;
 }

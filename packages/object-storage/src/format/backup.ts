@@ -96,12 +96,18 @@ const headerEntries = {
   clusterId: text,
   /** The backup has everything that was committed before this time, apart from its `problems`. */
   createdAtMs: quantity,
+  /** The value of `sordini.backup.retention.ms` when the backup was created. */
+  retentionMs: v.optional(v.number()),
+  /** True if it has only the topics that were about to be deleted. */
+  isPartial: v.optional(v.boolean()),
   /** What the backup lacks, as sentences. It is complete if there are none. */
   problems: v.array(text),
 };
 
 export const backupSchema = v.object({
   ...headerEntries,
+  /** Differs between two backups if the cluster or its store was set back between them. */
+  lineage: v.optional(text),
   /** Everything that no gap names is exactly as it was at the cut. */
   gaps: v.optional(v.array(gapSchema)),
   topics: v.array(topicSchema),

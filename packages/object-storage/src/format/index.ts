@@ -3,6 +3,7 @@ export * from "./backup-store.ts";
 export * from "./cluster-ids.ts";
 export * from "./data-object.ts";
 export * from "./documents.ts";
+export * from "./loss-report.ts";
 export * from "./manifest.ts";
 export * from "./names.ts";
 export * from "./object-store.ts";

@@ -103,7 +103,10 @@ export function putManifest(
 }
 
 /** Returns the extents that a page lists. */
-export async function getPage(source: PartitionSource, page: Extent): Promise<readonly Extent[]> {
+export async function getPage(
+  source: PartitionSource,
+  page: Pick<Extent, "file">,
+): Promise<readonly Extent[]> {
   return (await getDocument(source, source.prefix + page.file, pageSchema)).extents;
 }
 

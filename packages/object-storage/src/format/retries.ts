@@ -20,3 +20,22 @@ export async function withRetries<T>(ports: RetryPorts, read: () => Promise<T>):
 }
 
 const attemptsMax = { missing: 1, misconfigured: 1, corrupt: 3, unavailable: 8 };
+
+/**
+ * Returns null if an object is missing or corrupt. A download can be corrupted in transit, so the
+ * object counts as corrupt only after several. Rejects with any other error.
+ */
+export async function nullIfLost<T>(read: () => Promise<T>): Promise<T | null> {
+  for (let attempt = 0; attempt < corruptReadsMax; attempt++) {
+    try {
+      return await read();
+    } catch (error) {
+      const kind = error instanceof ObjectStoreError ? error.kind : null;
+      if (kind === "missing") return null;
+      if (kind !== "corrupt") throw error;
+    }
+  }
+  return null;
+}
+
+const corruptReadsMax = 5;

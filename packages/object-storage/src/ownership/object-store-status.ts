@@ -21,13 +21,16 @@ export function objectStoreStatusOf(parts: ObjectStoreParts): ObjectStoreStatus 
     const backups = backupProgressOf(parts, "sordini.object.store.url is not set");
     return { url: state.url, error, partitionsBehind: 0, bytesBehind: 0, behindMs: 0, backups };
   }
-  const { error, collectorError, partitionsBehind, bytesBehind, behindMs } = parts.remote.status();
+  const status = parts.remote.status();
+  const { error, collectorError, lostRecords, partitionsBehind, bytesBehind, behindMs } = status;
+  const [example] = lostRecords;
   return {
     url: state?.url ?? null,
     error: error ?? (collectorError && `Unused objects cannot be deleted: ${collectorError}`),
     partitionsBehind,
     bytesBehind: Math.round(bytesBehind),
     behindMs: Math.round(behindMs),
+    ...(example !== undefined && { losses: { partitionCount: lostRecords.length, example } }),
     backups: backupProgressOf(parts, parts.backups?.error ?? null),
   };
 }

@@ -18,4 +18,5 @@ export const statusSchema: v.GenericSchema<unknown, ObjectStoreStatus> = v.loose
   bytesBehind: v.number(),
   behindMs: v.number(),
   backups,
+  losses: v.exactOptional(v.looseObject({ partitionCount: quantity, example: v.string() })),
 });

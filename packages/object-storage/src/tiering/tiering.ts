@@ -13,6 +13,7 @@ import {
 import { partitionOf } from "@sordini/metadata";
 import type { EventSink, RemotePointer } from "@sordini/model";
 import type { PartitionLog, RecordInspector } from "@sordini/storage";
+import { verifyRange } from "../collect/repair.ts";
 import { expiredEnds } from "./expired-records.ts";
 import type { RemoteLog } from "../upload/remote-log.ts";
 import { RemoteReader } from "./remote-reader.ts";
@@ -227,22 +228,35 @@ export class Tiering {
     return isUsable ? { ...current, isTiered, logStart } : current;
   }
 
-  async #applyLocalRetention({ partition, leader }: RemoteLog, log: PartitionLog): Promise<void> {
-    const { clock, pauses } = this.#options;
+  /** Deletes local records only after it has downloaded and verified their other copy (I98). */
+  async #applyLocalRetention(copy: RemoteLog, log: PartitionLog): Promise<void> {
+    const { remote, pauses } = this.#options;
+    const { partition, leader, target } = copy;
     const pointer = tieredPointerOf(partition);
+    if (pointer === null) return pauses.note(partition, "localRetention", null);
+    const from = Math.max(log.logStart, leader.logStart);
+    const to = this.#expiredLocalEnd(copy, log, pointer.end);
+    const { end, loss, error } = await verifyRange(target, pointer.manifest, { from, to });
+    if (!acceptsDeletions(copy)) return;
+    if (loss !== undefined) remote.repair(partition.ref, [loss]);
+    pauses.note(partition, "localRetention", error ?? this.#checkLocalDeletion(partition));
+    // The settings may have changed during the download.
+    if (end > from) await partition.raiseLogStart(this.#expiredLocalEnd(copy, log, end));
+  }
+
+  /** Returns the offset, up to `end`, below which local retention would delete the records. */
+  #expiredLocalEnd({ partition, leader }: RemoteLog, log: PartitionLog, end: Offset): Offset {
     const limits = partition.config.localRetention;
-    const obstacle = pointer === null ? null : this.#checkLocalDeletion(partition);
-    pauses.note(partition, "localRetention", obstacle);
-    if (pointer === null || limits === undefined || log.config.compaction !== null) return;
-    if (obstacle !== null) return;
-    const end = Math.min(pointer.end, leader.highWatermark);
+    if (limits === undefined || log.config.compaction !== null) return log.logStart;
+    if (this.#checkLocalDeletion(partition) !== null) return log.logStart;
+    const nowMs = this.#options.clock.retentionTimeMs;
     const options = {
       limits,
-      nowMs: clock.retentionTimeMs,
+      nowMs,
       ignoresFutureTimestamps: true,
       isEndStalled: isEndStalled(leader),
     };
-    await partition.raiseLogStart(log.sealExpired(end, options));
+    return log.sealExpired(Math.min(end, leader.highWatermark), options);
   }
 
   /** Returns why the uploaded records of a tiered partition must stay on disk, or null. */

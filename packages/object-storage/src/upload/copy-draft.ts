@@ -155,7 +155,9 @@ export class CopyDraft {
     const { config, activeSegmentBase } = this.#log;
     const cleanable = config.compaction === null ? 0 : activeSegmentBase;
     const wanted = Math.max(cleanable, partition.cleanedByAll, pointer?.end ?? 0);
-    return Math.min(wanted, leader.lastStable ?? 0);
+    // A repair begins below the end of the copy, which must never go back (I95).
+    const continuedEnd = this.isFresh ? 0 : (pointer?.end ?? 0);
+    return Math.max(continuedEnd, Math.min(wanted, leader.lastStable ?? 0));
   }
 
   #newName(kind: FileKind): string {

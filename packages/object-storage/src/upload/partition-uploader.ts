@@ -2,6 +2,8 @@ import type { Millis, Offset } from "@sordini/base";
 import type { RemotePointer } from "@sordini/model";
 import { type Manifest, ObjectStoreError } from "../format/index.ts";
 import type { PartitionLog } from "@sordini/storage";
+import { describeLosses, type Loss } from "../collect/inventory.ts";
+import { planRepair } from "../collect/repair.ts";
 import { asStoreError, type RemoteContext } from "../context.ts";
 import { CopyDraft, type StoredManifest } from "./copy-draft.ts";
 import { hasDiverged, uploadStartOf } from "./diverged-logs.ts";
@@ -9,9 +11,6 @@ import { CopyRenewal } from "./copy-renewal.ts";
 import { PendingCuts } from "./pending-cuts.ts";
 import { rebuildManifest } from "./recovered-pointers.ts";
 import type { RemoteLog } from "./remote-log.ts";
-
-/** A download can be corrupted in transit, so a manifest counts as lost only after several. */
-const manifestReadsMax = 3;
 
 /** Keeps the copy of one partition up to date. `UploadQueue` runs its steps, one at a time. */
 export class PartitionUploader {
@@ -38,7 +37,9 @@ export class PartitionUploader {
    * Whether an operator has requested a fresh copy. A running step's commit does not clear this.
    */
   #isDiscarded = false;
-  #failedManifestReads = 0;
+  /** Unless this is null, the next step checks the copy. It has the objects known to be lost. */
+  #suspected: readonly Loss[] | null = null;
+  #repairDraft: CopyDraft | undefined;
 
   constructor(remote: RemoteLog, context: RemoteContext) {
     this.remote = remote;
@@ -51,10 +52,11 @@ export class PartitionUploader {
     this.#written = remote.pointer?.isTiered === true ? undefined : remote.pointer;
   }
 
-  /** False while the pointer names a copy that the local log does not continue. */
+  /** False while the pointer names a copy that has losses, or that the log does not continue. */
   get isConsistent(): boolean {
     const { pointer } = this.remote;
     if (this.#mustRebuild || this.#isUnusable || this.#isDiscarded) return false;
+    if (this.#suspected !== null || this.#draft === this.#repairDraft) return false;
     return pointer === undefined || !hasDiverged(this.#log, pointer);
   }
 
@@ -82,6 +84,11 @@ export class PartitionUploader {
   /** Makes the next step begin a fresh copy, unless the partition is tiered by then. */
   discardCopy(): void {
     this.#isDiscarded = true;
+  }
+
+  /** Makes the next step check the copy, unless it is being repaired or replaced already. */
+  suspectLosses(failed: readonly Loss[]): void {
+    if (this.isConsistent) this.#suspected = failed;
   }
 
   /** Returns whether a step should run now, later, or only after the partition has changed. */
@@ -122,6 +129,16 @@ export class PartitionUploader {
     if (this.#isDiscarded) this.#requireFreshCopy("an operator has requested it");
     this.#isDiscarded = false;
     this.#checkTieredCopy();
+    // A deletion that was already running may have overtaken the repair, which then starts again.
+    if (this.#draft === this.#repairDraft && this.draftEnd < remote.leader.localStart) {
+      this.#draft = null;
+      this.#suspected = [];
+    }
+    if (this.#suspected !== null) {
+      await this.#beginRepair(this.#suspected);
+      this.#suspected = null;
+      if (this.poll() !== "due") return 0;
+    }
     if (this.#draft?.isFresh === true && remote.pointer?.isTiered === true) this.#draft = null;
     if (this.#renewal.poll() === "undated") {
       await this.#renewal.readAge(await this.#loadManifest());
@@ -228,17 +245,35 @@ export class PartitionUploader {
 
   async #loadManifest(): Promise<Manifest | null> {
     try {
-      const manifest = await this.remote.manifest();
-      this.#failedManifestReads = 0;
-      return manifest;
+      return await this.remote.manifest();
     } catch (error) {
-      const { kind, message } = asStoreError(error);
-      const isLost = kind === "missing" || kind === "corrupt";
-      if (!isLost || this.remote.pointer?.isTiered === true) throw error;
-      if (++this.#failedManifestReads < manifestReadsMax) throw error;
-      this.#requireFreshCopy(message);
-      return null;
+      const { kind } = asStoreError(error);
+      if (kind === "missing" || kind === "corrupt") this.suspectLosses([]);
+      throw error;
     }
+  }
+
+  /** Checks the copy against the store, and begins the draft that repairs it, if it needs one. */
+  async #beginRepair(failed: readonly Loss[]): Promise<void> {
+    const { remote } = this;
+    const { clock, log } = this.#context;
+    const { pointer, leader, partition } = remote;
+    if (pointer === undefined) return;
+    const repair = await planRepair(remote.target, {
+      topic: partition.topicName,
+      pointer,
+      known: remote.knownManifest(pointer.manifest),
+      failed,
+      localStart: leader.localStart,
+      nowMs: clock.wallMs(),
+    });
+    if (repair.action === "none" || !remote.isCurrent) return;
+    const reason = describeLosses(leader.name, repair.losses);
+    if (repair.action === "replace") return this.#requireFreshCopy(reason);
+    log.warn("Repairing the copy of a tiered partition", { partition: leader.name, reason });
+    const options = { sequence: remote.nextSequence, base: repair.base };
+    this.#draft = new CopyDraft(remote, this.#context, options);
+    this.#repairDraft = this.#draft;
   }
 
   #requireFreshCopy(reason: string): void {

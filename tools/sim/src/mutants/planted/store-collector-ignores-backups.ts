@@ -8,8 +8,8 @@ export default {
   breaks: ["I97"],
   edits: [
     {
-      file: "packages/object-storage/src/collect/collector.ts",
-      fragment: "?.manifests.add(pin.manifest)",
+      file: "packages/object-storage/src/collect/pass.ts",
+      fragment: "index.partitions.get(prefix) ?? ",
       replacement: "",
     },
   ],

@@ -8,9 +8,9 @@ export default {
   breaks: ["L19"],
   edits: [
     {
-      file: "packages/object-storage/src/collect/collector.ts",
-      fragment: "!deleted.has(topicId)",
-      replacement: "true",
+      file: "packages/object-storage/src/collect/pass.ts",
+      fragment: "deletedTopics.has(ref.topicId)",
+      replacement: "false",
     },
   ],
 } satisfies Mutant;

@@ -54,6 +54,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "replicas-share-hosts": moves,
   "brokers-draining": moves,
   "object-store-failing": backups,
+  "objects-lost": backups,
   "uploads-behind": backups,
   "restore-unfinished": backups,
   "backup-overdue": backups,

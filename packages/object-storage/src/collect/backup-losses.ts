@@ -1,0 +1,115 @@
+// Finds the backups that need a lost object.
+
+import type { Millis } from "@sordini/base";
+import type { Image } from "@sordini/metadata";
+import type { RemoteContext } from "../context.ts";
+import {
+  type Backup,
+  type BackupEntry,
+  getBackupSummary,
+  getLossReport,
+  type LossReport,
+  partitionPrefixOf,
+  withLosses,
+} from "../format/index.ts";
+import { updateStoreState } from "../ownership/store-state.ts";
+import type { BackupIndex, IndexedPartition, Span, Version } from "./backup-index.ts";
+import { describeLosses, Inventory, originOf } from "./inventory.ts";
+
+/** Beyond this, a span is split only between a backup with losses and one without. */
+const spansMax = 32;
+const problemsMax = 10;
+
+/**
+ * Splits a partition's spans until either all backups of a span have a loss, or none. It reads only
+ * the ends of an intact span, and bisects any other. Rejects with an ObjectStoreError.
+ */
+export async function splitAtLosses(
+  partition: IndexedPartition,
+  inventory: Inventory,
+  index: BackupIndex,
+): Promise<void> {
+  const { spans } = partition;
+  const sequences = new Set(inventory.files.map(({ sequence }) => sequence));
+  const areAlike = async (first: Version, last: Version): Promise<boolean> => {
+    const lost = new Set((await inventory.check(first.copy)).losses.map(({ file }) => file));
+    const { losses } = await inventory.check(last.copy);
+    if (lost.size > 0 !== losses.length > 0) return false;
+    if (spans.length >= spansMax) return true;
+    if (lost.size > 0) return losses.some(({ file }) => lost.has(file));
+    // Every commit stores an object, so a gap shows a loss that only the backups between may have.
+    const end = originOf(last.copy).sequence;
+    let sequence = originOf(first.copy).sequence + 1;
+    while (sequence < end && sequences.has(sequence)) sequence += 1;
+    return sequence >= end;
+  };
+  for (let i = 0; i < spans.length; i++) {
+    const { first, last } = spans[i] as Span;
+    if (first.position === last.position || (await areAlike(first, last))) continue;
+    let [low, high] = [first, last];
+    while (high.position - low.position > 1) {
+      const middle = await index.versionAt(
+        partition,
+        Math.floor((low.position + high.position) / 2),
+      );
+      if (await areAlike(first, middle)) low = middle;
+      else high = middle;
+    }
+    spans.splice(i, 1, { first, last: low }, { first: high, last });
+  }
+}
+
+/**
+ * Returns the first few problems of a new backup that come from known losses. It checks only the
+ * partitions that the last pass has reported. Rejects with an ObjectStoreError.
+ */
+export async function findKnownLosses(
+  context: RemoteContext,
+  topics: Backup["topics"],
+): Promise<string[]> {
+  const { store, crc32c, view } = context;
+  const { clusterId } = view;
+  const byId = new Map(topics.map((topic) => [topic.topicId, topic]));
+  const problems: string[] = [];
+  for (const { topicId, partition } of (await getLossReport(context, clusterId)).copies) {
+    const topic = byId.get(topicId);
+    const copy = topic?.partitions[partition];
+    if (topic === undefined || copy === undefined) continue;
+    const prefix = partitionPrefixOf({ clusterId, topicId, partition });
+    const { losses } = await (await Inventory.list({ store, crc32c, prefix })).check(copy);
+    if (losses.length > 0) problems.push(describeLosses(`${topic.name}-${partition}`, losses));
+    if (problems.length === problemsMax) break;
+  }
+  return problems;
+}
+
+interface Findings {
+  /** The metadata from before `entries` were listed. */
+  readonly image: Image;
+  readonly entries: readonly BackupEntry[];
+  readonly report: LossReport;
+}
+
+/** Sets the metadata's last complete backup back if it is gone or has a loss. */
+export async function correctLastComplete(
+  context: RemoteContext,
+  { image, entries, report }: Findings,
+): Promise<void> {
+  const recordedMs = image.remote.state?.completeAtMs ?? null;
+  if (recordedMs === null) return;
+  let completeAtMs: Millis | null = null;
+  for (const entry of entries.toReversed()) {
+    const { id, createdAtMs, isMarked, hasDocument } = entry;
+    if (!isMarked || !hasDocument || withLosses({ id, problems: [] }, report).problems.length > 0)
+      continue;
+    if (createdAtMs === recordedMs) return;
+    if (createdAtMs > recordedMs) continue;
+    const summary = await getBackupSummary(context, entry);
+    if (summary === null || summary.isPartial === true || summary.problems.length > 0) continue;
+    completeAtMs = createdAtMs;
+    break;
+  }
+  await updateStoreState(context, (state) =>
+    state.completeAtMs === recordedMs ? { ...state, completeAtMs } : state,
+  );
+}

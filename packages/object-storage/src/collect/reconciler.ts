@@ -1,0 +1,97 @@
+import type { Millis } from "@sordini/base";
+import { asStoreError, repeat } from "../context.ts";
+import { BackupIndex } from "./backup-index.ts";
+import type { CollectContext } from "./context.ts";
+import { BackupExpiry } from "./expiry.ts";
+import { Pass, type PassMemory } from "./pass.ts";
+
+/**
+ * Compares the store with the metadata and the backups, and expires backups. Only the responsible
+ * broker does so, and its successor starts from scratch (docs/design/reconciliation.md).
+ */
+export class Reconciler {
+  deletedObjects = 0;
+  /** Describes the lost records that the last pass could not have uploaded again. */
+  losses: readonly string[] = [];
+  readonly #context: CollectContext;
+  readonly #errors: Record<"pass" | "expiry", string | null> = { pass: null, expiry: null };
+  #memory: PassMemory | null = null;
+  #passes: { cancel(): void } | null = null;
+  #expiries: { cancel(): void } | null = null;
+
+  constructor(context: CollectContext) {
+    this.#context = context;
+  }
+
+  /** The last error of the latest pass or expiry, or null. The affected objects were kept. */
+  get error(): string | null {
+    return this.#errors.pass ?? this.#errors.expiry;
+  }
+
+  start(): void {
+    const { timers, limits } = this.#context;
+    const expiry = new BackupExpiry(this.#context);
+    this.#schedulePasses(limits.collectIntervalMs);
+    this.#expiries = repeat(timers, limits.retryMs, async () => {
+      this.#note("expiry", await expiry.run().then(() => null, reasonOf));
+      return expiry.pauseMs;
+    });
+  }
+
+  stop(): void {
+    this.#passes?.cancel();
+    this.#expiries?.cancel();
+    this.#passes = null;
+    this.#memory = null;
+  }
+
+  /** Starts over soon, because the store has been rolled back, emptied or adopted. */
+  restart(): void {
+    if (this.#passes !== null) this.#schedulePasses(this.#context.limits.retryMs);
+  }
+
+  /** Without its memory a pass deletes nothing, so an early one cannot shorten the grace period. */
+  #schedulePasses(delayMs: Millis): void {
+    this.#memory = null;
+    this.#passes?.cancel();
+    this.#passes = repeat(this.#context.timers, delayMs, () => this.#runPass());
+  }
+
+  async #runPass(): Promise<Millis> {
+    const context = this.#context;
+    const { ownership, view, limits } = context;
+    if (!ownership.isResponsible) {
+      this.#memory = null;
+      this.#errors.pass = null;
+      this.losses = [];
+      return limits.collectIntervalMs;
+    }
+    this.#memory ??= {
+      image: null,
+      index: new BackupIndex(context, view.clusterId),
+      caches: new Map(),
+    };
+    const memory = this.#memory;
+    const isCurrent = () => this.#memory === memory && ownership.isResponsible;
+    const onDeleted = () => void (this.deletedObjects += 1);
+    try {
+      const result = await Pass.run(context, { memory, isCurrent, onDeleted });
+      if (result !== null) this.losses = result.losses;
+      this.#note("pass", result?.error ?? null);
+    } catch (error) {
+      this.#note("pass", reasonOf(error));
+    }
+    return limits.collectGraceMs;
+  }
+
+  #note(job: "pass" | "expiry", reason: string | null): void {
+    if (reason !== null && this.#errors[job] === null && this.#passes !== null) {
+      this.#context.log.warn("Cannot delete unused objects from the object store", { reason });
+    }
+    this.#errors[job] = reason;
+  }
+}
+
+function reasonOf(error: unknown): string {
+  return asStoreError(error).message;
+}

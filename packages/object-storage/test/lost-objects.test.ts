@@ -1,0 +1,174 @@
+import { remotePointerOf } from "@sordini/metadata";
+import { expect, test } from "vitest";
+import { callFrom } from "../../broker/test/client.ts";
+import { objectStorageOf } from "../src/feature.ts";
+import { backupNamesOf } from "../src/format/index.ts";
+import { startReconciled } from "./reconciled-cluster.ts";
+import { TieredTopic } from "./tiered-topic.ts";
+
+type Objects = Map<string, Uint8Array>;
+
+const faults = {
+  missing: (objects: Objects, name: string) => objects.delete(name),
+  truncated: (objects: Objects, name: string) => objects.set(name, objects.get(name)!.slice(0, 9)),
+  corrupt: (objects: Objects, name: string) => objects.set(name, objects.get(name)!.with(7, 99)),
+};
+
+test.each(["missing", "truncated"] as const)(
+  "a %s object is uploaded again, and exactly its backups become incomplete",
+  async (fault) => {
+    const { store, backUp, objectOf, settle, restart, errorsOf, completeness, status } =
+      await startReconciled();
+    await backUp("a=1");
+    const name = objectOf(await backUp("a=2"));
+    await backUp("a=3");
+    await settle();
+    const content = store.objects.get(name)!;
+    faults[fault](store.objects, name);
+    await settle();
+    expect([await errorsOf(await backUp()), status().lostRecords]).toEqual([[], []]);
+    await restart(1, store);
+    await settle();
+    expect(await completeness()).toEqual([true, false, false, true]);
+    store.objects.set(name, content);
+    await settle();
+    expect(await completeness()).toEqual([true, true, true, true]);
+  },
+);
+
+test("the loss of an object or a document that only one old backup has is found", async () => {
+  const { store, backUp, trim, objectOf, settle, completeness } = await startReconciled();
+  const backups = [];
+  for (let i = 0; i < 6; i++) {
+    backups.push(await backUp(`a=${i}`));
+    await trim();
+  }
+  store.objects.delete(backupNamesOf(backups[0]!).document);
+  store.objects.delete(objectOf(backups[3]!));
+  await settle();
+  expect(await completeness()).toEqual([false, true, true, false, true, true]);
+});
+
+test.each(["emptied", "rolled back"])("the next backup heals a store that was %s", async (how) => {
+  const { store, backUp, errorsOf } = await startReconciled({ collectGraceMs: 60_000 });
+  await backUp("a=1");
+  const snapshot = how === "emptied" ? [] : [...store.objects];
+  for (let i = 0; i < 3; i++) await backUp("a=2");
+  store.objects.clear();
+  for (const [name, bytes] of snapshot) store.objects.set(name, bytes);
+  const backup = await backUp();
+  expect([backup.problems, await errorsOf(backup)]).toEqual([[], []]);
+});
+
+/** Starts a tiered topic with one object for each record. Five records have left the disk. */
+async function startTiered(passMs = 500) {
+  const limits = { collectIntervalMs: passMs, collectGraceMs: passMs };
+  const topic = await TieredTopic.create([1, 2], limits);
+  const { cluster, store, ref } = topic;
+  const records: string[] = [];
+  const add = async (count: number) => {
+    for (let i = 0; i < count; i++) {
+      records.push(...(await topic.fill(1)));
+      await cluster.time.until(
+        () => remotePointerOf(cluster.controller.image, ref)?.end === records.length,
+      );
+    }
+  };
+  await add(5);
+  await topic.offload();
+  const broker = () => cluster.broker(topic.leaderId);
+  return {
+    topic,
+    objects: store.objects,
+    records,
+    add,
+    nameAt: (index: number, kind = ".data") =>
+      [...store.objects.keys()]
+        .filter((name) => name.endsWith(kind))
+        .sort()
+        .at(index)!,
+    settle: () => cluster.time.advance(2000),
+    loss: () => objectStorageOf(broker())!.statistics()!.losses?.example,
+    backUp: () => topic.settled(broker().api.createBackup({}, callFrom("test"))),
+  };
+}
+
+test.each([
+  ["missing", 5, ".data"],
+  ["missing", -1, ".data"],
+  ["missing", -1, ".page"],
+  ["truncated", 6, ".data"],
+  ["corrupt", 5, ".data"],
+] as const)("tiering keeps the last copy of %s object %d%s", async (fault, index, kind) => {
+  const { topic, objects, records, add, nameAt } = await startTiered(1_000_000);
+  await add(5);
+  faults[fault](objects, nameAt(index, kind));
+  await topic.offload();
+  await topic.failOver();
+  expect(await topic.readAll()).toEqual(records);
+});
+
+test("tiering deletes nothing that it cannot verify", async () => {
+  const { topic, add, settle } = await startTiered();
+  await add(1);
+  topic.store.onCall = ({ operation }) => (operation === "get" ? "unavailable" : undefined);
+  topic.configure({ "local.retention.bytes": "0" });
+  await settle();
+  expect(topic.leader.localStart).toBe(5);
+});
+
+test("records that no disk has are reported until they are deleted", async () => {
+  const { topic, objects, records, add, nameAt, settle, loss, backUp } = await startTiered();
+  await add(2);
+  for (const name of [nameAt(1), nameAt(5)]) objects.delete(name);
+  await settle();
+  expect(loss()).toContain("orders-0 within offsets 1 to 1");
+  expect(await backUp()).toMatchObject({ problems: [loss()] });
+  await topic.deleteBelow(2);
+  expect(await backUp()).toMatchObject({ problems: [] });
+  await topic.offload();
+  await settle();
+  expect([loss(), await topic.readAll()]).toEqual([undefined, records.slice(2)]);
+});
+
+test("a lost page of remote records is rebuilt from an earlier manifest", async () => {
+  const { topic, objects, records, nameAt, settle, loss } = await startTiered();
+  objects.delete(nameAt(0, ".page"));
+  await settle();
+  expect([loss(), await topic.readAll()]).toEqual([undefined, records]);
+});
+
+test.each([4, 0])(
+  "uploads outlast the loss of objects from %d on, which may return",
+  async (first) => {
+    const { topic, objects, records, add, nameAt, settle, loss } = await startTiered();
+    const lost = [...objects].filter(
+      ([name]) => name.includes("/topics/") && name >= nameAt(first),
+    );
+    for (const [name] of lost) objects.delete(name);
+    await topic.failOver();
+    await add(4);
+    await settle();
+    expect(loss()).toContain(`offsets ${first} to 4`);
+    for (const [name, bytes] of lost) objects.set(name, bytes);
+    await settle();
+    await topic.offload();
+    expect([loss(), await topic.readAll()]).toEqual([undefined, records]);
+  },
+);
+
+test("a pointer whose manifest was collected long ago is repaired from a later one", async () => {
+  const { topic, objects, records, add, settle, loss } = await startTiered();
+  const { controller } = topic.cluster;
+  const current = () => controller.image.remote.pointers.get(topic.ref.topicId)!.get(0)!;
+  await topic.deleteBelow(1);
+  await settle();
+  const { pointer } = current();
+  await add(2);
+  await settle();
+  expect([...objects.keys()].filter((name) => name.endsWith(pointer.manifest))).toEqual([]);
+  topic.cluster.killAndFence(topic.leaderId);
+  controller.commit([{ ...current(), revision: current().revision + 1, pointer }]);
+  await settle();
+  expect([loss(), await topic.readAll()]).toEqual([undefined, records.slice(1)]);
+});
