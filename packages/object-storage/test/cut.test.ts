@@ -175,6 +175,26 @@ test("a hold ends after 50 ms if the broker that creates the backup falls silent
   expect((await cluster.run(running)).problems).toEqual([]);
 });
 
+test("a topic that is created during a hold is held too, and is empty in the backup", async () => {
+  const { cluster, time, backUp, delayCalls, write } = await start();
+  let isHeld = false;
+  delayCalls((name, to) => {
+    if (name === "probeCut") return 100;
+    isHeld ||= name === "holdCut";
+    return name === "holdCut" && to === 3 ? 200 : 0;
+  });
+  const running = backUp();
+  await time.until(() => isHeld);
+  const topic = await cluster.named("c", [2]);
+  let isAcknowledged = false;
+  void write(topic, "x").then(() => (isAcknowledged = true));
+  await time.advance(50);
+  expect(isAcknowledged).toBe(false);
+  const { topics, problems } = await cluster.run(running);
+  expect({ problems, isAcknowledged }).toEqual({ problems: [], isAcknowledged: true });
+  expect(topics.find(({ name }) => name === "c")).toMatchObject({ partitions: [{ end: 0 }] });
+});
+
 test("a backup fails with advice if even the longest holds expire", async () => {
   const { create, delayCalls } = await start();
   delayCalls((name) => (name === "releaseCut" ? 2100 : 0));
@@ -213,7 +233,11 @@ test("a backup is complete despite slow links and topics that come and go", asyn
 test("a frozen broker costs only its own partitions, and the backup names who uses them", async () => {
   const { cluster, create, restored, delayCalls } = await start();
   const producer = await beginTransfer(cluster, 2);
-  delayCalls((_, to) => (to === 2 ? Infinity : 0));
+  let holdCount = 0;
+  delayCalls((name, to) => {
+    if (name === "holdCut") holdCount += 1;
+    return to === 2 ? Infinity : 0;
+  });
   await producer.end("commit");
   const backup = await create();
   expect(backup.gaps).toMatchObject([
@@ -224,6 +248,7 @@ test("a frozen broker costs only its own partitions, and the backup names who us
       '(affected groups: "app"; transactions: "payments")',
   ]);
   expect(await restored(backup, "b")).toEqual(["credit"]);
+  expect(holdCount).toBe(2);
 });
 
 test("a missing transaction coordinator matters only while markers are missing", async () => {

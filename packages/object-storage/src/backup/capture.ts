@@ -1,6 +1,6 @@
 // A backup is what a power failure at one instant would have left (docs/design/backup-cut.md).
 
-import { sleep } from "@sordini/base";
+import { type Millis, sleep } from "@sordini/base";
 import { internalTimeoutMs } from "@sordini/broker/feature";
 import {
   type Image,
@@ -24,7 +24,7 @@ export type Captured = Pick<
 
 const retryPauseMs = 250;
 const backoffMsMin = 25;
-const backoffMsMax = 5_000;
+const backoffMsMax = 10_000;
 /** By then the hold has doubled up to its bound. */
 const voidCutsMax = 7;
 /** How many cuts are tried before a backup does without a topic that was deleted meanwhile. */
@@ -39,7 +39,7 @@ export async function capture(context: BackupContext): Promise<Captured> {
   const deadlineMs = clock.monotonicMs() + stepLimitMs(context);
   let voidCount = 0;
   for (let attempt = 1; ; attempt++) {
-    if (attempt > 1) await sleep(timers, Math.min(backoffMsMax, backoffMsMin * 2 ** (attempt - 2)));
+    if (attempt > 1) await sleep(timers, Math.min(backoffMsMax, backoffMsMin * 3 ** (attempt - 2)));
     const isLast = clock.monotonicMs() >= deadlineMs;
     await refreshMetadata(context);
     const participants = await findParticipants(context);
@@ -55,10 +55,14 @@ export async function capture(context: BackupContext): Promise<Captured> {
     }
     let parts = await readCut(context, cut);
     discardCut(context, cut);
-    if (isLast || attempt >= cutsForDeletedTopics)
+    if (isLast || attempt >= cutsForDeletedTopics) {
       parts = withoutDeleted(parts, context.view.image);
+    }
     const gaps = gapsOf(cut.image, parts);
-    if (gaps.length > 0 && !isLast) continue;
+    if (gaps.length > 0 && !isLast) {
+      await waitForLeaders(context, deadlineMs);
+      continue;
+    }
     for (const { name } of topicsOf(cut.image)) {
       if (isImporting(cut.image, name)) gaps.push(restoringGapOf(name));
     }
@@ -104,22 +108,19 @@ function copiesOf(topic: TopicImage, image: Image, parts: CutParts): BackupParti
   });
 }
 
-/** Waits until the metadata is current. Throws a BackupError if that takes too long. */
-export async function refreshMetadata(context: BackupContext): Promise<void> {
-  if (await retryForAWhile(context, () => context.sync.barrier(internalTimeoutMs))) return;
-  throw new BackupError("The active controller is unreachable");
-}
-
-/** Repeats `attempt` until it returns true. Returns false after the time limit of a backup step. */
-export async function retryForAWhile(
-  context: BackupContext,
-  attempt: () => Promise<boolean>,
-): Promise<boolean> {
-  const { clock, timers } = context;
-  const deadlineMs = clock.monotonicMs() + stepLimitMs(context);
-  while (!(await attempt())) {
-    if (clock.monotonicMs() >= deadlineMs) return false;
+/** Each cut delays producers and costs uploads, which is pointless while a leader is missing. */
+async function waitForLeaders(context: BackupContext, deadlineMs: Millis): Promise<void> {
+  const { view, clock, timers } = context;
+  while (clock.monotonicMs() < deadlineMs) {
+    const { nodeIds } = await findParticipants(context);
+    const partitions = topicsOf(view.image).flatMap(partitionsOf);
+    if (partitions.every(({ leader }) => nodeIds.includes(leader))) return;
     await sleep(timers, retryPauseMs);
   }
-  return true;
+}
+
+/** Waits until the metadata is current. Throws a BackupError if that takes too long. */
+async function refreshMetadata(context: BackupContext): Promise<void> {
+  if (await context.sync.barrier(Math.max(internalTimeoutMs, stepLimitMs(context)))) return;
+  throw new BackupError("The active controller is unreachable");
 }

@@ -44,8 +44,8 @@ export type Uploaded = v.InferOutput<typeof uploadedSchema>;
 export type UploadResult = Uploaded | v.InferOutput<typeof notUploadedSchema>;
 
 export const cutCalls = {
-  /** Finds the brokers that respond, and opens the streams to them, before any producer waits. */
-  probe: peerMethod({ name: "probeCut", route: "stream", request: v.null(), response: v.null() }),
+  /** Opens the stream to a broker before any producer waits. Returns its number of replicas. */
+  probe: peerMethod({ name: "probeCut", route: "stream", request: v.null(), response: quantity }),
   hold: peerMethod({
     name: "holdCut",
     route: "stream",

@@ -58,7 +58,7 @@ export class LocalCuts {
   /** Returns the handlers of `cutCalls`. */
   calls(): PeerCallRow[] {
     return [
-      serving(cutCalls.probe, () => this.#checkRegistered()),
+      serving(cutCalls.probe, () => this.#checkRegistered() ?? this.context.partitions.list.length),
       serving(cutCalls.hold, ({ cutId, holdMs }) => this.#hold(cutId, holdMs)),
       serving(cutCalls.release, ({ cutId }) => this.#release(cutId)),
       serving(cutCalls.readTransactions, ({ cutId, shard }) => {

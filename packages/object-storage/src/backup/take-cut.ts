@@ -7,6 +7,8 @@ import type { BackupContext } from "./context.ts";
 import { callWithin, cutCalls, holdMsMax } from "./cut-calls.ts";
 
 const holdMsMin = 50;
+/** About twice the measured time in which a leader records and releases one partition. */
+const holdMsPerReplica = 0.02;
 
 /** The brokers that take part in a cut. */
 export interface Participants {
@@ -15,6 +17,8 @@ export interface Participants {
   readonly absent: ReadonlyMap<NodeId, Failure>;
   /** How long a call to the slowest of them took. */
   readonly roundTripMs: Millis;
+  /** The largest number of replicas on one of them. */
+  readonly replicaCount: number;
 }
 
 /** An instant at which all participants held their high watermarks. */
@@ -31,22 +35,32 @@ export async function findParticipants(context: BackupContext): Promise<Particip
   const absent = new Map<NodeId, Failure>();
   const startMs = clock.monotonicMs();
   let roundTripMs = 0;
+  let replicaCount = 0;
   const probes = unfenced.map(async (nodeId) => {
     const call = { nodeId, request: null, timeoutMs: holdMsMax / 2 };
-    const failed = await callWithin(context, cutCalls.probe, call);
-    if (failed === null) roundTripMs = clock.monotonicMs() - startMs;
-    else absent.set(nodeId, failed);
+    const reply = await callWithin(context, cutCalls.probe, call);
+    if (typeof reply === "number") {
+      roundTripMs = clock.monotonicMs() - startMs;
+      replicaCount = Math.max(replicaCount, reply);
+    } else {
+      absent.set(nodeId, reply);
+    }
   });
   await Promise.all(probes);
-  return { nodeIds: unfenced.filter((nodeId) => !absent.has(nodeId)), absent, roundTripMs };
+  const nodeIds = unfenced.filter((nodeId) => !absent.has(nodeId));
+  return { nodeIds, absent, roundTripMs, replicaCount };
 }
 
 /**
  * Returns when a hold expires. It needs about three round trips: one to the leaders, one to the
  * active controller, and one from there to the quorum. Each void cut doubles the limit.
  */
-export function holdLimitMs({ roundTripMs }: Participants, voidCount: number): Millis {
-  return Math.ceil(Math.min(holdMsMax, Math.max(holdMsMin, 4 * roundTripMs) * 2 ** voidCount));
+export function holdLimitMs(
+  { roundTripMs, replicaCount }: Participants,
+  voidCount: number,
+): Millis {
+  const neededMs = 4 * roundTripMs + replicaCount * holdMsPerReplica;
+  return Math.ceil(Math.min(holdMsMax, Math.max(holdMsMin, neededMs) * 2 ** voidCount));
 }
 
 /**
