@@ -180,6 +180,18 @@ describe("no operator is needed", () => {
     ).toBeLessThan(6);
   });
 
+  test("after the store was rolled back by a single backup", async () => {
+    const { store, write, backUp, copy } = await start();
+    await backUp();
+    const snapshot = [...store.objects];
+    await write("b=1");
+    await backUp();
+    store.objects.clear();
+    for (const [name, bytes] of snapshot) store.objects.set(name, bytes);
+    expect(await backUp()).toMatchObject(complete);
+    expect((await copy()).records).toEqual(["a=1", "b=1"]);
+  });
+
   test("after the store has lost everything but the records of a tiered topic", async () => {
     const { cluster, store, tier, backUp } = await start();
     await tier();
@@ -262,6 +274,18 @@ test("a broker without the setting reports that and the backup's age, and disabl
   await time.until(() => pointer()?.isTiered === false);
   expect(statusOf(1)?.error).toContain("sordini.object.store.url is not set");
   expect(statusOf(1)?.backups.completeAgeMs).toBeGreaterThan(2000);
+});
+
+test("a leader that waits for a lost store serves once the store is forgotten", async () => {
+  const { cluster, time, ref, tier, restart } = await start();
+  await tier();
+  await restart(1, undefined);
+  await recoverQuorum(cluster, cluster.controller.image);
+  await time.advance(500);
+  expect(await cluster.at(1).produce(ref, ["2"])).toHaveProperty("error");
+  cluster.controller.run({ kind: "forgetObjectStore", url: "", loseTieredRecords: true });
+  await time.advance(500);
+  expect(await cluster.at(1).produce(ref, ["2"])).toMatchObject({ baseOffset: 1 });
 });
 
 test("backups follow their interval across a failover, and a failed one is retried soon", async () => {

@@ -26,7 +26,7 @@ export function backupAdmin(calls: AdminCalls): BackupAdmin {
     },
     async forgetObjectStore(options) {
       const fields = { url: is.string, loseTieredRecords: is.boolean };
-      checkOptions(options, { subject: "forgetObjectStore", fields });
+      checkOptions(options, { subject: "forgetObjectStore", fields, required: ["url"] });
       const { url, loseTieredRecords = false } = options;
       await calls.command("forgetObjectStore", { url, loseTieredRecords });
     },

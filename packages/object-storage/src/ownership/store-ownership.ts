@@ -35,8 +35,8 @@ export class StoreOwnership {
   error: string | null = null;
   readonly #context: RemoteContext;
   #latest: Inspection | null = null;
-  /** The store in which this process has found one of the cluster's generations. */
-  #knownStoreId: Uuid | null = null;
+  /** The newest of the cluster's generations that this process has found in the store. */
+  #seen: Omit<Generation, "token"> | null = null;
   /** The generation that this process has announced and not yet written. */
   #unwrittenToken: Uuid | null = null;
   #hasAdvanced = false;
@@ -184,14 +184,23 @@ export class StoreOwnership {
       const isOccupied = before === null && (await hasObjects(context));
       if (standingOf(before, stored) !== "current") await awaitMetadata(context);
       const { state } = view.image.remote;
-      const standing = state === null && isOccupied ? "foreign" : standingOf(state, stored);
+      const standing = state === null && isOccupied ? "foreign" : this.#standingOf(state, stored);
       const isOwn = standing === "current" || standing === "pending";
       // A listing cannot show what was announced after it.
       if (!isOwn && state?.token !== before?.token) continue;
-      if (isOwn) this.#knownStoreId = view.image.remote.storeId;
+      if (isOwn && state !== null)
+        this.#seen = { storeId: state.storeId, generation: newestOf(stored) };
       this.#latest = { state, stored, standing };
       return this.#latest;
     }
+  }
+
+  /** A generation that was there before is not pending: the store has been rolled back. */
+  #standingOf(state: StoreState | null, stored: readonly Generation[]): Standing {
+    const standing = standingOf(state, stored);
+    const seen = this.#seen;
+    const wasThere = seen?.storeId === state?.storeId && seen?.generation === state?.generation;
+    return standing === "pending" && wasThere ? "missing" : standing;
   }
 
   /**
@@ -201,7 +210,7 @@ export class StoreOwnership {
   async #isSameStore(state: StoreState): Promise<boolean> {
     const { view, url } = this.#context;
     if (url !== state.url) return false;
-    if (this.#knownStoreId === state.storeId || (await hasObjects(this.#context))) return true;
+    if (this.#seen?.storeId === state.storeId || (await hasObjects(this.#context))) return true;
     if (state.writerId === view.nodeId) return !hasTieredPartitions(view.image);
     // The broker that announced the first generation may have crashed before its put.
     const writer = view.image.brokers.get(state.writerId);

@@ -183,11 +183,11 @@ export class TieredLog extends PointerCache implements ColdLog {
    */
   get #needsStoreToLead(): boolean {
     const { view } = this.#host;
+    if (view.image.remote.storeId === null) return false;
     const { ref, topicName, isInternal, log } = this.#partition;
     const isEnabled = this.span !== null || view.topicSetting(topicName, "remote.storage.enable");
     // A quorum recovery may have forgotten that tiering was enabled.
-    const canBeTiered =
-      view.image.remote.storeId !== null && !isInternal && log?.config.compaction === null;
+    const canBeTiered = !isInternal && log?.config.compaction === null;
     if (!isEnabled && !canBeTiered) return false;
     if (view.topicSetting(topicName, "remote.log.delete.on.disable")) return false;
     return mayBeOutdated(view.image, ref, this.pointer) || this.#hasDiverged;
