@@ -321,7 +321,8 @@ describe("the object store", () => {
     [withBackups({ completeAgeMs: 3_000_000, intervalMs: 0 }), /^$/],
   ])("%j is reported as %s", (more, expected) => {
     const brokers = healthy.brokers.map((broker) => {
-      const shared = { backups: { ...{ ...usual, ...more }.backups, error: null } };
+      const status = { ...usual, ...more };
+      const shared = { backups: { ...status.backups, error: null } };
       const own = broker.nodeId === 3 ? more : shared;
       return { ...broker, ...reporting({ objectStore: own && { ...usual, ...own } }) };
     });

@@ -260,7 +260,7 @@ describe("another store (I94)", () => {
   });
 });
 
-test("a broker without the setting reports that and the backup's age, and disables tiering", async () => {
+test("a broker without the URL reports the backup's age, and disables tiering", async () => {
   const { time, tier, backUp, restart, statusOf, configure, pointer } = await start();
   await tier();
   await backUp();
@@ -288,7 +288,7 @@ test("a leader that waits for a lost store serves once the store is forgotten", 
   expect(await cluster.at(1).produce(ref, ["2"])).toMatchObject({ baseOffset: 1 });
 });
 
-test("backups follow their interval across a failover, and a failed one is retried soon", async () => {
+test("backups keep their interval in a failover, and a failure is retried soon", async () => {
   const { cluster, time, store, configure, backups, statusOf } = await start([2, 1]);
   await configure({ "sordini.backup.interval.ms": "10000" });
   await time.advance(25_000);

@@ -19,7 +19,7 @@ export interface BackupAdmin {
    */
   adoptObjectStore(): Promise<void>;
   /**
-   * Makes the cluster forget the store at `url`, without deleting any object. Brokers with a new URL
+   * Makes the cluster forget the store at `url`, and deletes no object. Brokers with a new URL
    * then upload everything again. If topics are tiered, it rejects with POLICY_VIOLATION unless
    * `loseTieredRecords` is set. It needs Alter on the cluster, and no access to the store.
    */

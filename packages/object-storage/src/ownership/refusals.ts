@@ -4,8 +4,8 @@ import type { StoreState } from "@sordini/metadata";
 
 export const foreignStoreError =
   "Another cluster with this id has used the object store, or this cluster has lost or forgotten " +
-  "that metadata. It uploads and deletes nothing, and creates no backups. If it is a copy or a new " +
-  "cluster, set sordini.object.store.url to another path. If it replaces the other one, run " +
+  "that metadata. It uploads and deletes nothing, and creates no backups. If it is a copy or a " +
+  "new cluster, set sordini.object.store.url to another path. If it replaces the other one, run " +
   "`sordini object-store adopt`. `sordini restore --from` can still read the store.";
 
 /** Returns the error of a broker whose store at `url` lacks the cluster's generation. */
@@ -17,8 +17,8 @@ export function wrongStoreError(state: StoreState, url: string): string {
     );
   }
   return (
-    `The object store ${url} lacks what broker ${state.writerId} has written to it. Check that all ` +
-    "brokers share the store, and that it is mounted. If its objects are lost for good, run " +
+    `The object store ${url} lacks what broker ${state.writerId} has written to it. Check that ` +
+    "all brokers share the store, and that it is mounted. If its objects are lost for good, run " +
     "`sordini object-store adopt`."
   );
 }

@@ -205,7 +205,7 @@ export class StoreOwnership {
 
   /**
    * Returns true if a store without the current generation is the cluster's, and has lost objects.
-   * An empty directory may instead be one that the brokers do not share, or one that is not mounted.
+   * An empty directory may instead be one that the brokers do not share, or that is not mounted.
    */
   async #isSameStore(state: StoreState): Promise<boolean> {
     const { view, url } = this.#context;
