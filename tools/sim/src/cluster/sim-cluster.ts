@@ -66,6 +66,8 @@ export interface SimClusterOptions {
   readonly retentionCheckMs?: Millis;
   /** Replaces the replay of metadata in every broker. */
   readonly applyEntries?: typeof applyEntries;
+  /** Set for each further cluster in a world. Its `number` gives it its own randomness. */
+  readonly sibling?: Pick<SimCluster, "clusterId" | "objectStore" | "counts"> & { number: number };
 }
 
 export interface SimPipeline extends PipelineOptions {
@@ -85,7 +87,7 @@ export class SimCluster implements ClusterView, Listeners {
   readonly world: World;
   readonly shape: Shape;
   readonly network: Network;
-  readonly counts = new Counts();
+  readonly counts: Counts;
   /** The batches of the topics whose committed records the checkers follow. */
   readonly appended = new AppendedBatches(({ topicId }) => {
     if (this.shape.hasStore) return true;
@@ -132,14 +134,16 @@ export class SimCluster implements ClusterView, Listeners {
   isKeyedLoadPaused = false;
 
   constructor(options: SimClusterOptions) {
-    const { world, shape } = options;
+    const { world, shape, sibling } = options;
+    this.counts = sibling?.counts ?? new Counts();
     this.#options = options;
     this.world = world;
     this.shape = shape;
     this.network = new Network(world, (...address) => this.#listener(...address));
     this.network.config = shape.network;
-    this.clusterId = randomUuid(world.stream("cluster id"));
-    this.objectStore = shape.hasStore ? new SimObjectStore(world, this.counts) : null;
+    this.clusterId = sibling?.clusterId ?? randomUuid(world.stream("cluster id"));
+    this.objectStore =
+      sibling?.objectStore ?? (shape.hasStore ? new SimObjectStore(world, this.counts) : null);
     this.#firstVoters = ids(shape.combined ? 1 : firstControllerId, shape.controllers);
     this.#spares = ids(firstControllerId + shape.controllers, shape.spareControllers);
     this.controllerIds = [...this.#firstVoters, ...this.#spares];
@@ -245,7 +249,7 @@ export class SimCluster implements ClusterView, Listeners {
   /** Creates a client process. */
   newClient(): SimProcess {
     const process = new SimProcess({
-      nodeId: firstClientId + this.#clients.length,
+      nodeId: firstClientId + 100 * (this.#options.sibling?.number ?? 0) + this.#clients.length,
       world: this.world,
       onRan: () => undefined,
       onThrown: (_, error) => this.world.fail(error),
@@ -371,6 +375,7 @@ export class SimCluster implements ClusterView, Listeners {
     const controller = this.controllerIds.includes(id);
     const broker = this.brokerIds.includes(id);
     this.machines.set(id, new SimNode(host, id, { controller, broker, chance }));
+    this.node(id).incarnation = 1_000 * (this.#options.sibling?.number ?? 0);
   }
 
   #listener(id: NodeId, listenerRole: ListenerRole, host?: string): SimProcess | undefined {

@@ -24,7 +24,7 @@ const latenessMsMax: Millis = 4_000;
 
 /** One bucket. A call takes effect even if its process has been killed or paused meanwhile. */
 export class SimObjectStore {
-  readonly objects = new Map<string, Uint8Array>();
+  readonly objects: Map<string, Uint8Array>;
   listener: BucketListener | null = null;
   /** The share of the calls that have a fault. A few of those begin an outage. */
   faultShare = 0;
@@ -37,7 +37,9 @@ export class SimObjectStore {
   readonly #pageLength: number;
   #outageEndMs: Millis = 0;
 
-  constructor(world: World, counts: Counts) {
+  /** Two instances with the same `objects` are one bucket, with separate faults and listeners. */
+  constructor(world: World, counts: Counts, objects = new Map<string, Uint8Array>()) {
+    this.objects = objects;
     this.#world = world;
     this.#counts = counts;
     this.#chance = new Chance(world.stream("object store"));

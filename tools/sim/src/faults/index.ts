@@ -1,9 +1,10 @@
 import { assert, type Millis } from "@sordini/base";
-import type { Chance } from "../chance.ts";
+import { Chance } from "../chance.ts";
 import { diskFaults } from "./disk-faults.ts";
 import type { Action, Fault } from "./fault.ts";
 import { leaderFaults } from "./leader-faults.ts";
 import { metadataRollback } from "./metadata-rollback.ts";
+import type { Nemesis } from "./nemesis.ts";
 import { networkFaults } from "./network-faults.ts";
 import { ordinaryEvents } from "./ordinary-events.ts";
 import { otherFaults } from "./other-faults.ts";
@@ -30,6 +31,26 @@ export const faults: readonly Fault[] = [
 
 /** Everything that an action can name. */
 export const knownFaults: readonly Fault[] = [...faults, ...ordinaryEvents];
+
+/** Runs the fault phase of a scenario. */
+export async function injectFaults(
+  nemesis: Nemesis,
+  scenario: { readonly actions: readonly Action[]; readonly faultsMs: Millis },
+): Promise<void> {
+  const { cluster } = nemesis;
+  const { world } = cluster;
+  for (const { atMs, fault: name, seed } of scenario.actions) {
+    const fault = knownFaults.find((each) => each.name === name);
+    assert(fault !== undefined, `unknown fault "${name}"`);
+    nemesis.later(atMs, `fault: ${name}`, () => {
+      const description = fault.inject(nemesis, new Chance(seed));
+      if (description === null) return;
+      cluster.counts.add(`fault: ${name}`);
+      world.note(`FAULT ${name}: ${description}`);
+    });
+  }
+  await world.run(world.nowMs + scenario.faultsMs);
+}
 
 /** The share of all fault kinds that a run uses: either many kinds, or a few more often. */
 const kindShares = [0.2, 0.5, 0.5];

@@ -35,6 +35,8 @@ export interface ConnectOptions {
   readonly listenerRole: ListenerRole;
   /** A short description for the timeline. */
   readonly what: string;
+  /** Draws a delay that a message has in addition to the latency of its link. */
+  readonly extraDelayMs?: () => Millis;
   /**
    * Called once per side when the connection is lost. If `wasOpen` is false, it was never
    * established and the server received nothing.
@@ -176,7 +178,7 @@ export class Connection {
     const [from, target] = this.#ends(to);
     const sentAtMs = world.nowMs + this.#network.transmit(from, target, sizeBytes);
     const arrival = sentAtMs + this.#network.latencyMs(from, target, to);
-    const atMs = Math.max(direction.lastAtMs, arrival);
+    const atMs = Math.max(direction.lastAtMs, arrival + (this.#options.extraDelayMs?.() ?? 0));
     direction.lastAtMs = atMs;
     direction.queue.push({ atMs, callback });
     if (direction.stalledAtMs === null) this.#schedule(to, atMs);

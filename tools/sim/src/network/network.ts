@@ -55,6 +55,8 @@ export const defaultNetwork: NetworkConfig = {
  */
 export class Network implements ConnectionHost {
   config: NetworkConfig = defaultNetwork;
+  /** The longest extra delay of a call between brokers. Replication is not delayed with it. */
+  peerCallSpikeMs: Millis = 0;
   readonly world: World;
   readonly #isListening: Network["listener"];
   readonly #connections = new Set<Connection>();

@@ -40,6 +40,10 @@ export function openPeerStream(
     to: target,
     listenerRole: "broker",
     what: "transactions",
+    extraDelayMs: () => {
+      const spikeMs = network.peerCallSpikeMs;
+      return spikeMs > 0 && chance.isHit(0.3) ? chance.within(0, spikeMs) : 0;
+    },
     onBroken: (side, reason) => {
       if (side === "client") caller?.onClosed(reason);
       else callee?.onClosed();

@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
-import { drawShape, type ShapeOverrides } from "../cluster/shape.ts";
+import { drawShape, keepsAll, type ShapeOverrides } from "../cluster/shape.ts";
 import { fastSync, instantIo } from "../cluster/sim-disk.ts";
 import { diskFaults } from "../faults/disk-faults.ts";
 import type { Fault } from "../faults/fault.ts";
@@ -42,6 +42,7 @@ const profiles = {
   queues: (chance) =>
     withFailovers(chance, chance.isHit(0.7) ? { shareMembers: 2 } : { scheduleWriters: 2 }),
   store: (chance) => withFailovers(chance, { hasStore: true }),
+  restore: drawRestore,
   streams: drawStreams,
   ordinary: drawOrdinaryDay,
 } satisfies Record<string, (chance: Chance) => Ingredients>;
@@ -195,6 +196,37 @@ function drawStreams(chance: Chance): Ingredients {
     segmentMs: 60_000,
     storage: { journalFileBytes: bytes, checkpointBytes: bytes, openFilesMax: 100 },
   });
+}
+
+/** These runs have their own clients (restores/), and several clusters, so the machines are fast. */
+function drawRestore(chance: Chance): Ingredients {
+  const bytes = 256 << 10;
+  return {
+    shape: {
+      hasStore: true,
+      storeFaultShare: chance.pick([0, 0, 0.01, 0.03]),
+      objectBytes: 4_000,
+      backupRetentionMs: chance.pick([4_000, 60_000]),
+      streamsHosts: chance.pick([0, 1]),
+      replicationFactor: chance.pick([1, 2, 3, 3]),
+      cleanerBackoffMs: 40,
+      retention: keepsAll,
+      messageBytesMax: 1 << 20,
+      produceInFlightBytes: 1 << 20,
+      checksConnectionsStrictly: true,
+      expiresTransactionalIds: false,
+      delayedCallShare: chance.pick([0, 0.03]),
+      network: defaultNetwork,
+      syncMs: { ...fastSync, spikeProbability: 0.01 },
+      ioMs: instantIo,
+      segmentBytes: 1 << 20,
+      segmentMs: 60_000,
+      storage: { journalFileBytes: bytes, checkpointBytes: bytes, openFilesMax: 100 },
+    },
+    faults: ["coordinator deposed", ...someOf(chance, 0.5, [...processFaults, ...networkFaults])],
+    intervalMs: chance.pick([600, 1_500]),
+    faultsMs: 3_000,
+  };
 }
 
 /** Returns the names of about this share of the faults. A few kinds interact more than many do. */

@@ -1,8 +1,9 @@
-import { assert, type Millis } from "@sordini/base";
+import type { Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { runDisasters } from "../disasters/run-disasters.ts";
-import { knownFaults } from "../faults/index.ts";
+import { injectFaults } from "../faults/index.ts";
+import { runRestores } from "../restores/run-restores.ts";
 import type { BlockCounts } from "../block-coverage.ts";
 import { withoutRealWorld } from "../world/forbidden.ts";
 import { World } from "../world/world.ts";
@@ -42,10 +43,15 @@ export async function runScenario(
   options: RunOptions = {},
 ): Promise<SeedResult> {
   return withoutRealWorld(async () => {
-    const simulation = scenario.hasDisasters ? null : new Simulation(scenario, options);
+    const hasRestores = scenario.profile === "restore";
+    const simulation =
+      scenario.hasDisasters || hasRestores ? null : new Simulation(scenario, options);
     const cluster = simulation?.cluster ?? uncheckedCluster(scenario, options);
     const { world } = cluster;
-    const run = () => (simulation === null ? runDisasters(cluster) : runSimulation(simulation));
+    const run = () => {
+      if (simulation !== null) return runSimulation(simulation);
+      return hasRestores ? runRestores(cluster, scenario) : runDisasters(cluster);
+    };
     const violation = await findViolation(world, run);
     if (violation !== null) world.note(`VIOLATION ${violation.invariant}: ${violation.text}`);
     cluster.counts.add("records acknowledged", simulation?.recorder.acknowledged ?? 0);
@@ -102,7 +108,7 @@ async function runSimulation(simulation: Simulation): Promise<void> {
 async function runPhases(simulation: Simulation): Promise<void> {
   const ordinaryDay = simulation.isOrdinary ? new OrdinaryDay(simulation) : null;
   await start(simulation);
-  await injectFaults(simulation);
+  await injectFaults(simulation.nemesis, simulation.scenario);
   const recovery = new Recovery(simulation);
   await recovery.run();
   await new FinalChecks(simulation, recovery).run();
@@ -152,19 +158,4 @@ async function start(simulation: Simulation): Promise<void> {
   // Groups rarely manage to form under faults, so most runs let them form first.
   const formMs = new Chance(world.stream("forming")).pick([0, 1_500, 1_500, 1_500]);
   await world.run(world.nowMs + formMs, () => workloads.groups.unstableReason === undefined);
-}
-
-/** Runs the fault phase, during which the safety invariants are checked after each event. */
-async function injectFaults({ scenario, world, cluster, nemesis }: Simulation): Promise<void> {
-  for (const { atMs, fault: name, seed } of scenario.actions) {
-    const fault = knownFaults.find((each) => each.name === name);
-    assert(fault !== undefined, `unknown fault "${name}"`);
-    nemesis.later(atMs, `fault: ${name}`, () => {
-      const description = fault.inject(nemesis, new Chance(seed));
-      if (description === null) return;
-      cluster.counts.add(`fault: ${name}`);
-      world.note(`FAULT ${name}: ${description}`);
-    });
-  }
-  await world.run(world.nowMs + scenario.faultsMs);
 }

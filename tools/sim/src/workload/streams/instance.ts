@@ -186,7 +186,7 @@ function describeError(error: unknown): string {
 }
 
 /** The app returns no tables, so it has nothing to query. */
-const noAccess = { partitionCountOf: refuseQuery, get: refuseQuery, scan: refuseQuery };
+export const noAccess = { partitionCountOf: refuseQuery, get: refuseQuery, scan: refuseQuery };
 
 function refuseQuery(): never {
   throw new Error("The simulator does not run queries");
