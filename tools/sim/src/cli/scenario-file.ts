@@ -13,7 +13,8 @@ export function parseScenario(text: string): Scenario {
   const template = drawScenario(1);
   const optional = (value as Scenario | null)?.hasDisasters === true && { hasDisasters: true };
   const profile = (value as Scenario | null)?.profile !== undefined && { profile: "" };
-  check(value, { ...template, ...optional, ...profile, actions: [] }, "scenario");
+  const accident = (value as Scenario | null)?.profile === "restore" && { storeAccident: "" };
+  check(value, { ...template, ...optional, ...profile, ...accident, actions: [] }, "scenario");
   for (const [i, action] of (value as Scenario).actions.entries()) {
     const path = `scenario.actions[${i}]`;
     check(action, { atMs: 0, fault: "", seed: 0 } satisfies Action, path);

@@ -15,4 +15,6 @@ export interface Mutant extends SourcePatch {
   readonly focus?: Focus;
   /** The profile whose scenarios are searched if there is no focus. `--profile` sets it. */
   readonly profile?: ProfileName | undefined;
+  /** Replaces `Scenario.storeAccident` in every seed of the profile `restore`. */
+  readonly storeAccident?: string;
 }

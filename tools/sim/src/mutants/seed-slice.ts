@@ -65,12 +65,12 @@ export class Baseline {
 
 /** Returns the scenario that a seed stands for in the search for this mutant. */
 export function scenarioOf(
-  { focus, profile }: Pick<Mutant, "focus" | "profile">,
+  { focus, profile, storeAccident }: Pick<Mutant, "focus" | "profile" | "storeAccident">,
   seed: number,
 ): Scenario {
-  return focus === undefined
-    ? drawProfileScenario(seed, profile)
-    : drawFocusedScenario(seed, focus);
+  if (focus !== undefined) return drawFocusedScenario(seed, focus);
+  const scenario = drawProfileScenario(seed, profile);
+  return storeAccident === undefined ? scenario : { ...scenario, storeAccident };
 }
 
 async function findingOf(thread: SeedThread, scenario: Scenario): Promise<Finding | null> {

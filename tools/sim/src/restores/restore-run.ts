@@ -21,7 +21,7 @@ export interface TakenBackup extends BackupPeriod {
   objects: ReadonlyMap<string, Uint8Array>;
 }
 
-const waitMsMax: Millis = 60_000;
+const waitMsMax: Millis = 30_000;
 
 /** The original cluster, its load, and the operator who requests its backups. */
 export class RestoreRun {

@@ -12,12 +12,12 @@ import { storeAccidents } from "./store-accidents.ts";
 const restoresMax = 3;
 
 /**
- * Backs up a busy cluster during faults, and restores the backups into new clusters. Half of the
- * seeds also have a store accident. Throws InvariantViolation.
+ * Backs up a busy cluster during faults, and restores the backups into new clusters.
+ * Throws InvariantViolation.
  */
 export async function runRestores(cluster: SimCluster, scenario: Scenario): Promise<void> {
   const run = new RestoreRun(cluster);
-  const accident = storeAccidents[scenario.seed % (2 * storeAccidents.length)];
+  const accident = storeAccidents.find(({ name }) => name === scenario.storeAccident);
   await run.complete("the start", startCluster(cluster));
   await run.complete("the load", run.startLoad());
   if (!accident?.losesObjects) await run.complete("tiering", run.shortenLocalRetention());

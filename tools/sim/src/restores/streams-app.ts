@@ -15,7 +15,11 @@ const lastClicks = ["0", "1", "2"].map((page) => ({ key: page, value: `${page}:l
 const app = topology("tracker", ({ stream }) => {
   stream(clicks)
     .keyBy("by-page", (click) => click.slice(0, 1))
-    .aggregate("clicks", () => "", (trail, click) => `${trail} ${click}`)
+    .aggregate(
+      "clicks",
+      () => "",
+      (trail, click) => `${trail} ${click}`,
+    )
     .changes()
     .to(trails);
 });

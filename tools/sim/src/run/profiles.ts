@@ -10,6 +10,7 @@ import { ordinaryEvents } from "../faults/ordinary-events.ts";
 import { processFaults } from "../faults/process-faults.ts";
 import { staleDiskFaults } from "../faults/stale-disk-faults.ts";
 import { defaultNetwork } from "../network/network.ts";
+import { storeAccidents } from "../restores/store-accidents.ts";
 import { World } from "../world/world.ts";
 import { noOptionalWorkloads } from "./focus.ts";
 import { drawScenario, type Scenario } from "./scenario.ts";
@@ -60,7 +61,10 @@ export function drawProfileScenario(seed: number, profile?: ProfileName): Scenar
   const { shape: fixed, faults, intervalMs, faultsMs } = profiles[profile](chance);
   const shape = drawShape(new Chance(streams.stream("shape")), { ...small, ...fixed });
   const actions = drawActionsOf(chance, faults, { meanMs: intervalMs, horizonMs: faultsMs });
-  return { seed, profile, shape, faultsMs, actions };
+  const scenario = { seed, profile, shape, faultsMs, actions };
+  if (profile !== "restore") return scenario;
+  const accident = storeAccidents[seed % (2 * storeAccidents.length)];
+  return { ...scenario, storeAccident: accident?.name ?? "none" };
 }
 
 /**

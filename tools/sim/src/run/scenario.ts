@@ -16,6 +16,8 @@ export interface Scenario {
   readonly actions: readonly Action[];
   /** If true, the seed draws disasters, and the usual workloads and checkers do not run. */
   readonly hasDisasters?: boolean;
+  /** In the profile `restore`, the name of what happens to the store after the faults, or "none". */
+  readonly storeAccident?: string;
 }
 
 /** One in this many seeds has a thousand partitions. */

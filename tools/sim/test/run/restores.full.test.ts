@@ -4,14 +4,14 @@ import { drawProfileScenario } from "../../src/run/profiles.ts";
 import { runScenario } from "../../src/run/run-seed.ts";
 
 const options = { timeout: 300_000, retry: 0 };
-/** The accidents follow each other from this seed on. */
-const firstSeed = 2 * storeAccidents.length * inject("seed");
+const firstSeed = inject("seed");
 
 test.each(storeAccidents.map(({ name }, index) => [name, firstSeed + index] as const))(
   'backups restore after the accident "%s" (seed %i)',
   options,
   async (name, seed) => {
-    const { violation, counts } = await runScenario(drawProfileScenario(seed, "restore"));
+    const scenario = { ...drawProfileScenario(seed, "restore"), storeAccident: name };
+    const { violation, counts } = await runScenario(scenario);
     expect(violation).toBeNull();
     expect(counts[`store accident: ${name}`]).toBe(1);
     expect(counts["restored items checked"]).toBeGreaterThan(0);
@@ -20,7 +20,7 @@ test.each(storeAccidents.map(({ name }, index) => [name, firstSeed + index] as c
 
 test("a Streams app continues after a restore, in a repeatable run", options, async () => {
   const drawn = drawProfileScenario(firstSeed + storeAccidents.length, "restore");
-  const scenario = { ...drawn, shape: { ...drawn.shape, streamsHosts: 1 } };
+  const scenario = { ...drawn, storeAccident: "none", shape: { ...drawn.shape, streamsHosts: 1 } };
   const { violation, counts, hash } = await runScenario(scenario);
   expect(violation).toBeNull();
   expect(counts["restored Streams apps checked"]).toBeGreaterThan(0);
