@@ -1,6 +1,8 @@
 import type { PartitionRef } from "@sordini/metadata";
 import { describe, expect, test, vi } from "vitest";
 import type { DeletedRecords } from "../src/api.ts";
+import { CommitHold } from "../src/replicas/commit-hold.ts";
+import type { PartitionTable } from "../src/replicas/partition-table.ts";
 import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
@@ -54,6 +56,16 @@ describe("DeleteRecords", () => {
       error: "OFFSET_OUT_OF_RANGE",
     });
     expect(await cluster.at(1).read(flights, 2)).toEqual(["c", "d"]);
+  });
+
+  test("responds only after a hold of the commits has ended", async () => {
+    const world = await replicated([1], ["a", "b"]);
+    const { cluster } = world;
+    const list = [...cluster.broker(1).replicas];
+    const partitions = { list, get: () => list[0] } as unknown as PartitionTable;
+    const hold = new CommitHold({ partitions, timers: cluster.time }, 1_000);
+    expect(await deleteBefore(world, 1)).toEqual({ lowWatermark: 1 });
+    expect(hold.isActive).toBe(false);
   });
 
   test("survives a leader change and a power loss", async () => {

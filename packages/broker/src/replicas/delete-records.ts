@@ -151,7 +151,9 @@ class Deletion extends Deadline implements PendingDeletion {
   }
 
   onProgress(): void {
-    const { lowWatermark } = this.#leader;
+    const { lowWatermark, state } = this.#leader;
+    // A `CommitHold` acknowledges no change of a log. Its release calls this method again.
+    if (state.holdCount > 0) return;
     if (lowWatermark >= this.#start) this.#end({ lowWatermark });
   }
 
