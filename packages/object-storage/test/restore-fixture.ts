@@ -28,7 +28,9 @@ import {
   runRestore,
 } from "../src/restore/index.ts";
 
-type Content = string | { readonly key: Uint8Array; readonly value: Uint8Array | null };
+type Content =
+  | string
+  | { readonly key: Uint8Array | null; readonly value: Uint8Array | null; baseOffset?: number };
 
 /** A handmade backup of the cluster "old", and a target in memory, in virtual time. */
 export class RestoreFixture {
@@ -111,9 +113,10 @@ export class RestoreFixture {
       let extents: Extent[] = [];
       for (const [from, record] of records.entries()) {
         const builder = new BatchBuilder({ bytesMax: 1000 });
-        builder.append(typeof record === "string" ? { key: null, value: record } : record, 0);
+        const content = typeof record === "string" ? { key: null, value: record } : record;
+        builder.append(content, 0);
         const batch = builder.build({ crc32c });
-        stampBatch(batch, 0, { baseOffset: from, leaderEpoch: 0 });
+        stampBatch(batch, 0, { baseOffset: from, leaderEpoch: 0, ...content });
         const object = new DataObjectBuilder({ crc32c, blockBytes: 1000 });
         object.add([batch], []);
         const fields = { file: fileOf(from, "data"), from, to: from + 1, uploadedAtMs: 0 };

@@ -49,6 +49,12 @@ test("an object that the store refuses is no gap, and stops no other topic", asy
   expect(f.steps).toEqual(["open b"]);
 });
 
+test("a batch that was uploaded with a wrong offset is a gap", async () => {
+  const f = new RestoreFixture();
+  await f.addTopic("a", ["0", { key: null, value: null, baseOffset: 1025 }, "2"]);
+  await expect(f.restore()).rejects.toThrow(/offsets 1 to 1 are lost.*has a wrong offset/);
+});
+
 test("a topic stays closed without its offsets", async () => {
   const f = await fixtureWith("a", "b");
   const offsets = [{ topicId: "a", partition: 0, offset: 1, metadata: "" }];

@@ -151,7 +151,7 @@ async function openObject(source: StoredPartition, extent: Extent): Promise<Loca
   const blocks: LocatedBlock[] = [];
   let { from } = extent;
   for (const block of footer.blocks) {
-    if (block.to <= from || from >= source.end) continue;
+    if (block.to <= from || from >= Math.min(extent.to, source.end)) continue;
     const content = isSmall ? { bytes: await getBlock(object, extent, block) } : {};
     blocks.push({ extent, footer, block, from, ...content });
     from = block.to;
@@ -171,25 +171,28 @@ async function downloaded(source: StoredPartition, extent: Extent): Promise<Stor
 
 function readBlock(source: StoredPartition, located: LocatedBlock): Promise<ReadBlock | LostRange> {
   const { extent, footer, block, from } = located;
-  return orLost(source, { from, to: block.to }, async () => {
+  return orLost(source, { from, to: Math.min(block.to, extent.to) }, async () => {
     const bytes = located.bytes ?? (await getBlock(source, extent, block));
     const isAborted = abortFilterOf(source, footer);
     const batches: (StoredBatch | Millis)[] = [];
     let next = 0;
     for (const { header, position } of iterateBatches(bytes)) {
-      if (header.baseOffset >= source.end) break;
+      // A repair may have shortened the extent, and a later upload may reach beyond the cut.
+      if (next >= Math.min(extent.to, source.end)) break;
+      const corrupt = (field: string) => {
+        const reason = `the batch at offset ${header.baseOffset} has a wrong ${field}`;
+        return corruptObject(source.prefix + extent.file, reason);
+      };
+      if (header.baseOffset < next || header.baseOffset >= extent.to) throw corrupt("offset");
+      next = header.nextOffset;
+      if (header.baseOffset >= source.end) continue;
       const hasRecords = header.nextOffset > from && !header.isControl && header.recordCount > 0;
       if (!hasRecords || (header.isTransactional && isAborted(header))) {
         batches.push(header.maxTimestamp);
         continue;
       }
       // A restored batch gets a new CRC, which would hide that it was corrupt before its upload.
-      const isInOrder = header.baseOffset >= next && header.nextOffset <= extent.to;
-      if (!isInOrder || !isBatchIntact(bytes, position, source.crc32c)) {
-        const reason = `the batch at offset ${header.baseOffset} has a wrong offset or CRC`;
-        throw corruptObject(source.prefix + extent.file, reason);
-      }
-      next = header.nextOffset;
+      if (!isBatchIntact(bytes, position, source.crc32c)) throw corrupt("CRC");
       batches.push({ header, bytes: bytes.subarray(position, position + header.sizeBytes) });
     }
     return { extent, batches };

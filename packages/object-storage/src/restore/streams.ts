@@ -1,7 +1,7 @@
 // A Streams app records topic ids, which are different in the restored cluster.
 
 import { MalformedError, recordBatchBytesMax, type TopicId, utf8Decode } from "@sordini/base";
-import { isAppHeader, replaceEntryTopicIds } from "@sordini/model";
+import { isAppHeader, metadataTopicOf, replaceEntryTopicIds } from "@sordini/model";
 import {
   BatchBuilder,
   isCompacted,
@@ -21,6 +21,8 @@ export async function hasAppEntries(
   source: StoredPartition,
   topic: string,
 ): Promise<boolean> {
+  // No header is valid under any other name, so those topics need no request.
+  if (!topic.endsWith(metadataTopicOf(""))) return false;
   for await (const block of readPartition({ ...source, end: Math.min(1, source.end) }, 0)) {
     const [batch] = isLost(block) ? [] : block.batches;
     if (typeof batch !== "object" || batch.bytes.length > headerBatchBytesMax) continue;
