@@ -121,7 +121,14 @@ async function wordCount({ bootstrap, sordini, directory, output }: Environment)
   } satisfies Pipeline;
 }
 
-async function fileSource({ bootstrap, directory, output }: Environment) {
+/**
+ * Prepares a Connect worker that copies a file to `output` exactly once. A file that `directory`
+ * already has is kept. By default a transaction stays open long enough to be interrupted by a kill.
+ */
+export async function fileSource(
+  { bootstrap, directory, output }: Omit<Environment, "sordini">,
+  transactionMs = 2000,
+) {
   const [port] = await freePorts(1);
   const url = `http://127.0.0.1:${port}`;
   const [file, properties] = [join(directory, "input.txt"), join(directory, "worker.properties")];
@@ -146,11 +153,10 @@ async function fileSource({ bootstrap, directory, output }: Environment) {
     file,
     topic: output,
     "exactly.once.support": "required",
-    // A transaction stays open long enough for the test to kill the process during it.
     "transaction.boundary": "interval",
-    "transaction.boundary.interval.ms": "2000",
+    "transaction.boundary.interval.ms": String(transactionMs),
   };
-  writeFileSync(file, "");
+  appendFileSync(file, "");
   const settings = Object.entries(worker).map(([name, value]) => `${name}=${value}\n`);
   writeFileSync(properties, settings.join(""));
   return {
@@ -204,7 +210,7 @@ async function hasOpenTransaction(environment: Environment): Promise<boolean> {
 }
 
 /** A process that can be killed and started again. Disposing of it kills it. */
-class Program implements AsyncDisposable {
+export class Program implements AsyncDisposable {
   /** The end of what the process has written to stderr. */
   stderr = "";
   readonly #command: readonly string[];

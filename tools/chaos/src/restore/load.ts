@@ -60,10 +60,7 @@ export class Load implements AsyncDisposable {
   async #run(client: Client, transactionalId: string): Promise<void> {
     await using producer = client.producer({ transactionalId });
     for (; !this.#isStopped; await sleep(pauseMs)) {
-      const tx = await producer.transaction().catch((error: unknown) => {
-        if (error instanceof SordiniError && error.retriable) return null;
-        throw error;
-      });
+      const tx = await begin(producer);
       if (tx === null) continue;
       const number = ++this.#begun;
       const sends = topics.flatMap((topic) => send(tx, topic, number));
@@ -90,7 +87,16 @@ function send(tx: Transaction, { name, partitions }: (typeof topics)[number], nu
   });
 }
 
-async function commit(tx: Transaction, retries = 3): Promise<boolean> {
+/** Begins a transaction, or returns null after a retriable error such as that of a failover. */
+export function begin(producer: { transaction(): Promise<Transaction> }) {
+  return producer.transaction().catch((error: unknown) => {
+    if (error instanceof SordiniError && error.retriable) return null;
+    throw error;
+  });
+}
+
+/** Returns whether the transaction has committed. It asks again while the outcome is unknown. */
+export async function commit(tx: Transaction, retries = 3): Promise<boolean> {
   try {
     await tx.commit();
     return true;

@@ -7,25 +7,45 @@ import { chooseBackup, type SourcePorts } from "@sordini/object-storage/restore"
 import { systemCrc32c as crc32c } from "@sordini/server";
 import { openObjectStore } from "@sordini/server/object-store";
 import { startCluster } from "@sordini/testing";
-import { startSeaweedForCommand } from "../seaweedfs.ts";
+import { type Seaweed, startSeaweedForCommand } from "../seaweedfs.ts";
+import { measureLatency } from "./latency.ts";
 import { group, groupTopics, ordinaryTopic, tieredTopic, topics } from "./load.ts";
 import { log, readWithJava, sordini } from "./programs.ts";
+import { restoreRepeatedly } from "./repeated-restores.ts";
 import { backUpAndDestroy, type LostCluster, settings } from "./source.ts";
 import { violationsOf } from "./verdict.ts";
 
-const help = `Usage: npm run task chaos:restore
+const help = `Usage: npm run task chaos:restore -- [PART...]
 
-Backs up three brokers under load and kills, deletes their disks, and restores onto one broker.
-It has no options, and needs Java 17, Maven and SeaweedFS's weed on PATH.
+Runs these parts, or all of them. It needs Java 17, Maven and SeaweedFS's weed on PATH.
+  drill      Backs up three brokers under load and kills, and restores onto one broker.
+  transfers  Continues bank transfers and a Kafka Connect source across ten restores.
+  latency    Measures what a backup adds to the latency of a producer.
 `;
 
-if (process.argv.length > 2) {
+const parts: Readonly<Record<string, (seaweed: Seaweed) => Promise<void>>> = {
+  drill: runDrill,
+  transfers: restoreRepeatedly,
+  latency: measureLatency,
+};
+
+const chosen = process.argv.slice(2);
+if (!chosen.every((name) => Object.hasOwn(parts, name))) {
   process.stdout.write(help);
   process.exit(process.argv.some((word) => word === "--help" || word === "-h") ? 0 : 2);
 }
 try {
-  const java = await javaCommand({ logLevel: "warn" });
   await using seaweed = await startSeaweedForCommand();
+  for (const name of chosen.length > 0 ? chosen : Object.keys(parts)) await parts[name]?.(seaweed);
+  log("PASSED");
+} catch (error) {
+  const { message } = error instanceof SuppressedError ? error.suppressed : error;
+  process.stderr.write(`chaos:restore FAILED: ${message}\n`);
+  process.exit(1);
+}
+
+async function runDrill(seaweed: Seaweed): Promise<void> {
+  const java = await javaCommand({ logLevel: "warn" });
   const url = seaweed.urlOf("drill");
   const lost = await backUpAndDestroy(seaweed, url);
   log("Killed all brokers and deleted their disks");
@@ -34,11 +54,6 @@ try {
   await sordini(`restore --from ${url} --bootstrap ${target.bootstrap}`);
   await checkRecords(java, target.bootstrap, lost);
   await checkCorruption(url, target.bootstrap);
-  log("PASSED");
-} catch (error) {
-  const { message } = error instanceof SuppressedError ? error.suppressed : error;
-  process.stderr.write(`chaos:restore FAILED: ${message}\n`);
-  process.exit(1);
 }
 
 async function checkRecords(java: readonly string[], bootstrap: string, lost: LostCluster) {
