@@ -55,6 +55,7 @@ export type { PausedWork } from "./replicas/paused-work.ts";
 export { validatePushedBatches } from "./replicas/pushed-batches.ts";
 export type { ReplicaObserver } from "./replicas/readable-replica.ts";
 export { notImporting } from "./replicas/importing.ts";
+export { adminOperations } from "./requests/admin-operations.ts";
 export type { BrokerCore } from "./requests/core.ts";
 export { mapInSlices, operation, operationSet } from "./requests/operation.ts";
 export { onCluster } from "./requests/rules.ts";

@@ -13,7 +13,10 @@ import type { OperationSet } from "./requests/operation.ts";
  * The broker calls its features in the order of their list.
  */
 export interface BrokerFeature {
-  /** The requests of clients. They pass through the same pipeline as the broker's own. */
+  /**
+   * The requests of clients. They pass through the same pipeline as the broker's own rows, and
+   * replace any that have the same name.
+   */
   readonly operations?: OperationSet;
   /** The calls that it serves to other brokers. They may arrive before `start`. */
   readonly peerCalls?: readonly PeerCallRow[];

@@ -22,8 +22,13 @@ export const backupColumns: readonly Column<BackupSummary>[] = [
   { title: "TOPICS", value: ({ topicCount }) => topicCount, align: "right" },
   { title: "GROUPS", value: ({ groupCount }) => groupCount, align: "right" },
   { title: "SIZE", value: ({ bytes }) => inBytes(bytes), align: "right" },
-  { title: "STATE", value: ({ problems }) => (problems.length > 0 ? "incomplete" : "complete") },
+  { title: "STATE", value: stateOf },
 ];
+
+function stateOf({ problems, isPartial }: BackupSummary): string {
+  if (problems.length > 0) return "incomplete";
+  return isPartial === true ? "deleted topics" : "complete";
+}
 
 /** Adds the options that choose a backup. */
 export function withChoiceOptions(context: Context, command: Command): Command {

@@ -11,6 +11,7 @@ import type { ObjectStoreStatus } from "@sordini/model";
 import * as v from "valibot";
 import * as backupOperations from "./backup-operations.ts";
 import { Backups } from "./backup/backups.ts";
+import { deleteAfterBackup } from "./backup/before-deletion.ts";
 import { LocalCuts } from "./backup/local-cuts.ts";
 import { backupCalls } from "./backup/peer-calls.ts";
 import { repairCall } from "./collect/repair-calls.ts";
@@ -84,6 +85,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
   const disabler = remote ? undefined : new TieringDisabler({ ...core, timers: options.timers });
   const pacer = remote && new DiskPacer(remote);
   const own = { ...core, remote, backups, restore: { ...options, ...core, pacer } };
+  const deletion = backups && { deleteTopics: deleteAfterBackup(backups) };
   const host: TieredLogHost = {
     view: core.view,
     log: options.log,
@@ -101,7 +103,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
       open: (partition) => new TieredLog(partition, host),
       spanOf: (ref) => ifTiered(remotePointerOf(core.view.image, ref)),
     },
-    operations: operationSet(objectStorageOperations, own),
+    operations: operationSet({ ...objectStorageOperations, ...deletion }, own),
     peerCalls: [...backupCalls(cuts), repairCall(remote)],
     healthFacts: () => ({ objectStore: objectStoreStatusOf(own) }),
     healthSchemas: { objectStore: v.exactOptional(v.nullable(statusSchema)) },

@@ -181,3 +181,20 @@ test("a tiered topic is created with the retention that its local retention need
   const { topics } = await planRestore(ports, {});
   expect(topics[0]?.definition.config).toMatchObject({ ...configs, ...inheritedConfigs });
 });
+
+test("a whole restore refuses a partial backup", async () => {
+  const ports = await portsWith({ isPartial: true });
+  await expect(planRestore(ports, { backupId: "0000000000000-00000000" })).rejects.toThrow(
+    "has only topics that were about to be deleted (a)",
+  );
+});
+
+test("a topic that was deleted twice names the backup of its first life", async () => {
+  const [other, second] = [
+    { ...topic, name: "b" },
+    { ...topic, topicId: "second" },
+  ];
+  const partials = [topic, other, other, second].map((it) => ({ isPartial: true, topics: [it] }));
+  const { notes } = await planRestore(await portsWith({}, ...partials), { topic: "a" });
+  expect(notes[0]).toContain("--backup 0000000000001-00000000");
+});

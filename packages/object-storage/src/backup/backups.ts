@@ -1,4 +1,4 @@
-import { type Failure, failure, isFailure, type Millis } from "@sordini/base";
+import { type Failure, failure, isFailure, type Millis, type TopicId } from "@sordini/base";
 import type { StoreState } from "@sordini/metadata";
 import type { BackupSummary } from "@sordini/model";
 import {
@@ -25,9 +25,12 @@ export class Backups {
   error: string | null = null;
   readonly context: BackupContext;
   #job: { cancel(): void } | null = null;
-  #running: Promise<unknown> = Promise.resolve();
-  /** The callers that arrive during one backup share the next one. */
-  #queued: Promise<BackupSummary | Failure> | null = null;
+  readonly #whole = new SharedRuns(() => this.#create().catch(toFailure));
+  /** A deletion does not wait for a periodic backup, which may have far more to upload. */
+  readonly #partial = new SharedRuns(() =>
+    this.#create(new Set(this.#partialTopics.splice(0))).catch(toFailure),
+  );
+  readonly #partialTopics: TopicId[] = [];
   #failureCount = 0;
   /** These times are on the monotonic clock. */
   readonly #startedAtMs: Millis;
@@ -50,12 +53,13 @@ export class Backups {
 
   /** Creates a backup that starts after this call. */
   create(): Promise<BackupSummary | Failure> {
-    this.#queued ??= this.#running.then(() => {
-      this.#queued = null;
-      return this.#create().catch(toFailure);
-    });
-    this.#running = this.#queued;
-    return this.#queued;
+    return this.#whole.next();
+  }
+
+  /** Creates a backup of only these topics, and of those that other callers name meanwhile. */
+  createPartial(topicIds: readonly TopicId[]): Promise<BackupSummary | Failure> {
+    for (const topicId of topicIds) this.#partialTopics.push(topicId);
+    return this.#partial.next();
   }
 
   /** Lists the newest backups of this cluster, but not those of another one with its id. */
@@ -92,7 +96,7 @@ export class Backups {
     return Math.min(limits.retryMs * this.#failureCount, intervalMs, retryPauseMsMax);
   }
 
-  async #create(): Promise<BackupSummary> {
+  async #create(onlyTopics?: ReadonlySet<TopicId>): Promise<BackupSummary> {
     const { context } = this;
     const { view, clock, remote, limits, rng, log } = context;
     const { clusterId } = view;
@@ -104,7 +108,10 @@ export class Backups {
     // Ids keep their order even if this broker's clock is wrong.
     const nowMs = Math.floor(clock.confirmedTime()?.earliestMs ?? clock.wallMs());
     const createdAtMs = Math.max(nowMs, (backupAtMs ?? 0) + 1);
-    const captured = await capture(context);
+    const captured = {
+      ...(await capture({ ...context, onlyTopics })),
+      isPartial: onlyTopics && true,
+    };
     const id = newBackupId(createdAtMs, rng);
     const problems = [...captured.problems, ...(await findKnownLosses(context, captured.topics))];
     const retentionMs = view.setting("sordini.backup.retention.ms");
@@ -121,6 +128,7 @@ export class Backups {
     }
     const summary = summaryOf(backup);
     await putDocument(context, names.marker, summary);
+    if (onlyTopics !== undefined) return summary;
     await updateStoreState(context, (state) =>
       isSameStore(state) ? withBackup(state, summary) : state,
     );
@@ -128,6 +136,26 @@ export class Backups {
     if (isComplete(summary)) log.info("Created a backup", { id });
     else log.warn("Created an incomplete backup", { id, problems: summary.problems.join("; ") });
     return summary;
+  }
+}
+
+/** Runs one job at a time. The callers that arrive during one run share the next one. */
+class SharedRuns<Result> {
+  readonly #run: () => Promise<Result>;
+  #running: Promise<unknown> = Promise.resolve();
+  #queued: Promise<Result> | null = null;
+
+  constructor(run: () => Promise<Result>) {
+    this.#run = run;
+  }
+
+  next(): Promise<Result> {
+    this.#queued ??= this.#running.then(() => {
+      this.#queued = null;
+      return this.#run();
+    });
+    this.#running = this.#queued;
+    return this.#queued;
   }
 }
 

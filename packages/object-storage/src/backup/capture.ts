@@ -29,6 +29,8 @@ const backoffMsMax = 10_000;
 const voidCutsMax = 7;
 /** How many cuts are tried before a backup does without a topic that was deleted meanwhile. */
 const cutsForDeletedTopics = 3;
+/** These take about two seconds, which covers a failover, while a deletion is waiting. */
+const partialCutsMax = 7;
 
 /**
  * Takes a cut, and waits for its uploads. A cut with gaps is repeated for the time limit of a step.
@@ -55,6 +57,13 @@ export async function capture(context: BackupContext): Promise<Captured> {
     }
     let parts = await readCut(context, cut);
     discardCut(context, cut);
+    if (context.onlyTopics !== undefined) {
+      const partial = partialContentOf(context, cut.image, parts);
+      // Once a deletion has stopped waiting, another cut would lack its topics.
+      const isLate = partial.topics.some(({ topicId }) => !context.view.image.topics.has(topicId));
+      if (partial.gaps.length === 0 || isLate || attempt >= partialCutsMax) return partial;
+      continue;
+    }
     if (isLast || attempt >= cutsForDeletedTopics) {
       parts = withoutDeleted(parts, context.view.image);
     }
@@ -86,6 +95,19 @@ function contentOf({ view }: BackupContext, image: Image, parts: CutParts) {
   });
   const groups = shardsOf(parts).flatMap((shard) => shard.groups);
   return { topics, groups, ...exportCluster(image) };
+}
+
+function partialContentOf(context: BackupContext, image: Image, parts: CutParts) {
+  const { topics, groups: allGroups } = contentOf(context, image, parts);
+  const isWanted = ({ topicId }: { topicId: string }) => context.onlyTopics?.has(topicId);
+  const groups = allGroups
+    .map(({ groupId, offsets, shares }) => {
+      return { groupId, offsets: offsets.filter(isWanted), shares: shares.filter(isWanted) };
+    })
+    .filter(({ offsets, shares }) => offsets.length + shares.length > 0);
+  const gaps = gapsOf(image, parts);
+  const problems = gaps.map(({ problem }) => problem);
+  return { problems, gaps, topics, groups, configs: [], users: [], acls: [], quotas: [] };
 }
 
 /** Returns nothing for a topic that the backup leaves out. */

@@ -1,4 +1,4 @@
-import type { Millis, NodeId } from "@sordini/base";
+import type { Millis, NodeId, TopicId } from "@sordini/base";
 import type {
   CallPeer,
   ClusterClock,
@@ -19,6 +19,8 @@ export interface BackupContext extends RemoteContext {
   readonly groups: Pick<Groups, "committedImageOf">;
   readonly transactions: Pick<TransactionCoordinator, "committedImageOf">;
   readonly callPeer: CallPeer;
+  /** The topics of a partial backup. It also has their groups and the scheduled jobs. */
+  readonly onlyTopics?: ReadonlySet<TopicId> | undefined;
 }
 
 /** Ends an attempt to create a backup. */

@@ -1,6 +1,6 @@
 // Collects the parts of a cut from the leaders, after their holds have ended.
 
-import { type Failure, failure, isFailure, type NodeId } from "@sordini/base";
+import { type Failure, failure, isFailure, type NodeId, type TopicId } from "@sordini/base";
 import {
   internalTimeoutMs,
   offsetsTopic,
@@ -11,6 +11,7 @@ import {
   isImporting,
   partitionsOf,
   type PartitionState,
+  scheduledRecordsTopic,
   topicByName,
   topicsOf,
 } from "@sordini/metadata";
@@ -66,7 +67,9 @@ async function readCoordinators(reader: Reader) {
 
 async function uploadAll(reader: Reader): Promise<CutParts["uploads"]> {
   const { image } = reader.cut;
+  const isWanted = (topicId: TopicId) => reader.onlyTopics?.has(topicId) ?? true;
   const partitions = topicsOf(image)
+    .filter(({ name, topicId }) => isWanted(topicId) || name === scheduledRecordsTopic)
     .filter(({ name }) => isUploadedTopic(name) && !isImporting(image, name))
     .flatMap(partitionsOf);
   const byLeader = Map.groupBy(partitions, ({ leader }) => leader);

@@ -72,8 +72,11 @@ export async function findPredecessor(
   let [low, high] = [0, entries.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (idIn(await readBackup(ports, entries[middle] as BackupEntry)) === topicId) low = middle + 1;
-    else high = middle;
+    const each = await readBackup(ports, entries[middle] as BackupEntry);
+    if (idIn(each) === topicId) low = middle + 1;
+    else if (idIn(each) !== undefined || !isPartial(each)) high = middle;
+    // The partial backup of another topic says nothing about this one.
+    else high -= entries.splice(middle, 1).length;
   }
   for await (const each of readBackups(ports, entries.slice(low, low + earlierBackupsMax))) {
     if (!(each instanceof RestoreError) && (idIn(each) ?? topicId) !== topicId) return each.id;
@@ -86,9 +89,10 @@ export async function findPredecessor(
  * returned instead of thrown, because it matters only if this cluster is chosen.
  */
 async function findNewest(ports: SourcePorts, clusterId: string, choice: BackupChoice) {
-  const { topic } = choice;
+  const { topic, backupId } = choice;
   for await (const backup of readBackups(ports, await listMatching(ports, clusterId, choice))) {
     if (backup instanceof RestoreError) return backup;
+    if (isPartial(backup) && (topic ?? backupId) === undefined) continue;
     if (topic === undefined || backup.topics.some(({ name }) => name === topic)) return backup;
   }
   return null;
@@ -118,6 +122,10 @@ async function readBackup(ports: SourcePorts, entry: BackupEntry): Promise<Backu
     const advice = "Choose an earlier backup with --backup or --at.";
     return new RestoreError(`${cause.message}. ${advice}`, { cause });
   }
+}
+
+function isPartial(backup: Backup | RestoreError): boolean {
+  return !(backup instanceof RestoreError) && backup.isPartial === true;
 }
 
 function isEmpty(backup: Backup | RestoreError): boolean {

@@ -59,11 +59,11 @@ export async function planRestore(
   const { clusterId, brokers } = await ports.target.admin.describeCluster();
   const brokerCount = brokers.filter(({ fenced, mode }) => !fenced && mode === "active").length;
   const listed = await ports.target.admin.listTopics();
-  const liveIds = new Set(listed.map(({ topicId }) => topicId));
   const relevant = listed.filter(({ name }) => name === (request.as ?? request.topic ?? name));
   const present = await describeExisting(ports, relevant);
   const backupId = request.backupId ?? resumedIdOf([...present.values()], request);
   const backup = await chooseBackup(ports, { ...request, backupId }, clusterId);
+  if (request.topic === undefined) checkWhole(backup);
   const notes = backup.problems.map((problem) => `The backup is incomplete: ${problem}`);
   const isInUse = request.topic === undefined && hasOpenTopic(backup, [...present.values()]);
   if (isInUse) notes.push(inUseNote);
@@ -75,8 +75,8 @@ export async function planRestore(
     const name = request.as ?? source.name;
     const existing = present.get(name);
     const origin = `${backup.id}/${source.topicId}`;
-    const isLive = request.topic !== undefined && liveIds.has(source.topicId);
-    const earlierId = isLive ? await findPredecessor(ports, backup, source) : null;
+    const isNewest = request.topic !== undefined && backupId === undefined;
+    const earlierId = isNewest ? await findPredecessor(ports, backup, source) : null;
     const recreated =
       earlierId &&
       `An earlier topic "${source.name}" was deleted. For its records, use ` +
@@ -109,6 +109,15 @@ export async function planRestore(
   const gaps = gapsOf(backup, topics, request);
   const steps = { hasConfigs, hasAccess, replacesDeleted };
   return { ...steps, backup, gaps, acceptGaps, brokerCount, topics, notes };
+}
+
+function checkWhole({ id, isPartial, topics }: Backup): void {
+  if (isPartial !== true) return;
+  const names = topics.map(({ name }) => name).filter((name) => !isInternalTopic(name));
+  throw new RestoreError(
+    `Backup ${id} has only topics that were about to be deleted (${names.join(", ")}). ` +
+      "Choose one of them with --topic, or another backup for the whole cluster.",
+  );
 }
 
 const inUseNote =

@@ -32,9 +32,11 @@ export async function readTopic(client: Client, topic: string) {
   const isolation = "read_committed";
   await using consumer = client.consumer({ from: "earliest", stopAtEnd: true, isolation });
   const textOf = (bytes: Uint8Array | null) => Buffer.from(bytes ?? []).toString();
-  return await Array.fromAsync(consumer.subscribe(topic), ({ key, value }) => {
-    return { key: textOf(key), value: textOf(value) };
-  });
+  const records: { key: string; value: string }[] = [];
+  for await (const { key, value } of consumer.subscribe(topic)) {
+    records.push({ key: textOf(key), value: textOf(value) });
+  }
+  return records;
 }
 
 /** Reads the accounts. Throws if a customer's money has changed, or does not match the ledger. */

@@ -48,9 +48,9 @@ const columns: readonly Column<BackupSummary>[] = [
     id: "state",
     header: "State",
     width: 130,
-    cell: ({ problems }) =>
+    cell: ({ problems, isPartial }) =>
       problems.length === 0 ? (
-        <Badge tone="success">Complete</Badge>
+        <Badge tone="success">{isPartial ? "Deleted topics" : "Complete"}</Badge>
       ) : (
         <Badge tone="warning">{formatCount(problems.length, "problem")}</Badge>
       ),
@@ -138,11 +138,15 @@ function Store({ url, clusterId }: { url: string; clusterId: string | undefined 
   );
 }
 
-function RestoreCommands({ whole, topic }: { whole: CliFlags; topic: CliFlags }) {
+function RestoreCommands({ whole, topic }: { whole: CliFlags | null; topic: CliFlags }) {
   return (
     <div class="stack">
-      <p>To restore everything, run this against a new cluster. Keep a copy of it elsewhere.</p>
-      <CodeBlock label="command that restores everything" text={cli("restore", [], whole)} />
+      {whole !== null && (
+        <>
+          <p>To restore everything, run this against a new cluster. Keep a copy of it elsewhere.</p>
+          <CodeBlock label="command that restores everything" text={cli("restore", [], whole)} />
+        </>
+      )}
       <p>To bring one topic back into this cluster:</p>
       <CodeBlock
         label="command that restores a topic"
@@ -205,12 +209,16 @@ function Backups({ url }: { url: string | null }) {
   );
 }
 
-function BackupDialog({ id, createdAtMs, problems, url }: BackupSummary & { url: string | null }) {
+function BackupDialog(backup: BackupSummary & { url: string | null }) {
+  const { id, createdAtMs, problems, isPartial, url } = backup;
   const title = `Backup of ${formatDateTime(createdAtMs)}`;
   return (
     <Dialog title={title} onClose={() => setUrlParameters({ id: null })}>
       <Warnings sentences={problems} />
-      <RestoreCommands whole={{ from: url, backup: id }} topic={{ backup: id }} />
+      <RestoreCommands
+        whole={isPartial ? null : { from: url, backup: id }}
+        topic={{ backup: id }}
+      />
     </Dialog>
   );
 }
