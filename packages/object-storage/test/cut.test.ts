@@ -162,7 +162,10 @@ test.each([20, 120])("no effect precedes its cause if one hold is %i ms late", a
 test("a hold ends after 50 ms if the broker that creates the backup falls silent", async () => {
   const { cluster, time, backUp, delayCalls, write } = await start();
   let isHeld = false;
-  delayCalls((name) => ((isHeld ||= name === "releaseCut") ? Infinity : 0));
+  delayCalls((name) => {
+    isHeld ||= name === "releaseCut";
+    return isHeld ? Infinity : 0;
+  });
   const running = backUp();
   await time.until(() => isHeld);
   const startMs = time.monotonicMs();
@@ -230,7 +233,7 @@ test("a backup is complete despite slow links and topics that come and go", asyn
   expect(JSON.stringify(cluster.log.lines)).not.toContain("is void");
 });
 
-test("a frozen broker costs only its own partitions, and the backup names who uses them", async () => {
+test("a frozen broker costs only its own partitions, whose users the backup names", async () => {
   const { cluster, create, restored, delayCalls } = await start();
   const producer = await beginTransfer(cluster, 2);
   let holdCount = 0;

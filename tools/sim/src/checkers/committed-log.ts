@@ -60,6 +60,7 @@ export class TransactionalLog<T> {
   /** The records of each producer's open transaction. */
   readonly #open = new Map<number, NumberedRecord[]>();
   readonly #visible: { readonly offset: Offset; readonly parsed: T }[] = [];
+  readonly #commits: { producerId: number; markerOffset: Offset; records: NumberedRecord[] }[] = [];
   #records: readonly T[] = [];
   #highWatermark: Offset = 0;
 
@@ -77,6 +78,24 @@ export class TransactionalLog<T> {
   get records(): readonly T[] {
     this.#catchUp();
     return this.#records;
+  }
+
+  /**
+   * Returns the records below `end`. For a transaction without a marker below `end`, `isIncluded`
+   * decides, unless it has been aborted since.
+   */
+  recordsBelow(end: Offset, isIncluded: (producerId: number) => boolean): T[] {
+    this.#catchUp();
+    const excluded = this.#commits
+      .filter(({ producerId, markerOffset }) => markerOffset >= end && !isIncluded(producerId))
+      .flatMap(({ records }) => records.map(({ offset }) => offset));
+    const open = [...this.#open]
+      .flatMap(([producerId, records]) => (isIncluded(producerId) ? records : []))
+      .map((record) => ({ offset: record.offset, parsed: this.#parse(record) }));
+    return [...this.#visible, ...open]
+      .filter(({ offset }) => offset < end && !excluded.includes(offset))
+      .sort((a, b) => a.offset - b.offset)
+      .flatMap(({ parsed }) => (parsed === null ? [] : [parsed]));
   }
 
   get hasOpenTransaction(): boolean {
@@ -104,7 +123,9 @@ export class TransactionalLog<T> {
       this.#highWatermark = header.nextOffset;
       if (header.isControl) {
         this.#open.delete(producerId);
-        if (marker === "commit") this.#show(open);
+        if (marker !== "commit") continue;
+        this.#show(open);
+        this.#commits.push({ producerId, markerOffset: header.baseOffset, records: open });
       } else if (header.isTransactional) {
         this.#open.set(producerId, [...open, ...records]);
       } else {

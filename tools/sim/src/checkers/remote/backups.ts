@@ -15,7 +15,7 @@ export function checkBackupRecords(backup: Backup, bucket: Bucket, history: Remo
     const difference =
       from > history.logStartOf(copy)
         ? `lacks the records below ${from}, which were not deleted`
-        : findDifference(range, history.logOf(copy).records, required);
+        : findDifference(range, history.recordsOf(copy), required);
     if (difference !== null) fail(backup, `${topic.name}-${partition} up to ${to} ${difference}`);
   }
 }

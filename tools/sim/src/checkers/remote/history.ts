@@ -1,6 +1,7 @@
 import { type Millis, type Offset, partitionKey } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import { type LogSources, TransactionalLog } from "../committed-log.ts";
+import type { RemoteCopy } from "./bucket.ts";
 import { type PlainRecord, plainRecordOf } from "./records.ts";
 
 /** The topics of the workload for the object store. Each has one partition. */
@@ -47,6 +48,13 @@ export class RemoteHistory {
     const log = this.#logs.get(key) ?? new TransactionalLog(() => ref, this.sources, plainRecordOf);
     this.#logs.set(key, log);
     return log;
+  }
+
+  /** Returns the records that a copy must have. It may omit a transaction that spans its end. */
+  recordsOf(copy: RemoteCopy): PlainRecord[] {
+    const { end, omitted = [] } = copy;
+    const producerIds = omitted.filter(({ to }) => to === end).map(({ producerId }) => producerId);
+    return this.logOf(copy).recordsBelow(end, (producerId) => !producerIds.includes(producerId));
   }
 
   /** Returns the offset below which records were deleted. `LogStarts` checks each increase. */

@@ -54,9 +54,10 @@ export class Restorer {
     this.#isStopped = true;
   }
 
-  async #restore({ id }: Backup, copy: Copy): Promise<void> {
+  async #restore({ id, gaps = [] }: Backup, copy: Copy): Promise<void> {
     const ports = this.#ports();
-    const request = { backupId: id, topic: copy.topic.name, as: restoredTopic };
+    const acceptGaps = gaps.flatMap(({ topics }) => topics);
+    const request = { backupId: id, topic: copy.topic.name, as: restoredTopic, acceptGaps };
     while (!this.#isStopped) {
       try {
         const plan = await planRestore(ports, request);
@@ -101,7 +102,7 @@ export class Restorer {
     const required = topic.name === compacted ? "last values" : "all";
     const difference =
       log.highWatermark === to
-        ? findDifference({ from, to, records }, this.#history.logOf(copy).records, required)
+        ? findDifference({ from, to, records }, this.#history.recordsOf(copy), required)
         : `ends at ${log.highWatermark} instead of ${to}`;
     if (difference !== null) {
       throw new InvariantViolation("I99", `the restored ${topic.name} ${difference}`);
