@@ -1,8 +1,10 @@
+import { crc32c } from "@sordini/base";
 import { remotePointerOf } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import { callFrom } from "../../broker/test/client.ts";
 import { objectStorageOf } from "../src/feature.ts";
-import { backupNamesOf } from "../src/format/index.ts";
+import { backupNamesOf, type BackupRef, getBackup } from "../src/format/index.ts";
+import { verifyBackup } from "../src/restore/verify.ts";
 import { startReconciled } from "./reconciled-cluster.ts";
 import { TieredTopic } from "./tiered-topic.ts";
 
@@ -129,6 +131,42 @@ test("records that no disk has are reported until they are deleted", async () =>
   await topic.offload();
   await settle();
   expect([loss(), await topic.readAll()]).toEqual([undefined, records.slice(2)]);
+});
+
+test("the local half of a lost object is uploaded again, and the object may return", async () => {
+  const { topic, objects, records, nameAt, settle, loss, backUp } = await startTiered();
+  const { store, cluster } = topic;
+  store.onCall = ({ operation }) => (operation === "put" ? "unavailable" : undefined);
+  records.push(...(await topic.fill(6)));
+  store.onCall = null;
+  topic.configure({ "local.retention.bytes": "150" });
+  await settle();
+  const name = nameAt(5);
+  const content = objects.get(name)!;
+  objects.delete(name);
+  await settle();
+  await topic.offload();
+  await settle();
+  expect(loss()).toMatch(/offsets 5 to [5-9] /);
+  objects.set(name, content);
+  expect(await topic.readAll()).toEqual(records);
+  const ports = { store, crc32c, timers: cluster.time };
+  const backup = await getBackup(ports, (await backUp()) as BackupRef);
+  expect((await topic.settled(verifyBackup(ports, backup))).errors).toEqual([]);
+});
+
+test("a retention that is raised during the verification deletes nothing", async () => {
+  const { topic, add, settle } = await startTiered(1_000_000);
+  await add(1);
+  const download = Promise.withResolvers<undefined>();
+  topic.store.onCall = ({ operation }) => (operation === "get" ? download.promise : undefined);
+  topic.configure({ "local.retention.bytes": "0" });
+  await settle();
+  topic.configure({ "local.retention.bytes": null });
+  await settle();
+  download.resolve(undefined);
+  await settle();
+  expect(topic.leader.localStart).toBe(5);
 });
 
 test("a lost page of remote records is rebuilt from an earlier manifest", async () => {

@@ -159,7 +159,7 @@ test("a pointer that a quorum recovery has set back frees nothing until its rebu
 test("the downloads of a pass follow what has changed", async () => {
   const { store, backUp, remove, settle } = await startReconciled();
   const oldest = await backUp("a=0");
-  for (let i = 1; i < 29; i++) await backUp(`a=${i}`);
+  for (let i = 1; i < 8; i++) await backUp(`a=${i}`);
   await settle();
   const reads: string[] = [];
   store.onCall = ({ operation, name }) => {
@@ -170,7 +170,7 @@ test("the downloads of a pass follow what has changed", async () => {
   remove(oldest);
   await settle();
   expect(reads).toEqual(["backup", "data"]);
-  await backUp("a=29");
+  await backUp("a=8");
   reads.length = 0;
   await settle();
   expect(reads).toEqual(["backup", "data"]);

@@ -5,6 +5,8 @@ import type { Backup, BackupGap, BackupTopic } from "../format/backup.ts";
 import { type BackupChoice, chooseBackup, findPredecessor } from "./choose.ts";
 import { eachConcurrently } from "./concurrency.ts";
 import { chunksOf, hasCode, type NewTopic, RestoreError, type RestorePorts } from "./ports.ts";
+import { getLossReport, withLosses } from "../format/loss-report.ts";
+import { withRetries } from "../format/retries.ts";
 import { type AcceptedGaps, acceptsGaps } from "./problems.ts";
 
 export interface RestoreRequest extends BackupChoice {
@@ -64,7 +66,9 @@ export async function planRestore(
   const backupId = request.backupId ?? resumedIdOf([...present.values()], request);
   const backup = await chooseBackup(ports, { ...request, backupId }, clusterId);
   if (request.topic === undefined) checkWhole(backup);
-  const notes = backup.problems.map((problem) => `The backup is incomplete: ${problem}`);
+  const report = await withRetries(ports, () => getLossReport(ports, backup.clusterId));
+  const { problems } = withLosses(backup, report);
+  const notes = problems.map((problem) => `The backup is incomplete: ${problem}`);
   const isInUse = request.topic === undefined && hasOpenTopic(backup, [...present.values()]);
   if (isInUse) notes.push(inUseNote);
   const sources = backup.topics
