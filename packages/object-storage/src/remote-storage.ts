@@ -10,7 +10,7 @@ import {
 } from "@sordini/broker/feature";
 import type { PartitionRef } from "@sordini/metadata";
 import { type CollectContext, lineageOf } from "./collect/context.ts";
-import type { Loss } from "./collect/inventory.ts";
+import type { Loss } from "./upload/inventory.ts";
 import { Reconciler } from "./collect/reconciler.ts";
 import type { RepairResponse } from "./collect/repair-calls.ts";
 import { type RemoteContext, repeat } from "./context.ts";

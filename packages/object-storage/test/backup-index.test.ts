@@ -1,9 +1,8 @@
 import { crc32c, Prng } from "@sordini/base";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
-import { TestCluster } from "../../broker/test/cluster.ts";
 import { BackupIndex } from "../src/collect/backup-index.ts";
-import { originOf } from "../src/collect/inventory.ts";
+import { originOf } from "../src/upload/inventory.ts";
 import {
   type Backup,
   backupNamesOf,
@@ -14,7 +13,7 @@ import {
 } from "../src/format/index.ts";
 
 function start() {
-  const ports = { store: new MemoryObjectStore({ timers: new TestCluster().time }), crc32c };
+  const ports = { store: new MemoryObjectStore({}), crc32c };
   const index = new BackupIndex(ports, "cluster");
   const rng = new Prng(1);
   let createdAtMs = 0;

@@ -1,7 +1,7 @@
 import { crc32c } from "@sordini/base";
 import { remotePointerOf } from "@sordini/metadata";
 import { expect, test } from "vitest";
-import { callFrom } from "../../broker/test/client.ts";
+import { callFrom } from "@sordini/broker/test-client";
 import { objectStorageOf } from "../src/feature.ts";
 import { backupNamesOf, type BackupRef, getBackup } from "../src/format/index.ts";
 import { verifyBackup } from "../src/restore/verify.ts";

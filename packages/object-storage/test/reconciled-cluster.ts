@@ -1,5 +1,5 @@
 import { crc32c, isFailure } from "@sordini/base";
-import { callFrom } from "../../broker/test/client.ts";
+import { callFrom } from "@sordini/broker/test-client";
 import type { RemoteLimits } from "../src/context.ts";
 import { type Backup, backupNamesOf, getBackup, listBackups } from "../src/format/index.ts";
 import { verifyBackup } from "../src/restore/verify.ts";

@@ -1,7 +1,7 @@
 // The calls with which the broker that creates a backup takes a cut, and reads it afterwards.
 
 import { type Failure, failure, type Millis, type NodeId } from "@sordini/base";
-import { partitionFields, type PeerMethod, peerMethod } from "@sordini/broker/feature";
+import { partitionFields, peerMethod, type PeerMethod } from "@sordini/broker/feature";
 import * as v from "valibot";
 import { backupGroupSchema, backupPartitionSchema, quantity } from "../format/index.ts";
 import type { BackupContext } from "./context.ts";

@@ -13,7 +13,7 @@ import {
   type ReadPorts,
 } from "../format/index.ts";
 import { concurrentCallsMax } from "./context.ts";
-import { type Copy, originOf } from "./inventory.ts";
+import { type Copy, originOf } from "../upload/inventory.ts";
 
 /** A partition's copy in one backup. Consecutive backups have consecutive positions. */
 export interface Version {
@@ -38,8 +38,8 @@ export interface IndexedPartition extends PartitionRef {
 const cachedDocumentsMax = 32;
 
 /**
- * Summarizes all backups, finished or not, as a few spans per partition. It reads a document when it
- * appears, and again when it becomes the end of a span. Its methods reject with an ObjectStoreError.
+ * Summarizes all backups, finished or not, as a few spans per partition. It reads a document when
+ * it appears, and when it becomes the end of a span. Its methods reject with an ObjectStoreError.
  */
 export class BackupIndex {
   /** The partitions by their prefixes. */

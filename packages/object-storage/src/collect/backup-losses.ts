@@ -14,7 +14,7 @@ import {
 } from "../format/index.ts";
 import { updateStoreState } from "../ownership/store-state.ts";
 import type { BackupIndex, IndexedPartition, Span, Version } from "./backup-index.ts";
-import { describeLosses, Inventory, originOf } from "./inventory.ts";
+import { describeLosses, Inventory, originOf } from "../upload/inventory.ts";
 
 /** Beyond this, a span is split only between a backup with losses and one without. */
 const spansMax = 32;

@@ -64,7 +64,7 @@ export interface BackupFacts {
   readonly ageMs: Millis;
   readonly isClockSuspect: boolean;
   readonly isPinned: boolean;
-  /** `unfinished` has no marker, and `partial` has only the topics that were about to be deleted. */
+  /** `unfinished` has no marker, and `partial` has only topics that were about to be deleted. */
   readonly state: "complete" | "incomplete" | "unreadable" | "partial" | "unfinished";
   /** The best of the later backups of the whole cluster. */
   readonly successor: "complete" | "incomplete" | "none";

@@ -26,7 +26,7 @@ import {
   type Loss,
   originOf,
   type ReachCache,
-} from "./inventory.ts";
+} from "../upload/inventory.ts";
 import { requestRepair } from "./repair-calls.ts";
 
 /** What one pass leaves to the next, which begins at least the grace period later. */

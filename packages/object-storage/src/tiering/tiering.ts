@@ -13,7 +13,7 @@ import {
 import { partitionOf } from "@sordini/metadata";
 import type { EventSink, RemotePointer } from "@sordini/model";
 import type { PartitionLog, RecordInspector } from "@sordini/storage";
-import { verifyRange } from "../collect/repair.ts";
+import { verifyRange } from "../upload/repair.ts";
 import { expiredEnds } from "./expired-records.ts";
 import type { RemoteLog } from "../upload/remote-log.ts";
 import { RemoteReader } from "./remote-reader.ts";

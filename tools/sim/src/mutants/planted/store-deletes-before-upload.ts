@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/object-storage/src/tiering/tiering.ts",
-      fragment: "Math.min(pointer.end, leader.highWatermark)",
+      fragment: "Math.min(end, leader.highWatermark)",
       replacement: "leader.highWatermark",
     },
   ],

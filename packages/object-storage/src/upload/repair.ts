@@ -184,7 +184,7 @@ class Salvage {
 
   /**
    * Returns the nearest manifest of the same log. One beyond the pointer exists if the cluster was
-   * set back to a snapshot of its disks, and is preferred because it has all of the pointer's objects.
+   * set back to a snapshot of its disks, and is preferred because it lacks no object.
    */
   async findSubstitute(file: string): Promise<Manifest | null> {
     const { pointer } = this.#options;
