@@ -56,7 +56,9 @@ export class Restorer {
 
   async #restore({ id, gaps = [] }: Backup, copy: Copy): Promise<void> {
     const ports = this.#ports();
-    const acceptGaps = gaps.flatMap(({ topics }) => topics);
+    const acceptGaps = gaps
+      .flatMap(({ topics }) => topics)
+      .filter((name) => name === copy.topic.name);
     const request = { backupId: id, topic: copy.topic.name, as: restoredTopic, acceptGaps };
     while (!this.#isStopped) {
       try {
