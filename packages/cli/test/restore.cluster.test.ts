@@ -43,7 +43,8 @@ test("a deleted topic returns with its offsets, and its retention counts as befo
     .poll(() => admin.listOffsets(["probe"], "earliest"), { timeout: 10_000 })
     .toMatchObject([{ offset: 1 }]);
   await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
-  const records = await Array.fromAsync(consumer.subscribe("totals"));
-  expect(records.map(({ value }) => String(value))).toEqual(["old", "old"]);
+  const values: string[] = [];
+  for await (const { value } of consumer.subscribe("totals")) values.push(String(value));
+  expect(values).toEqual(["old", "old"]);
   expect(await admin.listGroupOffsets("billing")).toMatchObject([{ offset: 1 }]);
 });

@@ -48,7 +48,7 @@ test("retention waits until a topic has opened", async () => {
   await cluster.time.advance(10);
   await topic.settled(cluster.broker(1).api.restoreRecords(requestOf(ref, 0), call));
   await cluster.time.advance(1000);
-  expect(topic.leader).toMatchObject({ logStart: 0, logEnd: 1 });
+  expect([topic.leader.logStart, topic.leader.logEnd]).toEqual([0, 1]);
   topic.configure({ [restorePendingKey]: null });
   await cluster.time.until(() => topic.leader.logStart === 1);
 });

@@ -148,7 +148,7 @@ test.each([
     Array.from({ length: objects }, (_, index) => `${index}`),
     partitions,
   );
-  f.store.onCall = async () => void (await sleep(f.time, 25));
+  f.store.onCall = () => sleep(f.time, 25);
   const startMs = f.time.monotonicMs();
   await f.restore();
   const oneByOneMs = Math.ceil(partitions / 8) * objects * 2 * 25;
