@@ -38,7 +38,7 @@ async function start(replicas = [1]) {
     /** Resolves to the result, or to the message of the error. */
     outcome: (promise: Promise<unknown>) => finish(promise.catch((error: Error) => error.message)),
     /** Starts the ownership of a cluster whose metadata is a copy of the present one. */
-    async clone(overrides: Partial<RemoteContext> = {}, remote = controller.image.remote) {
+    clone: async (overrides: Partial<RemoteContext> = {}, remote = controller.image.remote) => {
       const { context } = remoteOf(cluster.broker(1));
       const view = {
         nodeId: 1,
@@ -108,9 +108,12 @@ describe("another cluster with the same id (I97)", () => {
   });
 
   test("a running original wins against a fresh clone, without any backup", async () => {
-    const { time, clone, finish, statusOf } = await start();
-    await time.advance(2500);
-    const copy = await clone();
+    const { time, leader, state, clone, finish, statusOf } = await start();
+    await time.until(() => state().generation === 3);
+    await time.advance(50);
+    // The clone's second check comes before the original's next one.
+    const limits = { ...remoteOf(leader()).context.limits, ownershipCheckMs: 700 };
+    const copy = await clone({ limits });
     for (let i = 0; i < 30; i++) await finish(copy.check()).then(() => time.advance(100));
     expect(copy.isRefused).toBe(true);
     expect(statusOf(1)?.error).toBeNull();
