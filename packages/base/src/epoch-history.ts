@@ -81,7 +81,16 @@ export class EpochHistory {
     return new EpochHistory(this.entries.filter((entry) => entry.start < end));
   }
 
-  /** Removes the history before `start`, after the log start offset has advanced. */
+  /**
+   * Returns the history of a log whose records below `logStart` are deleted. It keeps the epoch of
+   * the last deleted record, as a Raft snapshot keeps its last term (section 7 of the paper), so
+   * that even an emptied log can be compared with another.
+   */
+  afterDeletionBelow(logStart: Offset): EpochHistory {
+    return this.startFrom(logStart - 1);
+  }
+
+  /** Removes the history before `start`. */
   startFrom(start: Offset): EpochHistory {
     const first = this.entries.findLastIndex((entry) => entry.start <= start);
     if (first < 0) return this;

@@ -31,6 +31,15 @@ async function replaceRecords(cluster: TestCluster, ref: PartitionRef, beforeOff
   await time.advance(50);
 }
 
+async function copyOf(disk: MemoryFiles): Promise<MemoryFiles> {
+  const copy = new MemoryFiles();
+  for (const path of disk.paths()) {
+    await copy.makeDirectory(path.slice(0, path.lastIndexOf("/")));
+    copy.plant(path, disk.bytesOf(path).slice());
+  }
+  return copy;
+}
+
 /** Lets broker 1 catch up and lead again. */
 async function handBack(cluster: TestCluster, ref: PartitionRef) {
   const { time } = cluster;
@@ -81,11 +90,7 @@ test.each([2, 3])("an eligible replica whose log starts at %i stores no retry", 
     configs: { "min.insync.replicas": "2" },
   });
   await cluster.at(1).produce(ref, ["a"]);
-  const backup = new MemoryFiles();
-  for (const path of disks.get(2)!.paths()) {
-    await backup.makeDirectory(path.slice(0, path.lastIndexOf("/")));
-    backup.plant(path, disks.get(2)!.bytesOf(path).slice());
-  }
+  const backup = await copyOf(disks.get(2)!);
   for (const value of ["replaced", "too"]) await cluster.at(1).produce(ref, [value]);
   const deletion = { ...ref, leaderEpoch: -1, beforeOffset: start };
   void cluster.at(1).deleteRecords([deletion], callFrom("a"));
@@ -108,4 +113,62 @@ test.each([2, 3])("an eligible replica whose log starts at %i stores no retry", 
   await time.advance(50);
   expect(await send(cluster, ref)).toMatchObject({ baseOffset: 1 });
   expect(await cluster.at(1).read(ref)).toEqual(["a", "once", "b"]);
+});
+
+test("an emptied eligible replica notices that an older tail replaced its records", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const { time, disks, network } = cluster;
+  const ref = await cluster.topic("flights", {
+    replicas: [2, 1],
+    configs: { "min.insync.replicas": "2" },
+  });
+  await cluster.at(2).produce(ref, ["a"]);
+  network.cut(1, 2);
+  cluster.at(2).sendBatches(ref, batchOf(["once"], { id: 7, epoch: 0, baseSequence: 0 }));
+  await cluster.at(2).produce(ref, ["b"], { acks: 1 });
+  await time.advance(50);
+  const withTail = await copyOf(disks.get(2)!);
+  cluster.killAndFence(2);
+  network.heal();
+  await cluster.startBroker(2);
+  await time.until(() => cluster.state(ref).isr.length === 2);
+  await time.advance(50);
+  for (const value of ["replaced", "too"]) await cluster.at(1).produce(ref, [value]);
+  void cluster.at(1).deleteRecords([{ ...ref, leaderEpoch: -1, beforeOffset: 3 }], callFrom("a"));
+  await time.advance(50);
+  for (const id of [2, 1]) cluster.killAndFence(id);
+
+  // Both logs now end at offset 3, and only the epoch of offset 2 tells them apart.
+  disks.set(2, withTail);
+  await cluster.startBroker(2);
+  await time.until(() => cluster.state(ref).leader === 2, 25_000);
+  expect(cluster.state(ref).elr).toEqual([1]);
+
+  await handBack(cluster, ref);
+  await cluster.startBroker(2);
+  await time.until(() => cluster.state(ref).isr.length === 2);
+  await time.advance(50);
+  expect(await send(cluster, ref)).toMatchObject({ baseOffset: 1 });
+});
+
+test("a replica that has only ever copied an emptied log stores no retry", async () => {
+  const cluster = await TestCluster.start([1, 2, 3]);
+  const { time } = cluster;
+  const ref = await cluster.topic("flights", { replicas: [3, 1, 2], configs });
+  await cluster.at(3).produce(ref, ["a"]);
+  for (const id of [1, 2]) await cluster.shutdown(id, 100);
+  for (const value of ["replaced", "too"]) await cluster.at(3).produce(ref, [value]);
+  void cluster.at(3).deleteRecords([{ ...ref, leaderEpoch: -1, beforeOffset: 3 }], callFrom("a"));
+  await time.advance(50);
+  await cluster.startBroker(1);
+  await time.until(() => cluster.state(ref).isr.length === 2);
+  for (const id of [1, 3]) cluster.killAndFence(id);
+  await cluster.startBroker(2);
+  await time.until(() => cluster.state(ref).leader === 2, 25_000);
+  await time.advance(50);
+  await send(cluster, ref, { broker: 2 });
+  await cluster.at(2).produce(ref, ["b"]);
+
+  await handBack(cluster, ref);
+  expect(await send(cluster, ref)).toMatchObject({ baseOffset: 1 });
 });

@@ -18,9 +18,11 @@ export function compareLogs(leaderLog: LogView, follower: Position): AttachResul
   const { logStart, logEnd } = leaderLog;
   if (follower.logEnd < logStart) return { kind: "restart", at: logStart };
   if (follower.lastEpoch === -1) {
-    // An empty log cannot diverge. If it starts beyond the leader's log end, truncation cannot move
-    // it back, so it has to restart.
-    return follower.logEnd <= logEnd ? { kind: "attached" } : { kind: "restart", at: logStart };
+    // This empty log does not know the epochs of its deleted records. They were replaced if this
+    // leader lacks their offsets, or has written the last one itself and has not deleted it.
+    const last = follower.logEnd - 1;
+    const isRewritten = last >= logStart && leaderLog.epochs.epochOf(last) === follower.leaderEpoch;
+    return last >= logEnd || isRewritten ? { kind: "restart", at: logStart } : { kind: "attached" };
   }
   const agreed = leaderLog.epochs.endOf({ epoch: follower.lastEpoch, logEnd });
   // Every epoch in the leader's log is newer than the follower's last epoch. The logs may have
@@ -81,10 +83,11 @@ export function recordsAtRisk(
  * cannot belong to this log. Clients react to -1 with `auto.offset.reset`, which can skip records.
  */
 export function epochEndForConsumer(
-  { epochs, logEnd }: Pick<LogView, "epochs" | "logEnd">,
+  { epochs, logStart, logEnd }: Pick<LogView, "epochs" | "logStart" | "logEnd">,
   { epoch, leaderEpoch }: { readonly epoch: Epoch; readonly leaderEpoch: Epoch },
 ): EpochEnd {
   if (epoch === -1 || epoch > leaderEpoch) return { epoch: -1, end: -1 };
   const found = epochs.endOf({ epoch, logEnd });
-  return found.epoch === -1 ? { epoch, end: epochs.entries[0]?.start ?? logEnd } : found;
+  if (found.epoch !== -1) return found;
+  return { epoch, end: Math.max(logStart, epochs.entries[0]?.start ?? logEnd) };
 }

@@ -95,11 +95,12 @@ export function attachResponseArrived(
       if (to === log.logStart && mayDivergeBelowStart(follower, log)) {
         // An eligible replica may be elected at any moment, so it gives up its log start only if
         // the leader is proven to lack committed records.
-        const isProven = result.end < to || to < follower.highWatermark;
+        const lacksDeleted = result.end < to || result.epoch < log.epochs.epochOf(to - 1);
+        const isProven = lacksDeleted || to < follower.highWatermark;
         if (isProven || !follower.wasEligible) return restart(follower, 0);
-        // A truncation would not remove the epoch of an empty log, which would diverge again.
-        if (to === log.logEnd) return restart(follower, to);
       }
+      // A truncation would not remove the epoch of an empty log, which would diverge again.
+      if (log.logStart === log.logEnd) return restart(follower, to);
       follower.phase = "truncating";
       return { kind: "truncate", to };
     }
@@ -135,9 +136,9 @@ function readEnds(follower: Follower, log: LogView): void {
   follower.logEnd = log.logEnd;
   follower.durableEnd = log.durableEnd;
   follower.lastEpoch = epochOfLastRecord(log);
-  // An empty log passes as a prefix of any other. If that is in doubt, it reports the epoch in
-  // which it was emptied. A log that a leader has restarted has no epoch.
-  if (log.logStart === log.logEnd && mayDivergeBelowStart(follower, log)) {
+  // A log that a leader has restarted does not know the epoch of its last deleted record. If that
+  // record is in doubt, an epoch that this replica has led since then serves as an upper bound.
+  if (follower.lastEpoch === -1 && mayDivergeBelowStart(follower, log)) {
     follower.lastEpoch = log.epochs.lastEpoch;
   }
 }

@@ -64,8 +64,8 @@ export class SimulatedLog implements LogView {
 
   raiseLogStart(offset: Offset): void {
     this.logStart = offset;
-    this.epochs = this.epochs.startFrom(offset);
-    this.#durableEpochs = this.#durableEpochs.startFrom(offset);
+    this.epochs = this.epochs.afterDeletionBelow(offset);
+    this.#durableEpochs = this.#durableEpochs.afterDeletionBelow(offset);
   }
 
   crash(): void {

@@ -128,6 +128,7 @@ export interface PartitionLog {
   readonly committedEnd: Offset;
   /** A leader epoch of this replica that has ended with no commit beyond `committedEnd`, or -1. */
   readonly endedEpoch: Epoch;
+  /** It also has the epoch of the last deleted record, if this log once held that record. */
   readonly epochs: EpochHistory;
   readonly sizeBytes: number;
   /** The base offset of the segment that is being appended to. It rises with each roll. */

@@ -108,7 +108,7 @@ export class LogReporter {
     const logEnd = isFull ? log.durableEnd : log.logEnd;
     // A replica that copied a compacted log does not know the epochs of the removed offsets.
     const committedEnd = Math.min(logEnd, Math.max(replica.highWatermark, log.cleanedEnd));
-    const { entries } = log.epochs.startFrom(committedEnd - 1);
+    const { entries } = log.epochs.startFrom(Math.max(logStart, committedEnd - 1));
     const epochs = entries.filter(({ start }) => !isFull || start < logEnd).slice(-epochsPerLogMax);
     const committedEpoch = log.epochs.epochOf(Math.min(log.committedEnd, logEnd) - 1);
     return { ...ref, leaderEpoch, log: { logStart, logEnd, epochs, committedEpoch, isFull } };

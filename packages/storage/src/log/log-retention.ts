@@ -84,7 +84,7 @@ export class LogRetention {
   #raise(offset: Offset): readonly Segment[] {
     const contents = this.#contents;
     contents.logStart = offset;
-    contents.epochs = contents.epochs.startFrom(offset);
+    contents.epochs = contents.epochs.afterDeletionBelow(offset);
     const removed = contents.segments.takeBelow(offset);
     this.#shared.noteDirty(contents);
     this.#shared.noteLogStart(contents.owner);

@@ -225,7 +225,7 @@ class LogRecovery {
 
   async #startEmpty(): Promise<LogState> {
     const { id, state, logStart } = this.#plan;
-    const epochs = this.#historyUpTo(logStart).startFrom(logStart);
+    const epochs = this.#historyUpTo(logStart).afterDeletionBelow(logStart);
     // Thousands of logs may have been empty all along, and those need no sync.
     const wasEmpty = state.segments.length === 0 && state.logStart === logStart;
     const isUntouched = wasEmpty && this.#segments.found.length === 0;
@@ -368,7 +368,7 @@ class LogRecovery {
       ...this.#scanned.values(),
     ].filter((each) => this.#segments.has(each.baseOffset));
     segments.sort((a, b) => a.baseOffset - b.baseOffset);
-    const epochs = this.#historyUpTo(end.offset).startFrom(logStart);
+    const epochs = this.#historyUpTo(end.offset).afterDeletionBelow(logStart);
     // Records that are appended after a truncation have not been cleaned.
     const ends = { endOffset: end.offset, cleanedEnd: Math.min(state.cleanedEnd, end.offset) };
     const { cleanedByAll } = this.#segments;

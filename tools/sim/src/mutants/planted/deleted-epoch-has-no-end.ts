@@ -8,7 +8,7 @@ export default {
   edits: [
     {
       file: "packages/replication/src/divergence.ts",
-      fragment: "{ epoch, end: epochs.entries[0]?.start ?? logEnd }",
+      fragment: "{ epoch, end: Math.max(logStart, epochs.entries[0]?.start ?? logEnd) }",
       replacement: "found",
     },
   ],
