@@ -44,8 +44,12 @@ export function withDefaults(
   }
 }
 
+function locationOf(path: Path): string {
+  return path.length === 0 ? "" : ` at ${quoted(path.join("."))}`;
+}
+
 function unstorable(path: Path): SerializationError {
-  const where = path.length === 0 ? "" : ` at ${quoted(path.join("."))}`;
+  const where = locationOf(path);
   return new SerializationError(
     `the schema generates a value${where} that cannot be stored, so each read would give ` +
       "another one. Send it yourself, or use a default that the field accepts as JSON, such as " +
@@ -88,10 +92,9 @@ function withDeclaredDefaults(schema: Child, value: unknown, walk: Walk): unknow
     return stored === undefined ? value : stored;
   }
   if (branch) {
-    // Given `{ id } | { id = "new", name }`, a stored id would make readers drop the name.
     const filled = withDeclaredDefaults(branch, value, walk);
-    if (filled === value) return value;
-    return structureOf(schema, filled, walk.runner).branch === branch ? filled : value;
+    if (filled !== value) checkSameBranch({ union: schema, branch }, filled, walk);
+    return filled;
   }
   if (inner.some(Boolean)) {
     return inner.map((each) => withDeclaredDefaults(each, value, walk)).reduce(merged);
@@ -111,6 +114,24 @@ function withDeclaredDefaults(schema: Child, value: unknown, walk: Walk): unknow
   });
   if (entries.every(([key, part]) => findDifference(part, value[key]) === null)) return value;
   return Object.fromEntries(entries.filter(([, part]) => part !== undefined));
+}
+
+/**
+ * Given `{ id } | { id = "new", name }`, a stored id would make readers drop the name. Leaving it
+ * out is not safe either, because a default that reads the clock looks like a constant.
+ */
+function checkSameBranch(
+  { union, branch }: { readonly union: StandardSchema; readonly branch: StandardSchema },
+  input: unknown,
+  { runner, path }: Walk,
+): void {
+  if (structureOf(union, input, runner).branch === branch) return;
+  const intended = runner.outputFor(branch, input);
+  if (intended !== null && runner.isReadAs(union, { input, output: intended.value })) return;
+  throw new SerializationError(
+    `the defaults of the union${locationOf(path)} cannot be stored, because readers would then ` +
+      "choose another option. Put the option with the defaults first, or add a discriminator.",
+  );
 }
 
 /** The first value of each default that cannot be stored, to notice one that follows the clock. */

@@ -82,6 +82,12 @@ test("every serde registers the same schema, and stores its defaults", async () 
   expect(first.properties.default).toEqual({ type: "string" });
 });
 
+test("a default is stored if the branch that then matches reads the same value", () => {
+  const schema = z.object({ id: z.string() }).or(z.object({ id: z.string().default(uuid) }));
+  const bytes = Buffer.from(json(schema).serialize({}));
+  expect(json(schema).deserialize(bytes)).toEqual(JSON.parse(bytes.toString()));
+});
+
 test("a stored default does not make readers choose another branch of a union", () => {
   const draft = { name: "ada" };
   const unionsWith = (generate: () => string): StandardSchema[] => [
@@ -96,11 +102,8 @@ test("a stored default does not make readers choose another branch of a union", 
       v.object({ id: v.optional(v.string(), generate), name: v.string() }),
     ]),
   ];
-  for (const schema of unionsWith(() => "new")) {
-    const bytes = Buffer.from(json(schema).serialize(draft));
-    expect(json(schema).deserialize(bytes)).toEqual({ id: "new", name: "ada" });
-  }
-  for (const schema of unionsWith(uuid)) {
+  // A default that reads the clock cannot be told from a constant one.
+  for (const schema of [uuid, () => new Date().toDateString()].flatMap(unionsWith)) {
     expect(() => json(schema).serialize(draft)).toThrow("cannot be stored");
   }
 });
