@@ -111,6 +111,11 @@ export class Metadata {
     return Math.max(1, this.#addresses.size);
   }
 
+  /** The addresses of the brokers in the latest metadata. */
+  get addresses(): Address[] {
+    return [...this.#addresses.values()];
+  }
+
   get ageMs(): number {
     return this.#runtime.clock.monotonicMs() - this.#refreshedMs;
   }

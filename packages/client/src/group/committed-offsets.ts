@@ -1,6 +1,7 @@
 import { apis } from "@sordini/wire";
 import { inChunks } from "../cluster/chunks.ts";
 import { sendWithOrigins } from "../cluster/commit-metadata.ts";
+import { confirmDeleted, type DeletionContext } from "../cluster/deleted-topics.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import {
   checkPartition,
@@ -12,7 +13,6 @@ import {
 } from "../cluster/offset-requests.ts";
 import { withoutRecreated } from "../cluster/topic-ids.ts";
 import { flattenTopics, indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
-import { SordiniError } from "../errors.ts";
 import { namesPerRequestMax } from "../limits.ts";
 import type { ClientLogger } from "../types/diagnostics.ts";
 import type { MemberIdentity } from "../types/group.ts";
@@ -36,7 +36,7 @@ export async function fetchCommitted(context: LeadersContext, query: CommittedQu
   const { partitions } = query;
   if (partitions.length === 0) return [];
   const unique = [...indexByPartition(partitions).values()];
-  const onUnknown = (unknown: readonly QueriedPartition[]) => throwIfAnyExists(context, unknown);
+  const onUnknown = (unknown: readonly QueriedPartition[]) => confirmDeleted(context, unknown);
   const found = indexByPartition(
     await inChunks(unique, namesPerRequestMax, (chunk) =>
       fetchOffsets(context, { ...query, partitions: chunk, onUnknown }),
@@ -49,26 +49,7 @@ export async function fetchCommitted(context: LeadersContext, query: CommittedQu
   );
 }
 
-/**
- * A coordinator with stale metadata may not know a topic in which the group has offsets. Taking
- * that for "no offset" would, for example, repeat a transaction whose commit was in doubt, and
- * taking it for a deletion would report a commit that was never stored.
- */
-async function throwIfAnyExists(
-  { metadata }: Pick<LeadersContext, "metadata">,
-  unknown: readonly QueriedPartition[],
-): Promise<void> {
-  await metadata.tryRefresh();
-  for (const { topic, topicId, partition } of unknown) {
-    const info = metadata.topic(topic);
-    if (info?.partitions[partition] === undefined) continue;
-    if (topicId && topicId !== info.topicId) continue;
-    const message = `The group's coordinator does not know ${topic}-${partition} yet`;
-    throw new SordiniError("COORDINATOR_LOAD_IN_PROGRESS", message, { topic, partition });
-  }
-}
-
-export interface MemberCommit extends Pick<Commit, "offsets">, Pick<LeadersContext, "metadata"> {
+export interface MemberCommit extends Pick<Commit, "offsets">, DeletionContext {
   readonly group: GroupSettings;
   readonly member: MemberIdentity;
   readonly log: ClientLogger | undefined;
@@ -84,6 +65,12 @@ export async function sendCommit(channel: CoordinatorChannel, commit: MemberComm
   const current = namesTopics
     ? await withoutRecreated(commit.offsets, (body) => channel.send(apis.metadata, body))
     : commit.offsets;
+  if (current.length < commit.offsets.length) {
+    // The coordinator may be the one that has the earlier topic of that name.
+    const kept = new Set(current);
+    const recreated = commit.offsets.filter((each) => !kept.has(each));
+    await confirmDeleted(commit, recreated);
+  }
   const committer = {
     groupId: group.group,
     groupInstanceId: group.instanceId ?? null,
@@ -96,6 +83,6 @@ export async function sendCommit(channel: CoordinatorChannel, commit: MemberComm
     );
     const unknown = indexByPartition(flattenTopics(topics).filter((each) => !checkPartition(each)));
     const dropped = offsets.filter((each) => unknown.has(partitionName(each)));
-    if (dropped.length > 0) await throwIfAnyExists(commit, dropped);
+    if (dropped.length > 0) await confirmDeleted(commit, dropped);
   });
 }

@@ -222,10 +222,10 @@ export class Session {
 
   async #commit(channel: CoordinatorChannel, member: MemberIdentity, commit: Commit) {
     const { offsets } = commit;
-    const { group, metadata } = this.#options;
+    const { group, brokers, metadata } = this.#options;
     const { log } = this.#options.runtime;
     try {
-      await sendCommit(channel, { group, member, offsets, metadata, log });
+      await sendCommit(channel, { group, member, offsets, brokers, metadata, log });
       commit.settle(null);
     } catch (error) {
       if (!isFatal(error) || isFencing(error) || !channel.isOpen) throw error;

@@ -3,6 +3,7 @@ import type { ProducerIdentity } from "@sordini/model";
 import { apis } from "@sordini/wire";
 import { sendWithOrigins } from "../cluster/commit-metadata.ts";
 import { withCoordinator } from "../cluster/coordinators.ts";
+import { confirmDeleted } from "../cluster/deleted-topics.ts";
 import { type LeadersContext, noPartition } from "../cluster/leader-calls.ts";
 import { splitIntoRequests, checkOffsetToCommit } from "../cluster/offset-commits.ts";
 import { isRealTopicId, withoutRecreated } from "../cluster/topic-ids.ts";
@@ -175,7 +176,6 @@ export class OffsetSender {
     { topics }: Response<typeof apis.txnOffsetCommit>,
     { member, offsets }: GroupOffsets,
   ): Promise<void> {
-    const { metadata } = this.#options;
     for (const { name, topicId, partitions } of topics) {
       const failed = partitions.find(({ errorCode }) => errorCode !== 0);
       if (failed === undefined) continue;
@@ -183,9 +183,7 @@ export class OffsetSender {
       const details = { topic: sent?.topic, partition: failed.partitionIndex };
       const error = errorOf(failed.errorCode, failed.errorMessage, details);
       if (member === undefined || sent === undefined || !isUnknownTopic(error)) throw error;
-      // The coordinator may merely not know the topic yet.
-      await metadata.refresh();
-      if (metadata.topic(sent.topic)?.topicId === sent.topicId) throw error;
+      await confirmDeleted(this.#options, [{ ...sent, partition: failed.partitionIndex }]);
     }
   }
 

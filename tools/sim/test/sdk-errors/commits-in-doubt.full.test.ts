@@ -45,6 +45,20 @@ function loseNextEndTxn(client: FaultyClient): void {
   client.isLost = (apiKey) => apiKey === apis.endTxn.key && count++ === 0;
 }
 
+/** Makes the coordinator lack the topic once, and then the next broker that is asked for it. */
+function lagOnce(offsetField: RegExp) {
+  let lookups = 0;
+  const lag = {
+    requests: 0,
+    errorFor: (field: string): number => {
+      if (offsetField.test(field)) return lag.requests++ === 0 ? errorCode("UNKNOWN_TOPIC_ID") : 0;
+      const lags = lag.requests > 0 && field === "Metadata.topics.errorCode" && lookups++ === 0;
+      return lags ? errorCode("UNKNOWN_TOPIC_OR_PARTITION") : 0;
+    },
+  };
+  return lag;
+}
+
 test(
   "on Kafka 3, a run continues if its EndTxn is lost and the transaction times out",
   withLastingIds(async (f) => {
@@ -67,36 +81,44 @@ test(
 );
 
 test(
-  "a commit in doubt is not repeated because the coordinator does not know the topic yet",
+  "a commit in doubt is not repeated because two brokers do not know the topic yet",
   withLastingIds(async (f) => {
     const client = new FaultyClient(f.small.cluster);
-    let fetches = 0;
+    const lag = lagOnce(/^OffsetFetch.*partitions/);
     const copied = await copy(f, client, () => {
       client.errorFor = (field) => {
         const hasGivenUp = client.warnings.some((each) => each.includes("Retrying a transaction"));
         if (field === "EndTxn.errorCode" && !hasGivenUp) return errorCode("REQUEST_TIMED_OUT");
-        const isOffset = /^OffsetFetch.*partitions/.test(field);
-        return isOffset && fetches++ === 0 ? errorCode("UNKNOWN_TOPIC_ID") : 0;
+        return lag.errorFor(field);
       };
     });
     expect(copied).toEqual(["0", "1", "2"]);
-    expect(fetches).toBe(2);
+    expect(lag.requests).toBe(2);
   }),
 );
 
 test(
-  "a commit is retried if the coordinator does not know the topic yet",
+  "a commit is retried if two brokers do not know the topic yet",
   withLastingIds(async (f) => {
     await f.create(orders.name);
     await f.send(1);
     const client = new FaultyClient(f.small.cluster);
     const consumer = client.sdk.consumer({ group: "billing", from: "earliest", stopAtEnd: true });
-    let commits = 0;
+    const lag = lagOnce(/^OffsetCommit/);
     for await (const _ of consumer.subscribe(orders)) {
-      client.errorFor = (field) =>
-        field.startsWith("OffsetCommit") && commits++ === 0 ? errorCode("UNKNOWN_TOPIC_ID") : 0;
+      client.errorFor = lag.errorFor;
       await consumer.commit();
     }
-    expect(commits).toBe(2);
+    expect(lag.requests).toBe(2);
+  }),
+);
+
+test(
+  "a transaction keeps its offsets if two brokers do not know the topic yet",
+  withLastingIds(async (f) => {
+    const client = new FaultyClient(f.small.cluster);
+    const lag = lagOnce(/^TxnOffsetCommit/);
+    expect(await copy(f, client, () => (client.errorFor = lag.errorFor))).toEqual(["0", "1", "2"]);
+    expect(lag.requests).toBe(2);
   }),
 );
