@@ -1,4 +1,4 @@
-import { EpochHistory, type Millis } from "@sordini/base";
+import { type EpochEnd, EpochHistory, type Millis } from "@sordini/base";
 import { latestEpochs } from "../cluster/commit-metadata.ts";
 import type { SordiniError } from "../errors.ts";
 import type { TopicDefinition, TopicPartition } from "../types/topic.ts";
@@ -58,6 +58,8 @@ export class AssignedPartition implements TopicPartition {
   leaderEpoch = -1;
   /** Where the latest epochs began among the batches that it or its group has consumed. */
   epochs = EpochHistory.empty;
+  /** The epoch of a stored offset that came without `epochs`, or -1. Its start is unknown. */
+  epochWithoutHistory = -1;
   /** The offset at which reading stops with `stopAtEnd`, and otherwise Infinity. */
   endOffset: number;
   /** Increases with each seek or leader change. Lookups with an older id are stale. */
@@ -131,6 +133,7 @@ export class AssignedPartition implements TopicPartition {
     this.topicId = topicId;
     this.leaderEpoch = -1;
     this.epochs = EpochHistory.empty;
+    this.epochWithoutHistory = -1;
     this.unknownSinceMs = null;
     this.retryAtMs = 0;
   }
@@ -141,6 +144,23 @@ export class AssignedPartition implements TopicPartition {
     if (epoch === this.epochs.lastEpoch) return;
     const earlier = this.epochs.entries.filter((each) => each.epoch < epoch && each.start < start);
     this.epochs = new EpochHistory(latestEpochs([...earlier, { epoch, start }], epochsMax));
+  }
+
+  /**
+   * Returns where the leader's log and the consumed records last agree (KIP-320). As on a follower,
+   * that is where the diverging epoch ends in either of them. It lowers `leaderEpoch`, so that the
+   * next fetch checks the epoch before that offset (KIP-279). Without the history of a lost epoch,
+   * the offset is only an upper bound (docs/design/commit-metadata.md).
+   */
+  noteDivergence({ epoch, end }: EpochEnd, logStart: number) {
+    const { entries } = this.epochs;
+    const firstLost = entries.find((each) => each.epoch > epoch);
+    const endOffset = Math.min(end, Math.max(firstLost?.start ?? Infinity, logStart));
+    const lastKept = entries.findLast((each) => each.epoch <= epoch && each.start < endOffset);
+    const isUpperBound = epoch < this.epochWithoutHistory && endOffset > logStart;
+    this.leaderEpoch = Math.min(this.leaderEpoch, lastKept?.epoch ?? epoch);
+    this.epochWithoutHistory = Math.min(this.epochWithoutHistory, epoch);
+    return { endOffset, isUpperBound };
   }
 
   /** Continues at `offset`, regardless of what was delivered before. */

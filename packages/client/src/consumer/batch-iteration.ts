@@ -433,26 +433,28 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     });
   }
 
-  /**
-   * Continues where the leader's log and the consumed records last agree (KIP-320). As on a
-   * follower, that is where the diverging epoch ends in either of them, and the next fetch checks
-   * the epoch before that offset (KIP-279).
-   */
+  /** Continues where the leader's log and the consumed records last agree (KIP-320). */
   #rewind(assigned: AssignedPartition, result: FetchedPartition): void {
     const { divergingEpoch, highWatermark, logStartOffset } = result;
-    const { epoch } = divergingEpoch;
-    const { topic, partition, position, epochs } = assigned;
-    const firstLost = epochs.entries.find((each) => each.epoch > epoch);
-    const lostFrom = Math.max(firstLost?.start ?? Infinity, logStartOffset);
-    const endOffset = Math.min(divergingEpoch.endOffset, lostFrom);
-    const lastKept = epochs.entries.findLast(
-      (each) => each.epoch <= epoch && each.start < endOffset,
-    );
-    assigned.leaderEpoch = Math.min(assigned.leaderEpoch, lastKept?.epoch ?? epoch);
+    const { epoch, endOffset: end } = divergingEpoch;
+    const { topic, partition, position } = assigned;
+    const { endOffset, isUpperBound } = assigned.noteDivergence({ epoch, end }, logStartOffset);
     if (this.#context.settings.stopAtEnd) {
       assigned.endOffset = Math.min(assigned.endOffset, Math.max(endOffset, highWatermark));
     }
+    // An epoch in which nothing was written ends at the position, and its loss is harmless.
+    if (isUpperBound && endOffset !== position) {
+      this.#runtime.log?.warn(
+        { topic, partition, position },
+        "The log lacks the epoch of a stored offset; earlier records may have been replaced",
+      );
+    }
     if (endOffset >= position) return this.#fetchFrom(assigned, position);
+    if (isUpperBound) {
+      const message = `Records of ${topic}-${partition} before offset ${position} were replaced`;
+      const error = new SordiniError("OFFSET_OUT_OF_RANGE", message, assigned);
+      return void this.#reset(assigned, error, endOffset);
+    }
     this.#runtime.log?.warn(
       { topic, partition, position, offset: endOffset },
       "Consumed records were truncated from the log; continuing at the first replaced offset",
@@ -464,13 +466,15 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     this.#context.provider.onReset?.(assigned);
   }
 
-  async #reset(partition: AssignedPartition, error: SordiniError): Promise<void> {
+  /** Applies `outOfRange`. After a truncation, "latest" means `truncatedAt`, to skip no more. */
+  async #reset(partition: AssignedPartition, error: SordiniError, truncatedAt?: number) {
     const { version, topic, partition: index, isAtStart } = partition;
     try {
       const option = isAtStart ? "earliest" : this.#context.settings.outOfRange;
       const outOfRange = outOfRangePolicyOf(option, partition);
       if (outOfRange === "error") throw error;
-      const topicPartition = { topic, partition: index, from: outOfRange };
+      const from = outOfRange === "latest" ? (truncatedAt ?? outOfRange) : outOfRange;
+      const topicPartition = { topic, partition: index, from };
       const { offset, leaderEpoch } = await this.offsetOf(topicPartition);
       // A seek during the lookup takes precedence.
       if (partition.version !== version || this.#isEnded) return;

@@ -88,6 +88,9 @@ export async function findStarts(
       if (search.start === null && recordEpoch >= 0 && start.offset > 0) {
         assigned.noteEpoch(recordEpoch, start.offset - 1);
       }
+      if (search.start === null && topicPartition.epochs?.length === 0) {
+        assigned.epochWithoutHistory = assigned.leaderEpoch;
+      }
       const limit = search.limit && found.get(search.limit);
       if (limit && start.offset > limit.offset && limit.leaderEpoch >= assigned.leaderEpoch)
         resetBeyondEnd(assigned, outOfRange);

@@ -152,6 +152,8 @@ export interface ConsumerOptions extends GroupOptions {
    *
    * It does not apply if an unclean election has truncated records that the consumer has read. The
    * consumer then logs a warning and continues at the first offset that was replaced (KIP-320).
+   * It does apply if that offset is unknown, which can happen after a commit with `metadata` and
+   * with `startAt`. "latest" then continues at the first offset that is known to be replaced.
    */
   readonly outOfRange?: OutOfRangePolicy | ((missing: PartitionPosition) => OutOfRangePolicy);
   /**

@@ -106,3 +106,32 @@ test(
     expect(await read()).toEqual(["kept", "x y z"]);
   }),
 );
+
+test.each(["metadata", "startAt"])("one epoch, stored with %s, skips no replaced record", (kind) =>
+  withCluster(1, async (f) => {
+    const { cluster, state, write, elect } = await prepare(f);
+    let stored: StoredOffset | undefined;
+    const read = async (outOfRange: "earliest" | "error" = "earliest") => {
+      const values: unknown[] = [];
+      const options = { stopAtEnd: true, outOfRange, startAt: () => stored };
+      await using consumer = f.service(options).consumer;
+      await consumer.runBatches(topic, async ({ records, nextOffset: offset, leaderEpoch }) => {
+        values.push(...records.map(({ value }) => value));
+        if (kind === "startAt") stored = { offset, leaderEpoch };
+        else await consumer.commit([{ topic: topic.name, partition: 0, offset, metadata: "own" }]);
+      });
+      return values;
+    };
+    await write("kept");
+    cluster.kill(cluster.node(2));
+    await f.until(() => state().isr.length === 1);
+    await write("a", "b");
+    await elect(2);
+    await write("x", "y", "z");
+    expect(await read()).toEqual(["kept", "x", "y", "z"]);
+    await elect(1);
+    await write("c", "d");
+    await expect(read("error")).rejects.toThrow("replaced");
+    expect(await read()).toEqual(["kept", "a", "b", "c", "d"]);
+  })(),
+);
