@@ -193,6 +193,9 @@ test("a failed record that is deleted meanwhile still gets a dead letter", async
   await cluster.time.advance(6_000);
   const letters = recordsIn(((await cluster.at(1).fetch(failed)) as FetchedPartition).recordSets);
   expect(letters.map(({ value }) => value && utf8Decode(value))).toEqual([null, "kept"]);
+  expect(letters[0]!.readHeaders().at(-1)?.key).toBe("sordini.dead-letter.omitted");
+  const health = cluster.broker(2).api.describeClusterHealth({ brokerId: null }, callFrom("test"));
+  expect(await settled(cluster, health)).toMatchObject({ queues: [{ expired: 1 }] });
 });
 
 test("health shows a queue and its configs only to callers who may describe them", async () => {

@@ -46,8 +46,11 @@ export interface DeadLetterOptions extends ChunkReaderOptions {
   readonly groupId: string;
   readonly leader: LeaderReplica;
   readonly isClosed: () => boolean;
-  /** Called for records whose dead letters have committed, or that no longer need one. */
-  readonly onFinished: (offsets: readonly Offset[]) => void;
+  /**
+   * Called for records whose dead letters have committed, or that no longer need one. `lostCount`
+   * of them had left the log, so that their dead letters only name them.
+   */
+  readonly onFinished: (offsets: readonly Offset[], lostCount: number) => void;
 }
 
 interface Target {
@@ -60,6 +63,7 @@ type Content = Pick<Chunk, "to" | "batches">;
 interface DeadLetter {
   readonly offset: Offset;
   readonly content: RecordContent;
+  readonly isRecordLost?: boolean;
 }
 
 const kafkaPrefix = "__dlq.errors.";
@@ -86,7 +90,7 @@ export async function writeDeadLetters(
     for (let offset = from; offset < to; offset++) pending.set(offset, delivery);
   }
   if (target === null) {
-    onFinished([...pending.keys()]);
+    onFinished([...pending.keys()], 0);
     return null;
   }
   const reader = new ChunkReader(leader, options);
@@ -154,7 +158,8 @@ function takeLetters(
   for (const [offset, delivery] of pending) {
     if (offset >= end) break;
     pending.delete(offset);
-    letters.push({ offset, content: deadLetterOf({ offset, record: null }, delivery, options) });
+    const content = deadLetterOf({ offset, record: null }, delivery, options);
+    letters.push({ offset, content, isRecordLost: true });
   }
   return letters;
 }
@@ -227,12 +232,13 @@ async function append(
       builder = new BatchBuilder({ bytesMax: Infinity });
       appendNext();
     }
-    const offsets = letters.slice(start, start + builder.count).map(({ offset }) => offset);
+    const sent = letters.slice(start, start + builder.count);
+    const offsets = sent.map(({ offset }) => offset);
     const batch = await compressToFit(builder.build({ crc32c }), target, options);
     const failed = isFailure<Uint8Array>(batch)
       ? batch
       : await leaders.append(target.partition, batch, internalTimeoutMs);
-    if (failed === null) onFinished(offsets);
+    if (failed === null) onFinished(offsets, sent.filter((each) => each.isRecordLost).length);
     else if (isRetriable(failed.error)) return failed;
     else if (offsets.length === 1) lastError = failed;
     else {

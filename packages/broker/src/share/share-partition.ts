@@ -208,14 +208,7 @@ export class SharePartition implements ReplicaObserver {
   }
 
   onLogStartRaised(): void {
-    const { groupId: group, leader } = this.#options;
-    const count = this.#loaded?.window.expireBelow(leader.logStart) ?? 0;
-    if (count > 0) {
-      this.#host.warnings.report("expired", {
-        logMessage: "Records were deleted before a share group had finished them",
-        fields: { group, partition: leader.name, count },
-      });
-    }
+    this.#reportExpired(this.#loaded?.window.expireBelow(this.#options.leader.logStart) ?? 0);
     this.#onChanged();
   }
 
@@ -336,8 +329,10 @@ export class SharePartition implements ReplicaObserver {
    */
   async #writeDeadLetters({ window, writer }: Loaded): Promise<void> {
     const { groupId, leader } = this.#options;
-    const onFinished = (offsets: readonly Offset[]): void => {
+    const onFinished = (offsets: readonly Offset[], lostCount: number): void => {
       for (const from of offsets) window.onDeadLettered({ from, to: from + 1 });
+      window.countAsExpired(lostCount);
+      this.#reportExpired(lostCount);
       this.#onChanged();
     };
     const options = { ...this.#host, groupId, leader, onFinished, isClosed: () => this.isClosed };
@@ -360,6 +355,15 @@ export class SharePartition implements ReplicaObserver {
     }
     this.#isWritingDeadLetters = false;
     void writer.flush();
+  }
+
+  #reportExpired(count: number): void {
+    if (count === 0) return;
+    const { groupId: group, leader } = this.#options;
+    this.#host.warnings.report("expired", {
+      logMessage: "Records were deleted before a share group had finished them",
+      fields: { group, partition: leader.name, count },
+    });
   }
 
   #notify(): void {

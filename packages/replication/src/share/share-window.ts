@@ -235,6 +235,11 @@ export class ShareWindow {
     for (const range of this.#ranges.within(span, "deadLettering")) this.#archive(range);
   }
 
+  /** Counts failed records as expired too, if they left the log before their dead letters. */
+  countAsExpired(count: number): void {
+    this.#expiredCount += count;
+  }
+
   /** Returns the progress, and the pages that have changed since the last call. */
   takeChanges(instant: Instant): StoredWindow {
     this.#takenNext = this.#next;
