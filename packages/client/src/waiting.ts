@@ -3,7 +3,7 @@ import { retriedPartitionsPerMs, bulkRetryDelayMsMax } from "./limits.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 
 export { abortable, withJitter } from "@sordini/base";
-export { within } from "./runtime/deadline.ts";
+export { withinDeadline } from "./runtime/deadline.ts";
 
 // Helpers for backoff, timeouts and abort signals.
 

@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { within } from "../src/waiting.ts";
+import { withinDeadline } from "../src/waiting.ts";
 
 const unhandled = vi.fn();
 
@@ -17,7 +17,7 @@ test("within handles the promise's rejection even if creating the timer throws",
   };
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
   const work = Promise.withResolvers<void>();
-  await expect(within({ clock, timers }, work.promise, 10)).rejects.toThrow("no timer");
+  await expect(withinDeadline({ clock, timers }, work.promise, 10)).rejects.toThrow("no timer");
   work.reject(new Error("the work has failed"));
   await setImmediate();
   expect(unhandled).not.toHaveBeenCalled();

@@ -3,7 +3,7 @@ import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { inspectionWaitMs } from "../limits.ts";
 import type { Admin, BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
-import { within } from "../waiting.ts";
+import { withinDeadline } from "../waiting.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
 import { type Outcome, settled } from "./items.ts";
 
@@ -71,7 +71,8 @@ async function withShortTimeout<Value>(
   call: Promise<Value>,
 ): Promise<Outcome<Value>> {
   const outcome = settled(name, call);
-  if (await within(runtime, outcome, inspectionWaitMs + brokers.surveyTimeoutMs)) return outcome;
+  if (await withinDeadline(runtime, outcome, inspectionWaitMs + brokers.surveyTimeoutMs))
+    return outcome;
   return { name, error: new TimeoutError(`No broker responded to ${name} in time`) };
 }
 

@@ -1,6 +1,6 @@
 import { Backoff, readinessWaitMsMax } from "@sordini/base";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
-import { within } from "../waiting.ts";
+import { withinDeadline } from "../waiting.ts";
 import type { Outcome } from "./items.ts";
 
 /**
@@ -18,7 +18,8 @@ export async function waitForLeaders(
   const endMs = runtime.clock.monotonicMs() + readinessWaitMsMax;
   while (runtime.clock.monotonicMs() < endMs) {
     const haveLeaders = metadata.haveLeaders(names);
-    if (!(await within(runtime, haveLeaders, readinessWaitMsMax)) || (await haveLeaders)) return;
+    if (!(await withinDeadline(runtime, haveLeaders, readinessWaitMsMax)) || (await haveLeaders))
+      return;
     await backoff.pause();
   }
 }

@@ -4,7 +4,7 @@ import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
 import { silentBrokerMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Deadline } from "../runtime/deadline.ts";
-import { abortable, within } from "../waiting.ts";
+import { abortable, withinDeadline } from "../waiting.ts";
 import type { OnFailed } from "./attempts.ts";
 import { type Brokers, lookupCall } from "./brokers.ts";
 import { isRetried, type LeadersContext } from "./leader-calls.ts";
@@ -99,7 +99,7 @@ export async function locateInTime(
 ): Promise<Address> {
   // The margin lets a lookup fail with its own error, which names the addresses.
   const ms = brokers.attemptTimeoutMs(deadline) + silentBrokerMs;
-  if (await within(brokers.runtime, lookup, ms)) return lookup;
+  if (await withinDeadline(brokers.runtime, lookup, ms)) return lookup;
   throw new TimeoutError("No broker responded in time to the lookup of a coordinator");
 }
 

@@ -5,7 +5,7 @@ import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { abortable, bulkRetryDelayMs, within } from "../waiting.ts";
+import { abortable, bulkRetryDelayMs, withinDeadline } from "../waiting.ts";
 import type { Wait } from "../wait-reporter.ts";
 import type { Address } from "../runtime/address.ts";
 import { Deadline } from "../runtime/deadline.ts";
@@ -104,7 +104,7 @@ async function callInRounds<Query extends TopicPartition, Result extends LeaderR
       );
       await backoff.pause({ minMs: bulkRetryDelayMs(open.length) });
       const refresh = abortable(metadata.tryRefresh(), context.signal);
-      if (!(await within(runtime, refresh, brokers.attemptTimeoutMs(deadline)))) continue;
+      if (!(await withinDeadline(runtime, refresh, brokers.attemptTimeoutMs(deadline)))) continue;
       lastError = await refresh;
     }
     if (wait !== undefined) wait.targets = uniquePartitions(open);

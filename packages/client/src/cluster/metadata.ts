@@ -8,7 +8,7 @@ import { checkWellFormed } from "../options.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { PartitionDescription } from "../types/admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { abortable, bulkRetryDelayMs, within } from "../waiting.ts";
+import { abortable, bulkRetryDelayMs, withinDeadline } from "../waiting.ts";
 import type { Address } from "../runtime/address.ts";
 import type { OnFailed } from "./attempts.ts";
 import { type Brokers, lookupCall } from "./brokers.ts";
@@ -204,7 +204,7 @@ export class Metadata {
     };
     const attempt = attemptLookup();
     let isDone: boolean;
-    do isDone = await abortable(within(this.#runtime, attempt, search.leftMs), signal);
+    do isDone = await abortable(withinDeadline(this.#runtime, attempt, search.leftMs), signal);
     while (!isDone && search.leftMs > 0);
     const found = this.#topics.get(name);
     if (found !== undefined) return found;

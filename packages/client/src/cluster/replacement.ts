@@ -2,7 +2,7 @@ import { TimeoutError } from "../errors.ts";
 import { silentBrokerMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { targetOf } from "../runtime/sockets.ts";
-import { within } from "../waiting.ts";
+import { withinDeadline } from "../waiting.ts";
 import type { Brokers } from "./brokers.ts";
 
 interface Watched {
@@ -24,7 +24,7 @@ export async function unlessReplaced<Result>(
 ): Promise<Result> {
   const { runtime } = brokers;
   const target = targetOf(runtime, address);
-  while (!(await within(runtime, pending, silentBrokerMs))) {
+  while (!(await withinDeadline(runtime, pending, silentBrokerMs))) {
     brokers.avoid([address]);
     // If the lookup fails, the request itself may still succeed.
     const lookup = locate().catch(() => address);

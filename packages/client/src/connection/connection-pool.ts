@@ -2,7 +2,7 @@ import { ConnectError } from "@sordini/security";
 import { type Api, apis } from "@sordini/wire";
 import { TimeoutError } from "../errors.ts";
 import { keepAliveMs, pooledConnectionsMax } from "../limits.ts";
-import { Deadline, within } from "../runtime/deadline.ts";
+import { Deadline, withinDeadline } from "../runtime/deadline.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { type BrokerConnection, sdkSoftware } from "./broker-connection.ts";
 import { kindOf } from "./request-kinds.ts";
@@ -89,7 +89,7 @@ export class ConnectionPool {
     // A new connection would evade a quota.
     if (first.capabilities === null || first.isThrottled) return pending;
     const silenceMs = Math.min(this.#responseTime.unusualMs, request.timeoutMs / 2);
-    if (await within(runtime, pending, silenceMs)) return pending;
+    if (await withinDeadline(runtime, pending, silenceMs)) return pending;
     const second = open();
     const attempts = [pending, sendOn(second, request.timeoutMs - silenceMs)];
     const served = await Promise.any(attempts).catch(() => null);

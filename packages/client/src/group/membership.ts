@@ -12,7 +12,7 @@ import { TimeSlice } from "../runtime/time-slice.ts";
 import type { GroupOffsets } from "../transactions/offsets.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { inSeconds, pause, within } from "../waiting.ts";
+import { inSeconds, pause, withinDeadline } from "../waiting.ts";
 import { type Stuck, WaitReporter } from "../wait-reporter.ts";
 import { Claims, notOwned } from "./claims.ts";
 import { type CommitEntry, CommitQueue, type Commits, dueOf, offsetOf } from "./commit-queue.ts";
@@ -195,7 +195,7 @@ export class Membership {
       offsets?.map((offset) => this.#entryOf(offset)) ??
       this.claims.held.map((claim) => ({ claim }));
     const { requestTimeoutMs } = context.brokers;
-    if (await within(this.#runtime, this.#commits.add(entries), requestTimeoutMs)) return;
+    if (await withinDeadline(this.#runtime, this.#commits.add(entries), requestTimeoutMs)) return;
     throw this.#timedOut("The commit was not acknowledged", requestTimeoutMs);
   }
 
@@ -262,7 +262,7 @@ export class Membership {
     if (this.#left !== null && timeoutMs === undefined) return this.#left;
     const ms = timeoutMs ?? this.#options.offsets.brokers.requestTimeoutMs;
     this.#left ??= this.#leave();
-    if (await within(this.#runtime, this.#left, ms)) return;
+    if (await withinDeadline(this.#runtime, this.#left, ms)) return;
     if (this.claims.held.length > 0) {
       this.#abandon(this.#timedOut("Handlers, hooks and the final commit did not finish", ms));
     }
@@ -279,11 +279,11 @@ export class Membership {
     await Promise.race([this.#reconcileLoop, this.#overdue.promise]);
     this.#isDone = true;
     this.#session.leave({ keepsAssignment: !this.#isHanging });
-    await within(this.#runtime, this.#sessionLoop, leaveWaitMs);
+    await withinDeadline(this.#runtime, this.#sessionLoop, leaveWaitMs);
     // Kafka would wait a whole session for a member that gave up on a slow coordinator.
     if (this.#session.isHealthy) {
       const ended = Promise.race([this.#sessionLoop, this.#overdue.promise]);
-      await within(this.#runtime, ended, coordinatorCallMs);
+      await withinDeadline(this.#runtime, ended, coordinatorCallMs);
     }
     const left = new SordiniError("CLIENT_CLOSED", "The consumer has left its group");
     this.#ending.abort(left);

@@ -6,7 +6,7 @@ import { checkNumbers, formatValue, invalid } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { StoredOffset } from "../types/group.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { abortable, inSeconds, within } from "../waiting.ts";
+import { abortable, inSeconds, withinDeadline } from "../waiting.ts";
 import type { GroupPartition } from "./claim.ts";
 import type { GroupSettings } from "./settings.ts";
 
@@ -23,7 +23,7 @@ export async function applyStartAt<Start extends GroupPartition & { readonly fro
   const { runtime, signal } = context;
   const call = async ({ topic, topicId, partition }: Start) => {
     const result = abortable(Promise.resolve(startAt({ topic, topicId, partition })), signal);
-    if (await within(runtime, result, maxProcessingMs)) return result;
+    if (await withinDeadline(runtime, result, maxProcessingMs)) return result;
     throw new Error(`it did not return within ${inSeconds(maxProcessingMs)} (maxProcessingMs)`);
   };
   const results = starts.map((start) =>

@@ -3,7 +3,7 @@ import { type SordiniError, TimeoutError } from "../errors.ts";
 import { throwIfFatal } from "../fatal-errors.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Wait } from "../wait-reporter.ts";
-import { abortable, inSeconds, within } from "../waiting.ts";
+import { abortable, inSeconds, withinDeadline } from "../waiting.ts";
 
 /** Describes one caller's wait for a preparation. */
 export interface PreparationWait {
@@ -53,7 +53,7 @@ export class Prepared<T extends object> {
       const leftMs = deadlineMs - clock.monotonicMs();
       if (leftMs <= 0) return;
       this.#attempt ??= this.#try().finally(() => (this.#attempt = null));
-      await within(runtime, abortable(this.#attempt, signal), leftMs);
+      await withinDeadline(runtime, abortable(this.#attempt, signal), leftMs);
     });
     if (this.value === null) throw this.#timedOut(timeoutMs);
     return this.value;

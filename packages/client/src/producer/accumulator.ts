@@ -14,7 +14,7 @@ import { RunningClock } from "../runtime/running-clock.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Waiting } from "../types/waiting.ts";
 import { WaitReporter } from "../wait-reporter.ts";
-import { callBack, within } from "../waiting.ts";
+import { callBack, withinDeadline } from "../waiting.ts";
 import { BufferSpace } from "./buffer-space.ts";
 import { BuilderPool } from "./builder-pool.ts";
 import type { Deliveries } from "./batch.ts";
@@ -201,7 +201,7 @@ export class Accumulator {
     this.#refusal ??= producerClosed();
     const settled = Promise.all(Array.from(this.busyOwners, (owner) => owner.whenSettled()));
     try {
-      await within(this.#context.runtime, this.sender.flush(settled), timeoutMs);
+      await withinDeadline(this.#context.runtime, this.sender.flush(settled), timeoutMs);
     } finally {
       this.#end(closeTimedOut(timeoutMs));
     }

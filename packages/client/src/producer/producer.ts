@@ -15,7 +15,7 @@ import type {
   SendOptions,
 } from "../types/producer.ts";
 import type { Topic } from "../types/topic.ts";
-import { abortable, rejected, within } from "../waiting.ts";
+import { abortable, rejected, withinDeadline } from "../waiting.ts";
 import {
   type Accumulator,
   closeTimedOut,
@@ -170,7 +170,7 @@ export class RecordProducer implements Producer {
     const timeoutMs = closeTimeoutMs(options);
     this.#isClosed = true;
     if (this.#owner.isIdle) return;
-    await within(this.#context.runtime, this.flush(), timeoutMs);
+    await withinDeadline(this.#context.runtime, this.flush(), timeoutMs);
     if (this.#owner.isIdle) return;
     this.#owner.fail(closeTimedOut(timeoutMs));
     // The batches may also hold the records of other producers, and must then still be sent.

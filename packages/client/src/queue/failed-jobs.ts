@@ -5,7 +5,7 @@ import { NonRetriableError, RetryAfter, SerializationError } from "../errors.ts"
 import { waitingAgainMs } from "../limits.ts";
 import { deadLetterOf, deadLetterOptions } from "../run/dead-letters.ts";
 import type { Producer } from "../types/producer.ts";
-import { abortable, pause, within, withJitter } from "../waiting.ts";
+import { abortable, pause, withinDeadline, withJitter } from "../waiting.ts";
 import type { Attempt } from "./attempt.ts";
 import type { QueueContext } from "./context.ts";
 import { type Outcome, outcomes } from "./locks.ts";
@@ -45,7 +45,7 @@ export class FailedJobs {
     const { onError, maxProcessingMs } = settings;
     if (onError !== undefined) {
       const report = async (): Promise<unknown> => onError(error, details);
-      await within(runtime, abortable(report().catch(onFailed), signal), maxProcessingMs);
+      await withinDeadline(runtime, abortable(report().catch(onFailed), signal), maxProcessingMs);
     }
     if (!isLast) return { type: acknowledgeTypes.release, delayMs: this.#delayMs(attempt, error) };
     if (!policy.isSordini) return this.#produceLetter(failed, error);

@@ -19,7 +19,7 @@ import type {
   QueueRunOptions,
 } from "../types/queue.ts";
 import type { Topic } from "../types/topic.ts";
-import { abortable, within } from "../waiting.ts";
+import { abortable, withinDeadline } from "../waiting.ts";
 import { DelayedJobs, type DelayedJobsContext } from "./delayed-jobs.ts";
 import { checkJobId, isDelayed, workerSettings } from "./settings.ts";
 import { Shutdown } from "./shutdown.ts";
@@ -145,7 +145,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     const timeoutMs = closeTimeoutMs(options);
     await this.stopWorkers(timeoutMs);
     this.#state = "closed";
-    const scheduled = within(runtime, Promise.allSettled(this.#delayedCalls), timeoutMs);
+    const scheduled = withinDeadline(runtime, Promise.allSettled(this.#delayedCalls), timeoutMs);
     await Promise.all([producer.close({ timeoutMs }), scheduled]);
     this.#delayed.close();
   }

@@ -8,7 +8,7 @@ import { Notifier } from "../notifier.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Handler } from "../types/group.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
-import { abortable, pause, within } from "../waiting.ts";
+import { abortable, pause, withinDeadline } from "../waiting.ts";
 import type { QueueContext } from "./context.ts";
 import { JobRunner } from "./job-runner.ts";
 import type { WorkerSettings } from "./settings.ts";
@@ -99,7 +99,7 @@ class Worker {
     const reason = new SordiniError("CLIENT_CLOSED", "The worker stopped before the job finished");
     this.#abandoned.abort(reason);
     await this.#jobs.abandon(reason);
-    await within(context.runtime, this.#changes.until(isDrained), confirmationMs);
+    await withinDeadline(context.runtime, this.#changes.until(isDrained), confirmationMs);
     stopListening();
     this.#timer?.cancel();
     this.#ended.abort(reason);

@@ -1,4 +1,4 @@
-import { type Timer, type Timers, within as withinTimer } from "@sordini/base";
+import { type Timer, type Timers, within } from "@sordini/base";
 import { RunningClock } from "./running-clock.ts";
 import type { Runtime } from "./runtime.ts";
 
@@ -54,11 +54,11 @@ export class Deadline implements Timer {
 }
 
 /** Resolves to true once `promise` resolves, or to false when a `Deadline` of `ms` expires. */
-export function within(
+export function withinDeadline(
   runtime: Pick<Runtime, "clock" | "timers">,
   promise: Promise<unknown>,
   ms: number,
 ): Promise<boolean> {
   const after: Timers["after"] = (delayMs, callback) => new Deadline(runtime, delayMs, callback);
-  return withinTimer({ timers: { after } }, promise, ms);
+  return within({ timers: { after } }, promise, ms);
 }

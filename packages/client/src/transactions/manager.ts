@@ -8,7 +8,7 @@ import { silentBrokerMs } from "../limits.ts";
 import { Notifier } from "../notifier.ts";
 import { faultOf } from "../runtime/guard.ts";
 import { Wait, type WaitReporter } from "../wait-reporter.ts";
-import { abortable, inSeconds, within } from "../waiting.ts";
+import { abortable, inSeconds, withinDeadline } from "../waiting.ts";
 import {
   type CoordinatorBroker,
   type CoordinatorClientOptions,
@@ -204,7 +204,7 @@ export class TransactionManager {
       const done = this.#changes.until(
         () => isDone() || !this.#waiting.has(wait) || !this.isNeeded,
       );
-      const inTime = within(runtime, abortable(done, signal), brokers.requestTimeoutMs);
+      const inTime = withinDeadline(runtime, abortable(done, signal), brokers.requestTimeoutMs);
       if (await waits.during(wait, inTime)) return null;
     } finally {
       this.#waiting.delete(wait);

@@ -12,7 +12,7 @@ import type { Runtime } from "../runtime/runtime.ts";
 import type { CloseOptions, SendOptions } from "../types/producer.ts";
 import type { TransactionalProducer } from "../types/transaction.ts";
 import { WaitReporter } from "../wait-reporter.ts";
-import { rejected, within } from "../waiting.ts";
+import { rejected, withinDeadline } from "../waiting.ts";
 import { invalidState } from "./failures.ts";
 import { TransactionManager } from "./manager.ts";
 import type { TransactionalSettings } from "./settings.ts";
@@ -122,7 +122,7 @@ export class TransactionalRecordProducer implements TransactionalProducer, Poole
     this.#isClosed = true;
     try {
       if (this.#latest?.isOver === false) {
-        await within(this.#runtime, this.#latest[Symbol.asyncDispose](), timeoutMs);
+        await withinDeadline(this.#runtime, this.#latest[Symbol.asyncDispose](), timeoutMs);
       }
     } finally {
       this.#manager.fail(producerClosed());
