@@ -153,6 +153,8 @@ function describeLosses(plan: RecoveryPlan): string[] {
     ...(lost === null ? [] : [lost]),
     "any change to ACLs, users or quotas in the lost metadata: a revoked permission, an old " +
       "password or a deleted user may be valid again, so check them before clients connect",
+    "any deletion in the lost metadata: a deleted topic, or deleted records of a tiered topic, " +
+      "may be readable again, so repeat recent deletions",
     ...metadata.dropped.map((what) => `an unreadable metadata record, ${what}`),
     ...lostTopics.map((topic) => describeLostTopic(topic, plan)),
   ];
