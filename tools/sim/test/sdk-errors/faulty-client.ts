@@ -8,14 +8,12 @@ import {
   decodeResponse,
   encodeRequest,
   encodeResponse,
-  openRequest,
+  type RequestHeader,
 } from "@sordini/wire";
 import type { SimCluster } from "../../src/cluster/sim-cluster.ts";
 import { asKafka3 } from "../../src/network/kafka3-view.ts";
-import { simulatedSockets } from "../../src/network/sdk-sockets.ts";
 import type { SimProcess } from "../../src/world/sim-process.ts";
-
-type Header = ReturnType<typeof openRequest>["header"];
+import { FaultProxy, type Forwarded } from "../cluster/fault-proxy.ts";
 
 const apisByKey = new Map<number, Api>(Object.values(apis).map((api) => [api.key, api]));
 
@@ -43,10 +41,15 @@ export class FaultyClient {
 
   constructor(cluster: SimCluster, options: { isKafka3?: boolean; password?: Secret } = {}) {
     const { isKafka3, password } = options;
-    const process = cluster.newClient();
-    const endpointOf = (nodeId: number) => cluster.node(nodeId).kafkaEndpoint();
-    const direct = simulatedSockets({ network: cluster.network, process, endpointOf });
-    const sockets = this.#wrap(isKafka3 ? asKafka3(direct, 10_000) : direct);
+    const proxy = new FaultProxy(cluster, {
+      onRequest: (header, frame) => this.#forward(header, frame),
+      onResponse: (header, frame) => ({
+        frame: this.#rewrite(header, frame),
+        delayMs: this.delayMs(),
+      }),
+    });
+    const { process } = proxy;
+    const sockets = this.#disconnectable(isKafka3 ? asKafka3(proxy, 10_000) : proxy);
     const rng = cluster.world.stream(`sdk ${process.nodeId}`);
     this.process = process;
     this.sdk = new ClusterClient(
@@ -72,32 +75,14 @@ export class FaultyClient {
     for (const end of this.#open) end(reason);
   }
 
-  #wrap(sockets: Sockets): Sockets {
+  #disconnectable(sockets: Sockets): Sockets {
     const connect: Sockets["connect"] = (address, handlers) => {
       if (this.connectError !== null) throw this.connectError;
-      const headers: Header[] = [];
-      const delayed: Uint8Array[] = [];
-      let bytes = Buffer.alloc(0);
-      const onData = (chunk: Uint8Array): void => {
-        bytes = Buffer.concat([bytes, chunk]);
-        while (bytes.length >= 4 && bytes.length >= 4 + bytes.readInt32BE()) {
-          const frame = bytes.subarray(0, 4 + bytes.readInt32BE());
-          bytes = bytes.subarray(frame.length);
-          delayed.push(this.#rewrite(headers.shift() as Header, frame));
-          this.process.after(this.delayMs(), () => handlers.onData(delayed.shift() as Uint8Array));
-        }
-      };
-      const socket = sockets.connect(address, { ...handlers, onData });
+      const socket = sockets.connect(address, handlers);
       const end = (reason: ConnectError): void => handlers.onClosed(reason);
       this.#open.add(end);
       return {
-        write: (parts, onWritten) => {
-          const { header } = openRequest(joinBytes(parts).subarray(4));
-          if (this.isLost(header.apiKey)) return;
-          headers.push(header);
-          if (!logins.has(header.apiKey)) return socket.write(parts, onWritten);
-          socket.write(encodeRequest(apis.metadata, { ...header, apiVersion: 9 }, { topics: [] }));
-        },
+        write: (parts, onWritten) => socket.write(parts, onWritten),
         close: () => {
           this.#open.delete(end);
           socket.close();
@@ -107,7 +92,14 @@ export class FaultyClient {
     return { connect };
   }
 
-  #rewrite(header: Header, frame: Uint8Array): Uint8Array {
+  #forward(header: RequestHeader, frame: Uint8Array): Forwarded | null {
+    if (this.isLost(header.apiKey)) return null;
+    if (!logins.has(header.apiKey)) return { frame, delayMs: 0 };
+    const harmless = encodeRequest(apis.metadata, { ...header, apiVersion: 9 }, { topics: [] });
+    return { frame: joinBytes(harmless), delayMs: 0 };
+  }
+
+  #rewrite(header: RequestHeader, frame: Uint8Array): Uint8Array {
     const api = apisByKey.get(header.apiKey)?.withPrivateFields();
     if (api === undefined) return frame;
     const login = logins.get(api.key);

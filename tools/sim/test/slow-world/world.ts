@@ -6,7 +6,7 @@ import { keepsAll, type Shape } from "../../src/cluster/shape.ts";
 import { asKafka3 } from "../../src/network/kafka3-view.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 import { GroupFixture, orders } from "../sdk-groups/fixture.ts";
-import { type Conditions, SlowHost } from "./slow-host.ts";
+import { type Conditions, slowHost } from "./slow-host.ts";
 
 export interface WorldOptions extends Conditions {
   readonly seed: number;
@@ -69,7 +69,7 @@ export class SlowWorld extends GroupFixture {
   /** Returns a client with default options, in a process of its own. */
   newHost() {
     const { cluster } = this.small;
-    const host = new SlowHost(cluster, this.options, this.chance);
+    const host = slowHost(cluster, this.options, this.chance);
     const { process } = host;
     const sockets = this.options.looksLikeKafka3 ? asKafka3(host, sessionMs) : host;
     const bootstrap = cluster.brokerIds.map((id) => `node-${id}:${id}`);
