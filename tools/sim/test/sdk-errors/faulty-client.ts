@@ -29,6 +29,7 @@ const logins = new Map<number, object>([
 /** An SDK client in its own process, whose responses a test can delay or turn into errors. */
 export class FaultyClient {
   readonly process: SimProcess;
+  readonly proxy: FaultProxy;
   readonly sdk: ClusterClient;
   readonly warnings: string[] = [];
   /** Returns the code for one error field, such as `Fetch.responses.partitions.errorCode`, or 0. */
@@ -37,6 +38,7 @@ export class FaultyClient {
   /** Returns true to drop a request on its way to the broker. */
   isLost: (apiKey: number) => boolean = () => false;
   connectError: ConnectError | null = null;
+  readonly #logins: ReadonlyMap<number, object>;
   readonly #open = new Set<(reason: ConnectError) => void>();
 
   constructor(cluster: SimCluster, options: { isKafka3?: boolean; password?: Secret } = {}) {
@@ -52,6 +54,8 @@ export class FaultyClient {
     const sockets = this.#disconnectable(isKafka3 ? asKafka3(proxy, 10_000) : proxy);
     const rng = cluster.world.stream(`sdk ${process.nodeId}`);
     this.process = process;
+    this.proxy = proxy;
+    this.#logins = password ? logins : new Map();
     this.sdk = new ClusterClient(
       {
         bootstrap: cluster.brokerIds.map((id) => `node-${id}:${id}`),
@@ -94,7 +98,7 @@ export class FaultyClient {
 
   #forward(header: RequestHeader, frame: Uint8Array): Forwarded | null {
     if (this.isLost(header.apiKey)) return null;
-    if (!logins.has(header.apiKey)) return { frame, delayMs: 0 };
+    if (!this.#logins.has(header.apiKey)) return { frame, delayMs: 0 };
     const harmless = encodeRequest(apis.metadata, { ...header, apiVersion: 9 }, { topics: [] });
     return { frame: joinBytes(harmless), delayMs: 0 };
   }
@@ -102,7 +106,7 @@ export class FaultyClient {
   #rewrite(header: RequestHeader, frame: Uint8Array): Uint8Array {
     const api = apisByKey.get(header.apiKey)?.withPrivateFields();
     if (api === undefined) return frame;
-    const login = logins.get(api.key);
+    const login = this.#logins.get(api.key);
     const response = login
       ? { ...login }
       : decodeResponse(api, header.apiVersion, frame.subarray(4)).response;

@@ -274,9 +274,8 @@ test.each([
     for (const afterMs of [500, 3_000, 6_000]) {
       await send();
       await pass(afterMs);
-      client.process.pause();
+      void client.proxy.pause(blockMs);
       await pass(blockMs);
-      client.process.resume();
       await roundTrip();
     }
     expect(repeats()).toBeLessThanOrEqual(repeatsMax);
