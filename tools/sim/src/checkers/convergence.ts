@@ -74,7 +74,8 @@ export async function checkLogsAgree(cluster: ClusterView): Promise<void> {
       else others.push(partition);
     }
   }
-  for (const partitions of replicas.values()) await compareReplicas(partitions);
+  // One partition after another would follow the cleaner, and wait for each of its passes.
+  await Promise.all(replicas.values().map(compareReplicas));
 }
 
 function findControllerDivergence(

@@ -30,7 +30,7 @@ import { deadlines, type Simulation } from "./simulation.ts";
 import { activePartitions } from "./workloads.ts";
 
 const convergenceMsMax = 30_000;
-/** A checker reads the replicas in turn, and waits for each running pass of the cleaner. */
+/** A checker reads a log again and again until the running pass of the cleaner has ended. */
 const checkerReadMsMax = 300_000;
 /** The ordinary history does not track the records of these topics. */
 const unrecordedTopics = new Set([
