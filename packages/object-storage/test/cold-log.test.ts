@@ -15,6 +15,22 @@ import { remotePointerOf } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { TieredTopic } from "./tiered-topic.ts";
 
+test("a disk that has filled during an outage of the store is freed when it returns", async () => {
+  const topic = await TieredTopic.create([1]);
+  const { cluster, ref, store } = topic;
+  topic.configure({ "local.retention.ms": "1" });
+  store.onCall = () => "unavailable";
+  const values = ["a".repeat(30_000)];
+  await cluster.at(1).produce(ref, values);
+  limit(cluster, 1);
+  expect(await cluster.at(1).produce(ref, ["b"])).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
+  await cluster.time.advance(3000);
+  expect(cluster.withFreeSpace).toEqual([]);
+  store.onCall = null;
+  await cluster.time.until(() => cluster.withFreeSpace.length > 0, 20_000);
+  expect(await cluster.at(1).read(ref)).toEqual(values);
+});
+
 test("tiering frees a full disk, and the records stay readable", async () => {
   const topic = await TieredTopic.create([1]);
   const { cluster, ref } = topic;

@@ -5,7 +5,10 @@ import { RemoteReader } from "../src/tiering/remote-reader.ts";
 import { callFrom } from "@sordini/broker/test-client";
 import { TestCluster } from "@sordini/broker/test-cluster";
 import { Mover } from "@sordini/broker/test-moving-cluster";
+import { RemoteLog } from "../src/upload/remote-log.ts";
+import type { RetainedCut } from "../src/upload/retained-cut.ts";
 import { TieredTopic } from "./tiered-topic.ts";
+import { remoteOf } from "./with-store.ts";
 import { tieredPointerOf } from "../src/pointers.ts";
 
 const disable = { "remote.storage.enable": "false", "remote.log.delete.on.disable": "true" };
@@ -261,6 +264,28 @@ test("a retention that is raised while the store is slow deletes nothing", async
   response.resolve();
   await time.advance(300);
   expect(await topic.readAll()).toEqual(records);
+});
+
+test("a new leader reads the object that also has its manifest", async () => {
+  const { topic, records, store } = await start([1, 2]);
+  await topic.offload();
+  store.onCall = ({ operation }) => (operation === "put" ? "unavailable" : undefined);
+  await topic.cluster.time.advance(200);
+  // The uploader must not get the manifest first, since the reader would then use that one.
+  const known = vi.spyOn(RemoteLog.prototype, "knownManifest").mockReturnValue(undefined);
+  onTestFinished(() => known.mockRestore());
+  await topic.failOver();
+  expect(await topic.readAll()).toEqual(records);
+});
+
+test("total retention waits for the upload of a cut", async () => {
+  const { topic, cluster, ref, store, time } = await start([1]);
+  store.onCall = ({ operation }) => (operation === "put" ? sleep(time, 1000) : undefined);
+  await topic.fill(1);
+  const cut = remoteOf(cluster.broker(1)).retain(ref, { retainMs: 60_000 }) as RetainedCut;
+  topic.configure({ "retention.ms": "1" });
+  await time.until(() => topic.leader.logStart === 25);
+  expect(await topic.settled(cut.upload(1000))).toMatchObject({ logStart: 0, end: 25 });
 });
 
 test("a moved replica copies only the local tail, and then serves everything", async () => {
