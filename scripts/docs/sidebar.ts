@@ -108,6 +108,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "The cut of a backup": "design/backup-cut",
     "Reconciling the object store": "design/reconciliation",
     "Full disks": "design/full-disks",
+    "Uploads and tiering": "design/uploads",
     "The NestJS transport": "design/nestjs-transport",
     "Dispatch in the SDK": "design/sdk-dispatch",
     "Paused work": "design/pauses",
