@@ -135,6 +135,15 @@ describe("an open transaction", () => {
     expect(await restore()).toMatchObject({ tail: [{ from: 1, to: 3 }], values: ["1", "2"] });
   });
 
+  test("gets a new tail after the store has been emptied", async () => {
+    const { time, store, partition, restore } = await start();
+    await partition.write({ value: "1" });
+    await restore();
+    store.objects.clear();
+    await time.advance(5000);
+    expect((await restore()).values).toEqual(["1"]);
+  });
+
   test("that ends within a moment needs no tail", async () => {
     const { partition, retain, finish, files } = await start();
     await partition.write();
