@@ -1,5 +1,5 @@
 import { crc32c, isFailure, type NodeId } from "@sordini/base";
-import { emptyImage, type Image, remotePointerOf } from "@sordini/metadata";
+import { emptyImage, type Image, type PartitionRef, remotePointerOf } from "@sordini/metadata";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import {
   type Extent,
@@ -63,19 +63,7 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
     cut.release();
     return isFailure(result) ? result : null;
   };
-  /** Writes a batch for each `key=value`. A key alone is a tombstone. */
-  const write = async (...records: string[]): Promise<void> => {
-    for (const [key, value = null] of records.map((record) => record.split("="))) {
-      const builder = new BatchBuilder({ bytesMax: 1 << 20 });
-      builder.append({ key: key!, value }, time.wallMs());
-      const sent = cluster
-        .at(cluster.state(ref).leader)
-        .sendBatches(ref, builder.build({ crc32c }));
-      await time.until(() => sent.responses.length > 0, 500);
-      expect(sent.responses[0]).not.toHaveProperty("error");
-      await time.advance(2);
-    }
-  };
+  const write = (...records: string[]) => writeBatches(cluster, ref, records);
   await time.until(() => remoteOf(leader()).isVerified);
   return {
     cluster,
@@ -151,5 +139,18 @@ function* textsOf(bytes: Uint8Array): Generator<string> {
       const parts = [key, value].filter((part) => part !== null);
       yield parts.map((part) => new TextDecoder().decode(part)).join("=");
     }
+  }
+}
+
+/** Writes a batch for each `key=value`. A key alone is a tombstone. */
+async function writeBatches(cluster: TestCluster, ref: PartitionRef, records: readonly string[]) {
+  const { time } = cluster;
+  for (const [key, value = null] of records.map((record) => record.split("="))) {
+    const builder = new BatchBuilder({ bytesMax: 1 << 20 });
+    builder.append({ key: key!, value }, time.wallMs());
+    const sent = cluster.at(cluster.state(ref).leader).sendBatches(ref, builder.build({ crc32c }));
+    await time.until(() => sent.responses.length > 0, 500);
+    expect(sent.responses[0]).not.toHaveProperty("error");
+    await time.advance(2);
   }
 }
