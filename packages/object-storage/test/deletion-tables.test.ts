@@ -83,9 +83,9 @@ const backupCases: Record<string, Partial<BackupFacts>[]> = {
 };
 
 test.each([
-  ["object", objectTable, unused, objectCases],
-  ["backup", backupTable, expired, backupCases],
-] as const)("each row of the %s table decides its cases alone", (_, rows, base, cases) => {
+  ["object", { rows: objectTable, base: unused, cases: objectCases }],
+  ["backup", { rows: backupTable, base: expired, cases: backupCases }],
+] as const)("each row of the %s table decides its cases alone", (_, { rows, base, cases }) => {
   const table = rows as readonly Row<object>[];
   expect(table.map(({ name }) => name)).toEqual(Object.keys(cases));
   for (const row of table) {

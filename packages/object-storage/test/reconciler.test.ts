@@ -95,8 +95,8 @@ test.each([
   const before = files();
   await time.advance(4000);
   expect(files()).toEqual(before);
-  if (fault === "corrupt") expect(await completeness()).toEqual([false]);
-  else expect(status().collectorError).not.toBeNull();
+  expect(await completeness()).toEqual([fault !== "corrupt"]);
+  expect(status().collectorError !== null).toBe(fault !== "corrupt" || suffix === ".backup");
   store.onCall = null;
   await started.settle();
   expect([status().collectorError, await completeness()]).toEqual([null, [true]]);
