@@ -29,7 +29,8 @@ export function checkBackupComplete(backup: Backup, history: RemoteHistory, bega
   const offsets = backup.groups.find(({ groupId }) => groupId === storeGroup)?.offsets ?? [];
   for (const name of Object.values(storeTopics)) {
     const copy = copiesOf(backup).find(({ topic }) => topic.name === name);
-    if (copy === undefined && name === storeTopics.temporary) continue;
+    if (copy === undefined && (backup.isPartial === true || name === storeTopics.temporary))
+      continue;
     const end = Math.max(copy?.end ?? 0, copy?.logStart ?? 0);
     const acknowledged = history.acknowledgedEndOf(name, beganMs);
     if (end < acknowledged) {

@@ -56,9 +56,8 @@ export class Restorer {
 
   async #restore({ id, gaps = [] }: Backup, copy: Copy): Promise<void> {
     const ports = this.#ports();
-    const acceptGaps = gaps
-      .flatMap(({ topics }) => topics)
-      .filter((name) => name === copy.topic.name);
+    const hasGap = gaps.some(({ topics }) => topics.includes(copy.topic.name));
+    const acceptGaps = hasGap ? [restoredTopic] : [];
     const request = { backupId: id, topic: copy.topic.name, as: restoredTopic, acceptGaps };
     while (!this.#isStopped) {
       try {
