@@ -23,7 +23,7 @@ async function start() {
   };
 }
 
-test("a deleted topic keeps its last records, and a whole restore ignores that backup", async () => {
+test("a deleted topic keeps its last records, in a backup of its own", async () => {
   const { cluster, write, backUp, remove, choose, copy } = await start();
   await write("a=1");
   await backUp();
@@ -45,7 +45,7 @@ test("another topic's offline partition does not affect the backup of a deleted 
   expect(await choose("a")).toMatchObject({ problems: [], topics: [{ partitions: [{ end: 1 }] }] });
 });
 
-test("a deletion goes ahead if an upload hangs, and what was uploaded can be restored", async () => {
+test("a deletion goes ahead if an upload hangs, and earlier uploads are saved", async () => {
   const { store, time, upload, write, remove, choose } = await start();
   await upload("a=1");
   await write("b=2");
