@@ -35,8 +35,6 @@ export interface ConnectOptions {
   readonly listenerRole: ListenerRole;
   /** A short description for the timeline. */
   readonly what: string;
-  /** Draws a delay that a message has in addition to the latency of its link. */
-  readonly extraDelayMs?: () => Millis;
   /**
    * Called once per side when the connection is lost. If `wasOpen` is false, it was never
    * established and the server received nothing.
@@ -98,6 +96,12 @@ export class Connection {
    */
   deliver(to: Side, callback: () => void, sizeBytes = 0): void {
     this.#send(to, () => this.#process(to)?.run(callback), sizeBytes);
+  }
+
+  /** Keeps the next messages to the given side from arriving within `delayMs`. */
+  delayNext(to: Side, delayMs: Millis): void {
+    const direction = this.#directions[to];
+    direction.lastAtMs = Math.max(direction.lastAtMs, this.#network.world.nowMs + delayMs);
   }
 
   /** Returns the number of messages in flight to the given side. */
@@ -178,7 +182,7 @@ export class Connection {
     const [from, target] = this.#ends(to);
     const sentAtMs = world.nowMs + this.#network.transmit(from, target, sizeBytes);
     const arrival = sentAtMs + this.#network.latencyMs(from, target, to);
-    const atMs = Math.max(direction.lastAtMs, arrival + (this.#options.extraDelayMs?.() ?? 0));
+    const atMs = Math.max(direction.lastAtMs, arrival);
     direction.lastAtMs = atMs;
     direction.queue.push({ atMs, callback });
     if (direction.stalledAtMs === null) this.#schedule(to, atMs);

@@ -55,8 +55,8 @@ export const defaultNetwork: NetworkConfig = {
  */
 export class Network implements ConnectionHost {
   config: NetworkConfig = defaultNetwork;
-  /** The longest extra delay of a call between brokers. Replication is not delayed with it. */
-  peerCallSpikeMs: Millis = 0;
+  /** Is called with the name of each call between brokers, and returns its extra delay. */
+  onPeerCall: (name: string) => Millis = () => 0;
   readonly world: World;
   readonly #isListening: Network["listener"];
   readonly #connections = new Set<Connection>();

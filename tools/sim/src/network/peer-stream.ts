@@ -40,10 +40,6 @@ export function openPeerStream(
     to: target,
     listenerRole: "broker",
     what: "transactions",
-    extraDelayMs: () => {
-      const spikeMs = network.peerCallSpikeMs;
-      return spikeMs > 0 && chance.isHit(0.3) ? chance.within(0, spikeMs) : 0;
-    },
     onBroken: (side, reason) => {
       if (side === "client") caller?.onClosed(reason);
       else callee?.onClosed();
@@ -66,6 +62,10 @@ export function openPeerStream(
     send: (calls) => {
       const deliver = () => connection.deliver("server", () => callee?.onCalls(calls));
       if (isHeld) return;
+      for (const { request } of calls) {
+        const name = request.kind === "call" ? request.method : request.kind;
+        connection.delayNext("server", network.onPeerCall(name));
+      }
       isHeld = chance.isHit(delayedCallShare);
       if (!isHeld) return deliver();
       process.soon(() => caller?.onClosed("timed out"));

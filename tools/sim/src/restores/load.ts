@@ -46,7 +46,7 @@ export class Load {
     return `${++this.#nameCount}`;
   }
 
-  /** Makes the clients busy. Only operations near a cut can expose it, so they are otherwise rare. */
+  /** Makes the clients busy. They are slow otherwise, as only operations near a cut test it. */
   burst(forMs: Millis): void {
     this.#burstEndMs = this.cluster.nowMs + forMs;
     this.#nextBurst.resolve();

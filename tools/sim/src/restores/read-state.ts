@@ -5,12 +5,12 @@ import type { State } from "../checkers/one-instant.ts";
 import type { Load, SdkClient } from "./load.ts";
 import { consumed, itemOf, offsetItemOf, queueGroup, type TextTopic, topics } from "./topics.ts";
 
-const { events, balances, tiered, trimmed, jobs, deadJobs, reminders } = topics;
+const { events, balances, prices, tiered, trimmed, jobs, deadJobs, reminders } = topics;
 
 /** Returns the state of a restored cluster. This drains its queue and its schedule. */
 export async function readState(client: SdkClient, load: Load): Promise<State> {
   const state = new Map<string, string>();
-  for (const topic of [events, balances, tiered, trimmed]) {
+  for (const topic of [events, balances, prices, tiered, trimmed]) {
     for (const { key, value, partition, offset } of await readTopic(client, topic)) {
       if (value === null) state.delete(itemOf(topic, key));
       else state.set(itemOf(topic, key), value);

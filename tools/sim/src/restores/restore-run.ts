@@ -23,6 +23,12 @@ export interface TakenBackup extends BackupPeriod {
 
 const waitMsMax: Millis = 30_000;
 
+/**
+ * The longest delay of some calls between brokers. Replication stays fast, so that many operations
+ * fit between two brokers' holds, between a cut and its upload, and between two commit markers.
+ */
+const callDelaysMs: Readonly<Record<string, Millis>> = { holdCut: 120, uploadCut: 300, marker: 40 };
+
 /** The original cluster, its load, and the operator who requests its backups. */
 export class RestoreRun {
   readonly cluster: SimCluster;
@@ -34,6 +40,7 @@ export class RestoreRun {
   /** The latest error that was retried. It explains a timeout. */
   lastError = "none";
   #siblingCount = 0;
+  #isBackingUp = false;
 
   constructor(cluster: SimCluster) {
     assert(cluster.objectStore !== null, "a run with restores needs an object store");
@@ -42,6 +49,13 @@ export class RestoreRun {
     this.load = new Load(cluster);
     this.operator = new SdkClient(cluster);
     this.chance = new Chance(cluster.world.stream("restores"));
+    cluster.network.onPeerCall = (name) => {
+      if (name === "holdCut" && this.#isBackingUp) {
+        cluster.counts.add("holds under load");
+        this.load.burst(220);
+      }
+      return this.chance.isHit(0.5) ? this.chance.within(0, callDelaysMs[name] ?? 0) : 0;
+    };
   }
 
   /** Creates the topics and starts the clients. */
@@ -78,10 +92,12 @@ export class RestoreRun {
   /** Requests a backup during a burst of load. Returns null unless it is complete. */
   async tryBackup(): Promise<TakenBackup | null> {
     const { cluster, store, chance } = this;
-    this.load.burst(250);
+    this.load.burst(80);
     await this.operator.process.sleep(chance.within(20, 80));
     const beganMs = cluster.nowMs;
+    this.#isBackingUp = true;
     const summary = await this.requestBackup(this.operator);
+    this.#isBackingUp = false;
     if (summary === null || summary.problems.length > 0) return null;
     const objects = new Map(store.objects);
     const backup = { id: summary.id, beganMs, endedMs: cluster.nowMs, objects };

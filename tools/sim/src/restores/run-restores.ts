@@ -44,8 +44,6 @@ async function backUpDuringFaults(run: RestoreRun, scenario: Scenario): Promise<
     }
   };
   store.faultShare = cluster.shape.storeFaultShare;
-  // This outlasts the other faults, because backups must complete over slow links too.
-  cluster.network.peerCallSpikeMs = chance.pick([0, 30, 120, 120]);
   const requests = requestBackups();
   await injectFaults(nemesis, scenario);
   cluster.world.note("HEAL");

@@ -88,7 +88,7 @@ const racingClone: StoreAccident = {
 
 export const storeAccidents: readonly StoreAccident[] = [lostObjects, rollback, clone, racingClone];
 
-/** Gives a clone reasons to upload and to delete, and stops it once it has had the time for that. */
+/** Gives a clone reasons to upload and to delete, and stops it once it has had time for both. */
 async function diverge(run: RestoreRun, client: SdkClient): Promise<void> {
   await client.sdk.producer().send(topics.tiered, { key: "clone", value: "clone" });
   void run.requestBackup(client);

@@ -7,6 +7,8 @@ export const topics = {
   events: textTopic("events"),
   /** Is compacted all the time. */
   balances: textTopic("balances"),
+  /** Is compacted too, but has no transactions, which often keep the cleaner below a cut. */
+  prices: textTopic("prices"),
   tiered: textTopic("tiered"),
   /** Loses its records to DeleteRecords soon after they are written. */
   trimmed: textTopic("trimmed"),
@@ -31,13 +33,15 @@ export function textTopic(name: string) {
 
 /** Returns the definitions of the topics. The tiered one keeps its local records at first. */
 export function topicDefinitions({ replicationFactor }: Shape): NewTopic[] {
+  const compaction = {
+    "cleanup.policy": "compact",
+    "min.cleanable.dirty.ratio": "0.01",
+    "delete.retention.ms": "100",
+    "segment.ms": "30",
+  };
   const configs: Record<string, Record<string, string>> = {
-    [topics.balances.name]: {
-      "cleanup.policy": "compact",
-      "min.cleanable.dirty.ratio": "0.01",
-      "delete.retention.ms": "100",
-      "segment.ms": "30",
-    },
+    [topics.balances.name]: compaction,
+    [topics.prices.name]: compaction,
     [topics.tiered.name]: { "remote.storage.enable": "true", "segment.ms": "200" },
     [topics.deadJobs.name]: { "errors.deadletterqueue.group.enable": "true" },
   };
@@ -47,7 +51,7 @@ export function topicDefinitions({ replicationFactor }: Shape): NewTopic[] {
   });
 }
 
-/** Names the item that a record sets. Keys are unique, except in the compacted topic. */
+/** Names the item that a record sets. Keys are unique, except in the compacted topics. */
 export function itemOf({ name }: TextTopic, key: string | null): string {
   return `${name}/${key}`;
 }

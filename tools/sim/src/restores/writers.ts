@@ -18,7 +18,7 @@ import {
   topics,
 } from "./topics.ts";
 
-const { events, balances, tiered, trimmed, jobs, reminders } = topics;
+const { events, balances, prices, tiered, trimmed, jobs, reminders } = topics;
 const dayMs = 86_400_000;
 
 interface Change {
@@ -34,9 +34,9 @@ export async function writeRecords(load: Load): Promise<void> {
   const producer = client.sdk.producer();
   for (;;) {
     await load.pause(client);
-    for (const topic of [events, client.chance.pick([tiered, jobs]), balances]) {
+    for (const topic of [events, client.chance.pick([tiered, jobs, balances]), prices]) {
       const change = drawChange(load, client, topic);
-      const isTombstone = topic === balances && client.chance.isHit(0.2);
+      const isTombstone = isCompacted(topic) && client.chance.isHit(0.2);
       await send(load, producer, isTombstone ? { ...change, value: null } : change);
     }
   }
@@ -138,10 +138,10 @@ export async function transact(load: Load, version: TransactionVersion): Promise
   }
 }
 
-/** Each client has its own keys in the compacted topic, so the order of their values is known. */
+/** Each client has its own keys in a compacted topic, so the order of their values is known. */
 function drawChange(load: Load, { chance, process }: ClusterClient, topic: TextTopic) {
   const value = load.newName();
-  const key = topic === balances ? `${process.nodeId}.${chance.between(1, 3)}` : value;
+  const key = isCompacted(topic) ? `${process.nodeId}.${chance.between(1, 3)}` : value;
   const partition = topic === events ? chance.between(0, eventPartitions - 1) : 0;
   return { topic, partition, key, value };
 }
@@ -151,6 +151,10 @@ async function send(load: Load, producer: Producer, { topic, ...record }: Change
   const sent = await load.write([itemOf(topic, key), value], () => producer.send(topic, record));
   if (value !== null) load.positions.set(value, `${partition}:${sent.offset}`);
   return sent.offset;
+}
+
+function isCompacted(topic: TextTopic): boolean {
+  return topic === balances || topic === prices;
 }
 
 function newGroup(load: Load) {

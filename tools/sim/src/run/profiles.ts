@@ -202,7 +202,7 @@ function drawStreams(chance: Chance): Ingredients {
   });
 }
 
-/** These runs have their own clients (restores/), and several clusters, so the machines are fast. */
+/** These runs have their own clients (restores/) and several clusters, so machines are fast. */
 function drawRestore(chance: Chance): Ingredients {
   const bytes = 256 << 10;
   return {

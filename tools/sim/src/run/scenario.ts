@@ -16,7 +16,7 @@ export interface Scenario {
   readonly actions: readonly Action[];
   /** If true, the seed draws disasters, and the usual workloads and checkers do not run. */
   readonly hasDisasters?: boolean;
-  /** In the profile `restore`, the name of what happens to the store after the faults, or "none". */
+  /** In the profile `restore`, what happens to the store after the faults, or "none". */
   readonly storeAccident?: string;
 }
 

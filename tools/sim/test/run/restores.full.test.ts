@@ -23,6 +23,7 @@ test("a Streams app continues after a restore, in a repeatable run", options, as
   const scenario = { ...drawn, storeAccident: "none", shape: { ...drawn.shape, streamsHosts: 1 } };
   const { violation, counts, hash } = await runScenario(scenario);
   expect(violation).toBeNull();
+  expect(counts["holds under load"]).toBeGreaterThan(0);
   expect(counts["restored Streams apps checked"]).toBeGreaterThan(0);
   expect((await runScenario(scenario)).hash).toBe(hash);
 });
