@@ -82,12 +82,16 @@ test.each([
     await expect.poll(committed, patient).toMatchObject([{ offset: kept.length }]);
   }
   if (isInBackup) await run("backup create");
+  // The deletion creates a later backup, which would not set the topic back.
+  const [backup] = await client.admin().listBackups({ limit: 1 });
   const lost = await produce("lost", 3);
   await expect.poll(() => readers.missing(lost), patient).toEqual([]);
 
   if (isPaused) readers.control("pause");
   await run(`topic delete ${topic}`);
-  await run(`restore --from ${cluster.objectStoreUrl} --topic ${topic}`);
+  await run(`restore --backup ${backup!.id} --topic ${topic}`);
+  const ends = await client.admin().listOffsets([topic], "latest");
+  expect(ends).toMatchObject([{ offset: kept.length }]);
   const added = await produce("added", 6);
   if (isPaused) readers.control("resume");
   await expect.poll(() => readers.missing(added), patient).toEqual([]);
