@@ -48,7 +48,10 @@ export async function findStoreUrl(admin: Admin): Promise<string | null> {
 }
 
 export function noStoreError(): UserError {
-  return new UserError("This cluster has no sordini.object.store.url: name a store with --from");
+  return new UserError(
+    "This cluster does not use an object store: name one with --from. If " +
+      "sordini.object.store.url is set, `sordini cluster health` says why it is not used.",
+  );
 }
 
 /** Runs `action` with access to a store. Its code loads lazily to keep `--help` fast. */
