@@ -9,7 +9,7 @@ export interface ObjectStoreStatus {
   readonly partitionsBehind: number;
   /** The estimated size of the committed records that the store lacks. */
   readonly bytesBehind: number;
-  /** The longest time for which a partition has been behind. Up to five minutes is normal. */
+  /** The longest time for which a partition has been behind. Up to seven minutes is normal. */
   readonly behindMs: number;
   readonly backups: BackupProgress;
 }
