@@ -25,7 +25,7 @@ export const defaultRemoteLimits = {
   retryMs: 5000,
   /** How often a broker checks who owns the store, and the cluster begins a generation. */
   ownershipCheckMs: 60_000,
-  /** How long each step of a backup waits for leaders, uploads and open transactions. */
+  /** How long each step of a backup waits for leaders and uploads. */
   backupWaitMs: 30_000,
   /** How long a broker waits for its first pass over the store. */
   collectIntervalMs: 1_800_000,

@@ -25,7 +25,6 @@ import { pointerOf } from "./pointers.ts";
 
 /** Describes the partitions that one broker leads. The counters start with the process. */
 export interface RemoteStatus {
-  readonly isVerified: boolean;
   readonly partitionsBehind: number;
   /** The estimated size of the stable records that the store lacks. */
   readonly bytesBehind: number;
@@ -37,7 +36,6 @@ export interface RemoteStatus {
   /** Describes the lost records of the whole cluster, if this broker reconciles the store. */
   readonly lostRecords: readonly string[];
   readonly uploadedBytes: number;
-  readonly uploadedObjects: number;
   readonly failedUploads: number;
   readonly deletedObjects: number;
 }
@@ -52,7 +50,7 @@ export function isUploadedTopic(name: string): boolean {
   return name !== offsetsTopic && name !== transactionStateTopic;
 }
 
-/** Copies the partitions that this broker leads to the object store (docs/adr/0109). */
+/** Copies the partitions that this broker leads to the object store (docs/design/uploads.md). */
 export class RemoteStorage {
   readonly context: RemoteContext;
   readonly rebuilder: TieredStateRebuilder;
@@ -171,15 +169,7 @@ export class RemoteStorage {
       lag.error ??= error;
     }
     const { deletedObjects, losses: lostRecords, error: collectorError } = this.#reconciler;
-    const { isVerified } = this;
-    return {
-      isVerified,
-      ...lag,
-      ...this.#queue.counts,
-      deletedObjects,
-      lostRecords,
-      collectorError,
-    };
+    return { ...lag, ...this.#queue.counts, deletedObjects, lostRecords, collectorError };
   }
 
   start(): void {

@@ -85,7 +85,8 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
     return !this.#isLoaded && !this.#isStopped;
   }
 
-  get isInDoubt(): boolean {
+  /** True while a failed append may still commit. */
+  get #isInDoubt(): boolean {
     return !this.#isStopped && this.#replayedEnd < this.#inDoubtEnd;
   }
 
@@ -108,7 +109,7 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
    * append. A member that got its older assignment from this one would never be sent the newer one.
    */
   confirm(): Promise<Refused | null> {
-    return this.isInDoubt ? Promise.resolve(busy) : this.confirmRead();
+    return this.#isInDoubt ? Promise.resolve(busy) : this.confirmRead();
   }
 
   /**

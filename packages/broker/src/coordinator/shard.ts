@@ -62,8 +62,6 @@ export interface Shard<T extends CoordinatorTypes> {
   readonly state: T["state"];
   /** The image of the batches that have committed. */
   readonly committedImage: ImageOf<T>;
-  /** True while a failed append may still commit. `state` does not include its records. */
-  readonly isInDoubt: boolean;
   /** Returns why the shard cannot serve requests, or null if it can. */
   checkActive(): Failure | null;
   /**
@@ -191,10 +189,6 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
   get state(): T["state"] {
     this.#rollBack();
     return this.#state;
-  }
-
-  get isInDoubt(): boolean {
-    return this.#log.isInDoubt;
   }
 
   get committedImage(): ImageOf<T> {

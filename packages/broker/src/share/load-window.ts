@@ -67,14 +67,9 @@ async function initialOffsetOf(
   const end = readableEnd(boundsOf(leader), isolation);
   if (offsetReset === "latest") return end;
   try {
-    const found = await leader.cold.findOffsetByTime(
-      leader,
-      Math.max(0, clock.wallMs() - offsetReset),
-      {
-        end,
-        timeoutMs: internalTimeoutMs,
-      },
-    );
+    const timestampMs = Math.max(0, clock.wallMs() - offsetReset);
+    const bounds = { end, timeoutMs: internalTimeoutMs };
+    const found = await leader.cold.findOffsetByTime(leader, timestampMs, bounds);
     if (found === null) return end;
     return "error" in found ? found : found.offset;
   } catch (error) {

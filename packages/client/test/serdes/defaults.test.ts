@@ -103,7 +103,7 @@ test("a stored default does not make readers choose another branch of a union", 
     ]),
   ];
   // A default that reads the clock cannot be told from a constant one.
-  for (const schema of [uuid, () => new Date().toDateString()].flatMap(unionsWith)) {
+  for (const schema of [uuid, () => "new", () => new Date().toDateString()].flatMap(unionsWith)) {
     expect(() => json(schema).serialize(draft)).toThrow("cannot be stored");
   }
 });

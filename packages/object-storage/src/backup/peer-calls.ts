@@ -1,10 +1,9 @@
-import { type Failure, failure, type NodeId, quoted } from "@sordini/base";
+import { type Failure, failure, quoted } from "@sordini/base";
 import {
   internalTimeoutMs,
   partitionFields,
   type PeerCallRow,
   peerMethod,
-  type PeerMethod,
   serving,
 } from "@sordini/broker/feature";
 import { partitionsOf, topicByName } from "@sordini/metadata";
@@ -23,15 +22,19 @@ const reupload = peerMethod({
 
 /** Makes the leaders of a topic replace its copies, which may have corrupt or missing objects. */
 export async function requestReupload(
-  context: BackupContext,
+  { view, callPeer, limits }: BackupContext,
   name: string,
 ): Promise<Failure | null> {
-  const topic = topicByName(context.view.image, name);
+  const topic = topicByName(view.image, name);
   if (topic === undefined || !isUploadedTopic(name)) {
     return failure("INVALID_REQUEST", `No uploaded topic is named ${quoted(name)}`);
   }
-  for (const { topicId, partition, leader: brokerId } of partitionsOf(topic)) {
-    const failed = await call(context, reupload, { brokerId, request: { topicId, partition } });
+  const timeoutMs = Math.min(internalTimeoutMs / 2, limits.backupWaitMs);
+  for (const { topicId, partition, leader: nodeId } of partitionsOf(topic)) {
+    const failed =
+      nodeId < 0
+        ? failure("LEADER_NOT_AVAILABLE", "It has no leader")
+        : await callPeer(reupload, { topicId, partition }, { nodeId, timeoutMs });
     if (failed === null) continue;
     return failure(
       "INVALID_REQUEST",
@@ -39,16 +42,6 @@ export async function requestReupload(
     );
   }
   return null;
-}
-
-async function call<Request, Response>(
-  { callPeer, limits }: BackupContext,
-  method: PeerMethod<Request, Response>,
-  { brokerId, request }: { readonly brokerId: NodeId; readonly request: Request },
-): Promise<Response | Failure> {
-  if (brokerId < 0) return failure("LEADER_NOT_AVAILABLE", "It has no leader");
-  const timeoutMs = Math.min(internalTimeoutMs / 2, limits.backupWaitMs);
-  return callPeer(method, request, { nodeId: brokerId, timeoutMs });
 }
 
 /** Returns the handlers of a backup's calls. `cuts` is undefined on a broker without a store. */

@@ -147,6 +147,4 @@ export const backupSummarySchema = v.object({
 export type Backup = v.InferOutput<typeof backupSchema>;
 export type BackupTopic = v.InferOutput<typeof topicSchema>;
 export type BackupPartition = v.InferOutput<typeof backupPartitionSchema>;
-export type BackupGroup = v.InferOutput<typeof backupGroupSchema>;
 export type BackupGap = v.InferOutput<typeof gapSchema>;
-export type OmittedBatches = v.InferOutput<typeof omittedSchema>;

@@ -37,7 +37,7 @@ const footerSchema = v.object({
     v.object({ producerId: quantity, firstOffset: quantity, markerOffset: quantity }),
   ),
   /** Each producer's last five data batches and any marker after them, in offset order. */
-  producerBatches: v.optional(v.array(producerBatchSchema), []),
+  producerBatches: v.array(producerBatchSchema),
 });
 
 type ProducerBatch = v.InferOutput<typeof producerBatchSchema>;

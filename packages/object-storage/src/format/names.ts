@@ -2,6 +2,8 @@
 //
 //   <cluster id>/generations/<number>.<store id>.<token>   shows which cluster owns the others
 //   <cluster id>/backups/...                               the backups
+//   <cluster id>/losses/...                                what the reconciler has found missing
+//   <cluster id>/pins/...                                  the backups that restores are reading
 //   <cluster id>/topics/<topic id>/<partition>/<file>      data objects, pages and manifests
 
 import { type Epoch, hexEncode, type Rng, type TopicId, type Uuid } from "@sordini/base";

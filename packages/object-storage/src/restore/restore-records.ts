@@ -33,7 +33,7 @@ import {
 import type { RecordInspector } from "@sordini/storage";
 import type { DiskPacer } from "./disk-pacer.ts";
 
-export interface RestorePorts extends ReplicaLookup {
+export interface AppendPorts extends ReplicaLookup {
   readonly crc32c: Crc32c;
   readonly inspector: RecordInspector;
   readonly deleter: RecordDeleter;
@@ -50,7 +50,7 @@ interface Scope {
 
 /** Appends the batches if they begin at the log end, and returns that end once it has committed. */
 export async function appendRestored(
-  ports: RestorePorts,
+  ports: AppendPorts,
   request: RestoreRecordsRequest,
   scope: Scope,
 ): Promise<{ readonly logEnd: Offset } | Failure> {
@@ -83,7 +83,7 @@ export async function appendRestored(
 }
 
 function findRestoringLeader(
-  ports: RestorePorts,
+  ports: AppendPorts,
   partition: PartitionWithEpoch,
 ): LeaderReplica | Failure {
   const leader = findLeaderReplica(ports, partition);
@@ -107,7 +107,7 @@ const compactedQueries: readonly RecordsQuery[] = [
  * because the records were once legal.
  */
 async function validate(
-  { crc32c, inspector }: RestorePorts,
+  { crc32c, inspector }: AppendPorts,
   bytes: Uint8Array,
   { context, pause }: Scope,
 ): Promise<readonly LocatedBatch[] | Failure> {

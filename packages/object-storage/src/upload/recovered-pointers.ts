@@ -66,7 +66,7 @@ async function findNewestManifest(
   for (const candidate of candidates.toSorted(newestFirst)) {
     if (best !== null && newestFirst(best, candidate) !== 0) break;
     const manifest = await getManifest(source, candidate.file);
-    // The collector may have begun to delete the objects of a manifest that was never committed.
+    // The reconciler may have begun to delete the objects of a manifest that was never committed.
     const added = manifest.extents.filter(
       ({ file }) => parseFileName(file)?.sequence === candidate.sequence,
     );

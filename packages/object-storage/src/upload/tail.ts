@@ -8,7 +8,7 @@ import type { RemoteLog } from "./remote-log.ts";
 /**
  * The data objects that continue one manifest up to a cut which no manifest can reach in time,
  * usually because a transaction is open. Only backups list them. They are named for the next
- * commit, so the collector keeps them, and later cuts can reuse them, until that commit happens.
+ * commit, so the reconciler keeps them, and later cuts can reuse them, until that commit happens.
  */
 export class Tail {
   readonly extents: Extent[] = [];

@@ -12,7 +12,7 @@ const errorLogIntervalMs = 60_000;
 
 /** Runs the uploads of a broker in round-robin order. Unchanged partitions cost nothing. */
 export class UploadQueue {
-  readonly counts = { uploadedBytes: 0, uploadedObjects: 0, failedUploads: 0 };
+  readonly counts = { uploadedBytes: 0, failedUploads: 0 };
   /** The partitions that may be behind, with the time before which they must not run. */
   readonly #watched = new Map<PartitionUploader, Millis>();
   readonly #due = new Set<PartitionUploader>();
@@ -113,7 +113,6 @@ export class UploadQueue {
     // A step without records waits for the next check, so that it cannot spin.
     if (sizeBytes === 0) return this.#settleCuts(uploader);
     this.counts.uploadedBytes += sizeBytes;
-    this.counts.uploadedObjects += 1;
     this.check(uploader);
   }
 
