@@ -4,6 +4,7 @@ import { iterateRecords, recordBytesOf } from "@sordini/records";
 import { FileError } from "@sordini/storage";
 import { describe, expect, test } from "vitest";
 import { findEarlierManifest, objectBytesOf } from "../src/format/index.ts";
+import { readPartition } from "../src/restore/read-partition.ts";
 import type { RetainedCut } from "../src/upload/retained-cut.ts";
 import { committedBatchesOf } from "./stored-batches.ts";
 import { startUploading } from "./uploading-cluster.ts";
@@ -59,7 +60,7 @@ describe("a cut", () => {
     const { store, prefix, source, upload, pointer } = await start();
     for (const value of [1, 2, 3]) await upload(`a=${value}`);
     store.objects.delete(prefix + pointer()!.manifest);
-    expect(await findEarlierManifest(source, pointer()!.manifest)).toMatchObject({ end: 2 });
+    expect(await findEarlierManifest(source, pointer()!.manifest, 3)).toMatchObject({ end: 2 });
   });
 
   test("continues after a timeout, but ends with its leader", async () => {
@@ -98,6 +99,26 @@ describe("a cut", () => {
     await partition.mark({ result: "commit" });
     expect(partition.replica().pins.cleanableEnd).toBe(1);
   });
+});
+
+test("a copy that an unclean election has replaced does not hide a lost object", async () => {
+  const configs = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
+  const started = await startUploading({ replicas: [1, 2], configs });
+  const { cluster, time, ref, store, prefix, write, upload, pointer } = started;
+  await write("a=1");
+  cluster.killAndFence(2);
+  await upload("a=truncated", "b=truncated");
+  cluster.killAndFence(1);
+  store.onCall = () => "unavailable";
+  await cluster.startBroker(2);
+  await time.until(() => cluster.state(ref).leader === 2);
+  await time.advance(100);
+  await write("a=2");
+  store.onCall = null;
+  await upload();
+  store.objects.delete(prefix + pointer()!.manifest);
+  const source = { ...pointer()!, store, prefix, crc32c, timers: time, partition: 0 };
+  expect((await readPartition(source, 1).next()).value).toMatchObject({ from: 1, to: 2 });
 });
 
 describe("an open transaction", () => {

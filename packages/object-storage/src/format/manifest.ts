@@ -9,7 +9,8 @@ import {
   type WritePorts,
 } from "./documents.ts";
 import { filePattern, hasManifest, parseFileName } from "./names.ts";
-import { callOptionsFor, listAll, ObjectStoreError } from "./object-store.ts";
+import { callOptionsFor, listAll } from "./object-store.ts";
+import { nullIfLost } from "./retries.ts";
 
 export const extentSchema = v.object({
   /** The name of the object, below the partition's prefix. */
@@ -66,29 +67,32 @@ export async function getManifest(source: PartitionSource, file: string): Promis
 
 /**
  * Returns the newest readable manifest that precedes a lost one, or null. It usually lists all the
- * records except those of the lost object. Rejects if the store is unavailable.
+ * records except those of the lost object. `end` is the offset up to which the lost one is needed.
+ * Rejects if the store is unavailable.
  */
 export async function findEarlierManifest(
   source: PartitionSource,
   lostFile: string,
+  end: Offset,
 ): Promise<Manifest | null> {
-  const lostSequence = parseFileName(lostFile)?.sequence ?? 0;
+  const lost = parseFileName(lostFile);
+  if (lost === null) return null;
   const earlier = [];
   for await (const { name } of listAll(source.store, source.prefix)) {
     const file = name.slice(source.prefix.length);
     const origin = parseFileName(file);
     if (origin === null || !hasManifest(file)) continue;
-    if (origin.sequence >= lostSequence) break;
+    if (origin.sequence >= lost.sequence) break;
     earlier.push({ ...origin, file });
   }
   earlier.sort((a, b) => b.sequence - a.sequence || b.leaderEpoch - a.leaderEpoch);
-  for (const { file } of earlier) {
-    try {
-      return await getManifest(source, file);
-    } catch (error) {
-      if (!(error instanceof ObjectStoreError)) throw error;
-      if (error.kind !== "missing" && error.kind !== "corrupt") throw error;
-    }
+  for (const { file, leaderEpoch } of earlier) {
+    const manifest = await nullIfLost(() => getManifest(source, file));
+    if (manifest === null) continue;
+    // A new leader has uploaded these offsets again, so an unclean election may have replaced them.
+    const isReplaced =
+      lost.kind === "data" && leaderEpoch < lost.leaderEpoch && manifest.end >= end;
+    return isReplaced && !manifest.isTiered ? null : manifest;
   }
   return null;
 }
