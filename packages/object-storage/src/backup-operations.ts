@@ -1,6 +1,6 @@
-import { failure, type Offset } from "@sordini/base";
+import { failure, isFailure, type Offset } from "@sordini/base";
 import { onCluster, operation } from "@sordini/broker/feature";
-import { auditedCluster } from "@sordini/metadata";
+import { auditedCluster, clusterResource } from "@sordini/metadata";
 import type { BackupSummary, GroupBackup } from "@sordini/model";
 import { toFailure } from "./backup/backups.ts";
 import { requestReupload } from "./backup/peer-calls.ts";
@@ -36,17 +36,29 @@ export const adoptObjectStore = operation<object, object, ObjectStorageCore>({
     remote?.ownership.adopt().then(() => ({}), toFailure) ?? noStore,
 });
 
-/** Lists the newest backups of this cluster. */
+const hiddenProblem = "It is incomplete. The details need the alter permission on the cluster";
+
+/**
+ * Lists the newest backups of this cluster. Their problems name topics, groups and transactional
+ * ids, even deleted ones, so only a caller who may create backups sees them.
+ */
 export const listBackups = operation<
-  { readonly limit: number },
+  { readonly limit: number; readonly hidesProblems?: boolean },
   readonly BackupSummary[],
   ObjectStorageCore
 >({
-  authorize: onCluster("describe"),
+  authorize: ({ limit }, permissions) =>
+    permissions.check("describe", clusterResource) ?? {
+      request: { limit, hidesProblems: !permissions.allows("alter", clusterResource) },
+    },
   cost: "query",
-  handle({ limit }, { core }) {
+  async handle({ limit, hidesProblems = false }, { core }) {
     if (limit < 1) return failure("INVALID_REQUEST", `The limit must be at least 1, not ${limit}`);
-    return core.backups?.list(limit) ?? noStore;
+    const listed = (await core.backups?.list(limit)) ?? noStore;
+    if (isFailure(listed) || !hidesProblems) return listed;
+    return listed.map((each) =>
+      each.problems.length === 0 ? each : { ...each, problems: [hiddenProblem] },
+    );
   },
 });
 

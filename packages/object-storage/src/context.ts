@@ -27,8 +27,8 @@ export const defaultRemoteLimits = {
   ownershipCheckMs: 60_000,
   /** How long each step of a backup waits for leaders and uploads. */
   backupWaitMs: 30_000,
-  /** How long a broker waits for its first pass over the store. */
-  collectIntervalMs: 1_800_000,
+  /** How long a broker waits for its first pass over the store, or after one could not begin. */
+  collectIntervalMs: 300_000,
   /** The time between two passes, both of which must find an object unused. */
   collectGraceMs: 1_800_000,
   /** How long after a change of the retention a backup keeps the one under which it was created. */

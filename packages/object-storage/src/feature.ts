@@ -18,7 +18,7 @@ import { repairCall } from "./collect/repair-calls.ts";
 import { defaultRemoteLimits, type RemoteLimits } from "./context.ts";
 import type { ObjectStore } from "./format/index.ts";
 import * as storeOperations from "./object-store-operations.ts";
-import { objectStoreStatusOf } from "./ownership/object-store-status.ts";
+import { objectStoreStatusOf, visibleStatusOf } from "./ownership/object-store-status.ts";
 import { statusSchema } from "./ownership/status-schema.ts";
 import { ifTiered } from "./pointers.ts";
 import { type RemoteStatus, RemoteStorage } from "./remote-storage.ts";
@@ -105,7 +105,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
     },
     operations: operationSet({ ...objectStorageOperations, ...deletion }, own),
     peerCalls: [...backupCalls(cuts), repairCall(remote)],
-    healthFacts: () => ({ objectStore: objectStoreStatusOf(own) }),
+    healthFacts: ({ mayName }) => ({ objectStore: visibleStatusOf(own, mayName) }),
     healthSchemas: { objectStore: v.exactOptional(v.nullable(statusSchema)) },
     clusterHealthFacts: async (scope) => ({
       restoring: await sampleItems(scope, core.view.topics(), ({ name }) => {

@@ -4,21 +4,23 @@ import { clusterResource, topicByName, topicResource } from "@sordini/metadata";
 import type { StoredPartition } from "@sordini/model";
 import type { CallRequest, CallResponse } from "@sordini/model/calls";
 import type { RemoteLog } from "./upload/remote-log.ts";
-import { objectStoreStatusOf } from "./ownership/object-store-status.ts";
+import { visibleStatusOf } from "./ownership/object-store-status.ts";
 import type { ObjectStorageCore } from "./core.ts";
 
 /** Describes this broker's uploads, and the partitions of a topic that it leads. */
 export const describeObjectStore = operation<
-  CallRequest<"describeObjectStore">,
+  CallRequest<"describeObjectStore"> & { readonly mayName?: (topic: string) => boolean },
   CallResponse<"describeObjectStore">,
   ObjectStorageCore
 >({
   authorize: ({ topic }, permissions) =>
     permissions.check("describe", clusterResource) ??
-    (topic === null ? null : permissions.check("describe", topicResource(topic))),
+    (topic === null ? null : permissions.check("describe", topicResource(topic))) ?? {
+      request: { topic, mayName: (name) => permissions.allows("describe", topicResource(name)) },
+    },
   cost: ({ topic }, { view }) => topicByName(view.image, topic ?? "")?.partitions.size ?? 1,
-  async handle({ topic }, { core, pause }) {
-    const status = objectStoreStatusOf(core);
+  async handle({ topic, mayName = () => true }, { core, pause }) {
+    const status = visibleStatusOf(core, mayName);
     if (topic === null) return { status, partitions: [] };
     const state = core.view.topicState(topic);
     if (isFailure(state)) return state;

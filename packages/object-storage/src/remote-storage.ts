@@ -205,6 +205,8 @@ export class RemoteStorage {
 
   onMetadata({ delta, image }: MetadataChange): void {
     this.#committer.onMetadata();
+    this.ownership.succession.onMetadata();
+    this.#reconciler.onMetadata();
     const lineage = lineageOf(image);
     const isSetBack = this.#storeId !== null && lineage !== this.#lineage;
     this.#lineage = lineage;

@@ -2,8 +2,9 @@ import { crc32c } from "@sordini/base";
 import { remotePointerOf } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import { callFrom } from "@sordini/broker/test-client";
+import { TransactionalPartition } from "@sordini/broker/test-transactional-partition";
 import { objectStorageOf } from "../src/feature.ts";
-import { backupNamesOf, type BackupRef, getBackup } from "../src/format/index.ts";
+import { backupNamesOf, type BackupRef, getBackup, listBackups } from "../src/format/index.ts";
 import { verifyBackup } from "../src/restore/verify.ts";
 import { startReconciled } from "./reconciled-cluster.ts";
 import { TieredTopic } from "./tiered-topic.ts";
@@ -209,4 +210,40 @@ test("a pointer whose manifest was collected long ago is repaired from a later o
   controller.commit([{ ...current(), revision: current().revision + 1, pointer }]);
   await settle();
   expect([loss(), await topic.readAll()]).toEqual([undefined, records.slice(1)]);
+});
+
+test.each(["open", "ended"])("the lost tail of an %s transaction is found", async (state) => {
+  const { cluster, ref, store, prefix, backUp, settle, errorsOf, completeness } =
+    await startReconciled();
+  const partition = new TransactionalPartition(cluster, ref);
+  await backUp("a=1");
+  await partition.write();
+  const { topics } = await backUp("a=2");
+  if (state === "ended") await partition.mark();
+  await backUp();
+  store.objects.delete(prefix + topics[0]!.partitions[0]!.tail![0]!.file);
+  await settle();
+  expect(await errorsOf(await backUp())).toEqual([]);
+  await settle();
+  expect(await completeness()).toEqual([true, false, state === "ended", true]);
+});
+
+test("corrupt content that tiering has found marks its backups until it is put back", async () => {
+  const { topic, objects, add, nameAt, settle, loss, backUp } = await startTiered();
+  const problemCounts = async () => {
+    await settle();
+    const backups = await listBackups({ store: topic.store, crc32c }, topic.cluster.clusterId);
+    return backups.map(({ problems }) => problems.length);
+  };
+  for (let i = 0; i < 2; i++) await add(1).then(backUp);
+  await settle();
+  const name = nameAt(6);
+  const content = objects.get(name)!;
+  faults.corrupt(objects, name);
+  await topic.offload();
+  await backUp();
+  expect([await problemCounts(), loss()]).toEqual([[0, 1, 0], undefined]);
+  objects.set(name, content);
+  expect(await problemCounts()).toEqual([0, 0, 0]);
+  expect([...objects.keys()].join()).not.toContain("suspect");
 });

@@ -175,3 +175,19 @@ test("the downloads of a pass follow what has changed", async () => {
   await settle();
   expect(reads).toEqual(["backup", "data"]);
 });
+
+test("without backups, the tiered records from before a start outlast their topic", async () => {
+  const { cluster, time, store, upload, restart, deleteTopic, settle, files } =
+    await startReconciled({ retentionChangeDelayMs: 5000 });
+  const resource = { type: "topic", name: "a" } as const;
+  const changes = [{ resource, key: "remote.storage.enable", value: "true" }];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  await upload("a=1");
+  await settle();
+  await restart(1, store);
+  const [data] = files();
+  deleteTopic();
+  await settle();
+  expect(files()).toContain(data);
+  await time.until(() => files().length === 0, 6000);
+});

@@ -6,6 +6,7 @@ import { write } from "../output/byte-sink.ts";
 const consequences =
   "Any other cluster with this id that uses the store would stop its uploads and backups.\n" +
   "This cluster would delete that cluster's objects, even tiered ones, as its backups expire.\n" +
+  "On a copy, such as staging, change the URL and run `sordini object-store forget` instead.\n" +
   "Nothing was changed. Run again with --yes to proceed.\n";
 
 /** `sordini object-store adopt` */

@@ -19,7 +19,7 @@ import { type BackupContext, BackupError } from "./context.ts";
 const startDelayMs = 60_000;
 const retryPauseMsMax = 60_000;
 
-/** Creates backups. The live broker with the lowest id does so periodically. */
+/** Creates backups. The responsible broker (see `Succession`) does so periodically. */
 export class Backups {
   /** Why the latest periodic backup has failed, or null if this broker has created one since. */
   error: string | null = null;
@@ -71,9 +71,11 @@ export class Backups {
 
   /** Creates a backup if one is due, and returns the pause before the next check. */
   async #check(): Promise<Millis> {
-    const { view, clock, limits, log } = this.context;
+    const { view, clock, limits, log, remote } = this.context;
     const intervalMs = view.setting("sordini.backup.interval.ms");
-    if (intervalMs === 0 || !view.isCaughtUp || !isFirstBroker(view)) {
+    // The first broker tries even if it cannot use the store, so that health has the reason.
+    const isScheduler = isFirstBroker(view) || remote.ownership.isResponsible;
+    if (intervalMs === 0 || !view.isCaughtUp || !isScheduler) {
       this.#latestAtMs = null;
       this.error = null;
       return limits.retryMs;

@@ -8,12 +8,13 @@ import {
   type LossReport,
   nullIfLost,
   nullIfMissing,
+  objectBytesOf,
   ObjectStoreError,
   partitionPrefixOf,
   type ReadPorts,
 } from "../format/index.ts";
 import { concurrentCallsMax } from "./context.ts";
-import { type Copy, originOf } from "../upload/inventory.ts";
+import { type Copy, fingerprintOf, originOf } from "../upload/inventory.ts";
 
 /** A partition's copy in one backup. Consecutive backups have consecutive positions. */
 export interface Version {
@@ -33,6 +34,11 @@ export interface Span {
 export interface IndexedPartition extends PartitionRef {
   readonly topicName: string;
   spans: Span[];
+  /**
+   * The position of the newest backup with each tail object, by the object's fingerprint. No
+   * manifest lists a tail, so the ends of a span say nothing about the tails between them.
+   */
+  readonly tails: Map<number, number>;
 }
 
 const cachedDocumentsMax = 32;
@@ -134,8 +140,12 @@ export class BackupIndex {
     for (const { topicId, name: topicName, partitions } of topics) {
       for (const [partition, copy] of partitions.entries()) {
         const prefix = this.#prefixOf({ topicId, partition });
-        const indexed = this.partitions.get(prefix) ?? { topicId, partition, topicName, spans: [] };
+        const indexed = this.partitions.get(prefix) ?? unindexed({ topicId, partition }, topicName);
         this.partitions.set(prefix, indexed);
+        for (const extent of isLone ? [] : (copy.tail ?? [])) {
+          const fingerprint = fingerprintOf(extent.file, objectBytesOf(extent), this.#ports.crc32c);
+          indexed.tails.set(fingerprint, position);
+        }
         const version = { position, copy };
         const index = indexed.spans.findLastIndex(({ last }) => continues(version, last));
         const span = beginning.has(prefix) ? undefined : indexed.spans[index];
@@ -165,6 +175,9 @@ export class BackupIndex {
         }
       }
       partition.spans = kept;
+      for (const [fingerprint, position] of partition.tails) {
+        if (!this.#entries.has(position)) partition.tails.delete(fingerprint);
+      }
       if (kept.length === 0) this.partitions.delete(prefix);
     }
     for (const position of gone) this.#entries.delete(position);
@@ -173,6 +186,11 @@ export class BackupIndex {
   #prefixOf({ topicId, partition }: PartitionRef): string {
     return partitionPrefixOf({ clusterId: this.#clusterId, topicId, partition });
   }
+}
+
+/** Returns the entry of a partition that no backup has. */
+export function unindexed(ref: PartitionRef, topicName = ""): IndexedPartition {
+  return { ...ref, topicName, spans: [], tails: new Map() };
 }
 
 /** The order of the copies is checked, because two brokers may have created backups at once. */

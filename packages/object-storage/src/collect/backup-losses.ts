@@ -8,6 +8,7 @@ import {
   type BackupEntry,
   getBackupSummary,
   getLossReport,
+  hasManifest,
   type LossReport,
   partitionPrefixOf,
   withLosses,
@@ -30,14 +31,20 @@ export async function splitAtLosses(
   index: BackupIndex,
 ): Promise<void> {
   const { spans } = partition;
-  const sequences = new Set(inventory.files.map(({ sequence }) => sequence));
+  const { files } = inventory;
+  const sequences = new Set(files.flatMap((each) => (hasManifest(each.file) ? each.sequence : [])));
+  for (const { sequence, corruptFrom } of files)
+    if (corruptFrom < Infinity) sequences.delete(sequence);
+  const listed = new Set(files.map(({ fingerprint }) => fingerprint));
+  const lostTails = [...partition.tails].flatMap(([each, at]) => (listed.has(each) ? [] : at));
   const areAlike = async (first: Version, last: Version): Promise<boolean> => {
     const lost = new Set((await inventory.check(first.copy)).losses.map(({ file }) => file));
     const { losses } = await inventory.check(last.copy);
     if (lost.size > 0 !== losses.length > 0) return false;
     if (spans.length >= spansMax) return true;
     if (lost.size > 0) return losses.some(({ file }) => lost.has(file));
-    // Every commit stores an object, so a gap shows a loss that only the backups between may have.
+    if (lostTails.some((at) => first.position < at && at < last.position)) return false;
+    // Every commit stores a manifest, so a gap shows a loss that only backups between may have.
     const end = originOf(last.copy).sequence;
     let sequence = originOf(first.copy).sequence + 1;
     while (sequence < end && sequences.has(sequence)) sequence += 1;

@@ -29,6 +29,11 @@ export interface ObjectFacts {
   readonly hasCopyLosses: boolean;
   /** The highest sequence of a manifest that is in use and reaches a lost object, or -1. */
   readonly lossSequence: number;
+  /**
+   * The sequence of a tiered copy without backups at a recent start of this process, if its topic
+   * has been deleted or reconfigured since. Otherwise -1.
+   */
+  readonly inheritedSequence: number;
   /** The spans that have further backups between their ends. */
   readonly spans: readonly { readonly first: FileOrigin; readonly last: FileOrigin }[];
 }
@@ -49,6 +54,11 @@ export const objectTable: readonly Row<ObjectFacts>[] = [
   ),
   keep("the repair of the copy may need it", ({ hasCopyLosses }) => hasCopyLosses),
   keep("a lost object may list it", ({ origin, lossSequence }) => origin.sequence <= lossSequence),
+  // A clone of a stopped cluster cannot be told from a restart, and becomes the owner.
+  keep(
+    "the original of a clone may need it",
+    ({ origin, inheritedSequence }) => origin.sequence <= inheritedSequence,
+  ),
   // A backup's tail has the sequence after that of its manifest.
   keep("a backup inside a span may reach it", ({ origin, spans }) =>
     spans.some(

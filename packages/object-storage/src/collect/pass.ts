@@ -1,5 +1,11 @@
 import { isFailure, type TopicId } from "@sordini/base";
-import { type Image, partitionOf, type PartitionRef, remotePointerOf } from "@sordini/metadata";
+import {
+  configsOf,
+  type Image,
+  partitionOf,
+  type PartitionRef,
+  remotePointerOf,
+} from "@sordini/metadata";
 import { yieldToEventLoop } from "@sordini/storage";
 import { asStoreError } from "../context.ts";
 import {
@@ -15,7 +21,8 @@ import {
   withRetries,
 } from "../format/index.ts";
 import { mayBeOutdated } from "../upload/outdated-pointers.ts";
-import type { BackupIndex } from "./backup-index.ts";
+import { checkSuspects } from "../upload/suspect-objects.ts";
+import { type BackupIndex, unindexed } from "./backup-index.ts";
 import { correctLastComplete, splitAtLosses } from "./backup-losses.ts";
 import { type CollectContext, concurrentCallsMax, deletionsPerCheckMax } from "./context.ts";
 import { decide, objectTable, type PartitionFacts } from "./decisions.ts";
@@ -39,6 +46,8 @@ export interface PassMemory {
 
 interface PassOptions {
   readonly memory: PassMemory;
+  /** The metadata at the start of this process, for a day, if backups were turned off then. */
+  readonly inherited: Image | null;
   readonly isCurrent: () => boolean;
   readonly onDeleted: () => void;
 }
@@ -130,6 +139,8 @@ export class Pass {
     const { index, caches } = this.#options.memory;
     const prefixOf = (ref: PartitionRef) =>
       partitionPrefixOf({ clusterId: view.clusterId, ...ref });
+    const { corruptFrom, obsoleteNotes } = await checkSuspects(this.#context);
+    this.#surplus.push(...obsoleteNotes);
     const seen = new Set<string>();
     const begin = ({ topicId, partition }: PartitionRef): ListedPartition => {
       const ref = { topicId, partition };
@@ -148,7 +159,7 @@ export class Pass {
         if (current !== undefined) yield current;
         current = begin({ topicId, partition: Number(partition) });
       }
-      current.inventory.add(object);
+      current.inventory.add(object, corruptFrom.get(object.name));
     }
     if (current !== undefined) yield current;
     const pointers = this.#now.image.remote.pointers.values().flatMap((topic) => topic.values());
@@ -188,12 +199,15 @@ export class Pass {
       if (losses.length > 0) lossSequence = Math.max(lossSequence, originOf(copy).sequence);
       return losses;
     };
-    const copyLosses = await check(remotePointerOf(this.#now.image, ref));
+    const pointer = remotePointerOf(this.#now.image, ref);
+    const copyLosses = await check(pointer);
+    let mayReuseLostTail = false;
     if (this.#before !== null) await check(remotePointerOf(this.#before.image, ref));
-    const indexed = index.partitions.get(prefix) ?? { ...ref, topicName: "", spans: [] };
+    const indexed = index.partitions.get(prefix) ?? unindexed(ref);
     await splitAtLosses(indexed, inventory, index);
     for (const { first, last } of indexed.spans) {
-      await check(last.copy);
+      const isNewest = originOf(last.copy).sequence >= (pointer?.sequence ?? 0);
+      if ((await check(last.copy)).length > 0 && isNewest) mayReuseLostTail = true;
       const losses = await check(first.copy);
       if (losses.length === 0) continue;
       const problem = describeLosses(`${indexed.topicName}-${ref.partition}`, losses);
@@ -210,6 +224,7 @@ export class Pass {
       areBackupsKnown: index.unreadable.length === 0,
       hasCopyLosses: copyLosses.length > 0,
       lossSequence,
+      inheritedSequence: this.#inheritedSequenceOf(ref),
       spans: indexed.spans
         .filter(({ first, last }) => last.position - first.position > 1)
         .map(({ first, last }) => ({ first: originOf(first.copy), last: originOf(last.copy) })),
@@ -222,7 +237,25 @@ export class Pass {
       });
       if (action === "delete") this.#surplus.push(prefix + origin.file);
     }
-    if (facts.hasCopyLosses && facts.now.state === "live") await this.#repair(ref, copyLosses);
+    if (facts.now.state !== "live") return;
+    if (facts.hasCopyLosses) await this.#repair(ref, copyLosses);
+    else if (mayReuseLostTail) await requestRepair(this.#context, ref);
+  }
+
+  /** An original would apply unchanged settings too, so ordinary retention is not delayed. */
+  #inheritedSequenceOf(ref: PartitionRef): number {
+    const { inherited } = this.#options;
+    const pointer = inherited && remotePointerOf(inherited, ref);
+    if (inherited === null || pointer?.isTiered !== true) return -1;
+    const settingsIn = (image: Image) => {
+      const name = image.topics.get(ref.topicId)?.name ?? "";
+      const resources = [
+        { type: "topic", name },
+        { type: "cluster", name: "" },
+      ] as const;
+      return JSON.stringify(resources.map((each) => [each, ...configsOf(image, each)]));
+    };
+    return settingsIn(inherited) === settingsIn(this.#now.image) ? -1 : pointer.sequence;
   }
 
   async #repair(ref: PartitionRef, losses: readonly Loss[]): Promise<void> {

@@ -1,4 +1,5 @@
 import type { Millis } from "@sordini/base";
+import type { Image } from "@sordini/metadata";
 import { asStoreError, repeat } from "../context.ts";
 import { BackupIndex } from "./backup-index.ts";
 import type { CollectContext } from "./context.ts";
@@ -16,6 +17,8 @@ export class Reconciler {
   readonly #context: CollectContext;
   readonly #errors: Record<"pass" | "expiry", string | null> = { pass: null, expiry: null };
   #memory: PassMemory | null = null;
+  /** See `PassOptions.inherited`. The time is on the monotonic clock. */
+  #inherited: { image: Image | null; readonly untilMs: Millis } | null = null;
   #passes: { cancel(): void } | null = null;
   #expiries: { cancel(): void } | null = null;
 
@@ -45,6 +48,13 @@ export class Reconciler {
     this.#memory = null;
   }
 
+  onMetadata(): void {
+    const { view, clock, limits } = this.#context;
+    if (this.#inherited !== null && view.isCaughtUp) return;
+    const image = view.setting("sordini.backup.interval.ms") === 0 ? view.image : null;
+    this.#inherited = { image, untilMs: clock.monotonicMs() + limits.retentionChangeDelayMs };
+  }
+
   /** Starts over soon, because the store has been rolled back, emptied or adopted. */
   restart(): void {
     if (this.#passes !== null) this.#schedulePasses(this.#context.limits.retryMs);
@@ -59,7 +69,9 @@ export class Reconciler {
 
   async #runPass(): Promise<Millis> {
     const context = this.#context;
-    const { ownership, view, limits } = context;
+    const { ownership, view, limits, clock } = context;
+    if (this.#inherited && clock.monotonicMs() >= this.#inherited.untilMs)
+      this.#inherited.image = null;
     if (!ownership.isResponsible) {
       this.#memory = null;
       this.#errors.pass = null;
@@ -74,12 +86,16 @@ export class Reconciler {
     const memory = this.#memory;
     const isCurrent = () => this.#memory === memory && ownership.isResponsible;
     const onDeleted = () => void (this.deletedObjects += 1);
+    const inherited = this.#inherited?.image ?? null;
+    const { image } = memory;
     try {
-      const result = await Pass.run(context, { memory, isCurrent, onDeleted });
+      const result = await Pass.run(context, { memory, inherited, isCurrent, onDeleted });
       if (result !== null) this.losses = result.losses;
       this.#note("pass", result?.error ?? null);
     } catch (error) {
       this.#note("pass", reasonOf(error));
+      // The grace period begins again only if the pass has replaced the earlier metadata.
+      if (memory.image === image) return Math.min(limits.collectIntervalMs, limits.collectGraceMs);
     }
     return limits.collectGraceMs;
   }

@@ -35,6 +35,32 @@ export function objectStoreStatusOf(parts: ObjectStoreParts): ObjectStoreStatus 
   };
 }
 
+/** Matches what may be the name of a partition, such as `orders-0`, and captures its topic. */
+const partitionPattern = /(?<![\w.-])([\w.-]+)-\d+(?![\w-]|\.\w)/g;
+
+/** Returns the status for a client, without the names of the topics that it may not describe. */
+export function visibleStatusOf(
+  parts: ObjectStoreParts,
+  mayName: (topic: string) => boolean,
+): ObjectStoreStatus | null {
+  const status = objectStoreStatusOf(parts);
+  if (status === null) return null;
+  const hide = (text: string, isVisible: typeof mayName) =>
+    text.replace(partitionPattern, (name, topic: string) =>
+      isVisible(topic) ? name : "a partition",
+    );
+  // An error of the store may have other words of that form, such as `us-east-1`.
+  const hideInError = (text: string | null) =>
+    text && hide(text, (topic) => !parts.view.image.topicIds.has(topic) || mayName(topic));
+  const { error, losses, backups } = status;
+  return {
+    ...status,
+    error: hideInError(error),
+    ...(losses && { losses: { ...losses, example: hide(losses.example, mayName) } }),
+    backups: { ...backups, error: hideInError(backups.error) },
+  };
+}
+
 /**
  * Summarizes the periodic backups. The problems are only counted, because they name topics that a
  * caller may not be able to see.

@@ -4,16 +4,18 @@ import type { StoreState } from "@sordini/metadata";
 
 export const foreignStoreError =
   "Another cluster with this id has used the object store, or this cluster has lost or forgotten " +
-  "that metadata. It uploads and deletes nothing, and creates no backups. If it is a copy or a " +
-  "new cluster, set sordini.object.store.url to another path. If it replaces the other one, run " +
-  "`sordini object-store adopt`. `sordini restore --from` can still read the store.";
+  "that metadata. It uploads and deletes nothing, and creates no backups. If it is a new " +
+  "cluster, set sordini.object.store.url to another path. If it is a copy, such as staging, do " +
+  "that too and then run `sordini object-store forget`, which leaves the original's objects " +
+  "alone. Only if it is the original, or replaces it for good, run `sordini object-store adopt`. " +
+  "`sordini restore --from` can still read the store.";
 
 /** Returns the error of a broker whose store at `url` lacks the cluster's generation. */
 export function wrongStoreError(state: StoreState, url: string): string {
   if (url !== state.url) {
     return (
       `The cluster's object store is ${state.url}, and ${url} is not a current copy of it. ` +
-      `Correct sordini.object.store.url, or ${forgetAdvice(state)}`
+      `If the change was a mistake, correct sordini.object.store.url. Otherwise ${forgetAdvice(state)}`
     );
   }
   return (
@@ -32,5 +34,5 @@ export function missingUrlError(state: StoreState): string {
 }
 
 function forgetAdvice({ url }: StoreState): string {
-  return `give that store up with \`sordini object-store forget '${url}'\`.`;
+  return `give that store up with \`sordini object-store forget '${url}'\`. Its objects stay.`;
 }

@@ -17,6 +17,7 @@ import {
   proposeStoreState,
   updateStoreState,
 } from "./store-state.ts";
+import { Succession } from "./succession.ts";
 
 /** One listing of the generations, and the metadata with which it was compared. */
 interface Inspection {
@@ -33,6 +34,7 @@ interface Inspection {
 export class StoreOwnership {
   /** Why the latest check has failed, or null. */
   error: string | null = null;
+  readonly succession: Succession;
   readonly #context: RemoteContext;
   #latest: Inspection | null = null;
   /** The newest of the cluster's generations that this process has found in the store. */
@@ -48,6 +50,7 @@ export class StoreOwnership {
 
   constructor(context: RemoteContext) {
     this.#context = context;
+    this.succession = new Succession(context);
     // A clone waits so long that a running original begins the next generation first.
     this.#advanceAtMs = context.clock.monotonicMs() + 2 * context.limits.ownershipCheckMs;
   }
@@ -65,7 +68,7 @@ export class StoreOwnership {
 
   /** Whether this broker runs the cluster's periodic jobs on the store. */
   get isResponsible(): boolean {
-    return this.isVerified && isFirstBroker(this.#context.view);
+    return this.isVerified && (isFirstBroker(this.#context.view) || this.succession.hasTakenOver);
   }
 
   /** Checks the store if that is due, and returns the pause before the next call. */

@@ -13,7 +13,9 @@ import {
 import { partitionOf } from "@sordini/metadata";
 import type { EventSink, RemotePointer } from "@sordini/model";
 import type { PartitionLog, RecordInspector } from "@sordini/storage";
+import { asStoreError } from "../context.ts";
 import { verifyRange } from "../upload/repair.ts";
+import { noteSuspect } from "../upload/suspect-objects.ts";
 import { expiredEnds } from "./expired-records.ts";
 import type { RemoteLog } from "../upload/remote-log.ts";
 import { RemoteReader } from "./remote-reader.ts";
@@ -237,6 +239,12 @@ export class Tiering {
     const from = Math.max(log.logStart, leader.logStart);
     const to = this.#expiredLocalEnd(copy, log, pointer.end);
     const { end, loss, error } = await verifyRange(target, pointer.manifest, { from, to });
+    if (loss !== undefined && "level" in loss && remote.isVerified) {
+      // After the repair, nothing would find the object again.
+      const note = { prefix: target.prefix, extent: loss, from: end };
+      const failed = await noteSuspect(remote.context, note).then(() => null, asStoreError);
+      if (failed !== null) return pauses.note(partition, "localRetention", failed.message);
+    }
     if (!acceptsDeletions(copy)) return;
     if (loss !== undefined) remote.repair(partition.ref, [loss]);
     pauses.note(partition, "localRetention", error ?? this.#checkLocalDeletion(partition));

@@ -1,4 +1,4 @@
-import { utf8Encode } from "@sordini/base";
+import { type Crc32c, type Offset, utf8Encode } from "@sordini/base";
 import {
   type BackupPartition,
   type Extent,
@@ -21,6 +21,10 @@ export type Loss = Pick<Extent, "file" | "from" | "to">;
 export interface ListedFile extends FileOrigin {
   readonly file: string;
   readonly sizeBytes: number;
+  /** The offset from which its content is known to be corrupt, or Infinity. */
+  readonly corruptFrom: Offset;
+  /** See `fingerprintOf`. It is 0 for a corrupt object. */
+  readonly fingerprint: number;
 }
 
 /**
@@ -48,7 +52,7 @@ export class Inventory {
   /** The objects in the order of their names, which is that of their sequences. */
   readonly files: ListedFile[] = [];
   readonly #positions = new Map<string, number>();
-  /** Element `i` is the sum of the checksums of the first `i` names and sizes. */
+  /** Element `i` is the sum of the fingerprints of the first `i` objects. */
   readonly #sums = [0];
   readonly #cache: Map<string, Reach & { readonly pages: readonly string[] }>;
   readonly #walks = new Map<string, Walk>();
@@ -66,19 +70,25 @@ export class Inventory {
   }
 
   /** Adds the next object of the listing, unless Sordini cannot have written it. */
-  add({ name, sizeBytes }: { readonly name: string; readonly sizeBytes: number }): void {
+  add(
+    { name, sizeBytes }: { readonly name: string; readonly sizeBytes: number },
+    corruptFrom = Infinity,
+  ): void {
     const file = name.slice(this.source.prefix.length);
     const origin = parseFileName(file);
     if (origin === null) return;
     this.#positions.set(file, this.files.length);
+    const { crc32c } = this.source;
+    const fingerprint = corruptFrom === Infinity ? fingerprintOf(file, sizeBytes, crc32c) : 0;
     this.files.push({
       file,
       sizeBytes,
+      corruptFrom,
+      fingerprint,
       sequence: origin.sequence,
       leaderEpoch: origin.leaderEpoch,
     });
-    const checksum = this.source.crc32c(utf8Encode(`${file} ${sizeBytes}`));
-    this.#sums.push((this.#sums.at(-1) as number) + checksum);
+    this.#sums.push((this.#sums.at(-1) as number) + fingerprint);
   }
 
   /**
@@ -140,7 +150,11 @@ export class Inventory {
 
   #checkData(extent: Extent): Walk {
     const listed = this.files[this.#positions.get(extent.file) ?? -1];
-    return this.#visit(extent, !isHole(extent) && listed?.sizeBytes === objectBytesOf(extent));
+    if (isHole(extent) || listed?.sizeBytes !== objectBytesOf(extent)) {
+      return this.#visit(extent, false);
+    }
+    const { file, to } = extent;
+    return this.#visit({ file, from: listed.corruptFrom, to }, to <= listed.corruptFrom);
   }
 
   #visit(object: Loss, isIntact: boolean): Walk {
@@ -181,6 +195,11 @@ export class Inventory {
  */
 export function isHole({ level, bytes }: Extent): boolean {
   return level === 0 && bytes === 0;
+}
+
+/** Returns a checksum of an object's name and size, which takes less memory than they do. */
+export function fingerprintOf(file: string, sizeBytes: number, crc32c: Crc32c): number {
+  return crc32c(utf8Encode(`${file} ${sizeBytes}`));
 }
 
 /** Returns the origin of a copy's manifest. An empty copy precedes all others. */

@@ -88,6 +88,7 @@ export class PartitionUploader {
 
   /** Makes the next step check the copy, unless it is being repaired or replaced already. */
   suspectLosses(failed: readonly Loss[]): void {
+    this.cuts.discardTail();
     if (this.isConsistent) this.#suspected = failed;
   }
 

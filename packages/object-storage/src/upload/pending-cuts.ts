@@ -32,6 +32,11 @@ export class PendingCuts {
     return this.#tail;
   }
 
+  /** Makes later cuts upload their tail again, because the store may have lost it. */
+  discardTail(): void {
+    this.#tail = null;
+  }
+
   add(options: CutOptions): RetainedCut {
     const cut = new PendingCut(this.#remote, this.#context, options);
     this.#cuts.push(cut);

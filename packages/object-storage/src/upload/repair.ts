@@ -25,7 +25,7 @@ export interface Verification {
   /** The records below this offset are intact. */
   readonly end: Offset;
   /** The lost object or the error of the store that ended the verification early. */
-  readonly loss?: Loss;
+  readonly loss?: Loss | Extent;
   readonly error?: string;
 }
 
@@ -43,7 +43,9 @@ export async function verifyRange(
     while (stack.length > 0) {
       const extent = stack.pop() as Extent;
       if (!overlaps(extent, range)) continue;
-      const listed = isHole(extent) ? null : await nullIfLost(() => verify(source, extent, range));
+      const listed = isHole(extent)
+        ? null
+        : await nullIfLost(() => verifyExtent(source, extent, range));
       if (listed === null) return { end, loss: extent };
       if (extent.level === 0) end = Math.min(extent.to, range.to);
       stack.push(...listed.toReversed());
@@ -55,7 +57,11 @@ export async function verifyRange(
 }
 
 /** Verifies a page or the blocks of a data object, and returns the extents that it lists. */
-async function verify(source: PartitionSource, extent: Extent, range: Range) {
+export async function verifyExtent(
+  source: PartitionSource,
+  extent: Extent,
+  range: Range,
+): Promise<readonly Extent[]> {
   if (extent.level > 0) return getPage(source, extent);
   let { from } = extent;
   for (const block of (await getFooter(source, extent)).blocks) {

@@ -24,8 +24,6 @@ export class Tail {
   readonly #context: RemoteContext;
   readonly #from: Offset;
   readonly #sequence: number;
-  /** This changes when the store is rolled back or emptied, and so may have lost the tail. */
-  readonly #validFrom: number | undefined;
   /** The first offset in the tail of each producer's open transaction. */
   readonly #firstOffsets = new Map<number, Offset>();
 
@@ -34,13 +32,11 @@ export class Tail {
     this.#context = context;
     this.#from = remote.uploadStart;
     this.#sequence = remote.nextSequence;
-    this.#validFrom = context.view.image.remote.state?.validFrom;
     this.end = this.#from;
   }
 
   /** Whether the tail continues the manifest that the pointer names now. */
   get isCurrent(): boolean {
-    if (this.#validFrom !== this.#context.view.image.remote.state?.validFrom) return false;
     return this.#sequence === this.#remote.nextSequence && this.#from === this.#remote.uploadStart;
   }
 

@@ -118,7 +118,7 @@ export class FileDriver implements StoreDriver {
     const directory = this.#hasWritten ? this.#temporary : this.#root;
     if ((await unless(["ENOENT"], fs.stat(directory)))?.isDirectory()) return;
     const problem = this.#hasWritten
-      ? "has lost its contents. Mount it again, or restart if it was emptied on purpose."
+      ? `has lost its contents. Mount it again or, if it was emptied, create ${directory}/.`
       : "does not exist. Create or mount it.";
     throw new ObjectStoreError("misconfigured", `the directory ${this.#root} ${problem}`);
   }
