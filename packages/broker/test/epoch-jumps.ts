@@ -17,9 +17,14 @@ export function afterElections(image: Image, count: number): MetadataRecord[] {
  * must not depend on its size.
  */
 export function afterQuorumRecovery(salvaged: Image, gap = 100): MetadataRecord[] {
-  return afterElections(salvaged, gap).map((record) =>
-    record.kind === "partition" ? { ...record, quorumRecoveryEpoch: record.leaderEpoch } : record,
-  );
+  return afterElections(salvaged, gap).map((record) => {
+    if (record.kind === "objectStoreSet" && record.state !== null) {
+      return { ...record, state: { ...record.state, isRecovered: true } };
+    }
+    return record.kind === "partition"
+      ? { ...record, quorumRecoveryEpoch: record.leaderEpoch }
+      : record;
+  });
 }
 
 /** All brokers must be down. */

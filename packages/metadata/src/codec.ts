@@ -196,6 +196,7 @@ const storeState = v.object(
     backupAtMs: v.nullable(count),
     problemCount: count,
     completeAtMs: v.nullable(count),
+    isRecovered: v.optional(v.boolean()),
   },
   "the state of an object store",
 );

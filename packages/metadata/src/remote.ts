@@ -25,6 +25,8 @@ export interface StoreState {
   readonly problemCount: number;
   /** When the newest complete backup was created. */
   readonly completeAtMs: Millis | null;
+  /** Set by a quorum recovery, which may have lost pointers into this store. */
+  readonly isRecovered?: boolean | undefined;
 }
 
 /** Replaces the state of the store. Null forgets the store, and removes all pointers into it. */

@@ -320,15 +320,17 @@ test("clusters are found without listing all of their objects", async () => {
 
 test.each(["lacks", "cannot reach"])("a broker that %s the store is replaced", async (how) => {
   const { cluster, time, store, configure, restart, backups } = await start([3, 2, 1]);
+  const own = await cluster.topic("b", { replicas: [1] });
   const unreachable = new MemoryObjectStore();
   unreachable.onCall = () => "unavailable";
   const responsible = () =>
     [2, 3].filter((id) => remoteOf(cluster.broker(id)).ownership.isResponsible);
   await restart(1, how === "lacks" ? undefined : unreachable);
+  await cluster.at(1).produce(own, ["b"]);
   await configure({ "sordini.backup.interval.ms": "2000" });
   await time.advance(12_000);
   expect(responsible()).toEqual([2]);
-  expect((await backups()).length).toBeGreaterThan(1);
+  expect((await backups())[0]?.problems).toEqual([expect.stringContaining("b-0")]);
   await restart(1, store);
   await time.advance(8000);
   expect(responsible()).toEqual([]);

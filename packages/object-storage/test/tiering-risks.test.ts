@@ -1,5 +1,7 @@
 import { callFrom } from "@sordini/broker/test-client";
+import { TestCluster } from "@sordini/broker/test-cluster";
 import { send } from "@sordini/broker/test-idempotent-batches";
+import { MemoryObjectStore } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import { TieredTopic } from "./tiered-topic.ts";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
@@ -67,6 +69,23 @@ test("a broker without the URL waits although the recovered metadata has no tier
   cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
   await time.advance(1000);
   expect(await send(cluster, ref, { id: 1 })).toMatchObject({ baseOffset: 1 });
+});
+
+test("a store that is added after a quorum recovery stalls no broker without the URL", async () => {
+  const cluster = new TestCluster();
+  const { time, controller } = cluster;
+  cluster.brokerOptions = withStore(undefined);
+  await cluster.startBroker(1);
+  const ref = await cluster.topic("a");
+  await recoverQuorum(cluster, controller.image);
+  await cluster.shutdown(1);
+  cluster.brokerOptions = withStore(new MemoryObjectStore());
+  await cluster.startBroker(2);
+  await time.until(() => controller.image.remote.storeId !== null);
+  cluster.brokerOptions = withStore(undefined);
+  await cluster.startBroker(1);
+  await time.advance(1000);
+  expect(await send(cluster, ref, { id: 1 })).toMatchObject({ baseOffset: 0 });
 });
 
 test("with remote.log.copy.disable, only a backup uploads records", async () => {

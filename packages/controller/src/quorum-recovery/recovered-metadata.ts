@@ -82,7 +82,7 @@ export function recoveredRecords(
     recoveriesMax * recoveryProducerIdGap,
   );
   return [
-    ...imageToRecords(image).map((record) => withEpochGap(record, epochGap)),
+    ...imageToRecords(image).map((record) => asRecovered(record, epochGap)),
     ...found.topics
       .filter(({ topicId }) => image.topics.get(topicId) === undefined)
       .flatMap((topic) => [topicRecord(topic), ...configRecords(image, topic)]),
@@ -93,7 +93,10 @@ export function recoveredRecords(
 }
 
 /** The epochs in `removals` stay as they are, which shows that they predate the recovery. */
-function withEpochGap(record: MetadataRecord, gap: number): MetadataRecord {
+function asRecovered(record: MetadataRecord, gap: number): MetadataRecord {
+  if (record.kind === "objectStoreSet" && record.state !== null) {
+    return { ...record, state: { ...record.state, isRecovered: true } };
+  }
   if (record.kind !== "partition") return record;
   const { leaderEpoch, partitionEpoch } = record;
   return {

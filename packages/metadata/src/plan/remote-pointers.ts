@@ -46,7 +46,8 @@ export function planSetStoreState(
   const broker = registeredProcess(image, command);
   if (isFailure(broker)) return broker;
   const draft = new Draft(image);
-  const { state } = command;
+  // Brokers do not send `isRecovered`.
+  const state = { ...image.remote.state, ...command.state };
   const { storeId = state.storeId, revision = 0 } = image.remote.state ?? {};
   if (state.storeId === storeId && state.revision === revision + 1) {
     draft.add({ kind: "objectStoreSet", v: 1, state });

@@ -15,7 +15,7 @@ export function wrongStoreError(state: StoreState, url: string): string {
   if (url !== state.url) {
     return (
       `The cluster's object store is ${state.url}, and ${url} is not a current copy of it. ` +
-      `If the change was a mistake, correct sordini.object.store.url. Otherwise ${forgetAdvice(state)}`
+      `If that is a mistake, correct sordini.object.store.url. Otherwise ${forgetAdvice(state)}`
     );
   }
   return (

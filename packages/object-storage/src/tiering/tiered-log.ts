@@ -183,13 +183,16 @@ export class TieredLog extends PointerCache implements ColdLog {
    */
   get #needsStoreToLead(): boolean {
     const { view } = this.#host;
-    if (view.image.remote.storeId === null) return false;
+    const { state } = view.image.remote;
+    if (state === null) return false;
     const { ref, topicName, isInternal, log } = this.#partition;
     const isEnabled = this.span !== null || view.topicSetting(topicName, "remote.storage.enable");
     // A quorum recovery may have forgotten that tiering was enabled.
     const canBeTiered = !isInternal && log?.config.compaction === null;
     if (!isEnabled && !canBeTiered) return false;
     if (view.topicSetting(topicName, "remote.log.delete.on.disable")) return false;
-    return mayBeOutdated(view.image, ref, this.pointer) || this.#hasDiverged;
+    // A store that was added after the recovery, and not adopted, has nothing from before it.
+    const mayBeOlder = state.isRecovered === true || state.validFrom > 1;
+    return (mayBeOlder && mayBeOutdated(view.image, ref, this.pointer)) || this.#hasDiverged;
   }
 }
