@@ -30,7 +30,12 @@ import {
 
 type Content =
   | string
-  | { readonly key: Uint8Array | null; readonly value: Uint8Array | null; baseOffset?: number };
+  | {
+      readonly key: Uint8Array | null;
+      readonly value: Uint8Array | null;
+      baseOffset?: number;
+      isTransactional?: boolean;
+    };
 
 /** A handmade backup of the cluster "old", and a target in memory, in virtual time. */
 export class RestoreFixture {
@@ -115,7 +120,9 @@ export class RestoreFixture {
         const builder = new BatchBuilder({ bytesMax: 1000 });
         const content = typeof record === "string" ? { key: null, value: record } : record;
         builder.append(content, 0);
-        const batch = builder.build({ crc32c });
+        const isTransactional = "isTransactional" in content;
+        const producer = { id: 1, epoch: 0, baseSequence: from, isTransactional };
+        const batch = builder.build({ crc32c, ...(isTransactional && { producer }) });
         stampBatch(batch, 0, { baseOffset: from, leaderEpoch: 0, ...content });
         const object = new DataObjectBuilder({ crc32c, blockBytes: 1000 });
         object.add([batch], []);

@@ -18,6 +18,7 @@ import { corruptObject } from "../format/documents.ts";
 import {
   isLost,
   type LostRange,
+  type ReadBlock,
   readPartition,
   type StoredBatch,
   type StoredPartition,
@@ -30,6 +31,8 @@ export interface CopyOptions {
   readonly rewrite?: ((batch: StoredBatch) => Uint8Array | null) | undefined;
   /** Returns true to continue after lost offsets, or false to end the copy before them. */
   readonly onLost: (range: LostRange) => boolean;
+  /** Sees each block before its batches are appended. */
+  readonly onBlock?: (block: ReadBlock) => Promise<void>;
   readonly isStopped: () => boolean;
 }
 
@@ -64,6 +67,7 @@ async function* batchesOf(source: StoredPartition, from: Offset, options: CopyOp
       if (options.onLost(block)) continue;
       return;
     }
+    await options.onBlock?.(block);
     for (const batch of block.batches) {
       if (typeof batch === "number") {
         timestampMs = Math.max(timestampMs, batch);

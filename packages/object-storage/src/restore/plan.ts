@@ -140,16 +140,21 @@ function gapsOf(backup: Backup, planned: readonly PlannedTopic[], request: Resto
   const { acceptGaps = [] } = request;
   for (const name of acceptGaps === true ? [] : acceptGaps) {
     if (planned.some(({ definition }) => definition.name === name)) continue;
-    throw new RestoreError(`--accept-gaps takes topics of this restore, and "${name}" is not one`);
+    const advice =
+      request.as === undefined ? "" : `. Use the new name: --accept-gaps ${request.as}`;
+    throw new RestoreError(
+      `--accept-gaps takes topics of this restore, and "${name}" is not one${advice}`,
+    );
   }
   const unopened = planned.filter(({ existing }) => existing?.isPending !== false);
   const names = new Map(unopened.map(({ source, definition }) => [source.name, definition.name]));
   const opened = new Set(planned.map(({ source }) => source.name).filter((it) => !names.has(it)));
-  const unsettled = (backup.gaps ?? []).filter(
-    ({ topics }) => topics.length === 0 || topics.some((name) => !opened.has(name)),
-  );
-  const gaps = unsettled.map(({ problem, topics }) => {
-    return { problem, topics: topics.flatMap((name) => names.get(name) ?? []) };
+  const consumed = planned.flatMap(({ source: { name } }) => (isInternalTopic(name) ? [] : name));
+  const gaps = (backup.gaps ?? []).flatMap(({ kind, problem, topics }) => {
+    // A missing group may have read any topic, and would skip records if it started at the end.
+    const affected = kind === "groups" ? consumed : topics;
+    if (affected.every((name) => opened.has(name) || name === scheduledRecordsTopic)) return [];
+    return { problem, topics: affected.flatMap((name) => names.get(name) ?? []) };
   });
   if (request.topic === undefined) return gaps;
   const own = gaps.filter(({ topics }) => topics.length > 0);

@@ -36,6 +36,8 @@ export interface ReadBlock {
   readonly extent: Extent;
   /** The batches that a `read_committed` consumer gets, and the timestamp of each other batch. */
   readonly batches: readonly (StoredBatch | Millis)[];
+  /** The headers of the batches that such a consumer gets, and of the markers. */
+  readonly headers: readonly BatchHeader[];
 }
 
 interface LocatedBlock {
@@ -176,6 +178,7 @@ function readBlock(source: StoredPartition, located: LocatedBlock): Promise<Read
     const bytes = located.bytes ?? (await getBlock(source, extent, block));
     const isAborted = abortFilterOf(source, footer);
     const batches: (StoredBatch | Millis)[] = [];
+    const headers: BatchHeader[] = [];
     let next = 0;
     for (const { header, position } of iterateBatches(bytes)) {
       // A repair may have shortened the extent, and a later upload may reach beyond the cut.
@@ -189,14 +192,16 @@ function readBlock(source: StoredPartition, located: LocatedBlock): Promise<Read
       if (header.baseOffset >= source.end) continue;
       const hasRecords = header.nextOffset > from && !header.isControl && header.recordCount > 0;
       if (!hasRecords || (header.isTransactional && isAborted(header))) {
+        if (header.isControl) headers.push(header);
         batches.push(header.maxTimestamp);
         continue;
       }
       // A restored batch gets a new CRC, which would hide that it was corrupt before its upload.
       if (!isBatchIntact(bytes, position, source.crc32c)) throw corrupt("CRC");
+      headers.push(header);
       batches.push({ header, bytes: bytes.subarray(position, position + header.sizeBytes) });
     }
-    return { extent, batches };
+    return { extent, batches, headers };
   });
 }
 

@@ -1,6 +1,6 @@
 // Every step can be repeated, so a restore resumes by running again (docs/design/restore.md).
 
-import { coordinatorPartitionOf, type Offset, type TopicId } from "@sordini/base";
+import { coordinatorPartitionOf, type Millis, type Offset, type TopicId } from "@sordini/base";
 import { type RestoredRecords, restorePendingKey } from "@sordini/model";
 import { schemasTopic } from "@sordini/model/schemas";
 import type { BackupPartition } from "../format/backup.ts";
@@ -18,6 +18,7 @@ import {
   storedPartitionsOf,
   withDownloadLimit,
 } from "./read-partition.ts";
+import { MarkerLag, retentionRaiserOf } from "./retention.ts";
 import { hasAppEntries, withNewTopicIds } from "./streams.ts";
 
 export interface RestoreEvents {
@@ -38,6 +39,10 @@ export function runRestore(
 ): Promise<void> {
   const restore = new Restore(ports, plan, events);
   return whilePinned(ports, { backup: plan.backup, onNote: events.onNote }, () => restore.run());
+}
+
+interface CopiedTopic extends CreatedTopic {
+  readonly raiseRetention: (lagMs: Millis) => Promise<void>;
 }
 
 class Restore {
@@ -117,7 +122,11 @@ class Restore {
 
   /** Copies the topics in order, and opens each one after its last partition. */
   #copyTopics(topics: readonly CreatedTopic[]): Promise<void> {
-    const partitions = topics.flatMap((topic) => {
+    const { clock, target } = this.#ports;
+    const ageMs = Math.max(0, Math.round(clock.wallMs() - this.#plan.backup.createdAtMs));
+    const options = { ageMs, onNote: this.#events.onNote };
+    const partitions = topics.flatMap((each) => {
+      const topic = { ...each, raiseRetention: retentionRaiserOf(target.admin, each, options) };
       const sources = storedPartitionsOf(this.#source, this.#plan.backup, topic.source);
       const unfinished = new Set(sources);
       return sources.map((source) => ({ topic, source, unfinished }));
@@ -134,14 +143,16 @@ class Restore {
     );
   }
 
-  async #copyPartition(topic: CreatedTopic, source: StoredPartition, isStopped: () => boolean) {
+  async #copyPartition(topic: CopiedTopic, source: StoredPartition, isStopped: () => boolean) {
     const { name, topicId } = topic;
     const { partition, logStart } = source;
     const ports = this.#ports;
     const isOfApp = partition === 0 && (await hasAppEntries(ports, source, name));
     let logEnd = 0;
+    const lag = new MarkerLag();
     await copyRecords(source, {
       isStopped,
+      onBlock: ({ headers }) => topic.raiseRetention(lag.add(headers)),
       rewrite: isOfApp ? (batch) => withNewTopicIds(ports, batch, this.#newIds) : undefined,
       onLost: (range) => this.#problems.addGap([name], describeLoss(`${name}-${partition}`, range)),
       append: async (batches) => {
@@ -152,6 +163,7 @@ class Restore {
         return logEnd;
       },
     });
+    if (logEnd >= source.end) await topic.raiseRetention(lag.atCut(this.#plan.backup.createdAtMs));
   }
 
   /** Appends, and waits for as long as the leader has to make space by uploading. */

@@ -56,7 +56,9 @@ export class Restorer {
 
   async #restore({ id, gaps = [] }: Backup, copy: Copy): Promise<void> {
     const ports = this.#ports();
-    const hasGap = gaps.some(({ topics }) => topics.includes(copy.topic.name));
+    const hasGap = gaps.some(
+      ({ kind, topics }) => kind === "groups" || topics.includes(copy.topic.name),
+    );
     const acceptGaps = hasGap ? [restoredTopic] : [];
     const request = { backupId: id, topic: copy.topic.name, as: restoredTopic, acceptGaps };
     while (!this.#isStopped) {
