@@ -1,5 +1,6 @@
-import { crc32c, type Failure, isFailure, joinBytes } from "@sordini/base";
+import { coordinatorPartitionOf, crc32c, type Failure, isFailure, joinBytes } from "@sordini/base";
 import { ClusterClock, type Groups, MetadataSync } from "@sordini/broker/feature";
+import { topicByName } from "@sordini/metadata";
 import { restorePendingKey, type TransactionRef } from "@sordini/model";
 import { stampBatch, withoutProducer } from "@sordini/records";
 import { backupNamesOf, getBackup, listBackups } from "../src/format/index.ts";
@@ -326,4 +327,23 @@ test("a broker whose retention setting may be outdated expires no backup", async
   await configure({ "sordini.backup.interval.ms": "500" });
   await time.advance(5000);
   expect(await ids()).toHaveLength(2);
+});
+
+test("a missing scheduler partition is a gap in the topics whose jobs it has", async () => {
+  const { cluster, api, time, ref, create, finish } = await start([1, 2]);
+  const job = { topic: "a", sequence: 0, atMs: time.wallMs() + 60_000 };
+  await finish(api.alterSchedule(scheduling(job), call));
+  const { name: topic, partitions: shards } = topicByName(
+    cluster.controller.image,
+    "__scheduled_records",
+  )!;
+  const own = coordinatorPartitionOf(ref.topicId, shards.size);
+  const partitions = shards
+    .values()
+    .map(({ partition }) => ({ topic, partition, replicas: [partition === own ? 2 : 1] }));
+  const options = { allowReplicationFactorChange: true, validateOnly: false };
+  cluster.controller.run({ kind: "alterReassignments", partitions, ...options });
+  await time.advance(1000);
+  cluster.killAndFence(2);
+  expect((await create()).gaps).toMatchObject([{ topics: ["__scheduled_records", "a"] }]);
 });

@@ -12,12 +12,15 @@ async function start() {
   const { cluster, store, time, finish } = base;
   const { api } = cluster.broker(1);
   await cluster.topic("b", { replicas: [2] });
+  const beginRemoval = (name: string, timeoutMs = call.timeoutMs) =>
+    api.deleteTopics({ kind: "deleteTopics", names: [name], topicIds: [] }, { ...call, timeoutMs });
   return {
     ...base,
     backUp: () => finish(api.createBackup({}, call)),
     choose: (topic?: string) => finish(chooseBackup({ store, crc32c, timers: time }, { topic })),
-    async remove(name: string) {
-      await finish(api.deleteTopics({ kind: "deleteTopics", names: [name], topicIds: [] }, call));
+    beginRemoval,
+    remove: async (name: string, timeoutMs?: number) => {
+      await finish(beginRemoval(name, timeoutMs));
       expect(cluster.controller.image.topicIds.has(name)).toBe(false);
     },
   };
@@ -61,4 +64,52 @@ test("a deletion goes ahead if an upload hangs, and earlier uploads are saved", 
     problems: [expect.stringContaining("a-0 ends at offset 1")],
     topics: [{ partitions: [{ end: 1 }] }],
   });
+});
+
+test("the last records survive a deletion that goes ahead between two cuts", async () => {
+  const { cluster, time, write, remove, choose, finish } = await start();
+  const resource = { type: "cluster", name: "" } as const;
+  const changes = [
+    { resource, key: "offsets.topic.num.partitions", value: "2" },
+    { resource, key: "offsets.topic.replication.factor", value: "1" },
+  ];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  await time.advance(10);
+  await finish(cluster.broker(1).groups.coordinatorOf("app", call));
+  await write("a=1");
+  cluster.killAndFence(2);
+  await remove("a", 1400);
+  await time.advance(10_000);
+  expect(await choose("a")).toMatchObject({ topics: [{ partitions: [{ end: 1 }] }] });
+});
+
+test("a deletion spares a topic that takes the name during its wait", async () => {
+  const { cluster, store, time, beginRemoval, finish } = await start();
+  store.onCall = () => new Promise(() => {});
+  const removal = beginRemoval("a");
+  await time.advance(100);
+  cluster.controller.run({ kind: "deleteTopics", names: ["a"], topicIds: [] });
+  const { topicId } = await cluster.topic("a");
+  expect(await finish(removal)).toMatchObject({
+    topics: [{ name: "a", error: "UNKNOWN_TOPIC_OR_PARTITION" }],
+  });
+  expect(cluster.controller.image.topicIds.get("a")).toBe(topicId);
+});
+
+test("overlapping deletions each keep their topic's last records", async () => {
+  const { cluster, time, beginRemoval, finish, choose } = await start();
+  cluster.network.latencyMs = 5;
+  const names = ["c", "d", "e", "f", "g"];
+  for (const name of names) await cluster.at(1).produce(await cluster.topic(name), ["x"]);
+  const removals = [];
+  for (const name of [...names, ...names]) {
+    removals.push(beginRemoval(name));
+    await time.advance(15);
+  }
+  await finish(Promise.all(removals));
+  for (const name of names) {
+    const { topics, problems } = await choose(name);
+    expect(topics.find((each) => each.name === name)?.partitions).toMatchObject([{ end: 1 }]);
+    expect(problems).toEqual([]);
+  }
 });

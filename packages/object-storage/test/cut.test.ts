@@ -5,6 +5,7 @@ import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { batchOf, callFrom, valuesOf } from "@sordini/broker/test-client";
 import { type NamedPartition, TransactionCluster } from "@sordini/broker/test-transaction-cluster";
+import { objectStorageOf } from "../src/feature.ts";
 import { type Backup, getBackup } from "../src/format/index.ts";
 import { storedPartitionsOf } from "../src/restore/read-partition.ts";
 import { committedBatchesOf } from "./stored-batches.ts";
@@ -273,4 +274,51 @@ test("records that are deleted between the cut and the upload are in the backup"
     return 200;
   });
   expect(await restored(await create(), "a")).toEqual(["1", "2"]);
+});
+
+test("a topic that is deleted between the cut and its upload is a gap", async () => {
+  const { cluster, create, delayCalls, write } = await start();
+  const topics: NamedPartition[] = [];
+  for (let i = 0; i < 10; i++) topics.push(await cluster.named(`t${i}`, [2]));
+  let deletedCount = 0;
+  delayCalls((name, to) => {
+    if (to !== 2) return 0;
+    if (name === "probeCut") void write(topics[deletedCount]!, "x");
+    if (name === "uploadCut") cluster.deleteTopic(`t${deletedCount++}`);
+    return 10;
+  });
+  const { gaps } = await create();
+  expect(gaps).toMatchObject([{ topics: [`t${deletedCount - 1}`] }]);
+});
+
+test("a partition that stays offline delays only the first backup", async () => {
+  const { cluster, time, create, delayCalls } = await start();
+  await cluster.named("c", [2]);
+  cluster.killAndFence(2);
+  await create();
+  let holdCount = 0;
+  delayCalls((name) => {
+    if (name === "holdCut") holdCount += 1;
+    return 0;
+  });
+  const startMs = time.monotonicMs();
+  expect((await create()).gaps).toMatchObject([{ topics: ["c"] }]);
+  expect(holdCount).toBe(1);
+  expect(time.monotonicMs() - startMs).toBeLessThan(1000);
+});
+
+test("health reports cuts that keep failing, until one succeeds", async () => {
+  const { cluster, time, delayCalls } = await start();
+  const resource = { type: "cluster", name: "" } as const;
+  const changes = [{ resource, key: "sordini.backup.interval.ms", value: "1000" }];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  const feature = objectStorageOf(cluster.broker(1))!;
+  const hasError = () => feature.statistics()?.backups.error !== null;
+  delayCalls((name) => (name === "releaseCut" ? 2100 : 0));
+  await time.until(hasError, 60_000);
+  expect(await cluster.run(cluster.broker(1).api.describeBrokerHealth({}, call))).toMatchObject({
+    objectStore: { backups: { error: expect.stringContaining("Cannot pause the commits") } },
+  });
+  delayCalls(() => 0);
+  await time.until(() => !hasError(), 10_000);
 });

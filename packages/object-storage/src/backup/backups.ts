@@ -31,6 +31,8 @@ export class Backups {
     this.#create(new Set(this.#partialTopics.splice(0))).catch(toFailure),
   );
   readonly #partialTopics: TopicId[] = [];
+  /** See `capture`. */
+  readonly #outages = new Set<string>();
   #failureCount = 0;
   /** These times are on the monotonic clock. */
   readonly #startedAtMs: Millis;
@@ -111,7 +113,7 @@ export class Backups {
     const nowMs = Math.floor(clock.confirmedTime()?.earliestMs ?? clock.wallMs());
     const createdAtMs = Math.max(nowMs, (backupAtMs ?? 0) + 1);
     const captured = {
-      ...(await capture({ ...context, onlyTopics })),
+      ...(await capture({ ...context, onlyTopics }, this.#outages)),
       isPartial: onlyTopics && true,
     };
     const id = newBackupId(createdAtMs, rng);

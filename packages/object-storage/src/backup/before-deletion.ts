@@ -3,7 +3,14 @@
 
 import { isFailure, type Millis, within } from "@sordini/base";
 import { adminOperations } from "@sordini/broker/feature";
-import { type DeleteTopics, isImporting, topicById, topicByName } from "@sordini/metadata";
+import {
+  type DeleteTopics,
+  isImporting,
+  splitItems,
+  topicById,
+  topicByName,
+  unknownTopicName,
+} from "@sordini/metadata";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { Backups } from "./backups.ts";
 
@@ -16,15 +23,31 @@ type DeleteOperation = typeof adminOperations.deleteTopics;
  * half of the request's timeout, because a deletion may be the only way to free a full disk.
  */
 export function deleteAfterBackup(backups: Backups): DeleteOperation {
-  const { clock } = backups.context;
+  const { clock, view, sync } = backups.context;
+  const plain = adminOperations.deleteTopics;
   return {
-    ...adminOperations.deleteTopics,
+    ...plain,
     async handle(command, scope) {
-      const deadlineMs = clock.monotonicMs() + scope.context.timeoutMs;
-      await backUp(backups, command, Math.min(waitMsMax, Math.floor(scope.context.timeoutMs / 2)));
-      const timeoutMs = Math.max(1, Math.ceil(deadlineMs - clock.monotonicMs()));
-      const context = { ...scope.context, timeoutMs };
-      return adminOperations.deleteTopics.handle(command, { ...scope, context });
+      const hasBackups = (view.image.remote.state?.backupAtMs ?? null) !== null;
+      const isPeriodic = view.setting("sordini.backup.interval.ms") > 0;
+      if (!hasBackups && !isPeriodic) return plain.handle(command, scope);
+      const startMs = clock.monotonicMs();
+      const restOf = (totalMs: Millis) =>
+        Math.max(1, Math.ceil(startMs + totalMs - clock.monotonicMs()));
+      const waitMs = Math.min(waitMsMax, scope.context.timeoutMs / 2);
+      const isCurrent = await sync.barrier(restOf(waitMs));
+      const { topicIds } = view.image;
+      await backUp(backups, command, restOf(waitMs));
+      // If someone else has deleted a topic meanwhile, its name may belong to a new one by now.
+      const names = splitItems(command.names, (name) => {
+        const isSame = view.image.topicIds.get(name) === topicIds.get(name);
+        return isSame || !isCurrent ? null : unknownTopicName(name);
+      });
+      const context = { ...scope.context, timeoutMs: restOf(scope.context.timeoutMs) };
+      const reply = await plain.handle({ ...command, names: names.allowed }, { ...scope, context });
+      if (isFailure(reply)) return reply;
+      const named = names.merge(reply.topics, (name, error) => ({ name, topicId: null, ...error }));
+      return { ...reply, topics: [...named, ...reply.topics.slice(names.allowed.length)] };
     },
   };
 }
@@ -32,8 +55,6 @@ export function deleteAfterBackup(backups: Backups): DeleteOperation {
 async function backUp(backups: Backups, command: DeleteTopics, waitMs: Millis): Promise<void> {
   const { view, log } = backups.context;
   const { image } = view;
-  const hasBackups = (image.remote.state?.backupAtMs ?? null) !== null;
-  if (!hasBackups && view.setting("sordini.backup.interval.ms") === 0) return;
   const topics = [
     ...command.names.flatMap((name) => topicByName(image, name) ?? []),
     ...command.topicIds.flatMap((topicId) => topicById(image, topicId) ?? []),

@@ -1,12 +1,14 @@
 // A backup is what a power failure at one instant would have left (docs/design/backup-cut.md).
 
-import { type Millis, sleep } from "@sordini/base";
-import { internalTimeoutMs } from "@sordini/broker/feature";
+import { isFailure, type Millis, partitionKey, sleep } from "@sordini/base";
+import { internalTimeoutMs, offsetsTopic, transactionStateTopic } from "@sordini/broker/feature";
 import {
   type Image,
   isImporting,
   partitionsOf,
+  type PartitionState,
   remotePointerOf,
+  topicByName,
   type TopicImage,
   topicsOf,
 } from "@sordini/metadata";
@@ -27,22 +29,66 @@ const backoffMsMin = 25;
 const backoffMsMax = 10_000;
 /** By then the hold has doubled up to its bound. */
 const voidCutsMax = 7;
-/** How many cuts are tried before a backup does without a topic that was deleted meanwhile. */
-const cutsForDeletedTopics = 3;
-/** These take about two seconds, which covers a failover, while a deletion is waiting. */
-const partialCutsMax = 7;
+/** These take about three seconds, which covers a failover, while a deletion is waiting. */
+const partialCutsMax = 6;
 
 /**
  * Takes a cut, and waits for its uploads. A cut with gaps is repeated for the time limit of a step.
  * Throws a BackupError if the metadata is unavailable, or if even the longest holds expire.
+ * @param outages The partitions that the previous backup has waited for in vain. They cause no
+ * further cut until their leader epoch changes. This function updates the set.
  */
-export async function capture(context: BackupContext): Promise<Captured> {
+export function capture(context: BackupContext, outages: Set<string>): Promise<Captured> {
+  return (context.onlyTopics === undefined ? captureWhole : capturePartial)(context, outages);
+}
+
+async function captureWhole(context: BackupContext, outages: Set<string>): Promise<Captured> {
+  const deadlineMs = context.clock.monotonicMs() + stepLimitMs(context);
+  const cuts = cutsOf(context);
+  for (;;) {
+    const { image, parts, startMs } = (await cuts.next()).value;
+    const gaps = gapsOf(image, parts);
+    const missing = outagesOf(image, parts);
+    const isKnown = [...missing].every((key) => outages.has(key));
+    if (gaps.length > 0 && !isKnown && startMs < deadlineMs) {
+      await waitForLeaders(context, outages, deadlineMs);
+      continue;
+    }
+    for (const key of outages) if (!missing.has(key)) outages.delete(key);
+    if (gaps.length > 0) for (const key of missing) outages.add(key);
+    for (const { name } of topicsOf(image)) {
+      if (isImporting(image, name)) gaps.push(restoringGapOf(name));
+    }
+    const problems = gaps.map(({ problem }) => problem);
+    return { problems, gaps, ...contentOf(context, image, parts) };
+  }
+}
+
+async function capturePartial(context: BackupContext, outages: Set<string>): Promise<Captured> {
+  const cuts = cutsOf(context);
+  let earlier: Captured | undefined;
+  for (let count = 1; ; count++) {
+    const { image, parts } = (await cuts.next()).value;
+    // Once a deletion has stopped waiting, a later cut lacks its topics.
+    if (earlier !== undefined && hasDeletedTopic(earlier, image)) return earlier;
+    const partial = partialContentOf(context, image, parts);
+    if (partial.gaps.length === 0) return partial;
+    if (hasDeletedTopic(partial, context.view.image)) return earlier ?? partial;
+    const isKnown = [...outagesOf(image, parts)].every((key) => outages.has(key));
+    if (isKnown || count >= partialCutsMax) return partial;
+    earlier = partial;
+  }
+}
+
+/** Takes and reads one valid cut after another, with growing pauses. */
+async function* cutsOf(
+  context: BackupContext,
+): AsyncGenerator<{ image: Image; parts: CutParts; startMs: Millis }, never> {
   const { clock, timers, log } = context;
-  const deadlineMs = clock.monotonicMs() + stepLimitMs(context);
   let voidCount = 0;
   for (let attempt = 1; ; attempt++) {
     if (attempt > 1) await sleep(timers, Math.min(backoffMsMax, backoffMsMin * 3 ** (attempt - 2)));
-    const isLast = clock.monotonicMs() >= deadlineMs;
+    const startMs = clock.monotonicMs();
     await refreshMetadata(context);
     const participants = await findParticipants(context);
     const holdMs = holdLimitMs(participants, voidCount);
@@ -55,37 +101,32 @@ export async function capture(context: BackupContext): Promise<Captured> {
           "Check for an overloaded node or a slow network.",
       );
     }
-    let parts = await readCut(context, cut);
+    const parts = await readCut(context, cut);
     discardCut(context, cut);
-    if (context.onlyTopics !== undefined) {
-      const partial = partialContentOf(context, cut.image, parts);
-      // Once a deletion has stopped waiting, another cut would lack its topics.
-      const isLate = partial.topics.some(({ topicId }) => !context.view.image.topics.has(topicId));
-      if (partial.gaps.length === 0 || isLate || attempt >= partialCutsMax) return partial;
-      continue;
-    }
-    if (isLast || attempt >= cutsForDeletedTopics) {
-      parts = withoutDeleted(parts, context.view.image);
-    }
-    const gaps = gapsOf(cut.image, parts);
-    if (gaps.length > 0 && !isLast) {
-      await waitForLeaders(context, deadlineMs);
-      continue;
-    }
-    for (const { name } of topicsOf(cut.image)) {
-      if (isImporting(cut.image, name)) gaps.push(restoringGapOf(name));
-    }
-    const problems = gaps.map(({ problem }) => problem);
-    return { problems, gaps, ...contentOf(context, cut.image, parts) };
+    yield { image: cut.image, parts, startMs };
   }
 }
 
-/** Leaves out the topics that were deleted before their records had been uploaded. */
-function withoutDeleted(parts: CutParts, current: Image): CutParts {
-  const all = [...parts.uploads];
-  const failed = new Set(all.flatMap(([{ topicId }, result]) => ("copy" in result ? [] : topicId)));
-  const kept = all.filter(([{ topicId }]) => !failed.has(topicId) || current.topics.has(topicId));
-  return { ...parts, uploads: new Map(kept) };
+function hasDeletedTopic({ topics }: Captured, image: Image): boolean {
+  return topics.some(({ topicId }) => !image.topics.has(topicId));
+}
+
+/** Returns the keys of the partitions that a cut lacks. */
+function outagesOf(image: Image, { uploads, groups, transactions }: CutParts): Set<string> {
+  const failedShards = (topic: string, results: readonly object[]) => {
+    const shards = topicByName(image, topic)?.partitions.values() ?? [];
+    return shards.filter((_, index) => isFailure(results[index] as object));
+  };
+  const missing = [
+    ...[...uploads].flatMap(([state, result]) => ("copy" in result ? [] : state)),
+    ...failedShards(offsetsTopic, groups),
+    ...failedShards(transactionStateTopic, transactions),
+  ];
+  return new Set(missing.map(outageKeyOf));
+}
+
+function outageKeyOf(state: PartitionState): string {
+  return `${partitionKey(state)}/${state.leaderEpoch}`;
 }
 
 function contentOf({ view }: BackupContext, image: Image, parts: CutParts) {
@@ -131,12 +172,17 @@ function copiesOf(topic: TopicImage, image: Image, parts: CutParts): BackupParti
 }
 
 /** Each cut delays producers and costs uploads, which is pointless while a leader is missing. */
-async function waitForLeaders(context: BackupContext, deadlineMs: Millis): Promise<void> {
+async function waitForLeaders(
+  context: BackupContext,
+  outages: ReadonlySet<string>,
+  deadlineMs: Millis,
+): Promise<void> {
   const { view, clock, timers } = context;
   while (clock.monotonicMs() < deadlineMs) {
     const { nodeIds } = await findParticipants(context);
     const partitions = topicsOf(view.image).flatMap(partitionsOf);
-    if (partitions.every(({ leader }) => nodeIds.includes(leader))) return;
+    const leaderless = partitions.filter(({ leader }) => !nodeIds.includes(leader));
+    if (leaderless.every((each) => outages.has(outageKeyOf(each)))) return;
     await sleep(timers, retryPauseMs);
   }
 }

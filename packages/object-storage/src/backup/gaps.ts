@@ -1,8 +1,15 @@
 // Names what a backup lacks, so that everything else can be restored.
 
-import { isFailure, partitionKey, quoted } from "@sordini/base";
+import { coordinatorPartitionOf, isFailure, partitionKey, quoted } from "@sordini/base";
 import { offsetsTopic } from "@sordini/broker/feature";
-import { type Image, type PartitionRef, remotePointerOf } from "@sordini/metadata";
+import {
+  type Image,
+  type PartitionRef,
+  remotePointerOf,
+  scheduledRecordsTopic,
+  topicsOf,
+} from "@sordini/metadata";
+import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { BackupGap } from "../format/index.ts";
 import { copyOf } from "./context.ts";
 import type { CutGroups } from "./cut-calls.ts";
@@ -63,9 +70,18 @@ function* recordGaps(image: Image, parts: CutParts): Generator<BackupGap> {
     const commits = parts.decisions.commitsIn({ topic, partition });
     const transactions = commits.map(({ transactionalId }) => transactionalId);
     const cause = `${topic}-${partition} ends at offset ${end}: ${result.problem}`;
-    const problem = cause + affected({ groups, transactions });
-    yield { kind: "records", problem, topics: [topic], groups, transactions };
+    const topics = topic === scheduledRecordsTopic ? topicsScheduledBy(image, state) : [];
+    const problem = cause + affected({ topics, groups, transactions });
+    yield { kind: "records", problem, topics: [topic, ...topics], groups, transactions };
   }
+}
+
+/** Returns the topics whose jobs belong to one partition of the scheduler. */
+function topicsScheduledBy(image: Image, shard: PartitionRef): string[] {
+  const count = image.topics.get(shard.topicId)?.partitions.size ?? 1;
+  return topicsOf(image)
+    .filter(({ topicId }) => coordinatorPartitionOf(topicId, count) === shard.partition)
+    .flatMap(({ name }) => (isInternalTopic(name) ? [] : name));
 }
 
 /** Returns the groups that have a position in each partition. */

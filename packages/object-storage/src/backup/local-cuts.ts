@@ -187,6 +187,8 @@ async function upload(found: Recorded | Failure | null, timeoutMs: Millis): Prom
   const { retained, unfinished } = found.records;
   const copy = await retained.upload(timeoutMs);
   if (!isFailure<BackupPartition>(copy)) return { copy, unfinished };
+  // A partition without records is complete even if its topic has been deleted since the cut.
+  if (retained.end === 0) return { copy: copyOf(undefined), unfinished };
   return { problem: copy.message, isRunning: copy.error === "REQUEST_TIMED_OUT" };
 }
 

@@ -30,6 +30,8 @@ import type { Cut } from "./take-cut.ts";
 
 export interface CutParts {
   readonly decisions: Decisions;
+  /** The incomplete transactions by partition of `__transaction_state`. */
+  readonly transactions: readonly (CutTransaction[] | Failure)[];
   /** The groups by partition of `__consumer_offsets`. */
   readonly groups: readonly (CutGroups | Failure)[];
   /** The keys are the partitions in the cut's image. */
@@ -62,7 +64,7 @@ async function readCoordinators(reader: Reader) {
       return callLeader(reader, cutCalls.readGroups, { nodeId: shard.leader, request });
     }),
   );
-  return { decisions, groups };
+  return { decisions, transactions, groups };
 }
 
 async function uploadAll(reader: Reader): Promise<CutParts["uploads"]> {

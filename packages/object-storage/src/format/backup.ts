@@ -84,7 +84,7 @@ const gapSchema = v.object({
   kind: v.picklist(["records", "groups", "transactions"]),
   /** The sentence that `problems` has for this gap. */
   problem: text,
-  /** The names of the topics whose records differ from the cut. */
+  /** The names of the topics whose records or scheduled jobs differ from the cut. */
   topics: v.array(text),
   /** The affected groups and transactional ids, as far as they are known. */
   groups: v.array(text),

@@ -33,7 +33,7 @@ export class MarkerLag {
 
   /** Returns the largest lag of the markers that were written just after the cut. */
   atCut(cutMs: Millis): Millis {
-    return this.#unfinished.values().reduce((max, firstMs) => Math.max(max, cutMs - firstMs), 0);
+    return [...this.#unfinished.values()].reduce((max, atMs) => Math.max(max, cutMs - atMs), 0);
   }
 }
 
