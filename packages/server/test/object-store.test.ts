@@ -100,6 +100,23 @@ describe("file:", () => {
     expect(fs.readdirSync(root, { recursive: true })).toEqual([".tmp", join(".tmp", "new")]);
   });
 
+  test("a call does not time out while the calls before it make progress", async () => {
+    const { store } = fileStore();
+    await store.put("a", [], options);
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    const { rename } = fs.promises;
+    const slow = vi.spyOn(fs.promises, "rename").mockImplementation((from, to) => {
+      vi.advanceTimersByTime(0.6 * options.timeoutMs);
+      return rename(from, to);
+    });
+    onTestFinished(() => {
+      slow.mockRestore();
+      vi.useRealTimers();
+    });
+    await Promise.all(["b", "c", "d"].map((name) => store.put(name, [], options)));
+    await expectListed(store, ["a", "b", "c", "d"]);
+  });
+
   test.runIf(process.platform !== "win32")("calls that hang leave threads free", async () => {
     const { root, store } = fileStore();
     await store.put("a", [], options);

@@ -6,6 +6,7 @@ import type { Millis } from "@sordini/base";
  *
  * Every call settles within its timeout, which includes the body, and rejects only with an
  * ObjectStoreError. A put or a delete that has failed may still take effect, at any later time.
+ * A store that serves one call at a time counts the timeout from its latest response.
  */
 export interface ObjectStore {
   /** Stores the concatenated parts durably. The object appears as a whole or not at all. */

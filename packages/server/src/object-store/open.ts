@@ -15,6 +15,9 @@ export function openObjectStore(url: string): ObjectStore {
       ? new (await import("./file-driver.ts")).FileDriver(location.directory)
       : new (await import("./s3-driver.ts")).S3Driver(location);
   let loading: Promise<StoreDriver> | undefined;
+  // A directory serves its calls in order, so each response restarts the timeouts of the others.
+  // Otherwise six of 16 puts that take a second each would fail, although the store works.
+  const queuedTimers = new Set<NodeJS.Timeout>();
   const call = async <T>(
     [operation, name]: readonly [keyof ObjectStore, string],
     { timeoutMs }: CallOptions,
@@ -24,6 +27,7 @@ export function openObjectStore(url: string): ObjectStore {
     const timer = setTimeout(() => {
       timeout.abort(new ObjectStoreError("unavailable", `timed out after ${timeoutMs} ms`));
     }, timeoutMs);
+    if ("directory" in location) queuedTimers.add(timer);
     let driver: StoreDriver | undefined;
     try {
       validateName(operation === "list" ? `${name}*` : name);
@@ -37,6 +41,9 @@ export function openObjectStore(url: string): ObjectStore {
       throw new ObjectStoreError(kind, text, { cause });
     } finally {
       clearTimeout(timer);
+      queuedTimers.delete(timer);
+      const hasResponded = driver !== undefined && !timeout.signal.aborted;
+      if (hasResponded) for (const each of queuedTimers) each.refresh();
     }
   };
   return {
