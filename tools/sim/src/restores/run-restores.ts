@@ -1,12 +1,18 @@
-import { shuffled } from "@sordini/base";
+import { type Millis, shuffled } from "@sordini/base";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
+import type { Action } from "../faults/fault.ts";
 import { injectFaults } from "../faults/index.ts";
 import { Nemesis } from "../faults/nemesis.ts";
-import type { Scenario } from "../run/scenario.ts";
 import { Topics } from "../workload/topics.ts";
 import { checkRestore } from "./check-restore.ts";
 import { RestoreRun, startCluster, stopCluster } from "./restore-run.ts";
 import { storeAccidents } from "./store-accidents.ts";
+
+interface RestoreScenario {
+  readonly actions: readonly Action[];
+  readonly faultsMs: Millis;
+  readonly storeAccident?: string;
+}
 
 /** How many of the backups from the fault phase are restored. */
 const restoresMax = 3;
@@ -15,7 +21,7 @@ const restoresMax = 3;
  * Backs up a busy cluster during faults, and restores the backups into new clusters.
  * Throws InvariantViolation.
  */
-export async function runRestores(cluster: SimCluster, scenario: Scenario): Promise<void> {
+export async function runRestores(cluster: SimCluster, scenario: RestoreScenario): Promise<void> {
   const run = new RestoreRun(cluster);
   const accident = storeAccidents.find(({ name }) => name === scenario.storeAccident);
   await run.complete("the start", startCluster(cluster));
@@ -32,7 +38,7 @@ export async function runRestores(cluster: SimCluster, scenario: Scenario): Prom
   for (const backup of chosen) await checkRestore(run, backup);
 }
 
-async function backUpDuringFaults(run: RestoreRun, scenario: Scenario): Promise<void> {
+async function backUpDuringFaults(run: RestoreRun, scenario: RestoreScenario): Promise<void> {
   const { cluster, store, chance, operator } = run;
   const nemesis = new Nemesis(cluster, new Topics(cluster));
   const endMs = cluster.nowMs + scenario.faultsMs;
