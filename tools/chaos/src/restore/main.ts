@@ -90,7 +90,8 @@ async function checkCorruption(url: string, bootstrap: string): Promise<void> {
   const unreadable = { [ordinaryTopic]: corrupt, [tieredTopic]: missing };
   for (const [topic, name] of Object.entries(unreadable)) {
     assert(report.includes(name), `The verification did not name ${name}`);
-    const restore = `restore --from ${url} --bootstrap ${bootstrap}`;
+    const [clusterId] = name.split("/");
+    const restore = `restore --cluster=${clusterId} --bootstrap ${bootstrap}`;
     const refusal = await sordini(`${restore} --topic ${topic} --as unreadable-${topic}`, 1);
     assert(refusal.includes(name), `The restore did not name ${name}`);
   }
