@@ -19,7 +19,8 @@ export function backupAdmin(calls: AdminCalls): BackupAdmin {
         return context.brokers;
       });
       const call = { name: "createBackup", request: options } as const;
-      return callAny({ brokers }, call, { timeoutMs: backupTimeoutMs });
+      // A second backup does no harm, so another broker takes over from one that dies.
+      return callAny({ brokers }, call, { timeoutMs: backupTimeoutMs, isIdempotent: true });
     },
     async adoptObjectStore() {
       await calls.command("adoptObjectStore", {});

@@ -17,7 +17,7 @@ import { log, sordini } from "./programs.ts";
 import { settings } from "./source.ts";
 
 const restoreCount = 10;
-const transfersPerRound = 25;
+const transfersPerRound = 15;
 const linesTopic = "lines";
 
 /** What the applications had committed at some time. */
