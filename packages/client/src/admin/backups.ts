@@ -19,8 +19,7 @@ export function backupAdmin(calls: AdminCalls): BackupAdmin {
         return context.brokers;
       });
       const call = { name: "createBackup", request: options } as const;
-      // A second backup does no harm, so another broker takes over from one that dies.
-      return callAny({ brokers }, call, { timeoutMs: backupTimeoutMs, isIdempotent: true });
+      return callAny({ brokers }, call, { timeoutMs: backupTimeoutMs });
     },
     async adoptObjectStore() {
       await calls.command("adoptObjectStore", {});
