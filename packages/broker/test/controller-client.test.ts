@@ -93,6 +93,12 @@ describe("a command", () => {
     expect([contacted, reply]).toEqual([[1, 2], block]);
   });
 
+  test("is resent if it names the revision that it follows", async () => {
+    const change = { kind: "setStoreState", ...broker, state: { revision: 2 } } as Command;
+    const done: CommandReply = { kind: "setStoreState" };
+    expect(await submit(change, [lost, done])).toMatchObject({ contacted: [1, 2], reply: done });
+  });
+
   test("waits for a slow controller until its own timeout if it cannot be resent", async () => {
     const slow = { timeoutMs: 30_000, firstResponseMs: 20_000 };
     expect(await submit(create, [created], slow)).toMatchObject({ contacted: [1], reply: created });

@@ -188,14 +188,15 @@ const unknownOutcomeErrors: ReadonlySet<ErrorName> = new Set<ErrorName>([
 /**
  * Returns true if the command may be resent while an earlier copy could still take effect at any
  * later time. This holds for allocateProducerIds: each copy allocates its own block, and a block
- * whose response is lost just stays unused (I29). Only one copy of commitPointers can match.
+ * whose response is lost just stays unused (I29). The other two name a revision, which only one
+ * copy can match.
  *
  * Commands that look idempotent do not qualify. A late copy of alterConfigs could undo another
  * client's newer change, and a late electLeaders could cause a second unclean election (I12). For
  * alterPartition, a rejection of the second copy would not prove that the first one failed (I19).
  */
 function isRepeatable({ kind }: Command): boolean {
-  return kind === "allocateProducerIds" || kind === "commitPointers";
+  return kind === "allocateProducerIds" || kind === "commitPointers" || kind === "setStoreState";
 }
 
 function timeoutError(last: Failure, { timeoutMs }: { readonly timeoutMs: Millis }): Failure {

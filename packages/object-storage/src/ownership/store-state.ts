@@ -34,7 +34,10 @@ export async function updateStoreState(
 export async function proposeStoreState(context: RemoteContext, state: StoreState): Promise<void> {
   const command = { kind: "setStoreState", ...context.sender(), state } as const;
   const reply = await context.client.submit(command, internalTimeoutMs);
-  if (isFailure(reply)) throw new ObjectStoreError("unavailable", reply.message);
+  if (isFailure(reply)) {
+    const message = `Cannot record the state of the store in the metadata: ${reply.message}`;
+    throw new ObjectStoreError("unavailable", message);
+  }
   await awaitMetadata(context);
 }
 
