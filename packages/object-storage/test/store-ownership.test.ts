@@ -307,6 +307,16 @@ test("backups keep their interval in a failover, and a failure is retried soon",
   expect(statusOf(2)?.backups.completeAgeMs).toBeLessThan(1000);
 });
 
+test("a backup whose first retry succeeds is never reported as failed", async () => {
+  const { time, store, configure, statusOf } = await start([1]);
+  let attempts = 0;
+  store.onCall = ({ name }) =>
+    name.endsWith(".backup") && ++attempts === 1 ? "unavailable" : undefined;
+  await configure({ "sordini.backup.interval.ms": "1000" });
+  await time.until(() => attempts > 1 || statusOf(1)?.backups.error !== null, 10_000);
+  expect(statusOf(1)?.backups.error).toBeNull();
+});
+
 test("clusters are found without listing all of their objects", async () => {
   const store = new MemoryObjectStore({ pageLength: 2 });
   const directories = ["a/backups", "a/topics", "a-b/backups", "a0/backups", "other/data"];

@@ -22,7 +22,7 @@ const retryPauseMsMax = 60_000;
 /** Creates backups. The responsible broker (see `Succession`) does so periodically. */
 export class Backups {
   /** Why the latest periodic backup has failed, or null if this broker has created one since. */
-  error: string | null = null;
+  #lastError: string | null = null;
   readonly context: BackupContext;
   #job: { cancel(): void } | null = null;
   readonly #whole = new SharedRuns(() => this.#create().catch(toFailure));
@@ -42,6 +42,14 @@ export class Backups {
   constructor(context: BackupContext) {
     this.context = context;
     this.#startedAtMs = context.clock.monotonicMs();
+  }
+
+  /**
+   * Why periodic backups keep failing, or null. A single failure is not reported, because a change
+   * of the active controller in a rolling restart can cause one, and its retry follows in seconds.
+   */
+  get error(): string | null {
+    return this.#failureCount > 1 ? this.#lastError : null;
   }
 
   start(): void {
@@ -79,7 +87,7 @@ export class Backups {
     const isScheduler = isFirstBroker(view) || remote.ownership.isResponsible;
     if (intervalMs === 0 || !view.isCaughtUp || !isScheduler) {
       this.#latestAtMs = null;
-      this.error = null;
+      this.#lastError = null;
       return limits.retryMs;
     }
     const nowMs = clock.monotonicMs();
@@ -93,10 +101,10 @@ export class Backups {
       this.#latestAtMs = nowMs;
       return Math.min(intervalMs, limits.uploadCheckMs);
     }
-    if (created.message !== this.error)
+    if (created.message !== this.#lastError)
       log.warn("Failed to create a backup", { error: created.message });
-    this.#failureCount = this.error === null ? 1 : this.#failureCount + 1;
-    this.error = created.message;
+    this.#failureCount = this.#lastError === null ? 1 : this.#failureCount + 1;
+    this.#lastError = created.message;
     return Math.min(limits.retryMs * this.#failureCount, intervalMs, retryPauseMsMax);
   }
 
@@ -136,7 +144,7 @@ export class Backups {
     await updateStoreState(context, (state) =>
       isSameStore(state) ? withBackup(state, summary) : state,
     );
-    this.error = null;
+    this.#lastError = null;
     if (isComplete(summary)) log.info("Created a backup", { id });
     else log.warn("Created an incomplete backup", { id, problems: summary.problems.join("; ") });
     return summary;
