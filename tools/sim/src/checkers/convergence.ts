@@ -75,7 +75,7 @@ export async function checkLogsAgree(cluster: ClusterView): Promise<void> {
     }
   }
   // One partition after another would follow the cleaner, and wait for each of its passes.
-  await Promise.all(replicas.values().map(compareReplicas));
+  await Promise.all([...replicas.values()].map(compareReplicas));
 }
 
 function findControllerDivergence(
