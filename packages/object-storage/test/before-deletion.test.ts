@@ -1,4 +1,4 @@
-import { crc32c } from "@sordini/base";
+import { crc32c, sleep } from "@sordini/base";
 import { callFrom } from "@sordini/broker/test-client";
 import { expect, test, vi } from "vitest";
 import { chooseBackup } from "../src/restore/index.ts";
@@ -112,4 +112,16 @@ test("overlapping deletions each keep their topic's last records", async () => {
     expect(topics.find((each) => each.name === name)?.partitions).toMatchObject([{ end: 1 }]);
     expect(problems).toEqual([]);
   }
+});
+
+test("a deletion is refused while a slow store is still taking the last records", async () => {
+  const { cluster, store, time, write, beginRemoval, remove, finish, choose } = await start();
+  store.onCall = () => sleep(time, 300);
+  const records = Array.from({ length: 40 }, (_, key) => `${key}=${"x".repeat(400)}`);
+  await write(...records);
+  expect(await finish(beginRemoval("a"))).toMatchObject({ error: "REQUEST_TIMED_OUT" });
+  await time.advance(20_000);
+  expect(cluster.controller.image.topicIds.has("a")).toBe(true);
+  await remove("a");
+  expect((await choose("a")).topics).toMatchObject([{ partitions: [{ end: records.length }] }]);
 });
