@@ -247,3 +247,63 @@ test("corrupt content that tiering has found marks its backups until it is put b
   expect(await problemCounts()).toEqual([0, 0, 0]);
   expect([...objects.keys()].join()).not.toContain("suspect");
 });
+
+test.each([
+  ["missing", ".page"],
+  ["truncated", ".data"],
+] as const)("a %s %s that only a backup inside a span needs is found", async (fault, kind) => {
+  const { store, prefix, files, upload, backUp, trim, settle, completeness } =
+    await startReconciled();
+  await backUp("a=1");
+  for (let i = 0; i < 2; i++) await upload("a=2");
+  await backUp("a=3");
+  const name = prefix + files().findLast((file) => file.endsWith(kind))!;
+  await trim();
+  await backUp("a=4");
+  faults[fault](store.objects, name);
+  await settle();
+  expect(await completeness()).toEqual([true, false, true]);
+});
+
+test("a corrupt manifest that tiering has found marks only its own backup", async () => {
+  const { topic, objects, add, nameAt, settle, backUp } = await startTiered();
+  for (let i = 0; i < 2; i++) await add(1).then(backUp);
+  await settle();
+  objects.set(nameAt(-1), objects.get(nameAt(-1))!.with(-1, 0));
+  await topic.offload();
+  await settle();
+  const backups = await listBackups({ store: topic.store, crc32c }, topic.cluster.clusterId);
+  expect(backups.map(({ problems }) => problems.length)).toEqual([1, 0]);
+});
+
+test("the next leader repairs a corrupt object that it has not verified itself", async () => {
+  const { topic, objects, add, nameAt, settle, backUp } = await startTiered();
+  const { store, cluster } = topic;
+  await add(1);
+  faults.corrupt(objects, nameAt(5));
+  store.onCall = ({ operation, name }) =>
+    operation === "put" && name.includes("/topics/") ? "unavailable" : undefined;
+  topic.configure({ "local.retention.bytes": "0" });
+  await settle();
+  topic.configure({ "local.retention.bytes": null });
+  await topic.failOver();
+  store.onCall = null;
+  await settle();
+  const ports = { store, crc32c, timers: cluster.time };
+  const backup = await getBackup(ports, (await backUp()) as BackupRef);
+  expect((await topic.settled(verifyBackup(ports, backup))).errors).toEqual([]);
+});
+
+test("corruption that reaches below the local log makes new backups incomplete", async () => {
+  const { topic, objects, nameAt, settle, loss, backUp } = await startTiered();
+  topic.store.onCall = ({ operation }) => (operation === "put" ? "unavailable" : undefined);
+  await topic.fill(6);
+  topic.store.onCall = null;
+  topic.configure({ "local.retention.bytes": "150" });
+  await settle();
+  objects.set(nameAt(5), new Uint8Array(objects.get(nameAt(5))!.length));
+  await topic.offload();
+  await settle();
+  expect(loss()).toMatch(/offsets 5 to [5-9] /);
+  expect(await backUp()).toMatchObject({ problems: [loss()] });
+});

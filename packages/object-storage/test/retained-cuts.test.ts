@@ -60,7 +60,7 @@ describe("a cut", () => {
     const { store, prefix, source, upload, pointer } = await start();
     for (const value of [1, 2, 3]) await upload(`a=${value}`);
     store.objects.delete(prefix + pointer()!.manifest);
-    expect(await findEarlierManifest(source, pointer()!.manifest, 3)).toMatchObject({ end: 2 });
+    expect(await findEarlierManifest(source, pointer()!.manifest)).toMatchObject({ end: 2 });
   });
 
   test("continues after a timeout, but ends with its leader", async () => {
@@ -101,7 +101,7 @@ describe("a cut", () => {
   });
 });
 
-test("a copy that an unclean election has replaced does not hide a lost object", async () => {
+test.each([2, 4])("a replaced copy does not stand in for one that ends at %d", async (to) => {
   const configs = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
   const started = await startUploading({ replicas: [1, 2], configs });
   const { cluster, time, ref, store, prefix, write, upload, pointer } = started;
@@ -113,12 +113,12 @@ test("a copy that an unclean election has replaced does not hide a lost object",
   await cluster.startBroker(2);
   await time.until(() => cluster.state(ref).leader === 2);
   await time.advance(100);
-  await write("a=2");
+  await write(...["a=2", "a=3", "a=4"].slice(0, to - 1));
   store.onCall = null;
   await upload();
   store.objects.delete(prefix + pointer()!.manifest);
   const source = { ...pointer()!, store, prefix, crc32c, timers: time, partition: 0 };
-  expect((await readPartition(source, 1).next()).value).toMatchObject({ from: 1, to: 2 });
+  expect((await readPartition(source, 1).next()).value).toMatchObject({ from: 1, to });
 });
 
 describe("an open transaction", () => {

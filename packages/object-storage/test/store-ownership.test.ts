@@ -345,3 +345,16 @@ test.each(["lacks", "cannot reach"])("a broker that %s the store is replaced", a
   await time.advance(8000);
   expect(responsible()).toEqual([]);
 });
+
+test("a broker that can only read the store does not interrupt its successor", async () => {
+  const { cluster, time, store, restart } = await start([3, 2, 1]);
+  const readOnly = new MemoryObjectStore();
+  readOnly.onCall = () => "unavailable";
+  readOnly.list = (...call) => store.list(...call);
+  await restart(1, readOnly);
+  await time.advance(12_000);
+  for (let i = 0; i < 6; i++) {
+    await time.advance(1000);
+    expect(remoteOf(cluster.broker(2)).ownership.isResponsible).toBe(true);
+  }
+});

@@ -10,12 +10,15 @@ import {
   getLossReport,
   hasManifest,
   type LossReport,
+  parseFileName,
   partitionPrefixOf,
+  placeOf,
   withLosses,
 } from "../format/index.ts";
 import { updateStoreState } from "../ownership/store-state.ts";
 import type { BackupIndex, IndexedPartition, Span, Version } from "./backup-index.ts";
-import { describeLosses, Inventory, originOf } from "../upload/inventory.ts";
+import { describeLosses, Inventory, type ListedFile, originOf } from "../upload/inventory.ts";
+import { checkSuspects } from "../upload/suspect-objects.ts";
 
 /** Beyond this, a span is split only between a backup with losses and one without. */
 const spansMax = 32;
@@ -32,9 +35,7 @@ export async function splitAtLosses(
 ): Promise<void> {
   const { spans } = partition;
   const { files } = inventory;
-  const sequences = new Set(files.flatMap((each) => (hasManifest(each.file) ? each.sequence : [])));
-  for (const { sequence, corruptFrom } of files)
-    if (corruptFrom < Infinity) sequences.delete(sequence);
+  const sequences = intactSequencesOf(files);
   const listed = new Set(files.map(({ fingerprint }) => fingerprint));
   const lostTails = [...partition.tails].flatMap(([each, at]) => (listed.has(each) ? [] : at));
   const areAlike = async (first: Version, last: Version): Promise<boolean> => {
@@ -44,7 +45,7 @@ export async function splitAtLosses(
     if (spans.length >= spansMax) return true;
     if (lost.size > 0) return losses.some(({ file }) => lost.has(file));
     if (lostTails.some((at) => first.position < at && at < last.position)) return false;
-    // Every commit stores a manifest, so a gap shows a loss that only backups between may have.
+    // A gap in the sequences shows a loss that only backups between may have.
     const end = originOf(last.copy).sequence;
     let sequence = originOf(first.copy).sequence + 1;
     while (sequence < end && sequences.has(sequence)) sequence += 1;
@@ -66,6 +67,27 @@ export async function splitAtLosses(
   }
 }
 
+/** Returns the sequences of the commits whose files seem intact by their names and sizes. */
+function intactSequencesOf(files: readonly ListedFile[]): Set<number> {
+  const sequences = new Set<number>();
+  const corrupt: number[] = [];
+  // The files of one commit sort by their ordinals, and `count` stops at the first gap.
+  let commit = { sequence: -1, leaderEpoch: -1, count: 0 };
+  for (const { file, sequence, leaderEpoch, sizeBytes, corruptFrom } of files) {
+    if (sequence !== commit.sequence || leaderEpoch !== commit.leaderEpoch) {
+      commit = { sequence, leaderEpoch, count: 0 };
+    }
+    const { ordinal } = placeOf(file);
+    if (ordinal === commit.count + 1) commit.count = ordinal;
+    if (hasManifest(file) && ordinal === commit.count) sequences.add(sequence);
+    const range = parseFileName(file)?.manifestRange;
+    const hasWrongSize = range !== undefined && range.position + range.length !== sizeBytes;
+    if (hasWrongSize || corruptFrom < Infinity) corrupt.push(sequence);
+  }
+  for (const sequence of corrupt) sequences.delete(sequence);
+  return sequences;
+}
+
 /**
  * Returns the first few problems of a new backup that come from known losses. It checks only the
  * partitions that the last pass has reported. Rejects with an ObjectStoreError.
@@ -83,7 +105,9 @@ export async function findKnownLosses(
     const copy = topic?.partitions[partition];
     if (topic === undefined || copy === undefined) continue;
     const prefix = partitionPrefixOf({ clusterId, topicId, partition });
-    const { losses } = await (await Inventory.list({ store, crc32c, prefix })).check(copy);
+    const { corruptFrom } = await checkSuspects(context, prefix);
+    const inventory = await Inventory.list({ store, crc32c, prefix }, corruptFrom);
+    const { losses } = await inventory.check(copy);
     if (losses.length > 0) problems.push(describeLosses(`${topic.name}-${partition}`, losses));
     if (problems.length === problemsMax) break;
   }

@@ -8,7 +8,7 @@ import {
   type ReadPorts,
   type WritePorts,
 } from "./documents.ts";
-import { filePattern, hasManifest, parseFileName } from "./names.ts";
+import { filePattern, hasManifest, parseFileName, placeOf } from "./names.ts";
 import { callOptionsFor, listAll } from "./object-store.ts";
 import { nullIfLost } from "./retries.ts";
 
@@ -67,13 +67,11 @@ export async function getManifest(source: PartitionSource, file: string): Promis
 
 /**
  * Returns the newest readable manifest that precedes a lost one, or null. It usually lists all the
- * records except those of the lost object. `end` is the offset up to which the lost one is needed.
- * Rejects if the store is unavailable.
+ * records except those of the lost object. Rejects if the store is unavailable.
  */
 export async function findEarlierManifest(
   source: PartitionSource,
   lostFile: string,
-  end: Offset,
 ): Promise<Manifest | null> {
   const lost = parseFileName(lostFile);
   if (lost === null) return null;
@@ -86,12 +84,11 @@ export async function findEarlierManifest(
     earlier.push({ ...origin, file });
   }
   earlier.sort((a, b) => b.sequence - a.sequence || b.leaderEpoch - a.leaderEpoch);
-  for (const { file, leaderEpoch } of earlier) {
+  for (const { file } of earlier) {
     const manifest = await nullIfLost(() => getManifest(source, file));
     if (manifest === null) continue;
-    // A new leader has uploaded these offsets again, so an unclean election may have replaced them.
-    const isReplaced =
-      lost.kind === "data" && leaderEpoch < lost.leaderEpoch && manifest.end >= end;
+    // A copy that was replaced may have records that an unclean election has truncated.
+    const isReplaced = placeOf(file).copyId !== placeOf(lostFile).copyId;
     return isReplaced && !manifest.isTiered ? null : manifest;
   }
   return null;

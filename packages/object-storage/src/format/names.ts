@@ -23,6 +23,14 @@ export interface FileOrigin {
   readonly leaderEpoch: Epoch;
 }
 
+/** What a name still tells about a copy when objects are lost. Both are 0 outside of a draft. */
+export interface FilePlace {
+  /** Counts the files of one commit from 1, modulo 2^16. The manifest is in the last one. */
+  readonly ordinal: number;
+  /** Identifies the copy: the sequence of its first manifest, modulo 2^24. */
+  readonly copyId: number;
+}
+
 export type FileKind = "data" | "page" | "manifest";
 
 export interface ParsedFileName extends FileOrigin {
@@ -49,11 +57,22 @@ export function partitionPrefixOf({ clusterId, topicId, partition }: RemoteParti
 /** Returns a name below a partition's prefix that has never been used. Names sort by sequence. */
 export function newFileName(
   kind: FileKind,
-  { sequence, leaderEpoch }: FileOrigin,
+  { sequence, leaderEpoch, ordinal = 0, copyId = 0 }: FileOrigin & Partial<FilePlace>,
   rng: Rng,
 ): string {
   const random = hexEncode(Uint8Array.from({ length: 12 }, () => rng.uint32()));
-  return `${String(sequence).padStart(12, "0")}-${leaderEpoch}-${random}.${kind}`;
+  const id = hexOf(ordinal, 4) + hexOf(copyId, 6) + random.slice(10);
+  return `${String(sequence).padStart(12, "0")}-${leaderEpoch}-${id}.${kind}`;
+}
+
+/** Reads the place from a name that matches `filePattern`. */
+export function placeOf(file: string): FilePlace {
+  const id = file.split("-")[2] as string;
+  return { ordinal: Number(`0x${id.slice(0, 4)}`), copyId: Number(`0x${id.slice(4, 10)}`) };
+}
+
+function hexOf(value: number, digits: number): string {
+  return value.toString(16).padStart(digits, "0").slice(-digits);
 }
 
 /**
@@ -61,7 +80,7 @@ export function newFileName(
  * read the manifest. The length of the result does not depend on the range.
  */
 export function withManifestRange(file: string, { position, length }: ByteRange): string {
-  const range = [position, length].map((each) => each.toString(16).padStart(8, "0"));
+  const range = [position, length].map((each) => hexOf(each, 8));
   return file.replace(/\.data$/, `-${range.join("-")}.data`);
 }
 

@@ -154,6 +154,8 @@ export class StoreOwnership {
 
   async #advance(): Promise<void> {
     const found = await this.#verify({ mustWrite: true });
+    // An announcement ends a takeover, so a broker whose put has failed must first succeed in one.
+    if (this.#unwrittenToken !== null && found.state !== null) await this.#write(found.state);
     // Otherwise another broker has just announced one, which serves the same purpose.
     if (found.standing === "current") await this.#announce(found);
     await this.#verify({ mustWrite: true });

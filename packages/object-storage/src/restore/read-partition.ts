@@ -132,8 +132,7 @@ async function readManifest(source: StoredPartition) {
   if (file === null) return { extents: [], error: null };
   const manifest = await orLost(source, { from, to }, () => getManifest(source, file));
   if (!isLost(manifest)) return { extents: manifest.extents, error: null };
-  const end = source.tail?.[0]?.from ?? to;
-  const earlier = await withRetries(source, () => findEarlierManifest(source, file, end));
+  const earlier = await withRetries(source, () => findEarlierManifest(source, file));
   return { extents: earlier?.extents ?? [], error: manifest.error };
 }
 

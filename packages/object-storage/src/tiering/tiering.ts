@@ -239,10 +239,13 @@ export class Tiering {
     const from = Math.max(log.logStart, leader.logStart);
     const to = this.#expiredLocalEnd(copy, log, pointer.end);
     const { end, loss, error } = await verifyRange(target, pointer.manifest, { from, to });
-    if (loss !== undefined && "level" in loss && remote.isVerified) {
-      // After the repair, nothing would find the object again.
-      const note = { prefix: target.prefix, extent: loss, from: end };
-      const failed = await noteSuspect(remote.context, note).then(() => null, asStoreError);
+    if (loss !== undefined && remote.isVerified) {
+      // After the repair, nothing would find the object again. If a manifest is corrupt, the
+      // records in its object may be too.
+      const listed = copy.knownManifest(pointer.manifest)?.extents;
+      const suspect = listed?.find(({ file }) => file === loss.file) ?? loss;
+      const noted = noteSuspect(remote.context, target.prefix, suspect);
+      const failed = await noted.then(() => null, asStoreError);
       if (failed !== null) return pauses.note(partition, "localRetention", failed.message);
     }
     if (!acceptsDeletions(copy)) return;

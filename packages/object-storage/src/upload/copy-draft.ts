@@ -7,6 +7,7 @@ import {
   type Manifest,
   newFileName,
   type PartitionTarget,
+  placeOf,
   putManifest,
   trimExtents,
 } from "../format/index.ts";
@@ -71,7 +72,10 @@ export class CopyDraft {
   readonly #context: RemoteContext;
   readonly #log: PartitionLog;
   readonly #sequence: number;
+  readonly #copyId: number;
   #manifest: Manifest;
+  /** The number of files that the successful steps have stored. */
+  #fileCount = 0;
 
   constructor(remote: RemoteLog, context: RemoteContext, { sequence, base }: DraftOptions) {
     this.#remote = remote;
@@ -79,6 +83,8 @@ export class CopyDraft {
     this.#log = remote.partition.log as PartitionLog;
     this.#sequence = sequence;
     this.isFresh = base === null;
+    const continued = this.isFresh ? undefined : remote.pointer;
+    this.#copyId = continued === undefined ? sequence : placeOf(continued.manifest).copyId;
     this.#manifest = base ?? emptyManifest(remote.partition.topicName);
   }
 
@@ -119,14 +125,15 @@ export class CopyDraft {
     if (!remote.isCurrent || this.hasMissedTombstone) return 0;
     const isComplete = to >= this.#requiredEnd();
     const before = { ...this.#manifest, isTiered: remote.pointer?.isTiered ?? false };
+    let ordinal = this.#fileCount;
     if (to === from) {
-      const file = this.#newName("manifest");
+      const file = this.#newName("manifest", ++ordinal);
       if (isComplete) this.stored = await storeManifest(target, before, { file, sequence });
       return 0;
     }
     const folded = await foldExtents(before.extents, {
       target,
-      newPageName: () => this.#newName("page"),
+      newPageName: () => this.#newName("page", ++ordinal),
       pageLength: limits.pageLength,
     });
     const { entries } = localEpochs.startFrom(from).truncateTo(to);
@@ -138,9 +145,11 @@ export class CopyDraft {
       epochs,
       extents: [...folded, last],
     });
-    const fields = { file: this.#newName("data"), from, to, uploadedAtMs: clock.wallMs() };
+    const file = this.#newName("data", ++ordinal);
+    const fields = { file, from, to, uploadedAtMs: clock.wallMs() };
     const extent = await builder.put(target, fields, isComplete ? manifestWith : undefined);
     this.#manifest = manifestWith(extent);
+    this.#fileCount = ordinal;
     if (isComplete) this.stored = withPointer(this.#manifest, { file: extent.file, sequence });
     return builder.sizeBytes;
   }
@@ -160,8 +169,8 @@ export class CopyDraft {
     return Math.max(continuedEnd, Math.min(wanted, leader.lastStable ?? 0));
   }
 
-  #newName(kind: FileKind): string {
+  #newName(kind: FileKind, ordinal: number): string {
     const origin = { sequence: this.#sequence, leaderEpoch: this.#remote.leaderEpoch };
-    return newFileName(kind, origin, this.#context.rng);
+    return newFileName(kind, { ...origin, ordinal, copyId: this.#copyId }, this.#context.rng);
   }
 }

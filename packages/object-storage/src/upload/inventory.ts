@@ -62,10 +62,15 @@ export class Inventory {
     this.#cache = new Map(cache);
   }
 
-  /** Lists one partition. Rejects with an ObjectStoreError. */
-  static async list(source: PartitionSource): Promise<Inventory> {
+  /** Lists one partition. See `Suspects` for `corruptFrom`. Rejects with an ObjectStoreError. */
+  static async list(
+    source: PartitionSource,
+    corruptFrom: ReadonlyMap<string, Offset>,
+  ): Promise<Inventory> {
     const inventory = new Inventory(source);
-    for await (const object of listAll(source.store, source.prefix)) inventory.add(object);
+    for await (const object of listAll(source.store, source.prefix)) {
+      inventory.add(object, corruptFrom.get(object.name));
+    }
     return inventory;
   }
 

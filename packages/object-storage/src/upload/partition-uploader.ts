@@ -11,6 +11,7 @@ import { CopyRenewal } from "./copy-renewal.ts";
 import { PendingCuts } from "./pending-cuts.ts";
 import { rebuildManifest } from "./recovered-pointers.ts";
 import type { RemoteLog } from "./remote-log.ts";
+import { checkSuspects } from "./suspect-objects.ts";
 
 /** Keeps the copy of one partition up to date. `UploadQueue` runs its steps, one at a time. */
 export class PartitionUploader {
@@ -260,11 +261,13 @@ export class PartitionUploader {
     const { clock, log } = this.#context;
     const { pointer, leader, partition } = remote;
     if (pointer === undefined) return;
+    const { corruptFrom } = await checkSuspects(this.#context, remote.target.prefix);
     const repair = await planRepair(remote.target, {
       topic: partition.topicName,
       pointer,
       known: remote.knownManifest(pointer.manifest),
       failed,
+      corruptFrom,
       localStart: leader.localStart,
       nowMs: clock.wallMs(),
     });

@@ -57,7 +57,7 @@ export async function verifyRange(
 }
 
 /** Verifies a page or the blocks of a data object, and returns the extents that it lists. */
-export async function verifyExtent(
+async function verifyExtent(
   source: PartitionSource,
   extent: Extent,
   range: Range,
@@ -78,6 +78,8 @@ export interface RepairOptions {
   readonly known: Manifest | undefined;
   /** The objects that have failed `verifyRange`. A listing may not show what is wrong with them. */
   readonly failed: readonly Loss[];
+  /** What any leader has found corrupt (see `Suspects`). */
+  readonly corruptFrom: ReadonlyMap<string, Offset>;
   readonly localStart: Offset;
   readonly nowMs: Millis;
 }
@@ -96,7 +98,7 @@ export type Repair =
 export async function planRepair(source: PartitionSource, options: RepairOptions): Promise<Repair> {
   const { topic, pointer, known, failed, localStart } = options;
   const { logStart } = pointer;
-  const inventory = await Inventory.list(source);
+  const inventory = await Inventory.list(source, options.corruptFrom);
   const losses = [...(await inventory.check(pointer)).losses, ...failed];
   if (losses.length === 0) return { action: "none" };
   if (!pointer.isTiered) return { action: "replace", losses };
