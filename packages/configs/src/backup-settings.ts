@@ -1,4 +1,4 @@
-import { restorePendingKey, restoreSourceKey } from "@sordini/model";
+import { restorePendingKey, restoreSourceKey, restoreTimeKey } from "@sordini/model";
 import { anyText, boolean, type ConfigType, integer } from "./config-types.ts";
 import { clusterWide } from "./setting-types.ts";
 
@@ -27,5 +27,12 @@ export const restoreMarks = new Map<string, { type: ConfigType<unknown>; doc: st
   [
     restoreSourceKey,
     { type: anyText("string"), doc: "The backup and the topic id that this topic came from." },
+  ],
+  [
+    restoreTimeKey,
+    {
+      type: integer("long", { min: 0 }),
+      doc: "When the restored topic opened. For retention.ms, no record is older than this time.",
+    },
   ],
 ]);

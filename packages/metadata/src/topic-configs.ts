@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import type { CleanupPolicy } from "@sordini/configs";
-import { restorePendingKey } from "@sordini/model";
+import { restorePendingKey, restoreTimeKey } from "@sordini/model";
 import { type ConfigDefaults, type TopicConfigKey, topicConfigValue } from "./effective-configs.ts";
 import { configsOf, type Image } from "./image.ts";
 import { isInternalTopic } from "./topic-names.ts";
@@ -14,6 +14,8 @@ export interface TopicConfig {
   readonly deleteRetentionMs: Millis;
   readonly retentionMs: Millis;
   readonly retentionBytes: number;
+  /** The Unix time from which `retentionMs` counts for records with an earlier timestamp. */
+  readonly retentionFromMs?: Millis;
   /** The limits for the local disk. It is present if the topic has `remote.storage.enable`. */
   readonly localRetention?: { readonly retentionMs: Millis; readonly retentionBytes: number };
   readonly segmentBytes: number;
@@ -46,6 +48,7 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
   // Total retention applies to the disk too, so -2 needs no limit of its own.
   const localLimit = (key: "local.retention.ms" | "local.retention.bytes") =>
     value("remote.log.copy.disable") ? -1 : Math.max(-1, value(key));
+  const restoredAt = configsOf(image, { type: "topic", name: topic }).get(restoreTimeKey);
   const config: TopicConfig = {
     cleanupPolicy: value("cleanup.policy"),
     dirtyRatioMin: value("min.cleanable.dirty.ratio"),
@@ -54,6 +57,7 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     deleteRetentionMs: value("delete.retention.ms"),
     retentionMs: value("retention.ms"),
     retentionBytes: value("retention.bytes"),
+    ...(restoredAt !== undefined && { retentionFromMs: Number(restoredAt) }),
     ...(value("remote.storage.enable") && {
       localRetention: {
         retentionMs: localLimit("local.retention.ms"),
@@ -76,7 +80,7 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     durability: hasFlushLimit ? "fsync" : value("sordini.durability"),
   };
   if (!config.isImporting) return config;
-  // The record that keeps a segment from expiring may not have arrived yet.
+  // Retention begins when the topic opens.
   const unlimited = { ...config, retentionMs: -1, retentionBytes: -1 };
   if (config.localRetention === undefined || value("remote.log.copy.disable")) return unlimited;
   // A tiered topic arrives much faster than it was written, and may be larger than the disks.

@@ -23,6 +23,8 @@ export interface BackupSummary {
 export const restorePendingKey = "sordini.restore.pending";
 /** The topic setting that names the origin of a restored topic, as `<backup id>/<topic id>`. */
 export const restoreSourceKey = "sordini.restore.source";
+/** The topic setting with the Unix time in milliseconds at which a restored topic opened. */
+export const restoreTimeKey = "sordini.restore.time.ms";
 /** The offsets that one RestoreRecords request may cover. A segment's index counts in 32 bits. */
 export const restoredOffsetsMax = 1_000_000_000;
 

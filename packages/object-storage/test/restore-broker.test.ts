@@ -2,7 +2,7 @@ import { crc32c, isFailure } from "@sordini/base";
 import type { GroupsApi, ShareStateStore } from "@sordini/broker/feature";
 import { callFrom } from "@sordini/broker/test-client";
 import type { PartitionRef } from "@sordini/metadata";
-import { restorePendingKey } from "@sordini/model";
+import { restorePendingKey, restoreTimeKey } from "@sordini/model";
 import { BatchBuilder, stampBatch } from "@sordini/records";
 import { expect, test } from "vitest";
 import { progressAt } from "@sordini/coordinators";
@@ -51,6 +51,21 @@ test("retention waits until a topic has opened", async () => {
   expect([topic.leader.logStart, topic.leader.logEnd]).toEqual([0, 1]);
   topic.configure({ [restorePendingKey]: null });
   await cluster.time.until(() => topic.leader.logStart === 1);
+});
+
+test.each(["disk", "store"])("old records in the %s expire a retention later", async (place) => {
+  const topic = await TieredTopic.create([1]);
+  const { time } = topic.cluster;
+  const untiered = { "remote.storage.enable": "false", "remote.log.delete.on.disable": "true" };
+  if (place === "disk") expect(topic.configure(untiered)).toBeNull();
+  await topic.fill(3);
+  const opened = { [restoreTimeKey]: `${Math.ceil(time.wallMs())}`, "retention.ms": "3000" };
+  expect(topic.configure(opened)).toBeNull();
+  if (place === "store") topic.configure({ "local.retention.ms": "1" });
+  await time.advance(2900);
+  expect([topic.leader.logStart, topic.leader.localStart]).toEqual([0, place === "disk" ? 0 : 3]);
+  await time.advance(1000);
+  expect(topic.leader.logStart).toBe(3);
 });
 
 test("a late restore cannot rewind a queue that a leader has loaded", async () => {

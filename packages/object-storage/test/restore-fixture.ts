@@ -34,7 +34,6 @@ type Content =
       readonly key: Uint8Array | null;
       readonly value: Uint8Array | null;
       baseOffset?: number;
-      isTransactional?: boolean;
     };
 
 /** A handmade backup of the cluster "old", and a target in memory, in virtual time. */
@@ -120,9 +119,7 @@ export class RestoreFixture {
         const builder = new BatchBuilder({ bytesMax: 1000 });
         const content = typeof record === "string" ? { key: null, value: record } : record;
         builder.append(content, 0);
-        const isTransactional = "isTransactional" in content;
-        const producer = { id: 1, epoch: 0, baseSequence: from, isTransactional };
-        const batch = builder.build({ crc32c, ...(isTransactional && { producer }) });
+        const batch = builder.build({ crc32c });
         stampBatch(batch, 0, { baseOffset: from, leaderEpoch: 0, ...content });
         const object = new DataObjectBuilder({ crc32c, blockBytes: 1000 });
         object.add([batch], []);

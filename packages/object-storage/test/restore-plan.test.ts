@@ -71,10 +71,10 @@ test("after a topic was created again, the advice names the deleted one's backup
   expect((await planRestore(ports, { topic: "a", as: "b" })).notes[0]).toContain(advice);
 });
 
-test("retention does not delete the records of an old backup at once", async () => {
+test("an old backup keeps its retention.ms, and the plan warns of the space", async () => {
   const { topics, notes } = await planRestore(await portsWith({}), {});
-  expect(topics[0]?.definition.config["retention.ms"]).toBe("6000");
-  expect(notes).toEqual([expect.stringContaining("raised from 1000 to 6000")]);
+  expect(topics[0]?.definition.config["retention.ms"]).toBeUndefined();
+  expect(notes).toEqual([expect.stringContaining("twice its usual size")]);
 });
 
 test("a cluster restores the backups of an earlier one with its id", async () => {

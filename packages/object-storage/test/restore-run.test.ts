@@ -1,10 +1,8 @@
 import { sleep } from "@sordini/base";
 import { encodeRecord } from "@sordini/coordinators/scheduler";
-import { streamsEntryFormat as format } from "@sordini/model";
-import type { BatchHeader } from "@sordini/records";
+import { restoreTimeKey, streamsEntryFormat as format } from "@sordini/model";
 import { expect, test } from "vitest";
 import { listPins, pinLifetimeMs } from "../src/format/index.ts";
-import { MarkerLag } from "../src/restore/retention.ts";
 import { RestoreFixture } from "./restore-fixture.ts";
 
 async function fixtureWith(...topics: string[]): Promise<RestoreFixture> {
@@ -175,27 +173,16 @@ test("with --as, gaps are accepted by the new name", async () => {
   await expect(restoring).rejects.toThrow("Use the new name: --accept-gaps copy");
 });
 
-test("old records outlive retention if their marker came after the cut", async () => {
-  const f = new RestoreFixture();
-  await f.addTopic("a", [{ key: null, value: new Uint8Array(1), isTransactional: true }]);
-  await f.addTopic("plain", ["0"]);
-  f.backup.createdAtMs = f.time.wallMs();
-  f.backup.id = `${String(f.backup.createdAtMs).padStart(13, "0")}-00000000`;
-  for (const topic of f.backup.topics) {
-    topic.configs = { "cleanup.policy": "delete", "retention.ms": "1000" };
-  }
+test("retention counts from the run that opens a topic", async () => {
+  const f = await fixtureWith("a");
+  // The original had been restored too.
+  for (const topic of f.backup.topics) topic.configs = { [restoreTimeKey]: "1" };
+  f.store.onCall = ({ name }) => (name.endsWith(".data") ? "unavailable" : undefined);
+  await expect(f.restore()).rejects.toThrow("unavailable");
+  f.store.onCall = null;
+  const resumedAtMs = f.time.wallMs();
   await f.restore();
   const [described] = await f.target.admin.describeConfigs([{ type: "topic", name: "a" }]);
-  const retention = described?.entries.find(({ key }) => key === "retention.ms");
-  expect(Number(retention?.value)).toBeGreaterThanOrEqual(f.backup.createdAtMs + 1000);
-  expect(f.notes).toEqual([expect.stringContaining("a: retention.ms is raised")]);
-});
-
-test("a marker's lag counts from the newest record up to its transaction's first", () => {
-  const header = (producerId: number, maxTimestamp: number, isControl = false) =>
-    ({ producerId, maxTimestamp, isControl, isTransactional: true }) as BatchHeader;
-  const lag = new MarkerLag();
-  expect(lag.add([header(1, 10), header(1, 90), header(2, 0), header(2, 95, true)])).toBe(5);
-  expect(lag.add([header(1, 100, true)])).toBe(90);
-  expect(lag.atCut(1000)).toBe(0);
+  const opened = described?.entries.find(({ key }) => key === restoreTimeKey);
+  expect(Number(opened?.value)).toBeGreaterThanOrEqual(resumedAtMs);
 });

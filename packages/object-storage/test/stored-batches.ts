@@ -4,6 +4,6 @@ import { isLost, readPartition, type StoredPartition } from "../src/restore/read
 export async function* committedBatchesOf(source: StoredPartition, from: number) {
   for await (const block of readPartition(source, from)) {
     if (isLost(block)) throw block.error;
-    yield* block.batches.filter((each) => typeof each !== "number");
+    yield* block.batches;
   }
 }

@@ -17,6 +17,7 @@ export { defaultLimits, segmentBytesMaxOn, type StorageLimits } from "./limits.t
 export { logDirectoryName, parseLogDirectoryName, parseSegmentName } from "./log/names.ts";
 export { isJournalFileName } from "./journal/journal.ts";
 export { isQuarantinedCopyOf, repairDirectoryName } from "./log/removed-logs.ts";
+export { expiredBeforeMs } from "./log/retention.ts";
 export { yieldToEventLoop } from "./ports/event-loop.ts";
 export { adviceFor } from "./ports/advice.ts";
 export * from "./ports/files.ts";

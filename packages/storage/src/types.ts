@@ -37,6 +37,8 @@ export interface LogConfig {
   readonly durability: Durability;
   /** For both retention limits, -1 means unlimited. */
   readonly retentionMs: Millis;
+  /** The Unix time from which `retentionMs` counts for records with an earlier timestamp. */
+  readonly retentionFromMs?: Millis | undefined;
   readonly retentionBytes: number;
   /** Null if the log is not compacted. */
   readonly compaction: CompactionConfig | null;

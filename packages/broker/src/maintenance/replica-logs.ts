@@ -324,6 +324,7 @@ export function logConfigOf(config: TopicConfig): LogConfig {
     indexIntervalBytes: config.indexIntervalBytes,
     durability: config.durability,
     retentionMs: expires ? config.retentionMs : -1,
+    retentionFromMs: config.retentionFromMs,
     retentionBytes: expires ? config.retentionBytes : -1,
     compaction: isCompacted ? compaction : null,
   };

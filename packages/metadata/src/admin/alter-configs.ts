@@ -1,6 +1,11 @@
 import { entriesPerRequestMax, type Failure, failure, isFailure, type Steps } from "@sordini/base";
 import { checkConfig, configTypeOf, isDiscarded, parseList, storedValue } from "@sordini/configs";
-import { type ConfigChange, restorePendingKey, restoreSourceKey } from "@sordini/model";
+import {
+  type ConfigChange,
+  restorePendingKey,
+  restoreSourceKey,
+  restoreTimeKey,
+} from "@sordini/model";
 import { nullable, optional } from "valibot";
 import { type AuditedChange, auditedCluster, describeConfigPair } from "../audited-changes.ts";
 import {
@@ -151,9 +156,9 @@ function* planAlterConfigs(
     const isReplaced = replacedIds.has(id) && !isOfInternalTopic(resource);
     const current = configsOf(image, resource);
     const omitted = isReplaced ? resetsForOmittedKeys(pairs, current) : [];
-    // A tool that manages a topic's settings does not know that a restore is running.
+    // A tool that manages a topic's settings must not end a restore or expire its records.
     const kept = current.has(restorePendingKey) ? [restorePendingKey, restoreSourceKey] : [];
-    const resets = omitted.filter(({ key }) => !kept.includes(key));
+    const resets = omitted.filter(({ key }) => key !== restoreTimeKey && !kept.includes(key));
     const change = { topic: resource.name, pairs: [...pairs, ...resets] };
     const inconsistent =
       checkCompactionLags(change.pairs, current) ??

@@ -1,11 +1,4 @@
-import {
-  chunkBytesMax,
-  type Crc32c,
-  joinBytes,
-  type Millis,
-  type Offset,
-  viewOf,
-} from "@sordini/base";
+import { chunkBytesMax, type Crc32c, joinBytes, type Offset, viewOf } from "@sordini/base";
 import { restoredOffsetsMax } from "@sordini/model";
 import {
   attributesAtByte,
@@ -18,7 +11,6 @@ import { corruptObject } from "../format/documents.ts";
 import {
   isLost,
   type LostRange,
-  type ReadBlock,
   readPartition,
   type StoredBatch,
   type StoredPartition,
@@ -31,8 +23,6 @@ export interface CopyOptions {
   readonly rewrite?: ((batch: StoredBatch) => Uint8Array | null) | undefined;
   /** Returns true to continue after lost offsets, or false to end the copy before them. */
   readonly onLost: (range: LostRange) => boolean;
-  /** Sees each block before its batches are appended. */
-  readonly onBlock?: (block: ReadBlock) => Promise<void>;
   readonly isStopped: () => boolean;
 }
 
@@ -53,44 +43,33 @@ export async function copyRecords(source: StoredPartition, options: CopyOptions)
   } while (logEnd !== expectedEnd);
 }
 
-/**
- * Yields batches for all offsets from `from`. Fillers cover the offsets without a record, and keep
- * the newest timestamp of what they replace. For example, results with last month's timestamps
- * survive retention only because their transaction's marker is from today.
- */
+/** Yields batches for all offsets from `from`. Fillers cover the offsets without a record. */
 async function* batchesOf(source: StoredPartition, from: Offset, options: CopyOptions) {
   const { crc32c, prefix } = source;
   let next = from;
-  let timestampMs = -1;
   for await (const block of readPartition(source, from)) {
     if (isLost(block)) {
       if (options.onLost(block)) continue;
       return;
     }
-    await options.onBlock?.(block);
     for (const batch of block.batches) {
-      if (typeof batch === "number") {
-        timestampMs = Math.max(timestampMs, batch);
-        continue;
-      }
       const { baseOffset, nextOffset } = batch.header;
       if (baseOffset < next) {
         const reason = `its batch at offset ${baseOffset} overlaps the previous one`;
         throw corruptObject(prefix + block.extent.file, reason);
       }
-      yield* fillersOf({ from: next, to: baseOffset, timestampMs }, crc32c);
+      yield* fillersOf({ from: next, to: baseOffset }, crc32c);
       yield options.rewrite?.(batch) ?? plainBatchOf(batch, crc32c);
       next = nextOffset;
-      timestampMs = -1;
     }
   }
-  yield* fillersOf({ from: next, to: source.end, timestampMs }, crc32c);
+  yield* fillersOf({ from: next, to: source.end }, crc32c);
 }
 
-function* fillersOf(range: { from: Offset; to: Offset; timestampMs: Millis }, crc32c: Crc32c) {
+function* fillersOf(range: { from: Offset; to: Offset }, crc32c: Crc32c) {
   for (let { from } = range; from < range.to; from += restoredOffsetsMax) {
     const to = Math.min(range.to, from + restoredOffsetsMax);
-    yield fillerBatch({ ...range, from, to, epoch: 0 }, crc32c);
+    yield fillerBatch({ from, to, epoch: 0 }, crc32c);
   }
 }
 

@@ -1,5 +1,5 @@
 import { counted, type TopicId } from "@sordini/base";
-import { restorePendingKey, restoreSourceKey } from "@sordini/model";
+import { restorePendingKey, restoreSourceKey, restoreTimeKey } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { Backup, BackupGap, BackupTopic } from "../format/backup.ts";
 import { type BackupChoice, chooseBackup, findPredecessor } from "./choose.ts";
@@ -98,9 +98,8 @@ export async function planRestore(
     }
     if (existing?.isPending === false) await checkFinished(ports, name, source);
     const note = (text: string) => existing === undefined && notes.push(`${name}: ${text}`);
-    const ageMs = Math.round(ports.clock.wallMs() - backup.createdAtMs);
     const mark = request.topic === undefined ? origin : `${origin}/single`;
-    const wanted = { name, ...adapt(source, { brokerCount, ageMs, origin: mark }, note) };
+    const wanted = { name, ...adapt(source, { brokerCount, origin: mark }, note) };
     const definition = existing === undefined ? await validate(ports, wanted, note) : wanted;
     topics[index] = { source, definition, existing };
   });
@@ -110,6 +109,7 @@ export async function planRestore(
   const { topic, as = topic, acceptGaps } = request;
   const replacesDeleted = topic !== undefined && as === topic;
   if (replacesDeleted && topics[0]?.existing?.isPending !== false) notes.push(restartNote);
+  if (topics.some(startsRetentionAgain)) notes.push(retentionNote);
   const gaps = gapsOf(backup, topics, request);
   const steps = { hasConfigs, hasAccess, replacesDeleted };
   return { ...steps, backup, gaps, acceptGaps, brokerCount, topics, notes };
@@ -127,6 +127,16 @@ function checkWhole({ id, isPartial, topics }: Backup): void {
 const inUseNote =
   "This restore has already opened topics. A topic that was deleted since returns only with " +
   "--topic, and users, quotas and ACLs only with --repeat-access.";
+
+const retentionNote =
+  "Restored records stay for a whole retention.ms from now, so a busy topic can grow to twice " +
+  `its usual size. To expire them by their timestamps, delete the topic's ${restoreTimeKey}.`;
+
+function startsRetentionAgain({ source, existing }: PlannedTopic): boolean {
+  const configs = { ...source.inheritedConfigs, ...source.configs };
+  const deletes = configs["cleanup.policy"]?.includes("delete") === true;
+  return deletes && Number(configs["retention.ms"]) >= 0 && existing?.isPending !== false;
+}
 
 const restartNote =
   "Restart any Kafka client that had assigned itself partitions of the deleted topic. It would " +
@@ -236,7 +246,7 @@ function resumedIdOf(topics: readonly ExistingTopic[], { atMs, topic }: RestoreR
 
 function adapt(
   source: BackupTopic,
-  { brokerCount, ageMs, origin }: { brokerCount: number; ageMs: number; origin: string },
+  { brokerCount, origin }: { brokerCount: number; origin: string },
   note: (text: string) => void,
 ): Omit<NewTopic, "name"> {
   const config = without(source.configs, /\.throttled\.replicas$/);
@@ -259,18 +269,7 @@ function adapt(
     Object.assign(config, without(effective, /message\./));
   }
   if (config["remote.storage.enable"] === "true" && config["remote.log.copy.disable"] === "true") {
-    // It can only equal `retention.ms`, which may be raised below.
-    delete config["local.retention.ms"];
     note("remote.log.copy.disable is set, so all records must fit on the disks");
-  }
-  const retentionMs = Number(effective["retention.ms"]);
-  const expires = retentionMs >= 0 && effective["cleanup.policy"]?.includes("delete") === true;
-  if (expires && ageMs > retentionMs / 10) {
-    config["retention.ms"] = String(retentionMs + ageMs);
-    note(
-      `retention.ms is raised from ${retentionMs} to ${retentionMs + ageMs}, so that the ` +
-        "records of this old backup are not deleted at once. Lower it when they have been read.",
-    );
   }
   const retentionBytes = Number(effective["retention.bytes"]);
   const bytes = source.partitions.reduce((max, each) => Math.max(max, each.bytes), 0);

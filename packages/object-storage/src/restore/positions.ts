@@ -150,7 +150,7 @@ async function* jobRecordsOf(
       onLost(block);
       continue;
     }
-    for (const { header, bytes } of block.batches.filter((each) => typeof each !== "number")) {
+    for (const { header, bytes } of block.batches) {
       const records = iterateRecords(recordBytesOf(bytes, { header, position: 0 }), header);
       for (const { key, value, offset } of records) {
         if (key === null) continue;

@@ -1,7 +1,7 @@
 // Reads a partition of a backup in three stages, each of which runs ahead of the next: its list of
 // objects, their footers, and their blocks. What cannot be read passes through them as a gap.
 
-import type { Millis, Offset } from "@sordini/base";
+import type { Offset } from "@sordini/base";
 import { type BatchHeader, isBatchIntact, iterateBatches } from "@sordini/records";
 import type { Backup, BackupPartition, BackupTopic } from "../format/backup.ts";
 import { type Block, type Footer, getBlock, getFooter } from "../format/data-object.ts";
@@ -34,10 +34,8 @@ export interface LostRange {
 /** The content of one block. */
 export interface ReadBlock {
   readonly extent: Extent;
-  /** The batches that a `read_committed` consumer gets, and the timestamp of each other batch. */
-  readonly batches: readonly (StoredBatch | Millis)[];
-  /** The headers of the batches that such a consumer gets, and of the markers. */
-  readonly headers: readonly BatchHeader[];
+  /** The batches that a `read_committed` consumer gets. */
+  readonly batches: readonly StoredBatch[];
 }
 
 interface LocatedBlock {
@@ -176,8 +174,7 @@ function readBlock(source: StoredPartition, located: LocatedBlock): Promise<Read
   return orLost(source, { from, to: Math.min(block.to, extent.to) }, async () => {
     const bytes = located.bytes ?? (await getBlock(source, extent, block));
     const isAborted = abortFilterOf(source, footer);
-    const batches: (StoredBatch | Millis)[] = [];
-    const headers: BatchHeader[] = [];
+    const batches: StoredBatch[] = [];
     let next = 0;
     for (const { header, position } of iterateBatches(bytes)) {
       // A repair may have shortened the extent, and a later upload may reach beyond the cut.
@@ -190,17 +187,12 @@ function readBlock(source: StoredPartition, located: LocatedBlock): Promise<Read
       next = header.nextOffset;
       if (header.baseOffset >= source.end) continue;
       const hasRecords = header.nextOffset > from && !header.isControl && header.recordCount > 0;
-      if (!hasRecords || (header.isTransactional && isAborted(header))) {
-        if (header.isControl) headers.push(header);
-        batches.push(header.maxTimestamp);
-        continue;
-      }
+      if (!hasRecords || (header.isTransactional && isAborted(header))) continue;
       // A restored batch gets a new CRC, which would hide that it was corrupt before its upload.
       if (!isBatchIntact(bytes, position, source.crc32c)) throw corrupt("CRC");
-      headers.push(header);
       batches.push({ header, bytes: bytes.subarray(position, position + header.sizeBytes) });
     }
-    return { extent, batches, headers };
+    return { extent, batches };
   });
 }
 

@@ -1,7 +1,7 @@
 // Every step can be repeated, so a restore resumes by running again (docs/design/restore.md).
 
-import { coordinatorPartitionOf, type Millis, type Offset, type TopicId } from "@sordini/base";
-import { type RestoredRecords, restorePendingKey } from "@sordini/model";
+import { coordinatorPartitionOf, type Offset, type TopicId } from "@sordini/base";
+import { type RestoredRecords, restorePendingKey, restoreTimeKey } from "@sordini/model";
 import { schemasTopic } from "@sordini/model/schemas";
 import type { BackupPartition } from "../format/backup.ts";
 import { restoreAccess, restoreConfigs } from "./cluster-state.ts";
@@ -18,7 +18,6 @@ import {
   storedPartitionsOf,
   withDownloadLimit,
 } from "./read-partition.ts";
-import { MarkerLag, retentionRaiserOf } from "./retention.ts";
 import { hasAppEntries, withNewTopicIds } from "./streams.ts";
 
 export interface RestoreEvents {
@@ -39,10 +38,6 @@ export function runRestore(
 ): Promise<void> {
   const restore = new Restore(ports, plan, events);
   return whilePinned(ports, { backup: plan.backup, onNote: events.onNote }, () => restore.run());
-}
-
-interface CopiedTopic extends CreatedTopic {
-  readonly raiseRetention: (lagMs: Millis) => Promise<void>;
 }
 
 class Restore {
@@ -122,11 +117,7 @@ class Restore {
 
   /** Copies the topics in order, and opens each one after its last partition. */
   #copyTopics(topics: readonly CreatedTopic[]): Promise<void> {
-    const { clock, target } = this.#ports;
-    const ageMs = Math.max(0, Math.round(clock.wallMs() - this.#plan.backup.createdAtMs));
-    const options = { ageMs, onNote: this.#events.onNote };
-    const partitions = topics.flatMap((each) => {
-      const topic = { ...each, raiseRetention: retentionRaiserOf(target.admin, each, options) };
+    const partitions = topics.flatMap((topic) => {
       const sources = storedPartitionsOf(this.#source, this.#plan.backup, topic.source);
       const unfinished = new Set(sources);
       return sources.map((source) => ({ topic, source, unfinished }));
@@ -143,16 +134,14 @@ class Restore {
     );
   }
 
-  async #copyPartition(topic: CopiedTopic, source: StoredPartition, isStopped: () => boolean) {
+  async #copyPartition(topic: CreatedTopic, source: StoredPartition, isStopped: () => boolean) {
     const { name, topicId } = topic;
     const { partition, logStart } = source;
     const ports = this.#ports;
     const isOfApp = partition === 0 && (await hasAppEntries(ports, source, name));
     let logEnd = 0;
-    const lag = new MarkerLag();
     await copyRecords(source, {
       isStopped,
-      onBlock: ({ headers }) => topic.raiseRetention(lag.add(headers)),
       rewrite: isOfApp ? (batch) => withNewTopicIds(ports, batch, this.#newIds) : undefined,
       onLost: (range) => this.#problems.addGap([name], describeLoss(`${name}-${partition}`, range)),
       append: async (batches) => {
@@ -163,7 +152,6 @@ class Restore {
         return logEnd;
       },
     });
-    if (logEnd >= source.end) await topic.raiseRetention(lag.atCut(this.#plan.backup.createdAtMs));
   }
 
   /** Appends, and waits for as long as the leader has to make space by uploading. */
@@ -181,8 +169,14 @@ class Restore {
 
   async #openIfComplete({ name, source }: CreatedTopic): Promise<void> {
     if (!this.#problems.mayOpen(name) || !this.#problems.mayOpen(schemasTopic)) return;
-    const change = { resource: { type: "topic", name }, key: restorePendingKey } as const;
-    await this.#ports.target.admin.alterConfigs([{ ...change, value: null }]);
+    const { clock, target } = this.#ports;
+    const resource = { type: "topic", name } as const;
+    // This machine's clock may be behind the cluster's.
+    const nowMs = Math.max(Math.ceil(clock.wallMs()), this.#plan.backup.createdAtMs);
+    await target.admin.alterConfigs([
+      { resource, key: restoreTimeKey, value: String(nowMs) },
+      { resource, key: restorePendingKey, value: null },
+    ]);
     this.#pending.delete(source.topicId);
   }
 }

@@ -25,7 +25,7 @@ export async function hasAppEntries(
   if (!topic.endsWith(metadataTopicOf(""))) return false;
   for await (const block of readPartition({ ...source, end: Math.min(1, source.end) }, 0)) {
     const [batch] = isLost(block) ? [] : block.batches;
-    if (typeof batch !== "object" || batch.bytes.length > headerBatchBytesMax) continue;
+    if (batch === undefined || batch.bytes.length > headerBatchBytesMax) continue;
     try {
       const [first] = recordsOf(ports, batch);
       return isAppHeader(utf8Decode(first?.value ?? new Uint8Array()), { topic });

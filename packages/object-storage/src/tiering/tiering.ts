@@ -12,7 +12,7 @@ import {
 } from "@sordini/broker/feature";
 import { partitionOf } from "@sordini/metadata";
 import type { EventSink, RemotePointer } from "@sordini/model";
-import type { PartitionLog, RecordInspector } from "@sordini/storage";
+import { expiredBeforeMs, type PartitionLog, type RecordInspector } from "@sordini/storage";
 import { asStoreError } from "../context.ts";
 import { verifyRange } from "../upload/repair.ts";
 import { noteSuspect } from "../upload/suspect-objects.ts";
@@ -290,8 +290,7 @@ export class Tiering {
     const failed = await this.reader.run(leader, async (objects, pointer) => {
       const uploadedEnd = Math.min(Math.max(pointer.end, log.logStart), log.logEnd);
       const limits = {
-        expiredBeforeMs:
-          config.retentionMs < 0 ? -Infinity : clock.retentionTimeMs - config.retentionMs,
+        expiredBeforeMs: expiredBeforeMs(config, clock.retentionTimeMs),
         bytesMax:
           config.retentionBytes < 0
             ? Infinity

@@ -26,13 +26,11 @@ interface Filler extends OffsetRange {
   readonly epoch: Epoch;
   /** True if it replaces a batch with a delete horizon, so a tombstone or a marker may be gone. */
   readonly hasDeleteHorizon?: boolean;
-  /** The Unix time from which retention counts. By default, a filler has none. */
-  readonly timestampMs?: number;
 }
 
 /** Builds a filler for at most `segmentOffsetsLimit` offsets of one leader epoch. */
 export function fillerBatch(
-  { from, to, epoch, hasDeleteHorizon = false, timestampMs = -1 }: Filler,
+  { from, to, epoch, hasDeleteHorizon = false }: Filler,
   crc32c: Crc32c,
 ): Uint8Array {
   const bytes = new Uint8Array(batchOverheadBytes);
@@ -41,7 +39,7 @@ export function fillerBatch(
   bytes[magicAtByte] = 2;
   if (hasDeleteHorizon) view.setInt16(attributesAtByte, deleteHorizonBit);
   view.setInt32(lastOffsetDeltaAtByte, to - from - 1);
-  view.setBigInt64(maxTimestampAtByte, BigInt(timestampMs));
+  view.setBigInt64(maxTimestampAtByte, -1n);
   bytes.fill(0xff, producerIdAtByte, batchOverheadBytes - 4); // The producer fields are all -1.
   view.setInt32(crcAtByte, crc32c(bytes.subarray(attributesAtByte)) | 0);
   stampBatch(bytes, 0, { baseOffset: from, leaderEpoch: epoch });

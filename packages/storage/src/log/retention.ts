@@ -12,6 +12,15 @@ export interface RetainedSegment {
   readonly appendedMs: Millis;
 }
 
+type RetentionLimits = Pick<LogConfig, "retentionMs" | "retentionFromMs" | "retentionBytes">;
+
+/** Returns the Unix time before which timestamps have expired, or -Infinity if none has. */
+export function expiredBeforeMs(limits: RetentionLimits, nowMs: Millis): Millis {
+  const { retentionMs, retentionFromMs = -Infinity } = limits;
+  const beforeMs = nowMs - retentionMs;
+  return retentionMs >= 0 && retentionFromMs < beforeMs ? beforeMs : -Infinity;
+}
+
 /**
  * Returns the log start offset that retention allows, like Kafka's `deletableSegments` (I43). The
  * oldest segments expire while they exceed the age or size limit and end at or below `end`. A
@@ -22,7 +31,7 @@ export interface RetainedSegment {
 export function retentionStart(
   segments: readonly RetainedSegment[],
   limits: {
-    readonly config: Pick<LogConfig, "retentionMs" | "retentionBytes">;
+    readonly config: RetentionLimits;
     readonly logEnd: Offset;
     /** No record at or above this offset may be deleted. */
     readonly end: Offset;
@@ -34,7 +43,7 @@ export function retentionStart(
     readonly nowMs: Millis;
   },
 ): Offset {
-  const { retentionMs, retentionBytes } = limits.config;
+  const { retentionBytes } = limits.config;
   let start = segments[0]?.baseOffset ?? limits.logEnd;
   let rest = segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   rest -= limits.lostBytes ?? 0;
@@ -46,7 +55,7 @@ export function retentionStart(
     const appendedMs = next?.createdMs ?? segment.appendedMs;
     const isIgnored = limits.ignoresFutureTimestamps === true && maxTimestamp > appendedMs;
     const newestMs = maxTimestamp < 0 || isIgnored ? appendedMs : maxTimestamp;
-    const isTooOld = retentionMs >= 0 && limits.nowMs - newestMs > retentionMs;
+    const isTooOld = newestMs < expiredBeforeMs(limits.config, limits.nowMs);
     if (segmentEnd > limits.end) {
       return isTooOld && limits.isEndStalled === true ? Math.max(start, limits.end) : start;
     }
