@@ -76,6 +76,15 @@ async function beginTransfer(cluster: TransactionCluster, version: TransactionVe
   const producer = await cluster.producer(version);
   await producer.send(cluster.a, "debit");
   await producer.send(cluster.b, "credit");
+  await sendOffset(cluster, producer, version);
+  return producer;
+}
+
+async function sendOffset(
+  cluster: TransactionCluster,
+  producer: Awaited<ReturnType<TransactionCluster["producer"]>>,
+  version: TransactionVersion,
+) {
   const partitions = [{ topic: "__consumer_offsets", partition: 0 }];
   if (version === 1) {
     await cluster.run(
@@ -94,7 +103,6 @@ async function beginTransfer(cluster: TransactionCluster, version: TransactionVe
   } as const;
   const reply = await cluster.run(cluster.broker(3).groups.submit(command, call).reply);
   expect(reply).toMatchObject({ offsets: [{ failure: null }] });
-  return producer;
 }
 
 test.each([
@@ -263,6 +271,13 @@ test("a missing transaction coordinator matters only while markers are missing",
   expect((await create(2)).gaps).toMatchObject([gap]);
   await producer.end("commit");
   expect((await create(2)).problems).toEqual([]);
+});
+
+test("offsets that lack only their marker make a gap in the topic that was read", async () => {
+  const { cluster, create, delayCalls } = await start();
+  await sendOffset(cluster, await cluster.producer(2), 2);
+  delayCalls((name, to) => (name === "probeCut" && to === 1 ? 1100 : 0));
+  expect((await create(2)).gaps).toMatchObject([{ kind: "transactions", topics: ["a"] }]);
 });
 
 test("records that are deleted between the cut and the upload are in the backup", async () => {

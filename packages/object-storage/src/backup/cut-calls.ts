@@ -25,7 +25,7 @@ const transactionSchema = v.object({
 const groupsSchema = v.object({
   groups: v.array(backupGroupSchema),
   /** The transactions whose offsets were left out. */
-  unfinished: v.array(v.object({ producerId: quantity, groupId: v.string() })),
+  unfinished: v.array(v.object({ producerId: quantity, groupId: v.string(), topic: v.string() })),
 });
 
 const uploadedSchema = v.object({

@@ -36,10 +36,9 @@ export function exportGroups(
 ): CutGroups | Failure {
   let image = atCut;
   for (const producerId of committed) image = replayMarker(image, { producerId, result: "commit" });
-  const unfinished = [...image.pending.byProducer].flatMap(([producerId, offsets]) => {
-    const groupIds = new Set(offsets.values().map(({ group }) => group));
-    return Array.from(groupIds, (groupId) => ({ producerId, groupId }));
-  });
+  const unfinished = [...image.pending.byProducer].flatMap(([producerId, offsets]) =>
+    offsets.values().map(({ group, topic }) => ({ producerId, groupId: group, topic })),
+  );
   // Nothing else validates the shards of the broker that writes the backup.
   const groups = positionsOf(image, cluster);
   const parsed = v.safeParse(cutCalls.readGroups.response, { groups, unfinished });

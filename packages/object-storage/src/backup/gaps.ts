@@ -51,7 +51,8 @@ function* transactionGaps(image: Image, parts: CutParts): Generator<BackupGap> {
   const offsets = shardsOf(parts).flatMap(({ unfinished }) => unfinished.filter(isUnknown));
   const producers = unique([...records, ...offsets].map(({ producerId }) => `${producerId}`));
   if (producers.length === 0) return;
-  const topics = unique(records.map(({ topic }) => topic));
+  // If only its offsets lack the marker, an application would process its input a second time.
+  const topics = unique([...records, ...offsets].map(({ topic }) => topic));
   const groups = unique(offsets.map(({ groupId }) => groupId));
   const cause = `Transactions may be incomplete, because ${decisions.missing}`;
   const problem = cause + affected({ topics, groups, producers });
