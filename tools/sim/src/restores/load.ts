@@ -31,6 +31,8 @@ export class Load {
   readonly operations: Operation[] = [];
   /** The partition and offset at which each record was acknowledged, by its value. */
   readonly positions = new Map<string, string>();
+  /** The id with which each subject's only schema was acknowledged. */
+  readonly schemaIds = new Map<string, number>();
   /** The ids of the records that are scheduled for long after the run. */
   readonly distantIds: string[] = [];
   #nameCount = 0;

@@ -3,7 +3,15 @@
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { State } from "../checkers/one-instant.ts";
 import type { Load, SdkClient } from "./load.ts";
-import { consumed, itemOf, offsetItemOf, queueGroup, type TextTopic, topics } from "./topics.ts";
+import {
+  consumed,
+  itemOf,
+  offsetItemOf,
+  queueGroup,
+  schemaItemOf,
+  type TextTopic,
+  topics,
+} from "./topics.ts";
 
 const { events, balances, prices, tiered, trimmed, jobs, deadJobs, reminders } = topics;
 
@@ -26,6 +34,13 @@ export async function readState(client: SdkClient, load: Load): Promise<State> {
     for (const { topic, offset } of await client.admin.listGroupOffsets(group)) {
       if (topic === consumed.topic) state.set(offsetItemOf(group), `${offset}`);
     }
+  }
+  for (const { subject, schema, id } of await client.sdk.schemaRegistry().listSchemas()) {
+    state.set(schemaItemOf(subject), schema);
+    const original = load.schemaIds.get(subject) ?? id;
+    if (id === original) continue;
+    const text = `the ${schemaItemOf(subject)} had the id ${original} and was restored with ${id}`;
+    throw new InvariantViolation("I101", text);
   }
   for (const key of await drainJobs(client)) state.set(itemOf(jobs, key), `${key}`);
   for (const key of await drainSchedule(client, load)) state.set(itemOf(reminders, key), `${key}`);

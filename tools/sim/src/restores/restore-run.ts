@@ -12,7 +12,14 @@ import { JobWorker } from "./job-worker.ts";
 import { Load, SdkClient } from "./load.ts";
 import { startStreamsApp } from "./streams-app.ts";
 import { consumed, positionsMax, queueGroup, topicDefinitions, topics } from "./topics.ts";
-import { commitOffsets, scheduleRecords, transact, trimRecords, writeRecords } from "./writers.ts";
+import {
+  commitOffsets,
+  registerSchemas,
+  scheduleRecords,
+  transact,
+  trimRecords,
+  writeRecords,
+} from "./writers.ts";
 
 /** A backup that the cluster has called complete. */
 export interface TakenBackup extends BackupPeriod {
@@ -74,7 +81,8 @@ export class RestoreRun {
     const filler = Array.from({ length: positionsMax }, () => ({ value: "" }));
     await sdk.producer().sendMany(consumed.topic, filler);
     if (cluster.shape.streamsHosts > 0) await startStreamsApp(load);
-    for (const run of [writeRecords, trimRecords, scheduleRecords, commitOffsets]) void run(load);
+    const writers = [writeRecords, trimRecords, scheduleRecords, commitOffsets, registerSchemas];
+    for (const run of writers) void run(load);
     for (const version of [1, 2] as const) void transact(load, version);
     void new JobWorker(load).run();
     load.burst(100);

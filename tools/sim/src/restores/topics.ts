@@ -56,6 +56,10 @@ export function itemOf({ name }: TextTopic, key: string | null): string {
   return `${name}/${key}`;
 }
 
+export function schemaItemOf(subject: string): string {
+  return `schema of ${subject}`;
+}
+
 export function offsetItemOf(group: string): string {
   return `offset of ${group}`;
 }

@@ -14,6 +14,7 @@ import {
   itemOf,
   offsetItemOf,
   positionsMax,
+  schemaItemOf,
   type TextTopic,
   topics,
 } from "./topics.ts";
@@ -74,6 +75,21 @@ export async function scheduleRecords(load: Load): Promise<void> {
     await load.pause(client);
     if (delayMs < dayMs || chance.isHit(0.5)) continue;
     await load.write([itemOf(reminders, id), null], () => client.retry(() => queue.cancel(id)));
+  }
+}
+
+/** Registers one new schema after another, each under a subject of its own. */
+export async function registerSchemas(load: Load): Promise<void> {
+  const client = new SdkClient(load.cluster);
+  const registry = client.sdk.schemaRegistry();
+  for (;;) {
+    await load.pause(client);
+    const subject = `Value${load.newName()}`;
+    const schema = JSON.stringify({ type: "record", name: subject, fields: [] });
+    const { id } = await load.write([schemaItemOf(subject), schema], () =>
+      client.retry(() => registry.register(subject, { schema })),
+    );
+    load.schemaIds.set(subject, id);
   }
 }
 
