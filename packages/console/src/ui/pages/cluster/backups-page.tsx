@@ -215,6 +215,7 @@ function BackupDialog(backup: BackupSummary & { url: string | null }) {
   return (
     <Dialog title={title} onClose={() => setUrlParameters({ id: null })}>
       <Warnings sentences={problems} />
+      {isPartial && <p>This backup has only the topics that were about to be deleted.</p>}
       <RestoreCommands
         whole={isPartial ? null : { from: url, backup: id }}
         topic={{ backup: id }}
