@@ -22,7 +22,7 @@ export interface BackupProgress {
   readonly completeAgeMs: number | null;
   /** How many problems the newest backup has. */
   readonly problemCount: number;
-  /** Why the periodic backups fail, or null. Only the broker that runs them knows it. */
+  /** Why backups fail, or null. Only the broker that has attempted them knows it. */
   readonly error: string | null;
 }
 

@@ -319,6 +319,8 @@ describe("the object store", () => {
     [withBackups({ completeAgeMs: null, problemCount: 1 }), /^backup-overdue No complete/],
     [withBackups({ completeAgeMs: null }), /^$/],
     [withBackups({ completeAgeMs: 3_000_000, intervalMs: 0 }), /^$/],
+    [withBackups({ error: "slow", intervalMs: 0 }), /^backup-incomplete .*slow/],
+    [withBackups({ problemCount: 1, intervalMs: 0 }), /^backup-incomplete .* 1 problem/],
   ])("%j is reported as %s", (more, expected) => {
     const brokers = healthy.brokers.map((broker) => {
       const status = { ...usual, ...more };

@@ -46,21 +46,22 @@ function checkLosses({ nodeId, objectStore }: Report): Finding[] {
   });
 }
 
-/** Finds out whether a recent and complete backup exists, unless periodic backups are disabled. */
+/** Finds out whether a recent and complete backup exists. Manual backups may have any age. */
 export function checkBackups(reports: readonly Report[]): Finding[] {
   const report =
     reports.find(({ objectStore }) => objectStore?.backups.error) ??
     reports.find(({ objectStore }) => objectStore);
   if (!report?.objectStore) return [];
   const { intervalMs, completeAgeMs, problemCount, error } = report.objectStore.backups;
-  if (intervalMs === 0) return [];
   const sample = sampleOf([report.nodeId]);
   const advice = "See `sordini backup list`, fix the cause, and run `sordini backup create`.";
   const problem =
     problemCount === 0 ? null : `The newest backup has ${counted(problemCount, "problem")}`;
   const cause = error === null ? problem : `Creating a backup failed: ${error}`;
   const isOverdue =
-    completeAgeMs === null ? cause !== null : completeAgeMs > 2 * intervalMs + backupDurationMs;
+    completeAgeMs === null
+      ? cause !== null
+      : intervalMs > 0 && completeAgeMs > 2 * intervalMs + backupDurationMs;
   if (!isOverdue) {
     return cause === null ? [] : finding("backup-incomplete", sample, { message: cause, advice });
   }

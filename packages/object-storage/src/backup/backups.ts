@@ -21,11 +21,13 @@ const retryPauseMsMax = 60_000;
 
 /** Creates backups. The responsible broker (see `Succession`) does so periodically. */
 export class Backups {
-  /** Why the latest periodic backup has failed, or null if this broker has created one since. */
-  #lastError: string | null = null;
+  /** The latest of this broker's consecutive failures, and the store's state at that time. */
+  #failed: { message: string; count: number; state: StoreState | null } | null = null;
   readonly context: BackupContext;
   #job: { cancel(): void } | null = null;
-  readonly #whole = new SharedRuns(() => this.#create().catch(toFailure));
+  readonly #whole = new SharedRuns(() =>
+    this.#create().catch((error: unknown) => this.#onFailure(toFailure(error))),
+  );
   /** A deletion does not wait for a periodic backup, which may have far more to upload. */
   readonly #partial = new SharedRuns(() =>
     this.#create(new Set(this.#partialTopics.splice(0))).catch(toFailure),
@@ -33,7 +35,6 @@ export class Backups {
   readonly #partialTopics: TopicId[] = [];
   /** See `capture`. */
   readonly #outages = new Set<string>();
-  #failureCount = 0;
   /** These times are on the monotonic clock. */
   readonly #startedAtMs: Millis;
   /** When the latest periodic backup began. It is null if the metadata has to tell. */
@@ -45,11 +46,20 @@ export class Backups {
   }
 
   /**
-   * Why periodic backups keep failing, or null. A single failure is not reported, because a change
-   * of the active controller in a rolling restart can cause one, and its retry follows in seconds.
+   * Why this broker's backups fail, or null. With periodic backups a single failure is not
+   * reported, because a rolling restart can cause one, and another attempt follows.
    */
   get error(): string | null {
-    return this.#failureCount > 1 ? this.#lastError : null;
+    const tolerated = this.context.view.setting("sordini.backup.interval.ms") === 0 ? 0 : 1;
+    return this.#failed !== null && this.#failureCount > tolerated ? this.#failed.message : null;
+  }
+
+  /** How often this broker has failed since any broker created a backup in the present store. */
+  get #failureCount(): number {
+    if (this.#failed === null) return 0;
+    const { state, count } = this.#failed;
+    const now = this.context.view.image.remote.state;
+    return now?.storeId === state?.storeId && now?.backupAtMs === state?.backupAtMs ? count : 0;
   }
 
   start(): void {
@@ -81,13 +91,12 @@ export class Backups {
 
   /** Creates a backup if one is due, and returns the pause before the next check. */
   async #check(): Promise<Millis> {
-    const { view, clock, limits, log, remote } = this.context;
+    const { view, clock, limits, remote } = this.context;
     const intervalMs = view.setting("sordini.backup.interval.ms");
     // The first broker tries even if it cannot use the store, so that health has the reason.
     const isScheduler = isFirstBroker(view) || remote.ownership.isResponsible;
     if (intervalMs === 0 || !view.isCaughtUp || !isScheduler) {
       this.#latestAtMs = null;
-      this.#lastError = null;
       return limits.retryMs;
     }
     const nowMs = clock.monotonicMs();
@@ -101,11 +110,18 @@ export class Backups {
       this.#latestAtMs = nowMs;
       return Math.min(intervalMs, limits.uploadCheckMs);
     }
-    if (created.message !== this.#lastError)
-      log.warn("Failed to create a backup", { error: created.message });
-    this.#failureCount = this.#lastError === null ? 1 : this.#failureCount + 1;
-    this.#lastError = created.message;
-    return Math.min(limits.retryMs * this.#failureCount, intervalMs, retryPauseMsMax);
+    const pauseMs = limits.retryMs * Math.max(1, this.#failureCount);
+    return Math.min(pauseMs, intervalMs, retryPauseMsMax);
+  }
+
+  #onFailure(failed: Failure): Failure {
+    const { view, log } = this.context;
+    const { message } = failed;
+    const count = this.#failureCount + 1;
+    if (count === 1 || message !== this.#failed?.message)
+      log.warn("Failed to create a backup", { error: message });
+    this.#failed = { message, count, state: view.image.remote.state };
+    return failed;
   }
 
   async #create(onlyTopics?: ReadonlySet<TopicId>): Promise<BackupSummary> {
@@ -144,7 +160,7 @@ export class Backups {
     await updateStoreState(context, (state) =>
       isSameStore(state) ? withBackup(state, summary) : state,
     );
-    this.#lastError = null;
+    this.#failed = null;
     if (isComplete(summary)) log.info("Created a backup", { id });
     else log.warn("Created an incomplete backup", { id, problems: summary.problems.join("; ") });
     return summary;

@@ -121,26 +121,33 @@ interface Findings {
   readonly report: LossReport;
 }
 
-/** Sets the metadata's last complete backup back if it is gone or has a loss. */
+/**
+ * Sets the metadata's last complete backup back if it is gone or has a loss. For the newest backup,
+ * that counts as a problem until its objects return.
+ */
 export async function correctLastComplete(
   context: RemoteContext,
   { image, entries, report }: Findings,
 ): Promise<void> {
-  const recordedMs = image.remote.state?.completeAtMs ?? null;
-  if (recordedMs === null) return;
+  const recorded = image.remote.state;
+  if (recorded === null || recorded.backupAtMs === null) return;
+  const { backupAtMs, validFrom } = recorded;
   let completeAtMs: Millis | null = null;
   for (const entry of entries.toReversed()) {
     const { id, createdAtMs, isMarked, hasDocument } = entry;
     if (!isMarked || !hasDocument || withLosses({ id, problems: [] }, report).problems.length > 0)
       continue;
-    if (createdAtMs === recordedMs) return;
-    if (createdAtMs > recordedMs) continue;
-    const summary = await getBackupSummary(context, entry);
-    if (summary === null || summary.isPartial === true || summary.problems.length > 0) continue;
+    if (createdAtMs !== backupAtMs && createdAtMs > (recorded.completeAtMs ?? -1)) continue;
+    if (createdAtMs !== recorded.completeAtMs) {
+      const summary = await getBackupSummary(context, entry);
+      if (summary === null || summary.isPartial === true || summary.problems.length > 0) continue;
+    }
     completeAtMs = createdAtMs;
     break;
   }
-  await updateStoreState(context, (state) =>
-    state.completeAtMs === recordedMs ? { ...state, completeAtMs } : state,
-  );
+  const problemCount = completeAtMs === backupAtMs ? 0 : Math.max(1, recorded.problemCount);
+  await updateStoreState(context, (state) => {
+    if (state.completeAtMs !== recorded.completeAtMs || state.validFrom !== validFrom) return state;
+    return { ...state, completeAtMs, ...(state.backupAtMs === backupAtMs && { problemCount }) };
+  });
 }

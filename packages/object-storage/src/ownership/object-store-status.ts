@@ -18,7 +18,12 @@ export function objectStoreStatusOf(parts: ObjectStoreParts): ObjectStoreStatus 
   if (parts.remote === undefined) {
     if (state === null) return null;
     const error = missingUrlError(state);
-    const backups = backupProgressOf(parts, "sordini.object.store.url is not set");
+    const isScheduler =
+      isFirstBroker(parts.view) && parts.view.setting("sordini.backup.interval.ms") > 0;
+    const backups = backupProgressOf(
+      parts,
+      isScheduler ? "sordini.object.store.url is not set" : null,
+    );
     return { url: state.url, error, partitionsBehind: 0, bytesBehind: 0, behindMs: 0, backups };
   }
   const status = parts.remote.status();
@@ -62,7 +67,7 @@ export function visibleStatusOf(
 }
 
 /**
- * Summarizes the periodic backups. The problems are only counted, because they name topics that a
+ * Summarizes the backups. The problems are only counted, because they name topics that a
  * caller may not be able to see.
  */
 function backupProgressOf({ view, clock }: ObjectStoreParts, error: string | null): BackupProgress {
@@ -71,6 +76,6 @@ function backupProgressOf({ view, clock }: ObjectStoreParts, error: string | nul
     intervalMs: view.setting("sordini.backup.interval.ms"),
     completeAgeMs: completeAtMs === null ? null : Math.max(0, clock.wallMs() - completeAtMs),
     problemCount,
-    error: isFirstBroker(view) ? error : null,
+    error,
   };
 }

@@ -5,6 +5,8 @@ import type { RemoteContext } from "../context.ts";
 import { ObjectStoreError } from "../format/index.ts";
 
 const conflictsMax = 10;
+/** A frozen controller uses up one `internalTimeoutMs` before its successor is asked. */
+const controllerTimeoutMs = 3 * internalTimeoutMs;
 
 /** Returns true on the live broker with the lowest id, which runs the cluster's periodic jobs. */
 export function isFirstBroker({ image, nodeId }: RemoteContext["view"]): boolean {
@@ -33,7 +35,7 @@ export async function updateStoreState(
 /** Resolves once the metadata has this revision, from this broker or from one that was first. */
 export async function proposeStoreState(context: RemoteContext, state: StoreState): Promise<void> {
   const command = { kind: "setStoreState", ...context.sender(), state } as const;
-  const reply = await context.client.submit(command, internalTimeoutMs);
+  const reply = await context.client.submit(command, controllerTimeoutMs);
   if (isFailure(reply)) {
     const message = `Cannot record the state of the store in the metadata: ${reply.message}`;
     throw new ObjectStoreError("unavailable", message);
@@ -43,6 +45,6 @@ export async function proposeStoreState(context: RemoteContext, state: StoreStat
 
 /** Waits for all metadata that was committed before the call. Rejects with an ObjectStoreError. */
 export async function awaitMetadata({ sync }: RemoteContext): Promise<void> {
-  if (await sync.barrier(internalTimeoutMs)) return;
+  if (await sync.barrier(controllerTimeoutMs)) return;
   throw new ObjectStoreError("unavailable", "This broker's metadata may be out of date");
 }

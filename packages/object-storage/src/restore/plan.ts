@@ -71,6 +71,8 @@ export async function planRestore(
   const notes = problems.map((problem) => `The backup is incomplete: ${problem}`);
   const isInUse = request.topic === undefined && hasOpenTopic(backup, [...present.values()]);
   if (isInUse) notes.push(inUseNote);
+  else if (problems.length > 0)
+    notes.push("`sordini backup list` shows whether another is complete. Choose it with --backup.");
   const sources = backup.topics
     .filter(({ name }) => name !== scheduledRecordsTopic && name === (request.topic ?? name))
     .filter(({ name }) => !isInUse || isFromWholeRestore(backup, present.get(name)));
