@@ -28,6 +28,29 @@ const lostObjects: StoreAccident = {
   },
 };
 
+/** A listing does not show this, so tiering must find it before it deletes the local records. */
+const corruptObjects: StoreAccident = {
+  name: "corrupt objects",
+  losesObjects: true,
+  async inject(run) {
+    const { store, chance, operator } = run;
+    await run.takeBackup();
+    const [tiered] = await operator.retry(() =>
+      operator.admin.describeTopics([topics.tiered.name]),
+    );
+    const share = chance.pick([0.05, 0.3]);
+    for (const [name, bytes] of store.objects) {
+      if (!name.includes(`/${tiered?.topicId}/`) || !chance.isHit(share)) continue;
+      const at = chance.rng.uint32() % bytes.length;
+      const flipped = bytes.map((byte, index) => (index === at ? byte ^ 1 : byte));
+      store.objects.set(name, chance.pick([flipped, bytes.slice(0, at)]));
+    }
+    // Nothing reads an object that only earlier backups need, so only the next one must restore.
+    await awaitReconciliation(run);
+    return [];
+  },
+};
+
 const rollback: StoreAccident = {
   name: "store rolled back",
   losesObjects: true,
@@ -86,7 +109,13 @@ const racingClone: StoreAccident = {
   },
 };
 
-export const storeAccidents: readonly StoreAccident[] = [lostObjects, rollback, clone, racingClone];
+export const storeAccidents: readonly StoreAccident[] = [
+  lostObjects,
+  rollback,
+  clone,
+  racingClone,
+  corruptObjects,
+];
 
 /** Gives a clone reasons to upload and to delete, and stops it once it has had time for both. */
 async function diverge(run: RestoreRun, client: SdkClient): Promise<void> {
