@@ -307,3 +307,22 @@ test("corruption that reaches below the local log makes new backups incomplete",
   expect(loss()).toMatch(/offsets 5 to [5-9] /);
   expect(await backUp()).toMatchObject({ problems: [loss()] });
 });
+
+test("a backup that is created during the pass that finds a loss is marked at once", async () => {
+  const limits = { collectIntervalMs: 3000, collectGraceMs: 60_000 };
+  const { store, time, backUp, objectOf, completeness } = await startReconciled(limits);
+  store.objects.delete(objectOf(await backUp("a=1")));
+  const resumed = Promise.withResolvers<void>();
+  const list = store.list.bind(store);
+  let isListing = false;
+  store.list = async (prefix, options) => {
+    isListing ||= prefix.endsWith("/topics/");
+    if (prefix.endsWith("/topics/")) await resumed.promise;
+    return list(prefix, options);
+  };
+  await time.until(() => isListing, 10_000);
+  await backUp("a=2");
+  resumed.resolve();
+  await time.advance(1000);
+  expect(await completeness()).toEqual([false, false]);
+});

@@ -1,4 +1,4 @@
-import { isFailure, type TopicId } from "@sordini/base";
+import { isFailure, partitionKey, type TopicId } from "@sordini/base";
 import {
   configsOf,
   type Image,
@@ -57,6 +57,8 @@ interface PassResult {
   readonly losses: string[];
   /** The last error that made the pass keep objects, or null. */
   error: string | null;
+  /** Whether the stored report has gained a partition whose current copy has a loss. */
+  hasNewLosses: boolean;
 }
 
 interface ListedPartition {
@@ -80,7 +82,7 @@ export class Pass {
   readonly #before: Metadata | null;
   readonly #earlierReport: LossReport;
   readonly #report = emptyLossReport();
-  readonly #result: PassResult = { losses: [], error: null };
+  readonly #result: PassResult = { losses: [], error: null, hasNewLosses: false };
   readonly #caches = new Map<string, ReachCache>();
   readonly #surplus: string[] = [];
 
@@ -296,7 +298,10 @@ export class Pass {
     if (added[0] !== undefined) {
       log.error("The object store has lost objects", { count: added.length, example: added[0] });
     }
-    if (await ownership.mayDelete()) await putLossReport(this.#context, view.clusterId, report);
+    if (!(await ownership.mayDelete())) return;
+    await putLossReport(this.#context, view.clusterId, report);
+    const reported = new Set(earlier.copies.map(partitionKey));
+    this.#result.hasNewLosses = report.copies.some((copy) => !reported.has(partitionKey(copy)));
   }
 
   #onError(error: unknown): void {

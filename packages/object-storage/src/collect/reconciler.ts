@@ -92,6 +92,12 @@ export class Reconciler {
       const result = await Pass.run(context, { memory, inherited, isCurrent, onDeleted });
       if (result !== null) this.losses = result.losses;
       this.#note("pass", result?.error ?? null);
+      if (result?.hasNewLosses === true) {
+        // The backups that were created during this pass may need the lost objects too. The early
+        // pass that marks them deletes nothing, because it has no earlier metadata.
+        memory.image = null;
+        return limits.retryMs;
+      }
     } catch (error) {
       this.#note("pass", reasonOf(error));
       // The grace period begins again only if the pass has replaced the earlier metadata.
