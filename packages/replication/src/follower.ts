@@ -93,11 +93,12 @@ export function attachResponseArrived(
     case "diverging": {
       const to = truncationPoint(log, result);
       if (to === log.logStart && mayDivergeBelowStart(follower, log)) {
-        // An eligible replica may be elected at any moment, so it gives up its log start only if
-        // the leader is proven to lack committed records.
-        const lacksDeleted = result.end < to || result.epoch < log.epochs.epochOf(to - 1);
+        const deletedEpoch = log.epochs.epochOf(to - 1);
+        const lacksDeleted = result.end < to || result.epoch < deletedEpoch;
         const isProven = lacksDeleted || to < follower.highWatermark;
-        if (isProven || !follower.wasEligible) return restart(follower, 0);
+        // The next attach compares the last deleted record, unless its epoch is unknown. An
+        // eligible replica may be elected at any moment, so it keeps its log start even then.
+        if (isProven || (deletedEpoch === -1 && !follower.wasEligible)) return restart(follower, 0);
       }
       // A truncation would not remove the epoch of an empty log, which would diverge again.
       if (log.logStart === log.logEnd) return restart(follower, to);
