@@ -269,7 +269,8 @@ test("a corrupt manifest that tiering has found marks only its own backup", asyn
   const { topic, objects, add, nameAt, settle, backUp } = await startTiered();
   for (let i = 0; i < 2; i++) await add(1).then(backUp);
   await settle();
-  objects.set(nameAt(-1), objects.get(nameAt(-1))!.with(-1, 0));
+  const newest = objects.get(nameAt(-1))!;
+  objects.set(nameAt(-1), newest.with(newest.length - 1, 0));
   await topic.offload();
   await settle();
   const backups = await listBackups({ store: topic.store, crc32c }, topic.cluster.clusterId);

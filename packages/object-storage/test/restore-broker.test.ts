@@ -57,7 +57,7 @@ test.each(["disk", "store"])("old records in the %s expire a retention later", a
   const topic = await TieredTopic.create([1]);
   const { time } = topic.cluster;
   const untiered = { "remote.storage.enable": "false", "remote.log.delete.on.disable": "true" };
-  if (place === "disk") expect(topic.configure(untiered)).toBeNull();
+  expect(place === "disk" ? topic.configure(untiered) : null).toBeNull();
   await topic.fill(3);
   const opened = { [restoreTimeKey]: `${Math.ceil(time.wallMs())}`, "retention.ms": "3000" };
   expect(topic.configure(opened)).toBeNull();
