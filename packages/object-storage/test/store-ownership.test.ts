@@ -163,6 +163,23 @@ describe("no operator is needed", () => {
     expect(JSON.stringify(cluster.log.lines)).not.toContain("object store");
   });
 
+  test("when a backup begins while another broker writes the first generation", async () => {
+    const cluster = new TestCluster();
+    const store = new MemoryObjectStore();
+    const slowPut = Promise.withResolvers<void>();
+    const put = store.put.bind(store);
+    store.put = (...parameters) => slowPut.promise.then(() => put(...parameters));
+    cluster.brokerOptions = withStore(store, { retryMs: 5000 });
+    await cluster.startBroker(2);
+    await cluster.time.until(() => cluster.controller.image.remote.state !== null);
+    await cluster.startBroker(1);
+    const backup = cluster.broker(1).api.createBackup({}, call);
+    await cluster.time.advance(500);
+    slowPut.resolve();
+    await cluster.time.advance(2000);
+    expect(await backup).toMatchObject(complete);
+  });
+
   test("after a crash between the announcement and a put that arrives late", async () => {
     const { cluster, time, store, backUp, statusOf } = await start([2, 1]);
     let late = "";

@@ -1,4 +1,4 @@
-import { type Millis, randomUuid, type Uuid } from "@sordini/base";
+import { type Millis, randomUuid, sleep, type Uuid } from "@sordini/base";
 import { hasTieredPartitions, isLive, type StoreState } from "@sordini/metadata";
 import { asStoreError, type RemoteContext } from "../context.ts";
 import { callOptionsFor, ObjectStoreError, putDocument } from "../format/index.ts";
@@ -84,12 +84,10 @@ export class StoreOwnership {
       this.#failingSinceMs = null;
       this.#checkAtMs = nowMs + limits.ownershipCheckMs;
     } catch (error) {
-      const { message: reason, kind } = asStoreError(error);
+      const reason = asStoreError(error).message;
       this.#checkAtMs = nowMs;
       this.#failingSinceMs ??= nowMs;
-      // Another broker may be about to write the generation that it has just announced.
-      if (kind === "missing" && nowMs - this.#failingSinceMs < limits.retryMs)
-        return limits.retryMs / 20;
+      if (this.#mayStillAppear(error, nowMs - this.#failingSinceMs)) return limits.retryMs / 20;
       if (reason !== this.error) log.error("Cannot use the object store", { reason });
       this.error = reason;
       return limits.retryMs;
@@ -98,8 +96,17 @@ export class StoreOwnership {
   }
 
   /** Begins a generation, after which every earlier copy of the cluster's disks is refused. */
-  advance(): Promise<void> {
-    return this.#enqueue(() => this.#advance());
+  async advance(): Promise<void> {
+    const { clock, timers, limits } = this.#context;
+    const sinceMs = this.#failingSinceMs ?? clock.monotonicMs();
+    for (;;) {
+      try {
+        return await this.#enqueue(() => this.#advance());
+      } catch (error) {
+        if (!this.#mayStillAppear(error, clock.monotonicMs() - sinceMs)) throw error;
+      }
+      await sleep(timers, limits.retryMs / 20);
+    }
   }
 
   /** Returns whether this broker may delete objects now, by current metadata and a new listing. */
@@ -130,6 +137,11 @@ export class StoreOwnership {
     const { state } = this.#context.view.image.remote;
     const listed = this.#latest?.state;
     return state?.storeId !== listed?.storeId || state?.validFrom !== listed?.validFrom;
+  }
+
+  /** Whether another broker may be about to write a generation that it has just announced. */
+  #mayStillAppear(error: unknown, waitedMs: Millis): boolean {
+    return asStoreError(error).kind === "missing" && waitedMs < this.#context.limits.retryMs;
   }
 
   #enqueue<T>(action: () => Promise<T>): Promise<T> {
