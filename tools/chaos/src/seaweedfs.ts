@@ -99,7 +99,9 @@ export class Seaweed implements AsyncDisposable {
         // A bucket is a directory of the filer.
         const bucket = `http://127.0.0.1:${this.#ports[2]}/buckets/sordini/`;
         await (await fetch(bucket, { method: "POST", signal: AbortSignal.timeout(5000) })).text();
-        return await store.put("ready", [new Uint8Array(10_000)], { timeoutMs: 10_000 });
+        const probe = () => store.put("ready", [new Uint8Array(10_000)], { timeoutMs: 10_000 });
+        // A new server can accept its first put, and then stall the second for 20 seconds.
+        return await probe().then(probe);
       } catch (cause) {
         if (this.#child !== null && performance.now() < endMs) continue;
         throw new Error(`SeaweedFS did not start:\n${log}`, { cause });

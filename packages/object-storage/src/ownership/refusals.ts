@@ -20,8 +20,8 @@ export function wrongStoreError(state: StoreState, url: string): string {
   }
   return (
     `The object store ${url} lacks what broker ${state.writerId} has written to it. Check that ` +
-    "all brokers share the store, and that it is mounted. If its objects are lost for good, run " +
-    "`sordini object-store adopt`."
+    "all brokers share the store, that it is mounted, and that it accepts that broker's " +
+    "writes. If its objects are lost for good, run `sordini object-store adopt`."
   );
 }
 
