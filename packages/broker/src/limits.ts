@@ -216,7 +216,7 @@ export const shareUnfinishedMax = 100_000;
  * The memory of a broker's share windows, in units of one unfinished record (about 150 bytes). A
  * window's own cost covers a few records, so that it makes progress when the total is used up.
  */
-export const shareCosts = { total: 2_000_000, window: 32, reason: 16 } as const;
+export const shareCosts = { total: 2_000_000, window: 32, reason: 40 } as const;
 export const shareSessionsPerConnectionMax = 100;
 /** The pages in one write of a share window. A page has at most 12 kB. */
 export const sharePagesPerWriteMax = 64;

@@ -191,7 +191,8 @@ function deadLetterOf(
   }
   const own = copiedHeadersOf(record);
   const fields = { ...origin, timestamp: String(record.timestamp), attempts, error, message };
-  const added = deadLetterHeaders(fields).map(([key, value]) => ({ key, value }));
+  const described = reason?.stack ? { ...fields, stack: reason.stack } : fields;
+  const added = deadLetterHeaders(described).map(([key, value]) => ({ key, value }));
   return { key: record.key, value: record.value, headers: [...own, ...standard, ...added] };
 }
 

@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import { acknowledgeTypes } from "@sordini/model";
+import { acknowledgeTypes, describeError } from "@sordini/model";
 import { needsSordini } from "../cluster/calls.ts";
 import { NonRetriableError, RetryAfter, SerializationError } from "../errors.ts";
 import { waitingAgainMs } from "../limits.ts";
@@ -20,8 +20,6 @@ export interface FailedJobsOptions {
   /** Stops the worker. */
   readonly onFailed: (error: unknown) => void;
 }
-
-const errorTextLengthMax = 1_000;
 
 /** Reports a failed attempt, and decides between a retry and a dead letter. */
 export class FailedJobs {
@@ -47,14 +45,12 @@ export class FailedJobs {
       const report = async (): Promise<unknown> => onError(error, details);
       await withinDeadline(runtime, abortable(report().catch(onFailed), signal), maxProcessingMs);
     }
-    if (!isLast) return { type: acknowledgeTypes.release, delayMs: this.#delayMs(attempt, error) };
-    if (!policy.isSordini) return this.#produceLetter(failed, error);
-    const { name, message } = error instanceof Error ? error : new Error(inspect(error));
-    return {
-      type: acknowledgeTypes.reject,
-      errorName: toText(name),
-      errorMessage: toText(message),
-    };
+    if (isLast && !policy.isSordini) return this.#produceLetter(failed, error);
+    const { name, message, stack } = describeError(error, inspect);
+    const reason = { errorName: name || "Error", errorMessage: message, errorStack: stack };
+    if (isLast) return { type: acknowledgeTypes.reject, ...reason };
+    const release = { type: acknowledgeTypes.release, delayMs: this.#delayMs(attempt, error) };
+    return policy.isSordini ? { ...release, ...reason } : release;
   }
 
   /** Closes the dead-letter producer without a flush. Unacknowledged jobs are delivered again. */
@@ -93,9 +89,4 @@ export class FailedJobs {
     }
     return outcomes.unstarted;
   }
-}
-
-function toText(detail: unknown): string {
-  const text = typeof detail === "string" ? detail : inspect(detail);
-  return text.slice(0, errorTextLengthMax).toWellFormed();
 }

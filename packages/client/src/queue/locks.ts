@@ -14,6 +14,7 @@ export interface Outcome {
   readonly isUnstarted?: boolean;
   readonly errorName?: string;
   readonly errorMessage?: string;
+  readonly errorStack?: string;
 }
 
 /** Adjacent records that share one of these objects are acknowledged as one range. */
@@ -219,5 +220,6 @@ export function toBatches(locks: readonly Lock[]) {
     isUnstarted: outcome.isUnstarted,
     errorName: outcome.errorName,
     errorMessage: outcome.errorMessage,
+    errorStack: outcome.errorStack,
   }));
 }

@@ -32,7 +32,7 @@ const readConfigs = {
   "share.isolation.level": "read_committed",
 };
 /** The space for the headers that a dead letter has in addition to those of its job. */
-const addedHeadersBytes = 16 << 10;
+const addedHeadersBytes = 32 << 10;
 
 /**
  * Creates the dead-letter topic, and sets the group's configs where they differ. An error names the

@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import { deadLetterHeaders, deadLetterPrefix } from "@sordini/model";
+import { deadLetterHeaders, deadLetterPrefix, describeError } from "@sordini/model";
 import { retryCall, type RetryPolicy } from "../backoff.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
@@ -40,11 +40,9 @@ export function deadLetterOf(
   { group, error, attempts = 1 }: DeadLetterReason,
 ): OutgoingRecord {
   const { topic, partition, offset, timestampMs: timestamp } = record;
-  const { name, message } = error instanceof Error ? error : new Error(inspect(error));
-  const fields = { topic, partition, offset, timestamp, group, attempts, error: name, message };
-  const texts = Object.entries(fields).map(([field, detail]) => {
-    return [field, typeof detail === "string" ? detail : inspect(detail)] as const;
-  });
+  const { name, ...details } = describeError(error, inspect);
+  const fields = { topic, partition, offset, timestamp, group, attempts, error: name, ...details };
+  const texts = Object.entries(fields).map(([field, detail]) => [field, String(detail)] as const);
   const added = deadLetterHeaders(Object.fromEntries(texts));
   // If the record was already a dead letter, replace the headers of its earlier failure.
   const own = [...record.headers].filter(([header]) => !header.startsWith(deadLetterPrefix));

@@ -146,7 +146,7 @@ export interface RunOptions {
    *
    * Dead letters keep their key, value and headers. They gain headers with the prefix
    * `sordini.dead-letter.`: `topic`, `partition`, `offset`, `timestamp`, `group`, `attempts`,
-   * `error` and `message`.
+   * `error`, `message` and `stack`, which includes the causes.
    */
   readonly deadLetter?: Topic;
   /**

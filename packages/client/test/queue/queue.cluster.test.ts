@@ -112,6 +112,8 @@ describe.skipIf(lacksQueues)("a queue", () => {
       { key: "k2", value: "2", error: "NonRetriableError", message: "never", attempts: "1" },
       { key: "k3", value: "{", error: "SerializationError", attempts: "1" },
     ]);
+    const stack = letters.find(({ key }) => key === "k3")?.stack;
+    expect(stack).toMatch(/^SerializationError.*\n {4}at .*\nCaused by: SyntaxError/s);
     isFixed = true;
     await redrive(client, { topic: `dlq.${name}` });
     await expect.poll(() => done).toHaveLength(3);

@@ -30,7 +30,7 @@ export async function deadLetters(client: ClientApi, group: string) {
 function describeLetter({ key, value, headers }: ConsumedRecord<string, string>) {
   const field = (name: string) => headers.get(`sordini.dead-letter.${name}`);
   const failure = { error: field("error"), message: field("message"), attempts: field("attempts") };
-  return { key, value, ...failure };
+  return { key, value, ...failure, stack: field("stack") };
 }
 
 export function forever(): Promise<never> {

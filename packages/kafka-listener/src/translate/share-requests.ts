@@ -1,4 +1,5 @@
 import { utf8Decode, utf8Encode } from "@sordini/base";
+import { errorLengthsMax } from "@sordini/model";
 import type { PartitionFailure, SharePartitionResult, ShareRequest } from "@sordini/broker";
 import type { apis, RequestOf } from "@sordini/wire";
 import type { Substitutes } from "./partition-errors.ts";
@@ -59,10 +60,12 @@ const textLengthMax = 1_000;
  */
 function withShortError(batch: Batch): Batch {
   if (!batch.errorName) return batch;
-  const shorten = (text = "") => utf8Decode(utf8Encode(text.slice(0, textLengthMax)));
+  const shorten = (text: string, lengthMax: number) =>
+    utf8Decode(utf8Encode(text.slice(0, lengthMax)));
   return {
     ...batch,
-    errorName: shorten(batch.errorName),
-    errorMessage: shorten(batch.errorMessage),
+    errorName: shorten(batch.errorName, errorLengthsMax.name),
+    errorMessage: shorten(batch.errorMessage ?? "", errorLengthsMax.message),
+    errorStack: shorten(batch.errorStack ?? "", errorLengthsMax.stack),
   };
 }

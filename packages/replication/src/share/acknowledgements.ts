@@ -15,6 +15,7 @@ export interface Acknowledgement {
   /** The error of the member, in case the records become dead letters. */
   readonly errorName?: string | undefined;
   readonly errorMessage?: string | undefined;
+  readonly errorStack?: string | undefined;
 }
 
 /** Consecutive offsets of an acknowledgement that have the same type. */

@@ -277,7 +277,7 @@ export class ShareWindow {
     const { delivery } = range;
     const { errorName: name, errorMessage: message = "", delayMs, isUnstarted } = source;
     const keepsReason = name && this.#ranges.counts.deadLettering < reasonsKeptMax;
-    const reason = keepsReason ? { name, message } : null;
+    const reason = keepsReason ? { name, message, stack: source.errorStack } : null;
     if (type === acknowledgeTypes.renew) {
       this.#ranges.set(range, {
         ...delivery,

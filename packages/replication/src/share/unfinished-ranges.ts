@@ -9,6 +9,8 @@ export type RecordState = "ready" | "active" | "retrying" | "deadLettering";
 export interface FailureReason {
   readonly name: string;
   readonly message: string;
+  /** The stack trace and the causes, if the member has sent them. */
+  readonly stack?: string | undefined;
 }
 
 export interface Delivery {

@@ -1,7 +1,7 @@
+import { inspect } from "node:util";
 import { type Bytes, deadLetterOf } from "@sordini/client";
-import { deadLetterHeaders, deadLetterPrefix } from "@sordini/model";
+import { deadLetterHeaders, deadLetterPrefix, describeError } from "@sordini/model";
 import { type DeadLetter, originIdOf, type WriteLimit } from "../contracts/task.ts";
-import { plainErrorOf } from "./record-failed.ts";
 
 export interface DeadLetterRecord {
   readonly key: Bytes | null;
@@ -20,29 +20,31 @@ export interface DeadLetterTarget {
 
 /**
  * Returns the most complete form of a dead letter that its topic accepts. A key that names the
- * record's position is added if the topic needs one. A letter that is too large has only that key
- * and the reason.
+ * record's position is added if the topic needs one. A letter that is too large loses its stack
+ * first, and then has only that key and the reason.
  */
 export function deadLetterRecordOf(letter: DeadLetter, target: DeadLetterTarget): DeadLetterRecord {
   const { group, partition, limit } = target;
   const origin = originIdOf(letter.origin);
   const fits = (record: DeadLetterRecord) => limit.check(record, origin, partition) === null;
   const { own, added, ...content } = partsOf(letter, group);
-  const complete = { ...content, headers: [...own, ...added] };
-  if (fits(complete)) return complete;
-
+  const withoutStack = added.filter(([name]) => name !== `${deadLetterPrefix}stack`);
   const key =
     origin.kind === "record"
       ? `${origin.topic}-${partition}@${origin.offset}`
       : `${origin.store}-${partition}${origin.key.slice(0, 64).toWellFormed()}`;
-  const headers = [...complete.headers, ...deadLetterHeaders({ keyless: "true" })];
-  const keyed = { ...complete, key, headers };
-  if (complete.key === null && fits(keyed)) return keyed;
+  for (const details of [added, withoutStack]) {
+    const complete = { ...content, headers: [...own, ...details] };
+    if (fits(complete)) return complete;
+    const headers = [...complete.headers, ...deadLetterHeaders({ keyless: "true" })];
+    const keyed = { ...complete, key, headers };
+    if (complete.key === null && fits(keyed)) return keyed;
+  }
 
   // The value is not null, because a compacted topic would delete a tombstone.
   const bare = { key, value: "", headers: deadLetterHeaders({ omitted: "true" }) };
   for (const length of [Infinity, 80]) {
-    const details = added.map(([name, text]) => [name, shortened(text, length)] as const);
+    const details = withoutStack.map(([name, text]) => [name, shortened(text, length)] as const);
     const reference = { ...bare, headers: [...details, ...bare.headers] };
     if (fits(reference)) return reference;
   }
@@ -50,10 +52,10 @@ export function deadLetterRecordOf(letter: DeadLetter, target: DeadLetterTarget)
 }
 
 /** A store entry has no source topic, so its headers name the store instead. */
-function partsOf({ origin, label: node, error: thrown }: DeadLetter, group: string) {
-  const error = plainErrorOf(thrown);
+function partsOf({ origin, label: node, error }: DeadLetter, group: string) {
   if (origin.kind === "entry") {
-    const fields = { store: origin.store, group, error: error.name, message: error.message, node };
+    const { name, message, stack } = describeError(error, inspect);
+    const fields = { store: origin.store, group, error: name, message, stack, node };
     return { key: origin.key, value: origin.value, own: [], added: deadLetterHeaders(fields) };
   }
   const { key, value, headers } = deadLetterOf(origin.record, { group, error }) as DeadLetterRecord;

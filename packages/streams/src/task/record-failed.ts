@@ -1,15 +1,15 @@
 import { inspect } from "node:util";
 import { quoted } from "@sordini/base";
+import { describeError } from "@sordini/model";
 import { parseScheduledKey } from "../contracts/operator.ts";
 import type { DeadLetter, Origin } from "../contracts/task.ts";
 import { RecordFailedError, StreamsError } from "../errors.ts";
 
-const textLengthMax = 1_000;
-
 /** Returns the error with which a failure stops an app that has no dead-letter topic. */
 export function stoppingError(failure: DeadLetter, partition: number): StreamsError {
   const { error } = failure;
-  const isOwn = plainErrorOf(error).name === "StreamsError" && error instanceof StreamsError;
+  const isOwn =
+    describeError(error, inspect).name === "StreamsError" && error instanceof StreamsError;
   return isOwn && error.code === "WRONG_PARTITION" ? error : recordFailed(failure, partition);
 }
 
@@ -18,7 +18,7 @@ export function recordFailed(failure: DeadLetter, partition: number): RecordFail
   const { origin, label, error } = failure;
   const { topic = null, offset = null } = origin.kind === "record" ? origin.record : {};
   return new RecordFailedError(
-    `${describeOrigin(origin, partition)} failed in ${label}: ${describeError(error)}. ` +
+    `${describeOrigin(origin, partition)} failed in ${label}: ${messageOf(error)}. ` +
       "Fix the cause, or set the deadLetter option to continue past such failures.",
     { topic, partition, offset, cause: error },
   );
@@ -33,22 +33,6 @@ function describeOrigin(origin: Origin, partition: number): string {
   return `The timer or window ${quoted(id)} at time ${atMs} in ${where}`;
 }
 
-function describeError(error: unknown): string {
-  return plainErrorOf(error).message.replace(/\.$/, "");
-}
-
-/** Converts any thrown value to an error whose name and message are short, well-formed texts. */
-export function plainErrorOf(thrown: unknown): Error {
-  try {
-    const { name, message } = thrown instanceof Error ? thrown : { name: "Error", message: thrown };
-    return Object.assign(new Error(textOf(message)), { name: textOf(name) });
-  } catch {
-    // A getter, a proxy or a custom inspect method has thrown.
-    return new Error("A value was thrown that cannot be converted to text");
-  }
-}
-
-function textOf(value: unknown): string {
-  const text = typeof value === "string" ? value : inspect(value);
-  return text.slice(0, textLengthMax).toWellFormed();
+function messageOf(error: unknown): string {
+  return describeError(error, inspect).message.replace(/\.$/, "");
 }

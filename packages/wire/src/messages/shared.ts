@@ -36,4 +36,5 @@ export const acknowledgementBatch = {
   /** The error with which the records failed, for the headers of their dead letters. */
   errorName: privateField(2, string()),
   errorMessage: privateField(3, string()),
+  errorStack: privateField(4, string()),
 };

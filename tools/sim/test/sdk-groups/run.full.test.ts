@@ -157,7 +157,8 @@ describe("consumer.run", () => {
         headers.get(`sordini.dead-letter.${fact}`),
       );
       expect([key, value, headers.get("trace")]).toEqual(["k", "{", "t"]);
-      expect([...headers]).toHaveLength(9);
+      expect([...headers]).toHaveLength(10);
+      expect(headers.get("sordini.dead-letter.stack")).toContain("Caused by: SyntaxError");
       expect(facts).toEqual(["orders", "0", "1", "SerializationError"]);
       expect(await fixture.committed()).toEqual([1]);
     }),

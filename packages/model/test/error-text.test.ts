@@ -1,0 +1,39 @@
+import { inspect } from "node:util";
+import { expect, test } from "vitest";
+import { deadLetterHeaders, describeError, errorLengthsMax } from "../src/index.ts";
+
+const stackOf = (thrown: unknown) => describeError(thrown, inspect).stack;
+const headingsOf = (thrown: unknown) => stackOf(thrown).match(/^\S.*/gm);
+
+test("a stack has the frames, the causes and their codes, but no other properties", () => {
+  const refused = Object.assign(new Error("refused"), { code: "ECONNREFUSED", token: "secret" });
+  const error = new TypeError("fetch failed", { cause: new AggregateError([refused, { id: 7 }]) });
+  expect(headingsOf(error)).toEqual([
+    "TypeError: fetch failed",
+    "Caused by: AggregateError",
+    "Caused by: Error [ECONNREFUSED]: refused",
+    "Caused by: { id: 7 }",
+  ]);
+  expect(stackOf(error)).toMatch(/fetch failed\n {4}at .*error-text\.test\.ts/);
+  expect(stackOf(error)).not.toContain("secret");
+});
+
+test("a huge error leaves space for its cause, and fits into a header", () => {
+  const error = new Error(`x${"😀".repeat(9_000)}`, { cause: new Error("root") });
+  error.stack += "\n    at deep".repeat(9_000);
+  const stack = stackOf(error);
+  expect(stack.length).toBeLessThanOrEqual(errorLengthsMax.stack);
+  expect(stack).toMatch(/at deep.*Caused by: Error: root/s);
+  expect(deadLetterHeaders({ stack })).toEqual([["sordini.dead-letter.stack", stack]]);
+});
+
+test("cyclic, endless and unreadable causes do not hide the error", () => {
+  const cyclic = new Error("cyclic");
+  cyclic.cause = cyclic;
+  expect(headingsOf(cyclic)).toEqual(["Error: cyclic"]);
+  const endless = (): Error => Object.defineProperty(new Error("again"), "cause", { get: endless });
+  expect(headingsOf(endless())).toHaveLength(8);
+  const { proxy, revoke } = Proxy.revocable({}, {});
+  revoke();
+  expect(describeError(new Error("kept", { cause: proxy }), inspect).message).toBe("kept");
+});
