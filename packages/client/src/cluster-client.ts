@@ -151,14 +151,15 @@ export class ClusterClient implements ClientApi {
     });
   }
 
-  queue<const T extends Topic>(topic: T, options: QueueOptions): Queue<T> {
+  queue<const T extends Topic>(topic: T, options: QueueOptions = {}): Queue<T> {
     this.#throwIfClosed();
     const definition = checkQueue(topic, options);
     const settings = producerSettings(options.producer ?? {});
     return new JobQueue({
       ...this.#leaders(topicTimeoutMsDefault),
       topic: definition,
-      group: options.group,
+      // The suffix leaves the topic's name to a consumer group, and keeps prefixed ACLs working.
+      group: options.group ?? `${definition.name}.queue`,
       producer: this.#plainProducer(settings),
       deliveryTimeoutMs: settings.deliveryTimeoutMs,
       scheduledRecords: () => this.#scheduledRecords(definition.name),

@@ -63,6 +63,10 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     this.#delayed = new DelayedJobs(options);
   }
 
+  get group(): string {
+    return this.#context.group;
+  }
+
   async add(job: RecordFor<T>, options?: AddJobOptions): Promise<AddedJob> {
     this.#throwIfClosed();
     if (typeof job === "string") throw invalid("A job has no name. Call add({ value }, options)");

@@ -10,6 +10,7 @@ import { readAcquired } from "./acquired-records.ts";
 import { Attempt } from "./attempt.ts";
 import { FailedJobs, type FailedJobsOptions } from "./failed-jobs.ts";
 import { type Lock, type Outcome, outcomes } from "./locks.ts";
+import { RateLimiter } from "./rate-limiter.ts";
 
 export interface JobRunnerOptions extends FailedJobsOptions {
   readonly handler: Handler<FetchedRecord>;
@@ -34,11 +35,19 @@ export class JobRunner {
   readonly #active = new Set<Attempt>();
   readonly #changes = new Notifier();
   readonly #dispatcher: Dispatcher<Attempt>;
+  readonly #limiter: RateLimiter | undefined;
   #startsJobs = true;
 
   constructor(options: JobRunnerOptions) {
     this.#options = options;
     this.#failedJobs = new FailedJobs(options);
+    const { rateLimit } = options.settings;
+    this.#limiter =
+      rateLimit &&
+      new RateLimiter(options.context.runtime, rateLimit, () => {
+        this.#changes.notify();
+        options.onChange();
+      });
     this.#dispatcher = new Dispatcher({
       concurrency: options.settings.concurrency,
       slice: new TimeSlice(options.context.runtime),
@@ -55,6 +64,16 @@ export class JobRunner {
     let size = this.#active.size + this.#waiting.length;
     for (const locks of this.#reading) size += locks.length;
     return size;
+  }
+
+  /** The number of jobs to fetch, all of which could start at once. It can be negative. */
+  get demand(): number {
+    return this.#startable - (this.size - this.#active.size);
+  }
+
+  get #startable(): number {
+    const freeSlots = this.#options.settings.concurrency - this.#dispatcher.running;
+    return Math.min(freeSlots, this.#limiter?.available ?? Infinity);
   }
 
   /** Decodes the records acquired from one partition, and queues their jobs. Never rejects. */
@@ -92,7 +111,7 @@ export class JobRunner {
       attempt.controller.abort(error);
       void this.#fail(attempt, error);
     }
-    const freeSlots = settings.concurrency - this.#dispatcher.running;
+    const freeSlots = this.#startable;
     for (const attempt of this.#waiting.drain()) {
       // A job that has a slot and only waits for a time slice keeps its lock.
       const isSurplus =
@@ -132,11 +151,13 @@ export class JobRunner {
 
   #stopStarting(): void {
     this.#startsJobs = false;
+    this.#limiter?.close();
     this.#changes.notify();
     for (const attempt of this.#waiting.drain()) this.#end(attempt, outcomes.unstarted);
   }
 
   #take(): Attempt | null {
+    if (this.#limiter?.available === 0) return null;
     for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
       if (this.#waiting.length === 0) this.#options.onChange();
       if (!next.lock.isLost) return next;
@@ -149,6 +170,7 @@ export class JobRunner {
     const { context, policy, handler } = this.#options;
     const { record, lock } = attempt;
     this.#active.add(attempt);
+    this.#limiter?.take();
     attempt.state = "running";
     attempt.sinceMs = context.runtime.clock.monotonicMs();
     try {

@@ -15,6 +15,7 @@ import type { AddJobOptions, QueueOptions, QueueRunOptions } from "../types/queu
 import type { Topic, TopicDefinition } from "../types/topic.ts";
 
 const attemptsDefault = 5;
+const rateDurationMsMax = 86_400_000;
 const attemptsMax = 1_000;
 const backoffMsDefault = [1_000, 60_000] as const;
 const addTypes = { delayMs: is.between(0, Number.MAX_SAFE_INTEGER), signal: is.signal };
@@ -23,20 +24,35 @@ export interface WorkerSettings extends RunSettings {
   readonly maxProcessingMs: number;
   /** The policy as the application gave it. On Kafka, only the defaults may be adapted. */
   readonly retry: QueueRunOptions["retry"];
+  readonly rateLimit: QueueRunOptions["rateLimit"];
 }
 
 /** Validates the options of `queue.run` and applies defaults. Throws INVALID_CONFIG. */
 export function workerSettings(options: QueueRunOptions): WorkerSettings {
-  const known = ["concurrency", "retry", "deadLetter", "maxProcessingMs", "onError", "signal"];
+  const known = [
+    "concurrency",
+    "rateLimit",
+    "retry",
+    "deadLetter",
+    "maxProcessingMs",
+    "onError",
+    "signal",
+  ];
   checkOptionNames(options, { subject: "a queue's run", known });
-  const { maxProcessingMs = maxProcessingMsDefault, ...shared } = options;
+  const { maxProcessingMs = maxProcessingMsDefault, rateLimit, ...shared } = options;
+  if (rateLimit !== undefined) {
+    const fields = ["max", "durationMs"];
+    checkOptionNames(rateLimit, { subject: "rateLimit", known: fields, required: fields });
+    checkNumbers(rateLimit, { max: 1, durationMs: 1 });
+    checkTypes(rateLimit, { durationMs: is.between(1, rateDurationMsMax) });
+  }
   checkNumbers({ maxProcessingMs }, { maxProcessingMs: 1 });
   const settings = runSettings(shared, { attempts: attemptsDefault, backoffMs: backoffMsDefault });
   checkTypes(
     { attempts: settings.attempts, backoffMs: settings.backoffMsMax },
     { attempts: is.between(1, attemptsMax), backoffMs: is.between(0, retryDelayMsMax) },
   );
-  return { ...settings, maxProcessingMs, retry: options.retry };
+  return { ...settings, maxProcessingMs, rateLimit, retry: options.retry };
 }
 
 /** Validates the arguments of `client.queue`. Throws INVALID_CONFIG or INVALID_GROUP_ID. */
@@ -47,7 +63,7 @@ export function checkQueue(topic: Topic, options: QueueOptions): TopicDefinition
   }
   checkSerdes(definition);
   const known = ["group", "producer"];
-  checkOptionNames(options, { subject: "a queue", known, required: ["group"] });
+  checkOptionNames(options, { subject: "a queue", known });
   groupSettings({ group: options.group });
   if ((options.producer as { transactionalId?: unknown })?.transactionalId !== undefined) {
     throw invalid("A queue takes no transactionalId. Use tx.send to add a job in a transaction");

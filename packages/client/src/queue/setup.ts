@@ -3,14 +3,17 @@
 import { retry } from "@sordini/base";
 import { configResourceCodes } from "@sordini/model";
 import { apis } from "@sordini/wire";
+import { readShareGroup } from "../admin/queues/share-groups.ts";
 import { needsSordini } from "../cluster/calls.ts";
 import { throwIfError } from "../cluster/coordinators.ts";
 import type { TopicInfo } from "../cluster/metadata.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
 import { throwIfFatal } from "../fatal-errors.ts";
+import { lagMsMax } from "../limits.ts";
 import { invalid } from "../options.ts";
 import type { ConfigResource } from "../types/admin.ts";
+import { pause } from "../waiting.ts";
 import type { QueueContext } from "./context.ts";
 import type { WorkerSettings } from "./settings.ts";
 
@@ -23,6 +26,12 @@ export interface FailurePolicy {
 
 type Configs = Readonly<Record<string, string | null>>;
 
+interface Change {
+  readonly current: Configs;
+  readonly wanted: Configs;
+}
+
+const topicsKey = "sordini.share.queue.topics";
 const limitKey = "share.delivery.count.limit";
 const deadLetterKey = "errors.deadletterqueue.topic.name";
 const optIn = { "errors.deadletterqueue.group.enable": "true" };
@@ -33,6 +42,7 @@ const readConfigs = {
 };
 /** The space for the headers that a dead letter has in addition to those of its job. */
 const addedHeadersBytes = 32 << 10;
+const registrationPollMs = 100;
 
 /**
  * Creates the dead-letter topic, and sets the group's configs where they differ. An error names the
@@ -67,8 +77,7 @@ async function configure(
   }
   const resource = { type: "group", name: group } as const;
   const current = await configsOf(context, resource);
-  const defaultName = `dlq.${group.replaceAll(/[^\w.-]/g, "_")}`.slice(0, 249);
-  const deadLetter = settings.deadLetter ?? (current[deadLetterKey] || defaultName);
+  const deadLetter = settings.deadLetter ?? (await defaultDeadLetter(context, current));
   if (deadLetter === topic.name) {
     throw invalid(`deadLetter must differ from the queue's own topic, got "${deadLetter}"`);
   }
@@ -78,10 +87,6 @@ async function configure(
   const limit = isSordini
     ? Math.max(attempts, 2)
     : Math.max(attempts + 1, Number(current[limitKey]));
-  await setUpDeadLetters(context, topic, {
-    name: deadLetter,
-    wanted: deadLetterKey in current ? optIn : {},
-  });
   const supported = Object.entries({
     [limitKey]: String(limit),
     "share.renew.acknowledge.enable": "true",
@@ -89,8 +94,79 @@ async function configure(
     "errors.deadletterqueue.copy.record.enable": "true",
   }).filter(([key]) => key in current);
   const wanted = { ...readConfigs, ...Object.fromEntries(supported) };
+  const conflict = conflictOf(context, { current, wanted });
+  if (conflict !== null) throw conflict;
+  await setUpDeadLetters(context, topic, {
+    name: deadLetter,
+    wanted: deadLetterKey in current ? optIn : {},
+  });
+  if (topicsKey in current) await register(context, { current, wanted });
   await alter(context, resource, { current, wanted });
   return { isSordini, attempts, deadLetter };
+}
+
+/** Returns the group's dead-letter topic, unless the queue of another topic has chosen it. */
+async function defaultDeadLetter(context: QueueContext, current: Configs): Promise<string> {
+  const { group, topic } = context;
+  const derived = `dlq.${group.replaceAll(/[^\w.-]/g, "_")}`.slice(0, 249);
+  const configured = current[deadLetterKey] || derived;
+  if (configured === derived) return derived;
+  if (topicsKey in current) {
+    const topics = topicsOf(current);
+    return topics.length === 0 || topics.includes(topic.name) ? configured : derived;
+  }
+  const { stored } = await readShareGroup(context, group);
+  return stored.every((each) => each.topic === topic.name) ? configured : derived;
+}
+
+function topicsOf(configs: Configs): string[] {
+  return configs[topicsKey]?.match(/[^,\s]+/g) ?? [];
+}
+
+/**
+ * Returns an error if the change would affect the queue of another topic. On Kafka it cannot,
+ * because each worker counts its own attempts and writes its own dead letters.
+ */
+function conflictOf({ group, topic }: QueueContext, { current, wanted }: Change): Error | null {
+  const other = topicsOf(current).find((name) => name !== topic.name);
+  const keys = [limitKey, deadLetterKey].filter((key) => current[key] !== wanted[key]);
+  if (other === undefined || !current[deadLetterKey] || keys.length === 0) return null;
+  const textOf = (configs: Configs): string =>
+    keys.map((key) => `${key}=${configs[key]}`).join(" ");
+  return invalid(
+    `The queues of topics "${topic.name}" and "${other}" share the group "${group}", so they need ` +
+      `the same attempts and deadLetter, but the group has ${textOf(current)}. Omit the group ` +
+      `option of a new queue, or change both queues with: ` +
+      `sordini config set --group ${group} ${textOf(wanted)}`,
+  );
+}
+
+/**
+ * Adds the topic to the group's list of queues. Two queues that start together both find a group
+ * without configs. The controller orders their appends, so the first in the list sets the configs,
+ * and the other waits for them and compares. It stops waiting in case the first has died.
+ */
+async function register(context: QueueContext, { current, wanted }: Change): Promise<void> {
+  const { admin, runtime, signal, group, topic } = context;
+  const resource = { type: "group", name: group } as const;
+  const entry = { resource, key: topicsKey, value: topic.name };
+  const isNew = !topicsOf(current).includes(topic.name);
+  if (isNew) {
+    const all = { ...wanted, [topicsKey]: [...topicsOf(current), topic.name].join(",") };
+    const advice = adviceOnChanges(resource, changesOf({ current, wanted: all }));
+    signal?.throwIfAborted();
+    await withAclAdvice(admin.alterConfigs([{ ...entry, items: "append" }]), advice);
+  }
+  let latest = isNew ? await configsOf(context, resource) : current;
+  for (let waitedMs = 0; waitedMs < lagMsMax; waitedMs += registrationPollMs) {
+    if (latest[deadLetterKey] || topicsOf(latest)[0] === topic.name) break;
+    await pause(runtime, registrationPollMs, signal);
+    latest = await configsOf(context, resource);
+  }
+  const conflict = conflictOf(context, { current: latest, wanted });
+  if (conflict === null) return;
+  if (isNew) await admin.alterConfigs([{ ...entry, items: "subtract" }]);
+  throw conflict;
 }
 
 /** Rejects with UNSUPPORTED_VERSION unless the cluster can renew locks and limit a fetch. */
@@ -188,21 +264,31 @@ async function configsOf({ admin }: QueueContext, resource: ConfigResource): Pro
 async function alter(
   { admin, runtime, signal }: QueueContext,
   resource: ConfigResource,
-  { current, wanted }: { readonly current: Configs; readonly wanted: Configs },
+  change: Change,
 ): Promise<void> {
-  const changes = Object.entries(wanted)
-    .filter(([key, value]) => current[key] !== value)
-    .map(([key, value]) => ({ resource, key, value }));
+  const configs = changesOf(change);
+  const changes = Object.entries(configs).map(([key, value]) => ({ resource, key, value }));
   if (changes.length === 0) return;
-  const { type, name } = resource;
-  const configs = changes.map(({ key, value }) => `${key}=${value}`).join(" ");
-  const target = type === "group" ? "that group and its dead-letter topic" : `that ${type}`;
   signal?.throwIfAborted();
-  await withAclAdvice(admin.alterConfigs(changes), {
+  await withAclAdvice(admin.alterConfigs(changes), adviceOnChanges(resource, configs));
+  runtime.log?.info({ [resource.type]: resource.name, configs }, "Changed the configs of a queue");
+}
+
+function changesOf({ current, wanted }: Change): Configs {
+  return Object.fromEntries(
+    Object.entries(wanted).filter(([key, value]) => current[key] !== value),
+  );
+}
+
+function adviceOnChanges({ type, name }: ConfigResource, changes: Configs) {
+  const configs = Object.entries(changes)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(" ");
+  const target = type === "group" ? "that group and its dead-letter topic" : `that ${type}`;
+  return {
     action: `set the configs of ${type} "${name}"`,
     grant: `AlterConfigs on ${target}, or run: sordini config set --${type} ${name} ${configs}`,
-  });
-  runtime.log?.info({ [type]: name, configs }, "Changed the configs of a queue");
+  };
 }
 
 async function withAclAdvice<Result>(

@@ -143,10 +143,9 @@ class Worker {
   };
 
   readonly #step = this.#guard.wrap((): void => {
-    const { settings, shutdown } = this.#options;
+    const { shutdown } = this.#options;
     this.#isStepDue = false;
-    if (!shutdown.signal.aborted)
-      return this.#sessions.send(settings.concurrency - this.#jobs.size);
+    if (!shutdown.signal.aborted) return this.#sessions.send(this.#jobs.demand);
     this.#changes.notify();
     this.#sessions.send(0);
     this.#sessions.interrupt();

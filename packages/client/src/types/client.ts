@@ -72,7 +72,7 @@ export interface ClientApi extends AsyncDisposable {
   /** Creates a consumer. Throws `INVALID_CONFIG` or `INVALID_GROUP_ID` for an invalid option. */
   consumer(options?: ConsumerOptions): Consumer;
   /** Opens a job queue on an existing topic. Throws if an option is unknown or invalid. */
-  queue<const T extends Topic>(topic: T, options: QueueOptions): Queue<T>;
+  queue<const T extends Topic>(topic: T, options?: QueueOptions): Queue<T>;
   /** Creates an admin client. */
   admin(): Admin;
   /** Returns the cluster's schema registry. */

@@ -6,10 +6,11 @@ import type { ReceivedKey, ReceivedValue, Topic } from "./topic.ts";
 /** Options for `client.queue()`. */
 export interface QueueOptions {
   /**
-   * The share group (KIP-932) of the workers. Each group gets every job of the topic. The retry
-   * limit and the dead-letter topic belong to the group, so give each queue a group of its own.
+   * The share group (KIP-932) of the workers. Each group gets every job of the topic. The attempts
+   * and the dead-letter topic belong to the group, so `run` refuses to change those of another
+   * topic's queue. Default: the topic's name followed by `.queue`.
    */
-  readonly group: string;
+  readonly group?: string | undefined;
   /** Options such as `compression`. Only `deliveryTimeoutMs` also applies to delayed jobs. */
   readonly producer?: BatchingOptions | undefined;
 }
@@ -40,10 +41,23 @@ export interface AddedJob {
   readonly id: string;
 }
 
+/** Allows at most `max` jobs to start in any period of `durationMs`. */
+export interface RateLimit {
+  /** The number of starts, including retries. */
+  readonly max: number;
+  /** The length of the period, which is at most 24 hours. */
+  readonly durationMs: number;
+}
+
 /** Options for `queue.run()`. */
 export interface QueueRunOptions {
   /** The maximum number of jobs that this worker runs at the same time. Default: 1. */
   readonly concurrency?: number;
+  /**
+   * Limits how often this worker starts a job. Each call of `run` has its own limit, and leaves the
+   * other jobs in the queue. Default: no limit.
+   */
+  readonly rateLimit?: RateLimit | undefined;
   /**
    * How to retry a failed job. A job that waits for its retry holds neither a slot nor a lock.
    * `attempts` is at most 1,000, and a backoff at most 12 hours. Default: 5 attempts, with a
@@ -89,6 +103,9 @@ export interface JobCounts {
  * A job is delivered until it succeeds or becomes a dead letter, so it can run more than once.
  */
 export interface Queue<T extends Topic = string> extends AsyncDisposable {
+  /** The share group, which names the queue in the admin API, the CLI and the console. */
+  readonly group: string;
+
   /**
    * Adds a job, and resolves once it is stored durably. Concurrent calls share requests.
    *

@@ -28,7 +28,8 @@ test("a delay or a transaction is refused where it would have no effect", async 
 });
 
 test("invalid options are refused", async () => {
-  expect(() => client.queue("t", {} as never)).toThrow(/group/);
+  expect(client.queue("t").group).toBe("t.queue");
+  expect(() => client.queue("t", { group: "" })).toThrow(/group/);
   expect(() => client.queue(5 as never, { group: "g" })).toThrow(/topic/);
   expect(() => new RetryAfter(-1)).toThrow(/delayMs/);
   const jobs = client.queue("t", { group: "g" });
@@ -39,6 +40,8 @@ test("invalid options are refused", async () => {
   await expect(jobs.add(job, { delayMs: 1, at: new Date() })).rejects.toThrow(/not both/);
   await expect(jobs.add(job, { at: new Date("never") })).rejects.toThrow(/valid Date/);
   await expect(jobs.run(() => {}, { retry: { attempts: Infinity } })).rejects.toThrow(/1000/);
+  const rateLimit = { max: 10, duration: 1_000 } as never;
+  await expect(jobs.run(() => {}, { rateLimit })).rejects.toThrow(/durationMs/);
   await jobs.close();
   await expect(jobs.add(job)).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
 });
