@@ -116,6 +116,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Who owns an object store": "design/store-ownership",
     "Quorum recovery": "design/quorum-recovery",
     "Features of the broker": "design/broker-features",
+    Queues: "design/queues",
   },
   Reference: {
     "Command line": "reference/cli",
@@ -125,6 +126,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Schema registry API": "reference/schema-registry",
     Configuration: "configuration",
     Metrics: "reference/metrics",
+    "Queue limits": "reference/queues",
     Errors: "reference/errors",
     Compatibility: "compatibility",
     "How we test": "how-we-test",

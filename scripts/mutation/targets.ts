@@ -60,8 +60,8 @@ export const targets: readonly Target[] = [
     percentMin: 95,
   },
   {
-    file: "broker/src/scheduler/job-sender.ts",
-    tests: ["broker/test/job-sender.test.ts"],
+    file: "queues/src/scheduler/job-sender.ts",
+    tests: ["queues/test/job-sender.test.ts"],
     percentMin: 90,
   },
 ];

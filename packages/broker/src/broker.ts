@@ -25,7 +25,6 @@ import { ProgressMonitor } from "./controller/progress-monitor.ts";
 import { createRecoveryReporter } from "./controller/recovery-reporter.ts";
 import { eventCalls } from "./controller/event-collector.ts";
 import type { BrokerFeature } from "./feature.ts";
-import { createQueues } from "./features/queues.ts";
 import type { GroupsApi } from "./groups/api.ts";
 import { diskReadsMax, shutdownMsMax } from "./limits.ts";
 import { DiskReporter } from "./maintenance/disk-reporter.ts";
@@ -82,11 +81,9 @@ export class Broker {
       logs: () => this.#logs,
     });
     const { view } = core;
-    const queues = createQueues(options, core);
     const added = options.features.map((create) => create(options, core));
     this.#components = core;
-    const { scheduler } = queues;
-    this.statistics = new BrokerStatistics({ ...this.#components, scheduler, hasSession });
+    this.statistics = new BrokerStatistics({ ...this.#components, hasSession });
     this.#progress = new ProgressMonitor({
       ...options,
       ...config,
@@ -126,7 +123,7 @@ export class Broker {
       events,
       rng,
     });
-    this.features = [...this.#coreFeatures(), queues, ...added];
+    this.features = [...this.#coreFeatures(), ...added];
     this.api = this.#connectFeatures();
   }
 

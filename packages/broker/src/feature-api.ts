@@ -2,9 +2,23 @@
 // (docs/design/broker-features.md).
 
 export { abortedTransactionOf, groupByProducer } from "./aborted-transactions.ts";
-export { type Call, callerIdOf } from "./admission/caller.ts";
+export {
+  type Call,
+  type Caller,
+  type CallerId,
+  callerIdOf,
+  principalOf,
+} from "./admission/caller.ts";
+export { Deadline, type DeadlineWheel } from "./admission/deadlines.ts";
 export type { Pause } from "./admission/large-requests.ts";
 export { TimeLookupQueue } from "./admission/time-lookup-queue.ts";
+export type {
+  FetchedPartition,
+  Isolation,
+  MetadataView,
+  PartitionFailure,
+  TopicState,
+} from "./api.ts";
 export type { BrokerOptions } from "./broker-options.ts";
 export type { FeatureFactory } from "./broker.ts";
 export {
@@ -15,30 +29,56 @@ export {
   type FetchedEpoch,
 } from "./cold-log.ts";
 export type { Components } from "./components.ts";
+export { Backoff } from "./controller/backoff.ts";
 export { ClusterClock } from "./controller/cluster-clock.ts";
-export type { ClusterView } from "./controller/cluster-view.ts";
+export { ClusterView } from "./controller/cluster-view.ts";
 export type { ControllerClient } from "./controller/controller-client.ts";
 export type { MetadataChange } from "./controller/metadata-feed.ts";
 export { MetadataSync } from "./controller/metadata-sync.ts";
+export type { InternalTopicSpec } from "./coordinator/internal-topic.ts";
+export { PendingCall } from "./coordinator/pending-call.ts";
+export { type CoordinatorPorts, CoordinatorRuntime } from "./coordinator/runtime.ts";
+export type { Shard } from "./coordinator/shard.ts";
+export type { CoordinatorPlan, ShardHandler } from "./coordinator/state-machine.ts";
 export type { BrokerFeature } from "./feature.ts";
 export { abortedTransactionsIn } from "./fetch/aborted-reads.ts";
+export type { Backlog } from "./fetch/backlogs.ts";
+export { boundsOf, FetchReader, readableEnd } from "./fetch/fetch-reader.ts";
+export { highWatermarkNotKnown } from "./fetch/list-offsets.ts";
 export type { GroupsApi } from "./groups/api.ts";
 export type { Groups } from "./groups/groups.ts";
 export { offsetsTopic } from "./groups/offsets-topic.ts";
-export { sampleItems } from "./health-source.ts";
-export { coldWaitMs, internalTimeoutMs, limitLogIntervalMs, slowRetryMs } from "./limits.ts";
+export type { LoadedShareState, ShareStateStore } from "./groups/share-state-store.ts";
+export { type HealthScope, sampleItems } from "./health-source.ts";
+export {
+  bytesPerCost,
+  coldWaitMs,
+  coordinatorLoadWaitMsMax,
+  costPerTickMax,
+  entriesPerStepMax,
+  fetchWaitMsMax,
+  internalTimeoutMs,
+  limitLogIntervalMs,
+  memberGraceMs,
+  reconnectDelayMsMax,
+  reconnectDelayMsMin,
+  slowRetryMs,
+  sweepIntervalMs,
+} from "./limits.ts";
 export { recordRetention } from "./maintenance/retention-manager.ts";
 export {
+  bytes,
   type CallPeer,
   partitionFields,
   type PeerCallRow,
-  peerMethod,
   type PeerMethod,
+  peerMethod,
   quantity,
   serving,
 } from "./peer-calls.ts";
 export type { PeerCall } from "./peer-stream.ts";
-export type { LoadedShareState, ShareStateStore } from "./queue-ports.ts";
+export type { ProducePath } from "./produce/produce.ts";
+export { type Budgets, createStateBudget } from "./quotas/budgets.ts";
 export { CommitHold } from "./replicas/commit-hold.ts";
 export { isEndStalled } from "./replicas/deletable-end.ts";
 export type { RecordDeleter } from "./replicas/delete-records.ts";
@@ -47,17 +87,32 @@ export {
   type PartitionWithEpoch,
   type ReplicaLookup,
 } from "./replicas/find-leader.ts";
+export { awaitsImport, checkImported, notImporting } from "./replicas/importing.ts";
 export { type LeaderReplica, leaderReplicaOf } from "./replicas/leader-replica.ts";
 export type { LogPin } from "./replicas/log-pins.ts";
 export { PartitionTable } from "./replicas/partition-table.ts";
 export type { Partition } from "./replicas/partition.ts";
 export type { PausedWork } from "./replicas/paused-work.ts";
 export { validatePushedBatches } from "./replicas/pushed-batches.ts";
-export type { ReplicaObserver } from "./replicas/readable-replica.ts";
-export { notImporting } from "./replicas/importing.ts";
+export type { ReadableReplica, ReplicaObserver } from "./replicas/readable-replica.ts";
 export { adminOperations } from "./requests/admin-operations.ts";
+export type { Permissions } from "./requests/authorizer.ts";
 export type { BrokerCore } from "./requests/core.ts";
-export { mapInSlices, operation, operationSet } from "./requests/operation.ts";
-export { onCluster } from "./requests/rules.ts";
+export { authorizeDescriptions, authorizeHeartbeat, groupCommand } from "./requests/group-rules.ts";
+export {
+  chunksOf,
+  type HandlerScope,
+  mapInSlices,
+  operation,
+  operationSet,
+} from "./requests/operation.ts";
+export { onCluster, onGroup } from "./requests/rules.ts";
+export { coordinatorsOf } from "./statistics/group-progress.ts";
+export { readBacklogs, readGroups, shareCountFields } from "./statistics/peer-calls.ts";
+export {
+  currentShareCounts,
+  type QueuePartitionProgress,
+  type QueueProgress,
+} from "./statistics/queue-progress.ts";
 export type { TransactionCoordinator } from "./transactions/coordinator.ts";
 export { transactionStateTopic } from "./transactions/state-topic.ts";

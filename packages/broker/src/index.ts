@@ -7,16 +7,12 @@ export type { Pause } from "./admission/large-requests.ts";
 export type { Backlog } from "./fetch/backlogs.ts";
 export type * from "./meter.ts";
 export type * from "./ports.ts";
-export type * from "./queue-ports.ts";
 export { type EncodedCall, PeerCallTable, serving } from "./peer-calls.ts";
 export { encodeBody } from "./peer-codec.ts";
 export { Throttle } from "./quotas/throttle.ts";
 export * from "./limits.ts";
 export type * from "./groups/api.ts";
-export type { TopicScheduleCounts } from "./scheduler/scheduler.ts";
-export type { RequestedChange, SchedulerFailure } from "./scheduler/types.ts";
 export type { OpenSchemaRegistry } from "./schemas/api.ts";
-export type * from "./share/api.ts";
 export type * from "./transactions/api.ts";
 export type { TransactionDescription } from "@sordini/coordinators/transactions";
 export type * from "./transaction-ports.ts";
@@ -75,7 +71,6 @@ export * from "./statistics/queue-progress.ts";
 export { type BacklogQuery, readBacklogs, readGroups } from "./statistics/peer-calls.ts";
 export { runInSlices } from "./statistics/run-in-slices.ts";
 export { checkRepeats } from "./coordinator/repeats.ts";
-export type { ShareOffset } from "./requests/share-group-operations.ts";
 export {
   NodeQuarantine,
   type QuarantineEntry,

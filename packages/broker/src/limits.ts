@@ -201,34 +201,8 @@ export const coordinatorLoadWaitMsMax = 500;
  * for a few milliseconds, which is much less than a client waits before it retries.
  */
 export const stableOffsetsWaitMsMax = 100;
-/** How many log ends the description of one share group requests at a time. */
-export const shareOffsetReadsMax = 500;
-/** The timeout of those requests, so that a silent leader fails only its own partitions. */
-export const shareOffsetsWaitMsMax = 5_000;
 /** How long a member whose session ended has to open a new one before it is removed. */
 export const memberGraceMs = 200;
-
-// Share groups
-
-/** The unfinished records of one group in one partition. Beyond that, new records wait. */
-export const shareUnfinishedMax = 100_000;
-/**
- * The memory of a broker's share windows, in units of one unfinished record (about 150 bytes). A
- * window's own cost covers a few records, so that it makes progress when the total is used up.
- */
-export const shareCosts = { total: 2_000_000, window: 32, reason: 40 } as const;
-export const shareSessionsPerConnectionMax = 100;
-/** The pages in one write of a share window. A page has at most 12 kB. */
-export const sharePagesPerWriteMax = 64;
-/** A dead letter omits the headers of a record that exceeds one of these limits. */
-export const deadLetterHeadersMax = { count: 10_000, bytes: 1024 * 1024 } as const;
-/** The longest delay before a change that no request waits for is stored. */
-export const shareWriteDelayMs = 250;
-/** The smallest read for a share fetch. Later fetches use the rest of it. */
-export const shareReadBytesMin = 64 * 1024;
-/** The number and the size of the reads that are kept for later share fetches. */
-export const shareCachedChunksMax = 256;
-export const shareCachedChunkBytesMax = 4 * shareReadBytesMin;
 
 // Transactions
 

@@ -72,6 +72,11 @@ export const effectiveGroupConfigs = {
     inherits: { defaultValue: "true" },
     doc: "Whether the members of a share group may renew their locks (KIP-1222).",
   },
+  "sordini.share.queue.topics": {
+    type: anyText("list"),
+    inherits: { defaultValue: "" },
+    doc: "The topics for which a share group is a job queue. Its unfinished jobs delay retention.",
+  },
   "sordini.share.retry.backoff.ms": {
     type: integer("int", { min: 0, max: retryDelayMsMax }),
     inherits: { defaultValue: "0" },

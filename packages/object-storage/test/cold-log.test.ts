@@ -10,7 +10,7 @@ import {
   reject,
   release,
   start,
-} from "@sordini/broker/test-queue-member";
+} from "@sordini/queues/test-queue-member";
 import { remotePointerOf } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { TieredTopic } from "./tiered-topic.ts";

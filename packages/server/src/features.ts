@@ -1,10 +1,11 @@
 import type { FeatureFactory } from "@sordini/broker";
 import { objectStorage } from "@sordini/object-storage/feature";
+import { createQueues } from "@sordini/queues";
 import type { ServerConfig } from "./config/server-config.ts";
 import { openObjectStore } from "./object-store/open.ts";
 
 /** Lists the features that a server adds to its broker (docs/design/broker-features.md). */
 export function featuresOf({ objectStoreUrl }: ServerConfig): FeatureFactory[] {
   const store = objectStoreUrl === null ? undefined : openObjectStore(objectStoreUrl);
-  return [objectStorage({ store })];
+  return [createQueues, objectStorage({ store })];
 }

@@ -51,7 +51,7 @@ import type {
   LoadShareState,
   ShareStateStore,
   WriteShareState,
-} from "../queue-ports.ts";
+} from "./share-state-store.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { MarkerRequest, MarkerWriter, TransactionVerifier } from "../transaction-ports.ts";
 import type {

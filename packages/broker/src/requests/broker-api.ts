@@ -24,7 +24,6 @@ import { listConnections } from "./connection-operations.ts";
 import type { BrokerCore } from "./core.ts";
 import { listEvents } from "./event-operations.ts";
 import * as groupOperations from "./group-operations.ts";
-import * as shareGroupOperations from "./share-group-operations.ts";
 import * as healthOperations from "./health-operations.ts";
 import * as metadataOperations from "./metadata-operations.ts";
 import { describeMoves } from "./move-operations.ts";
@@ -35,13 +34,12 @@ import { type Method, type PipelineOptions, RequestPipeline } from "./pipeline.t
 import * as quotaOperations from "./quota-operations.ts";
 import { alterReplicaLogDirs, listReassignments } from "./reassignment-operations.ts";
 import { describeHistory, describeTraffic } from "./traffic-operations.ts";
-import * as schedulerOperations from "./scheduler-operations.ts";
 import { schemaOperations } from "./schema-operations.ts";
 import * as transactionOperations from "./transaction-operations.ts";
-import { shareFetch } from "./share-records.ts";
 import * as userOperations from "./user-operations.ts";
 
-const coreOperations = {
+/** The operation table: what a client can request from every broker (docs/adr/0034). */
+export const operations = {
   ...partitionOperations,
   ...groupOperations,
   ...transactionOperations,
@@ -63,12 +61,6 @@ const coreOperations = {
   alterReplicaLogDirs,
   listEvents,
 };
-
-// The listeners need the types of these rows. A broker serves them only through its features.
-export const queueOperations = { ...shareGroupOperations, ...schedulerOperations, shareFetch };
-
-/** The operation table: what a client can request from every broker (docs/adr/0034). */
-export const operations = { ...coreOperations, ...queueOperations };
 
 /** A feature in another package adds the types of its rows here, with `declare module`. */
 export interface OperationTable extends BuiltInOperations {}
@@ -178,7 +170,7 @@ export function createBrokerApi(
   ofFeatures: readonly OperationSet[] = [],
 ): BrokerApi {
   const pipeline = new RequestPipeline(core, options);
-  const methods = [{ rows: coreOperations, core }, ...ofFeatures].flatMap((set) =>
+  const methods = [{ rows: operations, core }, ...ofFeatures].flatMap((set) =>
     Object.entries(set.rows).map(([name, row]) => [
       name,
       pipeline.methodOf(name, row as Operation<unknown, object>, set.core),

@@ -18,7 +18,7 @@ import type { TrafficSource } from "../meter.ts";
 import type { ConnectionTable } from "../ports.ts";
 import type { ProduceTarget } from "../produce/produce-slices.ts";
 import type { ProducerIds } from "../produce/producer-ids.ts";
-import type { ShareStateStore } from "../queue-ports.ts";
+import type { ShareStateStore } from "../groups/share-state-store.ts";
 import type { ClientQuotas } from "../quotas/client-quotas.ts";
 import type { RecordDeleter } from "../replicas/delete-records.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";

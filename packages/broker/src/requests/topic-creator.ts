@@ -1,20 +1,14 @@
 import { isFailure } from "@sordini/base";
 import { type AuditSink, disabledAudit } from "@sordini/model";
 import { schemasTopic } from "@sordini/model/schemas";
-import {
-  adminCommands,
-  checkTopicName,
-  type CreateTopics,
-  scheduledRecordsTopic,
-} from "@sordini/metadata";
+import { adminCommands, checkTopicName, type CreateTopics } from "@sordini/metadata";
 import type { MetadataView, TopicState } from "../api.ts";
 import type { Caller } from "../admission/caller.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
-import { createCommandOf } from "../coordinator/internal-topic.ts";
+import { createCommandOf, type InternalTopicSpec } from "../coordinator/internal-topic.ts";
 import type { GroupsApi } from "../groups/api.ts";
 import { offsetsTopic } from "../groups/offsets-topic.ts";
 import { controllerShortTimeoutMs, topicCreationsMax } from "../limits.ts";
-import { schedulerTopicSpec } from "../scheduler/topic.ts";
 import { schemasTopicSpec } from "../schemas/topic.ts";
 import type { TransactionsApi } from "../transactions/api.ts";
 import { transactionStateTopic } from "../transactions/state-topic.ts";
@@ -35,9 +29,15 @@ export interface TopicCreatorOptions {
 export class TopicCreator {
   readonly #options: TopicCreatorOptions;
   readonly #inFlight = new Map<string, Promise<void>>();
+  readonly #internalTopics = new Map<string, InternalTopicSpec>();
 
   constructor(options: TopicCreatorOptions) {
     this.#options = options;
+  }
+
+  /** Gives a feature's topic its own settings, even if a client's request creates it. */
+  addInternalTopic(spec: InternalTopicSpec): void {
+    this.#internalTopics.set(spec.name, spec);
   }
 
   /** Resolves when this broker knows the topics, or their creation has failed. Never rejects. */
@@ -92,9 +92,8 @@ export class TopicCreator {
   #commandFor(name: string): CreateTopics {
     // With the default settings, a consumer of `_schemas` would leave the registry read-only.
     if (name === schemasTopic) return createCommandOf(schemasTopicSpec(this.#options.view));
-    if (name === scheduledRecordsTopic) {
-      return createCommandOf(schedulerTopicSpec(this.#options.view));
-    }
+    const internal = this.#internalTopics.get(name);
+    if (internal !== undefined) return createCommandOf(internal);
     const topic = { name, partitions: -1, replicationFactor: -1, assignments: [], configs: [] };
     return { kind: "createTopics", topics: [topic], validateOnly: false };
   }

@@ -16,7 +16,6 @@ import type { ScrubCounts } from "../meter.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { MoveReporter } from "../replicate/move-progress.ts";
-import type { Scheduler, TopicScheduleCounts } from "../scheduler/scheduler.ts";
 import { type GroupReport, reportGroups } from "./group-progress.ts";
 import { serving } from "../peer-calls.ts";
 import { type BacklogQuery, readBacklogs, readGroups } from "./peer-calls.ts";
@@ -31,7 +30,6 @@ export interface BrokerStatisticsOptions {
   readonly budgets: Budgets;
   readonly schemas: { readonly budget: Budget | undefined };
   readonly groups: Groups;
-  readonly scheduler: Pick<Scheduler, "localCounts">;
   readonly backlogs: BacklogReader;
   readonly scrubCounts: ScrubCounts;
   readonly moves: MoveReporter;
@@ -47,11 +45,6 @@ export interface ReplicaStatistics {
   readonly leaderMinIsr: number | null;
   /** True if a lost connection between in-sync replicas keeps the high watermark from advancing. */
   readonly isStalled: boolean;
-}
-
-export interface ScheduleStatistics extends Pick<TopicScheduleCounts, "topic" | "scheduled"> {
-  /** How long ago the earliest record was due, or 0 if none is. */
-  readonly lateMs: Millis;
 }
 
 export interface PartitionOffsets {
@@ -126,14 +119,6 @@ export class BrokerStatistics {
     const highWatermark = leader?.visibleHighWatermark;
     if (leader === null || highWatermark === undefined) return null;
     return { logStart: leader.logStart, highWatermark };
-  }
-
-  /** Describes the topics whose scheduled records this broker coordinates. */
-  schedules(): readonly ScheduleStatistics[] {
-    const { scheduler, clock } = this.#options;
-    return scheduler.localCounts().map(({ topic, scheduled, nextDueMs }) => {
-      return { topic, scheduled, lateMs: Math.max(0, clock.wallMs() - (nextDueMs ?? Infinity)) };
-    });
   }
 
   /** Reports the groups that this broker coordinates, except those that it is still loading. */

@@ -4,7 +4,6 @@ import * as v from "valibot";
 import type { Backlog } from "../fetch/backlogs.ts";
 import { entriesPerStepMax, requestTimeoutMsMax } from "../limits.ts";
 import { integer, partitionFields, peerMethod, quantity } from "../peer-calls.ts";
-import { shareCountFields } from "../share/queue-calls.ts";
 import type { GroupReport } from "./group-progress.ts";
 
 // The calls with which a broker collects the offsets for its metrics (docs/adr/0054).
@@ -13,6 +12,16 @@ import type { GroupReport } from "./group-progress.ts";
 export interface BacklogQuery extends PartitionRef {
   readonly offset: Offset;
 }
+
+/** The schemas of the fields of `ShareCounts`. */
+export const shareCountFields = {
+  ready: quantity,
+  active: quantity,
+  retrying: quantity,
+  deadLettering: quantity,
+  dead: quantity,
+  expired: quantity,
+};
 
 const groupFields = { groupId: v.string(), memberCount: quantity };
 const groupSchema = v.object({

@@ -2,7 +2,8 @@ import type { Offset, TopicId } from "@sordini/base";
 import { shareBacklogOf, type ShareGroup, sharePartitionsOf } from "@sordini/coordinators";
 import type { Image } from "@sordini/metadata";
 import type { ShareCounts } from "@sordini/model";
-import type { LogOffsets } from "../queue-ports.ts";
+
+type LogOffsets = Parameters<typeof shareBacklogOf>[1];
 
 /** A share group, as its coordinator reports it for the metrics. */
 export interface QueueProgress {

@@ -1,5 +1,5 @@
 import { type Failure, failure, isFailure, joinBytes } from "@sordini/base";
-import type { ShareFetch, SharePartitionResult, ShareResponse } from "@sordini/broker";
+import type { ShareFetch, SharePartitionResult, ShareResponse } from "@sordini/queues";
 import { apis, type RequestOf } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
 import { PartitionErrors } from "../translate/partition-errors.ts";

@@ -1,5 +1,5 @@
 import { isFailure } from "@sordini/base";
-import type { ShareResponse } from "@sordini/broker";
+import type { ShareResponse } from "@sordini/queues";
 import { apis } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
 import { PartitionErrors } from "../translate/partition-errors.ts";

@@ -1,5 +1,6 @@
 import { isFailure } from "@sordini/base";
-import { checkRepeats, type ShareOffset } from "@sordini/broker";
+import { checkRepeats } from "@sordini/broker";
+import type { ShareOffset } from "@sordini/queues";
 import { apis, type RequestOf } from "@sordini/wire";
 import { visibleTopicId } from "../translate/group-descriptions.ts";
 import { refuseEmptyGroupId } from "../translate/group-id.ts";

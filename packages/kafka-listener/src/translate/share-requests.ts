@@ -1,6 +1,7 @@
 import { utf8Decode, utf8Encode } from "@sordini/base";
+import type { PartitionFailure } from "@sordini/broker";
+import type { SharePartitionResult, ShareRequest } from "@sordini/queues";
 import { errorLengthsMax } from "@sordini/model";
-import type { PartitionFailure, SharePartitionResult, ShareRequest } from "@sordini/broker";
 import type { apis, RequestOf } from "@sordini/wire";
 import type { Substitutes } from "./partition-errors.ts";
 

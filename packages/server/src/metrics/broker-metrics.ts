@@ -8,6 +8,7 @@ import {
 } from "@sordini/broker";
 import { emptyImage, type Image } from "@sordini/metadata";
 import { objectStorageOf } from "@sordini/object-storage/feature";
+import { queuesOf } from "@sordini/queues";
 import { budgetLines } from "./budget-lines.ts";
 import { OffsetExchange } from "./exchange.ts";
 import type { Brokers, Scope } from "./exchange-round.ts";
@@ -96,7 +97,7 @@ export class BrokerMetrics {
     yield* partitionLines([...leaders, ...leaderless]);
     yield* groupLines([groups], { image, known });
     yield* queueLines([groups], { image, known });
-    yield* scheduleLines(statistics.schedules());
+    yield* scheduleLines(queuesOf(broker)?.schedules() ?? []);
     yield* single("sordini_metrics_missing_brokers", known.missingBrokerCount);
     yield* recorder.counters(image);
   }

@@ -1,10 +1,6 @@
 import type { Steps } from "@sordini/base";
-import {
-  type GroupReport,
-  noShareCounts,
-  type QueueTopicProgress,
-  type ScheduleStatistics,
-} from "@sordini/broker";
+import { type GroupReport, noShareCounts, type QueueTopicProgress } from "@sordini/broker";
+import type { ScheduleStatistics } from "@sordini/queues";
 import type { Image } from "@sordini/metadata";
 import type { ShareCounts } from "@sordini/model";
 import type { QueueBacklog } from "./exchange-round.ts";

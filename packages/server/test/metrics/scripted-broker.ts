@@ -90,7 +90,6 @@ export class ScriptedBroker {
       image,
       replicas: () => this.#replicas(),
       offsetsOf: (ref: PartitionRef) => this.#offsetsOf(ref),
-      schedules: () => [],
       reportGroups: async () => this.#reportOf(1),
       describeBacklogs: async (queries: readonly BacklogQuery[]) => backlogsOf(queries),
     };

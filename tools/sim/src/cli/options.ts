@@ -170,7 +170,7 @@ function parseFiles(text: string): RegExp {
   try {
     return new RegExp(text);
   } catch (error) {
-    const expected = 'expected "loss" or a regular expression, such as broker/src/share/';
+    const expected = 'expected "loss" or a regular expression, such as queues/src/share/';
     throw new UsageError(`--branches ${text}: ${expected}`, { cause: error });
   }
 }

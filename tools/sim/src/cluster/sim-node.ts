@@ -34,6 +34,7 @@ import {
   newestMetadataVersion,
 } from "@sordini/metadata";
 import { objectStorage } from "@sordini/object-storage/feature";
+import { createQueues } from "@sordini/queues";
 import {
   type LogDirectory,
   type LogDirectoryEvents,
@@ -348,6 +349,7 @@ export class SimNode implements NodeView {
       ...this.#host.pipeline,
       matchTopics,
       features: [
+        createQueues,
         objectStorage({ store: objectStore?.connect(process), limits: remoteLimitsOf(shape) }),
       ],
       applyEntries: this.#host.applyEntries,

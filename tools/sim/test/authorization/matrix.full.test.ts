@@ -1,5 +1,6 @@
 import { operations } from "@sordini/broker";
 import { objectStorageOperations } from "@sordini/object-storage/feature";
+import { queueOperations } from "@sordini/queues";
 import { type ConnectionIdentity, plaintextIdentity } from "@sordini/security";
 import { SaslListener } from "@sordini/security/sasl";
 import { apis, sdkSoftwareName } from "@sordini/wire";
@@ -282,7 +283,7 @@ describe("an allowed request has the result that it has for a super user", () =>
 
   test("and these requests have reached every row of the operation table", () => {
     expect([...reached].sort()).toEqual(
-      Object.keys({ ...operations, ...objectStorageOperations }).sort(),
+      Object.keys({ ...operations, ...queueOperations, ...objectStorageOperations }).sort(),
     );
   });
 });

@@ -1,5 +1,6 @@
 import { operations } from "@sordini/broker";
 import { objectStorageOperations } from "@sordini/object-storage/feature";
+import { queueOperations } from "@sordini/queues";
 import { apis } from "@sordini/wire";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import { permanentTopic as name } from "../../src/workload/topics.ts";
@@ -26,7 +27,7 @@ test("every operation is audited, unless it reads or is part of producing or con
   const reads = /^(describe|list|fetch|find|count|check|plan|get|lookUp)/;
   // TopicCreator records the topics that autoCreateTopics creates. alterReplicaLogDirs never
   // changes anything, because a broker has one log directory.
-  const others = Object.entries({ ...operations, ...objectStorageOperations })
+  const others = Object.entries({ ...operations, ...queueOperations, ...objectStorageOperations })
     .filter(([operation, { audit }]) => audit === undefined && !reads.test(operation))
     .map(([operation]) => operation);
   expect(others.sort()).toMatchInlineSnapshot(`

@@ -9,6 +9,7 @@ import {
 import { type OperationName, operations } from "@sordini/broker";
 import type { CallName, CallRequest } from "@sordini/model/calls";
 import { objectStorageOperations } from "@sordini/object-storage/feature";
+import { queueOperations } from "@sordini/queues";
 import { callApi } from "@sordini/wire";
 import * as v from "valibot";
 import { methods } from "../../calls/methods.ts";
@@ -23,7 +24,11 @@ import { handler } from "../handler.ts";
 export const call = handler({
   api: callApi,
   versions: [0, 0],
-  operations: Object.keys({ ...operations, ...objectStorageOperations }) as OperationName[],
+  operations: Object.keys({
+    ...operations,
+    ...queueOperations,
+    ...objectStorageOperations,
+  }) as OperationName[],
   async handle({ name, json, timeoutMs }, context) {
     const scope = {
       broker: context.broker,

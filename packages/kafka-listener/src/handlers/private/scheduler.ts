@@ -1,5 +1,5 @@
 import { isFailure } from "@sordini/base";
-import type { SchedulerFailure } from "@sordini/broker";
+import type { SchedulerFailure } from "@sordini/queues";
 import { alterSchedule, describeSchedule } from "@sordini/wire";
 import { outcomeOf } from "../../translate/outcome.ts";
 import { handler } from "../handler.ts";

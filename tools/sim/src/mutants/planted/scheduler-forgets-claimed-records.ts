@@ -13,7 +13,7 @@ export default {
   breaks: ["I90", "L18"],
   edits: [
     {
-      file: "packages/broker/src/scheduler/waiting-jobs.ts",
+      file: "packages/queues/src/scheduler/waiting-jobs.ts",
       fragment: "claim === null ? noJobs : byDue",
       replacement: "noJobs",
     },

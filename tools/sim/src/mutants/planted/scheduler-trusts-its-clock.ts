@@ -8,7 +8,7 @@ export default {
   breaks: ["I91"],
   edits: [
     {
-      file: "packages/broker/src/scheduler/topic-delivery.ts",
+      file: "packages/queues/src/scheduler/topic-delivery.ts",
       fragment: "clock.schedulingTime()?.earliestMs",
       replacement: "clock.local.wallMs()",
     },

@@ -8,7 +8,7 @@ export default {
   breaks: ["I89"],
   edits: [
     {
-      file: "packages/broker/src/share/chunk-reader.ts",
+      file: "packages/queues/src/share/chunk-reader.ts",
       fragment: "abortedUntil.set(producerId, next.markerOffset);",
       replacement: "",
     },

@@ -8,7 +8,7 @@ export default {
   breaks: ["I87"],
   edits: [
     {
-      file: "packages/broker/src/share/share-partition.ts",
+      file: "packages/queues/src/share/share-partition.ts",
       fragment: "const stored = writer.flush();",
       replacement: "const stored = null;",
     },

@@ -8,7 +8,7 @@ export default {
   breaks: ["I89"],
   edits: [
     {
-      file: "packages/broker/src/share/dead-letters.ts",
+      file: "packages/queues/src/share/dead-letters.ts",
       fragment: "topic === null ? null :",
       replacement: "topic === null || isFailure(view.topicState(topic)) ? null :",
     },

@@ -1,5 +1,6 @@
 import { isFailure, isRetriable, type NodeId, utf8Encode } from "@sordini/base";
-import type { BrokerApi, RequestedChange, SchedulerFailure } from "@sordini/broker";
+import type { BrokerApi } from "@sordini/broker";
+import type { RequestedChange, SchedulerFailure } from "@sordini/queues";
 import { partitionOfKey } from "@sordini/client";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import type { ScheduledRecord, ScheduleHistory } from "../../checkers/schedule-history.ts";

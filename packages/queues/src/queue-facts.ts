@@ -1,0 +1,177 @@
+import { type Clock, isFailure, type Millis, type NodeId, sleep } from "@sordini/base";
+import {
+  type Backlog,
+  chunksOf,
+  type ClusterView,
+  type Components,
+  coordinatorsOf,
+  currentShareCounts,
+  entriesPerStepMax,
+  type Groups,
+  type HealthScope,
+  mapInSlices,
+  type QueuePartitionProgress,
+  type QueueProgress,
+  readBacklogs,
+  readGroups,
+  sampleItems,
+} from "@sordini/broker/feature";
+import { groupResource, partitionOf, topicByName, topicResource } from "@sordini/metadata";
+import { type QueueFacts, scheduleOverdueMs } from "@sordini/model/health";
+import type { Scheduler } from "./scheduler/scheduler.ts";
+
+/** Dead letters count as stuck if their partition has written none for this long. */
+const deadLetterWaitMs = 1_500;
+/** How long a broker may take to respond. The queues of a slower one count as not checked. */
+const responseMs = 750;
+/** These values raise no finding. They replace the configs that the caller may not describe. */
+const noConfig = { retentionMs: -1, messageBytesMax: 0 };
+
+type Backlogs = Map<QueuePartitionProgress, Backlog>;
+
+/** Counts the queues that this broker coordinates, and finds its overdue scheduled records. */
+export async function queueFacts(
+  { groups, scheduler, clock }: { groups: Groups; scheduler: Scheduler; clock: Clock },
+  scope: HealthScope,
+) {
+  let queueCount = 0;
+  for (const { image } of groups.committedStates()) {
+    for (const { type } of image.groups.values()) {
+      if (type === "share") queueCount += 1;
+      await scope.pause();
+    }
+  }
+  const overdueSchedules = await sampleItems(scope, scheduler.localCounts(), (counts) => {
+    const { topic, overdue, nextDueMs } = counts;
+    const isOverdue = nextDueMs !== null && clock.wallMs() - nextDueMs > scheduleOverdueMs;
+    return isOverdue && { topic, text: `${topic} (${overdue} due)` };
+  });
+  return { queueCount, overdueSchedules };
+}
+
+/** Describes the queues that the caller may see, by asking their coordinators and leaders. */
+export async function inspectQueues(core: Components, scope: HealthScope): Promise<QueueFacts[]> {
+  const { view } = core;
+  const queues = [...(await readQueues(core)).values()].filter(
+    ({ groupId, topics }) =>
+      scope.mayNameGroup(groupId) &&
+      topics.every(({ topicId }) => scope.mayName(view.topicName(topicId) ?? topicId)),
+  );
+  // A healthy queue also has dead letters in flight, so only a second reading shows a blockage.
+  const [backlogs, later] = await Promise.all([
+    backlogsOf(core, queues),
+    queues.some((queue) => isStuck(queue, queue))
+      ? sleep(core.timers, deadLetterWaitMs).then(() => readQueues(core))
+      : null,
+  ]);
+  return mapInSlices(queues, scope.pause, (queue) => {
+    const again = later?.get(queue.groupId);
+    const partitions = queue.topics.flatMap((topic) => topic.partitions);
+    const isUnknown = (each: QueuePartitionProgress) =>
+      (backlogs.get(each)?.ageMs ?? null) === null;
+    const facts = backlogFacts(view, queue, backlogs);
+    const hidden = facts.topics.filter(
+      ({ name }) => !scope.mayDescribeConfigs(topicResource(name)),
+    );
+    const lacksRetention = hidden.length > 0 && facts.waiting > 0;
+    return {
+      ...facts,
+      topics: facts.topics.map((each) => (hidden.includes(each) ? { ...each, ...noConfig } : each)),
+      isPartial:
+        lacksRetention || partitions.some(isUnknown) || (later !== null && again === undefined),
+      isDeadLetteringStuck: again !== undefined && isStuck(queue, again),
+      deadLetterTopic: deadLetterFacts(view, queue.groupId, scope),
+    };
+  });
+}
+
+/** Returns the stored progress of the queues whose coordinators respond, by group id. */
+async function readQueues({ view, callPeer }: Components): Promise<Map<string, QueueProgress>> {
+  const read = (nodeId: NodeId) =>
+    callPeer(readGroups, { onlyQueues: true }, { nodeId, timeoutMs: responseMs });
+  const reports = await Promise.all([...coordinatorsOf(view.image)].map(read));
+  const queues = reports.flatMap((report) => (isFailure(report) ? [] : (report.queues ?? [])));
+  return new Map(queues.map((queue) => [queue.groupId, queue]));
+}
+
+/** Asks the leaders for the offsets of each partition, and for the age of its oldest job. */
+async function backlogsOf(
+  { view, clock, callPeer }: Components,
+  queues: readonly QueueProgress[],
+): Promise<Backlogs> {
+  const all = queues
+    .flatMap(({ topics }) => topics)
+    .flatMap(({ topicId, partitions }) =>
+      partitions.map((progress, partition) => {
+        return { progress, query: { topicId, partition, offset: Math.max(0, progress.start) } };
+      }),
+    );
+  const backlogs: Backlogs = new Map();
+  const endMs = clock.monotonicMs() + deadLetterWaitMs;
+  const byLeader = Map.groupBy(all, ({ query }) => partitionOf(view.image, query)?.leader ?? -1);
+  const calls = [...byLeader].map(async ([nodeId, items]) => {
+    for (const chunk of chunksOf(items, entriesPerStepMax)) {
+      const searchMs = Math.floor(endMs - clock.monotonicMs());
+      if (searchMs <= 0) return;
+      const request = { queries: chunk.map(({ query }) => query), searchMs };
+      const target = { nodeId, timeoutMs: searchMs + responseMs };
+      const results = await callPeer(readBacklogs, request, target);
+      if (isFailure(results)) return;
+      for (const [index, { progress }] of chunk.entries()) {
+        if (results[index]) backlogs.set(progress, results[index]);
+      }
+    }
+  });
+  await Promise.all(calls);
+  return backlogs;
+}
+
+/** Whether a partition has dead letters to write in both readings, and wrote none in between. */
+function isStuck(earlier: QueueProgress, later: QueueProgress): boolean {
+  return earlier.topics.some(({ topicId, partitions }) => {
+    const now = later.topics.find((topic) => topic.topicId === topicId)?.partitions ?? [];
+    return partitions.some(({ deadLettering, dead }, index) => {
+      return deadLettering > 0 && now[index]?.dead === dead && now[index].deadLettering > 0;
+    });
+  });
+}
+
+function backlogFacts(view: ClusterView, queue: QueueProgress, backlogs: Backlogs) {
+  let waiting = 0;
+  let expired = 0;
+  const topics = queue.topics.map(({ topicId, partitions }) => {
+    let oldestAgeMs: Millis = 0;
+    for (const progress of partitions) {
+      const backlog = backlogs.get(progress);
+      if (backlog === undefined) continue;
+      const counts = currentShareCounts(progress, backlog);
+      const unfinished = counts.ready + counts.active + counts.retrying + counts.deadLettering;
+      if (unfinished > 0) oldestAgeMs = Math.max(oldestAgeMs, backlog.ageMs ?? 0);
+      waiting += unfinished;
+      expired += counts.expired;
+    }
+    const name = view.topicName(topicId) ?? topicId;
+    const deletes = view.topicSetting(name, "cleanup.policy").includes("delete");
+    const retentionMs = deletes ? view.topicSetting(name, "retention.ms") : -1;
+    const messageBytesMax = view.topicSetting(name, "max.message.bytes");
+    return { name, oldestAgeMs, retentionMs, messageBytesMax };
+  });
+  return { group: queue.groupId, workers: queue.memberCount, waiting, expired, topics };
+}
+
+function deadLetterFacts(
+  view: ClusterView,
+  groupId: string,
+  { mayDescribeConfigs }: HealthScope,
+): QueueFacts["deadLetterTopic"] {
+  const name = view.shareGroupSettings(groupId).deadLetterTopic;
+  if (!name || ![groupResource(groupId), topicResource(name)].every(mayDescribeConfigs))
+    return null;
+  if (topicByName(view.image, name) === undefined) return { name, config: null };
+  const config = {
+    acceptsDeadLetters: view.topicSetting(name, "errors.deadletterqueue.group.enable"),
+    isCompacted: view.topicSetting(name, "cleanup.policy").includes("compact"),
+    messageBytesMax: view.topicSetting(name, "max.message.bytes"),
+  };
+  return { name, config };
+}

@@ -1,0 +1,28 @@
+import type { Failure, Millis, Offset } from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
+
+export type { ShareStateStore } from "@sordini/broker/feature";
+export type {
+  LoadedShareState,
+  LoadShareState,
+  SharePartitionRef,
+  WriteShareState,
+} from "@sordini/coordinators";
+
+// The interfaces through which partition leaders, the group coordinator and the scheduler call each
+// other. No method rejects, and each resolves within its timeout.
+
+/** Makes one attempt to call the leader of a partition, which may be this broker. */
+export interface PartitionLeaders {
+  /**
+   * Appends one batch without a producer id, with the broker's own rights and `acks=all`. The topic
+   * validates it like any other. After an error, it may still be stored.
+   */
+  append(partition: PartitionRef, batch: Uint8Array, timeoutMs: Millis): Promise<Failure | null>;
+  offsetsOf(partition: PartitionRef, timeoutMs: Millis): Promise<LogOffsets | Failure>;
+}
+
+export interface LogOffsets {
+  readonly logStart: Offset;
+  readonly highWatermark: Offset;
+}

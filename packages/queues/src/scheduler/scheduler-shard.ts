@@ -1,0 +1,46 @@
+import { isFailure, type Offset, type TopicId } from "@sordini/base";
+import type { CoordinatorPlan, Shard, ShardHandler } from "@sordini/broker/feature";
+import type { SchedulerCommand, SchedulerContext } from "@sordini/coordinators/scheduler";
+import { TopicDelivery } from "./topic-delivery.ts";
+import type { DeliveryOptions, SchedulerTypes } from "./types.ts";
+
+/** Runs a delivery for each topic that has state in one partition of `__scheduled_records`. */
+export class SchedulerShard implements ShardHandler<SchedulerTypes> {
+  readonly #shard: Shard<SchedulerTypes>;
+  readonly #options: DeliveryOptions;
+  readonly #deliveries = new Map<TopicId, TopicDelivery>();
+
+  constructor(shard: Shard<SchedulerTypes>, options: DeliveryOptions) {
+    this.#shard = shard;
+    this.#options = options;
+  }
+
+  context(nextOffset: Offset, principal: string): SchedulerContext {
+    return { nextOffset, share: this.#options.budgets.scheduledBytes.shareOf(principal) };
+  }
+
+  onLoaded(): void {
+    for (const topicId of this.#shard.committedImage.keys()) this.#deliveryOf(topicId).wake();
+  }
+
+  onCommitted(command: SchedulerCommand, { reply }: CoordinatorPlan<SchedulerTypes>): void {
+    if (command.kind !== "alter" || reply === null || isFailure(reply)) return;
+    const delivery = this.#deliveryOf(command.topicId);
+    for (const job of reply.superseded ?? []) delivery.waiting.remove(job);
+    delivery.wake();
+  }
+
+  onStopped(): void {
+    for (const delivery of this.#deliveries.values()) delivery.stop();
+    this.#deliveries.clear();
+  }
+
+  #deliveryOf(topicId: TopicId): TopicDelivery {
+    const known = this.#deliveries.get(topicId);
+    if (known !== undefined) return known;
+    const onEmpty = () => void this.#deliveries.delete(topicId);
+    const delivery = new TopicDelivery(topicId, { ...this.#options, shard: this.#shard, onEmpty });
+    this.#deliveries.set(topicId, delivery);
+    return delivery;
+  }
+}

@@ -1,0 +1,165 @@
+import { Budget, failure, isFailure, RateLimitedLogger, type TopicId } from "@sordini/base";
+import {
+  awaitsImport,
+  type Call,
+  CoordinatorRuntime,
+  type LeaderReplica,
+  notImporting,
+} from "@sordini/broker/feature";
+import {
+  type ChangeResult,
+  countsOf,
+  emptySchedule,
+  type ScheduleCounts,
+  schedulerMachine,
+} from "@sordini/coordinators/scheduler";
+import {
+  isImporting,
+  scheduledRecordsTopic,
+  topicByName,
+  type TopicImage,
+} from "@sordini/metadata";
+import { RecordRules } from "./record-rules.ts";
+import { SchedulerShard } from "./scheduler-shard.ts";
+import { schedulerTopicSpec } from "./topic.ts";
+import type {
+  AlterScheduleRequest,
+  SchedulerFailure,
+  SchedulerOptions,
+  SchedulerTypes,
+} from "./types.ts";
+import { checkRequest, toChange } from "./validate.ts";
+
+export interface TopicScheduleCounts extends ScheduleCounts {
+  readonly topic: string;
+}
+
+const inFlightBytesMax = 64 * 1024 * 1024;
+
+const clockUnconfirmed = failure(
+  "COORDINATOR_NOT_AVAILABLE",
+  "Records cannot be scheduled until other nodes have confirmed this broker's clock; retry",
+);
+
+/** Stores records, and appends each to its topic when it is due (docs/adr/0107). */
+export class Scheduler {
+  readonly #options: SchedulerOptions;
+  readonly #runtime: CoordinatorRuntime<SchedulerTypes, SchedulerShard>;
+
+  constructor(options: SchedulerOptions) {
+    const { view, clock, log, budgets } = options;
+    this.#options = options;
+    const deliveryOptions = {
+      ...options,
+      inFlightBytes: new Budget({ total: inFlightBytesMax }),
+      warnings: new RateLimitedLogger({ log, now: () => clock.monotonicMs(), pauseMs: 60_000 }),
+    };
+    this.#runtime = new CoordinatorRuntime<SchedulerTypes, SchedulerShard>(
+      {
+        keyName: "the scheduled records of topic",
+        topic: schedulerTopicSpec(view),
+        machine: schedulerMachine,
+        accounting: {
+          budgets: [budgets.scheduledBytes],
+          usageOf: ({ image }, topicId) => [image.get(topicId)?.memoryBytes ?? 0],
+          entryOf: (record) => record.topicId,
+        },
+        createHandler: (shard) => new SchedulerShard(shard, deliveryOptions),
+        tooLargeError: () => "MESSAGE_TOO_LARGE",
+      },
+      options,
+    );
+  }
+
+  onLeader(leader: LeaderReplica): void {
+    this.#runtime.onLeader(leader);
+  }
+
+  onMetadata(): void {
+    this.#runtime.onMetadata();
+  }
+
+  stop(): void {
+    for (const { handler } of this.#runtime.shards.values()) handler.onStopped();
+  }
+
+  /**
+   * Schedules, replaces and cancels records, and resolves after the changes have committed. The
+   * first call creates `__scheduled_records`.
+   */
+  async alter(
+    request: AlterScheduleRequest,
+    call: Call,
+  ): Promise<readonly ChangeResult[] | SchedulerFailure> {
+    const { view, clock } = this.#options;
+    const partitionMax = request.changes.reduce((max, each) => Math.max(max, each.partition), 0);
+    const topic = checkRequest(request) ?? (await this.#findTopic(request.topic, partitionMax));
+    if (isFailure<TopicImage>(topic)) return topic;
+    const { topicId } = topic;
+    const refused = await this.#checkCoordinator(topicId, call);
+    if (refused !== null) return refused;
+    const { writerId, sequence, isImport = false } = request;
+    // A second restore must not bring back a job that has since been delivered or cancelled, and a
+    // restore must not overwrite a client's change.
+    if (isImport !== isImporting(view.image, topic.name)) {
+      return isImport ? notImporting(topic.name) : awaitsImport(topic.name);
+    }
+    const time = clock.schedulingTime();
+    if (time === null && request.changes.some(({ isCancel }) => !isCancel)) return clockUnconfirmed;
+    const rules = new RecordRules(view, topic);
+    const nowMs = time?.latestMs ?? 0;
+    const changes = request.changes.map((each) => toChange(each, rules, { nowMs, isImport }));
+    const pending = this.#runtime.newCall(call.timeoutMs, call.caller.principal);
+    void this.#runtime.submit({ kind: "alter", topicId, writerId, sequence, changes }, pending);
+    const reply = await pending.reply;
+    return isFailure(reply) ? reply : (reply.results ?? []);
+  }
+
+  /** Counts the scheduled records of one topic, without creating the internal topic. */
+  async describe(name: string, call: Call): Promise<ScheduleCounts | SchedulerFailure> {
+    const { view, clock, sync } = this.#options;
+    const topic = await this.#findTopic(name, 0);
+    if (isFailure<TopicImage>(topic)) return topic;
+    if (!view.image.topicIds.has(scheduledRecordsTopic)) await sync.catchUp();
+    if (!view.image.topicIds.has(scheduledRecordsTopic)) return countsOf(emptySchedule, 0);
+    const { topicId } = topic;
+    const state =
+      (await this.#checkCoordinator(topicId, call)) ??
+      (await this.#runtime.read(topicId, { timeoutMs: call.timeoutMs, isLinearizable: false }));
+    if (isFailure(state)) return state;
+    return countsOf(state.image.get(topicId) ?? emptySchedule, clock.wallMs());
+  }
+
+  /**
+   * Counts the records of each topic that this broker coordinates, except in shards that are still
+   * loading. It takes logarithmic time for each topic, and checks no ACLs.
+   */
+  localCounts(): TopicScheduleCounts[] {
+    const { view, clock } = this.#options;
+    const nowMs = clock.wallMs();
+    return [...this.#runtime.shards.values()]
+      .flatMap((shard) => (shard.checkActive() === null ? [...shard.committedImage] : []))
+      .flatMap(([topicId, schedule]) => {
+        const topic = view.topicName(topicId);
+        return topic === undefined ? [] : [{ topic, ...countsOf(schedule, nowMs) }];
+      });
+  }
+
+  /**
+   * Looks up a topic. If the topic or the partition is missing, it first catches up with the
+   * metadata log, because the client may have learned of them before this broker.
+   */
+  async #findTopic(name: string, partition: number): Promise<TopicImage | SchedulerFailure> {
+    const { view, sync } = this.#options;
+    if (!topicByName(view.image, name)?.partitions.has(partition)) await sync.catchUp();
+    return topicByName(view.image, name) ?? (view.topicState(name) as SchedulerFailure);
+  }
+
+  async #checkCoordinator(topicId: TopicId, call: Call): Promise<SchedulerFailure | null> {
+    const coordinatorId = await this.#runtime.coordinatorOf(topicId, call.timeoutMs);
+    if (typeof coordinatorId !== "number") return coordinatorId;
+    if (coordinatorId === this.#options.nodeId) return null;
+    const message = `Broker ${coordinatorId} coordinates the scheduled records of this topic`;
+    return { ...failure("NOT_COORDINATOR", message), coordinatorId };
+  }
+}

@@ -1,0 +1,183 @@
+import {
+  isFailure,
+  type Millis,
+  type Offset,
+  retryBackoffMs,
+  type Timer,
+  type TopicId,
+} from "@sordini/base";
+import { type Shard, slowRetryMs } from "@sordini/broker/feature";
+import {
+  compareDue,
+  emptySchedule,
+  isScheduled,
+  type Job,
+  jobsPerRoundMax,
+  type Schedule,
+  type SchedulerCommand,
+  type SchedulerReply,
+} from "@sordini/coordinators/scheduler";
+import { isImporting, isTopicDeleted, type TopicImage } from "@sordini/metadata";
+import { JobSender } from "./job-sender.ts";
+import type { DeliveryOptions, SchedulerTypes } from "./types.ts";
+import { WaitingJobs } from "./waiting-jobs.ts";
+
+export interface TopicDeliveryOptions extends DeliveryOptions {
+  readonly shard: Shard<SchedulerTypes>;
+  /** Called when the topic has no state left. The delivery has then stopped. */
+  readonly onEmpty: () => void;
+}
+
+/** The minimum time between the starts of two rounds. It forms batches, and paces a backlog. */
+const roundIntervalMs = 10;
+/** A client's last request is forgotten after between one and two of these periods. */
+const writerIdleMs = 15 * 60_000;
+
+/**
+ * Delivers the jobs of one topic in rounds. A round first commits tombstones for the delivered jobs
+ * and a claim on the jobs that are due, after which clients cannot cancel them. Only then does it
+ * append the claimed jobs to the topic.
+ */
+export class TopicDelivery {
+  readonly waiting: WaitingJobs;
+  readonly #topicId: TopicId;
+  readonly #options: TopicDeliveryOptions;
+  readonly #sender: JobSender;
+  /** The jobs that have committed in the topic and still need their tombstones. */
+  readonly #delivered: Job[] = [];
+  #writerExpiry: { readonly atMs: Millis; readonly belowOffset: Offset };
+  #timer: { readonly timer: Timer; readonly atMs: Millis } | null = null;
+  #notBeforeMs: Millis = 0;
+  #isRunning = false;
+  #isStopped = false;
+
+  constructor(topicId: TopicId, options: TopicDeliveryOptions) {
+    this.#topicId = topicId;
+    this.#options = options;
+    this.waiting = new WaitingJobs(this.#schedule);
+    this.#writerExpiry = this.#nextWriterExpiry();
+    this.#sender = new JobSender({
+      ...options,
+      source: options.shard.leader,
+      waiting: this.waiting,
+      isWanted: (job) => !this.#isStopped && isScheduled(this.#schedule, job),
+      onAppended: (jobs) => {
+        this.#delivered.push(...jobs);
+        this.wake();
+      },
+    });
+  }
+
+  /** Sets the timer for the next round. Call it whenever there may be new work. */
+  wake(): void {
+    if (this.#isRunning || this.#isStopped) return;
+    const { clock, timers } = this.#options;
+    const nowMs = clock.monotonicMs();
+    // The regular check notices a jump of the wall clock, a deleted topic and idle writers.
+    const atMs = Math.max(this.#notBeforeMs, nowMs + Math.min(slowRetryMs, this.#idleMs()));
+    if (this.#timer !== null && this.#timer.atMs <= atMs) return;
+    this.#timer?.timer.cancel();
+    this.#timer = { atMs, timer: timers.after(Math.ceil(atMs - nowMs), () => void this.#run()) };
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer?.timer.cancel();
+  }
+
+  get #schedule(): Schedule {
+    return this.#options.shard.committedImage.get(this.#topicId) ?? emptySchedule;
+  }
+
+  /** A time that has been reached, even if one of several clocks is wrong. */
+  get #reachedMs(): Millis {
+    return this.#options.clock.schedulingTime()?.earliestMs ?? -Infinity;
+  }
+
+  /** Returns the time until a round has something to do. */
+  #idleMs(): Millis {
+    if (this.#delivered.length > 0) return 0;
+    // A restore adds overdue jobs in any order. Claiming some before it has finished would deliver
+    // them ahead of jobs that were due earlier.
+    const { view } = this.#options;
+    if (isImporting(view.image, view.topicName(this.#topicId) ?? "")) return Infinity;
+    const { byDue, claim } = this.#schedule;
+    const [next] = byDue.after(claim);
+    const untilRetryMs = this.waiting.readyAtMs - this.#options.clock.monotonicMs();
+    return Math.max(0, Math.min(untilRetryMs, (next?.dueMs ?? Infinity) - this.#reachedMs));
+  }
+
+  async #run(): Promise<void> {
+    const { clock, view, onEmpty } = this.#options;
+    this.#timer = null;
+    this.#isRunning = true;
+    this.#notBeforeMs = clock.monotonicMs() + roundIntervalMs;
+    const topic = view.image.topics.get(this.#topicId);
+    if (topic === undefined) await this.#dropIfDeleted();
+    else if (clock.monotonicMs() >= this.#writerExpiry.atMs) await this.#expireWriters();
+    else if (this.#idleMs() === 0) await this.#deliver(topic);
+    this.#isRunning = false;
+    if (this.#schedule !== emptySchedule) return this.wake();
+    this.stop();
+    onEmpty();
+  }
+
+  async #deliver(topic: TopicImage): Promise<void> {
+    const { clock, inFlightBytes } = this.#options;
+    const { topicId } = topic;
+    // The budget always admits a topic with nothing in flight. Any number of topics may be due at
+    // once, so their total needs a limit too.
+    const isOverrun = inFlightBytes.used >= 4 * inFlightBytes.total;
+    const hasCapacity = !isOverrun && inFlightBytes.hasCapacity(topicId);
+    const delivered = this.#delivered.slice(0, 4 * jobsPerRoundMax);
+    const nowMs = hasCapacity ? this.#reachedMs : -Infinity;
+    const reply = await this.#execute({ kind: "advance", topicId, delivered, nowMs });
+    if (reply === null) return;
+    this.#delivered.splice(0, delivered.length);
+    const retried = hasCapacity ? this.waiting.take(clock.monotonicMs()).sort(compareDue) : [];
+    const jobs = retried.concat(reply.claimed ?? []);
+    if (jobs.length > 0) await this.#sender.send(topic, jobs);
+  }
+
+  /** Removes the jobs of a missing topic, but only if the metadata lists its deletion (I90). */
+  async #dropIfDeleted(): Promise<void> {
+    const { view, clock, log, warnings } = this.#options;
+    const topicId = this.#topicId;
+    const count = this.#schedule.byId.size;
+    if (!isTopicDeleted(view.image, topicId)) {
+      this.#notBeforeMs = clock.monotonicMs() + slowRetryMs;
+      if (count === 0) return;
+      warnings.report("UNKNOWN_TOPIC_ID", {
+        logMessage: "Keeping the scheduled records of a topic that the metadata lacks",
+        fields: { topicId, count },
+      });
+      return;
+    }
+    const reply = await this.#execute({ kind: "dropTopic", topicId });
+    if (reply === null || count === 0) return;
+    log.info("Removed the scheduled records of a deleted topic", { topicId, count });
+  }
+
+  async #expireWriters(): Promise<void> {
+    const { belowOffset } = this.#writerExpiry;
+    this.#writerExpiry = this.#nextWriterExpiry();
+    await this.#execute({ kind: "expireWriters", topicId: this.#topicId, belowOffset });
+  }
+
+  #nextWriterExpiry() {
+    const { clock, shard } = this.#options;
+    return { atMs: clock.monotonicMs() + writerIdleMs, belowOffset: shard.leader.highWatermark };
+  }
+
+  /**
+   * Runs a command on the shard. If it fails, this resolves to null and delays the next round. A
+   * failed claim may still commit, but this leadership then ends, and the next leader delivers the
+   * claimed jobs.
+   */
+  async #execute(command: SchedulerCommand): Promise<SchedulerReply | null> {
+    const reply = await this.#options.shard.execute(command);
+    if (reply !== null && !isFailure(reply)) return reply;
+    this.#notBeforeMs = this.#options.clock.monotonicMs() + retryBackoffMs;
+    return null;
+  }
+}

@@ -1,0 +1,388 @@
+import {
+  type BoundedMap,
+  type Budget,
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  type Offset,
+  type RateLimitedLogger,
+  type Rng,
+  sleep,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
+import {
+  Backoff,
+  boundsOf,
+  type ClusterClock,
+  type ClusterView,
+  downloading,
+  type LeaderReplica,
+  type PartitionFailure,
+  readableEnd,
+  reconnectDelayMsMax,
+  reconnectDelayMsMin,
+  type ReplicaObserver,
+  slowRetryMs,
+  sweepIntervalMs,
+} from "@sordini/broker/feature";
+import {
+  type Acknowledgement,
+  type OffsetSpan,
+  reasonsKeptMax,
+  type ShareWindow,
+  type WindowContext,
+} from "@sordini/replication";
+import {
+  shareCachedChunkBytesMax,
+  shareCosts,
+  shareUnfinishedMax,
+  shareWriteDelayMs,
+} from "../limits.ts";
+import type { LoadedShareState, PartitionLeaders, ShareStateStore } from "../queue-ports.ts";
+import { acquireChunk, type FetchDemand } from "./acquire-chunk.ts";
+import type { AcquiredRecords } from "./api.ts";
+import {
+  type Chunk,
+  type ChunkBatch,
+  ChunkReader,
+  type ChunkReaderOptions,
+  isCostlyToSearch,
+} from "./chunk-reader.ts";
+import { writeDeadLetters } from "./dead-letters.ts";
+import { loadWindow } from "./load-window.ts";
+import { type EventCounter, StateWriter } from "./state-writer.ts";
+
+/** The services that all share partitions of a broker use. */
+export interface SharePartitionHost extends ChunkReaderOptions {
+  readonly view: ClusterView;
+  readonly clock: ClusterClock;
+  readonly timers: Timers;
+  readonly rng: Rng;
+  readonly warnings: RateLimitedLogger;
+  readonly store: ShareStateStore;
+  readonly leaders: PartitionLeaders;
+  readonly counter: EventCounter;
+  /** The memory of all windows, by principal. See `shareCosts`. */
+  readonly memory: Budget;
+  /** The last chunk of the partitions that were read most recently. */
+  readonly chunks: BoundedMap<object, Chunk>;
+}
+
+export interface SharePartitionOptions {
+  readonly groupId: string;
+  readonly leader: LeaderReplica;
+  /** The principal that is charged for the window. */
+  readonly principal: string;
+  readonly onClosed: () => void;
+}
+
+interface Loaded {
+  readonly window: ShareWindow;
+  readonly writer: StateWriter;
+}
+
+/**
+ * Runs the window of one share group in a partition that this broker leads. It loads and stores the
+ * window, reads its records, fires its timers and writes its dead letters (docs/adr/0106).
+ */
+export class SharePartition implements ReplicaObserver {
+  /** One callback for each session, called when there may be records or this partition closes. */
+  readonly subscribers = new Set<() => void>();
+  isClosed = false;
+  readonly #host: SharePartitionHost;
+  readonly #options: SharePartitionOptions;
+  readonly #reader: ChunkReader;
+  #loaded: Loaded | null = null;
+  #loadError: Failure | null = null;
+  #reading: Promise<Chunk | Failure> | null = null;
+  #timer: { readonly handle: Timer; readonly atMs: Millis } | null = null;
+  /** When to store changes that no request waits for, such as new locks. */
+  #writeAtMs = Infinity;
+  #sweepAtMs: Millis;
+  #isWritingDeadLetters = false;
+  #chargedCost = 0;
+
+  constructor(host: SharePartitionHost, options: SharePartitionOptions) {
+    this.#host = host;
+    this.#options = options;
+    this.#reader = new ChunkReader(options.leader, host);
+    this.#sweepAtMs = host.clock.monotonicMs() + sweepIntervalMs;
+    options.leader.observe(this);
+    this.#charge(shareCosts.window);
+    void this.#load();
+  }
+
+  get isLoaded(): boolean {
+    return this.#loaded !== null;
+  }
+
+  /** The error with which the last call of the group coordinator has failed, or null. */
+  get coordinatorError(): Failure | null {
+    return this.#loaded === null ? this.#loadError : this.#loaded.writer.coordinatorError;
+  }
+
+  /** The first offsets that a fetch could acquire now, or null. */
+  get acquirable(): OffsetSpan | null {
+    if (this.#loaded === null) return null;
+    const context = this.#context;
+    const end = readableEnd(boundsOf(this.#options.leader), context.settings.isolation);
+    return this.#loaded.window.firstAcquirable(end, context);
+  }
+
+  /**
+   * Returns the offsets of `acquirable` if they can be read now. If they have left the disk, it
+   * starts to load them and returns null.
+   */
+  findReadable(): OffsetSpan | null {
+    const { leader } = this.#options;
+    const span = this.acquirable;
+    if (span === null || span.from >= leader.localStart || span.from < leader.logStart) return span;
+    return leader.cold.read(leader, span.from) === downloading ? null : span;
+  }
+
+  /** See `StateWriter.confirmSince`. */
+  confirmSince(event: number): boolean {
+    return this.#loaded?.writer.confirmSince(event) === true;
+  }
+
+  /** Returns the chunk that has the first offset of `span`. Concurrent fetches share one read. */
+  read(span: OffsetSpan, demand: FetchDemand): Chunk | Promise<Chunk | Failure> {
+    const { chunks } = this.#host;
+    const { isolation } = this.#context.settings;
+    const offset = span.from;
+    const wanted = Math.min(span.to - offset, demand.isExact ? demand.remaining : Infinity);
+    const shouldExtract = (batch: ChunkBatch) =>
+      isCostlyToSearch(batch) && 2 * wanted < batch.header.recordCount;
+    const cached = chunks.get(this);
+    if (cached?.isolation === isolation && cached.from <= offset && offset < cached.to) {
+      const first = cached.batches.find(({ to }) => to > offset);
+      if (first === undefined || !shouldExtract(first)) return cached;
+    }
+    const request = { offset, isolation, recordCount: demand.remaining, shouldExtract };
+    this.#reading ??= this.#reader.read(request).then((chunk) => {
+      this.#reading = null;
+      if (isFailure<Chunk>(chunk) || this.isClosed) return chunk;
+      if (chunk.sizeBytes <= shareCachedChunkBytesMax) chunks.set(this, chunk);
+      return chunk;
+    });
+    return this.#reading;
+  }
+
+  /** Acquires records of a chunk. Returns null if the window has moved on during the read. */
+  acquire(chunk: Chunk, demand: FetchDemand): AcquiredRecords | null {
+    const first = this.acquirable?.from ?? Infinity;
+    if (this.#loaded === null || first >= chunk.to) return null;
+    const offset = Math.max(first, chunk.from);
+    const options = { offset, demand, context: this.#context, crc32c: this.#host.crc32c };
+    const records = acquireChunk(this.#loaded.window, chunk, options);
+    this.#onChanged();
+    return records;
+  }
+
+  /** Applies acknowledgements at once, and resolves to null when they are durable (I87). */
+  async acknowledge(
+    member: string,
+    acknowledgements: readonly Acknowledgement[],
+  ): Promise<PartitionFailure | null> {
+    if (this.#loaded === null) return noLocks;
+    const { window, writer } = this.#loaded;
+    const refused = window.acknowledge(member, acknowledgements, this.#context);
+    if (refused !== null) return refused;
+    const stored = writer.flush();
+    this.#onChanged();
+    return stored;
+  }
+
+  /** Releases the locks of a member whose session has ended. */
+  releaseAll(member: string): void {
+    this.#loaded?.window.releaseAll(member, this.#context);
+    this.#onChanged();
+  }
+
+  onEpochStarted(): void {
+    // The locks stay valid, because a re-election truncates nothing.
+    this.onCommitted();
+  }
+
+  onCommitted(): void {
+    if (this.acquirable !== null) this.#notify();
+  }
+
+  onLogStartRaised(): void {
+    this.#reportExpired(this.#loaded?.window.expireBelow(this.#options.leader.logStart) ?? 0);
+    this.#onChanged();
+  }
+
+  onEnded(error: PartitionFailure): void {
+    if (this.isClosed) return;
+    this.isClosed = true;
+    this.#loaded?.writer.stop(error);
+    this.#loaded = null;
+    this.#timer?.handle.cancel();
+    this.#host.chunks.delete(this);
+    this.#charge(0);
+    this.#options.leader.unobserve(this);
+    this.#options.onClosed();
+    this.#notify();
+  }
+
+  get #context(): WindowContext {
+    const { clock, view, memory } = this.#host;
+    const { groupId, leader, principal } = this.#options;
+    const { retentionMs, cleanupPolicy } = leader.config;
+    return {
+      now: clock.monotonicMs(),
+      settings: view.shareGroupSettings(groupId),
+      delayMsMax: retentionMs < 0 || cleanupPolicy === "compact" ? Infinity : retentionMs / 2,
+      unfinishedMax: memory.isWithinShare(principal) ? shareUnfinishedMax : shareCosts.window,
+    };
+  }
+
+  async #load(): Promise<void> {
+    const { timers, rng } = this.#host;
+    const { groupId, leader } = this.#options;
+    const backoff = new Backoff({ minMs: reconnectDelayMsMin, maxMs: reconnectDelayMsMax, rng });
+    const isClosed = () => this.isClosed;
+    do {
+      const { settings } = this.#context;
+      const result = await loadWindow(leader, { ...this.#host, groupId, settings, isClosed });
+      if (this.isClosed) return;
+      if ("window" in result) return this.#start(result.window, result.stored);
+      this.#loadError = result;
+      this.#notify();
+      await sleep(timers, backoff.next());
+    } while (!this.isClosed && this.subscribers.size > 0);
+    this.onEnded(noLocks);
+  }
+
+  #start(window: ShareWindow, stored: LoadedShareState): void {
+    const { clock } = this.#host;
+    const { groupId, leader } = this.#options;
+    let writtenEpoch = -1;
+    const writer = new StateWriter(stored, {
+      ...this.#host,
+      groupId,
+      partition: leader.ref,
+      leaderEpoch: () => leader.state.leaderEpoch,
+      takeChanges: () => {
+        this.#writeAtMs = Infinity;
+        if (!window.hasChanges && writtenEpoch === leader.state.leaderEpoch) return null;
+        writtenEpoch = leader.state.leaderEpoch;
+        const wallMs = clock.confirmedTime()?.latestMs ?? null;
+        const changes = window.takeChanges({ now: clock.monotonicMs(), wallMs });
+        const { start, next, counts } = changes.progress;
+        const progress = { start, next, counts, lastEpoch: leader.epochOf(next - 1) };
+        return { progress, pages: changes.pages };
+      },
+      onConfirmed: () => this.#notify(),
+      onFenced: ({ message }) => this.onEnded(failure("NOT_LEADER_OR_FOLLOWER", message)),
+    });
+    this.#loaded = { window, writer };
+    window.onTime(this.#context);
+    this.onLogStartRaised();
+    void writer.flush();
+  }
+
+  /** Updates the memory charge and the timer, starts to write dead letters, and wakes fetches. */
+  #onChanged(): void {
+    if (this.#loaded === null) return;
+    const { window } = this.#loaded;
+    const { clock, timers } = this.#host;
+    const { deadLettering } = window.counts;
+    const reasonsCost = Math.min(deadLettering, reasonsKeptMax) * shareCosts.reason;
+    this.#charge(shareCosts.window + window.unfinishedCount + reasonsCost);
+    const now = clock.monotonicMs();
+    if (window.hasChanges) this.#writeAtMs = Math.min(this.#writeAtMs, now + shareWriteDelayMs);
+    const atMs = Math.min(window.wakeAt, this.#writeAtMs, this.#sweepAtMs);
+    if (atMs < (this.#timer?.atMs ?? Infinity)) {
+      this.#timer?.handle.cancel();
+      const delayMs = Math.max(1, Math.ceil(atMs - now));
+      this.#timer = { atMs, handle: timers.after(delayMs, () => this.#onTimer()) };
+    }
+    if (deadLettering > 0 && !this.#isWritingDeadLetters) void this.#writeDeadLetters(this.#loaded);
+    this.onCommitted();
+  }
+
+  #onTimer(): void {
+    const { window, writer } = this.#loaded as Loaded;
+    const context = this.#context;
+    this.#timer = null;
+    window.onTime(context);
+    const isSweeping = context.now >= this.#sweepAtMs;
+    if (isSweeping) {
+      this.#sweepAtMs = context.now + sweepIntervalMs;
+      this.#host.chunks.delete(this);
+      const isUnused =
+        this.subscribers.size === 0 && window.unfinishedCount === window.counts.ready;
+      if (isUnused && writer.isIdle && !window.hasChanges) return this.onEnded(noLocks);
+    }
+    // Even without changes, a flush reveals that the group has been reset or deleted.
+    if (isSweeping || context.now >= this.#writeAtMs) {
+      this.#writeAtMs = Infinity;
+      void writer.flush();
+    }
+    this.#onChanged();
+  }
+
+  /**
+   * Writes dead letters until none is pending. It stores a record's failure first, then appends the
+   * dead letter, and only then finishes the record, so that a crash cannot lose the dead letter.
+   */
+  async #writeDeadLetters({ window, writer }: Loaded): Promise<void> {
+    const { groupId, leader } = this.#options;
+    const onFinished = (offsets: readonly Offset[], lostCount: number): void => {
+      for (const from of offsets) window.onDeadLettered({ from, to: from + 1 });
+      window.countAsExpired(lostCount);
+      this.#reportExpired(lostCount);
+      this.#onChanged();
+    };
+    const options = { ...this.#host, groupId, leader, onFinished, isClosed: () => this.isClosed };
+    const backoff = new Backoff({
+      minMs: slowRetryMs / 4,
+      maxMs: sweepIntervalMs,
+      rng: options.rng,
+    });
+    this.#isWritingDeadLetters = true;
+    while (window.counts.deadLettering > 0) {
+      const ranges = window.pendingDeadLetters();
+      if ((await writer.flush()) !== null) return;
+      const problem = await writeDeadLetters(ranges, options);
+      if (problem === null) continue;
+      this.#host.warnings.report("deadLetters", {
+        logMessage: "A share group's dead letters cannot be written, and will be retried",
+        fields: { group: groupId, partition: leader.name, reason: problem.message },
+      });
+      await sleep(this.#host.timers, backoff.next());
+    }
+    this.#isWritingDeadLetters = false;
+    void writer.flush();
+  }
+
+  #reportExpired(count: number): void {
+    if (count === 0) return;
+    const { groupId: group, leader } = this.#options;
+    this.#host.warnings.report("expired", {
+      logMessage: "Records were deleted before a share group had finished them",
+      fields: { group, partition: leader.name, count },
+    });
+  }
+
+  #notify(): void {
+    for (const subscriber of this.subscribers) subscriber();
+  }
+
+  #charge(cost: number): void {
+    const added = cost - this.#chargedCost;
+    this.#chargedCost = cost;
+    if (added > 0) this.#host.memory.acquire(this.#options.principal, added);
+    else this.#host.memory.release(this.#options.principal, -added);
+  }
+}
+
+/** The error for acknowledgements of records that an earlier leader has delivered. */
+export const noLocks = failure(
+  "INVALID_RECORD_STATE",
+  "The locks were lost when the leader changed or the group was reset. The records will return.",
+);

@@ -1,0 +1,301 @@
+import {
+  BoundedMap,
+  Budget,
+  type Failure,
+  failure,
+  FairScheduler,
+  groupTextLengthMax,
+  isFailure,
+  type LogSink,
+  type PartitionKey,
+  partitionKey,
+  RateLimitedLogger,
+} from "@sordini/base";
+import {
+  type Budgets,
+  callerIdOf,
+  checkImported,
+  costPerTickMax,
+  createStateBudget,
+  type DeadlineWheel,
+  FetchReader,
+  findLeaderReplica,
+  internalTimeoutMs,
+  type LeaderReplica,
+  limitLogIntervalMs,
+  type PartitionFailure,
+  PendingCall,
+  principalOf,
+  type ReplicaLookup,
+} from "@sordini/broker/feature";
+import type { PartitionRef } from "@sordini/metadata";
+import { checkAcknowledgements } from "@sordini/replication";
+import { shareCachedChunksMax, shareCosts, shareSessionsPerConnectionMax } from "../limits.ts";
+import type {
+  AcknowledgedPartition,
+  AcquiredRecords,
+  ShareConnection,
+  SharePartitionResult,
+  ShareRequest,
+  ShareResponse,
+} from "./api.ts";
+import { ShareFetcher, type ShareFetcherHost, unavailable } from "./share-fetcher.ts";
+import { noLocks, SharePartition, type SharePartitionHost } from "./share-partition.ts";
+import { ShareSession } from "./share-session.ts";
+import { EventCounter } from "./state-writer.ts";
+
+export interface SharePathOptions
+  extends ReplicaLookup,
+    Pick<
+      SharePartitionHost,
+      "clock" | "timers" | "rng" | "store" | "leaders" | "inspector" | "crc32c"
+    > {
+  readonly wheel: DeadlineWheel;
+  readonly budgets: Budgets;
+  readonly log: LogSink;
+}
+
+const openingEpoch = 0;
+const closingEpoch = -1;
+const sessionEpochMax = 2 ** 31 - 1;
+const noRecords: AcquiredRecords = { batches: [], sizeBytes: 0, ranges: [] };
+
+/** Serves ShareFetch and ShareAcknowledge (KIP-932). It has no state or timer until it is used. */
+export class SharePath {
+  readonly #host: SharePathOptions & SharePartitionHost & ShareFetcherHost;
+  readonly #sessions = new Map<string, ShareSession>();
+  readonly #sessionCounts: Budget;
+  readonly #partitions = new Map<string, SharePartition>();
+
+  constructor(options: SharePathOptions) {
+    const { view, partitions, timers, clock, log, budgets } = options;
+    const now = () => clock.monotonicMs();
+    this.#sessionCounts = new Budget({
+      total: () => view.setting("group.share.max.share.sessions"),
+      perClient: shareSessionsPerConnectionMax,
+      principalOf,
+    });
+    this.#host = {
+      ...options,
+      reader: new FetchReader({ view, partitions, rack: null, selectsByRack: false }),
+      warnings: new RateLimitedLogger({ log, now, pauseMs: limitLogIntervalMs }),
+      counter: new EventCounter(),
+      memory: createStateBudget(() => shareCosts.total),
+      chunks: new BoundedMap(shareCachedChunksMax),
+      scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }),
+      bytes: budgets.fetchBytes,
+      responseBytesMax: () => view.setting("fetch.max.bytes"),
+    };
+  }
+
+  /**
+   * Applies the acknowledgements, waits until they are durable, and then fetches. It fails as a
+   * whole with INVALID_REQUEST, SHARE_SESSION_NOT_FOUND, INVALID_SHARE_SESSION_EPOCH or
+   * SHARE_SESSION_LIMIT_REACHED, and has then applied no acknowledgement.
+   */
+  async serve(
+    request: ShareRequest,
+    connection: ShareConnection,
+  ): Promise<ShareResponse | Failure> {
+    const { view, counter } = this.#host;
+    const { groupId, fetch, checkAccess } = request;
+    const arrivedAt = counter.next();
+    const results = new Map<PartitionKey, SharePartitionResult>();
+    const resultOf = (ref: PartitionRef) => resultIn(results, ref);
+    // As in Kafka, a response lists an idle partition only when the session adds it.
+    const session =
+      this.#checkRequest(request) ?? this.#updateSession(request, connection, resultOf);
+    if (isFailure<ShareSession>(session)) return session;
+    const stored: Promise<void>[] = [];
+    let fetcher: ShareFetcher | null = null;
+    for (const partition of mergeRepeated(request.partitions)) {
+      if (partition.acknowledgements.length === 0) continue;
+      const result = resultOf(partition);
+      const onStored = (error: PartitionFailure | null): void => {
+        result.acknowledgeError ??= error;
+        if (error !== null) fetcher?.endWait();
+      };
+      stored.push(this.#acknowledge(request, partition, session).then(onStored));
+    }
+    if (request.sessionEpoch === closingEpoch) {
+      session.close();
+    } else if (fetch !== null && fetch.recordsMax > 0) {
+      const open = (ref: PartitionRef) => this.#open(groupId, ref, connection);
+      fetcher = new ShareFetcher(this.#host, {
+        session,
+        fetch,
+        arrivedAt,
+        checkAccess,
+        open,
+        resultOf,
+      });
+    }
+    // Acquiring earlier would let the new locks run out while the coordinator is unavailable.
+    await Promise.all(stored);
+    await fetcher?.run();
+    const { lockDurationMs } = view.shareGroupSettings(groupId);
+    return { lockDurationMs, partitions: [...results.values()] };
+  }
+
+  #checkRequest({
+    groupId,
+    memberId,
+    sessionEpoch,
+    partitions,
+    fetch,
+  }: ShareRequest): Failure | null {
+    if ([groupId, memberId].some(({ length }) => length === 0 || length > groupTextLengthMax)) {
+      const message = `A group id or member id must have 1 to ${groupTextLengthMax} characters`;
+      return failure("INVALID_REQUEST", message);
+    }
+    if (sessionEpoch !== openingEpoch) return null;
+    if (fetch === null) {
+      return failure("INVALID_SHARE_SESSION_EPOCH", "Only ShareFetch can open a share session");
+    }
+    if (partitions.some(({ acknowledgements }) => acknowledgements.length > 0)) {
+      return failure(
+        "INVALID_REQUEST",
+        "The request that opens a share session cannot acknowledge",
+      );
+    }
+    return null;
+  }
+
+  #updateSession(
+    request: ShareRequest,
+    connection: ShareConnection,
+    onAdded: (ref: PartitionRef) => void,
+  ): ShareSession | Failure {
+    const { groupId, memberId, sessionEpoch, partitions, fetch } = request;
+    // With the principal in the key, no user can take over the locks of another.
+    const member = JSON.stringify([connection.caller.principal, groupId, memberId]);
+    const isOpening = sessionEpoch === openingEpoch;
+    const session =
+      this.#sessions.get(member) ??
+      (isOpening ? this.#createSession(member, connection) : noSession);
+    if (isFailure<ShareSession>(session) || sessionEpoch === closingEpoch) return session;
+    if (!isOpening && sessionEpoch !== session.nextEpoch) {
+      const message = `The share session expects epoch ${session.nextEpoch}, not ${sessionEpoch}`;
+      return failure("INVALID_SHARE_SESSION_EPOCH", message);
+    }
+    session.nextEpoch = (sessionEpoch % sessionEpochMax) + 1;
+    session.attach(connection);
+    if (isOpening) session.forgetAll();
+    if (fetch === null) return session;
+    if (!partitions.every((partition) => session.add(partition, onAdded))) {
+      session.close();
+      const message = "This connection or this broker has too many partitions in fetch sessions";
+      return failure("SHARE_SESSION_LIMIT_REACHED", message);
+    }
+    for (const partition of fetch.forgotten) session.forget(partition);
+    return session;
+  }
+
+  #createSession(member: string, connection: ShareConnection): ShareSession | Failure {
+    const counts = this.#sessionCounts;
+    const caller = callerIdOf(connection.caller);
+    if (!counts.hasCapacity(caller) || !counts.isWithinShare(caller)) {
+      return failure(
+        "SHARE_SESSION_LIMIT_REACHED",
+        `This broker has ${counts.used} share sessions, ${counts.usedBy(caller)} of them on this ` +
+          "connection. Close some consumers, or raise group.share.max.share.sessions.",
+      );
+    }
+    const { timers, budgets } = this.#host;
+    const onClosed = (): void => {
+      this.#sessions.delete(member);
+      counts.release(caller, 1);
+    };
+    const options = { member, timers, assignments: budgets.fetchPartitions, onClosed };
+    const session = new ShareSession(connection, options);
+    this.#sessions.set(member, session);
+    counts.acquire(caller, 1);
+    return session;
+  }
+
+  async #acknowledge(
+    request: ShareRequest,
+    partition: AcknowledgedPartition,
+    { member }: ShareSession,
+  ): Promise<PartitionFailure | null> {
+    const { topicId, acknowledgements } = partition;
+    const refused =
+      request.checkAccess?.(topicId) ?? checkAcknowledgements(acknowledgements, request);
+    if (refused !== null) return refused;
+    const share = this.#partitions.get(keyOf(request.groupId, partition));
+    if (share === undefined) {
+      const leader = findLeaderReplica(this.#host, { ...partition, leaderEpoch: -1 });
+      return isFailure<LeaderReplica>(leader) ? leader : noLocks;
+    }
+    const call = new PendingCall<null>(this.#host.wheel, { id: 0, timeoutMs: internalTimeoutMs });
+    void share.acknowledge(member, acknowledgements).then((error) => call.respond(error));
+    const error = await call.reply;
+    return error?.error === "COORDINATOR_NOT_AVAILABLE" ? notStoredYet : error;
+  }
+
+  #open(
+    groupId: string,
+    ref: PartitionRef,
+    { caller: { principal } }: ShareConnection,
+  ): SharePartition | PartitionFailure {
+    const key = keyOf(groupId, ref);
+    const existing = this.#partitions.get(key);
+    if (existing !== undefined) return existing;
+    const leader = findLeaderReplica(this.#host, { ...ref, leaderEpoch: -1 });
+    if (isFailure<LeaderReplica>(leader)) return leader;
+    const importing = checkImported(leader);
+    if (importing !== null) return importing;
+    if (!this.#host.memory.isWithinShare(principal)) return noMemory;
+    const onClosed = () => this.#partitions.delete(key);
+    const share = new SharePartition(this.#host, { groupId, leader, principal, onClosed });
+    this.#partitions.set(key, share);
+    return share;
+  }
+}
+
+const noSession = failure(
+  "SHARE_SESSION_NOT_FOUND",
+  "The member has no share session. Open one with epoch 0.",
+);
+const notStoredYet = failure(
+  "REQUEST_TIMED_OUT",
+  "The group coordinator has not stored the acknowledgements in time. It may still store them.",
+);
+const noMemory = unavailable({
+  message: "This broker cannot load another share partition until more records are finished",
+});
+
+/**
+ * Merges the entries that name the same partition. Its acknowledged ranges must ascend, so a
+ * request cannot make the leader scan one window many times.
+ */
+function mergeRepeated(
+  partitions: readonly AcknowledgedPartition[],
+): readonly AcknowledgedPartition[] {
+  if (partitions.length < 2) return partitions;
+  return Array.from(Map.groupBy(partitions, partitionKey).values(), (entries) => ({
+    ...(entries[0] as AcknowledgedPartition),
+    acknowledgements: entries.flatMap(({ acknowledgements }) => acknowledgements),
+  }));
+}
+
+function keyOf(groupId: string, ref: PartitionRef): string {
+  return `${partitionKey(ref)} ${groupId}`;
+}
+
+function resultIn(
+  results: Map<PartitionKey, SharePartitionResult>,
+  ref: PartitionRef,
+): SharePartitionResult {
+  const key = partitionKey(ref);
+  const { topicId, partition } = ref;
+  const result = results.get(key) ?? {
+    topicId,
+    partition,
+    acknowledgeError: null,
+    fetchError: null,
+    records: noRecords,
+  };
+  results.set(key, result);
+  return result;
+}
