@@ -16,6 +16,7 @@ export * from "./quarantine.ts";
 export * from "./quotas.ts";
 export type * from "./object-store.ts";
 export type * from "./remote-pointer.ts";
+export * from "./scheduled-jobs.ts";
 export * from "./security.ts";
 export * from "./share-groups.ts";
 export * from "./streams-entries.ts";

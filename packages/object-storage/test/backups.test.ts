@@ -229,7 +229,7 @@ test("clients cannot move a restored position, and health names its topic", asyn
 /** Returns a request that schedules a record whose id and value are its due time. */
 function scheduling({ topic, sequence, atMs }: { topic: string; sequence: number; atMs: number }) {
   const content = { partition: 0, key: null, value: Buffer.from(`${atMs}`), headers: [] };
-  const changes = [{ ...content, id: `${atMs}`, isCancel: false, atMs, delayMs: 0 }];
+  const changes = [{ ...content, id: `${atMs}`, action: "schedule", atMs, delayMs: 0 }];
   return { topic, writerId: "writer", sequence, changes };
 }
 

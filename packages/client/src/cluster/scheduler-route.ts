@@ -55,7 +55,7 @@ export class SchedulerRoute {
   async #retry<R extends Routed>(send: Send<R>): Promise<R> {
     const { brokers, runtime, signal, wait, topicTimeoutMs } = this.#context;
     const { isSordini } = await abortable(brokers.capabilities(), signal);
-    if (!isSordini) throw needsSordini("Delayed delivery");
+    if (!isSordini) throw needsSordini("A job with a delay, an id or a cron expression");
     const timeoutMs = Math.min(brokers.callTimeoutMs(this.#context), retryMsMax);
     // Unlike the deadline, this limit also counts the time in which the process was frozen.
     const endMs = runtime.clock.monotonicMs() + retryMsMax;

@@ -1,4 +1,5 @@
 import { randomUuid } from "@sordini/base";
+import { jobIdHeader, jobTickHeader } from "@sordini/model";
 import { SerializationError, SordiniError, TimeoutError } from "../errors.ts";
 import type { Framing } from "../preparation/framing.ts";
 import { type AnyRecord, contentOf, copyOf } from "../producer/content.ts";
@@ -6,7 +7,7 @@ import { SendTrace } from "../producer/send-trace.ts";
 import { sendChannel } from "../runtime/channels.ts";
 import { Deadline } from "../runtime/deadline.ts";
 import type { SendOptions } from "../types/producer.ts";
-import type { AddedJob, AddJobOptions, AddJobsOptions } from "../types/queue.ts";
+import type { AddedJob, AddJobOptions, AddJobsOptions, RepeatJobOptions } from "../types/queue.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { abortable } from "../waiting.ts";
 import type { QueueContext } from "./context.ts";
@@ -21,7 +22,14 @@ export interface DelayedJobsContext extends QueueContext {
 /** `addMany` waits for its jobs whenever it has serialized this many, or this many bytes. */
 const pendingMax = { jobs: 2_000, bytes: 16 << 20 };
 
-/** Serializes and traces delayed jobs as a producer would, and schedules them in call order. */
+const deduplicateMsDefault = 3_600_000;
+
+type JobOptions = AddJobOptions & Partial<Omit<RepeatJobOptions, "id">>;
+
+/**
+ * Sends the jobs that have a delay, an id or a cron expression to the scheduler, in call order. It
+ * serializes and traces them as a producer would.
+ */
 export class DelayedJobs {
   readonly #context: DelayedJobsContext;
   #scheduled: ScheduledRecords | null = null;
@@ -35,17 +43,22 @@ export class DelayedJobs {
     this.#context = context;
   }
 
-  async add(record: AnyRecord, options: AddJobOptions): Promise<AddedJob> {
+  async add(record: AnyRecord, options: JobOptions): Promise<AddedJob> {
     const { runtime, topic, preparations } = this.#context;
-    const { id = randomUuid(runtime.rng), delayMs, at, signal } = options;
+    const { id = randomUuid(runtime.rng), delayMs, at, cron, timeZone, signal } = options;
+    const hasId = options.id !== undefined;
+    const { deduplicateMs = hasId ? deduplicateMsDefault : 0 } = options;
     const content = copyOf(contentOf(topic, record));
     if (record.timestampMs !== undefined && !("offset" in record)) {
-      throw new SerializationError("A delayed job gets its timestampMs at delivery, so omit it");
+      throw new SerializationError(
+        "A job with a delay or an id gets its timestampMs at delivery, so omit it",
+      );
     }
     if (content.headers?.some(({ key }) => typeof key !== "string")) {
-      throw new SerializationError("The header names of a delayed job must be valid UTF-8");
+      throw new SerializationError("The header names of a scheduled job must be valid UTF-8");
     }
-    const target = { id, delayMs, atMs: at?.getTime(), partition: record.partition };
+    const timing = { delayMs, atMs: at?.getTime(), cron, timeZone };
+    const target = { ...timing, id, deduplicateMs, partition: record.partition };
     const event = { topic: topic.name, record, transactionalId: null };
     const trace = sendChannel.hasSubscribers ? new SendTrace(event) : null;
     const sizeBytes = (content.key?.length ?? 0) + (content.value?.length ?? 0);
@@ -53,14 +66,18 @@ export class DelayedJobs {
     try {
       const framing = (this.#framing ??= preparations.framingOf(topic));
       if (framing?.isReady === false) this.#preparing ??= this.#prepare(framing);
-      await this.#call((scheduled, isAbandoned) => {
+      const { isDuplicate } = await this.#call((scheduled, isAbandoned) => {
         const traced = trace?.withAddedHeaders(content) ?? content;
         const { key, value, headers: framed } = framing?.apply(traced) ?? traced;
-        const headers = framed?.map((header) => ({ ...header, key: header.key as string }));
+        // A handler that adds its own job again must not pass on that job's id and tick.
+        const headers = (framed ?? [])
+          .map((header) => ({ ...header, key: header.key as string }))
+          .filter((header) => header.key !== jobIdHeader && header.key !== jobTickHeader);
+        if (hasId) headers.push({ key: jobIdHeader, value: id });
         return scheduled.schedule({ ...target, key, value, headers }, { signal, isAbandoned });
       });
       trace?.end({});
-      return { id };
+      return { id, isDuplicate };
     } catch (error) {
       trace?.end({ error });
       throw error;

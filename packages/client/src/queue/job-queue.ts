@@ -17,11 +17,12 @@ import type {
   JobCounts,
   Queue,
   QueueRunOptions,
+  RepeatJobOptions,
 } from "../types/queue.ts";
 import type { Topic } from "../types/topic.ts";
 import { abortable, withinDeadline } from "../waiting.ts";
 import { DelayedJobs, type DelayedJobsContext } from "./delayed-jobs.ts";
-import { checkJobId, isDelayed, workerSettings } from "./settings.ts";
+import { checkJobId, checkRepeat, needsScheduler, workerSettings } from "./settings.ts";
 import { Shutdown } from "./shutdown.ts";
 import type { runWorker, WorkerOptions } from "./worker.ts";
 
@@ -36,7 +37,7 @@ export interface ClientQueues {
 }
 
 export interface JobQueueOptions extends DelayedJobsContext {
-  /** Adds the jobs that have no delay. */
+  /** Adds the jobs that have neither a delay nor an id. */
   readonly producer: Producer;
   readonly queues: ClientQueues;
 }
@@ -70,7 +71,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
   async add(job: RecordFor<T>, options?: AddJobOptions): Promise<AddedJob> {
     this.#throwIfClosed();
     if (typeof job === "string") throw invalid("A job has no name. Call add({ value }, options)");
-    if (options !== undefined && isDelayed(options, "add")) {
+    if (options !== undefined && needsScheduler(options, "add")) {
       return this.#track(this.#delayed.add(job, options), options);
     }
     const { producer, topic } = this.#context;
@@ -80,11 +81,17 @@ export class JobQueue<T extends Topic> implements Queue<T> {
   async addMany(jobs: Iterable<RecordFor<T>>, options: AddJobsOptions = {}): Promise<AddedJob[]> {
     this.#throwIfClosed();
     checkIterable(jobs, "jobs");
-    if (isDelayed(options, "addMany")) {
+    if (needsScheduler(options, "addMany")) {
       return this.#track(this.#delayed.addMany(jobs, options), options);
     }
     const { producer, topic } = this.#context;
     return (await producer.sendMany(topic as T, jobs, options)).map(toAdded);
+  }
+
+  async repeat(job: RecordFor<T>, options: RepeatJobOptions): Promise<void> {
+    this.#throwIfClosed();
+    checkRepeat(options);
+    await this.#track(this.#delayed.add(job, options), options);
   }
 
   async cancel(id: string, options: SendOptions = {}): Promise<boolean> {
@@ -179,7 +186,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
 }
 
 function toAdded({ partition, offset }: RecordMetadata): AddedJob {
-  return { id: `${partition}:${offset}` };
+  return { id: `${partition}:${offset}`, isDuplicate: false };
 }
 
 function queueClosed(): SordiniError {

@@ -3,17 +3,20 @@ import type { RecordBytes } from "@sordini/records";
 import type { alterSchedule } from "@sordini/wire";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { SchedulerRoute } from "../cluster/scheduler-route.ts";
-import type { Body } from "../connection/request.ts";
+import type { Body, Response } from "../connection/request.ts";
 import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
 import { abortable, inSeconds } from "../waiting.ts";
 
 /** A serialized record. Its bytes must not change until `schedule` has settled. */
 export interface RecordToSchedule {
-  /** 1 to 255 characters. The record replaces the topic's scheduled record with the same id. */
+  /** 1 to 255 characters. Only a record with a time, a delay or `cron` replaces another. */
   readonly id: string;
   /** The due time in milliseconds since 1970. It takes precedence over `delayMs`. */
   readonly atMs?: Millis | undefined;
   readonly delayMs?: Millis | undefined;
+  readonly deduplicateMs?: Millis | undefined;
+  readonly cron?: string | undefined;
+  readonly timeZone?: string | undefined;
   /** By default, the broker chooses it at delivery, like the default partitioner. */
   readonly partition?: number | undefined;
   readonly key?: RecordBytes | undefined;
@@ -29,12 +32,13 @@ interface CallOptions {
 }
 
 type Change = Body<typeof alterSchedule>["changes"][number];
+type Result = Response<typeof alterSchedule>["results"][number];
 
 interface Waiting extends CallOptions {
   readonly change: Change;
   readonly sizeBytes: number;
   readonly queuedMs: Millis;
-  readonly resolve: (isRemoved: boolean) => void;
+  readonly resolve: (result: Result) => void;
   readonly reject: (reason: unknown) => void;
 }
 
@@ -69,8 +73,8 @@ export class ScheduledRecords {
     return !this.#isSending;
   }
 
-  /** Schedules a record durably. Resolves to true if it has replaced one with the same id. */
-  async schedule(record: RecordToSchedule, options: CallOptions = {}): Promise<boolean> {
+  /** Schedules a record durably, unless it is a duplicate. */
+  async schedule(record: RecordToSchedule, options: CallOptions = {}): Promise<Result> {
     const { id, atMs, delayMs = 0, partition = -1, key = null, value, headers = [] } = record;
     const time = Math.max(0, Math.ceil(atMs ?? delayMs));
     // A value that cannot be encoded would fail the other calls of its request.
@@ -81,6 +85,10 @@ export class ScheduledRecords {
     }
     const change = {
       id,
+      action: (atMs ?? record.delayMs ?? record.cron) === undefined ? "add" : "schedule",
+      deduplicateMs: Math.ceil(record.deduplicateMs ?? 0),
+      cron: record.cron ?? "",
+      timeZone: record.timeZone ?? "",
       ...(atMs === undefined ? { delayMs: time } : { atMs: time }),
       partition,
       key: bytesOf(key),
@@ -92,10 +100,10 @@ export class ScheduledRecords {
 
   /** Cancels a record. Resolves to true if it was scheduled, and will now never be delivered. */
   async cancel(id: string, options: CallOptions = {}): Promise<boolean> {
-    return this.#enqueue({ id, isCancel: true }, options);
+    return (await this.#enqueue({ id, action: "cancel" }, options)).isRemoved;
   }
 
-  #enqueue(change: Change, { signal, isAbandoned }: CallOptions): Promise<boolean> {
+  #enqueue(change: Change, { signal, isAbandoned }: CallOptions): Promise<Result> {
     signal?.throwIfAborted();
     if (this.#waitingBytes >= waitingBytesMax) {
       throw new SordiniError(
@@ -105,7 +113,7 @@ export class ScheduledRecords {
         { topic: this.#topic },
       );
     }
-    const { promise, resolve, reject } = Promise.withResolvers<boolean>();
+    const { promise, resolve, reject } = Promise.withResolvers<Result>();
     const sizeBytes = sizeOf(change);
     const queuedMs = this.#context.runtime.clock.monotonicMs();
     this.#waiting.push({ change, sizeBytes, queuedMs, signal, isAbandoned, resolve, reject });
@@ -144,9 +152,9 @@ export class ScheduledRecords {
     const request = { topic, writerId: this.#writerId, sequence: this.#sequence++, changes };
     const { results } = await this.#route.alter(request);
     calls.forEach(({ resolve, reject }, i) => {
-      const { errorCode = -1, errorMessage, isRemoved = false } = results[i] ?? {};
-      if (errorCode === 0) resolve(isRemoved);
-      else reject(errorOf(errorCode, errorMessage, { topic }));
+      const result = results[i];
+      if (result?.errorCode === 0) resolve(result);
+      else reject(errorOf(result?.errorCode ?? -1, result?.errorMessage, { topic }));
     });
   }
 

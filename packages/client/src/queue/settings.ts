@@ -1,4 +1,4 @@
-import { retryDelayMsMax } from "@sordini/model";
+import { deduplicateMsMax, retryDelayMsMax } from "@sordini/model";
 import { groupSettings } from "../group/settings.ts";
 import { maxProcessingMsDefault } from "../limits.ts";
 import * as is from "../option-schemas.ts";
@@ -11,14 +11,23 @@ import {
   invalid,
 } from "../options.ts";
 import { type RunSettings, runSettings } from "../run/settings.ts";
-import type { AddJobOptions, QueueOptions, QueueRunOptions } from "../types/queue.ts";
+import type {
+  AddJobOptions,
+  QueueOptions,
+  QueueRunOptions,
+  RepeatJobOptions,
+} from "../types/queue.ts";
 import type { Topic, TopicDefinition } from "../types/topic.ts";
 
 const attemptsDefault = 5;
 const rateDurationMsMax = 86_400_000;
 const attemptsMax = 1_000;
 const backoffMsDefault = [1_000, 60_000] as const;
-const addTypes = { delayMs: is.between(0, Number.MAX_SAFE_INTEGER), signal: is.signal };
+const addTypes = {
+  delayMs: is.between(0, Number.MAX_SAFE_INTEGER),
+  deduplicateMs: is.between(0, deduplicateMsMax),
+  signal: is.signal,
+};
 
 export interface WorkerSettings extends RunSettings {
   readonly maxProcessingMs: number;
@@ -72,21 +81,30 @@ export function checkQueue(topic: Topic, options: QueueOptions): TopicDefinition
 }
 
 /** Validates the options of `add` or `addMany`, and returns whether they specify a delay. */
-export function isDelayed(options: AddJobOptions, subject: "add" | "addMany"): boolean {
-  const known = ["delayMs", "at", "signal", ...(subject === "add" ? ["id"] : [])];
+export function needsScheduler(options: AddJobOptions, subject: "add" | "addMany"): boolean {
+  const known = ["delayMs", "at", "signal", ...(subject === "add" ? ["id", "deduplicateMs"] : [])];
   checkOptionNames(options, { subject, known });
   checkTypes(options, addTypes);
   const { id, delayMs, at } = options;
   if (id !== undefined) checkJobId(id);
-  if (at === undefined) {
-    if (id !== undefined && delayMs === undefined) {
-      throw invalid("id requires delayMs or at, because only a delayed job can be found by its id");
-    }
-    return delayMs !== undefined;
-  }
+  else if (options.deduplicateMs !== undefined) throw invalid("deduplicateMs requires an id");
+  if (at === undefined) return delayMs !== undefined || id !== undefined;
   if (delayMs !== undefined) throw invalid("Pass either delayMs or at, not both");
   if (Number.isFinite(at?.getTime?.())) return true;
   throw invalid(`at must be a valid Date, got ${formatValue(at)}`);
+}
+
+/** Validates the options of `queue.repeat`, whose expression the broker parses. */
+export function checkRepeat(options: RepeatJobOptions): void {
+  const known = ["id", "cron", "timeZone", "signal"];
+  checkOptionNames(options, { subject: "repeat", known, required: ["id", "cron"] });
+  checkTypes(options, { signal: is.signal });
+  const { id, cron, timeZone = "UTC" } = options;
+  checkJobId(id);
+  for (const [name, text] of Object.entries({ cron, timeZone })) {
+    if (typeof text === "string" && text.length >= 1 && text.length <= 255) continue;
+    throw invalid(`${name} must be text of 1 to 255 characters, got ${formatValue(text)}`);
+  }
 }
 
 /** Throws INVALID_CONFIG unless `id` can identify a delayed job. */

@@ -29,24 +29,34 @@ export interface AddJobsOptions extends SendOptions {
 /** Options for `queue.add()`. */
 export interface AddJobOptions extends AddJobsOptions {
   /**
-   * Identifies a delayed job within its topic, for `cancel`. It replaces a job with the same id
-   * that is still scheduled. Requires `delayMs` or `at`. Default: a random id.
+   * Identifies the job within its topic, and becomes its header `sordini.job.id`. A further job
+   * with this id is dropped as a duplicate, except that one with `delayMs` or `at` replaces a job
+   * that is still scheduled. 1 to 255 characters. Needs Sordini.
    */
   readonly id?: string | undefined;
+  /**
+   * How long `id` is remembered after the job was due, up to 365 days. 0 turns deduplication off
+   * for this job. Default: one hour.
+   */
+  readonly deduplicateMs?: number | undefined;
 }
 
-/** A job that has been stored. */
-export interface AddedJob {
-  /** The id of a delayed job. For other jobs it is `partition:offset`, and cannot be cancelled. */
+/** Options for `queue.repeat()`. */
+export interface RepeatJobOptions extends SendOptions {
+  /** Identifies the job within its topic, for `cancel` and for later calls of `repeat`. */
   readonly id: string;
+  /** A cron expression of five fields, such as `0 7 * * MON-FRI`, or of six with seconds first. */
+  readonly cron: string;
+  /** The IANA time zone of `cron`, such as `Europe/Berlin`. Default: UTC. */
+  readonly timeZone?: string | undefined;
 }
 
-/** Allows at most `max` jobs to start in any period of `durationMs`. */
-export interface RateLimit {
-  /** The number of starts, including retries. */
-  readonly max: number;
-  /** The length of the period, which is at most 24 hours. */
-  readonly durationMs: number;
+/** The result of adding a job. */
+export interface AddedJob {
+  /** The given id. Without one, it is random for a delayed job, and else `partition:offset`. */
+  readonly id: string;
+  /** True if nothing was added, because an earlier job has the same id. */
+  readonly isDuplicate: boolean;
 }
 
 /** Options for `queue.run()`. */
@@ -116,7 +126,17 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
   /** Adds several jobs. Rejects with the first failure, in which case some may be stored. */
   addMany(jobs: Iterable<RecordFor<T>>, options?: AddJobsOptions): Promise<AddedJob[]>;
 
-  /** Cancels a delayed job. Resolves to false if no job with this id is scheduled any more. */
+  /**
+   * Makes the cluster add a job at each tick of a cron expression, until `cancel(id)`. Every
+   * instance of an application may call it at its start: a further call replaces the job's content
+   * and expression, and neither adds nor skips a tick if the expression is the same. The ticks that
+   * an outage of the cluster has missed become one job. Needs Sordini.
+   *
+   * @example await jobs.repeat({ value: "digest" }, { id: "digest", cron: "0 7 * * *" });
+   */
+  repeat(job: RecordFor<T>, options: RepeatJobOptions): Promise<void>;
+
+  /** Cancels a delayed or repeating job. Resolves to false if none with this id is scheduled. */
   cancel(id: string, options?: SendOptions): Promise<boolean>;
 
   /**

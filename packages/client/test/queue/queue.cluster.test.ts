@@ -36,7 +36,7 @@ test("invalid options are refused", async () => {
   const job = { value: "x" };
   await expect(jobs.add("email" as never, { to: "a" } as never)).rejects.toThrow(/no name/);
   await expect(jobs.add(job, { delay: 5 } as never)).rejects.toThrow(/delayMs/);
-  await expect(jobs.add(job, { id: "a" })).rejects.toThrow(/id requires/);
+  await expect(jobs.add(job, { deduplicateMs: 1 })).rejects.toThrow(/requires an id/);
   await expect(jobs.add(job, { delayMs: 1, at: new Date() })).rejects.toThrow(/not both/);
   await expect(jobs.add(job, { at: new Date("never") })).rejects.toThrow(/valid Date/);
   await expect(jobs.run(() => {}, { retry: { attempts: Infinity } })).rejects.toThrow(/1000/);

@@ -105,7 +105,8 @@ export class Scheduler {
       return isImport ? notImporting(topic.name) : awaitsImport(topic.name);
     }
     const time = clock.schedulingTime();
-    if (time === null && request.changes.some(({ isCancel }) => !isCancel)) return clockUnconfirmed;
+    if (time === null && request.changes.some(({ action }) => action !== "cancel"))
+      return clockUnconfirmed;
     const rules = new RecordRules(view, topic);
     const nowMs = time?.latestMs ?? 0;
     const changes = request.changes.map((each) => toChange(each, rules, { nowMs, isImport }));

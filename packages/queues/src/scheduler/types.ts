@@ -43,7 +43,10 @@ export interface AlterScheduleRequest {
 
 export interface RequestedChange extends JobContent {
   readonly id: string;
-  readonly isCancel: boolean;
+  readonly action: string;
+  readonly deduplicateMs?: Millis;
+  readonly cron?: string;
+  readonly timeZone?: string;
   readonly atMs: Millis;
   readonly delayMs: Millis;
 }

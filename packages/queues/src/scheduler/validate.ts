@@ -33,10 +33,10 @@ export function toChange(
   rules: RecordRules,
   { nowMs, isImport }: { readonly nowMs: Millis; readonly isImport: boolean },
 ): ScheduleChange {
-  const { id, isCancel, atMs, delayMs, headers } = change;
+  const { id, action, atMs, delayMs, headers } = change;
   const invalidId = checkId(id, { name: "scheduled record", lengthMax: 255 });
   if (invalidId !== null) return { kind: "invalid", reason: invalidId };
-  if (isCancel) return { kind: "cancel", id };
+  if (action === "cancel") return { kind: "cancel", id };
   const dueMs = atMs === -1 ? nowMs + delayMs : Math.max(atMs, isImport ? 0 : nowMs);
   if (atMs < -1 || delayMs < 0 || dueMs > dueMsMax) {
     const message = `The time (${atMs}) and the delay (${delayMs}) must be 0 to ${dueMsMax} ms`;

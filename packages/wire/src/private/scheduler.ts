@@ -40,10 +40,21 @@ export const alterSchedule = api({
     isImport: bool({ default: false }),
     /** A request has 1 to 1,000 changes. */
     changes: array({
-      /** 1 to 255 characters. A record replaces the scheduled record with the same id. */
+      /** 1 to 255 characters. */
       id: string(),
-      /** If true, the remaining fields are ignored. */
-      isCancel: bool({ default: false }),
+      /**
+       * - "schedule" stores a record, which replaces the scheduled record with the same id.
+       * - "add" does the same, but never replaces a record.
+       * - "cancel" removes a record, and "promote" makes it due. Both use only the id.
+       * - "remember" makes the id a duplicate until `atMs`. Only a restore may send it.
+       */
+      action: string({ default: "schedule" }),
+      /** How long the id is remembered after the delivery. With 0, no id is looked up either. */
+      deduplicateMs: int64({ default: 0 }),
+      /** If this is not empty, the record repeats. Only a restore then chooses its due time. */
+      cron: string({ default: "" }),
+      /** The IANA time zone of `cron`. Empty means UTC. */
+      timeZone: string({ default: "" }),
       /** The due time in milliseconds since 1970, or -1 to use `delayMs`. */
       atMs: int64({ default: -1 }),
       /** Counts from the arrival of the request, on the broker's clock. */
@@ -63,6 +74,10 @@ export const alterSchedule = api({
       errorMessage: string({ nullable: true, default: null }),
       /** True if a record with this id was scheduled, and will now certainly not be delivered. */
       isRemoved: bool(),
+      /** True if nothing was stored, because the id is in use. */
+      isDuplicate: bool({ default: false }),
+      /** True if "promote" has found the record. */
+      isPromoted: bool({ default: false }),
     }),
   },
 });

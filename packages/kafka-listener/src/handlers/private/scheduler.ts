@@ -15,7 +15,7 @@ export const alterScheduleHandler = handler({
     if (isFailure(reply)) return { ...refusalOf(reply), results: [] };
     const results = reply.map((result) => {
       const { errorCode, errorMessage } = outcomeOf(result);
-      return { errorCode, errorMessage, isRemoved: !isFailure(result) && result.isRemoved };
+      return { errorCode, errorMessage, ...(isFailure(result) ? { isRemoved: false } : result) };
     });
     return { errorCode: 0, results };
   },

@@ -72,7 +72,7 @@ export class ScheduleWriter extends LoadLoop {
     this.#history.onSent(record);
     const time = isDelay ? { delayMs } : { atMs: dueMs };
     const content = { partition, key, value: utf8Encode(name) };
-    return { record, change: { ...blank, ...time, ...content, id, isCancel: false } };
+    return { record, change: { ...blank, ...time, ...content, id, action: "schedule" } };
   }
 
   async #alter(drawn: readonly Change[]): Promise<void> {
@@ -115,5 +115,5 @@ export class ScheduleWriter extends LoadLoop {
 }
 
 function cancellationOf(id: string): Change {
-  return { change: { ...blank, id, isCancel: true }, record: null };
+  return { change: { ...blank, id, action: "cancel" }, record: null };
 }
