@@ -12,7 +12,13 @@ import {
   struct,
   uuid,
 } from "../schema.ts";
-import { acknowledgementBatch, leaderIdAndEpoch, nodeEndpoint } from "./shared.ts";
+import {
+  acknowledgementBatch,
+  leaderIdAndEpoch,
+  listsAllLocks,
+  nodeEndpoint,
+  staleRecords,
+} from "./shared.ts";
 
 export const shareFetch = api({
   key: 78,
@@ -35,11 +41,19 @@ export const shareFetch = api({
       partitions: array({
         partitionIndex: int32(),
         acknowledgementBatches: array(acknowledgementBatch),
+        listsAllLocks,
       }),
     }),
     forgottenTopicsData: array({ topicId: uuid(), partitions: array(int32) }),
     /** Makes a fetch that waits for records respond as soon as the next request arrives. */
     isInterruptible: privateField(0, bool()),
+    /**
+     * A positive number in the request that opens a session makes the member a worker, whose locks
+     * outlast connections and leaders (docs/design/queues.md). It rises with each session that the
+     * member opens, so that a delayed request cannot replace a newer session. A worker may
+     * acknowledge in the opening request, and may renew in any request, without `isRenewAck`.
+     */
+    workerSession: privateField(1, int32()),
   },
   response: {
     throttleTimeMs: int32({ default: 0 }),
@@ -60,7 +74,15 @@ export const shareFetch = api({
           firstOffset: int64(),
           lastOffset: int64(),
           deliveryCount: int16(),
+          /**
+           * Only for workers. Two deliveries of an offset are the same job if their tokens are
+           * equal. The token differs after a reset, a truncation or the retry of a dead job.
+           */
+          recordToken: privateField(0, int32()),
+          /** Only for workers. The record was lost twice, and may be what kills its workers. */
+          mustRunAlone: privateField(1, bool()),
         }),
+        staleRecords,
       }),
     }),
     nodeEndpoints: array(nodeEndpoint),

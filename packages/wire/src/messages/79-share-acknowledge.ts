@@ -1,6 +1,12 @@
 import { api } from "../api.ts";
 import { array, bool, int16, int32, string, struct, uuid } from "../schema.ts";
-import { acknowledgementBatch, leaderIdAndEpoch, nodeEndpoint } from "./shared.ts";
+import {
+  acknowledgementBatch,
+  leaderIdAndEpoch,
+  listsAllLocks,
+  nodeEndpoint,
+  staleRecords,
+} from "./shared.ts";
 
 export const shareAcknowledge = api({
   key: 79,
@@ -17,6 +23,7 @@ export const shareAcknowledge = api({
       partitions: array({
         partitionIndex: int32(),
         acknowledgementBatches: array(acknowledgementBatch),
+        listsAllLocks,
       }),
     }),
   },
@@ -32,6 +39,7 @@ export const shareAcknowledge = api({
         errorCode: int16(),
         errorMessage: string({ nullable: true, default: null }),
         currentLeader: struct(leaderIdAndEpoch),
+        staleRecords,
       }),
     }),
     nodeEndpoints: array(nodeEndpoint),

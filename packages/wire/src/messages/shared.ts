@@ -31,10 +31,33 @@ export const acknowledgementBatch = {
   acknowledgeTypes: array(int8),
   /** How long released records wait before their next delivery, instead of the group's backoff. */
   delayMs: privateField(0, int32()),
-  /** Whether the member has not started the released records, so that no attempt is counted. */
+  /** Whether the release uses no attempt. With `delayMs`, it postpones the records. */
   isUnstarted: privateField(1, bool()),
   /** The error with which the records failed, for the headers of their dead letters. */
   errorName: privateField(2, string()),
   errorMessage: privateField(3, string()),
   errorStack: privateField(4, string()),
+  /** A worker repeats these two fields of the acquired range in every acknowledgement. */
+  recordToken: privateField(5, int32()),
+  deliveryCount: privateField(6, int32()),
+  /**
+   * In a renewal, announces that a `mustRunAlone` record is about to be the worker's only job. The
+   * worker starts it after the response. Later renewals need not repeat the field.
+   */
+  isRunningAlone: privateField(7, bool()),
 };
+
+/**
+ * Says that a partition's acknowledgements name every lock that the worker knows of, with a result
+ * or a renewal. Its other locks were in responses that it never got, and return uncounted. A worker
+ * sets it in a new session, for an added partition and after a partition's error, until a response
+ * has no acknowledge error. It must not set it while an earlier fetch of the session is in flight.
+ */
+export const listsAllLocks = privateField(0, bool());
+
+/**
+ * The offsets whose acknowledgements had no effect, because the worker has lost their locks for
+ * good, or has sent the same failure before. All others were applied and stored. To accept a
+ * finished record is not stale.
+ */
+export const staleRecords = privateField(0, array({ firstOffset: int64(), lastOffset: int64() }));
