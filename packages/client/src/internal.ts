@@ -13,3 +13,4 @@ export { loadQueueWorker } from "./queue/job-queue.ts";
 export { ExactConnection, type ExactConnectionOptions } from "./connection/exact-connection.ts";
 export { restoreTargetOf } from "./admin/restore-target.ts";
 export { fatalErrors } from "./fatal-errors.ts";
+export { destinationOf, originalOf } from "./redrive/origin.ts";

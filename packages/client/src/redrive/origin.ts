@@ -1,6 +1,7 @@
 import { utf8Decode } from "@sordini/base";
 import { deadLetterPrefix } from "@sordini/model";
 import type { ConsumedRecord } from "../types/consumer.ts";
+import type { RedriveSource } from "../types/redrive.ts";
 
 /** Where a dead letter was consumed before it failed. */
 export interface Origin {
@@ -55,6 +56,31 @@ const conventions: readonly Convention[] = [
 ];
 
 const failurePrefixes = conventions.flatMap(({ prefixes }) => prefixes);
+
+type Letter = Pick<ConsumedRecord, "topic" | "rawKey" | "rawValue" | "headers">;
+
+/** Returns where a dead letter is sent back to, or null if it cannot be sent. */
+export function destinationOf(letter: Letter, { to }: Pick<RedriveSource, "to">): Origin | null {
+  // A dead letter that only refers to its record, without a copy of it, cannot be sent back.
+  if (letter.headers.has(`${deadLetterPrefix}omitted`)) return null;
+  const isEmpty = letter.rawKey === null && letter.rawValue === null;
+  const isFromBroker = letter.headers.has("__dlq.errors.topic");
+  if (isEmpty && isFromBroker && !letter.headers.has(`${deadLetterPrefix}topic`)) return null;
+  const origin = originOf(letter);
+  if (to === undefined || origin?.topic === to) return origin;
+  return { topic: to, partition: undefined };
+}
+
+/** Returns the record that a dead letter is sent back as. */
+export function originalOf(letter: Letter) {
+  return {
+    // A Streams app adds a key if its dead-letter topic is compacted.
+    key: letter.headers.has(`${deadLetterPrefix}keyless`) ? null : letter.rawKey,
+    value: letter.rawValue,
+    headers: originalHeaders(letter),
+    timestampMs: streamsTimestampOf(letter),
+  };
+}
 
 /**
  * Returns the origin that a dead letter's headers name, or null if they name no valid topic other

@@ -1,4 +1,3 @@
-import { deadLetterPrefix } from "@sordini/model";
 import { chunkBytesMax } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
 import { invalid } from "../options.ts";
@@ -6,7 +5,7 @@ import type { ClientApi } from "../types/client.ts";
 import type { ConsumedRecord, ConsumerOptions } from "../types/consumer.ts";
 import type { TransactionalHandler } from "../types/group.ts";
 import type { RedriveOptions, RedriveSource, RedriveSummary } from "../types/redrive.ts";
-import { type Origin, originalHeaders, originOf, streamsTimestampOf } from "./origin.ts";
+import { destinationOf, type Origin, originalOf } from "./origin.ts";
 
 /** Bounds a summary, because the headers of dead letters can name any number of topics. */
 const destinationsMax = 1_000;
@@ -84,13 +83,8 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
     tally.add(letter, destination);
     if (destination === null) return;
     if (allowedTopics?.includes(destination.topic) === false) throw notAllowed(letter, destination);
-    const { value } = letter;
-    // A Streams app adds a key if its dead-letter topic is compacted.
-    const key = letter.headers.has(`${deadLetterPrefix}keyless`) ? null : letter.key;
     const partition = await partitionOf(destination);
-    const headers = originalHeaders(letter);
-    const timestampMs = streamsTimestampOf(letter);
-    tx.send(destination.topic, { key, value, headers, partition, timestampMs });
+    tx.send(destination.topic, { ...originalOf(letter), partition });
   };
   // A dead letter may fit its topic's size limit only when it is compressed.
   await consumer.run(topic, send, {
@@ -109,17 +103,6 @@ function consumerOptions({ decompressedBytesMax }: RedriveSource): ConsumerOptio
     fetchBytes: 4 * chunkBytesMax,
     ...(decompressedBytesMax === undefined ? {} : { decompressedBytesMax }),
   };
-}
-
-function destinationOf(letter: ConsumedRecord, { to }: RedriveSource): Origin | null {
-  // A dead letter that only refers to its record, without a copy of it, cannot be sent back.
-  if (letter.headers.has(`${deadLetterPrefix}omitted`)) return null;
-  const isEmpty = letter.rawKey === null && letter.rawValue === null;
-  const isFromBroker = letter.headers.has("__dlq.errors.topic");
-  if (isEmpty && isFromBroker && !letter.headers.has(`${deadLetterPrefix}topic`)) return null;
-  const origin = originOf(letter);
-  if (to === undefined || origin?.topic === to) return origin;
-  return { topic: to, partition: undefined };
 }
 
 function notAllowed({ topic, partition, offset }: ConsumedRecord, to: Origin): SordiniError {
