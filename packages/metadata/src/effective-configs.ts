@@ -293,6 +293,9 @@ export function effectiveListValue(
   defaults: ConfigDefaults,
 ): string {
   const { type, name } = resource;
+  if (type === "group") {
+    return groupLayers(image, { groupId: name, key }, defaults).next().value?.text ?? "";
+  }
   const layers =
     type === "topic"
       ? topicLayers(image, { topic: name, key }, defaults)
