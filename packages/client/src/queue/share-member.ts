@@ -73,6 +73,7 @@ export class ShareMember {
       memberId: this.id,
       memberEpoch: this.#epoch,
       subscribedTopicNames: [topic.name],
+      wantsAllPartitions: true,
     });
     const { memberEpoch, assignment, heartbeatIntervalMs } = throwIfError(response);
     if (this.#epoch === 0) {

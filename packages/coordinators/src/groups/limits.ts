@@ -35,3 +35,5 @@ export const downgradeBytesMax = 3_000_000;
 export const shareMemberIdLengthMax = 255;
 /** The heartbeat interval of a share group's member while one of its topics does not exist yet. */
 export const missingTopicHeartbeatMs = 1_000;
+/** After this many heartbeat intervals of silence, the others get a share member's partitions. */
+export const silentHeartbeatsMax = 2;

@@ -95,6 +95,14 @@ export interface ConsumerSessions extends Schedule {
   readonly preferences: PersistentMap<string, Assignment>;
   /** The estimated memory of `preferences`, in bytes. */
   readonly preferenceBytes: number;
+  /** A share group's target assignments, for the members that are not silent. */
+  readonly shareTargets?: {
+    /** The group epoch for which they were computed. */
+    readonly epoch: number;
+    /** The earliest time at which one of these members can count as silent. */
+    readonly checkAt: Millis;
+    readonly targets: ReadonlyMap<string, Assignment>;
+  };
 }
 
 export const emptyMembership: ClassicMembership = {

@@ -96,7 +96,8 @@ describe("membership", () => {
   test("the first heartbeat assigns all partitions, and a later one writes nothing", () => {
     const assignment = [{ topicId, partitions: [0, 1] }];
     expect(run(heartbeat(0))).toMatchObject({ memberEpoch: 1, assignment });
-    expect(run(heartbeat(0, { memberId: "b" }))).toMatchObject({ assignment });
+    const second = heartbeat(0, { memberId: "b", wantsAllPartitions: true });
+    expect(run(second)).toMatchObject({ assignment });
     coordinator.failOver();
     expect(coordinator.submit(heartbeat(1)).plan).toMatchObject({
       records: [],

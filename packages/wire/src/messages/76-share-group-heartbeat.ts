@@ -1,5 +1,5 @@
 import { api } from "../api.ts";
-import { array, int16, int32, string, struct, uuid } from "../schema.ts";
+import { array, bool, int16, int32, privateField, string, struct, uuid } from "../schema.ts";
 
 export const shareGroupHeartbeat = api({
   key: 76,
@@ -12,6 +12,8 @@ export const shareGroupHeartbeat = api({
     memberEpoch: int32(),
     rackId: string({ nullable: true, default: null }),
     subscribedTopicNames: array(string, { nullable: true, default: null }),
+    /** Asks for all partitions of the topics, instead of a share of them. */
+    wantsAllPartitions: privateField(0, bool()),
   },
   response: {
     throttleTimeMs: int32({ default: 0 }),

@@ -5,7 +5,7 @@ export const shareDifferences: readonly AcceptedDifference[] = [
   {
     request: "The first ShareGroupHeartbeat of a new group",
     kafka: "Assigns nothing, with epoch 2",
-    sordini: "Assigns all partitions, with epoch 1",
+    sordini: "Assigns the partitions at once, with epoch 1",
     reason: "The first record arrives one heartbeat earlier.",
     patterns: [
       "ShareGroupHeartbeat v1 | {new group,groupId = unknown} | " +

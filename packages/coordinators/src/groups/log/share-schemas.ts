@@ -23,6 +23,10 @@ export const shareFormats = {
         clientHost: string(),
         subscribedTopicNames: array(string),
         topics: array({ topicId: uuid(), partitionCount: int32() }),
+        assigned: array(
+          { topicId: uuid(), partitions: array(int32) },
+          { tag: 0, nullable: true, default: null },
+        ),
       },
     }),
   },

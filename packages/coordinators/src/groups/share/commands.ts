@@ -26,6 +26,8 @@ export interface ShareHeartbeat {
   readonly clientId: string;
   readonly clientHost: string;
   readonly subscribedTopicNames: readonly string[] | null;
+  /** A member that fetches from all brokers at once sets this in every heartbeat. */
+  readonly wantsAllPartitions?: boolean | undefined;
 }
 
 export interface ShareHeartbeatReply {

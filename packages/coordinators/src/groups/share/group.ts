@@ -9,10 +9,7 @@ import type { PartitionRef, PersistentMap } from "@sordini/metadata";
 import type { ShareProgress } from "@sordini/model";
 import type { TopicPartitions } from "../assignment.ts";
 
-/**
- * A share group (KIP-932). Every member gets all partitions of its topics, so the group never
- * rebalances, and a dead member holds up no partition. The group and its progress never expire.
- */
+/** A share group (KIP-932). The group and its progress never expire. */
 export interface ShareGroup {
   readonly type: "share";
   /** Increases whenever a member joins, leaves or changes. */
@@ -39,6 +36,8 @@ export interface ShareMember {
   readonly subscribedTopicNames: readonly string[];
   /** The subscribed topics that existed at `memberEpoch`. */
   readonly topics: readonly { readonly topicId: TopicId; readonly partitionCount: number }[];
+  /** The partitions at `memberEpoch`, or null if the member has asked for all of `topics`. */
+  readonly assigned: readonly TopicPartitions[] | null;
 }
 
 export interface SharePartition extends PartitionRef {
@@ -82,7 +81,8 @@ export function progressAt(offset: Offset): ShareProgress {
 }
 
 /** Lists the partitions that a member has been assigned. */
-export function assignedTo({ topics }: ShareMember): readonly TopicPartitions[] {
+export function assignedTo({ topics, assigned }: ShareMember): readonly TopicPartitions[] {
+  if (assigned !== null) return assigned;
   return topics.map(({ topicId, partitionCount }) => ({
     topicId,
     partitions: Array.from({ length: partitionCount }, (_, partition) => partition),

@@ -1,13 +1,15 @@
 import { type Failure, failure, type Millis, quoted } from "@sordini/base";
-import { compareText, groupConfigValue, topicByName } from "@sordini/metadata";
+import { compareText, topicByName } from "@sordini/metadata";
+import { topicPartitionsOf } from "../assignment.ts";
 import type { Draft } from "../draft.ts";
 import { checkNames, groupIsFull, unknownMember } from "../errors.ts";
 import { missingTopicHeartbeatMs, shareMemberIdLengthMax } from "../limits.ts";
 import type { ShareHeartbeat, ShareHeartbeatReply } from "./commands.ts";
 import { assignedTo, type ShareMember } from "./group.ts";
+import { targetOf, timeoutsOf } from "./targets.ts";
 import { addTopic, bumpEpoch, checkCreatable, checkRecordCount, notShareGroup } from "./write.ts";
 
-/** Serves ShareGroupHeartbeat. It writes only if the member or its topics have changed. */
+/** Serves ShareGroupHeartbeat. It writes only if the member or its partitions have changed. */
 export function planShareHeartbeat(
   draft: Draft,
   command: ShareHeartbeat,
@@ -21,8 +23,8 @@ export function planShareHeartbeat(
     bumpEpoch(draft);
     return { kind, memberEpoch, heartbeatIntervalMs: 0, assignment: null };
   }
-  const member = updateMember(draft, command);
   renewSession(draft, memberId);
+  const member = updateMember(draft, command);
   const isCurrent = memberEpoch === member.memberEpoch && subscribedTopicNames === null;
   return {
     kind,
@@ -34,12 +36,8 @@ export function planShareHeartbeat(
 
 /** Gives the member a full session timeout from now. */
 export function renewSession(draft: Draft, memberId: string): void {
-  const { groupId, context, sessions, now } = draft;
-  const groupOverride = groupConfigValue(context.cluster, {
-    groupId,
-    key: "share.session.timeout.ms",
-  });
-  const timeoutMs = groupOverride ?? context.settings.shareSessionTimeoutMs;
+  const { sessions, now } = draft;
+  const timeoutMs = timeoutsOf(draft).sessionTimeoutMs;
   draft.setLive({ ...sessions, deadlines: sessions.deadlines.set(memberId, now + timeoutMs) });
   draft.wakeWithin(timeoutMs);
 }
@@ -89,7 +87,7 @@ function checkMember(draft: Draft, { memberId, memberEpoch }: ShareHeartbeat): F
 }
 
 function updateMember(draft: Draft, command: ShareHeartbeat): ShareMember {
-  const { groupId, memberId, clientId, clientHost } = command;
+  const { groupId, memberId, clientId, clientHost, wantsAllPartitions = false } = command;
   const before = draft.shareGroup?.members.get(memberId);
   const names = new Set(command.subscribedTopicNames ?? before?.subscribedTopicNames);
   const subscribedTopicNames = [...names].sort(compareText);
@@ -97,25 +95,33 @@ function updateMember(draft: Draft, command: ShareHeartbeat): ShareMember {
     .flatMap((name) => topicByName(draft.context.cluster, name) ?? [])
     .map(({ topicId, partitions }) => ({ topicId, partitionCount: partitions.size }));
   const rackId = command.rackId ?? before?.rackId ?? null;
-  const fields = { rackId, clientId, clientHost, subscribedTopicNames, topics };
   const isUnchanged = (part: Partial<ShareMember>) =>
     JSON.stringify({ ...before, ...part }) === JSON.stringify(before);
+  const previous = wantsAllPartitions ? null : (before?.assigned ?? []);
+  const subscription = { subscribedTopicNames, topics, assigned: previous };
+  if (!isUnchanged(subscription)) bumpEpoch(draft);
+  const assigned = wantsAllPartitions
+    ? null
+    : topicPartitionsOf(targetOf(draft, memberId, subscription));
+  const fields = { rackId, clientId, clientHost, ...subscription, assigned };
   if (before !== undefined && isUnchanged(fields)) return before;
   const value =
-    before !== undefined && isUnchanged({ subscribedTopicNames, topics })
+    before !== undefined && isUnchanged({ ...subscription, assigned })
       ? { ...before, ...fields }
-      : { memberEpoch: bumpEpoch(draft), previousEpoch: command.memberEpoch, ...fields };
+      : { memberEpoch: nextEpochOf(draft, before), previousEpoch: command.memberEpoch, ...fields };
   draft.add({ kind: "shareMember", key: { groupId, memberId }, value });
   for (const { topicId } of topics) addTopic(draft, topicId);
   return value;
 }
 
-function heartbeatIntervalMsOf({ groupId, context }: Draft, member: ShareMember): Millis {
-  const groupOverride = groupConfigValue(context.cluster, {
-    groupId,
-    key: "share.heartbeat.interval.ms",
-  });
-  const intervalMs = groupOverride ?? context.settings.shareHeartbeatIntervalMs;
+/** Returns the group's epoch, after raising it if the member has that epoch already. */
+function nextEpochOf(draft: Draft, member: ShareMember | undefined): number {
+  const epoch = draft.shareGroup?.epoch ?? 0;
+  return epoch === member?.memberEpoch ? bumpEpoch(draft) : epoch;
+}
+
+function heartbeatIntervalMsOf(draft: Draft, member: ShareMember): Millis {
+  const intervalMs = timeoutsOf(draft).heartbeatIntervalMs;
   const isTopicMissing = member.topics.length < member.subscribedTopicNames.length;
   return isTopicMissing ? Math.min(intervalMs, missingTopicHeartbeatMs) : intervalMs;
 }

@@ -2,7 +2,7 @@ import { partitionKey } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
 import { footprintOf, footprintOfPage } from "../footprint.ts";
 import type { CoordinatorRecord, RecordOf } from "../log/records.ts";
-import type { ShareGroup, SharePartition } from "./group.ts";
+import type { ShareGroup, ShareMember, SharePartition } from "./group.ts";
 
 const emptyGroup: ShareGroup = {
   type: "share",
@@ -27,7 +27,7 @@ export function replayShareGroup(
     case "shareGroup":
       return value === null ? undefined : { ...group, epoch: value.epoch };
     case "shareMember": {
-      const addedBytes = footprintOf(value ?? undefined) - footprintOf(members.get(key.memberId));
+      const addedBytes = bytesOf(value ?? undefined) - bytesOf(members.get(key.memberId));
       return {
         ...group,
         members: value === null ? members.delete(key.memberId) : members.set(key.memberId, value),
@@ -41,6 +41,12 @@ export function replayShareGroup(
     case "sharePage":
       return replayPartition(group, record);
   }
+}
+
+/** An assigned partition is a number in the planned image, the committed image and the target. */
+function bytesOf(member: ShareMember | undefined): number {
+  const count = (member?.assigned ?? []).reduce((sum, each) => sum + each.partitions.length, 0);
+  return footprintOf(member) + 3 * 8 * count;
 }
 
 function replayPartition(

@@ -39,7 +39,9 @@ export class KafkaMember extends LoadLoop {
   readonly #epochs = new Map<NodeId, number>();
   /** For each partition, the unacknowledged offsets and whether they had a record. */
   readonly #held = jobPartitions.map(() => new Map<Offset, boolean>());
-  #joinedAtMs = -Infinity;
+  #heartbeatAtMs = -Infinity;
+  #memberEpoch = 0;
+  #assigned: readonly number[] = [];
 
   constructor(cluster: SimCluster, group: ObservedGroup) {
     super();
@@ -61,23 +63,37 @@ export class KafkaMember extends LoadLoop {
     if (isChurning && chance.isHit(0.04)) this.#kafka.close();
     // A silent member loses its locks, and acknowledges the records anyway.
     await process.sleep(chance.within(0, isChurning && chance.isHit(0.04) ? 1_600 : 60));
-    if (cluster.nowMs - this.#joinedAtMs > 10_000) await this.#join();
+    if (cluster.nowMs - this.#heartbeatAtMs > 2_000) await this.#heartbeat();
     const location = this.#client.locate({
       topic: jobsTopic,
-      partition: chance.pick(jobPartitions),
+      partition: this.#nextPartition(),
     });
     if (location === null) await this.#client.refreshMetadata(jobsTopic);
     else await this.#exchange(location);
   }
 
-  async #join(): Promise<void> {
-    const body = { ...this.#identity, memberEpoch: 0, subscribedTopicNames: [jobsTopic] };
+  /** After the churn it follows its assignment, so that an unassigned partition keeps its jobs. */
+  #nextPartition(): number {
+    const own = jobPartitions.filter(
+      (partition) => this.#assigned.includes(partition) || this.#held[partition]?.size !== 0,
+    );
+    const mayFetchAnywhere = this.#group.isChurning || own.length === 0;
+    return this.#client.chance.pick(mayFetchAnywhere ? jobPartitions : own);
+  }
+
+  async #heartbeat(): Promise<void> {
+    const subscribedTopicNames = this.#memberEpoch === 0 ? [jobsTopic] : null;
+    const body = { ...this.#identity, memberEpoch: this.#memberEpoch, subscribedTopicNames };
     const result = await this.#kafka.sendToCoordinator(
       { keyType: groupKeyType, key: body.groupId },
       { api: apis.shareGroupHeartbeat, version: 1, body },
       ({ errorCode }) => errorCode,
     );
-    if (result?.response.errorCode === 0) this.#joinedAtMs = this.#client.cluster.nowMs;
+    if (!result) return;
+    const { errorCode, memberEpoch, assignment } = result.response;
+    this.#memberEpoch = errorCode === 0 ? memberEpoch : 0;
+    if (errorCode === 0) this.#heartbeatAtMs = this.#client.cluster.nowMs;
+    if (assignment) this.#assigned = assignment.topicPartitions.flatMap((each) => each.partitions);
   }
 
   /** Sends one request of the session, with the acknowledgements of one partition. */
