@@ -83,7 +83,7 @@ export class Broker {
     const { view } = core;
     const added = options.features.map((create) => create(options, core));
     this.#components = core;
-    this.statistics = new BrokerStatistics({ ...this.#components, hasSession });
+    this.statistics = new BrokerStatistics({ ...core, features: added, hasSession });
     this.#progress = new ProgressMonitor({
       ...options,
       ...config,
@@ -110,6 +110,7 @@ export class Broker {
       nodeId: config.nodeId,
       log,
       events,
+      holdRetention: added.find((each) => each.holdRetention)?.holdRetention,
       checkMs: config.retentionCheckMs,
       onOffline: (partition) => this.#manager?.decideAgain(partition),
     });

@@ -42,7 +42,6 @@ export type { Shard } from "./coordinator/shard.ts";
 export type { CoordinatorPlan, ShardHandler } from "./coordinator/state-machine.ts";
 export type { BrokerFeature } from "./feature.ts";
 export { abortedTransactionsIn } from "./fetch/aborted-reads.ts";
-export type { Backlog } from "./fetch/backlogs.ts";
 export { boundsOf, FetchReader, readableEnd } from "./fetch/fetch-reader.ts";
 export { highWatermarkNotKnown } from "./fetch/list-offsets.ts";
 export type { GroupsApi } from "./groups/api.ts";
@@ -69,6 +68,7 @@ export { recordRetention } from "./maintenance/retention-manager.ts";
 export {
   bytes,
   type CallPeer,
+  integer,
   partitionFields,
   type PeerCallRow,
   type PeerMethod,
@@ -108,11 +108,17 @@ export {
 } from "./requests/operation.ts";
 export { onCluster, onGroup } from "./requests/rules.ts";
 export { coordinatorsOf } from "./statistics/group-progress.ts";
-export { readBacklogs, readGroups, shareCountFields } from "./statistics/peer-calls.ts";
+export {
+  readBacklogs,
+  readGroups,
+  shareCountFields,
+  type SizedBacklog,
+} from "./statistics/peer-calls.ts";
 export {
   currentShareCounts,
   type QueuePartitionProgress,
   type QueueProgress,
 } from "./statistics/queue-progress.ts";
+export { heldLogStart, type RetentionHold } from "./retention-hold.ts";
 export type { TransactionCoordinator } from "./transactions/coordinator.ts";
 export { transactionStateTopic } from "./transactions/state-topic.ts";

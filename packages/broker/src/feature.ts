@@ -1,3 +1,4 @@
+import type { Budget } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import type { ObjectEntries } from "valibot";
 import type { ColdLog, ColdSpan } from "./cold-log.ts";
@@ -7,6 +8,9 @@ import type { PeerCallRow } from "./peer-calls.ts";
 import type { LeaderReplica } from "./replicas/leader-replica.ts";
 import type { Partition } from "./replicas/partition.ts";
 import type { OperationSet } from "./requests/operation.ts";
+import type { RetentionHold } from "./retention-hold.ts";
+
+export type ReportedBudget = Pick<Budget, "used" | "total" | "usedByPrincipal" | "shareOf">;
 
 /**
  * What a part adds to a broker, and the events that it receives (docs/design/broker-features.md).
@@ -31,6 +35,13 @@ export interface BrokerFeature {
     /** Returns `ColdLog.span` for a partition that this broker may no longer replicate. */
     spanOf(ref: PartitionRef): ColdSpan | null;
   };
+  /**
+   * Called before retention is applied to a partition that this broker leads. It returns null if
+   * the feature needs none of its records, and never rejects. At most one feature has it.
+   */
+  readonly holdRetention?: (leader: LeaderReplica) => Promise<RetentionHold> | null;
+  /** The feature's own budgets, by the names under which the metrics report them. */
+  readonly budgets?: Readonly<Record<string, ReportedBudget>>;
   /** Called once the log directories are open, before any metadata has arrived. */
   start?(): void;
   /** Called when this broker starts a leader epoch in a partition of any topic. */

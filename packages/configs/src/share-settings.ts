@@ -71,6 +71,12 @@ export const shareSettings = {
     type: positive,
     doc: "The maximum number of share sessions on a broker. Each member that fetches needs one.",
   }),
+  "sordini.queue.retention.delay.ms": clusterWide("604800000", {
+    type: integer("long", { min: 0 }),
+    doc:
+      "How much longer than `retention.ms` a topic keeps the unfinished jobs of the groups that " +
+      "name it in `sordini.share.queue.topics`. `retention.bytes` is not delayed.",
+  }),
 } as const;
 
 function minimum(suffix: string, defaultValue: number, type: ConfigType<number>) {

@@ -1,6 +1,7 @@
+import { parseList } from "@sordini/configs";
 import type { ShareGroupSettings } from "@sordini/model";
 import { type ConfigDefaults, type GroupConfigKey, groupSetting } from "./effective-configs.ts";
-import type { Image } from "./image.ts";
+import { configsOf, type Image } from "./image.ts";
 
 /** Returns the effective settings of a share group. An unknown group gets the defaults. */
 export function shareGroupSettings(
@@ -24,4 +25,10 @@ export function shareGroupSettings(
     deadLetterTopic: value("errors.deadletterqueue.topic.name"),
     copiesDeadLetters: value("errors.deadletterqueue.copy.record.enable"),
   };
+}
+
+/** Returns the names of the topics for which a share group is a job queue. */
+export function jobTopicsOf(image: Image, groupId: string): readonly string[] {
+  const configs = configsOf(image, { type: "group", name: groupId });
+  return parseList(configs.get("sordini.share.queue.topics") ?? "");
 }

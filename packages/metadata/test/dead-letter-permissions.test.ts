@@ -10,11 +10,11 @@ const permissions: PermissionChecks = {
   checkTopicId: () => denial,
 };
 
-function directTo(value: string) {
+function directTo(value: string, key = "errors.deadletterqueue.topic.name") {
   const resource = { type: "group", name: "own-group" } as const;
   const changes = [
     { resource, key: "share.delivery.count.limit", value: "3" },
-    { resource, key: "errors.deadletterqueue.topic.name", value },
+    { resource, key, value },
   ];
   return alterConfigs.authorize(
     { kind: "alterConfigs", changes, validateOnly: false },
@@ -25,4 +25,10 @@ function directTo(value: string) {
 test("a group's dead letters cannot be directed to the topic of another tenant", () => {
   expect(directTo("own-failed")).toMatchObject({ request: { changes: [{}, {}] } });
   expect(directTo("other-failed")).toMatchObject({ response: { results: [denial] } });
+});
+
+test("a group cannot delay the retention of another tenant's topic", () => {
+  const key = "sordini.share.queue.topics";
+  expect(directTo("own-a, own-b", key)).toMatchObject({ request: { changes: [{}, {}] } });
+  expect(directTo("own-a, other", key)).toMatchObject({ response: { results: [denial] } });
 });

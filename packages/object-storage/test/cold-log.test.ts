@@ -4,6 +4,7 @@ import { limit } from "@sordini/broker/test-disk-limit";
 import { raiseEpochs, restartWithRaisedEpochs } from "@sordini/broker/test-epoch-jumps";
 import { bytesOf, send } from "@sordini/broker/test-idempotent-batches";
 import {
+  accept,
   deadLetters,
   Member,
   optIn,
@@ -58,6 +59,23 @@ test("jobs that have left the disk are delivered again, and become dead letters"
   await cluster.time.advance(500);
   const next = new Member(cluster, topic.ref, "next");
   expect(await next.fetch({ maxWaitMs: 1_000 })).toEqual(["slow:2", "new:1"]);
+});
+
+test("unfinished jobs delay the retention of tiered records, up to the bound", async () => {
+  const topic = await TieredTopic.create([1, 2, 3]);
+  const configs = { "sordini.share.queue.topics": "orders" };
+  const { cluster } = await start(configs, { given: topic.cluster });
+  const almostOverdueMs = Math.floor(cluster.time.wallMs()) - 7 * 86_400_000 + 5_000;
+  for (const job of ["k=a", "k=b", "k=c"]) await topic.write(null, job, almostOverdueMs);
+  const worker = new Member(cluster, topic.ref, "worker");
+  await worker.fetch({ recordsMax: 1 });
+  await worker.acknowledge(0, [accept]);
+  await topic.offload();
+  topic.configure({ "retention.ms": "1" });
+  await cluster.time.advance(1_000);
+  expect(await topic.readAll()).toEqual(["k=b", "k=c"]);
+  await cluster.time.advance(5_000);
+  expect(topic.leader.logStart).toBe(3);
 });
 
 describe("a retry with another CRC", () => {

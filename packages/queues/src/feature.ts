@@ -3,8 +3,10 @@ import {
   type BrokerFeature,
   type BrokerOptions,
   type Components,
+  createStateBudget,
   operationSet,
 } from "@sordini/broker/feature";
+import { JobRetention } from "./job-retention.ts";
 import * as schedulerOperations from "./scheduler-operations.ts";
 import { Scheduler, type TopicScheduleCounts } from "./scheduler/scheduler.ts";
 import { schedulerTopicSpec } from "./scheduler/topic.ts";
@@ -49,16 +51,22 @@ export function createQueues(options: BrokerOptions, core: Components): Queues {
   core.topicCreator.addInternalTopic(schedulerTopicSpec(core.view));
   const queueCalls = new QueueCalls({ ...core, produce: core.produce.path });
   const ports = { ...options, ...core, leaders: queueCalls };
-  const scheduler = new Scheduler(ports);
+  const budgets = {
+    scheduledBytes: createStateBudget(() => core.view.setting("sordini.scheduler.max.bytes")),
+  };
+  const scheduler = new Scheduler({ ...ports, budgets });
   const share = new SharePath({ ...ports, store: queueCalls });
+  const retention = new JobRetention({ ...core, share });
   return {
+    budgets,
+    holdRetention: (leader) => retention.hold(leader),
     schedules: () =>
       scheduler.localCounts().map(({ topic, scheduled, nextDueMs }) => {
         const lateMs = Math.max(0, core.clock.wallMs() - (nextDueMs ?? Infinity));
         return { topic, scheduled, lateMs };
       }),
     operations: operationSet(queueOperations, { ...core, share, scheduler, queueCalls }),
-    peerCalls: queueCalls.peerCalls,
+    peerCalls: [...queueCalls.peerCalls, ...retention.peerCalls],
     healthFacts: (scope) => queueFacts({ ...core, scheduler }, scope),
     clusterHealthFacts: async (scope) => ({ queues: await inspectQueues(core, scope) }),
     onLeader: (leader) => scheduler.onLeader(leader),

@@ -1,6 +1,5 @@
 import { type Clock, isFailure, type Millis, type NodeId, sleep } from "@sordini/base";
 import {
-  type Backlog,
   chunksOf,
   type ClusterView,
   type Components,
@@ -15,8 +14,15 @@ import {
   readBacklogs,
   readGroups,
   sampleItems,
+  type SizedBacklog,
 } from "@sordini/broker/feature";
-import { groupResource, partitionOf, topicByName, topicResource } from "@sordini/metadata";
+import {
+  groupResource,
+  jobTopicsOf,
+  partitionOf,
+  topicByName,
+  topicResource,
+} from "@sordini/metadata";
 import { type QueueFacts, scheduleOverdueMs } from "@sordini/model/health";
 import type { Scheduler } from "./scheduler/scheduler.ts";
 
@@ -24,10 +30,12 @@ import type { Scheduler } from "./scheduler/scheduler.ts";
 const deadLetterWaitMs = 1_500;
 /** How long a broker may take to respond. The queues of a slower one count as not checked. */
 const responseMs = 750;
+/** How long the removal of a queue's jobs keeps the cluster unhealthy. */
+const recentLossMs = 3_600_000;
 /** These values raise no finding. They replace the configs that the caller may not describe. */
-const noConfig = { retentionMs: -1, messageBytesMax: 0 };
+const noConfig = { retentionUsed: 0, messageBytesMax: 0 };
 
-type Backlogs = Map<QueuePartitionProgress, Backlog>;
+type Backlogs = Map<QueuePartitionProgress, SizedBacklog>;
 
 /** Counts the queues that this broker coordinates, and finds its overdue scheduled records. */
 export async function queueFacts(
@@ -69,7 +77,7 @@ export async function inspectQueues(core: Components, scope: HealthScope): Promi
     const partitions = queue.topics.flatMap((topic) => topic.partitions);
     const isUnknown = (each: QueuePartitionProgress) =>
       (backlogs.get(each)?.ageMs ?? null) === null;
-    const facts = backlogFacts(view, queue, backlogs);
+    const facts = backlogFacts(core, queue, backlogs);
     const hidden = facts.topics.filter(
       ({ name }) => !scope.mayDescribeConfigs(topicResource(name)),
     );
@@ -136,27 +144,54 @@ function isStuck(earlier: QueueProgress, later: QueueProgress): boolean {
   });
 }
 
-function backlogFacts(view: ClusterView, queue: QueueProgress, backlogs: Backlogs) {
+function backlogFacts(core: Components, queue: QueueProgress, backlogs: Backlogs) {
+  const { view, clock } = core;
+  const jobTopics = jobTopicsOf(view.image, queue.groupId);
   let waiting = 0;
   let expired = 0;
   const topics = queue.topics.map(({ topicId, partitions }) => {
+    const name = view.topicName(topicId) ?? topicId;
+    const isJobTopic = jobTopics.includes(name);
     let oldestAgeMs: Millis = 0;
+    let largestBytes = 0;
+    let hasRecentLoss = false;
     for (const progress of partitions) {
       const backlog = backlogs.get(progress);
       if (backlog === undefined) continue;
       const counts = currentShareCounts(progress, backlog);
       const unfinished = counts.ready + counts.active + counts.retrying + counts.deadLettering;
-      if (unfinished > 0) oldestAgeMs = Math.max(oldestAgeMs, backlog.ageMs ?? 0);
       waiting += unfinished;
       expired += counts.expired;
+      // Without a worker, a removal is stored and dated only at the next check of retention.
+      const isStored = counts.expired === progress.expired;
+      const isRecent = clock.wallMs() - (progress.expiredAtMs ?? -Infinity) < recentLossMs;
+      if (isJobTopic && (!isStored || isRecent)) hasRecentLoss = true;
+      if (unfinished === 0) continue;
+      oldestAgeMs = Math.max(oldestAgeMs, backlog.ageMs ?? 0);
+      largestBytes = Math.max(largestBytes, backlog.localBytes ?? 0);
     }
-    const name = view.topicName(topicId) ?? topicId;
-    const deletes = view.topicSetting(name, "cleanup.policy").includes("delete");
-    const retentionMs = deletes ? view.topicSetting(name, "retention.ms") : -1;
+    const retentionUsed = retentionUsedBy(core, { name, isJobTopic, oldestAgeMs, largestBytes });
     const messageBytesMax = view.topicSetting(name, "max.message.bytes");
-    return { name, oldestAgeMs, retentionMs, messageBytesMax };
+    return { name, oldestAgeMs, retentionUsed, hasRecentLoss, messageBytesMax };
   });
   return { group: queue.groupId, workers: queue.memberCount, waiting, expired, topics };
+}
+
+/** See `retentionUsed` in `QueueFacts`. In a restored topic, ages count from the restore. */
+function retentionUsedBy(
+  { view, clock }: Components,
+  backlog: { name: string; isJobTopic: boolean; oldestAgeMs: Millis; largestBytes: number },
+): number {
+  const { name, isJobTopic, oldestAgeMs, largestBytes } = backlog;
+  const config = view.topicConfig(name);
+  const { retentionMs, retentionBytes, retentionFromMs = -Infinity } = config;
+  if (!config.cleanupPolicy.includes("delete")) return 0;
+  const ageMs = Math.min(oldestAgeMs, clock.wallMs() - retentionFromMs);
+  const delayMs = isJobTopic ? view.setting("sordini.queue.retention.delay.ms") : 0;
+  return Math.max(
+    retentionMs < 0 ? 0 : ageMs / Math.max(1, retentionMs + delayMs),
+    retentionBytes < 0 ? 0 : largestBytes / Math.max(1, retentionBytes),
+  );
 }
 
 function deadLetterFacts(

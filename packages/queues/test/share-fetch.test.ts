@@ -224,7 +224,7 @@ test("health shows a queue and its configs only to callers who may describe them
   const queue = { group: groupId, workers: 0, waiting: 2, isPartial: false, deadLetterTopic };
   expect(await inspect()).toMatchObject({ queues: [queue] });
   denied = "describeConfigs";
-  const topics = [{ name: "jobs", retentionMs: -1, messageBytesMax: 0 }];
+  const topics = [{ name: "jobs", retentionUsed: 0, messageBytesMax: 0 }];
   expect(await inspect()).toMatchObject({
     queues: [{ ...queue, isPartial: true, topics, deadLetterTopic: null }],
   });

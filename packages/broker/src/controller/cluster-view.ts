@@ -35,6 +35,8 @@ import {
   shareGroupSettings,
   topicByName,
   type TopicConfigKey,
+  type TopicConfig,
+  topicConfig,
   topicConfigValue,
   type TopicImage,
   type TopicValue,
@@ -230,6 +232,10 @@ export class ClusterView implements MetadataView {
     const { values } = this.#settings;
     if (!values.has(key)) values.set(key, serverConfigValue(this.image, key, this.#configs));
     return values.get(key) as DynamicValue<K>;
+  }
+
+  topicConfig(topic: string): TopicConfig {
+    return topicConfig(this.image, topic, this.#configs);
   }
 
   topicSetting<K extends TopicConfigKey>(topic: string, key: K, image = this.image): TopicValue<K> {

@@ -10,18 +10,21 @@ import {
   yieldToEventLoop,
 } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
+import type { BrokerFeature } from "../feature.ts";
 import { entriesPerStepMax, producersExpiredPerTickMax } from "../limits.ts";
 import { prepareDeletion } from "../replicas/deletable-end.ts";
-import { leaderReplicaOf } from "../replicas/leader-replica.ts";
+import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { PausedWork } from "../replicas/paused-work.ts";
+import { heldLogStart, type RetentionHold } from "../retention-hold.ts";
 import { FullFollowers, type FullFollowersOptions } from "./full-followers.ts";
 
 export interface RetentionManagerOptions extends FullFollowersOptions {
   readonly partitions: PartitionTable;
   readonly clock: ClusterClock;
   readonly pauses: PausedWork;
+  readonly holdRetention: BrokerFeature["holdRetention"];
   readonly checkMs: Millis;
   readonly timers: Timers;
   readonly log: LogSink;
@@ -38,6 +41,8 @@ export class RetentionManager {
   readonly #options: RetentionManagerOptions;
   /** The partitions for which a `request` is running. */
   readonly #requested = new Set<Partition>();
+  /** The leaders for which a feature is determining its hold. */
+  readonly #awaitingHold = new Set<LeaderReplica>();
   #timer: Timer | undefined;
   #stopped = false;
 
@@ -119,11 +124,35 @@ export class RetentionManager {
   ): Promise<void> {
     const leader = leaderReplicaOf(partition);
     if (leader === null) return;
+    if (this.#awaitingHold.has(leader)) return;
+    const pending = this.#options.holdRetention?.(leader) ?? null;
+    if (pending === null)
+      return this.#deleteExpired(partition, log, { leader, awaitsPins, hold: null });
+    // The feature may call other brokers, and the other logs must not wait for that.
+    this.#awaitingHold.add(leader);
+    void pending.then((hold) => {
+      this.#awaitingHold.delete(leader);
+      if (leaderReplicaOf(partition) !== leader || !log.acceptsDeletions) return;
+      const run = () => this.#deleteExpired(partition, log, { leader, awaitsPins, hold });
+      void this.#forEachLog(run, [partition]);
+    });
+  }
+
+  async #deleteExpired(
+    partition: Partition,
+    log: PartitionLog,
+    options: { leader: LeaderReplica; awaitsPins: boolean; hold: RetentionHold | null },
+  ): Promise<void> {
+    const { leader, awaitsPins, hold } = options;
     const { end, isEndStalled } = prepareDeletion(leader, log);
-    if (partition.cold.ownsLogStart) return partition.cold.scheduleRetention();
+    if (partition.cold.ownsLogStart) return partition.cold.scheduleRetention(hold);
     const { clock } = this.#options;
     const { logStart: from } = log;
-    const start = log.sealExpired(end, { nowMs: clock.retentionTimeMs, isEndStalled });
+    const expiredEnd = (delayMs: Millis) =>
+      log.sealExpired(end, { nowMs: clock.retentionTimeMs - delayMs, isEndStalled });
+    let start = expiredEnd(0);
+    if (hold !== null)
+      start = heldLogStart(hold, { expired: start, overdue: expiredEnd(hold.delayMs) });
     const unpinned = start > from ? partition.pins.announceDeletion(start) : null;
     // The other logs must not wait for this one.
     if (unpinned !== null && awaitsPins) return void unpinned.then(() => this.request(partition));

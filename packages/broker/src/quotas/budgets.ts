@@ -7,7 +7,6 @@ type LimitSetting =
   | "sordini.group.offsets.max.bytes"
   | "sordini.transactional.ids.max.bytes"
   | "sordini.transactions.max.open"
-  | "sordini.scheduler.max.bytes"
   | "sordini.producer.state.max.entries";
 
 /** The budgets that clients can keep filled, by the names under which metrics report them. */
@@ -38,7 +37,6 @@ export function createBudgets(
     groupOffsetBytes: forState("sordini.group.offsets.max.bytes"),
     transactionalIdBytes: forState("sordini.transactional.ids.max.bytes"),
     openTransactions: forState("sordini.transactions.max.open"),
-    scheduledBytes: forState("sordini.scheduler.max.bytes"),
   };
 }
 

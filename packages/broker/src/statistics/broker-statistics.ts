@@ -10,6 +10,7 @@ import { type Image, partitionOf, type PartitionRef, type PartitionState } from 
 import { effectiveMinIsr, type Replica } from "@sordini/replication";
 import type { Call } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
+import type { BrokerFeature, ReportedBudget } from "../feature.ts";
 import type { Backlog, BacklogReader } from "../fetch/backlogs.ts";
 import type { Groups } from "../groups/groups.ts";
 import type { ScrubCounts } from "../meter.ts";
@@ -18,7 +19,7 @@ import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { MoveReporter } from "../replicate/move-progress.ts";
 import { type GroupReport, reportGroups } from "./group-progress.ts";
 import { serving } from "../peer-calls.ts";
-import { type BacklogQuery, readBacklogs, readGroups } from "./peer-calls.ts";
+import { type BacklogQuery, readBacklogs, readGroups, type SizedBacklog } from "./peer-calls.ts";
 import { runInSlices } from "./run-in-slices.ts";
 import type { Budgets } from "../quotas/budgets.ts";
 
@@ -28,6 +29,7 @@ export interface BrokerStatisticsOptions {
   readonly view: ClusterView;
   readonly partitions: PartitionTable;
   readonly budgets: Budgets;
+  readonly features: readonly BrokerFeature[];
   readonly schemas: { readonly budget: Budget | undefined };
   readonly groups: Groups;
   readonly backlogs: BacklogReader;
@@ -81,10 +83,10 @@ export class BrokerStatistics {
   }
 
   /** The budgets that principals share, by name. */
-  get budgets(): Readonly<
-    Record<string, Pick<Budget, "used" | "total" | "usedByPrincipal" | "shareOf">>
-  > {
-    const { budgets, schemas } = this.#options;
+  get budgets(): Readonly<Record<string, ReportedBudget>> {
+    const { features, schemas } = this.#options;
+    const added = features.flatMap((feature) => Object.entries(feature.budgets ?? {}));
+    const budgets = { ...this.#options.budgets, ...Object.fromEntries(added) };
     return schemas.budget === undefined ? budgets : { ...budgets, schemaBytes: schemas.budget };
   }
 
@@ -135,13 +137,19 @@ export class BrokerStatistics {
   async describeBacklogs(
     queries: readonly BacklogQuery[],
     searchMs: Millis,
-  ): Promise<readonly (Backlog | null)[]> {
+  ): Promise<readonly (SizedBacklog | null)[]> {
     const positions = queries.map(({ topicId, partition, offset }) => {
       return { topicId, partition, offset, leaderEpoch: -1 };
     });
     const call = { caller: metricsCaller, timeoutMs: searchMs };
     const results = await this.#options.backlogs.describe(positions, call);
-    return results.map((result) => (isFailure<Backlog>(result) ? null : result));
+    return results.map((result, index) => {
+      if (isFailure<Backlog>(result)) return null;
+      const query = queries[index] as BacklogQuery;
+      const log = this.#options.partitions.get(query)?.log;
+      if (!log || query.offset >= log.logEnd) return result;
+      return { ...result, localBytes: log.sizeBytesFrom(Math.max(query.offset, log.logStart)) };
+    });
   }
 }
 

@@ -13,6 +13,11 @@ export interface BacklogQuery extends PartitionRef {
   readonly offset: Offset;
 }
 
+export interface SizedBacklog extends Backlog {
+  /** An estimate of its size on the leader's disk. An empty backlog has none. */
+  readonly localBytes?: number;
+}
+
 /** The schemas of the fields of `ShareCounts`. */
 export const shareCountFields = {
   ready: quantity,
@@ -30,7 +35,12 @@ const groupSchema = v.object({
   // A consumer may commit any offset.
   topics: v.array(v.object({ topicId: v.string(), offsets: v.array(v.number()) })),
 });
-const progressSchema = v.object({ start: integer, next: integer, ...shareCountFields });
+const progressSchema = v.object({
+  start: integer,
+  next: integer,
+  expiredAtMs: v.exactOptional(integer),
+  ...shareCountFields,
+});
 const queueSchema = v.object({
   ...groupFields,
   topics: v.array(v.object({ topicId: v.string(), partitions: v.array(progressSchema) })),
@@ -51,7 +61,7 @@ export const readGroups = peerMethod<{ readonly onlyQueues: boolean }, GroupRepo
 /** See `BrokerStatistics.describeBacklogs`. */
 export const readBacklogs = peerMethod<
   { readonly queries: readonly BacklogQuery[]; readonly searchMs: Millis },
-  readonly (Backlog | null)[]
+  readonly (SizedBacklog | null)[]
 >({
   name: "readBacklogs",
   route: "direct",
@@ -64,7 +74,12 @@ export const readBacklogs = peerMethod<
   }),
   response: v.array(
     v.nullable(
-      v.object({ logStart: quantity, highWatermark: quantity, ageMs: v.nullable(v.number()) }),
+      v.object({
+        logStart: quantity,
+        highWatermark: quantity,
+        ageMs: v.nullable(v.number()),
+        localBytes: v.exactOptional(v.number()),
+      }),
     ),
   ),
 });

@@ -1,5 +1,10 @@
-import type { Offset, TopicId } from "@sordini/base";
-import { shareBacklogOf, type ShareGroup, sharePartitionsOf } from "@sordini/coordinators";
+import type { Millis, Offset, TopicId } from "@sordini/base";
+import {
+  shareBacklogOf,
+  type ShareGroup,
+  sharePartitionsOf,
+  shareStateOf,
+} from "@sordini/coordinators";
 import type { Image } from "@sordini/metadata";
 import type { ShareCounts } from "@sordini/model";
 
@@ -22,6 +27,8 @@ export interface QueueTopicProgress {
 export interface QueuePartitionProgress extends ShareCounts {
   readonly start: Offset;
   readonly next: Offset;
+  /** The Unix time at which `expired` last rose, if it has. */
+  readonly expiredAtMs?: Millis;
 }
 
 /** The counts of an empty queue. */
@@ -39,9 +46,10 @@ export function queueTopicsOf(group: ShareGroup, cluster: Image): QueueTopicProg
   const byTopic = Map.groupBy(sharePartitionsOf(group, cluster), ({ topicId }) => topicId);
   return Array.from(byTopic, ([topicId, summaries]) => ({
     topicId,
-    partitions: summaries.map(({ progress }) => {
-      const { start = -1, next = -1, counts = noShareCounts } = progress ?? {};
-      return { start, next, ...counts };
+    partitions: summaries.map((summary) => {
+      const { start = -1, next = -1, counts = noShareCounts } = summary.progress ?? {};
+      const expiredAtMs = shareStateOf(group, summary)?.expiredAtMs ?? 0;
+      return { start, next, ...counts, ...(expiredAtMs > 0 && { expiredAtMs }) };
     }),
   }));
 }

@@ -141,6 +141,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
       retrying: queue.retrying ?? 0,
       scheduled: queue.scheduled ?? 0,
       dead: (queue.dead ?? 0) + (queue.deadLettering ?? 0),
+      expired: queue.expired ?? 0,
     };
   }
 

@@ -106,6 +106,8 @@ export interface JobCounts {
   readonly scheduled: number;
   /** The jobs that have failed for good since the group was created or reset. */
   readonly dead: number;
+  /** The unfinished jobs that retention or a deletion has removed since the last reset. */
+  readonly expired: number;
 }
 
 /**

@@ -85,7 +85,7 @@ function authorizeAlterConfigs(
 ): Decision<AlterConfigs, AlterConfigsReply> {
   const { changes, replaced = [] } = command;
   const denied = new Map<string, ConfigFailure>();
-  const deniedTargets = checkDeadLetterTopics(changes, permissions);
+  const deniedTargets = checkNamedTopics(changes, permissions);
   // `restorePendingKey` keeps a topic out of backups, and removing it opens a half-restored topic.
   for (const { resource, key } of changes) {
     const denial = key === restorePendingKey ? permissions.check("alter", clusterResource) : null;
@@ -113,22 +113,33 @@ function authorizeAlterConfigs(
   };
 }
 
+/** The group configs that name topics, and the permission that they need on those topics. */
+const accessToNamedTopics = new Map<string, "read" | "write">([
+  ["errors.deadletterqueue.topic.name", "write"],
+  ["sordini.share.queue.topics", "read"],
+]);
+
 /**
  * Returns the denials by resource. Brokers write dead letters with their own rights, so the owner
- * of any group could otherwise write to the dead-letter topics of other tenants.
+ * of any group could otherwise write to the dead-letter topics of other tenants. Likewise,
+ * only a reader of a topic may delay its retention.
  */
-function checkDeadLetterTopics(
+function checkNamedTopics(
   changes: readonly ConfigChange[],
   permissions: PermissionChecks,
 ): Map<string, Failure> {
   const denials = new Map<string, Failure>();
-  for (const { resource, key, value } of changes) {
-    if (key !== "errors.deadletterqueue.topic.name" || !value?.trim()) continue;
-    const topic = topicResource(value.trim());
-    const denial = permissions.allows("alterConfigs", topic)
-      ? null
-      : permissions.check("write", topic);
-    if (denial !== null) denials.set(configResourceKey(resource), denial);
+  for (const { resource, key, value, items } of changes) {
+    const needed = accessToNamedTopics.get(key);
+    if (needed === undefined || items === "subtract") continue;
+    for (const name of new Set(parseList(value ?? ""))) {
+      const topic = topicResource(name);
+      if (permissions.allows("alterConfigs", topic)) continue;
+      const denial = permissions.check(needed, topic);
+      if (denial === null) continue;
+      denials.set(configResourceKey(resource), denial);
+      break;
+    }
   }
   return denials;
 }

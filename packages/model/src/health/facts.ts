@@ -169,8 +169,10 @@ export interface QueueFacts {
   readonly topics: readonly {
     readonly name: string;
     readonly oldestAgeMs: Millis;
-    /** It is negative unless the topic deletes records by age. */
-    readonly retentionMs: Millis;
+    /** The backlog's share of the age or size at which retention removes jobs. 1 is the limit. */
+    readonly retentionUsed: number;
+    /** True if the group is a job queue, and has lost unfinished jobs within the last hour. */
+    readonly hasRecentLoss: boolean;
     readonly messageBytesMax: number;
   }[];
   /** True if a partition had dead letters to write in two readings, and wrote none in between. */

@@ -37,6 +37,7 @@ export const severities = {
   "restore-unfinished": "warning",
   "backup-overdue": "warning",
   "dead-letters-blocked": "warning",
+  "jobs-lost": "warning",
   "jobs-expiring": "warning",
   "scheduled-jobs-overdue": "warning",
   "backup-incomplete": "info",

@@ -10,7 +10,7 @@ export const scheduleOverdueMs: Millis = 60_000;
 /** A queue without workers is reported once a job has waited this long. */
 const unattendedMs: Millis = 5 * 60_000;
 
-/** A job is about to expire once it has reached this share of its topic's `retention.ms`. */
+/** Jobs are about to expire once a backlog has reached this share of a retention limit. */
 const expiringShare = 0.8;
 
 /** Says so if the facts cover fewer queues than the brokers coordinate. */
@@ -36,13 +36,13 @@ export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
       }),
     );
   const blocked = sample((queue) => (queue.isDeadLetteringStuck ? likelyCause(queue) : null));
-  const expiring = sample(({ topics }) => {
-    const topic = topics.find(
-      ({ oldestAgeMs, retentionMs }) =>
-        retentionMs >= 0 && oldestAgeMs > expiringShare * retentionMs,
-    );
-    return topic === undefined ? null : `topic ${topic.name}`;
-  });
+  const sampleTopics = (matches: (topic: QueueFacts["topics"][number]) => boolean) =>
+    sample(({ topics }) => {
+      const topic = topics.find(matches);
+      return topic === undefined ? null : `topic ${topic.name}`;
+    });
+  const expiring = sampleTopics(({ retentionUsed }) => retentionUsed > expiringShare);
+  const lost = sampleTopics(({ hasRecentLoss }) => hasRecentLoss);
   const expired = sample((queue) => (queue.expired > 0 ? `${queue.expired} removed` : null));
   const unattended = sample(({ workers, waiting, topics }) => {
     const isOld = topics.some(({ oldestAgeMs }) => oldestAgeMs > unattendedMs);
@@ -54,9 +54,13 @@ export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
       advice:
         "Fix the dead-letter topic. The brokers keep the jobs, and retry while a worker runs.",
     }),
+    ...finding("jobs-lost", lost, {
+      message: `Unfinished jobs of queues were removed within the last hour: ${listed(lost)}`,
+      advice: "Add workers, or raise the topic's `retention.ms` and `retention.bytes`.",
+    }),
     ...finding("jobs-expiring", expiring, {
       message: `Retention is about to remove unfinished jobs of queues: ${listed(expiring)}`,
-      advice: "Raise the topic's `retention.ms`, add workers, or delete a queue that is not used.",
+      advice: "Raise the topic's retention, add workers, or delete a queue that is not used.",
     }),
     ...finding("jobs-expired", expired, {
       message: `Retention or a deletion has removed unfinished jobs of queues: ${listed(expired)}`,

@@ -13,6 +13,7 @@ import type {
   ColdLog,
   FetchedEpoch,
   Partition,
+  RetentionHold,
 } from "@sordini/broker/feature";
 import type { RemotePointer } from "@sordini/model";
 import type { ReplicaFacts } from "@sordini/replication";
@@ -143,8 +144,8 @@ export class TieredLog extends PointerCache implements ColdLog {
     return this.#host.tiering?.deleteBelow(this.#partition, start) ?? noStoreError(this.#partition);
   }
 
-  scheduleRetention(): void {
-    this.#host.tiering?.scheduleRetention(this.#partition);
+  scheduleRetention(hold: RetentionHold | null): void {
+    this.#host.tiering?.scheduleRetention(this.#partition, hold);
   }
 
   // Elections.

@@ -1,6 +1,7 @@
-import type { Failure, Offset, Timer } from "@sordini/base";
+import type { Failure, Millis, Offset, Timer } from "@sordini/base";
 import {
   type ClusterClock,
+  heldLogStart,
   isEndStalled,
   type LeaderReplica,
   leaderReplicaOf,
@@ -9,6 +10,7 @@ import {
   type PartitionTable,
   type PausedWork,
   recordRetention,
+  type RetentionHold,
 } from "@sordini/broker/feature";
 import { partitionOf } from "@sordini/metadata";
 import type { EventSink, RemotePointer } from "@sordini/model";
@@ -46,6 +48,8 @@ export class Tiering {
   readonly #due = new Map<Partition, boolean>();
   readonly #running = new Set<Partition>();
   readonly #expiryDue = new Set<Partition>();
+  /** The hold with which total retention was last scheduled. */
+  readonly #holds = new WeakMap<Partition, RetentionHold | null>();
   readonly #expiring = new Set<Partition>();
   /** The partitions whose job could not finish its change yet. A timer checks them again. */
   readonly #postponed = new Set<Partition>();
@@ -91,7 +95,8 @@ export class Tiering {
   }
 
   /** Applies both kinds of retention in the background, since they may wait for the store. */
-  scheduleRetention(partition: Partition): void {
+  scheduleRetention(partition: Partition, hold: RetentionHold | null): void {
+    this.#holds.set(partition, hold);
     this.#due.set(partition, true);
     this.#startJobs();
   }
@@ -278,19 +283,39 @@ export class Tiering {
   }
 
   async #applyTotalRetention(copy: RemoteLog, log: PartitionLog): Promise<void> {
-    const { clock, events, pauses } = this.#options;
+    const { events, pauses } = this.#options;
     const { partition, leader } = copy;
     const { config } = log;
     if (config.retentionMs < 0 && config.retentionBytes < 0) {
       return pauses.note(partition, "retention", null);
     }
     const from = leader.logStart;
-    let start = from;
+    let start = await this.#expiredEnd(copy, log, 0);
+    const hold = this.#holds.get(partition);
+    if (hold && start > from) {
+      const overdue = await this.#expiredEnd(copy, log, hold.delayMs);
+      start = heldLogStart(hold, { expired: start, overdue });
+    }
+    if (!acceptsDeletions(copy) || start <= leader.logStart) return;
+    const unpinned = partition.pins.announceDeletion(start);
+    if (unpinned !== null && !isEndStalled(leader)) await unpinned;
+    // An operator may have raised the retention while the store was slow.
+    if (!acceptsDeletions(copy) || log.config !== config) return;
+    if ((await this.deleteBelow(partition, start)) !== null) return;
+    recordRetention(events, partition, { from, to: start });
+  }
+
+  /** Returns the log start that total retention allows if records are kept `delayMs` longer. */
+  async #expiredEnd(copy: RemoteLog, log: PartitionLog, delayMs: Millis): Promise<Offset> {
+    const { clock, pauses } = this.#options;
+    const { partition, leader } = copy;
+    const { config } = log;
+    let start = leader.logStart;
     // After an error of the store, `start` keeps the progress so far.
     const failed = await this.reader.run(leader, async (objects, pointer) => {
       const uploadedEnd = Math.min(Math.max(pointer.end, log.logStart), log.logEnd);
       const limits = {
-        expiredBeforeMs: expiredBeforeMs(config, clock.retentionTimeMs),
+        expiredBeforeMs: expiredBeforeMs(config, clock.retentionTimeMs - delayMs),
         bytesMax:
           config.retentionBytes < 0
             ? Infinity
@@ -299,23 +324,17 @@ export class Tiering {
       for await (const end of expiredEnds(objects, pointer, limits)) start = Math.max(start, end);
       return null;
     });
-    pauses.note(partition, "retention", failed ? failed.message : null);
-    if (!acceptsDeletions(copy)) return;
+    if (failed || delayMs === 0)
+      pauses.note(partition, "retention", failed ? failed.message : null);
+    if (!acceptsDeletions(copy)) return leader.logStart;
     // Remote records can have later timestamps than local ones, but they only add to the size.
-    const nowMs = start < log.logStart ? -Infinity : clock.retentionTimeMs;
+    const nowMs = start < log.logStart ? -Infinity : clock.retentionTimeMs - delayMs;
     const localEnd = log.sealExpired(leader.highWatermark, {
       nowMs,
       isEndStalled: isEndStalled(leader),
     });
     if (localEnd > log.logStart) start = Math.max(start, localEnd);
-    start = Math.min(start, leader.highWatermark);
-    if (start <= leader.logStart) return;
-    const unpinned = partition.pins.announceDeletion(start);
-    if (unpinned !== null && !isEndStalled(leader)) await unpinned;
-    // An operator may have raised the retention while the store was slow.
-    if (!acceptsDeletions(copy) || log.config !== config) return;
-    if ((await this.deleteBelow(partition, start)) !== null) return;
-    recordRetention(events, partition, { from, to: start });
+    return Math.min(start, leader.highWatermark);
   }
 }
 

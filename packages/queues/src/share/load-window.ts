@@ -84,9 +84,9 @@ async function initialOffsetOf(
  * Returns the offset up to which the stored state describes this log. After an unclean election,
  * other records may have replaced those that the group has finished (KIP-320).
  */
-async function validEndOf(
+export async function validEndOf(
   leader: LeaderReplica,
-  { lastEpoch }: ShareProgress,
+  { lastEpoch }: Pick<ShareProgress, "lastEpoch">,
 ): Promise<Offset | Failure> {
   const found = await leader.cold.findEpochEnd(leader, lastEpoch);
   if ("error" in found) return found;

@@ -90,7 +90,12 @@ const readOffsets = peerMethod({
   response: v.object({ logStart: quantity, highWatermark: quantity }),
 });
 
-const brokerItself: Caller = { address: "queues", listener: "", clientId: "", principal: "" };
+export const brokerItself: Caller = {
+  address: "queues",
+  listener: "",
+  clientId: "",
+  principal: "",
+};
 
 /** Routes the calls of share groups and of the scheduler, and serves those for this broker. */
 export class QueueCalls implements ShareStateStore, PartitionLeaders {

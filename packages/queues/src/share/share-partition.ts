@@ -118,6 +118,11 @@ export class SharePartition implements ReplicaObserver {
     return this.#loaded !== null;
   }
 
+  /** The first unfinished offset, which may not be stored yet, or null until it is loaded. */
+  get start(): Offset | null {
+    return this.#loaded?.window.start ?? null;
+  }
+
   /** The error with which the last call of the group coordinator has failed, or null. */
   get coordinatorError(): Failure | null {
     return this.#loaded === null ? this.#loadError : this.#loaded.writer.coordinatorError;

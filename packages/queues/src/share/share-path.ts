@@ -137,6 +137,16 @@ export class SharePath {
     return { lockDurationMs, partitions: [...results.values()] };
   }
 
+  /** Returns a group's window in a partition, if it is open. */
+  find(groupId: string, ref: PartitionRef): SharePartition | undefined {
+    return this.#partitions.get(keyOf(groupId, ref));
+  }
+
+  /** Tries once to open a window that no member uses. It stores its progress, and closes itself. */
+  refresh(groupId: string, ref: PartitionRef): void {
+    this.#open(groupId, ref, { caller: { principal: "" } });
+  }
+
   #checkRequest({
     groupId,
     memberId,
@@ -236,7 +246,7 @@ export class SharePath {
   #open(
     groupId: string,
     ref: PartitionRef,
-    { caller: { principal } }: ShareConnection,
+    { caller: { principal } }: { readonly caller: { readonly principal: string } },
   ): SharePartition | PartitionFailure {
     const key = keyOf(groupId, ref);
     const existing = this.#partitions.get(key);

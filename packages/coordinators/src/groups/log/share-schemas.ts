@@ -56,6 +56,7 @@ export const shareFormats = {
             expired: int64(),
           }),
         }),
+        expiredAtMs: int64({ tag: 0, default: 0 }),
       },
     }),
   },

@@ -1,5 +1,6 @@
 import {
   type Epoch,
+  type Millis,
   type Offset,
   type PartitionKey,
   partitionKey,
@@ -59,6 +60,8 @@ export interface SharePartitionState {
   /** The number of writes since that load. */
   readonly sequence: number;
   readonly progress: ShareProgress;
+  /** The Unix time at which a leader last raised the count of expired records, or 0. */
+  readonly expiredAtMs: Millis;
 }
 
 /** Returns the stored state of a partition, or null if the group has none. */

@@ -44,7 +44,14 @@ function resetPartition(
   const leaderEpoch = shareStateOf(draft.shareGroup, key)?.leaderEpoch ?? 0;
   const stateEpoch = newStateEpoch(draft);
   const progress = progressAt(offset);
-  const state = { resetId: stateEpoch, stateEpoch, leaderEpoch, sequence: 0, progress };
+  const state = {
+    resetId: stateEpoch,
+    stateEpoch,
+    leaderEpoch,
+    sequence: 0,
+    progress,
+    expiredAtMs: 0,
+  };
   addTopic(draft, known.topicId);
   draft.add({ kind: "shareProgress", key, value: offset === -1 ? null : state });
   return null;

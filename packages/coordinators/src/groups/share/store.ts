@@ -27,7 +27,8 @@ export function planLoadShareState(draft: Draft, command: LoadShareState): Share
   const resetId = stored?.resetId ?? stateEpoch;
   const progress = stored?.progress ?? progressAt(isAddedLater(group, ref) ? 0 : initialOffset);
   addTopic(draft, topicId);
-  const value = { resetId, stateEpoch, leaderEpoch, sequence: 0, progress };
+  const expiredAtMs = stored?.expiredAtMs ?? 0;
+  const value = { resetId, stateEpoch, leaderEpoch, sequence: 0, progress, expiredAtMs };
   draft.add({ kind: "shareProgress", key: { groupId, topicId, partition }, value });
   const pages = [...(group.partitions.get(partitionKey(ref))?.pages ?? [])]
     .filter(([, page]) => page.resetId === resetId)
@@ -57,7 +58,10 @@ export function planWriteShareState(draft: Draft, command: WriteShareState): Don
     draft.add({ kind: "sharePage", key: { groupId, topicId, partition, index }, value });
   }
   const leaderEpoch = Math.max(state.leaderEpoch, command.leaderEpoch ?? 0);
-  const value = { ...state, leaderEpoch, sequence, progress };
+  // A restore writes an old count, with leader epoch -1.
+  const hasExpired = leaderEpoch >= 0 && progress.counts.expired > state.progress.counts.expired;
+  const expiredAtMs = hasExpired ? Math.floor(draft.context.wallMs) : state.expiredAtMs;
+  const value = { ...state, leaderEpoch, sequence, progress, expiredAtMs };
   draft.add({ kind: "shareProgress", key: { groupId, topicId, partition }, value });
   return done;
 }

@@ -3,6 +3,7 @@ import { coordinatorPartitionOf, offsetsTopic } from "@sordini/broker";
 import { decodeRecord } from "@sordini/coordinators";
 import { topicByName } from "@sordini/metadata";
 import type { ShareProgress } from "@sordini/model";
+import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import {
   type CommittedLog,
   followCommittedLog,
@@ -28,6 +29,8 @@ export interface GroupSettings extends GroupRules {
   readonly groupId: string;
   readonly offsetReset: "earliest" | "latest";
   readonly backoffMs: Millis;
+  /** Whether the group is a job queue from before the first job, and only age deletes records. */
+  readonly delaysRetention: boolean;
 }
 
 /** Records what the members of a share group do, and follows what the cluster stores for it. */
@@ -109,7 +112,7 @@ export class ObservedGroup {
     return sent;
   }
 
-  /** Throws a violation of I86 to I89. Returns why the partition has not drained, or null. */
+  /** Throws a violation of I86 to I89 or I112. Returns why it has not drained, or null. */
   check(partition: number, log: JobLog): string | null {
     const history = this.#histories[partition] as ShareHistory;
     const stored = this.#storedOf(partition);
@@ -119,8 +122,21 @@ export class ObservedGroup {
       deadLetters: this.#deadLetters.records.filter((each) => each.partition === partition),
     };
     checkDeliveries(history, truth);
+    if (this.settings.delaysRetention) this.#checkRetention(history, log, stored?.progress);
     if (stored === undefined) return `${history.name} has no stored state`;
     return checkOutcomes(history, truth, stored.progress);
+  }
+
+  /** A run is much shorter than the delay, so retention may remove only finished jobs. */
+  #checkRetention({ name }: ShareHistory, log: JobLog, progress: ShareProgress | undefined): void {
+    const logStart = log.logStart();
+    if (logStart === 0) return;
+    this.#cluster.counts.add("queue log starts checked");
+    const { expired = 0, dead = 0 } = progress?.counts ?? {};
+    // A dead letter also counts as expired if compaction has removed its job.
+    const compactedMax = this.#cluster.shape.cleanerBackoffMs > 0 ? dead : 0;
+    if (logStart <= (progress?.start ?? 0) && expired <= compactedMax) return;
+    throw new InvariantViolation("I112", `${name} has lost unfinished jobs below ${logStart}`);
   }
 
   #storedOf(partition: number) {

@@ -21,6 +21,7 @@ export async function configureGroup(client: ClusterClient, group: ObservedGroup
     "share.delivery.count.limit": `${settings.deliveryCountLimit}`,
     "share.auto.offset.reset": settings.offsetReset,
     "share.isolation.level": settings.readsCommitted ? "read_committed" : "read_uncommitted",
+    "sordini.share.queue.topics": settings.delaysRetention ? jobsTopic : null,
     "sordini.share.retry.backoff.ms": `${settings.backoffMs}`,
     "sordini.share.retry.backoff.max.ms": "1000",
     "errors.deadletterqueue.topic.name": settings.hasDeadLetters ? deadLetterTopic : null,

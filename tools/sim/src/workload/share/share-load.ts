@@ -35,7 +35,7 @@ export class ShareLoad {
 
   constructor(options: ShareLoadOptions) {
     const { cluster, replication } = options;
-    const { shareMembers, usesQueueWorkers } = cluster.shape;
+    const { shareMembers, usesQueueWorkers, retention } = cluster.shape;
     const sources = { appended: cluster.appended, replication };
     this.#options = options;
     this.#client = new ClusterClient(cluster);
@@ -45,7 +45,10 @@ export class ShareLoad {
       ...drawSettings(this.#client.chance),
       ...(usesQueueWorkers ? queueWorkerSettings : {}),
     };
-    const group = new ObservedGroup(cluster, settings, sources);
+    const expiresByAge = retention.retentionMs >= 0 && retention.retentionBytes < 0;
+    // The groups that start at the latest offset cover Kafka's rule.
+    const delaysRetention = expiresByAge && settings.offsetReset === "earliest";
+    const group = new ObservedGroup(cluster, { ...settings, delaysRetention }, sources);
     this.#group = group;
     // A group never mixes the two kinds, because a `KafkaMember` would hide a stuck SDK worker.
     const Member = usesQueueWorkers ? QueueWorker : KafkaMember;
@@ -68,6 +71,7 @@ export class ShareLoad {
     const group = this.#group;
     await configureGroup(client, group);
     await createJobsTopic(client);
+    if (group.settings.delaysRetention) await resetGroup(client, group, 0);
     if (chance.isHit(0.4)) {
       await this.#feeder.fillPage();
       const start = Math.max(0, (this.#logs[0] as JobLog).committed.highWatermark - 5);
@@ -119,7 +123,7 @@ const queueWorkerSettings = {
   hasDeadLetters: true,
 } as const;
 
-function drawSettings(chance: Chance): GroupSettings {
+function drawSettings(chance: Chance): Omit<GroupSettings, "delaysRetention"> {
   return {
     groupId: "share-group",
     offsetReset: chance.isHit(0.3) ? "latest" : "earliest",

@@ -60,6 +60,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "backup-overdue": backups,
   "backup-incomplete": backups,
   "dead-letters-blocked": queues,
+  "jobs-lost": queues,
   "jobs-expiring": queues,
   "jobs-expired": queues,
   "queues-without-workers": queues,

@@ -1,0 +1,159 @@
+import {
+  isFailure,
+  type Millis,
+  type Offset,
+  type PartitionKey,
+  partitionKey,
+} from "@sordini/base";
+import {
+  type Components,
+  integer,
+  internalTimeoutMs,
+  type LeaderReplica,
+  partitionFields,
+  peerMethod,
+  quantity,
+  type RetentionHold,
+  serving,
+} from "@sordini/broker/feature";
+import { type Image, jobTopicsOf } from "@sordini/metadata";
+import * as v from "valibot";
+import { validEndOf } from "./share/load-window.ts";
+import { brokerItself } from "./share/queue-calls.ts";
+import type { SharePath } from "./share/share-path.ts";
+
+const progressSchema = v.nullable(v.object({ start: quantity, lastEpoch: integer }));
+
+/** A group's progress in each partition of its topics. It is null where none is stored yet. */
+type Starts = ReadonlyMap<PartitionKey, v.InferOutput<typeof progressSchema>>;
+
+const readQueueStarts = peerMethod({
+  name: "readQueueStarts",
+  route: "stream",
+  request: v.object({ groupId: v.string() }),
+  response: v.array(v.object({ ...partitionFields, progress: progressSchema })),
+});
+
+export interface JobRetentionOptions extends Pick<Components, "view" | "groups" | "callPeer"> {
+  readonly share: SharePath;
+}
+
+/**
+ * Makes retention wait for the unfinished jobs of queues (I112, docs/design/queues.md#retention).
+ * The leader reads their progress from the coordinators for each check, so it needs no worker.
+ */
+export class JobRetention {
+  readonly peerCalls = [serving(readQueueStarts, ({ groupId }, ms) => this.#serve(groupId, ms))];
+  readonly #options: JobRetentionOptions;
+  /** The reads in flight, by group. The partitions of one check share them. */
+  readonly #reads = new Map<string, Promise<Starts | null>>();
+  /** The starts that each leader has last read, by group. */
+  readonly #previous = new WeakMap<LeaderReplica, ReadonlyMap<string, Offset>>();
+  #index: { configs: Image["configs"]; groupsByTopic: Map<string, Set<string>> } | null = null;
+
+  constructor(options: JobRetentionOptions) {
+    this.#options = options;
+  }
+
+  /** See `BrokerFeature.holdRetention`. */
+  hold(leader: LeaderReplica): Promise<RetentionHold> | null {
+    const groupIds = this.#groupsByTopic().get(
+      this.#options.view.topicName(leader.ref.topicId) ?? "",
+    );
+    return groupIds === undefined ? null : this.#holdFor(leader, [...groupIds]);
+  }
+
+  async #holdFor(leader: LeaderReplica, groupIds: readonly string[]): Promise<RetentionHold> {
+    const { view, share } = this.#options;
+    const previous = this.#previous.get(leader);
+    const starts = new Map<string, Offset>();
+    const known = new Map<string, Offset>();
+    const reads = groupIds.map(async (groupId) => {
+      const start = await this.#startOf(leader, groupId);
+      if (start === Infinity) return;
+      const last = previous?.get(groupId) ?? 0;
+      known.set(groupId, start ?? last);
+      // Unknown progress keeps every record, except on a full disk. That often stops the
+      // coordinator too, and only a deletion can free it.
+      const current = start ?? (leader.isWritable ? 0 : last);
+      // Retention stays one check behind. Counts read the progress before the log start, so a job
+      // that was finished and deleted in between would look expired.
+      starts.set(groupId, Math.min(current, last));
+    });
+    await Promise.all(reads);
+    this.#previous.set(leader, known);
+    return {
+      delayMs: view.setting("sordini.queue.retention.delay.ms"),
+      firstOffset() {
+        let first = Infinity;
+        for (const [groupId, stored] of starts) {
+          // The retry of a dead job may have lowered the start since the coordinator responded.
+          first = Math.min(first, stored, share.find(groupId, leader.ref)?.start ?? Infinity);
+        }
+        return first;
+      },
+    };
+  }
+
+  /**
+   * Returns the group's first unfinished offset, or null if that is unknown. It is Infinity for a
+   * group that does not use the topic, such as a deleted one, whose configs remain.
+   */
+  async #startOf(leader: LeaderReplica, groupId: string): Promise<Offset | null> {
+    const { ref } = leader;
+    const starts = await this.#readOnce(groupId);
+    if (starts === null) return null;
+    // The coordinator may not know yet of a partition that was just added.
+    if (!starts.has(partitionKey({ topicId: ref.topicId, partition: 0 }))) return Infinity;
+    const progress = starts.get(partitionKey(ref)) ?? null;
+    // Removed jobs are counted from a stored start, and only an open window stores the count.
+    const isOutdated =
+      progress === null ? leader.logEnd > leader.logStart : progress.start < leader.logStart;
+    if (isOutdated) this.#options.share.refresh(groupId, ref);
+    if (progress === null) return 0;
+    const end = await validEndOf(leader, progress);
+    return typeof end === "number" ? Math.min(progress.start, end) : null;
+  }
+
+  #readOnce(groupId: string): Promise<Starts | null> {
+    const read =
+      this.#reads.get(groupId) ?? this.#read(groupId).finally(() => this.#reads.delete(groupId));
+    this.#reads.set(groupId, read);
+    return read;
+  }
+
+  async #read(groupId: string): Promise<Starts | null> {
+    const { groups, callPeer } = this.#options;
+    const timeoutMs = internalTimeoutMs;
+    const nodeId = await groups.coordinatorOf(groupId, { caller: brokerItself, timeoutMs });
+    if (typeof nodeId !== "number") return null;
+    const partitions = await callPeer(readQueueStarts, { groupId }, { nodeId, timeoutMs });
+    if (isFailure(partitions)) return null;
+    return new Map(partitions.map((each) => [partitionKey(each), each.progress]));
+  }
+
+  async #serve(groupId: string, timeoutMs: Millis) {
+    const call = { caller: brokerItself, timeoutMs };
+    const partitions = await this.#options.groups.readShareProgress(groupId, call);
+    if (isFailure(partitions)) return partitions;
+    return partitions.map(({ topicId, partition, progress }) => ({
+      topicId,
+      partition,
+      progress: progress && { start: progress.start, lastEpoch: progress.lastEpoch },
+    }));
+  }
+
+  #groupsByTopic(): ReadonlyMap<string, ReadonlySet<string>> {
+    const { view } = this.#options;
+    const { image } = view;
+    if (this.#index?.configs === image.configs) return this.#index.groupsByTopic;
+    const groupsByTopic = new Map<string, Set<string>>();
+    for (const groupId of view.configuredGroups()) {
+      for (const topic of jobTopicsOf(image, groupId)) {
+        groupsByTopic.set(topic, (groupsByTopic.get(topic) ?? new Set<string>()).add(groupId));
+      }
+    }
+    this.#index = { configs: image.configs, groupsByTopic };
+    return groupsByTopic;
+  }
+}
