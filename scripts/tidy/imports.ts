@@ -91,6 +91,7 @@ function mayImport({ user, file }: Use, target: string): boolean {
   const allowed = isExample ? rules.exampleImports : allowedImports(user.id);
   if (allowed.includes(target)) return true;
   if (file.isTest && rules.testImports.includes(target)) return true;
+  if (file.isTest && rules.packageRules[user.id]?.testImports?.includes(target)) return true;
   const isEdge = isExample || rules.packageRules[user.id]?.purity === "edge";
   return file.isTest && isEdge && rules.edgeTestImports.includes(target);
 }

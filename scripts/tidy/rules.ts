@@ -12,6 +12,8 @@ export interface PackageRule {
   readonly purity: Purity;
   /** The only packages whose public entries this package may import. */
   readonly imports: readonly string[] | "anything";
+  /** The further packages that only its tests may import. */
+  readonly testImports?: readonly string[];
 }
 
 /** Pure and ported code may import these, because they use no I/O, clock or randomness. */
@@ -94,8 +96,8 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "coordinators",
       "storage",
       "broker",
-      "queues",
     ],
+    testImports: ["queues"],
   },
   "storage-testing": { purity: "ported", imports: ["base", "model", "storage", "object-storage"] },
   platform: { purity: "edge", imports: ["base"] },

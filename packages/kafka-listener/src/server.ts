@@ -18,6 +18,7 @@ import { BoundMember } from "./connections/bound-member.ts";
 import { ConnectionLogin, type LoginOptions } from "./connections/login.ts";
 import { RequestGate } from "./connections/request-gate.ts";
 import { dispatch, isProduce } from "./dispatch.ts";
+import { refusingMissingFeatures } from "./feature-operations.ts";
 import { FetchSessions } from "./fetch/fetch-sessions.ts";
 import { FetchSessionCache } from "./fetch/session-cache.ts";
 import * as limits from "./limits.ts";
@@ -94,7 +95,8 @@ export class KafkaServer {
   open(node: BrokerApi | ControllerApi): void {
     this.#controller = "controllers" in node ? node : undefined;
     // `dispatch` gives a controller only the requests whose operations it has.
-    this.#broker = node as BrokerApi;
+    const api = node as BrokerApi;
+    this.#broker = this.#controller === undefined ? refusingMissingFeatures(api) : api;
   }
 
   /** Serves a connection. The caller passes all input to `receive` and reports `closed`. */

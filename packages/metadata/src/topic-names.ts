@@ -1,9 +1,9 @@
 import { type Failure, failure, quoted } from "@sordini/base";
+import { scheduledRecordsTopic } from "@sordini/model";
 import type { Image } from "./image.ts";
 import { topicNameLengthMax } from "./limits.ts";
 
-/** The topic in which the scheduler keeps records until they are due (docs/adr/0107). */
-export const scheduledRecordsTopic = "__scheduled_records";
+export { scheduledRecordsTopic };
 
 const internalTopics: ReadonlySet<string> = new Set([
   "__consumer_offsets",

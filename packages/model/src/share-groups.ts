@@ -60,6 +60,9 @@ export interface ShareProgress {
   readonly counts: ShareCounts;
 }
 
+/** The topic in which the scheduler keeps records until they are due (docs/adr/0107). */
+export const scheduledRecordsTopic = "__scheduled_records";
+
 /** The number of offsets whose unfinished records are stored together. */
 export const offsetsPerSharePage = 1_024;
 

@@ -1,5 +1,10 @@
 import { counted, type TopicId } from "@sordini/base";
-import { restorePendingKey, restoreSourceKey, restoreTimeKey } from "@sordini/model";
+import {
+  restorePendingKey,
+  restoreSourceKey,
+  restoreTimeKey,
+  scheduledRecordsTopic,
+} from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { Backup, BackupGap, BackupTopic } from "../format/backup.ts";
 import { type BackupChoice, chooseBackup, findPredecessor } from "./choose.ts";
@@ -50,8 +55,6 @@ export interface ExistingTopic {
   readonly isSingle: boolean;
   readonly isPending: boolean;
 }
-
-export const scheduledRecordsTopic = "__scheduled_records";
 
 /** Chooses the backup and checks that it can be restored, without changing anything. */
 export async function planRestore(

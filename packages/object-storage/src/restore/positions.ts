@@ -7,11 +7,11 @@ import {
   type RestoredJob,
   type ShareBackup,
   portableMetadataOf,
+  scheduledRecordsTopic,
 } from "@sordini/model";
 import { iterateRecords, recordBytesOf } from "@sordini/records";
 import type { Backup, BackupTopic } from "../format/backup.ts";
 import { eachConcurrently } from "./concurrency.ts";
-import { scheduledRecordsTopic } from "./plan.ts";
 import { chunksOf, type RestorePorts } from "./ports.ts";
 import type { Problems } from "./problems.ts";
 import {

@@ -1,14 +1,19 @@
 // Every step can be repeated, so a restore resumes by running again (docs/design/restore.md).
 
 import { coordinatorPartitionOf, type Offset, type TopicId } from "@sordini/base";
-import { type RestoredRecords, restorePendingKey, restoreTimeKey } from "@sordini/model";
+import {
+  type RestoredRecords,
+  restorePendingKey,
+  restoreTimeKey,
+  scheduledRecordsTopic,
+} from "@sordini/model";
 import { schemasTopic } from "@sordini/model/schemas";
 import type { BackupPartition } from "../format/backup.ts";
 import { restoreAccess, restoreConfigs } from "./cluster-state.ts";
 import { eachConcurrently } from "./concurrency.ts";
 import { copyRecords } from "./copy-records.ts";
 import { whilePinned } from "./pin.ts";
-import { type PlannedTopic, type RestorePlan, scheduledRecordsTopic } from "./plan.ts";
+import { type PlannedTopic, type RestorePlan } from "./plan.ts";
 import { hasCode, type RestorePorts, type SourcePorts } from "./ports.ts";
 import { type CreatedTopic, restoreGroup, restoreJobs, rewindSubscribers } from "./positions.ts";
 import { Problems } from "./problems.ts";
