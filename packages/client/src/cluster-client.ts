@@ -1,4 +1,5 @@
 import { BoundedMap, requestTimeoutMsDefault } from "@sordini/base";
+import { defaultQueueGroup } from "@sordini/model";
 import { parseBootstrap } from "./runtime/address.ts";
 import { Brokers } from "./cluster/brokers.ts";
 import { Connections } from "./cluster/connections.ts";
@@ -158,8 +159,7 @@ export class ClusterClient implements ClientApi {
     return new JobQueue({
       ...this.#leaders(topicTimeoutMsDefault),
       topic: definition,
-      // The suffix leaves the topic's name to a consumer group, and keeps prefixed ACLs working.
-      group: options.group ?? `${definition.name}.queue`,
+      group: options.group ?? defaultQueueGroup(definition.name),
       producer: this.#plainProducer(settings),
       deliveryTimeoutMs: settings.deliveryTimeoutMs,
       scheduledRecords: () => this.#scheduledRecords(definition.name),

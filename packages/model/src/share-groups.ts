@@ -72,3 +72,11 @@ export interface SharePage {
   /** Empty if the page has no unfinished records, which deletes it. */
   readonly content: Uint8Array;
 }
+
+/**
+ * Returns the share group of a queue that names none. The suffix leaves the topic's name to a
+ * consumer group, and keeps prefixed ACLs working.
+ */
+export function defaultQueueGroup(topic: string): string {
+  return `${topic}.queue`;
+}

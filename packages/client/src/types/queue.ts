@@ -59,6 +59,14 @@ export interface AddedJob {
   readonly isDuplicate: boolean;
 }
 
+/** Allows at most `max` jobs to start in any period of `durationMs`. */
+export interface RateLimit {
+  /** The number of starts, including retries. */
+  readonly max: number;
+  /** The length of the period, which is at most 24 hours. */
+  readonly durationMs: number;
+}
+
 /** Options for `queue.run()`. */
 export interface QueueRunOptions {
   /** The maximum number of jobs that this worker runs at the same time. Default: 1. */
