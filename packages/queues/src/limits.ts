@@ -4,9 +4,13 @@ export const shareUnfinishedMax = 100_000;
  * The memory of a broker's share windows, in units of one unfinished record (about 150 bytes). A
  * window's own cost covers a few records, so that it makes progress when the total is used up.
  */
-export const shareCosts = { total: 2_000_000, window: 32, reason: 40 } as const;
+export const shareCosts = { total: 2_000_000, window: 32, reason: 40, retryReason: 4 } as const;
+/** How long a worker's locks outlast its connection. */
+export const workerGraceMs = 5_000;
+/** The member ids that workers may use. The stored pages name them, so they must be short. */
+export const workerIdPattern = /^[\w.:+/=-]{1,64}$/;
 export const shareSessionsPerConnectionMax = 100;
-/** The pages in one write of a share window. A page has at most 12 kB. */
+/** The pages in one write of a share window. A page has at most 128 kB. */
 export const sharePagesPerWriteMax = 64;
 /** A dead letter omits the headers of a record that exceeds one of these limits. */
 export const deadLetterHeadersMax = { count: 10_000, bytes: 1024 * 1024 } as const;

@@ -16,6 +16,11 @@ export * from "./tombstone-bounds.ts";
 export * from "./transaction-checks.ts";
 export * from "./transaction-index.ts";
 export * from "./types.ts";
-export { type Acknowledgement, checkAcknowledgements } from "./share/acknowledgements.ts";
+export {
+  type Acknowledgement,
+  checkAcknowledgements,
+  type PartitionAcknowledgements,
+} from "./share/acknowledgements.ts";
 export * from "./share/share-window.ts";
-export type { Delivery, RecordRange } from "./share/unfinished-ranges.ts";
+export type { Delivery } from "./share/delivery.ts";
+export type { RecordRange } from "./share/unfinished-ranges.ts";

@@ -28,6 +28,8 @@ const defaults: ShareGroupSettings = {
   copiesDeadLetters: true,
 };
 
+const load = { lockDurationMs: defaults.lockDurationMs, stateEpoch: 1 };
+
 interface Entry {
   state: keyof typeof noCounts | "finished";
   count: number;
@@ -37,7 +39,7 @@ interface Entry {
 
 function newWindow(next: number): ShareWindow {
   const progress = { start: next, next, counts: noCounts };
-  return new ShareWindow({ progress, pages: [] }, { now: 0, wallMs: 0, end: Infinity });
+  return new ShareWindow({ progress, pages: [] }, { now: 0, wallMs: 0, ...load, end: Infinity });
 }
 
 class Comparison {
@@ -114,7 +116,7 @@ class Comparison {
       if (type === renew) entry.untilMs = context.now + context.settings.lockDurationMs;
       else if (type === reject) this.#fail(entry);
       else if (type !== release) entry.state = "finished";
-      else if (isUnstarted) Object.assign(entry, { state: "ready", count: entry.count - 1 });
+      else if (isUnstarted) this.#postpone(entry, delayMs);
       else this.#retry(entry, delayMs);
     }
   }
@@ -130,7 +132,7 @@ class Comparison {
   }
 
   close(member: string): void {
-    this.window.releaseAll(member, this.context);
+    this.window.endLocks(member, 0, this.context);
     for (const entry of this.entries) {
       if (entry.state === "active" && entry.member === member) this.#retry(entry);
     }
@@ -165,7 +167,7 @@ class Comparison {
     for (const page of pages) this.#stored.set(page.index, page);
     if (!changesLeader) return;
     const stored = { progress, pages: [...this.#stored.values()] };
-    this.window = new ShareWindow(stored, { ...instant, end: Infinity });
+    this.window = new ShareWindow(stored, { ...instant, ...load, end: Infinity });
     for (const entry of this.entries) {
       if (entry.state === "active")
         Object.assign(entry, { state: "ready", count: entry.count - 1 });
@@ -179,6 +181,12 @@ class Comparison {
       [this.window.start, this.window.next, this.window.counts],
       [firstOffset + this.start, firstOffset + this.entries.length, counts],
     );
+  }
+
+  #postpone(entry: Entry, delayMs = 0): void {
+    entry.count -= 1;
+    entry.untilMs = this.context.now + Math.min(delayMs, this.context.delayMsMax);
+    entry.state = delayMs > 0 ? "retrying" : "ready";
   }
 
   #retry(entry: Entry, ownMs = 0): void {
@@ -279,7 +287,7 @@ test.each([
   const batch = { firstOffset: 0, lastOffset: 0, acknowledgeTypes: [release], delayMs: 1_000 };
   before.acknowledge("a", [batch], context);
   const stored = before.takeChanges({ now: 0, wallMs: written });
-  expect(new ShareWindow(stored, { now: 0, wallMs: loaded, end: 1 }).wakeAt).toBe(waitMs);
+  expect(new ShareWindow(stored, { now: 0, wallMs: loaded, ...load, end: 1 }).wakeAt).toBe(waitMs);
 });
 
 test("the offsets that an unclean election has replaced are delivered again", () => {
@@ -291,7 +299,7 @@ test("the offsets that an unclean election has replaced are delivered again", ()
     context,
   );
   const instant = { now: 0, wallMs: 0 };
-  const after = new ShareWindow(before.takeChanges(instant), { ...instant, end: 700 });
+  const after = new ShareWindow(before.takeChanges(instant), { ...instant, ...load, end: 700 });
   expect(after.takeChanges(instant).pages).toEqual([{ index: 1, content: new Uint8Array(0) }]);
   expect(take(after, "a", 5)).toEqual([{ from: 700, to: 705, deliveryCount: 1 }]);
 });

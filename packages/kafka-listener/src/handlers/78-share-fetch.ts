@@ -8,6 +8,7 @@ import {
   messageOf,
   noPartitionError,
   shareSubstitutes,
+  staleRecordsOf,
   toShareRequest,
 } from "../translate/share-requests.ts";
 import { type Context, handler } from "./handler.ts";
@@ -69,6 +70,7 @@ function checkFields(request: Request, { broker, caller }: Context): Failure | n
 
 function fetchOf(request: Request, { pipelining }: Context): ShareFetch {
   return {
+    workerSession: request.workerSession,
     forgotten: request.forgottenTopicsData.flatMap(({ topicId, partitions }) =>
       partitions.map((partition) => ({ topicId, partition })),
     ),
@@ -95,10 +97,15 @@ function toPartition(result: SharePartitionResult, errors: PartitionErrors) {
     acknowledgeErrorMessage: messageOf(acknowledgeError),
     currentLeader: (fetchError === null ? acknowledged : fetched).currentLeader,
     records: joinBytes(records.batches),
-    acquiredRecords: records.ranges.map(({ from, to, deliveryCount }) => ({
-      firstOffset: from,
-      lastOffset: to - 1,
-      deliveryCount,
-    })),
+    acquiredRecords: records.ranges.map(
+      ({ from, to, deliveryCount, recordToken, mustRunAlone }) => ({
+        firstOffset: from,
+        lastOffset: to - 1,
+        deliveryCount,
+        recordToken,
+        mustRunAlone,
+      }),
+    ),
+    staleRecords: staleRecordsOf(result),
   };
 }

@@ -8,6 +8,7 @@ import {
   messageOf,
   noPartitionError,
   shareSubstitutes,
+  staleRecordsOf,
   toShareRequest,
 } from "../translate/share-requests.ts";
 import { handler } from "./handler.ts";
@@ -26,11 +27,15 @@ export const shareAcknowledge = handler({
     return {
       errorCode: 0,
       acquisitionLockTimeoutMs: response.lockDurationMs,
-      responses: byTopicId(response.partitions, ({ partition, acknowledgeError: error }) => ({
-        partitionIndex: partition,
-        ...(error === null ? noPartitionError : errors.fields(error)),
-        errorMessage: messageOf(error),
-      })),
+      responses: byTopicId(response.partitions, (result) => {
+        const error = result.acknowledgeError;
+        return {
+          partitionIndex: result.partition,
+          ...(error === null ? noPartitionError : errors.fields(error)),
+          errorMessage: messageOf(error),
+          staleRecords: staleRecordsOf(result),
+        };
+      }),
       nodeEndpoints: errors.nodeEndpoints(context),
     };
   },

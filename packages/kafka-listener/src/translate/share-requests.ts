@@ -27,10 +27,11 @@ export function toShareRequest(request: Request, fetch: ShareRequest["fetch"]): 
     sessionEpoch: request.shareSessionEpoch,
     isRenewal: request.isRenewAck,
     partitions: request.topics.flatMap(({ topicId, partitions }) =>
-      partitions.map(({ partitionIndex: partition, acknowledgementBatches }) => ({
+      partitions.map(({ partitionIndex: partition, acknowledgementBatches, listsAllLocks }) => ({
         topicId,
         partition,
         acknowledgements: acknowledgementBatches.map(withShortError),
+        listsAllLocks,
       })),
     ),
     fetch,
@@ -46,6 +47,12 @@ export function byTopicId<P>(
     Map.groupBy(results, ({ topicId }) => topicId),
     ([topicId, partitions]) => ({ topicId, partitions: partitions.map(translate) }),
   );
+}
+
+/** Returns the private field `staleRecords`, which is omitted if there are none. */
+export function staleRecordsOf({ stale }: SharePartitionResult) {
+  if (stale.length === 0) return undefined;
+  return stale.map(({ from, to }) => ({ firstOffset: from, lastOffset: to - 1 }));
 }
 
 /** Returns a partition's error message, shortened to 1,000 characters, or null. */

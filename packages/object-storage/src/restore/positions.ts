@@ -32,7 +32,8 @@ export interface CreatedTopic {
 export type PendingTopics = ReadonlyMap<TopicId, CreatedTopic>;
 
 /** Even with the longest metadata or the fullest pages, this many fit into a request. */
-const itemsPerRequest = 50;
+const offsetsPerRequest = 50;
+const pagesPerRequest = 10;
 const jobsPerRequest = 1_000;
 
 /** Stores a group's positions in the pending topics, capped at their restored ends. */
@@ -53,12 +54,12 @@ export async function restoreGroup(
     const metadata = portableMetadataOf(item.metadata);
     return { ...item, offset: Math.min(item.offset, end), metadata };
   });
-  for (const offsets of chunksOf(all, itemsPerRequest)) {
+  for (const offsets of chunksOf(all, offsetsPerRequest)) {
     await target.restoreGroup({ groupId, offsets, shares: [] });
   }
   for (const { item, end } of moved(group.shares)) {
     const share = item.progress.next <= end ? item : rewound(item, end);
-    for (const pages of share.pages.length === 0 ? [[]] : chunksOf(share.pages, itemsPerRequest)) {
+    for (const pages of share.pages.length === 0 ? [[]] : chunksOf(share.pages, pagesPerRequest)) {
       await target.restoreGroup({ groupId, offsets: [], shares: [{ ...share, pages }] });
     }
   }

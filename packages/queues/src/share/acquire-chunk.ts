@@ -53,9 +53,13 @@ export function acquireChunk(
 /** Adds a range, or merges it into an adjacent last range that is shorter than `lengthMax`. */
 function addRange(ranges: AcquiredRange[], range: AcquiredRange, lengthMax: number): void {
   const last = ranges.at(-1);
-  const { from, to, deliveryCount } = range;
-  if (last?.to === from && last.deliveryCount === deliveryCount && from - last.from < lengthMax) {
-    ranges[ranges.length - 1] = { from: last.from, to, deliveryCount };
+  const isContinued =
+    last?.to === range.from &&
+    last.deliveryCount === range.deliveryCount &&
+    last.recordToken === range.recordToken &&
+    last.mustRunAlone === range.mustRunAlone;
+  if (isContinued && range.from - last.from < lengthMax) {
+    ranges[ranges.length - 1] = { ...last, to: range.to };
   } else {
     ranges.push(range);
   }

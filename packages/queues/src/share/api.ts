@@ -1,7 +1,7 @@
 import type { Failure, Millis, TopicId } from "@sordini/base";
 import type { Caller, PartitionFailure } from "@sordini/broker/feature";
 import type { PartitionRef } from "@sordini/metadata";
-import type { Acknowledgement, AcquiredRange } from "@sordini/replication";
+import type { AcquiredRange, OffsetSpan, PartitionAcknowledgements } from "@sordini/replication";
 
 /** A ShareFetch or a ShareAcknowledge request (KIP-932). */
 export interface ShareRequest {
@@ -19,11 +19,11 @@ export interface ShareRequest {
   readonly checkAccess?: (topicId: TopicId) => Failure | null;
 }
 
-export interface AcknowledgedPartition extends PartitionRef {
-  readonly acknowledgements: readonly Acknowledgement[];
-}
+export interface AcknowledgedPartition extends PartitionRef, PartitionAcknowledgements {}
 
 export interface ShareFetch {
+  /** If it is positive in an opening request, the member is a worker. It counts its sessions. */
+  readonly workerSession?: number | undefined;
   /** The partitions to remove from the session. Their locks stay. */
   readonly forgotten: readonly PartitionRef[];
   readonly maxWaitMs: Millis;
@@ -55,6 +55,8 @@ export interface ShareResponse {
 export interface SharePartitionResult extends PartitionRef {
   /** Null if there were no acknowledgements, or if they are durable. */
   acknowledgeError: PartitionFailure | null;
+  /** The offsets at which a worker's acknowledgements had no effect. */
+  stale: readonly OffsetSpan[];
   fetchError: PartitionFailure | null;
   records: AcquiredRecords;
 }

@@ -45,6 +45,8 @@ export interface DeadLetterOptions extends ChunkReaderOptions {
   readonly groupId: string;
   readonly leader: LeaderReplica;
   readonly isClosed: () => boolean;
+  /** Returns false for a record whose worker has reported a success in the meantime. */
+  readonly isPending: (offset: Offset) => boolean;
   /**
    * Called for records whose dead letters have committed, or that no longer need one. `lostCount`
    * of them had left the log, so that their dead letters only name them.
@@ -66,7 +68,7 @@ interface DeadLetter {
 }
 
 const kafkaPrefix = "__dlq.errors.";
-/** Stands in for a consumer's error after a leader change, because that error is not stored. */
+/** Stands in for an error that exceeded the limits of the window or of its stored page. */
 const unknownReason = {
   name: "Failed",
   message: "The record was rejected, or has reached the group's share.delivery.count.limit",
@@ -80,7 +82,7 @@ export async function writeDeadLetters(
   ranges: readonly RecordRange[],
   options: DeadLetterOptions,
 ): Promise<Failure | null> {
-  const { view, groupId, leader, isClosed, onFinished } = options;
+  const { view, groupId, leader, isClosed, isPending, onFinished } = options;
   const topic = view.shareGroupSettings(groupId).deadLetterTopic;
   const target = topic === null ? null : findTarget(topic, options);
   if (target !== null && isFailure<Target>(target)) return target;
@@ -107,7 +109,8 @@ export async function writeDeadLetters(
             shouldExtract: isCostlyToSearch,
           });
     if (isFailure<Content>(chunk)) return chunk;
-    lastError = (await append(takeLetters(chunk, pending, options), target, options)) ?? lastError;
+    const letters = takeLetters(chunk, pending, options).filter((each) => isPending(each.offset));
+    lastError = (await append(letters, target, options)) ?? lastError;
     if (lastError !== null && isRetriable(lastError.error)) break;
   }
   return lastError;

@@ -51,6 +51,8 @@ export async function loadWindow(
   try {
     const window = new ShareWindow(stored, {
       end,
+      stateEpoch: stored.stateEpoch,
+      lockDurationMs: settings.lockDurationMs,
       now: clock.monotonicMs(),
       wallMs: clock.confirmedTime()?.earliestMs ?? null,
     });

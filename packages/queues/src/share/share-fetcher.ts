@@ -17,7 +17,7 @@ import {
 } from "@sordini/broker/feature";
 import type { PartitionRef } from "@sordini/metadata";
 import type { FetchDemand } from "./acquire-chunk.ts";
-import type { ShareFetch, SharePartitionResult, ShareRequest } from "./api.ts";
+import type { AcquiredRecords, ShareFetch, SharePartitionResult, ShareRequest } from "./api.ts";
 import type { Chunk } from "./chunk-reader.ts";
 import type { SharePartition } from "./share-partition.ts";
 import type { SessionPartition, ShareSession } from "./share-session.ts";
@@ -31,9 +31,9 @@ export interface ShareFetcherHost {
   readonly responseBytesMax: () => number;
 }
 
-export interface ShareFetcherOptions {
+/** What the steps of one request share. */
+export interface RequestScope {
   readonly session: ShareSession;
-  readonly fetch: ShareFetch;
   /** The `EventCounter` at the arrival of the request. */
   readonly arrivedAt: number;
   readonly checkAccess: ShareRequest["checkAccess"];
@@ -41,10 +41,20 @@ export interface ShareFetcherOptions {
   readonly resultOf: (ref: PartitionRef) => SharePartitionResult;
 }
 
+export interface ShareFetcherOptions extends RequestScope {
+  readonly fetch: ShareFetch;
+  readonly onAcquired?: (share: SharePartition, result: SharePartitionResult) => void;
+  /** Called before each wait. */
+  readonly onIdle?: () => void;
+}
+
+export const noRecords: AcquiredRecords = { batches: [], sizeBytes: 0, ranges: [] };
+
 /**
  * Acquires the records of one fetch, and waits if there are none. It serves a partition only after
  * the coordinator has confirmed, since the request arrived, that this broker still owns its state.
- * A deposed leader could otherwise deliver records that its successor has finished (I87).
+ * A deposed leader could otherwise deliver records that its successor has finished (I87). For a
+ * worker, the write of its new locks is that confirmation, and follows the fetch.
  */
 export class ShareFetcher extends Deadline {
   readonly #host: ShareFetcherHost;
@@ -64,6 +74,7 @@ export class ShareFetcher extends Deadline {
     this.#waitUntilMs = host.clock.monotonicMs() + Math.min(fetch.maxWaitMs, fetchWaitMsMax);
     this.#demand = {
       member: session.member,
+      isWorker: session.isWorker,
       isExact: fetch.isExact,
       remaining: fetch.recordsMax,
       acquiredCount: 0,
@@ -128,6 +139,8 @@ export class ShareFetcher extends Deadline {
    */
   #select(): { ready: SessionPartition[]; preparing: SessionPartition[] } {
     const { session, arrivedAt } = this.#options;
+    const mayAcquire = (share: SharePartition) =>
+      session.isWorker ? share.coordinatorError === null : share.confirmSince(arrivedAt);
     const ready: SessionPartition[] = [];
     const preparing: SessionPartition[] = [];
     let wanted = this.#demand.remaining;
@@ -139,7 +152,7 @@ export class ShareFetcher extends Deadline {
       const span = share.findReadable();
       if (span === null && share.isLoaded && share.coordinatorError === null)
         session.changed.delete(entry);
-      else if (span !== null && share.confirmSince(arrivedAt)) ready.push(entry);
+      else if (span !== null && mayAcquire(share)) ready.push(entry);
       else preparing.push(entry);
       if (span !== null && share.coordinatorError === null) wanted -= span.to - span.from;
     }
@@ -180,7 +193,9 @@ export class ShareFetcher extends Deadline {
     const records = share.acquire(chunk, demand);
     scheduler.charge(chunk.sizeBytes / bytesPerCost);
     if (records === null || records.ranges.length === 0) return;
-    resultOf(entry.ref).records = records;
+    const result = resultOf(entry.ref);
+    result.records = records;
+    this.#options.onAcquired?.(share, result);
     session.onAcquired(entry, share);
     bytes.acquire(session.caller, records.sizeBytes);
     this.#heldBytes += records.sizeBytes;
@@ -197,6 +212,7 @@ export class ShareFetcher extends Deadline {
   }
 
   async #sleep(delayMs: Millis): Promise<void> {
+    this.#options.onIdle?.();
     this.#host.wheel.add(this, delayMs);
     await new Promise<void>((resolve) => {
       this.#resume = resolve;

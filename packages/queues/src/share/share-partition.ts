@@ -30,6 +30,7 @@ import {
 import {
   type Acknowledgement,
   type OffsetSpan,
+  type PartitionAcknowledgements,
   reasonsKeptMax,
   type ShareWindow,
   type WindowContext,
@@ -98,7 +99,7 @@ export class SharePartition implements ReplicaObserver {
   #loadError: Failure | null = null;
   #reading: Promise<Chunk | Failure> | null = null;
   #timer: { readonly handle: Timer; readonly atMs: Millis } | null = null;
-  /** When to store changes that no request waits for, such as new locks. */
+  /** When to store changes that no request waits for, such as a consumer's new locks. */
   #writeAtMs = Infinity;
   #sweepAtMs: Millis;
   #isWritingDeadLetters = false;
@@ -200,9 +201,24 @@ export class SharePartition implements ReplicaObserver {
     return stored;
   }
 
-  /** Releases the locks of a member whose session has ended. */
-  releaseAll(member: string): void {
-    this.#loaded?.window.releaseAll(member, this.#context);
+  /**
+   * Applies a worker's acknowledgements, and returns the stale ones, or null if the window is not
+   * loaded. The caller must wait for `flush` before it responds.
+   */
+  acknowledgeAsWorker(member: string, sent: PartitionAcknowledgements): OffsetSpan[] | null {
+    const stale = this.#loaded?.window.acknowledgeAsWorker(member, sent, this.#context) ?? null;
+    this.#onChanged();
+    return stale;
+  }
+
+  /** Resolves to null when all changes so far are durable. */
+  flush(): Promise<PartitionFailure | null> {
+    return this.#loaded?.writer.flush() ?? Promise.resolve(unloaded);
+  }
+
+  /** See `ShareWindow.endLocks`. */
+  endLocks(member: string, graceMs: Millis): void {
+    this.#loaded?.window.endLocks(member, graceMs, this.#context);
     this.#onChanged();
   }
 
@@ -288,6 +304,7 @@ export class SharePartition implements ReplicaObserver {
     window.onTime(this.#context);
     this.onLogStartRaised();
     void writer.flush();
+    this.#notify();
   }
 
   /** Updates the memory charge and the timer, starts to write dead letters, and wakes fetches. */
@@ -295,8 +312,10 @@ export class SharePartition implements ReplicaObserver {
     if (this.#loaded === null) return;
     const { window } = this.#loaded;
     const { clock, timers } = this.#host;
-    const { deadLettering } = window.counts;
-    const reasonsCost = Math.min(deadLettering, reasonsKeptMax) * shareCosts.reason;
+    const { deadLettering, retrying } = window.counts;
+    const reasonsCost =
+      Math.min(deadLettering, reasonsKeptMax.deadLettering) * shareCosts.reason +
+      Math.min(retrying, reasonsKeptMax.retrying) * shareCosts.retryReason;
     this.#charge(shareCosts.window + window.unfinishedCount + reasonsCost);
     const now = clock.monotonicMs();
     if (window.hasChanges) this.#writeAtMs = Math.min(this.#writeAtMs, now + shareWriteDelayMs);
@@ -343,7 +362,14 @@ export class SharePartition implements ReplicaObserver {
       this.#reportExpired(lostCount);
       this.#onChanged();
     };
-    const options = { ...this.#host, groupId, leader, onFinished, isClosed: () => this.isClosed };
+    const options = {
+      ...this.#host,
+      groupId,
+      leader,
+      onFinished,
+      isClosed: () => this.isClosed,
+      isPending: (offset: Offset) => window.needsDeadLetter(offset),
+    };
     const backoff = new Backoff({
       minMs: slowRetryMs / 4,
       maxMs: sweepIntervalMs,
@@ -385,6 +411,11 @@ export class SharePartition implements ReplicaObserver {
     else this.#host.memory.release(this.#options.principal, -added);
   }
 }
+
+const unloaded = failure(
+  "NOT_LEADER_OR_FOLLOWER",
+  "The leader changed or the group was reset before the changes were stored",
+);
 
 /** The error for acknowledgements of records that an earlier leader has delivered. */
 export const noLocks = failure(

@@ -10,6 +10,7 @@ import {
   type PartitionKey,
   partitionKey,
   RateLimitedLogger,
+  utf8Encode,
 } from "@sordini/base";
 import {
   type Budgets,
@@ -20,29 +21,38 @@ import {
   type DeadlineWheel,
   FetchReader,
   findLeaderReplica,
-  internalTimeoutMs,
   type LeaderReplica,
   limitLogIntervalMs,
   type PartitionFailure,
-  PendingCall,
   principalOf,
   type ReplicaLookup,
 } from "@sordini/broker/feature";
 import type { PartitionRef } from "@sordini/metadata";
 import { checkAcknowledgements } from "@sordini/replication";
-import { shareCachedChunksMax, shareCosts, shareSessionsPerConnectionMax } from "../limits.ts";
+import {
+  shareCachedChunksMax,
+  shareCosts,
+  shareSessionsPerConnectionMax,
+  workerIdPattern,
+} from "../limits.ts";
 import type {
   AcknowledgedPartition,
-  AcquiredRecords,
   ShareConnection,
   SharePartitionResult,
   ShareRequest,
   ShareResponse,
 } from "./api.ts";
-import { ShareFetcher, type ShareFetcherHost, unavailable } from "./share-fetcher.ts";
+import {
+  noRecords,
+  type RequestScope,
+  ShareFetcher,
+  type ShareFetcherHost,
+  unavailable,
+} from "./share-fetcher.ts";
 import { noLocks, SharePartition, type SharePartitionHost } from "./share-partition.ts";
 import { ShareSession } from "./share-session.ts";
 import { EventCounter } from "./state-writer.ts";
+import { WorkerRequest, waitForWrite } from "./worker-request.ts";
 
 export interface SharePathOptions
   extends ReplicaLookup,
@@ -58,7 +68,6 @@ export interface SharePathOptions
 const openingEpoch = 0;
 const closingEpoch = -1;
 const sessionEpochMax = 2 ** 31 - 1;
-const noRecords: AcquiredRecords = { batches: [], sizeBytes: 0, ranges: [] };
 
 /** Serves ShareFetch and ShareAcknowledge (KIP-932). It has no state or timer until it is used. */
 export class SharePath {
@@ -89,7 +98,7 @@ export class SharePath {
   }
 
   /**
-   * Applies the acknowledgements, waits until they are durable, and then fetches. It fails as a
+   * Applies the acknowledgements, fetches, and responds once they are durable. It fails as a
    * whole with INVALID_REQUEST, SHARE_SESSION_NOT_FOUND, INVALID_SHARE_SESSION_EPOCH or
    * SHARE_SESSION_LIMIT_REACHED, and has then applied no acknowledgement.
    */
@@ -106,9 +115,30 @@ export class SharePath {
     const session =
       this.#checkRequest(request) ?? this.#updateSession(request, connection, resultOf);
     if (isFailure<ShareSession>(session)) return session;
+    session.latestArrival = arrivedAt;
+    const open = (ref: PartitionRef) => this.#open(groupId, ref, connection);
+    const scope = { session, arrivedAt, checkAccess, open, resultOf };
+    const isClosing = request.sessionEpoch === closingEpoch;
+    const isFetching = !isClosing && fetch !== null && fetch.recordsMax > 0;
+    const partitions = mergeRepeated(request.partitions);
+    const work = { ...request, partitions, fetch: isFetching ? fetch : null };
+    if (session.isWorker) {
+      await new WorkerRequest(this.#host, scope).run(work);
+      if (isClosing && session.latestArrival === arrivedAt) session.close();
+    } else {
+      await this.#serveConsumer(work, scope);
+    }
+    const { lockDurationMs } = view.shareGroupSettings(groupId);
+    return { lockDurationMs, partitions: [...results.values()] };
+  }
+
+  /** Serves one of Kafka's consumers, which fetches after its acknowledgements are durable. */
+  async #serveConsumer(request: ShareRequest, scope: RequestScope): Promise<void> {
+    const { session, resultOf } = scope;
+    const { partitions, fetch } = request;
     const stored: Promise<void>[] = [];
     let fetcher: ShareFetcher | null = null;
-    for (const partition of mergeRepeated(request.partitions)) {
+    for (const partition of partitions) {
       if (partition.acknowledgements.length === 0) continue;
       const result = resultOf(partition);
       const onStored = (error: PartitionFailure | null): void => {
@@ -117,24 +147,11 @@ export class SharePath {
       };
       stored.push(this.#acknowledge(request, partition, session).then(onStored));
     }
-    if (request.sessionEpoch === closingEpoch) {
-      session.close();
-    } else if (fetch !== null && fetch.recordsMax > 0) {
-      const open = (ref: PartitionRef) => this.#open(groupId, ref, connection);
-      fetcher = new ShareFetcher(this.#host, {
-        session,
-        fetch,
-        arrivedAt,
-        checkAccess,
-        open,
-        resultOf,
-      });
-    }
+    if (request.sessionEpoch === closingEpoch) session.close();
+    if (fetch !== null) fetcher = new ShareFetcher(this.#host, { ...scope, fetch });
     // Acquiring earlier would let the new locks run out while the coordinator is unavailable.
     await Promise.all(stored);
     await fetcher?.run();
-    const { lockDurationMs } = view.shareGroupSettings(groupId);
-    return { lockDurationMs, partitions: [...results.values()] };
   }
 
   /** Returns a group's window in a partition, if it is open. */
@@ -162,6 +179,13 @@ export class SharePath {
     if (fetch === null) {
       return failure("INVALID_SHARE_SESSION_EPOCH", "Only ShareFetch can open a share session");
     }
+    if ((fetch.workerSession ?? 0) > 0) {
+      if (workerIdPattern.test(memberId)) return null;
+      return failure(
+        "INVALID_REQUEST",
+        `A worker's member id must match ${workerIdPattern.source}`,
+      );
+    }
     if (partitions.some(({ acknowledgements }) => acknowledgements.length > 0)) {
       return failure(
         "INVALID_REQUEST",
@@ -176,13 +200,9 @@ export class SharePath {
     connection: ShareConnection,
     onAdded: (ref: PartitionRef) => void,
   ): ShareSession | Failure {
-    const { groupId, memberId, sessionEpoch, partitions, fetch } = request;
-    // With the principal in the key, no user can take over the locks of another.
-    const member = JSON.stringify([connection.caller.principal, groupId, memberId]);
+    const { sessionEpoch, partitions, fetch } = request;
     const isOpening = sessionEpoch === openingEpoch;
-    const session =
-      this.#sessions.get(member) ??
-      (isOpening ? this.#createSession(member, connection) : noSession);
+    const session = this.#findSession(request, connection);
     if (isFailure<ShareSession>(session) || sessionEpoch === closingEpoch) return session;
     if (!isOpening && sessionEpoch !== session.nextEpoch) {
       const message = `The share session expects epoch ${session.nextEpoch}, not ${sessionEpoch}`;
@@ -201,7 +221,29 @@ export class SharePath {
     return session;
   }
 
-  #createSession(member: string, connection: ShareConnection): ShareSession | Failure {
+  /** Returns the member's session. An opening request creates it if necessary. */
+  #findSession(request: ShareRequest, connection: ShareConnection): ShareSession | Failure {
+    const { groupId, memberId, sessionEpoch, fetch } = request;
+    // With the principal in the key, no user can take over the session of another.
+    const key = JSON.stringify([connection.caller.principal, groupId, memberId]);
+    const known = this.#sessions.get(key);
+    if (sessionEpoch !== openingEpoch) return known?.accepts(connection) ? known : noSession;
+    const workerSession = Math.max(0, fetch?.workerSession ?? 0);
+    if (known !== undefined && workerSession < known.workerSession) {
+      const message = `The worker has opened session ${known.workerSession} after ${workerSession}`;
+      return failure("INVALID_SHARE_SESSION_EPOCH", message);
+    }
+    if (workerSession > 0 && known?.isWorker === false) known.close();
+    const session = this.#sessions.get(key) ?? this.#createSession(key, request, connection);
+    if (!isFailure<ShareSession>(session)) session.workerSession = workerSession;
+    return session;
+  }
+
+  #createSession(
+    key: string,
+    { memberId }: ShareRequest,
+    connection: ShareConnection,
+  ): ShareSession | Failure {
     const counts = this.#sessionCounts;
     const caller = callerIdOf(connection.caller);
     if (!counts.hasCapacity(caller) || !counts.isWithinShare(caller)) {
@@ -211,14 +253,16 @@ export class SharePath {
           "connection. Close some consumers, or raise group.share.max.share.sessions.",
       );
     }
-    const { timers, budgets } = this.#host;
+    const { timers, budgets, crc32c } = this.#host;
+    // Locks belong to the principal too. They store its checksum, because its name may be long.
+    const member = JSON.stringify([crc32c(utf8Encode(connection.caller.principal)), memberId]);
     const onClosed = (): void => {
-      this.#sessions.delete(member);
+      this.#sessions.delete(key);
       counts.release(caller, 1);
     };
     const options = { member, timers, assignments: budgets.fetchPartitions, onClosed };
     const session = new ShareSession(connection, options);
-    this.#sessions.set(member, session);
+    this.#sessions.set(key, session);
     counts.acquire(caller, 1);
     return session;
   }
@@ -237,10 +281,7 @@ export class SharePath {
       const leader = findLeaderReplica(this.#host, { ...partition, leaderEpoch: -1 });
       return isFailure<LeaderReplica>(leader) ? leader : noLocks;
     }
-    const call = new PendingCall<null>(this.#host.wheel, { id: 0, timeoutMs: internalTimeoutMs });
-    void share.acknowledge(member, acknowledgements).then((error) => call.respond(error));
-    const error = await call.reply;
-    return error?.error === "COORDINATOR_NOT_AVAILABLE" ? notStoredYet : error;
+    return waitForWrite(share.acknowledge(member, acknowledgements), this.#host.wheel);
   }
 
   #open(
@@ -266,10 +307,6 @@ export class SharePath {
 const noSession = failure(
   "SHARE_SESSION_NOT_FOUND",
   "The member has no share session. Open one with epoch 0.",
-);
-const notStoredYet = failure(
-  "REQUEST_TIMED_OUT",
-  "The group coordinator has not stored the acknowledgements in time. It may still store them.",
 );
 const noMemory = unavailable({
   message: "This broker cannot load another share partition until more records are finished",
@@ -303,6 +340,7 @@ function resultIn(
     topicId,
     partition,
     acknowledgeError: null,
+    stale: [],
     fetchError: null,
     records: noRecords,
   };

@@ -7,6 +7,7 @@ import {
 } from "@sordini/base";
 import { type CallerId, callerIdOf, memberGraceMs } from "@sordini/broker/feature";
 import type { PartitionRef } from "@sordini/metadata";
+import { workerGraceMs } from "../limits.ts";
 import type { ShareConnection } from "./api.ts";
 import type { SharePartition } from "./share-partition.ts";
 
@@ -27,12 +28,16 @@ export interface ShareSessionOptions {
   readonly onClosed: () => void;
 }
 
-/** The partitions that one member fetches from this broker. Closing it releases its locks. */
+/** The partitions that one member fetches from this broker. Closing it ends its locks. */
 export class ShareSession {
   readonly member: string;
   /** The connection that is charged for the session. */
   readonly caller: CallerId;
   nextEpoch = 1;
+  /** The number with which a worker last opened the session, or 0 for one of Kafka's consumers. */
+  workerSession = 0;
+  /** The `EventCounter` at the arrival of the latest request. Null if its connection has closed. */
+  latestArrival: number | null = null;
   /** The partitions that may have records or an error, in the order in which to serve them. */
   readonly changed = new Set<SessionPartition>();
   /** The latest request. An earlier one, or one whose connection has closed, acquires nothing. */
@@ -50,16 +55,27 @@ export class ShareSession {
     this.#options = options;
   }
 
+  get isWorker(): boolean {
+    return this.workerSession > 0;
+  }
+
+  /** Returns whether a request may continue the session. A worker's must be on its connection. */
+  accepts({ pending }: ShareConnection): boolean {
+    return !this.isWorker || (pending === this.#pending && this.#closeTimer === null);
+  }
+
   /** Binds the session to the connection of a new request, and ends the previous request. */
   attach({ pending }: ShareConnection): void {
     this.#detach();
     this.#pending = pending?.add(this);
   }
 
-  /** Called when the connection closes. The member keeps its locks if it reconnects at once. */
+  /** Called when the connection closes. The member keeps its locks if it reconnects in time. */
   cancel(): void {
     this.#detach();
-    this.#closeTimer = this.#options.timers.after(memberGraceMs, () => this.close());
+    if (this.isWorker) this.#endLocks();
+    const graceMs = this.isWorker ? workerGraceMs : memberGraceMs;
+    this.#closeTimer = this.#options.timers.after(graceMs, () => this.close());
   }
 
   /** Adds a partition. Returns false if the connection or the broker has too many in sessions. */
@@ -94,12 +110,16 @@ export class ShareSession {
     for (const { ref } of this.#partitions.values()) this.forget(ref);
   }
 
+  /** Notes that the member may hold locks in a partition. */
+  onLocked(share: SharePartition): void {
+    if (this.#locked.has(share)) return;
+    for (const each of this.#locked) if (each.isClosed) this.#locked.delete(each);
+    this.#locked.add(share);
+  }
+
   /** Notes new locks, and lets other partitions and other members go first next time. */
   onAcquired(entry: SessionPartition, share: SharePartition): void {
-    if (!this.#locked.has(share)) {
-      for (const each of this.#locked) if (each.isClosed) this.#locked.delete(each);
-      this.#locked.add(share);
-    }
+    this.onLocked(share);
     this.changed.delete(entry);
     this.changed.add(entry);
     share.subscribers.delete(entry.onChanged);
@@ -109,11 +129,18 @@ export class ShareSession {
   close(): void {
     this.#detach();
     this.forgetAll();
-    for (const share of this.#locked) share.releaseAll(this.member);
+    this.#endLocks();
     this.#options.onClosed();
   }
 
+  #endLocks(): void {
+    const graceMs = this.isWorker ? workerGraceMs : 0;
+    for (const share of this.#locked) share.endLocks(this.member, graceMs);
+    this.#locked.clear();
+  }
+
   #detach(): void {
+    this.latestArrival = null;
     this.#pending?.delete(this);
     this.#closeTimer?.cancel();
     this.#closeTimer = null;

@@ -10,12 +10,24 @@ export interface Acknowledgement {
   readonly acknowledgeTypes: readonly number[];
   /** If it is positive, it replaces the group's backoff for released records. */
   readonly delayMs?: Millis | undefined;
-  /** True if the member never started the released records, so that no attempt is counted. */
+  /** True if the release uses no attempt. With `delayMs`, it postpones the records. */
   readonly isUnstarted?: boolean | undefined;
   /** The error of the member, in case the records become dead letters. */
   readonly errorName?: string | undefined;
   readonly errorMessage?: string | undefined;
   readonly errorStack?: string | undefined;
+  /** A worker repeats these two fields of the `AcquiredRange`. */
+  readonly recordToken?: number | undefined;
+  readonly deliveryCount?: number | undefined;
+  /** In a renewal, announces that a suspect is about to be the worker's only job. */
+  readonly isRunningAlone?: boolean | undefined;
+}
+
+/** What one request says about the member's records in one partition. */
+export interface PartitionAcknowledgements {
+  readonly acknowledgements: readonly Acknowledgement[];
+  /** True if they name every lock that a worker knows of. */
+  readonly listsAllLocks?: boolean | undefined;
 }
 
 /** Consecutive offsets of an acknowledgement that have the same type. */

@@ -2,28 +2,34 @@ import { type Failure, failure, type Millis, type Offset } from "@sordini/base";
 import {
   acknowledgeTypes,
   type ShareCounts,
-  type ShareGroupSettings,
   type SharePage,
   type ShareProgress,
 } from "@sordini/model";
 import type { OffsetSpan } from "../aborted-index.ts";
-import { type Acknowledgement, type TypedSpan, typedSpansOf } from "./acknowledgements.ts";
-import { decodePage, encodePage, type Instant } from "./page-codec.ts";
 import {
+  type Acknowledgement,
+  type PartitionAcknowledgements,
+  type TypedSpan,
+  typedSpansOf,
+} from "./acknowledgements.ts";
+import {
+  acknowledged,
+  claimedBy,
   type Delivery,
-  type FailureReason,
-  type RecordRange,
-  UnfinishedRanges,
+  type DeliveryContext,
+  isSuccess,
+  isSuspect,
+  lockDurationOf,
+  lost,
+  released,
+  returned,
   unlocked,
-} from "./unfinished-ranges.ts";
+} from "./delivery.ts";
+import { type DecodeOptions, decodePage, encodePage, type Instant } from "./page-codec.ts";
+import { type RecordRange, UnfinishedRanges } from "./unfinished-ranges.ts";
 
 /** The inputs of a transition other than the window and the request. */
-export interface WindowContext {
-  /** The monotonic time. */
-  readonly now: Millis;
-  readonly settings: ShareGroupSettings;
-  /** The longest backoff, which keeps retention from deleting a record that waits for its retry. */
-  readonly delayMsMax: Millis;
+export interface WindowContext extends DeliveryContext {
   /** At this number of unfinished records, new ones wait while retries continue. */
   readonly unfinishedMax: number;
 }
@@ -31,6 +37,8 @@ export interface WindowContext {
 /** What one fetch still wants. `ShareWindow.acquire` updates it. */
 export interface Demand {
   readonly member: string;
+  /** Whether the member is a worker, whose locks are stored, or one of Kafka's consumers. */
+  readonly isWorker?: boolean;
   /** If false, the count is rounded up to the end of a batch, even beyond the limit on locks. */
   readonly isExact: boolean;
   remaining: number;
@@ -39,6 +47,9 @@ export interface Demand {
 
 export interface AcquiredRange extends OffsetSpan {
   readonly deliveryCount: number;
+  /** Only workers get these two fields. See `Delivery.token` and `isSuspect`. */
+  readonly recordToken?: number;
+  readonly mustRunAlone?: boolean;
 }
 
 export interface StoredWindow {
@@ -46,18 +57,18 @@ export interface StoredWindow {
   readonly pages: readonly SharePage[];
 }
 
-/** Beyond this many pending dead letters, a general error replaces that of the member. */
-export const reasonsKeptMax = 4_096;
+export interface RestoreOptions extends DecodeOptions {
+  /** The offset up to which the stored state describes the log. */
+  readonly end: Offset;
+  /** The random number of this load, from which the tokens of new records are derived. */
+  readonly stateEpoch: number;
+}
 
-const limitReached = {
-  name: "DeliveryCountExceeded",
-  message: "The record has reached the group's share.delivery.count.limit",
-};
-const abandoned = {
-  name: "DeliveryCountExceeded",
-  message: "The consumer stopped or lost its lock during the last delivery of the record",
-};
-const rejected = { name: "Rejected", message: "The consumer has rejected the record" };
+/** Beyond this many records in a state, further ones do not keep their errors. */
+export const reasonsKeptMax = { deadLettering: 4_096, retrying: 1_024 } as const;
+
+const tokenMax = 2 ** 31 - 1;
+const neverDelivered = unlocked("ready", 0);
 
 /**
  * The delivery state of one share group in one partition (KIP-932, docs/adr/0106). It consists of
@@ -71,12 +82,15 @@ export class ShareWindow {
   #takenNext: Offset;
   #deadCount: number;
   #expiredCount: number;
+  /** The token for records that have none, from 1 to `tokenMax`. */
+  #token: number;
 
   /**
    * Restores a stored window. Its state from `end` on is dropped, because the log no longer has
    * those records. Throws MalformedError if a page is invalid.
    */
-  constructor({ progress, pages }: StoredWindow, options: Instant & { readonly end: Offset }) {
+  constructor({ progress, pages }: StoredWindow, options: RestoreOptions) {
+    this.#token = (options.stateEpoch % tokenMax) + 1;
     this.#takenNext = progress.next;
     this.#next = Math.min(progress.next, options.end);
     this.#deadCount = progress.counts.dead;
@@ -142,27 +156,47 @@ export class ShareWindow {
     let allowed = Math.min(demand.remaining, settings.locksMax - this.#ranges.counts.active);
     if (allowed <= 0) return acquired;
     if (!demand.isExact) allowed = Infinity;
-    const lock = ({ from, to }: OffsetSpan, deliveryCount: number): Delivery => {
-      acquired.push({ from, to, deliveryCount });
+    const { member, isWorker } = demand;
+    const lock = ({ from, to }: OffsetSpan, ready: Delivery): Delivery => {
+      const deliveryCount = ready.deliveryCount + 1;
+      const token = isWorker ? this.#tokenOf(ready) : ready.token;
+      acquired.push(
+        isWorker
+          ? { from, to, deliveryCount, recordToken: token, mustRunAlone: isSuspect(ready) }
+          : { from, to, deliveryCount },
+      );
       allowed -= to - from;
       demand.remaining -= to - from;
       demand.acquiredCount += to - from;
-      const untilMs = now + settings.lockDurationMs;
-      return { state: "active", deliveryCount, member: demand.member, untilMs, reason: null };
+      const untilMs = now + lockDurationOf(ready, settings.lockDurationMs);
+      const kind = isWorker ? "worker" : "consumer";
+      return {
+        ...ready,
+        state: "active",
+        deliveryCount,
+        member,
+        lock: kind,
+        untilMs,
+        token,
+        reason: null,
+      };
     };
     for (const { from, to, delivery } of this.#ranges.within(batch, "ready")) {
-      const count = delivery.deliveryCount + 1;
-      // A last attempt is delivered alone, so that a record that crashes its consumer fails alone.
-      const isLastAttempt = count > 1 && count >= settings.deliveryCountLimit;
-      const span = { from, to: Math.min(to, from + (isLastAttempt ? 1 : allowed)) };
-      if (!isLastAttempt || demand.acquiredCount === 0) this.#ranges.set(span, lock(span, count));
-      if (isLastAttempt) demand.remaining = 0;
-      if (isLastAttempt || allowed === 0) return acquired;
+      // Each suspect occupies a whole worker, so the jobs of one crash must not occupy all workers.
+      if (isSuspect(delivery) && this.#ranges.hasActiveSuspect) continue;
+      // A consumer gets a last attempt alone, so that a record that crashes it fails alone.
+      const isLastAttempt = delivery.deliveryCount + 1 >= Math.max(2, settings.deliveryCountLimit);
+      const isSingle = isSuspect(delivery) || (isLastAttempt && !isWorker);
+      const span = { from, to: Math.min(to, from + (isSingle ? 1 : allowed)) };
+      const fits = !isSingle || isWorker || demand.acquiredCount === 0;
+      if (fits) this.#ranges.set(span, lock(span, delivery));
+      if (isSingle) demand.remaining = 0;
+      if (isSingle || allowed === 0) return acquired;
     }
     const from = this.#next;
     const to = Math.min(batch.to, from + Math.min(allowed, unfinishedMax - this.unfinishedCount));
     if (batch.from > from || to <= from) return acquired;
-    this.#ranges.append({ from, to }, lock({ from, to }, 1));
+    this.#ranges.append({ from, to }, lock({ from, to }, neverDelivered));
     this.#next = to;
     return acquired;
   }
@@ -174,7 +208,7 @@ export class ShareWindow {
   }
 
   /**
-   * Applies all of a member's acknowledgements or none. They must have passed
+   * Applies all of a consumer's acknowledgements or none. They must have passed
    * `checkAcknowledgements`. Fails with INVALID_RECORD_STATE unless the member holds each record,
    * and with INVALID_REQUEST for one that was never delivered.
    */
@@ -189,24 +223,66 @@ export class ShareWindow {
       if (refused !== null) return refused;
     }
     for (const span of spans) {
-      for (const range of this.#ranges.within(span)) this.#apply(range, span, context);
+      for (const range of this.#ranges.within(span)) {
+        this.#change(range, acknowledged(range.delivery, span, context), context);
+      }
     }
     return null;
   }
 
-  /** Releases the records of a member whose session has ended. Their deliveries count. */
-  releaseAll(member: string, context: WindowContext): void {
-    for (const range of this.#ranges.within({ from: 0, to: this.#next }, "active")) {
-      if (range.delivery.member === member) this.#retry(range, { reason: abandoned }, context);
+  /**
+   * Applies each of a worker's acknowledgements that is not stale (see `claimedBy`), and returns
+   * the offsets of the others in order. They must have passed `checkAcknowledgements`.
+   */
+  acknowledgeAsWorker(
+    member: string,
+    { acknowledgements, listsAllLocks }: PartitionAcknowledgements,
+    context: WindowContext,
+  ): OffsetSpan[] {
+    const stale: OffsetSpan[] = [];
+    const listed = new Set<Delivery | null>();
+    for (const span of typedSpansOf(acknowledgements)) {
+      const isMereRenewal =
+        span.type === acknowledgeTypes.renew && !listsAllLocks && !span.source.isRunningAlone;
+      const isAllowed = !isMereRenewal || context.settings.allowsRenewal;
+      let from = span.from;
+      for (const range of isAllowed ? this.#ranges.within(span) : []) {
+        if (!isSuccess(span.type)) addSpan(stale, { from, to: range.from });
+        from = range.to;
+        const held = claimedBy(member, range.delivery, span);
+        if (held === null) {
+          addSpan(stale, range);
+          continue;
+        }
+        const delivery = acknowledged(held, span, context);
+        listed.add(delivery);
+        this.#change(range, delivery, context);
+      }
+      if (isSuccess(span.type)) from = Math.max(from, this.#next);
+      addSpan(stale, { from, to: span.to });
+    }
+    for (const range of listsAllLocks ? this.#heldBy(member) : []) {
+      if (!listed.has(range.delivery)) this.#ranges.set(range, returned(range.delivery));
+    }
+    return stale;
+  }
+
+  /** Makes a member's locks end within `graceMs`, unless it renews them. That time is not stored. */
+  endLocks(member: string, graceMs: Millis, context: WindowContext): void {
+    const untilMs = context.now + graceMs;
+    for (const range of this.#heldBy(member)) {
+      const { delivery } = range;
+      if (graceMs === 0) this.#change(range, lost(delivery, context), context);
+      else if (untilMs < delivery.untilMs) this.#ranges.set(range, { ...delivery, untilMs });
     }
   }
 
   /** Ends the locks and the backoffs that are due. */
   onTime(context: WindowContext): void {
     for (const range of this.#ranges.takeDue(context.now)) {
-      const { state, deliveryCount } = range.delivery;
-      if (state === "active") this.#retry(range, { reason: abandoned }, context);
-      else this.#ranges.set(range, unlocked("ready", deliveryCount));
+      const { delivery } = range;
+      if (delivery.state === "active") this.#change(range, lost(delivery, context), context);
+      else this.#ranges.set(range, released(delivery));
     }
   }
 
@@ -228,6 +304,11 @@ export class ShareWindow {
   /** Returns the records that have yet to be written to the dead-letter topic. */
   pendingDeadLetters(): RecordRange[] {
     return this.#ranges.within({ from: 0, to: this.#next }, "deadLettering");
+  }
+
+  /** Returns whether a record still needs its dead letter. A late success ends that need. */
+  needsDeadLetter(offset: Offset): boolean {
+    return this.#ranges.within({ from: offset, to: offset + 1 }, "deadLettering").length > 0;
   }
 
   /** Finishes records whose dead letters have been written. */
@@ -262,7 +343,7 @@ export class ShareWindow {
     let missing = to - (isRenewal ? from : Math.max(from, this.start));
     let isHeld = true;
     for (const range of this.#ranges.within(span)) {
-      isHeld &&= range.delivery.member === member;
+      isHeld &&= range.delivery.member === member && range.delivery.lock === "consumer";
       missing -= range.to - range.from;
     }
     if (isHeld && (missing <= 0 || type === acknowledgeTypes.gap)) return null;
@@ -273,48 +354,38 @@ export class ShareWindow {
     );
   }
 
-  #apply(range: RecordRange, { type, source }: TypedSpan, context: WindowContext): void {
-    const { delivery } = range;
-    const { errorName: name, errorMessage: message = "", delayMs, isUnstarted } = source;
-    const keepsReason = name && this.#ranges.counts.deadLettering < reasonsKeptMax;
-    const reason = keepsReason ? { name, message, stack: source.errorStack } : null;
-    if (type === acknowledgeTypes.renew) {
-      this.#ranges.set(range, {
-        ...delivery,
-        untilMs: context.now + context.settings.lockDurationMs,
-      });
-    } else if (type === acknowledgeTypes.reject) {
-      this.#fail(range, reason ?? rejected, context);
-    } else if (type !== acknowledgeTypes.release) {
-      this.#ranges.set(range, null);
-    } else if (isUnstarted) {
-      this.#ranges.set(range, unlocked("ready", delivery.deliveryCount - 1));
-    } else {
-      this.#retry(range, { reason: reason ?? limitReached, delayMs }, context);
+  #heldBy(member: string): RecordRange[] {
+    const active = this.#ranges.within({ from: 0, to: this.#next }, "active");
+    return active.filter(({ delivery }) => delivery.member === member);
+  }
+
+  #tokenOf(ready: Delivery): number {
+    if (ready.token !== 0) return ready.token;
+    // A dead job that is retried may have had the current token before.
+    if (ready !== neverDelivered) this.#token = (this.#token % tokenMax) + 1;
+    return this.#token;
+  }
+
+  /** Gives records their next state. Without a dead-letter topic, failed ones are finished. */
+  #change(range: RecordRange, delivery: Delivery | null, { settings }: WindowContext): void {
+    if (delivery?.state !== "deadLettering" && delivery?.state !== "retrying") {
+      return this.#ranges.set(range, delivery);
     }
-  }
-
-  #retry(
-    range: RecordRange,
-    cause: { readonly reason: FailureReason; readonly delayMs?: Millis | undefined },
-    context: WindowContext,
-  ): void {
-    const { deliveryCount } = range.delivery;
-    const { deliveryCountLimit, backoffMs, backoffMsMax } = context.settings;
-    if (deliveryCount >= deliveryCountLimit) return this.#fail(range, cause.reason, context);
-    const wantedMs = cause.delayMs || Math.min(backoffMs * 2 ** (deliveryCount - 1), backoffMsMax);
-    const delayMs = Math.min(wantedMs, context.delayMsMax);
-    if (delayMs === 0) this.#ranges.set(range, unlocked("ready", deliveryCount));
-    else this.#ranges.set(range, unlocked("retrying", deliveryCount, context.now + delayMs));
-  }
-
-  #fail(range: RecordRange, reason: FailureReason, { settings }: WindowContext): void {
-    if (settings.deadLetterTopic === null) return this.#archive(range);
-    this.#ranges.set(range, { ...unlocked("deadLettering", range.delivery.deliveryCount), reason });
+    const { state } = delivery;
+    if (state === "deadLettering" && settings.deadLetterTopic === null) return this.#archive(range);
+    const keepsReason = this.#ranges.counts[state] < reasonsKeptMax[state];
+    this.#ranges.set(range, keepsReason ? delivery : { ...delivery, reason: null });
   }
 
   #archive(range: RecordRange): void {
     this.#ranges.set(range, null);
     this.#deadCount += range.to - range.from;
   }
+}
+
+/** Adds offsets that are above all others, and merges adjacent spans. */
+function addSpan(spans: OffsetSpan[], { from, to }: OffsetSpan): void {
+  if (from >= to) return;
+  const adjacent = spans.at(-1)?.to === from ? spans.pop() : undefined;
+  spans.push({ from: adjacent?.from ?? from, to });
 }

@@ -1,28 +1,7 @@
 import { Heap, type Millis, type Offset } from "@sordini/base";
 import { offsetsPerSharePage } from "@sordini/model";
 import type { OffsetSpan } from "../aborted-index.ts";
-
-/** The states of an unfinished record. `ShareCounts` describes them. */
-export type RecordState = "ready" | "active" | "retrying" | "deadLettering";
-
-/** Why a record has failed for good, for the headers of its dead letter. */
-export interface FailureReason {
-  readonly name: string;
-  readonly message: string;
-  /** The stack trace and the causes, if the member has sent them. */
-  readonly stack?: string | undefined;
-}
-
-export interface Delivery {
-  readonly state: RecordState;
-  /** How often the record has been delivered, including the current delivery. */
-  readonly deliveryCount: number;
-  /** The member that holds the lock of an active record, and otherwise null. */
-  readonly member: string | null;
-  /** The monotonic time at which the lock or the backoff ends, or Infinity. */
-  readonly untilMs: Millis;
-  readonly reason: FailureReason | null;
-}
+import { type Delivery, isSuspect, type RecordState } from "./delivery.ts";
 
 /** Consecutive records of one page that are in the same state. */
 export interface RecordRange extends OffsetSpan {
@@ -45,9 +24,12 @@ export class UnfinishedRanges {
   /** Pages are added only at the end, so the map is in offset order. */
   readonly #pages = new Map<number, Page>();
   readonly #changed = new Set<number>();
-  /** The pages that may have ready records. The heap and the set have the same entries. */
-  readonly #readyHeap = new Heap<number>();
-  readonly #readyPages = new Set<number>();
+  /** The pages that may have ready records of a kind. A heap and its set have the same entries. */
+  readonly #ready = {
+    usual: { heap: new Heap<number>(), indexes: new Set<number>() },
+    suspect: { heap: new Heap<number>(), indexes: new Set<number>() },
+  };
+  #activeSuspects = 0;
   /** For each page, a time before which none of its locks or backoffs ends. */
   readonly #wakeTimes = new Map<number, Millis>();
   /** The wake times, earliest first. An entry that differs from `#wakeTimes` is obsolete. */
@@ -57,15 +39,15 @@ export class UnfinishedRanges {
     return this.#pages.values().next().value?.ranges[0]?.from;
   }
 
-  /** The ready range with the lowest offset. */
+  get hasActiveSuspect(): boolean {
+    return this.#activeSuspects > 0;
+  }
+
+  /** The ready range with the lowest offset. Suspects are left out while one is active. */
   get firstReady(): RecordRange | undefined {
-    for (let index = this.#readyHeap.peek(); index !== undefined; index = this.#readyHeap.peek()) {
-      const page = this.#pages.get(index);
-      if (page?.counts.ready) return page.ranges.find(({ delivery }) => delivery.state === "ready");
-      this.#readyHeap.pop();
-      this.#readyPages.delete(index);
-    }
-    return undefined;
+    const usual = this.#firstReadyOf("usual");
+    const suspect = this.hasActiveSuspect ? undefined : this.#firstReadyOf("suspect");
+    return (suspect?.from ?? Infinity) < (usual?.from ?? Infinity) ? suspect : usual;
   }
 
   /** No lock or backoff ends before this time. */
@@ -112,7 +94,7 @@ export class UnfinishedRanges {
     if (delivery !== null) parts.push({ from, to, delivery });
     if (to < old.to) parts.push({ from: to, to: old.to, delivery: old.delivery });
     page.ranges.splice(position, 1, ...parts);
-    this.#count(page, old.delivery.state, from - to);
+    this.#count(page, old.delivery, from - to);
     if (delivery !== null) this.#onAdded(page, delivery, to - from);
     if (page.ranges.length === 0) this.#pages.delete(page.index);
   }
@@ -157,15 +139,30 @@ export class UnfinishedRanges {
     return pages;
   }
 
-  #onAdded(page: Page, { state, untilMs }: Delivery, count: number): void {
-    this.#count(page, state, count);
-    this.#wakeBy(page.index, untilMs);
-    if (state !== "ready" || this.#readyPages.has(page.index)) return;
-    this.#readyPages.add(page.index);
-    this.#readyHeap.push(page.index);
+  #firstReadyOf(kind: "usual" | "suspect"): RecordRange | undefined {
+    const { heap, indexes } = this.#ready[kind];
+    for (let index = heap.peek(); index !== undefined; index = heap.peek()) {
+      const ranges = this.#pages.get(index)?.ranges;
+      const found = ranges?.find(({ delivery }) => readyKindOf(delivery) === kind);
+      if (found !== undefined) return found;
+      heap.pop();
+      indexes.delete(index);
+    }
+    return undefined;
   }
 
-  #count(page: Page, state: RecordState, added: number): void {
+  #onAdded(page: Page, delivery: Delivery, count: number): void {
+    this.#count(page, delivery, count);
+    this.#wakeBy(page.index, delivery.untilMs);
+    const kind = readyKindOf(delivery);
+    if (kind === null || this.#ready[kind].indexes.has(page.index)) return;
+    this.#ready[kind].indexes.add(page.index);
+    this.#ready[kind].heap.push(page.index);
+  }
+
+  #count(page: Page, delivery: Delivery, added: number): void {
+    const { state } = delivery;
+    if (state === "active" && isSuspect(delivery)) this.#activeSuspects += added;
     page.counts[state] += added;
     this.counts[state] += added;
     this.#changed.add(page.index);
@@ -181,9 +178,9 @@ export class UnfinishedRanges {
   }
 }
 
-/** Returns the state of records that no member holds. */
-export function unlocked(state: RecordState, deliveryCount: number, untilMs = Infinity): Delivery {
-  return { state, deliveryCount, member: null, untilMs, reason: null };
+function readyKindOf(delivery: Delivery): "usual" | "suspect" | null {
+  if (delivery.state !== "ready") return null;
+  return isSuspect(delivery) ? "suspect" : "usual";
 }
 
 /** Returns the position of the first range that ends after `offset`. */

@@ -9,8 +9,8 @@ export default {
   edits: [
     {
       file: "packages/replication/src/share/page-codec.ts",
-      fragment: "now + delayMs",
-      replacement: 'state === "retrying" ? now : Infinity',
+      fragment: "now + readDelayMs(reader, wallMs)",
+      replacement: "now + 0 * readDelayMs(reader, wallMs)",
     },
   ],
 } satisfies Mutant;

@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/replication/src/share/share-window.ts",
-      fragment: 'else this.#ranges.set(range, unlocked("ready", deliveryCount));',
+      fragment: "else this.#ranges.set(range, released(delivery));",
       replacement: "",
     },
   ],

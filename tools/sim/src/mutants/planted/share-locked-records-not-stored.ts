@@ -9,8 +9,8 @@ export default {
   edits: [
     {
       file: "packages/replication/src/share/page-codec.ts",
-      fragment: 'const isActive = state === "active";',
-      replacement: 'const isActive = state === "active"; if (isActive) continue;',
+      fragment: "const stored = delivery.lock",
+      replacement: 'if (delivery.state === "active") continue; const stored = delivery.lock',
     },
   ],
 } satisfies Mutant;
