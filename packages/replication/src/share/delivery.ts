@@ -146,11 +146,7 @@ export function claimedBy(
 ): Delivery | null {
   const { state, token, deliveryCount, losses, lossesAlone, lock } = delivery;
   if (token === 0 || token !== source.recordToken) return null;
-  if (isSuccess(type)) {
-    // During the first delivery, no other member can have run the job.
-    const isFirstDelivery = state === "active" && deliveryCount === 1 && losses === 0;
-    return isFirstDelivery && delivery.member !== member ? null : delivery;
-  }
+  if (isSuccess(type)) return delivery;
   if (delivery.member !== member) return null;
   if (state === "active") return deliveryCount === source.deliveryCount ? delivery : null;
   if (deliveryCount + 1 !== source.deliveryCount) return null;
