@@ -3,6 +3,7 @@ import { callFrom } from "@sordini/broker/test-client";
 import type { Acknowledgement } from "@sordini/replication";
 import { expect, test, vi } from "vitest";
 import type { ShareResponse } from "../src/feature.ts";
+import type { ShareStateStore } from "../src/queue-ports.ts";
 import {
   accept,
   deadLetters,
@@ -118,7 +119,9 @@ test("locks outlast a connection by five seconds, and their loss uses no attempt
 test("the results and the new locks of a request share one write", async () => {
   const { cluster, add, worker } = await startWorking();
   await add("c");
-  const spies = [1, 2, 3].map((id) => vi.spyOn(cluster.broker(id).groups, "writeShareState"));
+  const spies = [1, 2, 3].map((id) =>
+    vi.spyOn(cluster.broker(id).groups as unknown as ShareStateStore, "writeShareState"),
+  );
   expect(await worker.send({ 0: accept, 1: renew }, { recordsMax: 1 })).toBe("2:1");
   await cluster.time.advance(1_000);
   expect(spies.flatMap(({ mock }) => mock.calls)).toHaveLength(1);
