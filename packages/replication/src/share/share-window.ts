@@ -267,7 +267,7 @@ export class ShareWindow {
     return stale;
   }
 
-  /** Makes a member's locks end within `graceMs`, unless it renews them. That time is not stored. */
+  /** Makes a member's locks end within `graceMs`, unless it renews them. */
   endLocks(member: string, graceMs: Millis, context: WindowContext): void {
     const untilMs = context.now + graceMs;
     for (const range of this.#heldBy(member)) {
