@@ -52,6 +52,7 @@ export type * from "./types/group-admin.ts";
 export type * from "./types/health-admin.ts";
 export type * from "./types/move-admin.ts";
 export type * from "./types/producer.ts";
+export { deadJobOf } from "./redrive/dead-jobs.ts";
 export type * from "./types/jobs.ts";
 export type * from "./types/queue.ts";
 export type * from "./types/queue-admin.ts";

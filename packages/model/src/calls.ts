@@ -6,6 +6,7 @@ import type { BackupSummary, GroupBackup, UserBackup } from "./backups.ts";
 import type { EventCursor, EventPage, EventSubject, RecordedEvent } from "./events/index.ts";
 import type { BrokerReport } from "./health/facts.ts";
 import type { InspectedCluster } from "./health/inspection.ts";
+import type { HandledOffsets, JobChange, JobEntries, JobQuery, LetterQuery } from "./jobs.ts";
 import type { ObjectStoreStatus, StoredPartition } from "./object-store.ts";
 import type { QuarantineListing } from "./quarantine.ts";
 import type { Exchange, NoFields, RegistryOperations } from "./schemas/operations.ts";
@@ -31,6 +32,10 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
   describeBacklogs: Exchange<{ positions: readonly ReadPosition[] }, readonly BacklogResult[]>;
   /** The coordinator of the groups serves it. */
   describeGroupProgress: Exchange<{ groupIds: readonly string[] }, readonly GroupPositions[]>;
+  /** Any broker serves the calls for single jobs. */
+  listJobs: Exchange<JobQuery, JobEntries<string>>;
+  changeJob: Exchange<JobChange, { isChanged: boolean }>;
+  listHandledJobs: Exchange<LetterQuery, HandledOffsets>;
   /** Collects one page of events from each broker and controller. */
   listEvents: Exchange<EventSelection, EventPages>;
   listConnections: Exchange<

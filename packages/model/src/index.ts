@@ -22,3 +22,4 @@ export * from "./share-groups.ts";
 export * from "./streams-entries.ts";
 export * from "./traffic.ts";
 export * from "./transactions.ts";
+export * from "./jobs.ts";

@@ -56,7 +56,10 @@ export interface ShareProgress {
   readonly next: Offset;
   /** The leader epoch of the record before `next`, or -1. It reveals a truncation. */
   readonly lastEpoch: Epoch;
-  /** Here, `ready` counts only the records below `next`. */
+  /**
+   * Here, `ready` counts the records below `next`, less the jobs that were removed beyond it. It
+   * can be negative until the records that were never delivered are added.
+   */
   readonly counts: ShareCounts;
 }
 

@@ -7,6 +7,9 @@ import {
   operationSet,
 } from "@sordini/broker/feature";
 import { JobRetention } from "./job-retention.ts";
+import * as jobOperations from "./job-operations.ts";
+import { Jobs } from "./jobs/jobs.ts";
+import { PartitionJobs } from "./jobs/partition-jobs.ts";
 import * as schedulerOperations from "./scheduler-operations.ts";
 import { Scheduler, type TopicScheduleCounts } from "./scheduler/scheduler.ts";
 import { schedulerTopicSpec } from "./scheduler/topic.ts";
@@ -22,7 +25,12 @@ export type { ShareOffset } from "./share-group-operations.ts";
 export type * from "./share/api.ts";
 
 /** The rows that this feature adds to the broker's operation table. */
-export const queueOperations = { ...shareGroupOperations, ...schedulerOperations, shareFetch };
+export const queueOperations = {
+  ...shareGroupOperations,
+  ...schedulerOperations,
+  ...jobOperations,
+  shareFetch,
+};
 type QueueOperations = typeof queueOperations;
 
 declare module "@sordini/broker" {
@@ -55,7 +63,14 @@ export function createQueues(options: BrokerOptions, core: Components): Queues {
     scheduledBytes: createStateBudget(() => core.view.setting("sordini.scheduler.max.bytes")),
   };
   const scheduler = new Scheduler({ ...ports, budgets });
-  const share = new SharePath({ ...ports, store: queueCalls });
+  const share: SharePath = new SharePath({
+    ...ports,
+    store: queueCalls,
+    onSweep: (partition) => void partitionJobs.sweep(partition),
+  });
+  const jobPorts = { ...ports, share, scheduler, reader: share.reader, calls: queueCalls };
+  const jobs = new Jobs(jobPorts);
+  const partitionJobs = new PartitionJobs(jobPorts);
   const retention = new JobRetention({ ...core, share });
   return {
     budgets,
@@ -65,8 +80,11 @@ export function createQueues(options: BrokerOptions, core: Components): Queues {
         const lateMs = Math.max(0, core.clock.wallMs() - (nextDueMs ?? Infinity));
         return { topic, scheduled, lateMs };
       }),
-    operations: operationSet(queueOperations, { ...core, share, scheduler, queueCalls }),
-    peerCalls: [...queueCalls.peerCalls, ...retention.peerCalls],
+    operations: operationSet(queueOperations, { ...core, share, scheduler, jobs, queueCalls }),
+    peerCalls: [
+      ...[...queueCalls.peerCalls, ...jobs.peerCalls, ...partitionJobs.peerCalls],
+      ...retention.peerCalls,
+    ],
     healthFacts: (scope) => queueFacts({ ...core, scheduler }, scope),
     clusterHealthFacts: async (scope) => ({ queues: await inspectQueues(core, scope) }),
     onLeader: (leader) => scheduler.onLeader(leader),

@@ -4,7 +4,13 @@ export const shareUnfinishedMax = 100_000;
  * The memory of a broker's share windows, in units of one unfinished record (about 150 bytes). A
  * window's own cost covers a few records, so that it makes progress when the total is used up.
  */
-export const shareCosts = { total: 2_000_000, window: 32, reason: 40, retryReason: 4 } as const;
+export const shareCosts = {
+  total: 2_000_000,
+  window: 32,
+  bitmap: 4,
+  reason: 40,
+  retryReason: 4,
+} as const;
 /** How long a worker's locks outlast its connection. */
 export const workerGraceMs = 5_000;
 /** The member ids that workers may use. The stored pages name them, so they must be short. */
@@ -25,3 +31,11 @@ export const shareCachedChunkBytesMax = 4 * shareReadBytesMin;
 export const shareOffsetReadsMax = 500;
 /** The timeout of those requests, so that a silent leader fails only its own partitions. */
 export const shareOffsetsWaitMsMax = 5_000;
+
+/** A page of jobs ends after this many reads in one partition, or after this time. */
+export const jobPageReadsMax = 256;
+export const jobPageMsMax = 2_000;
+/** How long a list of dead jobs waits for the letters that are being written. */
+export const pendingLettersWaitMs = 500;
+/** The calls for single jobs that a leader works on at a time. */
+export const jobCallsMax = 256;

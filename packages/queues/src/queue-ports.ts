@@ -19,6 +19,12 @@ export interface PartitionLeaders {
    * validates it like any other. After an error, it may still be stored.
    */
   append(partition: PartitionRef, batch: Uint8Array, timeoutMs: Millis): Promise<Failure | null>;
+  /** Like `append`, but resolves to the offset of the first record. */
+  appendForOffset(
+    partition: PartitionRef,
+    batch: Uint8Array,
+    timeoutMs: Millis,
+  ): Promise<Offset | Failure>;
   offsetsOf(partition: PartitionRef, timeoutMs: Millis): Promise<LogOffsets | Failure>;
 }
 

@@ -328,7 +328,7 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
 
   loadShareState(request: LoadShareState, timeoutMs: Millis): Promise<LoadedShareState | Failure> {
     // A call without a principal is charged to the owner of the group.
-    const call = this.#runtime.newCall(timeoutMs);
+    const call = this.#runtime.newCall(timeoutMs, request.creator);
     void this.#runtime.submit(request, call);
     return call.reply as Promise<LoadedShareState | Failure>;
   }

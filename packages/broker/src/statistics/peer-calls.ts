@@ -20,7 +20,7 @@ export interface SizedBacklog extends Backlog {
 
 /** The schemas of the fields of `ShareCounts`. */
 export const shareCountFields = {
-  ready: quantity,
+  ready: v.pipe(v.number(), v.safeInteger()),
   active: quantity,
   retrying: quantity,
   deadLettering: quantity,

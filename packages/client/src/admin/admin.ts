@@ -45,6 +45,7 @@ import type {
 } from "../types/group-admin.ts";
 import type { GroupSummaryFilter, HealthOptions, StopOptions } from "../types/health-admin.ts";
 import type { MoveAdmin } from "../types/move-admin.ts";
+import type { JobAdmin } from "../types/jobs.ts";
 import type { DescribeQueueOptions } from "../types/queue-admin.ts";
 import type { QuotaChange, QuotaDescription, QuotaEntity } from "../types/quota-admin.ts";
 import type {
@@ -81,6 +82,7 @@ import { expandPartitions } from "../cluster/topic-partitions.ts";
 import { brokerWaitMs } from "../limits.ts";
 import { moveAdmin } from "./moves/move-admin.ts";
 import { describeQueue, listQueues } from "./queues/describe.ts";
+import { jobAdmin } from "./queues/jobs.ts";
 import { deleteQueueOffsets, startOffsetStore } from "./queues/share-groups.ts";
 import { alterQuotas, describeQuotas } from "./quotas.ts";
 import { describeGroupLag } from "./group-lag.ts";
@@ -114,7 +116,7 @@ export interface AdminContext {
 const readOnlyCall = { isReadOnly: true };
 
 /** Implements `Admin` on top of the client's shared connections and metadata. */
-export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin | keyof BackupAdmin> {
+export class ClusterAdmin implements Omit<Admin, keyof (MoveAdmin & BackupAdmin & JobAdmin)> {
   readonly #context: AdminContext;
   readonly #waits: WaitReporter;
   readonly #calls: AdminCalls = {
@@ -129,7 +131,9 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin | keyof BackupA
   static create(context: AdminContext): Admin {
     const admin = new ClusterAdmin(context);
     const calls = admin.#calls;
-    return Object.assign(admin, moveAdmin({ ...context, admin, calls }), backupAdmin(calls));
+    const moves = moveAdmin({ ...context, admin, calls });
+    const jobs = jobAdmin((send) => admin.#withRequestContext(send));
+    return Object.assign(admin, moves, backupAdmin(calls), jobs);
   }
 
   private constructor(context: AdminContext) {

@@ -32,6 +32,7 @@ const features: Partial<Record<CallName, string>> = {
   listBackups: "A backup",
   listConnections: "Listing connections",
   listEvents: "The event log",
+  listJobs: "Listing or changing single jobs",
   listQuarantine: "The quarantine",
   planBalance: "Balancing",
   setBalancing: "Balancing",

@@ -32,7 +32,7 @@ export class BatchDecoders implements RecordDecoders {
   readonly #missing: MissingDecoder[] = [];
 
   constructor(
-    batch: { withoutSerdes(): Iterable<FetchedRecord> },
+    batch: { withoutSerdes(): Iterable<Pick<FetchedRecord, RecordSide | "headers">> },
     topic: TopicDefinition,
     preparations: Preparations,
   ) {

@@ -2,6 +2,7 @@ import { SordiniError } from "../errors.ts";
 import * as is from "../option-schemas.ts";
 import { checkIterable, checkTypes, closeTimeoutMs, invalid } from "../options.ts";
 import type { Handler } from "../types/group.ts";
+import type { JobPageOptions, JobState, QueueName } from "../types/jobs.ts";
 import type {
   CloseOptions,
   Producer,
@@ -22,6 +23,7 @@ import type {
 import type { Topic } from "../types/topic.ts";
 import { abortable, withinDeadline } from "../waiting.ts";
 import { DelayedJobs, type DelayedJobsContext } from "./delayed-jobs.ts";
+import { decodePage } from "./listed-jobs.ts";
 import { checkJobId, checkRepeat, needsScheduler, workerSettings } from "./settings.ts";
 import { Shutdown } from "./shutdown.ts";
 import type { runWorker, WorkerOptions } from "./worker.ts";
@@ -145,6 +147,23 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     };
   }
 
+  async list(state: JobState, options: JobPageOptions = {}) {
+    const page = await this.#context.admin.listJobs(this.#name, { ...options, state });
+    return decodePage(this.#context, page) as ReturnType<Queue<T>["list"]>;
+  }
+
+  retry(job: string | { readonly id: string }): Promise<boolean> {
+    return this.#context.admin.retryJob(this.#name, idOf(job));
+  }
+
+  promote(job: string | { readonly id: string }): Promise<boolean> {
+    return this.#context.admin.promoteJob(this.#name, idOf(job));
+  }
+
+  remove(job: string | { readonly id: string }): Promise<boolean> {
+    return this.#context.admin.removeJob(this.#name, idOf(job));
+  }
+
   /** Stops the workers and waits for them. Each reports its failure through its own `run`. */
   async stopWorkers(timeoutMs: number): Promise<void> {
     if (this.#state === "open") this.#state = "stopping";
@@ -164,6 +183,10 @@ export class JobQueue<T extends Topic> implements Queue<T> {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  get #name(): QueueName {
+    return { group: this.#context.group, topic: this.#context.topic.name };
   }
 
   #track<Result>(call: Promise<Result>, { signal }: SendOptions): Promise<Result> {
@@ -188,6 +211,10 @@ export class JobQueue<T extends Topic> implements Queue<T> {
 
 function toAdded({ partition, offset }: RecordMetadata): AddedJob {
   return { id: `${partition}:${offset}`, isDuplicate: false };
+}
+
+function idOf(job: string | { readonly id: string }): string {
+  return typeof job === "string" ? job : job?.id;
 }
 
 function queueClosed(): SordiniError {

@@ -1,10 +1,12 @@
 import { chunkBytesMax } from "@sordini/base";
+import { redriveGroupOf } from "@sordini/model";
 import { SordiniError } from "../errors.ts";
 import { invalid } from "../options.ts";
 import type { ClientApi } from "../types/client.ts";
 import type { ConsumedRecord, ConsumerOptions } from "../types/consumer.ts";
 import type { TransactionalHandler } from "../types/group.ts";
 import type { RedriveOptions, RedriveSource, RedriveSummary } from "../types/redrive.ts";
+import { HandledLetters } from "./dead-jobs.ts";
 import { destinationOf, type Origin, originalOf } from "./origin.ts";
 
 /** Bounds a summary, because the headers of dead letters can name any number of topics. */
@@ -21,6 +23,7 @@ export async function planRedrive(
   const { topic, signal, until } = options;
   const tally = new Tally(options);
   const admin = client.admin();
+  const handled = new HandledLetters(admin);
   const [starts, committed] = await Promise.all([
     admin.listOffsets([topic], "earliest"),
     admin.listGroupOffsets(tally.group),
@@ -35,6 +38,7 @@ export async function planRedrive(
   for await (const letter of consumer.subscribe(sources, { signal })) {
     if (until?.aborted === true) return tally.summary({ isComplete: false });
     await options.onRecord?.(letter);
+    if (await handled.has(letter)) continue;
     tally.add(letter, destinationOf(letter, options));
   }
   return tally.summary({ isComplete: true });
@@ -44,7 +48,8 @@ export async function planRedrive(
  * Copies dead letters back to their original topics and partitions, without the headers that
  * describe their failure, and with the current time, except that those of a Streams app keep their
  * original timestamp. It understands the headers of the SDK, Kafka's share groups, Kafka Connect
- * and Spring. It stops at the end that the topic had at its start, and deletes nothing.
+ * and Spring. It stops at the end that the topic had at its start, and deletes nothing. It
+ * leaves out the jobs of a queue that have been retried or removed one by one.
  *
  * The copies are committed in transactions together with the offsets of the group
  * `sordini-redrive-TOPIC`. A later call therefore sends only what no earlier call has sent, even if
@@ -71,6 +76,7 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
     return partition < (partitionCounts.get(name) ?? 0) ? partition : undefined;
   };
   await using consumer = client.consumer({ ...consumerOptions(options), group });
+  const handled = new HandledLetters(client.admin());
   let isComplete = true;
   const send: TransactionalHandler<ConsumedRecord> = async (letter, { tx }) => {
     if (isComplete && until?.aborted === true) {
@@ -79,6 +85,7 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
       void consumer.close();
     }
     await options.onRecord?.(letter);
+    if (await handled.has(letter)) return;
     const destination = destinationOf(letter, options);
     tally.add(letter, destination);
     if (destination === null) return;
@@ -92,6 +99,7 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
     producer: { compression: "gzip" },
     signal,
   });
+  await handled.updateCounts();
   return tally.summary({ isComplete });
 }
 
@@ -121,7 +129,7 @@ class Tally {
 
   constructor({ topic, to }: RedriveSource) {
     if (to === topic) throw invalid(`Cannot redrive the topic "${topic}" to itself`);
-    this.group = `sordini-redrive-${topic}`;
+    this.group = redriveGroupOf(topic);
   }
 
   add({ topic, partition, offset }: ConsumedRecord, destination: Origin | null): void {

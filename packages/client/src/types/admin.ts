@@ -24,6 +24,7 @@ import type {
   ResetOffset,
 } from "./group-admin.ts";
 import type { BackupAdmin } from "./backup-admin.ts";
+import type { JobAdmin } from "./jobs.ts";
 import type { HealthAdmin } from "./health-admin.ts";
 import type { QueueAdmin } from "./queue-admin.ts";
 import type {
@@ -280,6 +281,7 @@ export interface LogDirDescription {
 export interface Admin
   extends AclAdmin,
     BackupAdmin,
+    JobAdmin,
     BatchAdmin,
     EventAdmin,
     QueueAdmin,

@@ -70,6 +70,8 @@ export interface JobPageOptions {
 /** Options for `listJobs`. */
 export interface ListJobsOptions extends JobPageOptions {
   readonly state: JobState;
+  /** Lists only the job with this id, if it is in that state. */
+  readonly id?: string | undefined;
 }
 
 /** Scheduled jobs are sorted by due time, and all others by partition and then oldest first. */
@@ -78,6 +80,22 @@ export interface JobPage<Key = Uint8Array, Value = Uint8Array> {
   readonly jobs: readonly ListedJob<Key, Value>[];
   /** Continues the list, even after a failover. It is null on the last page. */
   readonly cursor: string | null;
+}
+
+/** The job that a dead letter names. `partition` and `offset` are in the queue's topic. */
+export interface DeadJob {
+  readonly queue: QueueName;
+  readonly id: string;
+  readonly partition: number;
+  readonly offset: number;
+}
+
+/** Each list covers the 1,024 offsets around the job or its letter, from a multiple of 1,024. */
+export interface HandledJobs {
+  /** The offsets of the dead jobs that have been retried or removed. */
+  readonly jobOffsets: readonly number[];
+  /** The offsets of the letters whose jobs are dead now, perhaps again after a retry. */
+  readonly deadLetterOffsets: readonly number[];
 }
 
 /**
@@ -103,4 +121,6 @@ export interface JobAdmin {
   promoteJob(queue: QueueName, id: string): Promise<boolean>;
   /** Removes a job that is not active, so that it never runs. Needs the ACLs of `promoteJob`. */
   removeJob(queue: QueueName, id: string): Promise<boolean>;
+  /** Tells `redrive` which dead letters to skip. Needs Read on the dead-letter topic. */
+  listHandledJobs(near: DeadJob): Promise<HandledJobs>;
 }

@@ -24,7 +24,7 @@ export interface QueueBacklog {
   readonly retrying: number | null;
   /** The jobs that have failed for good, and are not in the dead-letter topic yet. */
   readonly deadLettering: number | null;
-  /** The jobs that have failed for good since the last reset. A redrive does not lower it. */
+  /** The jobs that failed for good since the last reset, until a retry, removal or redrive. */
   readonly dead: number | null;
   /** The unfinished jobs that retention or `deleteRecords` has removed since the last reset. */
   readonly expired: number | null;

@@ -1,5 +1,6 @@
 import type { ConsumedRecord } from "./consumer.ts";
 import type { FailedAttempt, Handler, RetryOptions } from "./group.ts";
+import type { JobPage, JobPageOptions, JobState } from "./jobs.ts";
 import type { BatchingOptions, CloseOptions, RecordFor, SendOptions } from "./producer.ts";
 import type { ReceivedKey, ReceivedValue, Topic } from "./topic.ts";
 
@@ -112,7 +113,7 @@ export interface JobCounts {
   readonly retrying: number;
   /** The delayed jobs that have not been appended to the topic yet. */
   readonly scheduled: number;
-  /** The jobs that have failed for good since the group was created or reset. */
+  /** The jobs that have failed for good, and have not been retried, removed or redriven. */
   readonly dead: number;
   /** The unfinished jobs that retention or a deletion has removed since the last reset. */
   readonly expired: number;
@@ -161,6 +162,26 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
 
   /** Counts the jobs, as of a fraction of a second ago. Rejects if a count is unavailable. */
   counts(options?: SendOptions): Promise<JobCounts>;
+
+  /**
+   * Lists the jobs in one state, a page at a time. This method and the next three need Sordini.
+   * `JobAdmin` has their permissions.
+   *
+   * @example const { jobs, cursor } = await queue.list("dead", { limit: 50 });
+   */
+  list(
+    state: JobState,
+    options?: JobPageOptions,
+  ): Promise<JobPage<ReceivedKey<T>, ReceivedValue<T>>>;
+
+  /** Makes a dead job ready, with all its attempts. Resolves to false if it is no longer dead. */
+  retry(job: string | { readonly id: string }): Promise<boolean>;
+
+  /** Makes a scheduled or retrying job ready now. Resolves to false for any other job. */
+  promote(job: string | { readonly id: string }): Promise<boolean>;
+
+  /** Removes a job, so that it never runs. Resolves to false if it is active or gone. */
+  remove(job: string | { readonly id: string }): Promise<boolean>;
 
   /**
    * Stops taking jobs, waits up to `timeoutMs` for the running ones, and stores their results. Jobs

@@ -27,6 +27,16 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
   describeBacklogs: ({ positions }, { broker, context, encode }) =>
     broker.describeBacklogs(positions, context, encode),
   describeGroupProgress,
+  listJobs: (request, { broker, context, encode }) =>
+    broker.listJobs(request, context, (page, pause) => {
+      const jobs = page.jobs.map((job) => {
+        return { ...job, batch: Buffer.from(job.batch).toString("base64") };
+      });
+      return encode({ jobs, cursor: page.cursor }, pause);
+    }),
+  changeJob: (request, { broker, context, encode }) => broker.changeJob(request, context, encode),
+  listHandledJobs: (request, { broker, context, encode }) =>
+    broker.listHandledJobs(request, context, encode),
   listEvents: (request, { broker, context, encode }) => broker.listEvents(request, context, encode),
   listConnections: (request, { broker, context, encode }) =>
     broker.listConnections(request, context, (listing, pause) => {

@@ -1,4 +1,5 @@
 import { entriesPerRequestMax } from "@sordini/base";
+import { jobPageMax, jobStates } from "@sordini/model";
 import type { CallName, CallRequest } from "@sordini/model/calls";
 import {
   type CompatibilityLevel,
@@ -69,6 +70,12 @@ const restoredShare = v.object({
   }),
   pages: list(v.object({ index: int64, content: text }), entriesPerRequestMax),
 });
+const jobId = v.pipe(text, v.maxLength(512));
+const recordPosition = {
+  topic: text,
+  partition: v.pipe(int32, v.minValue(0)),
+  offset: v.pipe(int64, v.minValue(0)),
+};
 const restoredCredential = v.object({
   ...v.entriesFromList(["mechanism", "salt", "storedKey", "serverKey"], text),
   iterations: int32,
@@ -115,6 +122,21 @@ export const requestSchemas: {
   adoptObjectStore: v.object({}),
   forgetObjectStore: v.object({ url: text, loseTieredRecords: v.boolean() }),
   createBackup: v.object({ reupload: v.optional(text) }),
+  listJobs: v.object({
+    groupId: text,
+    topic: text,
+    state: v.picklist(jobStates),
+    limit: v.pipe(int32, v.minValue(1), v.maxValue(jobPageMax.count)),
+    cursor: v.nullable(jobId),
+    id: v.nullable(jobId),
+  }),
+  changeJob: v.object({
+    groupId: text,
+    topic: text,
+    action: v.picklist(["retry", "promote", "remove"]),
+    id: jobId,
+  }),
+  listHandledJobs: v.object({ groupId: text, ...recordPosition, letter: v.object(recordPosition) }),
   listBackups: v.object({ limit: int32 }),
   restoreGroup: v.object({
     groupId: text,

@@ -40,7 +40,7 @@ const shareStateSchema = v.object({
     start: quantity,
     next: quantity,
     counts: v.object({
-      ready: quantity,
+      ready: v.pipe(v.number(), v.safeInteger()),
       active: quantity,
       retrying: quantity,
       deadLettering: quantity,

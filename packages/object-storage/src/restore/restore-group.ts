@@ -59,7 +59,9 @@ async function restoreShare(
   const progress = { ...share.progress, lastEpoch: -1 };
   const { start, next, counts } = progress;
   const hasValidPages = share.pages.every(({ index, content }) => index >= 0 && isHex(content));
-  if (!hasValidPages || Math.min(start, next - start, ...Object.values(counts)) < 0) {
+  // The stored number of ready jobs is negative if waiting jobs have been removed.
+  const quantities = Object.values({ ...counts, ready: 0 });
+  if (!hasValidPages || Math.min(start, next - start, ...quantities) < 0) {
     const message = "A queue needs start <= next, no negative number, and pages in hexadecimal";
     return failure("INVALID_REQUEST", message);
   }

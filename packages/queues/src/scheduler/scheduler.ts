@@ -131,6 +131,21 @@ export class Scheduler {
     return countsOf(state.image.get(topicId) ?? emptySchedule, clock.wallMs());
   }
 
+  /** Returns the broker that has a topic's schedule, or null if nothing was ever scheduled. */
+  async findCoordinator(topicId: TopicId, timeoutMs: number) {
+    if (!this.#options.view.image.topicIds.has(scheduledRecordsTopic)) return null;
+    return this.#runtime.coordinatorOf(topicId, timeoutMs);
+  }
+
+  /** Returns a topic's committed schedule, and the log that has the contents of its jobs. */
+  async read(topicId: TopicId, timeoutMs: number) {
+    const shard = await this.#runtime.shardOf(topicId);
+    if (isFailure(shard)) return shard;
+    const state = await this.#runtime.read(topicId, { timeoutMs, isLinearizable: true });
+    if (isFailure(state)) return state;
+    return { schedule: state.image.get(topicId) ?? emptySchedule, log: shard.leader };
+  }
+
   /**
    * Counts the records of each topic that this broker coordinates, except in shards that are still
    * loading. It takes logarithmic time for each topic, and checks no ACLs.

@@ -34,7 +34,7 @@ export function acquireChunk(
     from = batch.to;
     const fits = demand.acquiredCount === 0 || batch.bytes.length <= demand.remainingBytes;
     if (!fits || demand.remaining <= 0) return { batches, sizeBytes, ranges };
-    const acquired = window.acquire(batch, demand, context);
+    const acquired = acquireUnlessRemoved(window, batch, { demand, context });
     if (acquired.length === 0) continue;
     const bytes = bytesToSend(batch, acquired, crc32c);
     batches.push(bytes);
@@ -48,6 +48,23 @@ export function acquireChunk(
   }
   window.skip({ from, to: chunk.to });
   return { batches, sizeBytes, ranges };
+}
+
+/** Acquires the records of a batch, and skips the jobs that an operator has removed. */
+function acquireUnlessRemoved(
+  window: ShareWindow,
+  batch: ChunkBatch,
+  { demand, context }: Pick<AcquireOptions, "demand" | "context">,
+): AcquiredRange[] {
+  if (window.jobs.lastRemoved < window.next) return window.acquire(batch, demand, context);
+  const acquired: AcquiredRange[] = [];
+  let { from } = batch;
+  for (const offset of window.jobs.removedWithin(batch)) {
+    acquired.push(...window.acquire({ from, to: offset }, demand, context));
+    from = offset + 1;
+    window.skip({ from: offset, to: from });
+  }
+  return acquired.concat(window.acquire({ from, to: batch.to }, demand, context));
 }
 
 /** Adds a range, or merges it into an adjacent last range that is shorter than `lengthMax`. */

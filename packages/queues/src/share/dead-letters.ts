@@ -15,7 +15,7 @@ import {
   type TopicState,
 } from "@sordini/broker/feature";
 import type { PartitionRef } from "@sordini/metadata";
-import { deadLetterHeaders, deadLetterPrefix } from "@sordini/model";
+import { deadLetterHeaders, deadLetterPrefix, type LetterPosition } from "@sordini/model";
 import {
   BatchBuilder,
   type CheckedRecords,
@@ -45,6 +45,8 @@ export interface DeadLetterOptions extends ChunkReaderOptions {
   readonly groupId: string;
   readonly leader: LeaderReplica;
   readonly isClosed: () => boolean;
+  /** Called for each dead letter that has committed, directly before `onFinished`. */
+  readonly onWritten: (offset: Offset, letter: LetterPosition) => void;
   /** Returns false for a record whose worker has reported a success in the meantime. */
   readonly isPending: (offset: Offset) => boolean;
   /**
@@ -55,6 +57,7 @@ export interface DeadLetterOptions extends ChunkReaderOptions {
 }
 
 interface Target {
+  readonly topic: string;
   readonly partition: PartitionRef;
   readonly batchBytesMax: number;
 }
@@ -67,7 +70,7 @@ interface DeadLetter {
   readonly isRecordLost?: boolean;
 }
 
-const kafkaPrefix = "__dlq.errors.";
+export const kafkaPrefix = "__dlq.errors.";
 /** Stands in for an error that exceeded the limits of the window or of its stored page. */
 const unknownReason = {
   name: "Failed",
@@ -131,6 +134,7 @@ function findTarget(name: string, { view, leader }: DeadLetterOptions): Target |
     return failure("INVALID_CONFIG", `The group consumes its own dead-letter topic ${name}`);
   }
   return {
+    topic: name,
     partition: { topicId: topic.topicId, partition: leader.ref.partition % topic.partitions.size },
     batchBytesMax: view.topicSetting(name, "max.message.bytes"),
   };
@@ -209,8 +213,13 @@ function copiedHeadersOf(record: RecordView) {
   }
   return record
     .readHeaders()
-    .filter(({ key }) => !key.startsWith(deadLetterPrefix) && !key.startsWith(kafkaPrefix))
+    .filter(({ key }) => !isFailureHeader(key))
     .map(({ key, value }) => ({ key: escapedBytesOf(key) ?? key, value }));
+}
+
+/** Returns whether a header describes a failure, and so is not one of the record's own. */
+export function isFailureHeader(key: string): boolean {
+  return key.startsWith(deadLetterPrefix) || key.startsWith(kafkaPrefix);
 }
 
 /** Appends dead letters in batches, and returns the last error. A retriable error stops it. */
@@ -238,12 +247,15 @@ async function append(
     const sent = letters.slice(start, start + builder.count);
     const offsets = sent.map(({ offset }) => offset);
     const batch = await compressToFit(builder.build({ crc32c }), target, options);
-    const failed = isFailure<Uint8Array>(batch)
+    const result = isFailure<Uint8Array>(batch)
       ? batch
-      : await leaders.append(target.partition, batch, internalTimeoutMs);
-    if (failed === null) onFinished(offsets, sent.filter((each) => each.isRecordLost).length);
-    else if (isRetriable(failed.error)) return failed;
-    else if (offsets.length === 1) lastError = failed;
+      : await leaders.appendForOffset(target.partition, batch, internalTimeoutMs);
+    if (typeof result === "number") {
+      const log = { topic: target.topic, partition: target.partition.partition };
+      offsets.forEach((offset, i) => options.onWritten(offset, { ...log, offset: result + i }));
+      onFinished(offsets, sent.filter((each) => each.isRecordLost).length);
+    } else if (isRetriable(result.error)) return result;
+    else if (offsets.length === 1) lastError = result;
     else {
       // Sending the letters singly keeps one that is refused from holding back the others.
       countMax = 1;
@@ -258,10 +270,10 @@ async function append(
  * Compresses a batch that is too large for the dead-letter topic, because the original record may
  * also have fit only when compressed. It uses gzip, which every client can read.
  */
-async function compressToFit(
+export async function compressToFit(
   bytes: Uint8Array,
-  { batchBytesMax }: Target,
-  { inspector, crc32c, leader }: DeadLetterOptions,
+  { batchBytesMax }: Pick<Target, "batchBytesMax">,
+  { inspector, crc32c, leader }: Pick<DeadLetterOptions, "inspector" | "crc32c" | "leader">,
 ): Promise<Uint8Array | Failure> {
   if (bytes.length <= batchBytesMax) return bytes;
   const batch = { position: 0, header: readBatchHeader(bytes, 0) };

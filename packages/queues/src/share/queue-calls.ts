@@ -58,6 +58,7 @@ const loadShareState = peerMethod<LoadShareState, LoadedShareState>({
     partition: partitionSchema,
     leaderEpoch: quantity,
     initialOffset: quantity,
+    creator: v.exactOptional(v.string()),
   }),
   response: v.object(stateFields),
 });
@@ -80,7 +81,7 @@ const appendBatch = peerMethod({
   name: "appendBatch",
   route: "stream",
   request: v.object({ partition: partitionSchema, batch: bytes }),
-  response: v.null(),
+  response: quantity,
 });
 
 const readOffsets = peerMethod({
@@ -112,22 +113,27 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
   }
 
   loadShareState(request: LoadShareState, timeoutMs: Millis) {
-    return this.#callCoordinator(loadShareState, request, timeoutMs);
+    return this.callCoordinator(loadShareState, request, timeoutMs);
   }
 
   writeShareState(request: WriteShareState, timeoutMs: Millis) {
-    return this.#callCoordinator(writeShareState, request, timeoutMs);
+    return this.callCoordinator(writeShareState, request, timeoutMs);
   }
 
-  append(partition: PartitionRef, batch: Uint8Array, timeoutMs: Millis) {
-    return this.#callLeader(appendBatch, { partition, batch }, timeoutMs);
+  async append(partition: PartitionRef, batch: Uint8Array, timeoutMs: Millis) {
+    const result = await this.appendForOffset(partition, batch, timeoutMs);
+    return typeof result === "number" ? null : result;
+  }
+
+  appendForOffset(partition: PartitionRef, batch: Uint8Array, timeoutMs: Millis) {
+    return this.callLeader(appendBatch, { partition, batch }, timeoutMs);
   }
 
   offsetsOf(partition: PartitionRef, timeoutMs: Millis) {
-    return this.#callLeader(readOffsets, { partition }, timeoutMs);
+    return this.callLeader(readOffsets, { partition }, timeoutMs);
   }
 
-  async #callCoordinator<Request extends { readonly groupId: string }, Response>(
+  async callCoordinator<Request extends { readonly groupId: string }, Response>(
     method: PeerMethod<Request, Response>,
     request: Request,
     timeoutMs: Millis,
@@ -137,7 +143,7 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
     return typeof nodeId === "number" ? callPeer(method, request, { nodeId, timeoutMs }) : nodeId;
   }
 
-  async #callLeader<Request extends { readonly partition: PartitionRef }, Response>(
+  async callLeader<Request extends { readonly partition: PartitionRef }, Response>(
     method: PeerMethod<Request, Response>,
     request: Request,
     timeoutMs: Millis,
@@ -151,13 +157,13 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
     return failure("LEADER_NOT_AVAILABLE", `${name} has no leader`);
   }
 
-  #appendLocally(ref: PartitionRef, batch: Uint8Array, timeoutMs: Millis): Promise<Failure | null> {
+  #appendLocally(ref: PartitionRef, batch: Uint8Array, timeoutMs: Millis) {
     // The batch is copied because the log keeps and modifies it, and the caller may send it again.
     const partitions = [{ ...ref, leaderEpoch: -1, batches: new Uint8Array(batch) }];
     const request = { caller: brokerItself, timeoutMs, acks: -1, partitions };
-    return new Promise((resolve) => {
+    return new Promise<number | Failure>((resolve) => {
       this.#options.produce.produce(request, (_, result) => {
-        resolve(isFailure(result) ? result : null);
+        resolve(isFailure(result) ? result : result.baseOffset);
       });
     });
   }

@@ -69,6 +69,8 @@ export interface SharePartitionHost extends ChunkReaderOptions {
   readonly memory: Budget;
   /** The last chunk of the partitions that were read most recently. */
   readonly chunks: BoundedMap<object, Chunk>;
+  /** Called every few seconds for each loaded window. */
+  readonly onSweep: (partition: SharePartition) => void;
 }
 
 export interface SharePartitionOptions {
@@ -146,6 +148,19 @@ export class SharePartition implements ReplicaObserver {
     const span = this.acquirable;
     if (span === null || span.from >= leader.localStart || span.from < leader.logStart) return span;
     return leader.cold.read(leader, span.from) === downloading ? null : span;
+  }
+
+  /** The window, for an operator's requests, or null unless it is loaded. */
+  get contents() {
+    const { groupId, leader } = this.#options;
+    return this.#loaded && { groupId, leader, window: this.#loaded.window };
+  }
+
+  /** Stores the changes to `contents`, and resolves to null once they are durable. */
+  async commit(): Promise<Failure | null> {
+    const flushed = this.#loaded?.writer.flush() ?? noLocks;
+    this.#onChanged();
+    return flushed;
   }
 
   /** See `StateWriter.confirmSince`. */
@@ -294,7 +309,8 @@ export class SharePartition implements ReplicaObserver {
         const wallMs = clock.confirmedTime()?.latestMs ?? null;
         const changes = window.takeChanges({ now: clock.monotonicMs(), wallMs });
         const { start, next, counts } = changes.progress;
-        const progress = { start, next, counts, lastEpoch: leader.epochOf(next - 1) };
+        const lastEpoch = leader.epochOf(Math.max(next - 1, window.jobs.lastRemoved));
+        const progress = { start, next, counts, lastEpoch };
         return { progress, pages: changes.pages };
       },
       onConfirmed: () => this.#notify(),
@@ -316,7 +332,8 @@ export class SharePartition implements ReplicaObserver {
     const reasonsCost =
       Math.min(deadLettering, reasonsKeptMax.deadLettering) * shareCosts.reason +
       Math.min(retrying, reasonsKeptMax.retrying) * shareCosts.retryReason;
-    this.#charge(shareCosts.window + window.unfinishedCount + reasonsCost);
+    const bitmapsCost = window.jobs.pageCount * shareCosts.bitmap;
+    this.#charge(shareCosts.window + window.unfinishedCount + reasonsCost + bitmapsCost);
     const now = clock.monotonicMs();
     if (window.hasChanges) this.#writeAtMs = Math.min(this.#writeAtMs, now + shareWriteDelayMs);
     const atMs = Math.min(window.wakeAt, this.#writeAtMs, this.#sweepAtMs);
@@ -341,6 +358,7 @@ export class SharePartition implements ReplicaObserver {
       const isUnused =
         this.subscribers.size === 0 && window.unfinishedCount === window.counts.ready;
       if (isUnused && writer.isIdle && !window.hasChanges) return this.onEnded(noLocks);
+      this.#host.onSweep(this);
     }
     // Even without changes, a flush reveals that the group has been reset or deleted.
     if (isSweeping || context.now >= this.#writeAtMs) {
@@ -367,6 +385,7 @@ export class SharePartition implements ReplicaObserver {
       groupId,
       leader,
       onFinished,
+      onWritten: window.jobs.onLetterWritten.bind(window.jobs),
       isClosed: () => this.isClosed,
       isPending: (offset: Offset) => window.needsDeadLetter(offset),
     };

@@ -58,7 +58,7 @@ export interface SharePathOptions
   extends ReplicaLookup,
     Pick<
       SharePartitionHost,
-      "clock" | "timers" | "rng" | "store" | "leaders" | "inspector" | "crc32c"
+      "clock" | "timers" | "rng" | "store" | "leaders" | "inspector" | "crc32c" | "onSweep"
     > {
   readonly wheel: DeadlineWheel;
   readonly budgets: Budgets;
@@ -116,7 +116,7 @@ export class SharePath {
       this.#checkRequest(request) ?? this.#updateSession(request, connection, resultOf);
     if (isFailure<ShareSession>(session)) return session;
     session.latestArrival = arrivedAt;
-    const open = (ref: PartitionRef) => this.#open(groupId, ref, connection);
+    const open = (ref: PartitionRef) => this.open(groupId, ref, connection);
     const scope = { session, arrivedAt, checkAccess, open, resultOf };
     const isClosing = request.sessionEpoch === closingEpoch;
     const isFetching = !isClosing && fetch !== null && fetch.recordsMax > 0;
@@ -161,7 +161,11 @@ export class SharePath {
 
   /** Tries once to open a window that no member uses. It stores its progress, and closes itself. */
   refresh(groupId: string, ref: PartitionRef): void {
-    this.#open(groupId, ref, { caller: { principal: "" } });
+    this.open(groupId, ref, { caller: { principal: "" } });
+  }
+
+  get reader(): FetchReader {
+    return this.#host.reader;
   }
 
   #checkRequest({
@@ -284,7 +288,8 @@ export class SharePath {
     return waitForWrite(share.acknowledge(member, acknowledgements), this.#host.wheel);
   }
 
-  #open(
+  /** Like `find`, but starts to load a missing window, for which it charges the caller. */
+  open(
     groupId: string,
     ref: PartitionRef,
     { caller: { principal } }: { readonly caller: { readonly principal: string } },

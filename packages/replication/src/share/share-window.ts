@@ -25,8 +25,10 @@ import {
   returned,
   unlocked,
 } from "./delivery.ts";
+import { firstSetPage } from "./offset-sets.ts";
 import { type DecodeOptions, decodePage, encodePage, type Instant } from "./page-codec.ts";
 import { type RecordRange, UnfinishedRanges } from "./unfinished-ranges.ts";
+import { WindowJobs } from "./window-jobs.ts";
 
 /** The inputs of a transition other than the window and the request. */
 export interface WindowContext extends DeliveryContext {
@@ -76,6 +78,7 @@ const neverDelivered = unlocked("ready", 0);
  * finished record takes no memory, so one slow record never holds back the others.
  */
 export class ShareWindow {
+  readonly jobs: WindowJobs;
   readonly #ranges = new UnfinishedRanges();
   #next: Offset;
   /** The value of `#next` at the last call of `takeChanges`. */
@@ -95,7 +98,9 @@ export class ShareWindow {
     this.#next = Math.min(progress.next, options.end);
     this.#deadCount = progress.counts.dead;
     this.#expiredCount = progress.counts.expired;
+    this.jobs = new WindowJobs(this.#ranges, pages, options.end);
     for (const page of pages.toSorted((a, b) => a.index - b.index)) {
+      if (page.index >= firstSetPage) break;
       for (const range of decodePage(page, options)) this.#ranges.append(range, range.delivery);
     }
     this.#ranges.takeChanged();
@@ -137,7 +142,7 @@ export class ShareWindow {
   }
 
   get hasChanges(): boolean {
-    return this.#ranges.hasChanged || this.#next !== this.#takenNext;
+    return this.#ranges.hasChanged || this.#next !== this.#takenNext || this.jobs.hasChanges;
   }
 
   /** Returns the first offsets below `end` that a fetch could acquire, or null. */
@@ -290,6 +295,7 @@ export class ShareWindow {
   expireBelow(logStart: Offset): number {
     if (logStart <= this.start) return 0;
     let count = Math.max(0, logStart - this.#next);
+    count -= this.jobs.removedWithin({ from: this.#next, to: logStart }).length;
     for (const range of this.#ranges.within({ from: 0, to: logStart })) {
       // A failed record still gets its dead letter, although its content is gone.
       if (range.delivery.state === "deadLettering") continue;
@@ -327,7 +333,8 @@ export class ShareWindow {
     const pages = this.#ranges
       .takeChanged()
       .map(({ index, ranges }) => ({ index, content: encodePage(ranges, instant) }));
-    return { progress: { start: this.start, next: this.#next, counts: this.counts }, pages };
+    const progress = { start: this.start, next: this.#next, counts: this.counts };
+    return this.jobs.amend({ progress, pages });
   }
 
   #checkHeld(member: string, span: TypedSpan, { settings }: WindowContext): Failure | null {

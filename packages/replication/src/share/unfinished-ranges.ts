@@ -21,7 +21,7 @@ type Wake = readonly [index: number, atMs: Millis];
 export class UnfinishedRanges {
   /** The number of records in each state. */
   readonly counts = noCounts();
-  /** Pages are added only at the end, so the map is in offset order. */
+  /** The map is in offset order. */
   readonly #pages = new Map<number, Page>();
   readonly #changed = new Set<number>();
   /** The pages that may have ready records of a kind. A heap and its set have the same entries. */
@@ -66,6 +66,21 @@ export class UnfinishedRanges {
       this.#onAdded(page, delivery, end - start);
       start = end;
     }
+  }
+
+  /** Adds one record that no range has, at any offset. */
+  insert(offset: Offset, delivery: Delivery): void {
+    const index = pageOf(offset);
+    const page = this.#pages.get(index) ?? { index, ranges: [], counts: noCounts() };
+    if (page.ranges.length === 0) {
+      for (const moved of [page, ...this.#pagesBetween(index, Infinity)]) {
+        this.#pages.delete(moved.index);
+        this.#pages.set(moved.index, moved);
+      }
+    }
+    const range = { from: offset, to: offset + 1, delivery };
+    page.ranges.splice(positionOf(page.ranges, offset), 0, range);
+    this.#onAdded(page, delivery, 1);
   }
 
   /** Returns the parts of the ranges that lie within a span, optionally only of one state. */

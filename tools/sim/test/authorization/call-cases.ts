@@ -26,6 +26,7 @@ const access = { resourceType: "topic", resourceName: "a", operation: "read", ho
 const describesCluster = (request: object) => reads([onCluster("describe")], () => request);
 const withSchema = (targets: Targets) => ({ ...subjectOf(targets), schema });
 const firstVersion = (targets: Targets) => ({ ...subjectOf(targets), version: 1 });
+const queueOf = ({ shareGroupId, topic }: Targets) => ({ groupId: shareGroupId, topic });
 const toSeeId: Need = { ...onTopic("describe"), error: "SCHEMA_NOT_FOUND" };
 
 type Variant = Case & { readonly variant?: string };
@@ -70,6 +71,26 @@ const methods: Record<CallName, Variant | Variant[]> = {
   })),
   describeGroupProgress: reads([onGroup("describe"), toBeListed(onTopic("describe"))], (each) => ({
     groupIds: [each.groupId],
+  })),
+  listJobs: reads([onGroup("describe"), onTopic("read")], (targets) => ({
+    ...queueOf(targets),
+    state: "ready",
+    limit: 1,
+    cursor: null,
+    id: null,
+  })),
+  changeJob: ["retry", "promote", "remove"].map((action) => ({
+    variant: action,
+    ...reads(
+      [onGroup("read"), onTopic("read"), ...(action === "retry" ? [onTopic("write")] : [])],
+      (targets) => ({ ...queueOf(targets), action, id: "0:1000000" }),
+    ),
+  })),
+  listHandledJobs: reads([onTopic("read")], (targets) => ({
+    ...queueOf(targets),
+    partition: 0,
+    offset: 0,
+    letter: { topic: targets.topic, partition: 0, offset: 0 },
   })),
   listEvents: describesCluster({
     nodeIds: [1],

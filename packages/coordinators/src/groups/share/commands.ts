@@ -70,6 +70,8 @@ export interface LoadShareState extends SharePartitionRef {
   readonly leaderEpoch: Epoch;
   /** Where `share.auto.offset.reset` starts. A partition that was added later starts at 0. */
   readonly initialOffset: Offset;
+  /** If this is set, a missing group is created, and this principal is charged for it. */
+  readonly creator?: string;
 }
 
 export interface LoadedShareState {

@@ -98,7 +98,7 @@ export function shareBacklogOf(
     counts[state] = retained;
     unfinished += retained;
   }
-  const undelivered = Math.max(0, highWatermark - next);
+  const undelivered = Math.max(0, highWatermark - next, -counts.ready);
   counts.ready += undelivered;
   counts.expired += next - progress.next;
   return { start: Math.max(progress.start, logStart), counts, lag: unfinished + undelivered };

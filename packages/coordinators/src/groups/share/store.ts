@@ -4,14 +4,18 @@ import { type Done, done } from "../commands.ts";
 import type { Draft } from "../draft.ts";
 import type { LoadShareState, ShareReply, WriteShareState } from "./commands.ts";
 import { isAddedLater, progressAt, shareStateOf } from "./group.ts";
-import { addTopic, newStateEpoch, notShareGroup } from "./write.ts";
+import { addTopic, bumpEpoch, checkCreatable, newStateEpoch, notShareGroup } from "./write.ts";
 
 /** Hands a partition's state to its leader, and fences the writes of all earlier loads. */
 export function planLoadShareState(draft: Draft, command: LoadShareState): ShareReply | Failure {
   const { groupId, shareGroup: group, context } = draft;
   const { kind, partition: ref, leaderEpoch, initialOffset } = command;
   const { topicId, partition } = ref;
-  if (group === undefined) return notShareGroup(draft, groupId);
+  if (group === undefined) {
+    const mayCreate = command.creator !== undefined;
+    const refused = mayCreate ? checkCreatable(draft) : notShareGroup(draft, groupId);
+    if (refused !== null) return refused;
+  }
   if (partitionOf(context.cluster, ref) === undefined) {
     const message = `The coordinator does not know partition ${partition} of topic ${topicId}`;
     return failure("UNKNOWN_TOPIC_OR_PARTITION", message);
@@ -26,11 +30,12 @@ export function planLoadShareState(draft: Draft, command: LoadShareState): Share
   const stateEpoch = newStateEpoch(draft);
   const resetId = stored?.resetId ?? stateEpoch;
   const progress = stored?.progress ?? progressAt(isAddedLater(group, ref) ? 0 : initialOffset);
+  if (group === undefined) bumpEpoch(draft);
   addTopic(draft, topicId);
   const expiredAtMs = stored?.expiredAtMs ?? 0;
   const value = { resetId, stateEpoch, leaderEpoch, sequence: 0, progress, expiredAtMs };
   draft.add({ kind: "shareProgress", key: { groupId, topicId, partition }, value });
-  const pages = [...(group.partitions.get(partitionKey(ref))?.pages ?? [])]
+  const pages = [...(group?.partitions.get(partitionKey(ref))?.pages ?? [])]
     .filter(([, page]) => page.resetId === resetId)
     .map(([index, { content }]) => ({ index, content }));
   return { kind, stateEpoch, progress, pages };

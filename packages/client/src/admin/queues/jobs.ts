@@ -1,0 +1,129 @@
+import { ByteReader, quoted, randomUuid, utf8Decode } from "@sordini/base";
+import {
+  type JobChange,
+  type JobEntry,
+  jobIdHeader,
+  jobPageMax,
+  jobStates,
+  parseJobId,
+} from "@sordini/model";
+import { readBatchHeader, recordBytesOf, RecordView } from "@sordini/records";
+import { callAny, requireSordini } from "../../cluster/calls.ts";
+import type { LeadersContext } from "../../cluster/leader-calls.ts";
+import { expandPartitions } from "../../cluster/topic-partitions.ts";
+import { SchedulerRoute } from "../../cluster/scheduler-route.ts";
+import { FetchedRecord } from "../../consumer/record.ts";
+import { errorOf } from "../../errors.ts";
+import * as is from "../../option-schemas.ts";
+import { checkOptions, invalid } from "../../options.ts";
+import type {
+  DeadJob,
+  JobAdmin,
+  JobPage,
+  JobState,
+  ListedJob,
+  ListJobsOptions,
+  QueueName,
+} from "../../types/jobs.ts";
+
+/** A page can take long, so unlike other reads it is not sent to a second broker meanwhile. */
+const repeatable = { isIdempotent: true };
+
+/** Implements the methods of `JobAdmin`. */
+export function jobAdmin(
+  run: <T>(send: (context: LeadersContext) => Promise<T>) => Promise<T>,
+): JobAdmin {
+  const change = (action: JobChange["action"]) => (queue: QueueName, id: string) =>
+    run((context) => changeJob(context, queue, { action, id }));
+  return {
+    listJobs: (queue, options) => run((context) => listJobs(context, queue, options)),
+    retryJob: change("retry"),
+    promoteJob: change("promote"),
+    removeJob: change("remove"),
+    listHandledJobs: (job) => run((context) => listHandledJobs(context, job)),
+  };
+}
+
+async function listJobs(
+  context: LeadersContext,
+  queue: QueueName,
+  options: ListJobsOptions,
+): Promise<JobPage> {
+  const fields = { state: is.string, limit: is.anything, cursor: is.anything, id: is.string };
+  checkOptions(options, { subject: "listJobs", fields, required: ["state"] });
+  const { state, limit = 50, id = null } = options;
+  if (!jobStates.includes(state)) {
+    throw invalid(`The state must be one of ${jobStates.join(", ")}, but is ${quoted(state)}`);
+  }
+  if (!Number.isInteger(limit) || limit < 1 || limit > jobPageMax.count) {
+    throw invalid(`limit must be an integer from 1 to ${jobPageMax.count}, but is ${limit}`);
+  }
+  const query = { ...(await checkQueue(context, queue)), state, limit, id };
+  let { cursor = null } = options;
+  for (;;) {
+    const request = { ...query, cursor };
+    const page = await callAny(context, { name: "listJobs", request }, repeatable);
+    ({ cursor } = page);
+    // The broker limits its work, so a page within a large aborted transaction is empty.
+    if (page.jobs.length === 0 && cursor !== null) continue;
+    return { jobs: page.jobs.map((entry) => toJob(entry, queue, state)), cursor };
+  }
+}
+
+async function changeJob(
+  context: LeadersContext,
+  queue: QueueName,
+  { action, id }: Pick<JobChange, "action" | "id">,
+): Promise<boolean> {
+  if (typeof id !== "string" || id === "") {
+    throw invalid("A job's id must be a non-empty string. Take it from the list of jobs.");
+  }
+  const request = { ...(await checkQueue(context, queue)), action, id };
+  const job = parseJobId(id);
+  if (job.kind !== "scheduled" || action === "retry") {
+    return (await callAny(context, { name: "changeJob", request }, repeatable)).isChanged;
+  }
+  const { topic } = queue;
+  const { results } = await new SchedulerRoute(context, topic).alter({
+    topic,
+    writerId: randomUuid(context.runtime.rng),
+    sequence: 0,
+    changes: [{ id: job.id, action: action === "remove" ? "cancel" : action }],
+  });
+  const [result] = results;
+  if (result?.errorCode === 0) return action === "remove" ? result.isRemoved : result.isPromoted;
+  throw errorOf(result?.errorCode ?? -1, result?.errorMessage, { topic });
+}
+
+async function listHandledJobs(context: LeadersContext, { queue, id, offset }: DeadJob) {
+  const job = parseJobId(id);
+  if (job.kind !== "dead") throw invalid(`${quoted(id)} is not the id of a dead job`);
+  const { partition, letter } = job;
+  const request = { groupId: queue.group, topic: queue.topic, partition, offset, letter };
+  return callAny(context, { name: "listHandledJobs", request }, repeatable);
+}
+
+/** Fails early on Kafka and for a missing topic, and returns the fields that name the queue. */
+async function checkQueue(context: LeadersContext, queue: QueueName) {
+  if (typeof queue?.group !== "string" || typeof queue.topic !== "string") {
+    throw invalid("A queue must be named as { group, topic }, with two strings");
+  }
+  await requireSordini(context.brokers, "listJobs");
+  await expandPartitions(context, [queue.topic]);
+  return { groupId: queue.group, topic: queue.topic };
+}
+
+function toJob(entry: JobEntry<string>, { topic }: QueueName, state: JobState): ListedJob {
+  const { batch, ...facts } = entry;
+  const location = parseJobId(entry.id);
+  const partition = location.kind === "scheduled" ? null : location.partition;
+  const bytes = new Uint8Array(Buffer.from(batch, "base64"));
+  const header = readBatchHeader(bytes, 0);
+  const reader = new ByteReader(recordBytesOf(bytes, { position: 0, header }));
+  const view = new RecordView(reader, header);
+  const topicPartition = { topic, partition: partition ?? -1 };
+  const { headers } = new FetchedRecord(view, { topicPartition, header, definition: undefined });
+  const idBytes = headers.getAll(jobIdHeader).at(-1);
+  const customId = idBytes ? utf8Decode(idBytes) : null;
+  return { ...facts, customId, state, partition, key: view.key, value: view.value, headers };
+}

@@ -1,0 +1,47 @@
+import { type Crc32c, type Failure, failure, isFailure, quoted } from "@sordini/base";
+import type { ReadableReplica } from "@sordini/broker/feature";
+import type { Job, Schedule } from "@sordini/coordinators/scheduler";
+import { formatJobId, type JobEntries, type JobEntry, jobPageMax } from "@sordini/model";
+import { readJobs } from "../scheduler/read-jobs.ts";
+import type { listScheduledJobs, RequestOf } from "./calls.ts";
+import { entryOf } from "./entries.ts";
+
+/** Lists scheduled jobs by due time. A cursor is the position of the previous page's last job. */
+export async function listScheduled(
+  { schedule, log }: { readonly schedule: Schedule; readonly log: ReadableReplica },
+  { limit, cursor, id }: RequestOf<typeof listScheduledJobs>,
+  crc32c: Crc32c,
+): Promise<JobEntries | Failure> {
+  const match = /^due:(\d{1,16}):(\d{1,15})$/.exec(cursor ?? "");
+  if (cursor !== null && match === null) return invalidCursor(cursor);
+  const after = match && { dueMs: Number(match[1]), offset: Number(match[2]) };
+  const selected: Job[] = [];
+  let sizeBytes = 0;
+  let next: string | null = null;
+  for (const job of id === null ? schedule.byDue.after(after) : [schedule.byId.get({ id })]) {
+    const last = selected.at(-1);
+    if (last !== undefined && (selected.length >= limit || sizeBytes >= jobPageMax.bytes)) {
+      next = `due:${last.dueMs}:${last.offset}`;
+    }
+    if (job === undefined || next !== null) break;
+    selected.push(job);
+    sizeBytes += job.sizeBytes;
+  }
+  const contents = await readJobs(log, selected);
+  const jobs: JobEntry[] = [];
+  for (const job of selected) {
+    const content = contents.get(job.offset);
+    if (content === undefined) continue;
+    if (isFailure(content)) return content;
+    const entry = entryOf(formatJobId({ kind: "scheduled", id: job.id }), content, { crc32c });
+    jobs.push({ ...entry, dueAtMs: job.dueMs });
+  }
+  return { jobs, cursor: next };
+}
+
+export function invalidCursor(cursor: string): Failure {
+  return failure(
+    "INVALID_REQUEST",
+    `The cursor ${quoted(cursor)} is invalid. Pass that of the previous page of the same state.`,
+  );
+}

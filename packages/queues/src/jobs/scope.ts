@@ -1,0 +1,29 @@
+import type { Failure, Timers } from "@sordini/base";
+import type {
+  ClusterClock,
+  ClusterView,
+  LeaderReplica,
+  ReplicaLookup,
+} from "@sordini/broker/feature";
+import type { ShareWindow } from "@sordini/replication";
+import type { ChunkReaderOptions } from "../share/chunk-reader.ts";
+import type { QueueCalls } from "../share/queue-calls.ts";
+
+export interface JobsHost extends ChunkReaderOptions {
+  readonly view: ClusterView;
+  readonly partitions: ReplicaLookup["partitions"];
+  readonly clock: ClusterClock;
+  readonly timers: Timers;
+  readonly calls: QueueCalls;
+}
+
+/** One group's jobs in a partition that this broker leads. */
+export interface PartitionScope {
+  readonly host: JobsHost;
+  readonly groupId: string;
+  readonly leader: LeaderReplica;
+  /** If the group has no state here yet, this is an empty window that is never stored. */
+  readonly window: ShareWindow;
+  /** Stores the window's changes. Even without any, it fails if the window is out of date. */
+  readonly commit: () => Promise<Failure | null>;
+}

@@ -1,0 +1,201 @@
+import type { Offset } from "@sordini/base";
+import {
+  type LetterLog,
+  type LetterPosition,
+  offsetsPerSharePage,
+  type SharePage,
+  type ShareProgress,
+} from "@sordini/model";
+import type { OffsetSpan } from "../aborted-index.ts";
+import { type Delivery, type RecordState, released, unlocked } from "./delivery.ts";
+import { OffsetSets, pageSpanOf } from "./offset-sets.ts";
+import type { RecordRange, UnfinishedRanges } from "./unfinished-ranges.ts";
+
+/** The bitmaps of one window. Each covers 1,024 offsets. */
+export const setPagesMax = 8_192;
+
+/** The jobs that were removed before their first delivery. */
+const removed = "removed";
+/** The letters of this window's dead jobs, by their offsets in the dead-letter topic. */
+const deadIn = ({ topic, partition }: LetterLog) => `dead ${topic} ${partition}`;
+/** The dead jobs that were retried or removed, by their offsets in the queue's topic. */
+const handledIn = ({ topic, partition }: LetterLog) => `handled ${topic} ${partition}`;
+const everything = { from: 0, to: Infinity };
+
+interface Changes {
+  readonly progress: Omit<ShareProgress, "lastEpoch">;
+  readonly pages: readonly SharePage[];
+}
+
+/**
+ * The part of a share window that lets an operator see and change single jobs. It is stored in the
+ * window's own writes, so a retried job becomes ready and stops being dead in one step.
+ */
+export class WindowJobs {
+  readonly #ranges: UnfinishedRanges;
+  readonly #sets: OffsetSets;
+  /** The jobs that have stopped being dead since the window was loaded. */
+  #noLongerDeadCount = 0;
+  #takenNext = 0;
+  /** The size and the highest offset of the set `removed`, which every write needs. */
+  #removedCount: number;
+  #lastRemoved: Offset;
+  /** The pages in which jobs were revived since the last write. */
+  readonly #revivedPages = new Set<number>();
+
+  /** From `end` on, the log has other records than those that the stored pages describe. */
+  constructor(ranges: UnfinishedRanges, pages: readonly SharePage[], end: Offset) {
+    this.#ranges = ranges;
+    this.#sets = new OffsetSets(pages);
+    this.#sets.delete(removed, { from: end, to: Infinity });
+    this.#removedCount = this.#sets.count(removed, everything);
+    this.#lastRemoved = this.#sets.last(removed);
+  }
+
+  get hasChanges(): boolean {
+    return this.#sets.hasChanged;
+  }
+
+  get pageCount(): number {
+    return this.#sets.pageCount;
+  }
+
+  /** The highest offset that was removed before its first delivery, or -1. */
+  get lastRemoved(): Offset {
+    return this.#lastRemoved;
+  }
+
+  /** The partitions that have letters of dead jobs. There are several after a config change. */
+  get letterLogs(): LetterLog[] {
+    return this.#sets.names.flatMap((name) => {
+      const [kind, topic = "", partition] = name.split(" ");
+      return kind === "dead" ? [{ topic, partition: Number(partition) }] : [];
+    });
+  }
+
+  rangesFrom(from: Offset, state: RecordState): RecordRange[] {
+    return this.#ranges.within({ from, to: Infinity }, state);
+  }
+
+  /** Returns the state of a job that has been delivered and is unfinished. */
+  deliveryOf(offset: Offset): Delivery | undefined {
+    return this.#ranges.within(only(offset))[0]?.delivery;
+  }
+
+  /** Ends a job's backoff. Returns false unless the job is retrying. */
+  promote(offset: Offset): boolean {
+    const delivery = this.deliveryOf(offset);
+    if (delivery?.state !== "retrying") return false;
+    this.#ranges.set(only(offset), released(delivery));
+    return true;
+  }
+
+  /** Finishes a job below the window's `next`. Returns false if it is active or finished. */
+  remove(offset: Offset): boolean {
+    const delivery = this.deliveryOf(offset);
+    if (delivery === undefined || delivery.state === "active") return false;
+    this.#ranges.set(only(offset), null);
+    return true;
+  }
+
+  /** Makes fetches skip a job that has never been delivered. Returns "full" at `setPagesMax`. */
+  removeUndelivered(offset: Offset): boolean | "full" {
+    if (this.#sets.has(removed, offset)) return false;
+    if (!this.#add(removed, offset)) return "full";
+    this.#removedCount += 1;
+    this.#lastRemoved = Math.max(this.#lastRemoved, offset);
+    return true;
+  }
+
+  removedWithin(span: OffsetSpan): Offset[] {
+    return span.from > this.#lastRemoved ? [] : [...this.#sets.within(removed, span)];
+  }
+
+  /** Makes a finished job below the window's `next` ready, with all its attempts. */
+  revive(offset: Offset): void {
+    if (this.deliveryOf(offset) !== undefined) return;
+    this.#ranges.insert(offset, unlocked("ready", 0));
+    this.#revivedPages.add(Math.floor(offset / offsetsPerSharePage));
+  }
+
+  /** Records where a job's dead letter is. Call it before the window finishes the job. */
+  onLetterWritten(offset: Offset, letter: LetterPosition): void {
+    if (this.deliveryOf(offset)?.state !== "deadLettering") {
+      // The job has succeeded late, or was retried or removed, during the append.
+      this.#add(handledIn(letter), offset);
+      return;
+    }
+    // The offset is already in the set only if the dead-letter topic has lost records.
+    this.forgetLetters(letter, only(letter.offset));
+    // A job that cannot be listed must at least be redriven, even if it was once retried.
+    if (!this.#add(deadIn(letter), letter.offset)) {
+      this.#sets.delete(handledIn(letter), only(offset));
+    }
+  }
+
+  isDead(letter: LetterPosition): boolean {
+    return this.#sets.has(deadIn(letter), letter.offset);
+  }
+
+  /** Yields the offsets of dead jobs' letters in ascending order. */
+  lettersWithin(log: LetterLog, span: OffsetSpan): Generator<Offset, void> {
+    return this.#sets.within(deadIn(log), span);
+  }
+
+  /** Records that the dead job at `offset` has been retried or removed. */
+  onHandled(offset: Offset, letter: LetterPosition): void {
+    this.forgetLetters(letter, only(letter.offset));
+    this.#add(handledIn(letter), offset);
+  }
+
+  /** Returns the retried and removed jobs, except those whose next letter is being written. */
+  handledWithin(log: LetterLog, span: OffsetSpan): Offset[] {
+    const offsets = [...this.#sets.within(handledIn(log), span)];
+    return offsets.filter((offset) => this.deliveryOf(offset)?.state !== "deadLettering");
+  }
+
+  /** Stops listing and counting the jobs whose letters have been redriven or deleted. */
+  forgetLetters(log: LetterLog, span: OffsetSpan): void {
+    this.#noLongerDeadCount += this.#sets.delete(deadIn(log), span);
+  }
+
+  /** Adds its own changes to those of the window. */
+  amend(changes: Changes): Changes {
+    if (this.#sets.pageCount + this.#noLongerDeadCount === 0 && !this.hasChanges) return changes;
+    const { progress, pages } = changes;
+    // A removal is forgotten only after a `next` beyond it has been stored.
+    this.#removedCount -= this.#sets.delete(removed, { from: 0, to: this.#takenNext });
+    this.#takenNext = progress.next;
+    const passedCount = this.#sets.count(removed, { from: 0, to: progress.next });
+    const counts = {
+      ...progress.counts,
+      ready: progress.counts.ready - (this.#removedCount - passedCount),
+      dead: Math.max(0, progress.counts.dead - this.#noLongerDeadCount),
+    };
+    // A large write takes several requests, and a crash can end it after any of them. In this
+    // order, a job is ready before it stops being dead, and dead before it is finished.
+    const revived = pages.filter(({ index }) => this.#revivedPages.has(index));
+    const others = pages.filter(({ index }) => !this.#revivedPages.has(index));
+    this.#revivedPages.clear();
+    const ordered = [...revived, ...this.#sets.takeChanged(), ...others];
+    return { progress: { ...progress, counts }, pages: ordered };
+  }
+
+  /** At the limit, the oldest handled jobs are forgotten, which a redrive then sends again. */
+  #add(name: string, offset: Offset): boolean {
+    const sets = this.#sets;
+    if (sets.pageCount >= setPagesMax && sets.needsPage(name, offset)) {
+      const handled = sets.names.find((each) => each.startsWith("handled "));
+      if (handled === undefined) return false;
+      const [oldest = 0] = sets.within(handled, everything);
+      sets.delete(handled, pageSpanOf(oldest));
+    }
+    sets.add(name, offset);
+    return true;
+  }
+}
+
+/** Returns the span of one offset. */
+export function only(offset: Offset): OffsetSpan {
+  return { from: offset, to: offset + 1 };
+}
