@@ -166,8 +166,8 @@ export class NonRetriableError extends Error {
 }
 
 /**
- * Throw this from a handler of `queue.run` to choose the delay before the next attempt. The attempt
- * still counts as failed. Kafka cannot delay a job, so there it makes `run` reject.
+ * Throw this from a handler of `queue.run` to postpone its job. That uses no attempt, and does not
+ * call `onError`. Kafka cannot delay a job, so there it makes `run` reject.
  *
  * @example throw new RetryAfter(30_000, { cause });
  */

@@ -12,7 +12,7 @@ import {
   trace,
 } from "@opentelemetry/api";
 import { utf8Decode } from "@sordini/base";
-import { SordiniError } from "../errors.ts";
+import { RetryAfter, SordiniError } from "../errors.ts";
 import type { ProcessEvent, RecordHeaders, SendEvent, TransactionEvent } from "../index.ts";
 
 /** Options for `SordiniInstrumentation`. */
@@ -124,6 +124,7 @@ export class SordiniInstrumentation {
     const span = this.#spans.get(event);
     if (span === undefined) return;
     const { error } = event;
+    if (error instanceof RetryAfter) return span.end();
     if (error instanceof Error) {
       span.recordException(error);
       span.setAttribute("error.type", error instanceof SordiniError ? error.code : error.name);

@@ -8,19 +8,40 @@ export class Attempt {
   readonly lock: Lock;
   readonly record: FetchedRecord;
   state: "waiting" | "running" | "failing" | "ended" = "waiting";
-  /** When the attempt began to wait for a slot, or to run. */
+  /** When the attempt began to wait for a slot, or to run. The latter is in running time. */
   sinceMs: Millis;
+  /** It is created when the handler reads its signal, because it costs more than the job. */
   #controller: AbortController | null = null;
+  #abortReason: Error | null = null;
 
-  constructor(lock: Lock, record: FetchedRecord) {
+  constructor(lock: Lock, record: FetchedRecord, sinceMs: Millis) {
     this.lock = lock;
     this.record = record;
-    this.sinceMs = lock.sinceMs;
+    this.sinceMs = sinceMs;
   }
 
-  /** Returns the job's controller, which is created lazily because it costs more than the job. */
-  get controller(): AbortController {
-    return (this.#controller ??= new AbortController());
+  /** Whether the worker holds the job's lock, and no run has a result for it. */
+  get isWanted(): boolean {
+    return !this.lock.isLost && this.lock.outcome === null;
+  }
+
+  /**
+   * Whether the handler may have stopped because of its signal. Its return then proves nothing: it
+   * may come from `if (signal.aborted) return`, and to accept the job would lose it.
+   */
+  get isInterrupted(): boolean {
+    return this.#abortReason !== null && this.#controller !== null;
+  }
+
+  get signal(): AbortSignal {
+    this.#controller ??= new AbortController();
+    if (this.#abortReason !== null) this.#controller.abort(this.#abortReason);
+    return this.#controller.signal;
+  }
+
+  abort(reason: Error): void {
+    this.#abortReason ??= reason;
+    this.#controller?.abort(reason);
   }
 
   /** Returns the handler's second argument. Its `signal` is an own property, for spread syntax. */
@@ -38,13 +59,13 @@ class JobContext implements HandlerContext {
   static readonly #lazySignal: PropertyDescriptor = {
     enumerable: true,
     get(this: JobContext): AbortSignal {
-      return this.#owner.controller.signal;
+      return this.#owner.signal;
     },
   };
 
   constructor(owner: Attempt) {
     this.#owner = owner;
-    this.attempt = owner.lock.attempt;
+    this.attempt = owner.lock.delivery.deliveryCount;
     Object.defineProperty(this, "signal", JobContext.#lazySignal);
   }
 }

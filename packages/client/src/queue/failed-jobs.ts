@@ -35,7 +35,10 @@ export class FailedJobs {
     const { context, settings, policy, onFailed } = this.#options;
     const { runtime, group, signal } = context;
     const { topic, partition, offset } = failed.record;
-    const { attempt } = failed.lock;
+    if (error instanceof RetryAfter && policy.isSordini) {
+      return { ...outcomes.unstarted, delayMs: error.delayMs };
+    }
+    const attempt = failed.lock.delivery.deliveryCount;
     const isFinal = error instanceof NonRetriableError || error instanceof SerializationError;
     const isLast = isFinal || attempt >= policy.attempts;
     const details = { topic, partition, offset, attempt, isLast };
@@ -59,9 +62,9 @@ export class FailedJobs {
   }
 
   #delayMs(attempt: number, error: unknown): number {
-    const { context, settings, policy, onFailed } = this.#options;
+    const { context, settings, onFailed } = this.#options;
     if (error instanceof RetryAfter) {
-      if (!policy.isSordini && error.delayMs > 0) onFailed(needsSordini("RetryAfter"));
+      if (error.delayMs > 0) onFailed(needsSordini("RetryAfter"));
       return error.delayMs;
     }
     const doubledMs = settings.backoffMsFirst * 2 ** Math.min(attempt - 1, 53);
@@ -75,8 +78,8 @@ export class FailedJobs {
   async #produceLetter({ record, lock }: Attempt, error: unknown): Promise<Outcome> {
     const { runtime, group, signal, newProducer } = this.#options.context;
     const { deadLetter: topic, attempts: attemptsMax } = this.#options.policy;
-    const attempts = Math.min(lock.attempt, attemptsMax);
-    while (!lock.isLost) {
+    const attempts = Math.min(lock.delivery.deliveryCount, attemptsMax);
+    while (!lock.isLost && lock.outcome === null) {
       signal.throwIfAborted();
       this.#producer ??= newProducer(deadLetterOptions);
       try {

@@ -4,11 +4,13 @@ import { NonRetriableError, SordiniError } from "../errors.ts";
 import { Notifier } from "../notifier.ts";
 import { Dispatcher, traced } from "../run/dispatcher.ts";
 import { faultOf } from "../runtime/guard.ts";
+import { RunningClock } from "../runtime/running-clock.ts";
 import { TimeSlice } from "../runtime/time-slice.ts";
 import type { Handler } from "../types/group.ts";
 import { readAcquired } from "./acquired-records.ts";
 import { Attempt } from "./attempt.ts";
 import { FailedJobs, type FailedJobsOptions } from "./failed-jobs.ts";
+import { Isolation } from "./isolation.ts";
 import { type Lock, type Outcome, outcomes } from "./locks.ts";
 import { RateLimiter } from "./rate-limiter.ts";
 
@@ -16,8 +18,16 @@ export interface JobRunnerOptions extends FailedJobsOptions {
   readonly handler: Handler<FetchedRecord>;
   /** Called when a slot has become free or an acknowledgement is due. */
   readonly onChange: () => void;
+  /** Called after each job that ends while the worker's timer is overdue. */
+  readonly onBlocked: (nowMs: Millis) => void;
+  /** Whether every result is stored, and no request is in flight. */
+  readonly isQuiet: () => boolean;
 }
 
+/** One timer serves all timeouts, renewals and reconnections of a worker. */
+export const tickMs = 100;
+/** How long an acquired job may wait for handlers that block the event loop. */
+const blockedWaitMs = 1_000;
 /** How long an acquired job may wait for a slot before it is left to other workers. */
 const surplusWaitMs = 50;
 
@@ -36,21 +46,38 @@ export class JobRunner {
   readonly #changes = new Notifier();
   readonly #dispatcher: Dispatcher<Attempt>;
   readonly #limiter: RateLimiter | undefined;
+  readonly isolation: Isolation;
+  /** Measures `maxProcessingMs`, so that a job does not time out while another blocks the loop. */
+  readonly #runningClock: RunningClock;
+  #tickedMs = Infinity;
+  /**
+   * Limits the jobs that are fetched at once. Synchronous handlers run one after the other whatever
+   * the concurrency, so a worker that took fifty would leave other workers idle and let locks
+   * expire. The limit falls to 1 when that happens, and rises with each handler that yields soon.
+   */
+  #fetchLimit = Infinity;
   #startsJobs = true;
 
   constructor(options: JobRunnerOptions) {
     this.#options = options;
     this.#failedJobs = new FailedJobs(options);
-    const { rateLimit } = options.settings;
-    this.#limiter =
-      rateLimit &&
-      new RateLimiter(options.context.runtime, rateLimit, () => {
-        this.#changes.notify();
-        options.onChange();
-      });
+    const { runtime } = options.context;
+    const { rateLimit, maxProcessingMs: timeoutMs } = options.settings;
+    const onChange = (): void => {
+      this.#changes.notify();
+      options.onChange();
+    };
+    this.#limiter = rateLimit && new RateLimiter(runtime, rateLimit, onChange);
+    this.#runningClock = new RunningClock(runtime.clock, { timeoutMs, tickMs });
+    this.isolation = new Isolation({
+      clock: runtime.clock,
+      canStart: () => this.#active.size === 0 && this.#limiter?.available !== 0,
+      isQuiet: () => this.size === 0 && options.isQuiet(),
+      onChange,
+    });
     this.#dispatcher = new Dispatcher({
       concurrency: options.settings.concurrency,
-      slice: new TimeSlice(options.context.runtime),
+      slice: new TimeSlice(runtime),
       changes: this.#changes,
       isOver: () => !this.#startsJobs,
       take: () => this.#take(),
@@ -68,10 +95,11 @@ export class JobRunner {
 
   /** The number of jobs to fetch, all of which could start at once. It can be negative. */
   get demand(): number {
-    return this.#startable - (this.size - this.#active.size);
+    return Math.min(this.#startable, this.#fetchLimit) - (this.size - this.#active.size);
   }
 
   get #startable(): number {
+    if (this.isolation.isPaused) return 0;
     const freeSlots = this.#options.settings.concurrency - this.#dispatcher.running;
     return Math.min(freeSlots, this.#limiter?.available ?? Infinity);
   }
@@ -82,11 +110,21 @@ export class JobRunner {
     this.#reading.add(locks);
     try {
       const records = await readAcquired(context, locks, bytes);
+      const { clock } = context.runtime;
+      const { owner, sinceMs } = locks[0] as Lock;
+      // If the event loop was blocked while the response waited, other workers may have the jobs.
+      if (clock.monotonicMs() - sinceMs >= owner.durationMs && this.#startsJobs) {
+        onChange();
+        await Promise.all(locks.map((lock) => owner.renewNow(lock)));
+      }
+      const nowMs = clock.monotonicMs();
       let index = 0;
       for (const lock of locks) {
         const record = records[index];
         if (record?.offset === lock.offset) {
-          this.#waiting.push(new Attempt(lock, record));
+          const attempt = new Attempt(lock, record, nowMs);
+          if (lock.delivery.mustRunAlone) this.isolation.add(attempt);
+          else this.#waiting.push(attempt);
           index++;
         } else lock.owner.settle(lock, outcomes.gap);
       }
@@ -104,23 +142,27 @@ export class JobRunner {
   maintain(nowMs: Millis): void {
     const { settings, policy } = this.#options;
     const { maxProcessingMs } = settings;
+    this.#tickedMs = nowMs;
+    this.#runningClock.tick();
+    const { recentMs } = this.#runningClock;
     for (const attempt of this.#active) {
-      if (attempt.state !== "running" || nowMs - attempt.sinceMs < maxProcessingMs) continue;
+      if (attempt.state !== "running" || recentMs - attempt.sinceMs < maxProcessingMs) continue;
       const message = `The job did not finish within maxProcessingMs (${maxProcessingMs} ms)`;
       const error = new SordiniError("PROCESSING_TIMED_OUT", message, attempt.record);
-      attempt.controller.abort(error);
+      attempt.abort(error);
       void this.#fail(attempt, error);
     }
     const freeSlots = this.#startable;
     for (const attempt of this.#waiting.drain()) {
-      // A job that has a slot and only waits for a time slice keeps its lock.
-      const isSurplus =
-        this.#waiting.length >= freeSlots && nowMs - attempt.sinceMs >= surplusWaitMs;
+      const hasSlot = this.#waiting.length < freeSlots;
+      const isLate = nowMs - attempt.sinceMs >= (hasSlot ? blockedWaitMs : surplusWaitMs);
+      if (isLate && hasSlot) this.#fetchLimit = 1;
       // Kafka would count the release of a job as a failed attempt.
-      if (attempt.lock.isLost || (isSurplus && policy.isSordini)) {
-        this.#end(attempt, outcomes.unstarted);
-      } else this.#waiting.push(attempt);
+      if (!attempt.isWanted || (isLate && policy.isSordini)) this.#end(attempt, outcomes.unstarted);
+      else this.#waiting.push(attempt);
     }
+    // The pause for another queue's suspect can end without an event.
+    if (this.#waiting.length > 0) this.#changes.notify();
   }
 
   /** Aborts the jobs whose locks were lost. Each keeps its slot until it ends or times out. */
@@ -131,7 +173,13 @@ export class JobRunner {
     runtime.log?.warn(fields, "Lost the locks of jobs, which may run again");
     const message = `The job's lock was lost, so another worker may run it: ${reason}`;
     const error = new SordiniError("INVALID_RECORD_STATE", message, topicPartition);
-    for (const attempt of this.#active) if (attempt.lock.isLost) attempt.controller.abort(error);
+    for (const attempt of this.#active) {
+      const { lock } = attempt;
+      if (!lock.isLost) continue;
+      attempt.abort(error);
+      // A further delivery must start a new run, because this one will not finish the job.
+      if (attempt.isInterrupted) lock.owner.settle(lock, outcomes.unstarted);
+    }
   }
 
   /** Starts no more jobs, except on Kafka, where an acquired job has used an attempt already. */
@@ -144,45 +192,56 @@ export class JobRunner {
     this.#stopStarting();
     for (const attempt of this.#active) {
       this.#end(attempt, outcomes.unstarted);
-      attempt.controller.abort(reason);
+      attempt.abort(reason);
     }
+    this.isolation.close();
     await this.#failedJobs.close();
   }
 
   #stopStarting(): void {
     this.#startsJobs = false;
     this.#limiter?.close();
+    this.isolation.stop();
+    for (const lock of [...this.#reading].flat()) lock.owner.settle(lock, outcomes.unstarted);
     this.#changes.notify();
     for (const attempt of this.#waiting.drain()) this.#end(attempt, outcomes.unstarted);
   }
 
   #take(): Attempt | null {
     if (this.#limiter?.available === 0) return null;
+    if (this.isolation.isPaused) return this.isolation.take();
     for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
       if (this.#waiting.length === 0) this.#options.onChange();
-      if (!next.lock.isLost) return next;
+      if (next.isWanted) return next;
       this.#end(next, outcomes.unstarted);
     }
     return null;
   }
 
   async #run(attempt: Attempt): Promise<void> {
-    const { context, policy, handler } = this.#options;
+    const { context, settings, policy, handler } = this.#options;
     const { record, lock } = attempt;
     this.#active.add(attempt);
     this.#limiter?.take();
     attempt.state = "running";
-    attempt.sinceMs = context.runtime.clock.monotonicMs();
+    attempt.sinceMs = this.#runningClock.nowMs();
     try {
-      if (lock.attempt > policy.attempts) {
+      const event = { group: context.group, record, attempt: lock.delivery.deliveryCount };
+      if (!policy.isSordini && event.attempt > policy.attempts) {
         throw new NonRetriableError("The job's last attempt lost its worker or its lock");
       }
-      const event = { group: context.group, record, attempt: lock.attempt };
-      await traced(event, () => handler(record, attempt.context()));
-      if (attempt.state === "running") this.#end(attempt, outcomes.accept);
+      const result = traced(event, () => handler(record, attempt.context()));
+      const isLimited = this.#fetchLimit < settings.concurrency;
+      if (isLimited && this.#runningClock.nowMs() - attempt.sinceMs < tickMs) this.#fetchLimit++;
+      await result;
+      if (!attempt.isInterrupted) this.#end(attempt, outcomes.accept);
     } catch (error) {
-      if (attempt.state === "running") await this.#fail(attempt, error);
+      if (attempt.state === "running" && !attempt.isInterrupted) await this.#fail(attempt, error);
     }
+    if (attempt.state === "running") this.#end(attempt, outcomes.unstarted);
+    if (this.#active.size === 0) return;
+    const nowMs = context.runtime.clock.monotonicMs();
+    if (nowMs - this.#tickedMs >= 3 * tickMs) this.#options.onBlocked(nowMs);
   }
 
   async #fail(attempt: Attempt, error: unknown): Promise<void> {
@@ -190,7 +249,7 @@ export class JobRunner {
     attempt.state = "failing";
     let outcome: Outcome = outcomes.unstarted;
     try {
-      if (!attempt.lock.isLost) outcome = await this.#failedJobs.handle(attempt, error);
+      if (attempt.isWanted) outcome = await this.#failedJobs.handle(attempt, error);
     } catch (fault) {
       if (!context.signal.aborted) onFailed(faultOf(fault));
     }

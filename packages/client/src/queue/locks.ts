@@ -12,6 +12,7 @@ export interface Outcome {
   readonly type: number;
   readonly delayMs?: number;
   readonly isUnstarted?: boolean;
+  readonly isRunningAlone?: boolean;
   readonly errorName?: string;
   readonly errorMessage?: string;
   readonly errorStack?: string;
@@ -22,32 +23,65 @@ export const outcomes = {
   gap: { type: acknowledgeTypes.gap },
   accept: { type: acknowledgeTypes.accept },
   renew: { type: acknowledgeTypes.renew },
+  runningAlone: { type: acknowledgeTypes.renew, isRunningAlone: true },
   unstarted: { type: acknowledgeTypes.release, isUnstarted: true },
 } as const;
 
-/** One acquired offset, until its acknowledgement is confirmed or its lock is lost. */
+/** What a broker says about the records of an acquired range. */
+export interface Delivery {
+  readonly deliveryCount: number;
+  /** Two deliveries of an offset are the same job if their tokens are equal. */
+  readonly recordToken?: number | undefined;
+  readonly mustRunAlone?: boolean | undefined;
+}
+
+/** One acquired offset, until its job has ended and its outcome is confirmed or void. */
 export interface Lock {
   readonly owner: PartitionLocks;
   readonly offset: number;
-  readonly attempt: number;
-  /** When the lock was acquired or last renewed. */
+  delivery: Delivery;
+  /** When the request was sent that acquired or last renewed the lock. */
   sinceMs: Millis;
   /** Null until the job has ended. */
   outcome: Outcome | null;
-  /** The acknowledgement that awaits its response, if any. */
-  sent: Outcome | null;
-  /** Set if the broker refused several acknowledgements without saying which lock was stale. */
+  /** The acknowledgement that awaits its response. The response to any other is ignored. */
+  sent: Batch | null;
+  /** Set if Kafka refused several acknowledgements without saying which lock was stale. */
   mustBeSentAlone: boolean;
+  /** A lost lock is not renewed. It is regained if its job is delivered to this worker again. */
   isLost: boolean;
+}
+
+interface OffsetRange {
+  readonly firstOffset: number;
+  lastOffset: number;
+}
+
+/** Adjacent locks with the same acknowledgement. */
+interface Batch extends OffsetRange {
+  readonly outcome: Outcome;
+  readonly delivery: Delivery;
+  readonly locks: Lock[];
+}
+
+/** What one request says about one partition. */
+export interface Acknowledgements {
+  readonly batches: readonly Batch[];
+  readonly listsAllLocks: boolean;
 }
 
 export interface PartitionLocksOptions {
   readonly runtime: Runtime;
   readonly topicPartition: TopicPartition;
+  readonly isSordini: boolean;
   readonly onLost: (locks: readonly Lock[], reason: string) => void;
 }
 
-/** After these errors, the broker no longer has any lock of the partition. */
+/** How long after an error a stopping worker tries to return locks that it may not know of. */
+const listingWaitMs = 2_000;
+const unreportedMax = 2_000;
+
+/** After these errors, Kafka no longer has any lock of the partition. */
 const fencingErrors = new Set([
   "NOT_LEADER_OR_FOLLOWER",
   "FENCED_LEADER_EPOCH",
@@ -56,17 +90,30 @@ const fencingErrors = new Set([
   "UNKNOWN_TOPIC_ID",
 ]);
 
-/** The locks that a worker holds in one partition at one leader, and their acknowledgements. */
+/**
+ * The locks that a worker holds in one partition, and their acknowledgements. On Sordini they
+ * outlast connections and leaders, and only a broker's response can say that one is lost.
+ */
 export class PartitionLocks {
   readonly topicPartition: TopicPartition;
   /** Null unless the last fetch has failed. */
   wait: Wait | null = null;
   /** After an error, requests omit the partition until this time. */
   retryAtMs = -Infinity;
+  /** Rises with each `resendAll`. The responses to earlier requests must then be ignored. */
+  generation = 0;
+  /** Whether the next request must list all locks, which returns those of ignored responses. */
+  mustList = false;
+  durationMs = Infinity;
   readonly #options: PartitionLocksOptions;
   readonly #held = new Map<number, Lock>();
   /** The locks whose outcome or renewal must be sent. None of them awaits a response. */
   readonly #due = new Set<Lock>();
+  /** The renewals on which the start of a job depends. */
+  readonly #awaited = new Map<Lock, { readonly renewal: Outcome; readonly resolve: () => void }>();
+  /** The offsets whose success came too late for Kafka. Their next delivery is accepted unrun. */
+  readonly #unreported = new Set<number>();
+  #unlistedSinceMs: Millis | null = null;
   #failures = 0;
 
   constructor(options: PartitionLocksOptions) {
@@ -74,12 +121,19 @@ export class PartitionLocks {
     this.topicPartition = options.topicPartition;
   }
 
+  /** Whether the worker could stop without leaving a lock or a result behind. */
   get isEmpty(): boolean {
-    return this.#held.size === 0;
+    if (this.#held.size > 0) return false;
+    const nowMs = this.#options.runtime.clock.monotonicMs();
+    return nowMs - (this.#unlistedSinceMs ?? -Infinity) >= listingWaitMs;
   }
 
   get hasDue(): boolean {
-    return this.#due.size > 0;
+    return this.#due.size > 0 || this.mustList;
+  }
+
+  get hasResults(): boolean {
+    return [...this.#held.values()].some(({ outcome }) => outcome !== null);
   }
 
   get hasRenewalDue(): boolean {
@@ -87,65 +141,112 @@ export class PartitionLocks {
     return false;
   }
 
-  /** Adds the renewals that are not yet due to the next request. */
-  renewAll(): void {
-    for (const lock of this.#held.values()) if (lock.sent === null) this.#due.add(lock);
+  /** Adds the locks that were last renewed at or before `untilMs` to the next request. */
+  renew(untilMs: Millis = Infinity): void {
+    for (const lock of this.#held.values()) {
+      if (lock.sent === null && !lock.isLost && lock.sinceMs <= untilMs) this.#due.add(lock);
+    }
   }
 
-  acquire(offset: number, delivery: Pick<Lock, "attempt" | "sinceMs">): Lock {
+  /** Resolves once the broker has confirmed this renewal, or the lock is lost or settled. */
+  async renewNow(lock: Lock, renewal: Outcome = outcomes.renew): Promise<void> {
+    if (lock.isLost || lock.outcome !== null) return;
+    lock.sent = null;
+    this.#due.add(lock);
+    await new Promise<void>((resolve) => void this.#awaited.set(lock, { renewal, resolve }));
+  }
+
+  /** Returns the lock of a job to run, or null if the worker already runs it or has its result. */
+  acquire(offset: number, delivery: Delivery, sinceMs: Millis): Lock | null {
     const earlier = this.#held.get(offset);
-    if (earlier !== undefined) this.#lose([earlier], "the job was delivered again");
+    if (earlier !== undefined && covers(earlier, delivery)) {
+      Object.assign(earlier, { delivery, sinceMs, isLost: false });
+      // A renewal in flight names the earlier delivery, so the broker may call it stale.
+      if (earlier.sent?.outcome.type === acknowledgeTypes.renew) earlier.sent = null;
+      if (earlier.sent === null) this.#due.add(earlier);
+      return null;
+    }
+    if (earlier !== undefined) this.#lose([earlier], "the offset was delivered as another job");
     const lock: Lock = {
       owner: this,
       offset,
-      attempt: delivery.attempt,
-      sinceMs: delivery.sinceMs,
+      delivery,
+      sinceMs,
       outcome: null,
       sent: null,
       mustBeSentAlone: false,
       isLost: false,
     };
     this.#held.set(offset, lock);
-    return lock;
+    if (this.#unreported.size === 0 || !this.#unreported.delete(offset)) return lock;
+    this.settle(lock, outcomes.accept);
+    return null;
   }
 
-  /** Sets the outcome of a lock. Only the first one counts. */
+  /** Sets the outcome of a lock. The first one counts, except that a success replaces any other. */
   settle(lock: Lock, outcome: Outcome): void {
-    if (lock.isLost || lock.outcome !== null) return;
-    lock.outcome = outcome;
-    if (lock.sent === null) this.#due.add(lock);
+    const isLate = lock.isLost || lock.outcome !== null;
+    lock.outcome ??= outcome;
+    this.#resolve(lock);
+    if (!isLate && lock.sent === null) this.#due.add(lock);
+    if (lock.isLost && this.#held.get(lock.offset) === lock) this.#held.delete(lock.offset);
+    if (isLate && outcome === outcomes.accept) this.#acceptLate(lock);
   }
 
-  /** Returns the locks for the next request in offset order, and marks them as sent. */
-  takeDue(): Lock[] {
+  /** Returns the acknowledgements for the next request, and marks them as sent. */
+  takeDue(): Acknowledgements {
     const due = [...this.#due];
     const single = due.find(({ mustBeSentAlone }) => mustBeSentAlone);
-    const taken = single === undefined ? due.sort((a, b) => a.offset - b.offset) : [single];
     if (single === undefined) this.#due.clear();
     else this.#due.delete(single);
-    for (const lock of taken) lock.sent = lock.outcome ?? outcomes.renew;
-    return taken;
+    const batches = toBatches(
+      single === undefined ? due : [single],
+      (lock) => lock.outcome ?? this.#awaited.get(lock)?.renewal ?? outcomes.renew,
+    );
+    for (const batch of batches) for (const lock of batch.locks) lock.sent = batch;
+    const listsAllLocks = this.mustList;
+    this.mustList = false;
+    return { batches, listsAllLocks };
   }
 
-  /** Records that the broker has applied the acknowledgements that were sent at `sentMs`. */
-  confirm(locks: readonly Lock[], sentMs: Millis): void {
-    for (const lock of locks) {
-      if (lock.isLost) continue;
-      if (lock.sent !== outcomes.renew) this.#held.delete(lock.offset);
-      else if (lock.outcome !== null) this.#due.add(lock);
-      lock.sinceMs = sentMs;
-      lock.sent = null;
-      lock.mustBeSentAlone = false;
+  /** Returns all successes and renewals, for a request whose response is ignored. */
+  snapshot(): Acknowledgements {
+    const locks = [...this.#held.values()].filter(
+      ({ isLost, sent, outcome }) => !isLost && sent?.outcome !== outcome,
+    );
+    const outcomeOf = ({ outcome }: Lock) =>
+      outcome === outcomes.accept ? outcome : outcomes.renew;
+    return { batches: toBatches(locks, outcomeOf), listsAllLocks: false };
+  }
+
+  /** Records that the broker has applied what was sent at `sentMs`, except the `stale` offsets. */
+  confirm(sent: Acknowledgements, sentMs: Millis, stale: readonly OffsetRange[] = []): void {
+    const lost: Lock[] = [];
+    if (sent.listsAllLocks) this.#unlistedSinceMs = null;
+    for (const batch of sent.batches) {
+      for (const lock of batch.locks) {
+        if (lock.sent !== batch) continue;
+        lock.sinceMs = sentMs;
+        lock.sent = null;
+        lock.mustBeSentAlone = false;
+        if (lock.outcome === batch.outcome) this.#held.delete(lock.offset);
+        else if (lock.outcome !== null) this.#due.add(lock);
+        else if (includes(stale, lock.offset)) lost.push(lock);
+        else this.#resolve(lock);
+      }
     }
+    this.#lose(lost, "the job has gone to another worker, or is finished");
   }
 
   /**
-   * Handles refused acknowledgements. One stale lock makes the broker refuse all those of its
-   * partition, so they are then sent again one at a time.
+   * Handles refused acknowledgements. One stale lock makes Kafka refuse all those of its partition,
+   * so they are then sent again one at a time.
    */
-  refuse(locks: readonly Lock[], error: SordiniError): void {
+  refuse({ batches }: Acknowledgements, error: SordiniError): void {
+    if (this.#options.isSordini) return this.fail(error);
     const isStale = error.code === "INVALID_RECORD_STATE" || error.code === "INVALID_REQUEST";
-    const held = locks.filter(({ isLost }) => !isLost);
+    const locks = batches.flatMap((batch) => batch.locks);
+    const held = locks.filter(({ sent }) => sent !== null);
     if (isStale && locks.length === 1) return this.#lose(held, error.message);
     for (const lock of held) {
       lock.sent = null;
@@ -157,69 +258,114 @@ export class PartitionLocks {
 
   /** Delays the partition's next request. Throws the error if a retry cannot help. */
   fail(error: SordiniError): void {
-    const { clock, rng } = this.#options.runtime;
+    const { runtime, isSordini } = this.#options;
     // Other errors of one partition concern its state at the leader, which the leader reloads.
     const isFinal = error.code.endsWith("AUTHORIZATION_FAILED");
-    if (isFinal || fencingErrors.has(error.code)) this.loseAll(error.message);
+    if (isFinal || (!isSordini && fencingErrors.has(error.code))) this.loseAll(error.message);
     if (isFinal) throw error;
-    warnIfUnexpected(this.#options.runtime, error);
+    if (isSordini) this.resendAll();
+    warnIfUnexpected(runtime, error);
     if (this.wait === null) this.#failures = 0;
-    this.wait ??= new Wait(clock);
+    this.wait ??= new Wait(runtime.clock);
     this.wait.targets = [this.topicPartition];
     this.wait.failed(error);
-    this.retryAtMs = clock.monotonicMs() + retryDelayMs(rng, ++this.#failures);
+    this.retryAtMs = runtime.clock.monotonicMs() + retryDelayMs(runtime.rng, ++this.#failures);
   }
 
-  /** After a reconnection, repeats every outcome, and tests the other locks by renewing them. */
+  /** After an error or a change of leader, repeats every outcome and renews the other locks. */
   resendAll(): void {
-    for (const lock of this.#held.values()) {
-      lock.sent = null;
-      this.#due.add(lock);
-    }
-  }
-
-  /** Renews each lock after a third of its duration, and gives up those that have expired. */
-  maintain({ nowMs, durationMs }: { readonly nowMs: Millis; readonly durationMs: Millis }): void {
-    const expired: Lock[] = [];
-    for (const lock of this.#held.values()) {
-      const ageMs = nowMs - lock.sinceMs;
-      const awaitsConfirmation = lock.sent !== null && lock.outcome !== null;
-      if (ageMs >= durationMs && !awaitsConfirmation) expired.push(lock);
-      else if (ageMs >= durationMs / 3 && lock.sent === null) this.#due.add(lock);
-    }
-    this.#lose(expired, "the lock expired before it could be renewed");
+    const { runtime, isSordini } = this.#options;
+    this.generation++;
+    this.mustList = isSordini;
+    if (isSordini) this.#unlistedSinceMs ??= runtime.clock.monotonicMs();
+    for (const lock of this.#held.values()) lock.sent = null;
+    this.renew();
   }
 
   loseAll(reason: string): void {
     this.#lose([...this.#held.values()], reason);
   }
 
-  #lose(locks: readonly Lock[], reason: string): void {
+  /** Reports the success of a job that has lost its lock, timed out or been abandoned. */
+  #acceptLate(late: Lock): void {
+    const current = this.#held.get(late.offset);
+    if (!this.#options.isSordini && current?.isLost !== false) return this.#remember(late);
+    const lock = current ?? late;
+    if (lock.delivery.recordToken !== late.delivery.recordToken) return;
+    lock.outcome = outcomes.accept;
+    lock.isLost = false;
+    this.#held.set(lock.offset, lock);
+    this.#resolve(lock);
+    if (lock.sent === null) this.#due.add(lock);
+  }
+
+  #remember({ offset }: Lock): void {
+    const [oldest = offset] = this.#unreported.add(offset);
+    if (this.#unreported.size > unreportedMax) this.#unreported.delete(oldest);
+  }
+
+  #resolve(lock: Lock): void {
+    if (this.#awaited.size === 0) return;
+    this.#awaited.get(lock)?.resolve();
+    this.#awaited.delete(lock);
+  }
+
+  #lose(candidates: readonly Lock[], reason: string): void {
+    const { isSordini, onLost } = this.#options;
+    const locks = candidates.filter(({ isLost }) => !isLost);
     for (const lock of locks) {
       lock.isLost = true;
-      this.#held.delete(lock.offset);
+      lock.sent = null;
       this.#due.delete(lock);
+      this.#resolve(lock);
+      if (lock.outcome !== null) this.#held.delete(lock.offset);
+      if (lock.outcome === outcomes.accept && !isSordini) this.#remember(lock);
     }
-    if (locks.length > 0) this.#options.onLost(locks, reason);
+    if (locks.length > 0) onLost(locks, reason);
   }
 }
 
-/** Encodes the result of `takeDue` as the acknowledgement batches of a request. */
-export function toBatches(locks: readonly Lock[]) {
-  const ranges: { firstOffset: number; lastOffset: number; outcome: Outcome }[] = [];
-  for (const { offset, sent } of locks) {
-    const last = ranges.at(-1);
-    if (last?.outcome === sent && last.lastOffset === offset - 1) last.lastOffset = offset;
-    else ranges.push({ firstOffset: offset, lastOffset: offset, outcome: sent as Outcome });
+/** Whether the run or the result of `lock` also serves a further delivery of its offset. */
+function covers({ outcome, delivery: earlier }: Lock, delivery: Delivery): boolean {
+  if (earlier.recordToken !== delivery.recordToken) return false;
+  if (outcome === null || outcome === outcomes.accept) return true;
+  return earlier.deliveryCount === delivery.deliveryCount;
+}
+
+function includes(ranges: readonly OffsetRange[], offset: number): boolean {
+  return ranges.some(
+    ({ firstOffset, lastOffset }) => firstOffset <= offset && offset <= lastOffset,
+  );
+}
+
+function toBatches(locks: Lock[], outcomeOf: (lock: Lock) => Outcome): Batch[] {
+  const batches: Batch[] = [];
+  for (const lock of locks.sort((a, b) => a.offset - b.offset)) {
+    const { offset, delivery } = lock;
+    const outcome = outcomeOf(lock);
+    const last = batches.at(-1);
+    if (last?.outcome === outcome && last.delivery === delivery && last.lastOffset === offset - 1) {
+      last.lastOffset = offset;
+      last.locks.push(lock);
+    } else
+      batches.push({ firstOffset: offset, lastOffset: offset, outcome, delivery, locks: [lock] });
   }
-  return ranges.map(({ firstOffset, lastOffset, outcome }) => ({
+  return batches;
+}
+
+/** Encodes a batch for a request. */
+export function toWireBatch({ firstOffset, lastOffset, outcome, delivery }: Batch) {
+  return {
     firstOffset,
     lastOffset,
     acknowledgeTypes: [outcome.type],
     delayMs: outcome.delayMs,
     isUnstarted: outcome.isUnstarted,
+    isRunningAlone: outcome.isRunningAlone,
     errorName: outcome.errorName,
     errorMessage: outcome.errorMessage,
     errorStack: outcome.errorStack,
-  }));
+    recordToken: delivery.recordToken,
+    deliveryCount: delivery.deliveryCount,
+  };
 }

@@ -134,9 +134,9 @@ function conflictOf({ group, topic }: QueueContext, { current, wanted }: Change)
   const textOf = (configs: Configs): string =>
     keys.map((key) => `${key}=${configs[key]}`).join(" ");
   return invalid(
-    `The queues of topics "${topic.name}" and "${other}" share the group "${group}", so they need ` +
-      `the same attempts and deadLetter, but the group has ${textOf(current)}. Omit the group ` +
-      `option of a new queue, or change both queues with: ` +
+    `The queues of topics "${topic.name}" and "${other}" share the group "${group}", so they ` +
+      `need the same attempts and deadLetter, but the group has ${textOf(current)}. Omit the ` +
+      `group option of a new queue, or change both queues with: ` +
       `sordini config set --group ${group} ${textOf(wanted)}`,
   );
 }

@@ -14,7 +14,13 @@ import {
   silentBrokerMs,
 } from "../limits.ts";
 import type { QueueContext } from "./context.ts";
-import { type Lock, outcomes, PartitionLocks, toBatches } from "./locks.ts";
+import {
+  type Acknowledgements,
+  type Lock,
+  outcomes,
+  type PartitionLocks,
+  toWireBatch,
+} from "./locks.ts";
 import { checkConfigsAt } from "./setup.ts";
 
 /** What a worker's sessions share. */
@@ -22,6 +28,8 @@ export interface SessionHost {
   readonly context: QueueContext;
   readonly memberId: string;
   readonly isSordini: boolean;
+  /** Numbers the sessions that the worker opens, so that a broker can tell which is newer. */
+  readonly nextSessionNumber: () => number;
   /** Receives the new locks of one partition in offset order, and the batches of their records. */
   readonly onAcquired: (locks: readonly Lock[], bytes: Uint8Array) => void;
   readonly onLost: (locks: readonly Lock[], reason: string) => void;
@@ -41,14 +49,19 @@ export interface Demand {
 
 interface InFlightRequest extends Demand {
   readonly sentMs: Millis;
-  readonly partitions: readonly PartitionLocks[];
-  readonly acknowledged: Map<PartitionLocks, readonly Lock[]>;
+  /** The `generation` of each partition when the request was sent. */
+  readonly partitions: ReadonlyMap<PartitionLocks, number>;
+  readonly acknowledged: ReadonlyMap<PartitionLocks, Acknowledgements>;
 }
 
 type Fetched = Response<typeof apis.shareFetch>["responses"][number]["partitions"][number];
+type AcknowledgeResult = Pick<
+  Fetched,
+  "partitionIndex" | "errorCode" | "errorMessage" | "staleRecords"
+>;
 
 export const noDemand: Demand = { records: 0, waits: false, reserves: false };
-/** The wait before reconnecting, so that the broker first releases the old session's locks. */
+/** The wait before reconnecting, so that Kafka first releases the old session's locks. */
 const releaseDelayMs = 250;
 const exactAcquireMode = 1;
 /** Kafka reads `maxBytes` however few records it acquires. */
@@ -72,7 +85,7 @@ export class ShareSession {
   /** When the session lost its connection. Null while the broker has no reason to end it. */
   #disconnectedMs: Millis | null = -Infinity;
   #epoch = 0;
-  #lockDurationMs = Infinity;
+  #keptAliveMs = -Infinity;
 
   constructor(host: SessionHost, topicId: string, leader: Leader) {
     this.#host = host;
@@ -110,62 +123,71 @@ export class ShareSession {
   }
 
   /** Sets the partitions that this broker leads. */
-  assign(led: ReadonlySet<number>): void {
-    const { context, onLost } = this.#host;
+  assign(led: ReadonlySet<PartitionLocks>): void {
     for (const [partition, locks] of this.partitions) {
-      if (led.has(partition)) continue;
+      if (led.has(locks)) continue;
       this.partitions.delete(partition);
-      locks.loseAll("the partition's leader has changed");
+      if (!this.#host.isSordini) locks.loseAll("the partition's leader has changed");
+      locks.resendAll();
+      locks.retryAtMs = -Infinity;
     }
-    for (const partition of led) {
-      if (this.partitions.has(partition)) continue;
-      const topicPartition = { topic: context.topic.name, partition };
-      const options = { runtime: context.runtime, topicPartition, onLost };
-      this.partitions.set(partition, new PartitionLocks(options));
-    }
+    for (const locks of led) this.partitions.set(locks.topicPartition.partition, locks);
   }
 
-  /** Renews and expires locks, and connects if necessary. Call it regularly. */
+  /** Renews each lock after a third of its duration, and connects if necessary. */
   maintain(nowMs: Millis): void {
+    const { isSordini } = this.#host;
     const outageMs = nowMs - (this.#disconnectedMs ?? nowMs);
     for (const locks of this.partitions.values()) {
-      if (outageMs > silentBrokerMs) locks.loseAll("the connection to the leader was lost");
-      locks.maintain({ nowMs, durationMs: this.#lockDurationMs });
+      if (!isSordini && outageMs > silentBrokerMs)
+        locks.loseAll("the connection to the leader was lost");
+      locks.renew(nowMs - locks.durationMs / 3);
     }
     if (this.#state !== "none" || this.#readyPartitions().length === 0) return;
-    // A new session keeps all locks, including those of a response that never arrived.
+    // On Kafka, a new session keeps all locks, including those of a response that never arrived.
     const isConnected = this.#connection !== null;
-    if (isConnected || this.hasLocks || outageMs >= releaseDelayMs) void this.#open();
+    if (isSordini || isConnected || this.hasLocks || outageMs >= releaseDelayMs) void this.#open();
   }
 
   /** Sends one request. Requires `canSend`. */
   send(demand: Demand): void {
-    const connection = this.#connection as BrokerConnection;
-    const acknowledged: InFlightRequest["acknowledged"] = new Map();
     const ready = this.#readyPartitions();
+    // A list of all locks would miss those of the waiting fetch, so this request only ends it.
+    if (this.isWaiting && ready.some(({ mustList }) => mustList)) {
+      return this.#request(this.#begin(noDemand, new Map()));
+    }
     // With slow responses, locks that are renewed at different times would leave no time to fetch.
-    if (ready.some(({ hasRenewalDue }) => hasRenewalDue)) for (const each of ready) each.renewAll();
-    for (const each of ready) if (each.hasDue) acknowledged.set(each, each.takeDue());
-    const isRenewAck = [...acknowledged.values()].some((locks) =>
-      locks.some(({ sent }) => sent === outcomes.renew),
-    );
-    // A request that renews a lock cannot acquire records (KIP-1222).
-    const pending = this.#begin(isRenewAck ? noDemand : demand, acknowledged);
-    const sent =
-      pending.records > 0
-        ? this.#fetch(connection, pending)
-        : this.#acknowledge(connection, pending, isRenewAck);
-    sent.then(this.#host.onChange, (error: unknown) => this.#onError(connection, error));
+    if (ready.some(({ hasRenewalDue }) => hasRenewalDue)) for (const each of ready) each.renew();
+    const acknowledged = takeDue(ready);
+    // On Kafka, a request that renews a lock cannot acquire records (KIP-1222).
+    const isRenewAck =
+      !this.#host.isSordini &&
+      [...acknowledged.values()].some(({ batches }) =>
+        batches.some(({ outcome }) => outcome === outcomes.renew),
+      );
+    this.#request(this.#begin(isRenewAck ? noDemand : demand, acknowledged), isRenewAck);
   }
 
-  /** Closes the session, which releases the remaining locks. Never rejects. */
+  /**
+   * Renews the locks while the event loop is blocked. For example, fifty handlers resume in one tick
+   * and each computes for a second. Between them the worker can write a request, but not read.
+   */
+  keepAlive(nowMs: Millis): void {
+    if (!this.#host.isSordini || this.#state !== "open") return;
+    const holding = [...this.partitions.values()].filter(({ isEmpty }) => !isEmpty);
+    const silenceMs = nowMs - this.#keptAliveMs;
+    if (holding.every(({ durationMs }) => silenceMs < durationMs / 6)) return;
+    this.#keptAliveMs = nowMs;
+    this.#request(this.#begin(noDemand, new Map(holding.map((each) => [each, each.snapshot()]))));
+  }
+
+  /** Closes the session. Never rejects. */
   async close(): Promise<void> {
     const connection = this.#connection;
     const isIdle = this.#state === "open" && !this.isWaiting;
     this.#state = "closed";
     this.#inFlight = [];
     this.#connection = null;
-    for (const locks of this.partitions.values()) locks.loseAll("the worker has stopped");
     if (isIdle) {
       const { context, memberId } = this.#host;
       const body = { groupId: context.group, memberId, shareSessionEpoch: -1, topics: [] };
@@ -190,7 +212,8 @@ export class ShareSession {
         await checkConfigsAt(connection, this.#host.context);
         if (connection !== this.#connection) return;
       }
-      await this.#fetch(connection, this.#begin(noDemand, new Map()));
+      const acknowledged = takeDue(this.#host.isSordini ? this.#readyPartitions() : []);
+      await this.#fetch(connection, this.#begin(noDemand, acknowledged));
       if (connection !== this.#connection) return;
       this.#state = "open";
       this.#disconnectedMs = null;
@@ -198,6 +221,15 @@ export class ShareSession {
     } catch (error) {
       this.#onError(connection, error);
     }
+  }
+
+  #request(pending: InFlightRequest, isRenewAck = false): void {
+    const connection = this.#connection as BrokerConnection;
+    const sent =
+      pending.records > 0
+        ? this.#fetch(connection, pending)
+        : this.#acknowledge(connection, pending, isRenewAck);
+    sent.then(this.#host.onChange, (error: unknown) => this.#onError(connection, error));
   }
 
   get #timeoutMs(): number {
@@ -215,14 +247,12 @@ export class ShareSession {
     acknowledged: InFlightRequest["acknowledged"],
   ): InFlightRequest {
     const sentMs = this.#host.context.runtime.clock.monotonicMs();
-    const pending = {
-      records,
-      waits,
-      reserves,
-      sentMs,
-      acknowledged,
-      partitions: this.#readyPartitions(),
-    };
+    const partitions = new Map<PartitionLocks, number>();
+    for (const each of this.partitions.values()) {
+      const isReady = each.retryAtMs <= sentMs && !each.mustList;
+      if (isReady) partitions.set(each, each.generation);
+    }
+    const pending = { records, waits, reserves, sentMs, acknowledged, partitions };
     this.#inFlight.push(pending);
     if (records > 0) this.fetchedMs = sentMs;
     return pending;
@@ -237,14 +267,16 @@ export class ShareSession {
   #topicsOf(named: readonly PartitionLocks[], { acknowledged }: InFlightRequest) {
     const partitions = named.map((each) => ({
       partitionIndex: each.topicPartition.partition,
-      acknowledgementBatches: toBatches(acknowledged.get(each) ?? []),
+      acknowledgementBatches: acknowledged.get(each)?.batches.map(toWireBatch) ?? [],
+      listsAllLocks: acknowledged.get(each)?.listsAllLocks || undefined,
     }));
     return partitions.length === 0 ? [] : [{ topicId: this.#topicId, partitions }];
   }
 
   #fetchBody(pending: InFlightRequest) {
     const { context, memberId, isSordini } = this.#host;
-    const { partitions, acknowledged, records, waits } = pending;
+    const { acknowledged, records, waits } = pending;
+    const partitions = [...pending.partitions.keys()];
     const before = this.#added;
     this.#added = new Set(partitions.map(({ topicPartition }) => topicPartition.partition));
     const forgotten = [...before].filter((partition) => !this.#added.has(partition));
@@ -258,6 +290,7 @@ export class ShareSession {
     return {
       groupId: context.group,
       memberId,
+      workerSession: this.#epoch === 0 ? this.#host.nextSessionNumber() : undefined,
       shareSessionEpoch: this.#nextEpoch(),
       maxWaitMs: waits ? waitMs : 0,
       minBytes: 1,
@@ -278,18 +311,19 @@ export class ShareSession {
     const response = await connection.request(request);
     if (!this.#inFlight.includes(pending)) return;
     const { responses, acquisitionLockTimeoutMs } = throwIfError(response);
-    if (acquisitionLockTimeoutMs > 0) this.#lockDurationMs = acquisitionLockTimeoutMs;
     const results = responses[0]?.partitions ?? [];
     const acknowledgements = results.map((result) => ({
       partitionIndex: result.partitionIndex,
       errorCode: result.acknowledgeErrorCode,
       errorMessage: result.acknowledgeErrorMessage,
+      staleRecords: result.staleRecords,
     }));
-    this.#end(pending, acknowledgements);
-    for (const result of results) this.#receive(result);
+    this.#end(pending, acknowledgements, acquisitionLockTimeoutMs);
+    for (const result of results) this.#receive(pending, result);
     if (pending.records === 0) return;
     this.isBusy = results.some(({ acquiredRecords }) => acquiredRecords.length > 0);
-    for (const each of pending.partitions) if (each.retryAtMs <= pending.sentMs) each.wait = null;
+    for (const each of pending.partitions.keys())
+      if (each.retryAtMs <= pending.sentMs) each.wait = null;
   }
 
   async #acknowledge(connection: BrokerConnection, pending: InFlightRequest, isRenewAck: boolean) {
@@ -304,39 +338,43 @@ export class ShareSession {
     const response = await connection.request(request);
     if (!this.#inFlight.includes(pending)) return;
     const { responses, acquisitionLockTimeoutMs } = throwIfError(response);
-    if (acquisitionLockTimeoutMs > 0) this.#lockDurationMs = acquisitionLockTimeoutMs;
-    this.#end(pending, responses[0]?.partitions ?? []);
+    this.#end(pending, responses[0]?.partitions ?? [], acquisitionLockTimeoutMs);
   }
 
   /** Completes the oldest in-flight request, and applies the results of its acknowledgements. */
   #end(
-    { acknowledged, sentMs }: InFlightRequest,
-    results: readonly Pick<Fetched, "partitionIndex" | "errorCode" | "errorMessage">[],
+    { acknowledged, sentMs, partitions }: InFlightRequest,
+    results: readonly AcknowledgeResult[],
+    durationMs: Millis,
   ): void {
     this.#inFlight.shift();
-    const failures = results.filter(({ errorCode }) => errorCode !== 0);
-    for (const [owner, locks] of acknowledged) {
+    if (durationMs > 0) for (const owner of partitions.keys()) owner.durationMs = durationMs;
+    const failures = results.filter((each) => each.errorCode !== 0 || each.staleRecords?.length);
+    for (const [owner, sent] of acknowledged) {
+      if (partitions.get(owner) !== owner.generation) continue;
       const { topicPartition } = owner;
       const failure = failures.find((each) => each.partitionIndex === topicPartition.partition);
-      if (failure === undefined) owner.confirm(locks, sentMs);
-      else owner.refuse(locks, errorOf(failure.errorCode, failure.errorMessage, topicPartition));
+      if (failure?.errorCode) {
+        this.#host.context.metadata.refreshSoon();
+        owner.refuse(sent, errorOf(failure.errorCode, failure.errorMessage, topicPartition));
+      } else owner.confirm(sent, sentMs, failure?.staleRecords);
     }
   }
 
-  #receive({ partitionIndex, errorCode, errorMessage, acquiredRecords, records }: Fetched): void {
-    const { runtime, metadata } = this.#host.context;
+  #receive({ partitions, sentMs }: InFlightRequest, fetched: Fetched): void {
+    const { partitionIndex, errorCode, errorMessage, acquiredRecords, records } = fetched;
+    const { metadata } = this.#host.context;
     const owner = this.partitions.get(partitionIndex);
-    if (owner === undefined) return;
+    if (owner === undefined || partitions.get(owner) !== owner.generation) return;
     if (errorCode !== 0) {
       metadata.refreshSoon();
       return owner.fail(errorOf(errorCode, errorMessage, owner.topicPartition));
     }
-    const sinceMs = runtime.clock.monotonicMs();
     const locks: Lock[] = [];
     for (const range of acquiredRecords.toSorted((a, b) => a.firstOffset - b.firstOffset)) {
-      const delivery = { attempt: range.deliveryCount, sinceMs };
       for (let offset = range.firstOffset; offset <= range.lastOffset; offset++) {
-        locks.push(owner.acquire(offset, delivery));
+        const lock = owner.acquire(offset, range, sentMs);
+        if (lock !== null) locks.push(lock);
       }
     }
     if (locks.length > 0) this.#host.onAcquired(locks, records);
@@ -355,11 +393,20 @@ export class ShareSession {
       connection?.close();
     }
     for (const locks of this.partitions.values()) locks.resendAll();
-    if (isFatal(error)) return this.#host.onFailed(error);
+    if (isFatal(error)) {
+      for (const locks of this.partitions.values()) locks.loseAll("the worker has failed");
+      return this.#host.onFailed(error);
+    }
     const { nodeId } = this.#leader;
     runtime.log?.debug({ group, nodeId, err: error }, "Reopening a share session");
     for (const locks of this.partitions.values()) locks.fail(error as SordiniError);
     metadata.refreshAfterFailover(nodeId);
     this.#host.onChange();
   }
+}
+
+function takeDue(partitions: readonly PartitionLocks[]): InFlightRequest["acknowledged"] {
+  const acknowledged = new Map<PartitionLocks, Acknowledgements>();
+  for (const each of partitions) if (each.hasDue) acknowledged.set(each, each.takeDue());
+  return acknowledged;
 }

@@ -1,5 +1,6 @@
 import type { Millis } from "@sordini/base";
 import type { Stuck } from "../wait-reporter.ts";
+import { PartitionLocks } from "./locks.ts";
 import { noDemand, type SessionHost, ShareSession } from "./share-session.ts";
 
 /** How long a leader can be passed over for one whose fetch would carry acknowledgements. */
@@ -12,6 +13,8 @@ export class ShareSessions {
   readonly #concurrency: number;
   /** By topic id and node id. */
   readonly #sessions = new Map<string, ShareSession>();
+  readonly #locks = new Map<number, PartitionLocks>();
+  #topicId: string | null = null;
   /** The partitions without a leader. */
   #offline = new Map<number, Stuck>();
 
@@ -20,9 +23,15 @@ export class ShareSessions {
     this.#concurrency = concurrency;
   }
 
-  /** Whether every acknowledgement is confirmed, and no fetch can acquire more records. */
+  /** Whether no lock is left, and no fetch can acquire more records. */
   get isSettled(): boolean {
-    return [...this.#sessions.values()].every(({ hasLocks, isWaiting }) => !hasLocks && !isWaiting);
+    return this.isQuiet && [...this.#locks.values()].every(({ isEmpty }) => isEmpty);
+  }
+
+  /** Whether every result is stored, and no request is in flight. */
+  get isQuiet(): boolean {
+    if ([...this.#sessions.values()].some(({ isWaiting }) => isWaiting)) return false;
+    return ![...this.#locks.values()].some(({ hasResults }) => hasResults);
   }
 
   *stuck(): Generator<Stuck> {
@@ -38,7 +47,9 @@ export class ShareSessions {
     const topic = metadata.topic(definition.name);
     if (topic === undefined) return;
     const nowMs = runtime.clock.monotonicMs();
-    const routes = new Map<string, Set<number>>();
+    if (topic.topicId !== this.#topicId) this.#dropLocks("the topic was deleted");
+    this.#topicId = topic.topicId;
+    const routes = new Map<string, Set<PartitionLocks>>();
     const offline = new Map<number, Stuck>();
     for (const { partition } of topic.partitions) {
       const leader = metadata.leaderOf(topic, partition);
@@ -49,18 +60,18 @@ export class ShareSessions {
         continue;
       }
       const key = `${topic.topicId} ${leader.nodeId}`;
-      routes.set(key, (routes.get(key) ?? new Set<number>()).add(partition));
+      routes.set(key, (routes.get(key) ?? new Set<PartitionLocks>()).add(this.#locksOf(partition)));
       if (this.#sessions.has(key)) continue;
       this.#sessions.set(key, new ShareSession(this.#host, topic.topicId, leader));
     }
     this.#offline = offline;
     for (const [key, session] of this.#sessions) {
       session.assign(routes.get(key) ?? new Set());
-      session.maintain(nowMs);
       if (routes.has(key)) continue;
       this.#sessions.delete(key);
       void session.close();
     }
+    for (const session of this.#sessions.values()) session.maintain(nowMs);
   }
 
   maintain(nowMs: Millis): void {
@@ -94,6 +105,11 @@ export class ShareSessions {
     }
   }
 
+  /** See `ShareSession.keepAlive`. */
+  keepAlive(nowMs: Millis): void {
+    for (const session of this.#sessions.values()) session.keepAlive(nowMs);
+  }
+
   /** Ends the fetches that wait at a Sordini broker. */
   interrupt(): void {
     for (const session of this.#sessions.values()) {
@@ -104,6 +120,21 @@ export class ShareSessions {
   async close(): Promise<void> {
     const sessions = [...this.#sessions.values()];
     this.#sessions.clear();
+    this.#dropLocks("the worker has stopped");
     await Promise.all(sessions.map((session) => session.close()));
+  }
+
+  #locksOf(partition: number): PartitionLocks {
+    const { context, isSordini, onLost } = this.#host;
+    const topicPartition = { topic: context.topic.name, partition };
+    const options = { runtime: context.runtime, topicPartition, isSordini, onLost };
+    const locks = this.#locks.get(partition) ?? new PartitionLocks(options);
+    this.#locks.set(partition, locks);
+    return locks;
+  }
+
+  #dropLocks(reason: string): void {
+    for (const locks of this.#locks.values()) locks.loseAll(reason);
+    this.#locks.clear();
   }
 }

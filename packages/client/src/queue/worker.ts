@@ -10,7 +10,7 @@ import type { Handler } from "../types/group.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { abortable, pause, withinDeadline } from "../waiting.ts";
 import type { QueueContext } from "./context.ts";
-import { JobRunner } from "./job-runner.ts";
+import { JobRunner, tickMs } from "./job-runner.ts";
 import type { WorkerSettings } from "./settings.ts";
 import { type FailurePolicy, setUpQueue } from "./setup.ts";
 import { ShareMember } from "./share-member.ts";
@@ -25,8 +25,6 @@ export interface WorkerOptions {
   readonly shutdown: Shutdown;
 }
 
-/** One timer serves all timeouts, renewals and reconnections of a worker. */
-const tickMs = 100;
 /** How long a stopping worker waits for the confirmation of its last acknowledgements. */
 const confirmationMs = 5_000;
 
@@ -68,12 +66,22 @@ class Worker {
     this.#options = options;
     this.#reporter = new WaitReporter(context.runtime, context.onWaiting);
     this.#member = new ShareMember(context);
-    this.#jobs = new JobRunner({ context, settings, policy, handler, ...events });
+    this.#jobs = new JobRunner({
+      context,
+      settings,
+      policy,
+      handler,
+      ...events,
+      onBlocked: (nowMs) => this.#sessions.keepAlive(nowMs),
+      isQuiet: () => this.#sessions.isQuiet,
+    });
+    let sessionCount = 0;
     const host: SessionHost = {
       ...events,
       context,
       memberId: this.#member.id,
       isSordini: policy.isSordini,
+      nextSessionNumber: () => ++sessionCount,
       onAcquired: (locks, bytes) => void this.#jobs.add(locks, bytes),
       onLost: (locks, reason) => this.#jobs.onLost(locks, reason),
     };
@@ -145,7 +153,10 @@ class Worker {
   readonly #step = this.#guard.wrap((): void => {
     const { shutdown } = this.#options;
     this.#isStepDue = false;
-    if (!shutdown.signal.aborted) return this.#sessions.send(this.#jobs.demand);
+    const { isolation } = this.#jobs;
+    isolation.advance();
+    if (!shutdown.signal.aborted && !isolation.isPaused)
+      return this.#sessions.send(this.#jobs.demand);
     this.#changes.notify();
     this.#sessions.send(0);
     this.#sessions.interrupt();

@@ -153,7 +153,8 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
   /**
    * Runs a worker until the queue or the client is closed. Returning from the handler finishes the
    * job, and throwing fails the attempt. Locks are renewed automatically. The handler's `signal` is
-   * aborted if the job times out or its lock is lost.
+   * aborted if the job times out or its lock is lost. A later return still finishes the job, unless
+   * the handler has read its `signal`.
    *
    * A new group starts at the oldest job and reads only committed records. `run` sets the group's
    * configs accordingly, and rejects if it may not.

@@ -153,12 +153,12 @@ describe.skipIf(lacksQueues)("a queue", () => {
     await jobs.add({ value: 3 }, { id: "a", at: new Date(dueMs) });
     const seen: unknown[] = [];
     void jobs.run(
-      ({ value }, { attempt }) => {
+      ({ value }) => {
         seen.push(Date.now() >= dueMs ? value : "early");
         dueMs = Date.now() + 200;
-        if (attempt === 1) throw new RetryAfter(200);
+        if (seen.length === 1) throw new RetryAfter(200);
       },
-      { retry: { attempts: 2, backoffMs: 3_600_000 } },
+      { retry: { attempts: 1, backoffMs: 3_600_000 } },
     );
     await expect.poll(() => seen).toEqual([3, 3]);
   });

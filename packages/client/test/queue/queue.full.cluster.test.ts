@@ -22,18 +22,46 @@ afterAll(async () => {
   await cluster.close();
 });
 
-/** Starts a worker process, and resolves once it holds `count` jobs. */
-async function startWorker(name: string, count: number) {
-  const program = fileURLToPath(new URL("./worker-process.ts", import.meta.url));
-  const child = spawn(process.execPath, [program, cluster.bootstrap, name], {
+/** Starts a worker process, which prints a line for each job that it starts. */
+function spawnWorker(file: string, args: readonly string[]) {
+  const program = fileURLToPath(new URL(file, import.meta.url));
+  const child = spawn(process.execPath, [program, cluster.bootstrap, ...args], {
     stdio: ["pipe", "pipe", "inherit"],
   });
   onTestFinished(() => void child.kill("SIGKILL"));
-  let started = 0;
-  createInterface(child.stdout).on("line", () => started++);
-  await expect.poll(() => started).toBe(count);
+  const started: string[] = [];
+  createInterface(child.stdout).on("line", (line) => started.push(line));
+  return { child, started };
+}
+
+/** Starts a worker process, and resolves once it holds `count` jobs. */
+async function startWorker(name: string, count: number) {
+  const { child, started } = spawnWorker("./worker-process.ts", [name]);
+  await expect.poll(() => started).toHaveLength(count);
   return child;
 }
+
+async function setLockDuration(name: string, lockMs: number): Promise<void> {
+  const change = { key: "share.record.lock.duration.ms", value: String(lockMs) };
+  await client.admin().alterConfigs([{ resource: { type: "group", name }, ...change }]);
+}
+
+test.skipIf(isKafka).each(["at once", "after an await"])(
+  "jobs that block the event loop %s run once, although together they outlast a lock",
+  async (mode) => {
+    const { name, open } = await createQueue(client);
+    await setLockDuration(name, 2_000);
+    await using jobs = open();
+    await jobs.addMany(numbered(12));
+    const { started } = spawnWorker("./busy-worker-process.ts", [name, mode]);
+    await expect.poll(() => started.length).toBeGreaterThan(0);
+    let takenOver = 0;
+    void jobs.run(() => takenOver++);
+    await expect.poll(() => jobs.counts()).toMatchObject({ ready: 0, active: 0, dead: 0 });
+    expect(started.length + takenOver).toBe(12);
+    expect(takenOver > 0 || mode !== "at once").toBe(true);
+  },
+);
 
 describe.skipIf(lacksQueues)("workers", () => {
   test.each([
@@ -116,8 +144,7 @@ describe.skipIf(lacksQueues)("workers", () => {
   test("renew the lock of a long job, and find an added partition", async () => {
     const { name, open } = await createQueue(client);
     const lockMs = isKafka ? 15_000 : 2_000;
-    const change = { key: "share.record.lock.duration.ms", value: String(lockMs) };
-    await client.admin().alterConfigs([{ resource: { type: "group", name }, ...change }]);
+    await setLockDuration(name, lockMs);
     await using jobs = open();
     await jobs.add({ value: 1.5 * lockMs });
     const attempts: number[] = [];
@@ -165,7 +192,7 @@ describe.skipIf(lacksQueues)("workers", () => {
 });
 
 describe.skipIf(lacksQueues)("after a kill", () => {
-  test("a worker's jobs return in under a second", async () => {
+  test("a worker's jobs return after the grace period of 5 s", async () => {
     const { name, open } = await createQueue(client, 3);
     await using jobs = open();
     await jobs.addMany(numbered(6));
@@ -177,20 +204,25 @@ describe.skipIf(lacksQueues)("after a kill", () => {
     const killedMs = performance.now();
     child.kill("SIGKILL");
     await expect.poll(() => times).toHaveLength(7);
-    expect(Math.max(...times) - killedMs).toBeLessThan(isKafka ? 60_000 : 1_000);
+    expect(Math.max(...times) - killedMs).toBeLessThan(isKafka ? 60_000 : 6_500);
   });
 
   test("a job that keeps losing its worker becomes a dead letter", async () => {
     const { name, open } = await createQueue(client);
     await using jobs = open();
     await jobs.add({ key: "poison", value: 1 });
-    for (let attempt = 1; attempt <= 2; attempt++) {
+    if (!isKafka) await setLockDuration(name, 1_000);
+    for (let crashes = 0; crashes < (isKafka ? 2 : 4); crashes++) {
       const child = await startWorker(name, 1);
       child.kill("SIGKILL");
       await once(child, "exit");
     }
     void jobs.run(() => {}, { retry: { attempts: 2 } });
-    const letter = { key: "poison", value: "1", attempts: "2" };
+    const letter = {
+      key: "poison",
+      value: "1",
+      ...(isKafka ? { attempts: "2" } : { error: "WorkerLost" }),
+    };
     await expect.poll(() => deadLetters(client, name)).toMatchObject([letter]);
   });
 
@@ -217,10 +249,11 @@ describe.skipIf(lacksQueues)("after a kill", () => {
     const nodeId = brokers.find(({ port }) => port === coordinator.port)?.nodeId;
     const killed = cluster.nodes.find((node) => node.nodeId === nodeId);
     await killed?.kill();
-    await expect.poll(() => signals.some(({ aborted }) => aborted)).toBe(true);
+    await expect.poll(() => signals.some(({ aborted }) => aborted)).toBe(isKafka);
     gate.resolve();
     await expect.poll(() => done.size).toBe(300);
     await expect.poll(() => jobs.counts()).toMatchObject({ ready: 0, active: 0, dead: 0 });
+    expect(isKafka || signals.length === 300).toBe(true);
     await killed?.start();
   });
 });

@@ -1,0 +1,211 @@
+import { type QueueRunOptions, RetryAfter } from "@sordini/client";
+import { topicByName } from "@sordini/metadata";
+import { expect, test, vi } from "vitest";
+import { createSdk } from "../../src/workload/sdk-client.ts";
+import type { SimProcess } from "../../src/world/sim-process.ts";
+import { orders } from "../sdk-groups/fixture.ts";
+import { SlowWorld } from "../slow-world/world.ts";
+
+type Work = (job: number, process: SimProcess, context: { signal: AbortSignal }) => unknown;
+
+const once = { retry: { attempts: 1 } };
+
+/** The SDK's workers, each in its own process, on three brokers whose locks last a minute. */
+class Fleet {
+  readonly world: SlowWorld;
+  readonly starts: number[] = [];
+
+  constructor(world: SlowWorld) {
+    this.world = world;
+  }
+
+  start(work: Work, options: QueueRunOptions) {
+    const { cluster } = this.world.small;
+    const process = cluster.newClient();
+    const client = createSdk(cluster, process);
+    void client.queue(orders).run(({ value }, context) => {
+      if (process.isDead) return undefined;
+      this.starts.push(Number(value));
+      return work(Number(value), process, context);
+    }, options);
+    return { process, client };
+  }
+
+  started(count: number): Promise<number> {
+    return this.world.until(() => this.starts.length >= count, 120_000);
+  }
+
+  kill(process: SimProcess): void {
+    process.kill();
+    this.world.small.cluster.network.ended(process, "reset");
+  }
+
+  async block(process: SimProcess, ms: number): Promise<void> {
+    process.pause();
+    await this.world.process.sleep(ms);
+    process.resume();
+  }
+
+  async restart(nodeId: number): Promise<void> {
+    const { cluster } = this.world.small;
+    await new Promise<void>((resolve) => cluster.node(nodeId).stop(resolve));
+    await this.world.process.sleep(7_000);
+    cluster.node(nodeId).start();
+    await this.world.process.sleep(7_000);
+  }
+
+  /** Waits until no job is unfinished, and returns the number of starts and of dead jobs. */
+  async drained(topic: string = orders.name) {
+    for (;;) {
+      await this.world.process.sleep(1_000);
+      const { ready, active, retrying, dead } = await this.world.sdk.queue(topic).counts();
+      if (ready + active + retrying === 0) return { starts: this.starts.length, dead };
+    }
+  }
+}
+
+function withJobs(count: number, body: (fleet: Fleet, world: SlowWorld) => Promise<void>) {
+  return SlowWorld.run({ seed: 1 }, async (world) => {
+    await world.send(count);
+    await body(new Fleet(world), world);
+  });
+}
+
+test("running jobs outlast a lost connection and a rolling restart", () =>
+  withJobs(6, async (fleet, { small: { cluster }, process: clock }) => {
+    const work: Work = (_, process, { signal }) =>
+      process.sleep(50_000).then(() => signal.throwIfAborted());
+    const { process } = fleet.start(work, { concurrency: 8, ...once });
+    await fleet.started(6);
+    fleet.start(work, { concurrency: 8, ...once });
+    for (let ms = 0; ms < 2_000; ms++) {
+      for (const nodeId of cluster.brokerIds) cluster.network.reset(process.nodeId, nodeId);
+      await clock.sleep(1);
+    }
+    for (const nodeId of cluster.brokerIds) await fleet.restart(nodeId);
+    expect(await fleet.drained()).toEqual({ starts: 6, dead: 0 });
+  }));
+
+test("jobs that end while no broker runs count afterwards", () =>
+  withJobs(6, async (fleet, { small: { cluster }, process: clock }) => {
+    const work: Work = (_, process) => process.sleep(3_000);
+    for (let i = 0; i < 2; i++) fleet.start(work, { concurrency: 8, ...once });
+    await fleet.started(6);
+    for (const nodeId of cluster.brokerIds) cluster.node(nodeId).kill();
+    await clock.sleep(70_000);
+    for (const nodeId of cluster.brokerIds) cluster.node(nodeId).start();
+    await clock.sleep(15_000);
+    expect(await fleet.drained()).toEqual({ starts: 6, dead: 0 });
+  }));
+
+test("a worker that closes while its leader moves stores its results", () =>
+  withJobs(300, async (fleet, { small: { cluster } }) => {
+    const work: Work = (_, process) => process.sleep(20);
+    const { client } = fleet.start(work, { concurrency: 10 });
+    await fleet.started(50);
+    const { partitions } = topicByName(cluster.image, orders.name) ?? {};
+    const leaders = [0, 1, 2].map((partition) => partitions?.get(partition)?.leader ?? 0);
+    cluster.node(Math.max(...leaders)).kill();
+    await client.close();
+    fleet.start(work, { concurrency: 10 });
+    expect(await fleet.started(300)).toBeLessThan(10_000);
+    expect(await fleet.drained()).toEqual({ starts: 300, dead: 0 });
+  }));
+
+test("jobs count although the event loop was blocked beyond their locks and timeouts", () =>
+  withJobs(6, async (fleet) => {
+    const work: Work = (_, process) => process.sleep(1_000).then(() => process.sleep(1_000));
+    const { process } = fleet.start(work, { concurrency: 9, maxProcessingMs: 9_000, ...once });
+    await fleet.started(6);
+    await fleet.block(process, 70_000);
+    expect(await fleet.drained()).toEqual({ starts: 6, dead: 0 });
+  }));
+
+test("a worker does not start a job whose lock expired before it read the response", () =>
+  withJobs(1, async (fleet, world) => {
+    const { process } = fleet.start(() => {}, {});
+    await fleet.drained();
+    const blocked = fleet.block(process, 70_000);
+    await world.send(3);
+    fleet.start(() => {}, {});
+    await blocked;
+    expect(await fleet.drained()).toEqual({ starts: 4, dead: 0 });
+  }));
+
+test("a success after maxProcessingMs counts, unless the signal may have caused it", () =>
+  withJobs(2, async (fleet) => {
+    const work: Work = (job, process, context) =>
+      process.sleep(2_000).then(() => job === 1 && context.signal.aborted);
+    fleet.start(work, { maxProcessingMs: 1_000, retry: { attempts: 2, backoffMs: 5_000 } });
+    expect(await fleet.drained()).toEqual({ starts: 3, dead: 1 });
+    expect(fleet.starts.at(-1)).toBe(1);
+  }));
+
+test.each([0, 1_000])("a job that kills its process after %i ms dies alone", (delayMs) =>
+  withJobs(30, async (fleet, world) => {
+    await world.create("mails");
+    await world.sdk.queue("mails").addMany(Array.from({ length: 20 }, () => ({ value: "mail" })));
+    let crashes = 0;
+    const work: Work = async (job, process) => {
+      if (delayMs > 0) await process.sleep(delayMs);
+      if (job !== 0) return process.sleep(500);
+      fleet.kill(process);
+      crashes++;
+      return world.process.sleep(500).then(deploy);
+    };
+    const deploy = (): void => {
+      const { client, process } = fleet.start(work, { concurrency: 10, ...once });
+      void client.queue("mails").run(() => process.sleep(9_000), { concurrency: 5, ...once });
+    };
+    deploy();
+    expect(await fleet.drained()).toMatchObject({ dead: 1 });
+    expect(await fleet.drained("mails")).toMatchObject({ dead: 0 });
+    expect(crashes).toBe(4);
+  }),
+);
+
+test.each([
+  ["a rate limit", { max: 10, durationMs: 1_000 }],
+  ["RetryAfter", undefined],
+])("with %s, 100 jobs pass an API that allows 10 a second", (_name, rateLimit) =>
+  withJobs(100, async (fleet) => {
+    const calls: number[] = [];
+    const onError = vi.fn<() => void>();
+    const work: Work = (_, process) => {
+      const nowMs = process.monotonicMs();
+      if (nowMs - (calls.at(-10) ?? -Infinity) < 1_000) throw new RetryAfter(1_000);
+      calls.push(nowMs);
+    };
+    fleet.start(work, { concurrency: 50, rateLimit, onError, ...once });
+    const { starts, dead } = await fleet.drained();
+    expect({ dead, hasPostponed: starts > 100 }).toEqual({ dead: 0, hasPostponed: !rateLimit });
+    expect(calls).toHaveLength(100);
+    expect(Math.max(...calls) - Math.min(...calls)).toBeLessThan(10_500);
+    expect(onError).not.toHaveBeenCalled();
+  }),
+);
+
+test.each([0, 2_000])("a conflicting queue that starts %i ms later is refused", (delayMs) =>
+  withJobs(0, async (_, world) => {
+    await world.create("mails");
+    const refused = new Map<string, unknown>();
+    const run = (topic: string, attempts: number): void =>
+      void world.sdk
+        .queue(topic, { group: "shop" })
+        .run(() => {}, { retry: { attempts } })
+        .catch((error: unknown) => refused.set(topic, error));
+    run("orders", 8);
+    await world.process.sleep(delayMs);
+    run("mails", 3);
+    await world.until(() => refused.size > 0);
+    const [loser, winner] = refused.has("mails") ? ["mails", "orders"] : ["orders", "mails"];
+    expect(String(refused.get(loser))).toContain("sordini config set --group shop");
+    refused.clear();
+    // A second deployment may change its own attempts, and equal queues may share a group.
+    for (const topic of [winner, loser]) {
+      run(topic, 4);
+      await world.process.sleep(2_000);
+    }
+    expect([...refused]).toEqual([]);
+  }),
+);
