@@ -84,8 +84,13 @@ member gets the new values with its next heartbeat.
 
 const ignoredIntro = `### Server settings without an effect
 
-These only tune Kafka's internals. They are validated, stored and described, and those that Kafka
+Most only tune Kafka's internals. They are validated, stored and described, and those that Kafka
 lets you change at run time can be changed:
+`;
+
+const reportedIntro = `### Ignored settings that health reports
+
+If one of these has a value that would change Kafka's behaviour, \`sordini cluster health\` says so:
 `;
 
 export function configurationPage(): string {
@@ -114,9 +119,14 @@ export function configurationPage(): string {
     "### Group settings without an effect\n",
     keyList([...groupConfigs.keys()].filter((key) => !(key in effectiveGroupConfigs))),
     serverIntro,
-    ...own.filter(({ isIgnored }) => isIgnored !== true).map(serverSection),
+    ...own.filter(({ ignored }) => ignored === undefined).map(serverSection),
     ignoredIntro,
-    keyList(own.filter(({ isIgnored }) => isIgnored).map(({ key }) => key)),
+    keyList(own.filter(({ ignored }) => ignored).map(({ key }) => key)),
+    reportedIntro,
+    ...[...topicConfigs, ...groupConfigs, ...serverConfigs].flatMap(([key, { ignored }]) =>
+      typeof ignored === "object" ? `- ${code(key)}: ${ignored.advice}.` : [],
+    ),
+    "",
   ].join("\n");
 }
 

@@ -25,6 +25,7 @@ import { ProgressMonitor } from "./controller/progress-monitor.ts";
 import { createRecoveryReporter } from "./controller/recovery-reporter.ts";
 import { eventCalls } from "./controller/event-collector.ts";
 import type { BrokerFeature } from "./feature.ts";
+import { withIgnoredConfigs } from "./health/ignored-configs.ts";
 import type { GroupsApi } from "./groups/api.ts";
 import { diskReadsMax, shutdownMsMax } from "./limits.ts";
 import { DiskReporter } from "./maintenance/disk-reporter.ts";
@@ -132,7 +133,11 @@ export class Broker {
   #coreFeatures(): BrokerFeature[] {
     const { events, configReport, quarantine, log } = this.#options;
     const { groups, transactions, router, schemas, health, quarantines, pauses } = this.#components;
-    const node = { peerCalls: eventCalls(events), healthFacts: configReport };
+    const node: BrokerFeature = {
+      peerCalls: eventCalls(events),
+      healthFacts: (scope) =>
+        withIgnoredConfigs(configReport?.() ?? {}, this.#components.view.image, scope),
+    };
     const logs = () => this.#logs;
     const logQuarantine = new LogQuarantine({ ...this.#components, quarantine, logs, log });
     const reports = [node, health, this.statistics, quarantine, quarantines, pauses];

@@ -48,7 +48,9 @@ export function isDiscarded(
 ): boolean {
   if (resourceType === "topic") return key === "internal.segment.bytes";
   if (resourceType === "group") return internalGroupKeys.has(key);
-  if (isDiscardedKey(key)) return true;
+  // Health cannot report a value that is not stored, so one that needs a warning is refused.
+  if (isDiscardedKey(key))
+    return value === null || classifyUnsupported(key, value)?.action === "ignore";
   if (key === "cordoned.log.dirs") return (value ?? "") === "";
   // No security setting is ever stored, so there is nothing to reset.
   return (

@@ -1,5 +1,13 @@
 import { balancerSettings } from "./balancer-settings.ts";
-import { boolean, clamped, integer, limitsByHost, oneOf, rateOrUnlimited } from "./config-types.ts";
+import {
+  anyText,
+  boolean,
+  clamped,
+  integer,
+  limitsByHost,
+  oneOf,
+  rateOrUnlimited,
+} from "./config-types.ts";
 import { groupSettings } from "./group-settings.ts";
 import type { ServerSetting, UpdateMode } from "./setting-types.ts";
 import { registrySettings } from "./registry-settings.ts";
@@ -24,6 +32,18 @@ export const dynamicSettings = {
     defaultValue: "true",
     type: boolean(),
     doc: "Whether a missing topic is created when a Kafka client requests its metadata.",
+  }),
+  "errors.deadletterqueue.auto.create.topics.enable": define("per-broker", {
+    defaultValue: "false",
+    type: boolean(),
+    doc: "Whether a share group's missing dead-letter topic is created for its first dead letter.",
+  }),
+  "errors.deadletterqueue.topic.name.prefix": define("per-broker", {
+    defaultValue: "dlq.",
+    type: anyText("string"),
+    doc:
+      "The broker creates a dead-letter topic only if its name starts with this. A prefix other " +
+      "than the default is also required of the dead-letter topics that exist already.",
   }),
   "producer.id.expiration.ms": define("cluster-wide", {
     defaultValue: "86400000",

@@ -1,6 +1,7 @@
 import { retryDelayMsMax } from "@sordini/model";
 import { anyText, boolean, type ConfigType, integer, oneOf } from "./config-types.ts";
 import { groupSettings } from "./group-settings.ts";
+import type { IgnoredImpact } from "./ignored-impact.ts";
 import { deadLetterTopicName, offsetReset, shareSettings } from "./share-settings.ts";
 
 // The settings that a single group may have (KIP-848): resource type GROUP in Kafka's config APIs.
@@ -9,6 +10,8 @@ import { deadLetterTopicName, offsetReset, shareSettings } from "./share-setting
 export interface GroupConfigDefinition {
   readonly type: ConfigType<unknown>;
   readonly doc: string;
+  /** Set if the setting is accepted for compatibility with Kafka and has no effect. */
+  readonly ignored?: IgnoredImpact | undefined;
   /** The broker setting that applies when the group has no value, or else a fixed default. */
   readonly inherits: { readonly brokerKey: string } | { readonly defaultValue: string };
 }
@@ -105,16 +108,16 @@ export type GroupTimeoutKey =
   `${"consumer" | "share"}.${"session.timeout" | "heartbeat.interval"}.ms`;
 
 /** These tune Kafka's assignors, or streams groups, which Sordini does not have. */
-const ignoredGroupConfigs: Readonly<Record<string, GroupConfigDefinition>> = {
-  "consumer.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000"),
-  "share.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000"),
-  "streams.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000"),
-  "streams.assignor.name": ignored(anyText("string"), "sticky"),
-  "streams.heartbeat.interval.ms": ignored(integer("int", { min: 1 }), "5000"),
-  "streams.initial.rebalance.delay.ms": ignored(integer("int", { min: 0 }), "3000"),
-  "streams.num.standby.replicas": ignored(integer("int", { min: 0 }), "0"),
-  "streams.rack.aware.assignment.tags": ignored(anyText("list"), ""),
-  "streams.session.timeout.ms": ignored(integer("int", { min: 1 }), "45000"),
+const ignoredGroupConfigs: Readonly<Record<string, Required<GroupConfigDefinition>>> = {
+  "consumer.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000", "tuning"),
+  "share.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000", "tuning"),
+  "streams.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000", "unreachable"),
+  "streams.assignor.name": ignored(anyText("string"), "sticky", "unreachable"),
+  "streams.heartbeat.interval.ms": ignored(integer("int", { min: 1 }), "5000", "unreachable"),
+  "streams.initial.rebalance.delay.ms": ignored(integer("int", { min: 0 }), "3000", "unreachable"),
+  "streams.num.standby.replicas": ignored(integer("int", { min: 0 }), "0", "unreachable"),
+  "streams.rack.aware.assignment.tags": ignored(anyText("list"), "", "unreachable"),
+  "streams.session.timeout.ms": ignored(integer("int", { min: 1 }), "45000", "unreachable"),
 };
 
 /** Kafka accepts these keys, but neither documents nor describes them. */
@@ -134,8 +137,13 @@ export const groupConfigs: ReadonlyMap<string, GroupConfigDefinition> = new Map(
   ),
 );
 
-function ignored(type: ConfigType<unknown>, defaultValue: string): GroupConfigDefinition {
-  return { type, inherits: { defaultValue }, doc: "Accepted and stored; it has no effect." };
+function ignored(type: ConfigType<unknown>, defaultValue: string, impact: IgnoredImpact) {
+  return {
+    type,
+    inherits: { defaultValue },
+    doc: "Accepted and stored; it has no effect.",
+    ignored: impact,
+  };
 }
 
 function inherited<K extends keyof typeof brokerSettings>(brokerKey: K) {

@@ -4,6 +4,7 @@ export * from "./dynamic-settings.ts";
 export * from "./endpoints.ts";
 export * from "./unsupported-keys.ts";
 export * from "./group-configs.ts";
+export * from "./ignored-impact.ts";
 export * from "./java-syntax.ts";
 export * from "./limits.ts";
 export * from "./security-settings.ts";

@@ -18,7 +18,7 @@ import { parseList, trimValue } from "./java-syntax.ts";
 import { clusterIdBytesMax } from "./limits.ts";
 import { listenerSecuritySettings, nodeSecuritySettings } from "./security-settings.ts";
 import type { ConfigAlias, ConfigDefinition, ServerSetting, UpdateMode } from "./setting-types.ts";
-import { acceptedConfigs, type TopicConfigDefinition, topicConfigs } from "./topic-settings.ts";
+import { type TopicConfigDefinition, topicConfigs } from "./topic-settings.ts";
 
 // `serverConfigs` is the single table of server settings. The configuration file, the environment,
 // `--override` and the documentation all use it. Kafka's keys keep their names, their meanings and,
@@ -321,8 +321,6 @@ const topicAliases: Readonly<Record<string, readonly ConfigAlias[]>> = {
   ],
 };
 
-const ignoredTopicDefaults = new Set(Object.values(acceptedConfigs).map((each) => each.brokerKey));
-
 /** All server settings by key, sorted by name. */
 export const serverConfigs: ReadonlyMap<string, ConfigDefinition> = new Map(
   [
@@ -350,7 +348,7 @@ function brokerDefaultOf(definition: TopicConfigDefinition): ConfigDefinition {
     defaultValue,
     update: isClusterWide === true ? "cluster-wide" : "per-broker",
     aliases: topicAliases[key] ?? [],
-    isIgnored: ignoredTopicDefaults.has(key),
+    ignored: definition.ignored,
   };
 }
 
@@ -359,8 +357,8 @@ function ignoredDefinitions(
   update: UpdateMode,
 ): ConfigDefinition[] {
   const doc = "Accepted for compatibility with Kafka; it has no effect.";
-  return Object.entries(settings).map(([key, [type, defaultValue]]) => {
-    return { key, type, defaultValue, doc, update, isIgnored: true };
+  return Object.entries(settings).map(([key, [type, defaultValue, ignored]]) => {
+    return { key, type, defaultValue, doc, update, ignored };
   });
 }
 

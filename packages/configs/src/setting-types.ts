@@ -1,4 +1,5 @@
 import type { ConfigType } from "./config-types.ts";
+import type { IgnoredImpact } from "./ignored-impact.ts";
 
 export interface ServerSetting<T = unknown> {
   readonly type: ConfigType<T>;
@@ -18,8 +19,8 @@ export type UpdateMode = "read-only" | "cluster-wide" | "per-broker";
 export interface ConfigDefinition extends ServerSetting {
   readonly key: string;
   readonly update: UpdateMode;
-  /** The setting is accepted for compatibility with Kafka and has no effect. */
-  readonly isIgnored?: boolean;
+  /** Set if the setting is accepted for compatibility with Kafka and has no effect. */
+  readonly ignored?: IgnoredImpact | undefined;
 }
 
 export interface ConfigAlias {

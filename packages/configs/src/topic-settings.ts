@@ -13,6 +13,7 @@ import {
   oneOf,
   throttledReplicas,
 } from "./config-types.ts";
+import { type IgnoredImpact, reportedUnless } from "./ignored-impact.ts";
 
 // All topic settings. They have Kafka's names and defaults, and Sordini's own start with
 // `sordini.`. The first argument of `define` is the broker setting that supplies the default for
@@ -28,6 +29,8 @@ export interface TopicConfigDefinition<T = unknown> {
   readonly isClusterWide?: boolean;
   /** The description for the documentation and for DescribeConfigs. */
   readonly doc: string;
+  /** Set if the setting is accepted for compatibility with Kafka and has no effect. */
+  readonly ignored?: IgnoredImpact | undefined;
 }
 
 /** The kinds of resources that have configs. Cluster configs are the defaults for all brokers. */
@@ -202,24 +205,41 @@ export const effectiveConfigs = {
   }),
 } as const;
 
+type IgnoredTopicConfig = TopicConfigDefinition & { readonly ignored: IgnoredImpact };
+
+const copyLagAdvice = "uploads to the object store cannot be delayed";
+
 /** Kafka's other topic settings. They are validated, stored and described, but have no effect. */
-export const acceptedConfigs: Readonly<Record<string, TopicConfigDefinition>> = {
-  "segment.jitter.ms": accept("log.roll.jitter.ms", "0", integer("long", { min: 0 })),
-  "segment.index.bytes": accept("log.index.size.max.bytes", "10485760", integer("int", { min: 4 })),
-  "file.delete.delay.ms": accept(
-    "log.segment.delete.delay.ms",
-    "60000",
-    integer("long", { min: 0 }),
-  ),
-  "compression.lz4.level": accept(
-    "compression.lz4.level",
-    "9",
-    integer("int", { min: 1, max: 17 }),
-  ),
-  preallocate: accept("log.preallocate", "false", boolean()),
-  "message.downconversion.enable": accept("log.message.downconversion.enable", "true", boolean()),
-  "remote.copy.lag.ms": accept("log.remote.copy.lag.ms", "0", integer("long", { min: -1 })),
-  "remote.copy.lag.bytes": accept("log.remote.copy.lag.bytes", "-1", integer("long", { min: -1 })),
+export const acceptedConfigs: Readonly<Record<string, IgnoredTopicConfig>> = {
+  "segment.jitter.ms": accept("log.roll.jitter.ms", "0", {
+    type: integer("long", { min: 0 }),
+    ignored: "tuning",
+  }),
+  "segment.index.bytes": accept("log.index.size.max.bytes", "10485760", {
+    type: integer("int", { min: 4 }),
+    ignored: "tuning",
+  }),
+  "file.delete.delay.ms": accept("log.segment.delete.delay.ms", "60000", {
+    type: integer("long", { min: 0 }),
+    ignored: "tuning",
+  }),
+  "compression.lz4.level": accept("compression.lz4.level", "9", {
+    type: integer("int", { min: 1, max: 17 }),
+    ignored: "tuning",
+  }),
+  preallocate: accept("log.preallocate", "false", { type: boolean(), ignored: "tuning" }),
+  "message.downconversion.enable": accept("log.message.downconversion.enable", "true", {
+    type: boolean(),
+    ignored: "unreachable",
+  }),
+  "remote.copy.lag.ms": accept("log.remote.copy.lag.ms", "0", {
+    type: integer("long", { min: -1 }),
+    ignored: reportedUnless("0", copyLagAdvice),
+  }),
+  "remote.copy.lag.bytes": accept("log.remote.copy.lag.bytes", "-1", {
+    type: integer("long", { min: -1 }),
+    ignored: { when: (value) => Number(value) > 0, advice: copyLagAdvice },
+  }),
 };
 
 /** All topic settings by key, sorted by name. */
@@ -246,7 +266,7 @@ function define<T>(
 function accept(
   brokerKey: string,
   defaultValue: string,
-  type: ConfigType<unknown>,
-): TopicConfigDefinition {
-  return { brokerKey, defaultValue, type, doc: noEffectDoc };
+  rest: { readonly type: ConfigType<unknown>; readonly ignored: IgnoredImpact },
+): IgnoredTopicConfig {
+  return { brokerKey, defaultValue, ...rest, doc: noEffectDoc };
 }

@@ -40,16 +40,21 @@ const discardedKeys: readonly RegExp[] = [
 const ignoredKeys: readonly RegExp[] = [
   /^(inter\.broker\.protocol\.version|reserved\.broker\.max\.id|broker\.id\.generation\.enable)$/,
   /^(zookeeper|password\.encoder|remote|rsm|rlmm|metrics?|kafka\.(csv\.)?metrics|unstable)\./,
-  /^(offsets|transaction|group|share|controlled\.shutdown|delegation\.token)\./,
+  // These prefixes are narrow, so that a new or misspelled key of a coordinator gives a warning.
+  /^(group\.streams|share\.coordinator|controlled\.shutdown|delegation\.token)\./,
+  /^group\.(consumer\.regex\.refresh|share\.(initialize\.retry|m(in|ax)\.assignment))\.interval\./,
+  /^(group\.coordinator\.new\.enable|offsets\.commit\.required\.acks|share\.fetch\.purgatory\..*)$/,
   /^(add\.partitions\.to\.txn|controller\.performance|internal\.metadata)\./,
   /\.quota\.window\./,
   /^(early\.start\.listeners|leader\.imbalance\.per\.broker\.percentage)$/,
   /^(log\.initial\.task\.delay|server\.max\.startup\.time)\.ms$/,
   /^(producer\.id\.expiration\.check|unclean\.leader\.election)\.interval\.ms$/,
   /^ssl\.allow\.(dn|san)\.changes$/,
-  /^sasl\.(mechanism(\.(controller|inter\.broker)\.protocol)?|server\.max\.receive\.size)$/,
+  /^sasl\.mechanism(\.(controller|inter\.broker)\.protocol)?$/,
   /^sasl\.oauthbearer\.(assertion\b|scope\.)/,
 ];
+
+export const reportersAdvice = "Java reporters cannot be loaded: scrape the HTTP path /metrics";
 
 /** Each rule applies to the keys that enable a feature if their value satisfies `when`. */
 const rules: readonly {
@@ -144,11 +149,69 @@ const rules: readonly {
   },
   {
     key: /^remote\.log\.storage\.system\.enable$/,
-    when: (value) => value.toLowerCase() === "true",
+    when: isTrue,
     action: "warn",
     advice: "tiered storage needs no plug-in: set sordini.object.store.url instead",
   },
+  {
+    key: /^kafka\.metrics\.reporters$/,
+    when: enablesFeature,
+    action: "warn",
+    advice: reportersAdvice,
+  },
+  {
+    key: /^transaction\.two\.phase\.commit\.enable$/,
+    when: isTrue,
+    action: "warn",
+    advice: "two-phase commit (KIP-939) is not supported",
+  },
+  {
+    key: /^zookeeper\.metadata\.migration\.enable$/,
+    when: isTrue,
+    action: "warn",
+    advice: "metadata cannot be migrated from ZooKeeper",
+  },
+  {
+    key: /^group\.share\.enable$/,
+    when: (value) => !isTrue(value),
+    action: "warn",
+    advice: "share groups cannot be disabled: restrict them with ACLs",
+  },
+  {
+    key: /^group\.share\.(assignors|(persister|dlq\.manager)\.class\.name)$/,
+    when: (value) => !/^(simple|org\.apache\.kafka\..*\.(SimpleAssignor|Default\w+))$/.test(value),
+    action: "warn",
+    advice: "share groups always use the built-in assignor, storage and dead letters",
+  },
+  {
+    key: /^log\.message\.timestamp\.difference\.max\.ms$/,
+    when: (value) => value !== "9223372036854775807",
+    action: "warn",
+    advice: "set log.message.timestamp.before.max.ms and log.message.timestamp.after.max.ms",
+  },
+  {
+    key: /^sasl\.server\.max\.receive\.size$/,
+    when: (value) => value !== "524288",
+    action: "warn",
+    advice: "the size limit of a SASL message is fixed",
+  },
+  {
+    key: /^sasl\.oauthbearer\.assertion\.(private\.key\.)?file$/,
+    when: enablesFeature,
+    action: "warn",
+    advice: "a node cannot log in with a JWT assertion: use a client id and a secret",
+  },
+  {
+    key: /^ssl\.provider$/,
+    when: enablesFeature,
+    action: "warn",
+    advice: "TLS always uses the OpenSSL library of Node",
+  },
 ];
+
+function isTrue(value: string): boolean {
+  return value.toLowerCase() === "true";
+}
 
 /** Sordini is at least as strict as each of the security classes that ship with Kafka. */
 function isCustomClass(name: string): boolean {

@@ -16,7 +16,7 @@ export function checkConfigs(reports: readonly Report[]): Finding[] {
   const lines = omitted > 0 ? [...sample.examples, `and ${omitted} more`] : sample.examples;
   return finding("config-warnings", sample, {
     message: lines.map(sentence).join(" "),
-    advice: "Check these settings. The log of each node has all its warnings, with advice.",
+    advice: "Check these settings. The log of each node has all warnings about its static ones.",
   });
 }
 

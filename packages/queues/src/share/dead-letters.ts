@@ -37,8 +37,9 @@ import {
   type ChunkReaderOptions,
   isCostlyToSearch,
 } from "./chunk-reader.ts";
+import { type DeadLetterTopicOptions, prepareDeadLetterTopic } from "./dead-letter-topic.ts";
 
-export interface DeadLetterOptions extends ChunkReaderOptions {
+export interface DeadLetterOptions extends ChunkReaderOptions, DeadLetterTopicOptions {
   readonly view: ClusterView;
   readonly clock: ClusterClock;
   readonly leaders: PartitionLeaders;
@@ -87,6 +88,8 @@ export async function writeDeadLetters(
 ): Promise<Failure | null> {
   const { view, groupId, leader, isClosed, isPending, onFinished } = options;
   const topic = view.shareGroupSettings(groupId).deadLetterTopic;
+  const refused = topic === null ? null : await prepareDeadLetterTopic(topic, options);
+  if (refused !== null) return refused;
   const target = topic === null ? null : findTarget(topic, options);
   if (target !== null && isFailure<Target>(target)) return target;
   const pending = new Map<Offset, Delivery>();

@@ -51,12 +51,13 @@ import {
   type ChunkReaderOptions,
   isCostlyToSearch,
 } from "./chunk-reader.ts";
+import type { DeadLetterTopicOptions } from "./dead-letter-topic.ts";
 import { writeDeadLetters } from "./dead-letters.ts";
 import { loadWindow } from "./load-window.ts";
 import { type EventCounter, StateWriter } from "./state-writer.ts";
 
 /** The services that all share partitions of a broker use. */
-export interface SharePartitionHost extends ChunkReaderOptions {
+export interface SharePartitionHost extends ChunkReaderOptions, DeadLetterTopicOptions {
   readonly view: ClusterView;
   readonly clock: ClusterClock;
   readonly timers: Timers;

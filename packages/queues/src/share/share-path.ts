@@ -58,7 +58,16 @@ export interface SharePathOptions
   extends ReplicaLookup,
     Pick<
       SharePartitionHost,
-      "clock" | "timers" | "rng" | "store" | "leaders" | "inspector" | "crc32c" | "onSweep"
+      | "clock"
+      | "timers"
+      | "rng"
+      | "store"
+      | "leaders"
+      | "inspector"
+      | "crc32c"
+      | "client"
+      | "sync"
+      | "onSweep"
     > {
   readonly wheel: DeadlineWheel;
   readonly budgets: Budgets;

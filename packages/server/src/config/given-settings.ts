@@ -137,10 +137,10 @@ function lastOfSynonyms(
  * A provider may put a secret into a text such as a URL, so clients see only the reference. The
  * broker needs the values of the other settings, such as addresses and sizes.
  */
-function describedValue({ key, type, isIgnored }: ConfigDefinition, setting: Setting): string {
+function describedValue({ key, type, ignored }: ConfigDefinition, setting: Setting): string {
   if (type.type === "password") return hiddenValue;
   const isText = type.allowed === "any text";
-  const isOnlyDescribed = isIgnored === true || Object.hasOwn(listenerSecuritySettings, key);
+  const isOnlyDescribed = ignored !== undefined || Object.hasOwn(listenerSecuritySettings, key);
   return isText && isOnlyDescribed
     ? (setting.property.unresolvedValue ?? setting.text)
     : setting.text;

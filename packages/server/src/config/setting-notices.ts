@@ -1,6 +1,7 @@
 import { nearestNames } from "@sordini/base";
 import { usesSasl } from "@sordini/model";
 import {
+  adviceForIgnored,
   classifyUnsupported,
   equivalentKeys,
   listenerSecuritySettings,
@@ -51,11 +52,13 @@ function noticesOfProperty(property: Property, { security }: ServerConfig): Noti
   }
   const prefixed = isPrefixedSecurityKey(key) ? parsePrefixedKey(key) : null;
   const definition = definitionsByName.get(prefixed?.key ?? key);
-  if (definition !== undefined && definition.isIgnored !== true) {
+  if (definition !== undefined && definition.ignored === undefined) {
     const checked = definition.type.check(value);
     if (!("warning" in checked)) return [];
     return warning(`${showSetting(property, definition.type)} ${checked.warning}`);
   }
+  const advice = adviceForIgnored(definition?.ignored, value);
+  if (advice !== null) return warning(`${ignoring}: ${advice}`);
   const unsupported = classifyUnsupported(key, value);
   if (unsupported?.action === "warn") return warning(`${ignoring}: ${unsupported.advice}`);
   if (definition === undefined && unsupported === null) return noticesOfUnknownKey(property);

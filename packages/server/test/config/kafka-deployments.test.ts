@@ -157,3 +157,24 @@ test("a backslash continues a line of a variable, as in Confluent's examples", (
   const { config } = load({ KAFKA_SASL_JAAS_CONFIG: 'Module required \\\n  password="a\\\\b";\n' });
   expect(config.text("sasl.jaas.config")).toBe('Module required password="a\\\\b";');
 });
+
+test.each([
+  ["group.coordinator.rebalance.protocols", "classic", "classic,consumer,streams,share"],
+  ["group.consumer.migration.policy", "disabled", "BIDIRECTIONAL"],
+  ["metric.reporters", "com.example.Reporter", "org.apache.kafka.common.metrics.JmxReporter"],
+  ["log.cleaner.threads", "0", "4"],
+  ["log.remote.copy.lag.ms", "60000", "0"],
+  ["transaction.two.phase.commit.enable", "true", "false"],
+  ["group.share.enable", "false", "true"],
+  ["group.share.assignors", "com.example.Assignor", "simple"],
+])("the ignored setting %s gives a warning for %s, but not for %s", (key, relevant, harmless) => {
+  const warningsOf = (value: string) =>
+    load({}, `${image}\n${key}=${value}`).notices.filter(({ level }) => level === "warn");
+  expect(warningsOf(relevant)[0]?.message).toContain(`Ignoring ${key}`);
+  expect(warningsOf(harmless)).toEqual([]);
+});
+
+test("a misspelled setting of a coordinator gives a warning", () => {
+  const { notices } = load({ KAFKA_OFFSETS_RETENTION_MINUTE: "1" });
+  expect(notices[0]?.message).toContain("did you mean offsets.retention.minutes");
+});

@@ -1,0 +1,47 @@
+import { type Failure, failure, isFailure } from "@sordini/base";
+import {
+  type ClusterView,
+  type ControllerClient,
+  internalTimeoutMs,
+  type MetadataSync,
+  type TopicState,
+} from "@sordini/broker/feature";
+
+export interface DeadLetterTopicOptions {
+  readonly view: ClusterView;
+  readonly client: Pick<ControllerClient, "submit">;
+  readonly sync: Pick<MetadataSync, "barrier">;
+}
+
+const prefixKey = "errors.deadletterqueue.topic.name.prefix";
+/** Unlike Kafka, Sordini does not require this prefix of a topic that exists already. */
+const defaultPrefix = "dlq.";
+
+/**
+ * Checks the name of a dead-letter topic, and creates the topic if it is missing and the broker's
+ * settings allow that (KIP-1191). The prefix limits the topics that a user can have created with
+ * only the right to alter a group.
+ */
+export async function prepareDeadLetterTopic(
+  name: string,
+  { view, client, sync }: DeadLetterTopicOptions,
+): Promise<Failure | null> {
+  const prefix = view.setting(prefixKey).trim();
+  const mustCreate =
+    view.setting("errors.deadletterqueue.auto.create.topics.enable") &&
+    isFailure<TopicState>(view.topicState(name));
+  if (!name.startsWith(prefix) && (mustCreate || prefix !== defaultPrefix)) {
+    const message = `The dead-letter topic ${name} must start with "${prefix}" (${prefixKey})`;
+    return failure("INVALID_CONFIG", message);
+  }
+  if (!mustCreate) return null;
+  const configs = [{ key: "errors.deadletterqueue.group.enable", value: "true" }];
+  const topics = [{ name, partitions: -1, replicationFactor: -1, assignments: [], configs }];
+  const command = { kind: "createTopics", topics, validateOnly: false } as const;
+  const reply = await client.submit(command, internalTimeoutMs);
+  const [result] = isFailure(reply) ? [reply] : reply.topics;
+  // The leader of another partition may have created the topic first.
+  if (result && isFailure(result) && result.error !== "TOPIC_ALREADY_EXISTS") return result;
+  await sync.barrier(internalTimeoutMs);
+  return null;
+}
