@@ -2,6 +2,7 @@ export type {
   CompatibilityLevel,
   CompatibilityResult,
   CompatibilitySetting,
+  FoundSchema,
   Referrer,
   RegisteredSchema,
   RegistryDescription,

@@ -71,10 +71,12 @@ const unsupportedInSchema = {
   ruleSet: "rule sets",
   schemaTagsToAdd: "tags",
   schemaTagsToRemove: "tags",
+  propagateSchemaTags: "tags",
 };
 
 const unsupportedInConfig = {
   alias: "aliases",
+  aliasForDeks: "aliases",
   defaultRuleSet: "rule sets",
   overrideRuleSet: "rule sets",
 };
@@ -83,6 +85,8 @@ export interface SchemaBody {
   readonly schema: NewSchema;
   readonly id: number | undefined;
   readonly version: number | undefined;
+  /** The version -1 asks for a new version unless the latest one has the schema. */
+  readonly mustBeLatest: boolean;
 }
 
 /** Reads the body of a registration, a lookup or a compatibility check. */
@@ -102,8 +106,7 @@ export async function readSchema(
     references,
   };
   if (body.schema === "") {
-    if (isUnused(body.metadata))
-      throw new RestError("INVALID_SCHEMA", 'The field "schema" is missing');
+    if (!body.metadata) throw new RestError("INVALID_SCHEMA", 'The field "schema" is missing');
     // A request with only metadata applies it to the latest schema.
     schema = await registry.getVersion(request.subject, "latest", { signal: request.signal });
   }
@@ -112,6 +115,7 @@ export async function readSchema(
     // Java's client sends 0 or -1 for a number that it leaves to the registry.
     id: body.id > 0 ? body.id : undefined,
     version: body.version > 0 ? body.version : undefined,
+    mustBeLatest: body.version === -1 && body.id <= 0,
   };
 }
 
@@ -119,7 +123,8 @@ export async function readSchema(
 export async function readConfig(request: RestRequest) {
   const body = await request.body(configBody, "INVALID_COMPATIBILITY_LEVEL");
   refuseFields(body, unsupportedInConfig);
-  const level = body.compatibility ?? body.compatibilityLevel ?? undefined;
+  // Only a null in `compatibility` removes the level.
+  const level = body.compatibility ?? body.compatibilityLevel ?? body.compatibility;
   return { level, ...v.parse(options, body) };
 }
 

@@ -77,6 +77,12 @@ export class RestRequest {
     return this.#http.queries(name) ?? [];
   }
 
+  /** Throws if the request uses a query parameter that belongs to a feature that Sordini lacks. */
+  refuse(name: string, feature: string): void {
+    if (this.queries(name).every((value) => ["", "false"].includes(value.toLowerCase()))) return;
+    throw unsupported(`${feature}; remove the parameter ${name}`);
+  }
+
   /** Returns a boolean query parameter. Python's client writes "True" and "False". */
   flag(name: string): boolean {
     const text = this.query(name).toLowerCase();

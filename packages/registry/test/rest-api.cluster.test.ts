@@ -285,3 +285,40 @@ test("the strict setting refuses a change that Confluent's registry accepts", as
   await client.admin().alterConfigs([strict]);
   await expect.poll(check).toEqual({ is_compatible: false });
 });
+
+test("empty metadata replaces the inherited metadata", async () => {
+  await register("hull", avroRecord("Hull"), { metadata: { properties: { old: "true" } } });
+  await register("hull", avroRecord("Hull", "a?"), { metadata: { properties: {} } });
+  expect(await ok("GET /subjects/hull/versions/2")).not.toHaveProperty("metadata");
+});
+
+test("a response has the details that the parameters ask for", async () => {
+  const { id } = await register("crate", avroRecord("Crate"));
+  const references = [{ name: "Crate", subject: "crate", version: 1 }];
+  const cargo = await register("cargo", '["null","Crate"]', { references });
+  const found = await ok(`GET /schemas/ids/${id}?subject=crate&fetchMaxId=true&findTags=`);
+  expect(found).toMatchObject({ subject: "crate", version: 1 });
+  expect(found).toHaveProperty("maxId", cargo.id);
+  await ok("DELETE /subjects/cargo");
+  expect(await ok("GET /subjects/crate/versions/1/referencedby")).toEqual([]);
+  expect(await ok("GET /subjects/crate/versions/1/referencedby?deleted=true")).toEqual([cargo.id]);
+  expect(await ok("GET /subjects/cargo/versions?deletedAsNegative=true")).toEqual([-1]);
+  expect(await ok("GET /contexts?contextPrefix=.dev")).toEqual([]);
+});
+
+test("the version -1 makes an earlier schema the latest, once", async () => {
+  const schema = avroRecord("Mast");
+  await register("mast", schema);
+  await register("mast", avroRecord("Mast", "a?"));
+  expect(await register("mast", schema, { version: -1 })).toMatchObject({ version: 3 });
+  const again = await ok("POST /subjects/mast/versions?format=resolved", { schema, version: -1 });
+  expect(again).toMatchObject({ version: 3, schema });
+});
+
+test("null removes a level, and a check that would not run is refused", async () => {
+  await ok("PUT /config/keel", { compatibility: "FULL_TRANSITIVE", validateFields: false });
+  await ok("PUT /config/keel", { compatibility: null });
+  const inherited = (await ok("GET /config")) as object;
+  expect(await ok("GET /config/keel")).toEqual({ ...inherited, validateFields: false });
+  expect(await errorCodeOf("PUT /config/keel", { validateFields: true })).toBe(42205);
+});

@@ -77,7 +77,8 @@ export const schemaOperations: { readonly [Name in RegistryOperationName]: Row<N
   setCompatibility: served("setCompatibility", {
     authorize: onSubject("alterConfigs"),
     audit: (request) => {
-      const parts = [request.level, request.options && Object.keys(request.options)];
+      const level = request.level === null ? "no level" : request.level;
+      const parts = [level, request.options && Object.keys(request.options)];
       return [changeOf(request, bounded(parts.flatMap((part) => part ?? []).join(", ")))];
     },
   }),

@@ -68,7 +68,8 @@ export class SchemaChecks {
     if (isFailure(authorized)) return authorized;
     const given = { ...request.schema, references: isNormalized ? sorted(authorized) : authorized };
     const own = mergeMetadata(given.metadata);
-    const inherited = id === undefined ? nextMetadata(image, subject, own) : own;
+    // Empty metadata replaces that of the latest version, whereas absent metadata inherits it.
+    const inherited = id === undefined ? nextMetadata(image, subject, given.metadata) : own;
     // The registry that is being imported may have given different ids to equivalent texts.
     const candidates = versionsOf(image, request)
       .filter((each) => each.schemaType === given.schemaType && each.id === (id ?? each.id))

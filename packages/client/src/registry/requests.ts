@@ -30,11 +30,11 @@ const fieldTypes = {
   permanent: is.boolean,
   latestOnly: is.boolean,
   defaultToGlobal: is.boolean,
+  fetchMaxId: is.boolean,
   force: is.boolean,
   id: is.int32,
   offset: is.int32,
   limit: is.int32,
-  level: is.oneOf(compatibilityLevels),
   mode: is.oneOf(registryModes),
 } as const;
 

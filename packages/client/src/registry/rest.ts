@@ -25,7 +25,7 @@ type Send = <Result>(
   options?: { readonly query?: Query; readonly body?: object },
 ) => Promise<Result>;
 
-type SchemaJson = Partial<SchemaVersion> & { readonly schema: string };
+type SchemaJson = Partial<SchemaVersion> & { readonly schema: string; readonly maxId?: number };
 type VersionJson = SchemaJson & SubjectVersion & { readonly id: number };
 
 /** Makes one attempt to run an operation. */
@@ -85,9 +85,17 @@ const operations: {
     return { isCompatible: result.is_compatible, messages: result.messages ?? [] };
   },
 
-  async getSchema(key, send) {
+  async getSchema({ subject, fetchMaxId, ...key }, send) {
     const id = "id" in key ? key.id : await idOfGuid(key.guid, send);
-    return toRegistered({ ...(await send<SchemaJson>("GET", ["schemas", "ids", id])), ...key, id });
+    const query = { subject, fetchMaxId };
+    const json = await send<SchemaJson>("GET", ["schemas", "ids", id], { query });
+    const { version, maxId } = json;
+    return {
+      ...toRegistered({ ...json, ...key, id }),
+      // Confluent's registry names another subject if the requested one lacks the schema.
+      ...(version && json.subject === subject && { version }),
+      ...(maxId && { maxId }),
+    };
   },
   getSchemaVersion: async ({ subject, version, ...query }, send) =>
     toVersion(await send("GET", ["subjects", subject, "versions", version], { query })),
@@ -106,11 +114,11 @@ const operations: {
   },
   listSchemaUses: ({ id, ...query }, send) =>
     send("GET", ["schemas", "ids", id, "versions"], { query }),
-  async listSchemaReferrers({ subject, version }, send) {
+  async listSchemaReferrers({ subject, version, deleted }, send) {
     const path = ["subjects", subject, "versions", version, "referencedby"];
     const referrers: Referrer[] = [];
-    for (const id of await send<number[]>("GET", path)) {
-      const uses = await operations.listSchemaUses({ id }, send);
+    for (const id of await send<number[]>("GET", path, { query: { deleted } })) {
+      const uses = await operations.listSchemaUses({ id, deleted }, send);
       referrers.push(...uses.map((use) => ({ ...use, id })));
     }
     return referrers;

@@ -1,7 +1,8 @@
-import type {
-  RegistryLeaderOperation,
-  RegistryRequest,
-  RegistryResponse,
+import {
+  compatibilityLevels,
+  type RegistryLeaderOperation,
+  type RegistryRequest,
+  type RegistryResponse,
 } from "@sordini/model/schemas";
 import { type ErrorCode, SordiniError } from "../errors.ts";
 import * as is from "../option-schemas.ts";
@@ -48,7 +49,9 @@ function schemaMethods(calls: RegistryCalls) {
     },
     async getSchema(id, options = {}) {
       const key = typeof id === "object" && id !== null ? { guid: id.guid } : { id };
-      return calls.call("getSchema", { ...key, ...fieldsOf(options) }, options);
+      const { subject, fetchMaxId } = fieldsOf(options, ["subject", "fetchMaxId"]);
+      const fields = { ...(subject !== undefined && { subject }), fetchMaxId };
+      return calls.call("getSchema", { ...key, ...fields }, options);
     },
     async getVersion(subject, version = "latest", options = {}) {
       const request = { subject, version, ...fieldsOf(options, ["deleted"]) };
@@ -75,7 +78,8 @@ function listingMethods(calls: RegistryCalls) {
       return calls.call("listSchemaUses", { id, ...fieldsOf(options, ["deleted"]) }, options);
     },
     async listReferrers(subject, version, options = {}) {
-      return calls.call("listSchemaReferrers", { subject, version, ...fieldsOf(options) }, options);
+      const request = { subject, version, ...fieldsOf(options, ["deleted"]) };
+      return calls.call("listSchemaReferrers", request, options);
     },
   } satisfies Partial<SchemaRegistry>;
 }
@@ -108,7 +112,7 @@ function settingMethods(calls: RegistryCalls) {
       return (await calls.call("getCompatibility", request, options)).level;
     },
     async setCompatibility(subject, level, options = {}) {
-      checkTypes({ level: level ?? null }, { level: is.string });
+      checkTypes({ level: level ?? null }, { level: is.oneOf(compatibilityLevels) });
       await calls.call("setCompatibility", { subject, level, ...fieldsOf(options) }, options);
     },
     async getConfig(subject = null, options = {}) {

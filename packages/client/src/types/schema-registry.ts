@@ -2,8 +2,8 @@ import type {
   CompatibilityLevel,
   CompatibilityResult,
   CompatibilitySetting,
+  FoundSchema,
   Referrer,
-  RegisteredSchema,
   RegistryDescription,
   RegistryMode,
   SchemaMetadata,
@@ -58,8 +58,8 @@ export interface SchemaRegistry {
   /** Returns the schema with this id or guid, even if its versions are soft-deleted. */
   getSchema(
     id: number | { readonly guid: string },
-    options?: RegistryCallOptions,
-  ): Promise<RegisteredSchema>;
+    options?: GetSchemaOptions,
+  ): Promise<FoundSchema>;
   /** Returns one version of a subject, by default the latest. */
   getVersion(
     subject: string,
@@ -74,11 +74,11 @@ export interface SchemaRegistry {
   listSchemas(options?: ListSchemasOptions): Promise<readonly SchemaVersion[]>;
   /** Returns the versions that have the schema with this id. */
   listUses(id: number, options?: RegistryReadOptions): Promise<readonly SubjectVersion[]>;
-  /** Returns the versions that reference this one and are not deleted. */
+  /** Returns the versions that reference this one. */
   listReferrers(
     subject: string,
     version: number | "latest",
-    options?: RegistryCallOptions,
+    options?: RegistryReadOptions,
   ): Promise<readonly Referrer[]>;
 
   /** Deletes all versions of a subject, and returns their numbers. */
@@ -106,10 +106,10 @@ export interface SchemaRegistry {
     subject?: string | null,
     options?: RegistrySettingOptions,
   ): Promise<CompatibilitySetting>;
-  /** Changes the level and the options that `changes` names. Null removes an option. */
+  /** Changes the level and the options that `changes` names. Null removes a value. */
   updateConfig(
     subject: string | null,
-    changes: SubjectOptionChanges & { readonly level?: CompatibilityLevel | undefined },
+    changes: SubjectOptionChanges & { readonly level?: CompatibilityLevel | null | undefined },
     options?: RegistryCallOptions,
   ): Promise<void>;
   /**
@@ -156,6 +156,14 @@ export interface RegistryCallOptions {
 export interface RegistryReadOptions extends RegistryCallOptions {
   /** Whether to include soft-deleted versions. Default: false. */
   readonly deleted?: boolean | undefined;
+}
+
+/** Options for `getSchema`. */
+export interface GetSchemaOptions extends RegistryCallOptions {
+  /** If this subject has the schema, the result has its `version`. */
+  readonly subject?: string | undefined;
+  /** Whether the result has `maxId`. Default: false. */
+  readonly fetchMaxId?: boolean | undefined;
 }
 
 /** Options for `register`. */

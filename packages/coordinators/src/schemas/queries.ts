@@ -1,9 +1,9 @@
 import { type Failure, failure, isFailure, quoted } from "@sordini/base";
 import type {
+  FoundSchema,
   IncludingDeleted,
   ListSchemasRequest,
   Referrer,
-  RegisteredSchema,
   RegistryRequest,
   Schema,
   SchemaVersion,
@@ -83,7 +83,7 @@ export function lookUpSchema(
 export function getSchema(
   view: RegistryView,
   request: RegistryRequest<"getSchema">,
-): RegisteredSchema | Failure {
+): FoundSchema | Failure {
   const { byId, byGuid } = view.image;
   const uses =
     "id" in request ? versionsIn(byId, request.id) : versionsIn(byGuid, request.guid.toLowerCase());
@@ -93,7 +93,15 @@ export function getSchema(
     const name = "id" in request ? request.id : quoted(request.guid);
     return failure("SCHEMA_NOT_FOUND", `Schema ${name} not found`);
   }
-  return { id: first.id, guid: first.guid, ...contentOf(first) };
+  const inSubject = equal.filter(({ subject }) => subject === request.subject);
+  const use = inSubject.sort((a, b) => a.version - b.version).at(-1);
+  return {
+    id: first.id,
+    guid: first.guid,
+    ...contentOf(first),
+    ...(use !== undefined && view.mayDescribe(use.subject) && { version: use.version }),
+    ...(request.fetchMaxId === true && { maxId: view.image.maxId }),
+  };
 }
 
 export function listSubjects(view: RegistryView, filter: SubjectFilter): string[] | Failure {
@@ -151,11 +159,16 @@ export function listUses(
   return checkListedSubjects(uses.map(({ subject }) => subject)) ?? uses;
 }
 
-export function listReferrers(view: RegistryView, request: VersionRequest): Referrer[] | Failure {
+export function listReferrers(
+  view: RegistryView,
+  request: VersionRequest & IncludingDeleted,
+): Referrer[] | Failure {
   const referenced = getVersion(view.image, { ...request, deleted: request.version !== "latest" });
   if (isFailure(referenced)) return referenced;
   const referrers = referrersOf(view.image, referenced)
-    .filter(({ subject, deleted }) => !deleted && view.mayDescribe(subject))
+    .filter(
+      ({ subject, deleted }) => (request.deleted === true || !deleted) && view.mayDescribe(subject),
+    )
     .map(({ subject, version, id }) => ({ subject, version, id }));
   return checkListedSubjects(referrers.map(({ subject }) => subject)) ?? referrers;
 }

@@ -91,13 +91,18 @@ export function setCompatibility(
   image: RegistryImage,
   { subject, level, options }: Scope & CompatibilityChange,
 ): Change<CompatibilitySetting> | Failure {
-  if (level !== undefined && !compatibilityLevels.includes(level)) {
+  if (level !== undefined && level !== null && !compatibilityLevels.includes(level)) {
     const levels = compatibilityLevels.join(", ");
     const message = `Invalid compatibility level ${quoted(level)}. Use one of ${levels}.`;
     return failure("INVALID_COMPATIBILITY_LEVEL", message);
   }
   const before = image.compatibility.get(scopeKey(subject)) ?? null;
-  const compatibilityLevel = level ?? before?.compatibilityLevel;
+  if (options?.validateFields === true && before?.validateFields !== true) {
+    return notPermitted(
+      "Sordini's schema registry does not check reserved fields; remove validateFields",
+    );
+  }
+  const compatibilityLevel = level === undefined ? before?.compatibilityLevel : level;
   const value = configValueOf({ ...before, ...options, compatibilityLevel });
   const reply = { level: level ?? compatibilityOf(image, subject) };
   const text = JSON.stringify(value);

@@ -38,6 +38,7 @@ const smallObject = v.optional(
 
 const version = v.union([int32, v.literal("latest")]);
 const scope = { subject: v.nullable(text) };
+const schemaDetails = { subject: v.optional(text), fetchMaxId: flag };
 const subjectFilter = { prefix: v.optional(text), deleted: flag };
 const withSchema = {
   subject: text,
@@ -154,19 +155,22 @@ export const requestSchemas: {
   registerSchema: v.object({ ...withSchema, id: v.optional(int32), version: v.optional(int32) }),
   lookUpSchema: v.object({ ...withSchema, deleted: flag }),
   checkSchemaCompatibility: v.object({ ...withSchema, version: v.optional(version) }),
-  getSchema: v.union([v.object({ id: int32 }), v.object({ guid: text })]),
+  getSchema: v.union([
+    v.object({ id: int32, ...schemaDetails }),
+    v.object({ guid: text, ...schemaDetails }),
+  ]),
   getSchemaVersion: v.object({ subject: text, version, deleted: flag }),
   listSubjects: v.object(subjectFilter),
   listSchemaVersions: v.object({ subject: text, deleted: flag }),
   listSchemas: v.object({ ...subjectFilter, latestOnly: flag, offset: count, limit: count }),
   listSchemaUses: v.object({ id: int32, deleted: flag }),
-  listSchemaReferrers: v.object({ subject: text, version }),
+  listSchemaReferrers: v.object({ subject: text, version, deleted: flag }),
   deleteSubject: v.object({ subject: text, permanent: flag }),
   deleteSchemaVersion: v.object({ subject: text, version: int32, permanent: flag }),
   getCompatibility: v.object({ ...scope, defaultToGlobal: flag }),
   setCompatibility: v.object({
     ...scope,
-    level: v.optional(choice<CompatibilityLevel>()),
+    level: v.nullish(choice<CompatibilityLevel>()),
     options: smallObject,
   }),
   clearCompatibility: v.object(scope),

@@ -21,9 +21,9 @@ export interface SubjectOptions {
   readonly defaultMetadata?: SchemaMetadata;
   /** This is merged over the metadata of a new version. */
   readonly overrideMetadata?: SchemaMetadata;
-  /** This setting of Confluent's registry is stored, but has no effect. */
+  /** Sordini does not check reserved fields, so it refuses to set this to true. */
   readonly validateFields?: boolean;
-  /** This setting of Confluent's registry is stored, but has no effect. */
+  /** It is stored, but has nothing to validate, because Sordini refuses rule sets. */
   readonly validateRules?: boolean;
 }
 

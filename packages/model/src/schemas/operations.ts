@@ -30,7 +30,10 @@ export interface RegistryOperations {
   lookUpSchema: Exchange<SchemaRequest & IncludingDeleted, SchemaVersion>;
   checkSchemaCompatibility: Exchange<CompatibilityRequest, CompatibilityResult>;
 
-  getSchema: Exchange<{ readonly id: number } | { readonly guid: string }, RegisteredSchema>;
+  getSchema: Exchange<
+    ({ readonly id: number } | { readonly guid: string }) & SchemaDetails,
+    FoundSchema
+  >;
   getSchemaVersion: Exchange<VersionRequest & IncludingDeleted, SchemaVersion>;
   /** The names are sorted. */
   listSubjects: Exchange<SubjectFilter, readonly string[]>;
@@ -39,8 +42,8 @@ export interface RegistryOperations {
   listSchemas: Exchange<ListSchemasRequest, readonly SchemaVersion[]>;
   /** Lists the versions that have the schema with this id. */
   listSchemaUses: Exchange<{ readonly id: number } & IncludingDeleted, readonly SubjectVersion[]>;
-  /** Lists the versions that reference this one and are not deleted. */
-  listSchemaReferrers: Exchange<VersionRequest, readonly Referrer[]>;
+  /** Lists the versions that reference this one. */
+  listSchemaReferrers: Exchange<VersionRequest & IncludingDeleted, readonly Referrer[]>;
 
   /** Responds with the numbers of the deleted versions. */
   deleteSubject: Exchange<SubjectRequest & Deletion, readonly number[]>;
@@ -77,6 +80,19 @@ export interface RegistryDescription {
   readonly hasOtherWriter: boolean;
   /** Says why the registry refuses all changes and what to do, or is null if it accepts them. */
   readonly readOnlyReason: string | null;
+}
+
+interface SchemaDetails {
+  readonly subject?: string | undefined;
+  readonly fetchMaxId?: boolean | undefined;
+}
+
+/** A schema, with the details that the request has asked for. */
+export interface FoundSchema extends RegisteredSchema {
+  /** The version of the requested subject that has this schema, if there is one. */
+  readonly version?: number;
+  /** The highest id that the registry has assigned. */
+  readonly maxId?: number;
 }
 
 export interface SubjectRequest {
@@ -153,8 +169,8 @@ export interface CompatibilitySetting extends SubjectOptions {
 }
 
 export interface CompatibilityChange {
-  /** Without a level, only the options change. */
-  readonly level?: CompatibilityLevel | undefined;
+  /** Without a level, only the options change. Null removes the level. */
+  readonly level?: CompatibilityLevel | null | undefined;
   readonly options?: SubjectOptionChanges | undefined;
 }
 

@@ -4,8 +4,10 @@ import type { Routes } from "./route.ts";
 export const otherRoutes: Routes = {
   // Tools call this to check that the registry is reachable.
   "GET /": () => ({}),
+  "POST /": () => ({}),
 
-  "GET /contexts": () => ["."],
+  "GET /contexts": (request) =>
+    request.pageOf(["."].filter((name) => name.startsWith(request.query("contextPrefix")))),
 
   "ALL /contexts/*": () => {
     throw unsupported("contexts; remove /contexts/... from the registry's URL");

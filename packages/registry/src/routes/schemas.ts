@@ -1,14 +1,16 @@
 import { schemaTypes } from "@sordini/model/schemas";
 import type { RegisteredSchema, SchemaRegistry, SubjectVersion } from "@sordini/client";
-import { unsupported } from "../errors.ts";
-import type { RestRequest } from "../request.ts";
+import { type RestRequest, withoutContext } from "../request.ts";
 import { schemaJson, versionJson } from "../responses.ts";
 import { inRequestedFormat } from "../schema-format.ts";
 import type { Routes } from "./route.ts";
 
 export const schemaRoutes: Routes = {
   "GET /schemas": async (request, registry) => {
-    if (request.query("ruleType") !== "") throw unsupported("rule sets");
+    request.refuse("ruleType", "rule sets");
+    for (const name of ["resourceType", "associationType", "lifecycle"]) {
+      request.refuse(name, "associations");
+    }
     const versions = await registry.listSchemas({
       ...request.page,
       prefix: request.subjectPrefix,
@@ -21,8 +23,16 @@ export const schemaRoutes: Routes = {
 
   "GET /schemas/types": () => schemaTypes,
 
-  "GET /schemas/ids/:id": async (request, registry) =>
-    schemaJson(await getSchema(request, registry, request.id)),
+  "GET /schemas/ids/:id": async (request, registry) => {
+    request.refuse("findTags", "tags");
+    const { id, signal } = request;
+    const subject = withoutContext(request.query("subject")) || undefined;
+    const fetchMaxId = request.flag("fetchMaxId");
+    const found = await registry.getSchema(id, { subject, fetchMaxId, signal });
+    const { version, maxId } = found;
+    const schema = schemaJson(await inRequestedFormat(found, request, registry));
+    return { ...(version !== undefined && { subject, version }), ...schema, maxId };
+  },
 
   "GET /schemas/ids/:id/schema": async (request, registry) =>
     (await getSchema(request, registry, request.id)).schema,

@@ -30,9 +30,11 @@ const setMode: Handler = async (request, registry) => {
   return { mode };
 };
 
-const clearMode: Handler = async ({ scope, signal }, registry) => ({
-  mode: await registry.clearMode(scope, { signal }),
-});
+const clearMode: Handler = async (request, registry) => {
+  const { scope, signal } = request;
+  if (scope === null) request.refuse("recursive", "deleting the modes of all subjects at once");
+  return { mode: await registry.clearMode(scope, { signal }) };
+};
 
 /** A path without a subject concerns the global setting. */
 export const settingRoutes: Routes = {

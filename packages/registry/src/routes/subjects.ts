@@ -1,7 +1,7 @@
 import { type SchemaRegistry, type SchemaVersion, SordiniError } from "@sordini/client";
 import { readSchema } from "../bodies.ts";
 import { RestError } from "../errors.ts";
-import { inRequestedFormat } from "../schema-format.ts";
+import { checkFormat, inRequestedFormat } from "../schema-format.ts";
 import type { RestRequest } from "../request.ts";
 import { versionJson } from "../responses.ts";
 import type { Routes } from "./route.ts";
@@ -30,10 +30,11 @@ export const subjectRoutes: Routes = {
   "GET /subjects/:subject/metadata": async (request, registry) => {
     const { subject, signal } = request;
     const options = { deleted: request.flag("deleted"), signal };
+    const [keys, values] = [request.queries("key"), request.queries("value")];
+    if (keys.length !== values.length) throw new RestError(400, "Each key needs one value");
     // A subject is listed before the others that start with its name.
     const { length: limit } = await registry.listVersions(subject, options);
     const versions = await registry.listSchemas({ ...options, prefix: subject, limit });
-    const [keys, values] = [request.queries("key"), request.queries("value")];
     const found = versions
       .filter((version) => version.subject === subject)
       .findLast(({ metadata }) =>
@@ -43,19 +44,22 @@ export const subjectRoutes: Routes = {
     throw new RestError("SCHEMA_NOT_FOUND", "Schema not found: no version has this metadata");
   },
 
-  "GET /subjects/:subject/versions": (request, registry) => {
+  "GET /subjects/:subject/versions": async (request, registry) => {
     const { subject, signal } = request;
-    return listWithDeleted(request, (deleted) =>
-      registry.listVersions(subject, { deleted, signal }),
-    );
+    const list = (deleted: boolean) => registry.listVersions(subject, { deleted, signal });
+    if (!request.flag("deletedAsNegative")) return listWithDeleted(request, list);
+    const all = await list(true);
+    const live = new Set(await list(false).catch(emptyIfSubjectNotFound));
+    return request.pageOf(all.map((version) => (live.has(version) ? version : -version)));
   },
 
   "POST /subjects/:subject/versions": async (request, registry) => {
-    const { subject, signal } = request;
-    const { schema, ...numbers } = await readSchema(request, registry);
-    const options = { ...numbers, normalize: request.flag("normalize"), signal };
+    const registered = await register(request, registry);
+    if (request.query("format") !== "") {
+      return versionJson(await inRequestedFormat(registered, request, registry));
+    }
     // The response omits the text, so that a client keeps using the form in which it sent it.
-    const { id, guid, version } = await registry.register(subject, schema, options);
+    const { id, guid, version } = registered;
     return { id, guid, version };
   },
 
@@ -67,7 +71,8 @@ export const subjectRoutes: Routes = {
 
   "GET /subjects/:subject/versions/:version/referencedby": async (request, registry) => {
     const { subject, version, signal } = request;
-    const referrers = await registry.listReferrers(subject, version, { signal });
+    const deleted = request.flag("deleted");
+    const referrers = await registry.listReferrers(subject, version, { deleted, signal });
     const ids = new Set(referrers.map(({ id }) => id));
     return request.pageOf([...ids].toSorted((a, b) => a - b));
   },
@@ -85,7 +90,23 @@ export const subjectRoutes: Routes = {
     checkCompatibility(request, registry, request.version),
 };
 
+async function register(request: RestRequest, registry: SchemaRegistry): Promise<SchemaVersion> {
+  request.refuse("force", "skipping the compatibility check, except with the level NONE");
+  const { subject, signal } = request;
+  const { schema, mustBeLatest, ...numbers } = await readSchema(request, registry);
+  checkFormat(schema, request);
+  const options = { ...numbers, normalize: request.flag("normalize"), signal };
+  const registered = await registry.register(subject, schema, options);
+  if (!mustBeLatest) return registered;
+  // The numbers are read first, so that two such requests at the same time add only one version.
+  const versions = await registry.listVersions(subject, { deleted: true, signal });
+  const latest = await registry.getVersion(subject, "latest", { signal });
+  if (latest.id === registered.id) return latest;
+  return registry.register(subject, schema, { ...options, version: (versions.at(-1) ?? 0) + 1 });
+}
+
 async function getVersion(request: RestRequest, registry: SchemaRegistry): Promise<SchemaVersion> {
+  request.refuse("findTags", "tags");
   const { subject, version, signal } = request;
   const deleted = request.flag("deleted");
   const found = await registry.getVersion(subject, version, { deleted, signal });
