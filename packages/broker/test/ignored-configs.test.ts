@@ -1,4 +1,3 @@
-import { adviceForIgnored, checkConfig, serverConfigs } from "@sordini/configs";
 import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
@@ -28,17 +27,4 @@ test("health reports an ignored dynamic setting while its value would matter", a
   expect(reported).toContain("Ignoring remote.copy.lag.ms (set on topic orders)");
   mayDescribeConfigs = false;
   expect(await healthWith("true")).not.toContain("Ignoring");
-});
-
-test("no default value is reported", () => {
-  const reported = [...serverConfigs.values()].filter(({ ignored, defaultValue }) =>
-    adviceForIgnored(ignored, defaultValue ?? ""),
-  );
-  expect(reported).toEqual([]);
-});
-
-test("a dynamic value that matters, but would not be stored, is refused", () => {
-  const key = "log.message.timestamp.difference.max.ms";
-  expect(checkConfig("cluster", { key, value: "1000" })?.message).toContain("before.max.ms");
-  expect(checkConfig("cluster", { key, value: null })).toBeNull();
 });

@@ -28,6 +28,7 @@ export { awaitedReplicas, completeReplicas } from "./eligibility.ts";
 export * from "./forwarded-commands.ts";
 export * from "./hosts.ts";
 export * from "./image.ts";
+export { ignoredConfigsOf } from "./ignored-configs.ts";
 export { type AddressBits, anyAddress, parseAddress } from "./ip-addresses.ts";
 export * from "./limits.ts";
 export * from "./log-comparison.ts";

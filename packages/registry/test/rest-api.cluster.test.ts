@@ -295,14 +295,14 @@ test("empty metadata replaces the inherited metadata", async () => {
 test("a response has the details that the parameters ask for", async () => {
   const { id } = await register("crate", avroRecord("Crate"));
   const references = [{ name: "Crate", subject: "crate", version: 1 }];
-  const cargo = await register("cargo", '["null","Crate"]', { references });
+  const pallet = await register("pallet", '["null","Crate"]', { references });
   const found = await ok(`GET /schemas/ids/${id}?subject=crate&fetchMaxId=true&findTags=`);
   expect(found).toMatchObject({ subject: "crate", version: 1 });
-  expect(found).toHaveProperty("maxId", cargo.id);
-  await ok("DELETE /subjects/cargo");
+  expect(found).toHaveProperty("maxId", pallet.id);
+  await ok("DELETE /subjects/pallet");
   expect(await ok("GET /subjects/crate/versions/1/referencedby")).toEqual([]);
-  expect(await ok("GET /subjects/crate/versions/1/referencedby?deleted=true")).toEqual([cargo.id]);
-  expect(await ok("GET /subjects/cargo/versions?deletedAsNegative=true")).toEqual([-1]);
+  expect(await ok("GET /subjects/crate/versions/1/referencedby?deleted=true")).toEqual([pallet.id]);
+  expect(await ok("GET /subjects/pallet/versions?deletedAsNegative=true")).toEqual([-1]);
   expect(await ok("GET /contexts?contextPrefix=.dev")).toEqual([]);
 });
 

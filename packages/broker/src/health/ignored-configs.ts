@@ -1,14 +1,6 @@
-import { adviceForIgnored, groupConfigs, serverConfigs, topicConfigs } from "@sordini/configs";
-import type { ConfigResource, Image } from "@sordini/metadata";
+import { type ConfigResource, ignoredConfigsOf, type Image } from "@sordini/metadata";
 import type { ConfigReport } from "@sordini/model/health";
 import type { HealthScope } from "../health-source.ts";
-
-const definitions = {
-  topic: topicConfigs,
-  group: groupConfigs,
-  broker: serverConfigs,
-  cluster: serverConfigs,
-};
 
 /**
  * Adds a warning for each dynamic setting that Sordini ignores, although its value would change
@@ -20,10 +12,10 @@ export async function withIgnoredConfigs(
   scope: HealthScope,
 ): Promise<ConfigReport> {
   const warnings = new Map<string, string>();
-  for (const { resource, values } of configs.values()) {
-    for (const [key, value] of values) {
-      const advice = adviceForIgnored(definitions[resource.type].get(key)?.ignored, value);
-      if (advice === null || warnings.has(key) || !isVisible(resource, scope)) continue;
+  for (const each of configs.values()) {
+    const { resource } = each;
+    for (const { key, advice } of ignoredConfigsOf(each)) {
+      if (warnings.has(key) || !isVisible(resource, scope)) continue;
       const owner =
         resource.type === "cluster" ? "the cluster" : `${resource.type} ${resource.name}`;
       warnings.set(key, `Ignoring ${key} (set on ${owner}): ${advice}`);

@@ -88,8 +88,8 @@ export async function writeDeadLetters(
 ): Promise<Failure | null> {
   const { view, groupId, leader, isClosed, isPending, onFinished } = options;
   const topic = view.shareGroupSettings(groupId).deadLetterTopic;
-  const refused = topic === null ? null : await prepareDeadLetterTopic(topic, options);
-  if (refused !== null) return refused;
+  const refused = topic !== null && (await prepareDeadLetterTopic(topic, options));
+  if (refused) return refused;
   const target = topic === null ? null : findTarget(topic, options);
   if (target !== null && isFailure<Target>(target)) return target;
   const pending = new Map<Offset, Delivery>();

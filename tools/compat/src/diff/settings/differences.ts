@@ -18,6 +18,9 @@ export const valueDifferences: readonly RegExp[] = [
   /^file default\.replication\.factor=(-1|0|2147483647) /,
   // Security settings are static, and ignoring a change could leave a listener more open.
   /^broker (listener\.name\.apps\.)?(ssl|sasl|principal|connections)\..* while a server runs/,
+  // These security settings are refused with other advice, because a file cannot set them either.
+  /^broker (listener\.name\.apps\.)?(ssl\.provider|sasl\.server\.max\.receive\.size)=/,
+  /^broker listener\.name\.apps\.sasl\.oauthbearer\.assertion\.(private\.key\.)?file=/,
   // Ignoring a new limit would leave the listener more open too.
   /^broker listener\.name\.apps\.max\.connection(s|\.creation\.rate)=/,
   // Durability and deduplication require the same value on all nodes.
