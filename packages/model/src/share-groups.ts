@@ -42,7 +42,7 @@ export interface ShareCounts {
   readonly retrying: number;
   /** The records that have failed for good, and are not in the dead-letter topic yet. */
   readonly deadLettering: number;
-  /** The records that were dead-lettered or archived as failed since the last reset. */
+  /** The records that failed for good since the last reset, until a retry, removal or redrive. */
   readonly dead: number;
   /** The unfinished records that retention or DeleteRecords has removed since the last reset. */
   readonly expired: number;

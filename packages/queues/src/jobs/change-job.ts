@@ -1,5 +1,6 @@
 import { escapedBytesOf, type Failure, failure, isFailure, type Offset } from "@sordini/base";
 import { internalTimeoutMs } from "@sordini/broker/feature";
+import { topicByName } from "@sordini/metadata";
 import { type JobChange, type JobEntry, type LetterPosition, parseJobId } from "@sordini/model";
 import { BatchBuilder, iterateRecords, readBatchHeader, recordBytesOf } from "@sordini/records";
 import { only } from "@sordini/replication";
@@ -29,19 +30,30 @@ async function remove(scope: PartitionScope, offset: Offset): Promise<boolean | 
     if (read.jobs.length === 0) return false;
   }
   // A worker may have fetched the job during the read.
-  if (offset < window.next) return window.jobs.remove(offset);
+  if (offset < window.next) return removeDelivered(scope, offset);
   const result = window.jobs.removeUndelivered(offset);
   // A removed job must not count as the oldest one while no worker fetches.
   while (window.jobs.removedWithin(only(window.next)).length > 0) window.skip(only(window.next));
   return result === "full" ? tooManyRemoved : result;
 }
 
+function removeDelivered(scope: PartitionScope, offset: Offset): boolean {
+  const { host, groupId, leader, window } = scope;
+  const topic = host.view.shareGroupSettings(groupId).deadLetterTopic;
+  const count = topicByName(host.view.image, topic ?? "")?.partitions.size;
+  // The append of a pending letter may have succeeded although it has timed out.
+  if (topic && count && window.needsDeadLetter(offset)) {
+    window.jobs.skipInRedrive(offset, { topic, partition: leader.ref.partition % count });
+  }
+  return window.jobs.remove(offset);
+}
+
 /** Retries a job whose dead letter has not been written yet. */
 function retryPending(scope: PartitionScope, offset: Offset): boolean | Failure {
   const { window } = scope;
-  if (window.jobs.deliveryOf(offset)?.state !== "deadLettering") return false;
+  if (!window.needsDeadLetter(offset)) return false;
   if (offset < firstKept(scope)) return noContent;
-  window.jobs.remove(offset);
+  removeDelivered(scope, offset);
   window.jobs.revive(offset);
   return true;
 }

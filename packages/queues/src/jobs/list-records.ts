@@ -66,7 +66,7 @@ function describe(delivery: Delivery, { host: { clock } }: PartitionScope) {
   };
 }
 
-/** A lock's holder is a JSON array that ends with the member id. */
+/** A lock's holder is a JSON array that ends with the member id. A restore can store any text. */
 function memberIdOf(member: string): string | null {
-  return (JSON.parse(member) as string[]).at(-1) ?? null;
+  return /"([^"]*)"\]$/.exec(member)?.[1] ?? null;
 }

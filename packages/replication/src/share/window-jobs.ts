@@ -122,8 +122,7 @@ export class WindowJobs {
   onLetterWritten(offset: Offset, letter: LetterPosition): void {
     if (this.deliveryOf(offset)?.state !== "deadLettering") {
       // The job has succeeded late, or was retried or removed, during the append.
-      this.#add(handledIn(letter), offset);
-      return;
+      return this.skipInRedrive(offset, letter);
     }
     // The offset is already in the set only if the dead-letter topic has lost records.
     this.forgetLetters(letter, only(letter.offset));
@@ -145,7 +144,12 @@ export class WindowJobs {
   /** Records that the dead job at `offset` has been retried or removed. */
   onHandled(offset: Offset, letter: LetterPosition): void {
     this.forgetLetters(letter, only(letter.offset));
-    this.#add(handledIn(letter), offset);
+    this.skipInRedrive(offset, letter);
+  }
+
+  /** Makes a redrive skip all letters of the job at `offset`, unless the job dies again. */
+  skipInRedrive(offset: Offset, log: LetterLog): void {
+    this.#add(handledIn(log), offset);
   }
 
   /** Returns the retried and removed jobs, except those whose next letter is being written. */

@@ -89,7 +89,7 @@ const queues = {
     ofQueueTopic,
   ),
   sordini_queue_dead_jobs: gauge(
-    "The jobs that have failed for good since the queue was last reset.",
+    "The jobs that have failed for good, and have not been retried, removed or redriven.",
     ofQueueTopic,
   ),
   sordini_queue_expired_jobs: gauge(
