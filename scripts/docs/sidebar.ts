@@ -117,6 +117,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Quorum recovery": "design/quorum-recovery",
     "Features of the broker": "design/broker-features",
     Queues: "design/queues",
+    "The scheduler": "design/scheduler",
   },
   Reference: {
     "Command line": "reference/cli",

@@ -18,6 +18,7 @@ export interface PackageRule {
 
 /** Pure and ported code may import these, because they use no I/O, clock or randomness. */
 export const pureLibraries = [
+  "croner", // Only to compute the tick after a given time.
   "denque",
   "fastest-levenshtein",
   "pretty-bytes",
@@ -361,7 +362,8 @@ export interface BannedWord {
 
 /** These words are banned in the code of pure and ported packages, but not in their comments. */
 export const impureWords: readonly BannedWord[] = [
-  { pattern: /\bDate\b/, instead: "take a Clock (packages/base/src/ports.ts)" },
+  // `new Date(someMs)` reads no clock.
+  { pattern: /\bDate\b(?!\(\w+Ms\))/, instead: "take a Clock (packages/base/src/ports.ts)" },
   { pattern: /\bperformance\b/, instead: "take a Clock" },
   { pattern: /\bMath\.random\b/, instead: "take an Rng" },
   { pattern: /\bcrypto\b/, instead: "take an Rng" },

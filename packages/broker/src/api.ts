@@ -172,6 +172,11 @@ export interface ProducePartition extends PartitionRef {
    * One record batch. The broker keeps these bytes and writes the offset and epoch into them.
    */
   readonly batches: Uint8Array;
+  /**
+   * True if a broker has already checked the sizes and keys against the topic's settings, and can
+   * no longer withdraw the batch. Settings that have become stricter since then do not apply.
+   */
+  readonly isAccepted?: boolean;
 }
 
 export interface ActiveProducer extends ProducerIdentity {

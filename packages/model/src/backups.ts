@@ -67,9 +67,13 @@ export interface RestoredRecords extends PartitionId {
   readonly batches: Uint8Array;
 }
 
-/** A scheduled record to restore. AlterSchedule in `wire` describes the fields. */
+/** A scheduled record or a remembered id. AlterSchedule in `wire` describes the fields. */
 export interface RestoredJob {
   readonly id: string;
+  readonly action: "schedule" | "remember";
+  readonly deduplicateMs?: number;
+  readonly cron?: string;
+  readonly timeZone?: string;
   readonly atMs: number;
   readonly partition: number;
   readonly key: Uint8Array | null;

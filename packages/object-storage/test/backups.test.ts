@@ -276,7 +276,7 @@ test("only a restore schedules jobs for a pending topic, and only until it opens
   };
   expect(await send(0, false)).toMatchObject({ error: "REPLICA_NOT_AVAILABLE" });
   // The job has no key, so the compacted topic refuses it. That must not stop the restore.
-  expect(await send(1, true)).toEqual([{ isRemoved: false }]);
+  expect(await send(1, true)).toMatchObject([{ isRemoved: false }]);
   await configure({ [restorePendingKey]: null }, "b");
   expect(await send(2, true)).toMatchObject({ error: "POLICY_VIOLATION" });
 });

@@ -34,6 +34,7 @@ type Content =
       readonly key: Uint8Array | null;
       readonly value: Uint8Array | null;
       baseOffset?: number;
+      producer?: { id: number; epoch: number; baseSequence: number };
     };
 
 /** A handmade backup of the cluster "old", and a target in memory, in virtual time. */
@@ -119,7 +120,7 @@ export class RestoreFixture {
         const builder = new BatchBuilder({ bytesMax: 1000 });
         const content = typeof record === "string" ? { key: null, value: record } : record;
         builder.append(content, 0);
-        const batch = builder.build({ crc32c });
+        const batch = builder.build({ crc32c, ...content });
         stampBatch(batch, 0, { baseOffset: from, leaderEpoch: 0, ...content });
         const object = new DataObjectBuilder({ crc32c, blockBytes: 1000 });
         object.add([batch], []);

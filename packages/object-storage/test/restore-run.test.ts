@@ -1,5 +1,5 @@
 import { sleep } from "@sordini/base";
-import { encodeRecord } from "@sordini/coordinators/scheduler";
+import { encodeRecord, type StoredJob } from "@sordini/coordinators/scheduler";
 import { restoreTimeKey, streamsEntryFormat as format } from "@sordini/model";
 import { expect, test } from "vitest";
 import { listPins, pinLifetimeMs } from "../src/format/index.ts";
@@ -73,22 +73,66 @@ test("a topic stays closed without the schemas", async () => {
   expect(f.steps).toEqual(["open _schemas", "open a"]);
 });
 
+const jobsTopicId = "AAAAAAAAAAAAAAAAAAAAAg";
+const keyOf = (id: string, offset = -1) => ({ topicId: jobsTopicId, id, offset });
+
+function jobRecord(id: string, offset: number, more: Partial<StoredJob> = {}) {
+  const timing = { dueMs: 1, deduplicateMs: 0, cron: "", timeZone: "" };
+  const value = { ...timing, partition: 0, key: null, value: null, headers: [], ...more };
+  return encodeRecord({ kind: "job", ...keyOf(id, offset), value });
+}
+
+function claimRecord(offsets: number[]) {
+  const jobs = offsets.map((offset) => ({ dueMs: 1, offset }));
+  const value = { partition: 0, producerId: 7, producerEpoch: 1, fromOffset: 0, jobs };
+  return encodeRecord({ kind: "claim", ...keyOf("0"), value });
+}
+
+test.each([
+  { epoch: 1, expected: ["schedule r@20 @daily", "schedule a@5 "] },
+  {
+    epoch: 0,
+    expected: ["schedule sordini.restored.1.0@1 ", "schedule r@1 @daily", "schedule a@5 "],
+  },
+])("a claim is restored only if the backup lacks its batch ($epoch)", async (each) => {
+  const f = new RestoreFixture();
+  const producer = { id: 7, epoch: each.epoch, baseSequence: 0 };
+  await f.addTopic(jobsTopicId, [{ key: null, value: new Uint8Array(1), producer }]);
+  await f.addTopic("__scheduled_records", [
+    jobRecord("a", 0),
+    jobRecord("r", 1, { cron: "@daily" }),
+    encodeRecord({ kind: "timing", ...keyOf("r", 1), value: { dueMs: 1, nextDueMs: 20 } }),
+    encodeRecord({ kind: "remembered", ...keyOf("a"), value: { untilMs: 99 } }),
+    claimRecord([0, 1]),
+    jobRecord("a", 5, { dueMs: 5 }),
+  ]);
+  const changes: string[] = [];
+  f.target.schedule = async (_, jobs) => {
+    for (const { action, id, atMs, cron = "" } of jobs)
+      changes.push(`${action} ${id}@${atMs} ${cron}`);
+  };
+  const repair = f.lose(jobsTopicId, 0);
+  await expect(f.restore()).rejects.toThrow("1 gap");
+  repair();
+  await f.restore();
+  expect(changes).toEqual(["remember a@99 ", ...each.expected]);
+});
+
 test("a lost cancellation revives no job, and a claimed job is scheduled again", async () => {
   const f = await fixtureWith("a");
-  const job = { dueMs: 1, partition: 0, key: null, value: null, headers: [] };
-  const topicId = "AAAAAAAAAAAAAAAAAAAAAg";
+  const topicId = jobsTopicId;
   await f.addTopic(topicId, []);
   await f.addTopic("__scheduled_records", [
-    encodeRecord({ kind: "job", topicId, id: "claimed", value: job }),
-    encodeRecord({ kind: "claim", topicId, id: "", value: { dueMs: 1, offset: 0 } }),
-    encodeRecord({ kind: "job", topicId, id: "cancelled", value: job }),
-    encodeRecord({ kind: "job", topicId, id: "cancelled", value: null }),
+    jobRecord("claimed", 0),
+    claimRecord([0]),
+    jobRecord("cancelled", 2),
+    encodeRecord({ kind: "job", ...keyOf("cancelled", 2), value: null }),
   ]);
   const repair = f.lose("__scheduled_records", 3);
   await expect(f.restore({ topic: topicId })).rejects.toThrow("1 gap (__scheduled_records-0");
   repair();
   await f.restore({ topic: topicId });
-  expect(f.steps).toEqual(["job claimed", `open ${topicId}`]);
+  expect(f.steps).toEqual(["job sordini.restored.1.0", `open ${topicId}`]);
 });
 
 test("an incomplete backup restores the topics that its gaps do not name", async () => {

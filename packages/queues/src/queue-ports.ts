@@ -1,5 +1,6 @@
 import type { Failure, Millis, Offset } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
+import type { AppendOnceResult, ClaimedBatch } from "./append-once.ts";
 
 export type { ShareStateStore } from "@sordini/broker/feature";
 export type {
@@ -25,6 +26,8 @@ export interface PartitionLeaders {
     batch: Uint8Array,
     timeoutMs: Millis,
   ): Promise<Offset | Failure>;
+  /** Appends a batch of the scheduler, unless the partition has it already. */
+  appendOnce(request: ClaimedBatch, timeoutMs: Millis): Promise<AppendOnceResult>;
   offsetsOf(partition: PartitionRef, timeoutMs: Millis): Promise<LogOffsets | Failure>;
 }
 

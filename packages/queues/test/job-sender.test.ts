@@ -1,28 +1,25 @@
-import {
-  Budget,
-  crc32c,
-  type Failure,
-  failure,
-  RateLimitedLogger,
-  utf8Decode,
-  utf8Encode,
-} from "@sordini/base";
+import { Budget, crc32c, failure, RateLimitedLogger, utf8Decode, utf8Encode } from "@sordini/base";
 import { ClusterView } from "@sordini/broker/feature";
 import {
   emptySchedule,
   type Job,
   type JobContent,
+  type ScheduleChange,
+  type SchedulerCommand,
   schedulerMachine,
 } from "@sordini/coordinators/scheduler";
-import { emptyImage, type PartitionRef, replayAll } from "@sordini/metadata";
+import { emptyImage, replayAll } from "@sordini/metadata";
+import { producerEpochMax } from "@sordini/model";
 import {
   BatchBuilder,
   defaultPartitionOf,
   iterateBatches,
   iterateRecords,
+  readBatchHeader,
   recordBytesOf,
 } from "@sordini/records";
 import { expect, test, vi } from "vitest";
+import type { AppendOnceResult, ClaimedBatch } from "../src/append-once.ts";
 import { JobSender, type JobSenderOptions } from "../src/scheduler/job-sender.ts";
 import { WaitingJobs } from "../src/scheduler/waiting-jobs.ts";
 import { MemoryLog, VirtualTime } from "@sordini/broker/test-virtual-time";
@@ -46,25 +43,39 @@ function viewWith(leaders: readonly number[]): ClusterView {
   return view;
 }
 
-/** Returns the scheduler's log, with the jobs "a" to "e". The value of a job is its id. */
-function sourceWith(content: Partial<JobContent>) {
+/** Returns a shard with the jobs "a" to "f", whose log has lost "f". A job's value is its id. */
+function shardWith(content: Partial<JobContent>) {
+  let state = schedulerMachine.emptyState;
+  let sequence = 0;
+  const run = (command: SchedulerCommand) => {
+    const plan = schedulerMachine.plan(state, command, {
+      nextOffset: 0,
+      share: { used: 0, limit: Infinity },
+    });
+    ({ state } = plan);
+    return plan.batch?.records ?? [];
+  };
+  const alter = (changes: ScheduleChange[]) =>
+    run({ kind: "alter", topicId, writerId: "w", sequence: sequence++, changes, nowMs: 0 });
+  const timing = { dueMs: 0, deduplicateMs: 0, cron: "", timeZone: "" };
+  const blank = { ...timing, partition: 0, key: null, headers: [] };
+  const records = alter(
+    "abcdef"
+      .split("")
+      .map((id) => ({ kind: "add", id, job: { ...blank, value: utf8Encode(id), ...content } })),
+  );
   const builder = new BatchBuilder({ bytesMax: 4096 });
-  for (const id of "abcde") {
-    const value = {
-      partition: 0,
-      key: null,
-      value: utf8Encode(id),
-      headers: [],
-      dueMs: 0,
-      ...content,
-    };
-    builder.append(schedulerMachine.encodeRecord({ kind: "job", topicId, id, value }), 0);
-  }
+  for (const record of records.slice(0, 5))
+    builder.append(schedulerMachine.encodeRecord(record), 0);
   const recordSets = [builder.build({ crc32c })];
-  return { logStart: 0, read: () => ({ recordSets, nextOffset: 5 }) };
+  return {
+    source: { logStart: 0, read: () => ({ recordSets, nextOffset: 5 }) },
+    schedule: () => state.image.get(topicId) ?? emptySchedule,
+    execute: vi.fn<JobSenderOptions["execute"]>(async (command) => Boolean(run(command))),
+    cancel: (id: string) => alter([{ kind: "cancel", id }]),
+  };
 }
 
-const jobOf = (id: string): Job => ({ id, offset: "abcdef".indexOf(id), dueMs: 0, sizeBytes: 10 });
 const idsOf = (jobs: readonly Job[]) => jobs.map(({ id }) => id).join("");
 
 function valuesOf(bytes: Uint8Array): string {
@@ -77,15 +88,24 @@ function valuesOf(bytes: Uint8Array): string {
   return values;
 }
 
-function start(content: Partial<JobContent> = {}, leaders = [0, 0, 0]) {
+/** Returns producer ids from 7 on, each of which has two epochs left. */
+function nearlyExhaustedIds() {
+  let producerId = 7;
+  return { init: async () => ({ producerId: producerId++, producerEpoch: producerEpochMax - 1 }) };
+}
+
+function start(content: Partial<JobContent> = {}, leaders = [0, 0, 0], shard = shardWith(content)) {
   const time = new VirtualTime();
   const log = new MemoryLog();
   const view = viewWith(leaders);
-  const waiting = new WaitingJobs(emptySchedule);
+  const waiting = new WaitingJobs();
   const inFlightBytes = new Budget({ total: 1000 });
-  const replaced = new Set<string>();
-  const delivered: Job[] = [];
-  const append = vi.fn<(batch: string) => Promise<Failure | null>>().mockResolvedValue(null);
+  const topic = view.image.topics.get(topicId)!;
+  const jobs = [...shard.schedule().byDue];
+  /** The producer id, the epoch and the `fromOffset` of each append. */
+  const stamps: string[] = [];
+  const append = vi.fn<(batch: string) => Promise<AppendOnceResult>>().mockResolvedValue(null);
+  const offsetsOf = vi.fn<() => Promise<object>>().mockResolvedValue({ highWatermark: 3 });
   const sender = new JobSender({
     view,
     clock: time,
@@ -93,37 +113,52 @@ function start(content: Partial<JobContent> = {}, leaders = [0, 0, 0]) {
     crc32c,
     waiting,
     inFlightBytes,
-    source: sourceWith(content),
+    ...shard,
     warnings: new RateLimitedLogger({ log, now: () => 0, pauseMs: 0 }),
     leaders: {
-      append: (ref: PartitionRef, bytes: Uint8Array) =>
-        append(`${ref.partition}:${valuesOf(bytes)}`),
+      offsetsOf,
+      appendOnce: ({ partition, batch, fromOffset }: ClaimedBatch) => {
+        const header = readBatchHeader(batch, 0);
+        stamps.push(`${header.producerId}/${header.producerEpoch}@${fromOffset}`);
+        return append(`${partition.partition}:${valuesOf(batch)}`);
+      },
     },
-    isWanted: ({ id }: Job) => !replaced.has(id),
-    onAppended: (jobs: readonly Job[]) => delivered.push(...jobs),
+    producerIds: nearlyExhaustedIds(),
+    onEnded: () => {},
   } as unknown as JobSenderOptions);
   return {
     time,
     log,
     waiting,
     inFlightBytes,
-    replaced,
+    shard,
+    stamps,
+    offsetsOf,
+    retry: async (afterMs = 1_000) => {
+      await time.advance(afterMs);
+      sender.retry(topic);
+      await time.advance(1);
+    },
     append,
     send: async (ids: string) => {
-      const sent = sender.send(view.image.topics.get(topicId)!, ids.split("").map(jobOf));
+      const sent = sender.send(
+        topic,
+        jobs.filter(({ id }) => ids.includes(id)),
+        0,
+      );
       await Promise.all([sent, time.advance(50)]);
     },
     /** Makes the next append wait, and returns the function that ends it. */
     holdAppend: () => {
-      const { promise, resolve } = Promise.withResolvers<Failure | null>();
+      const { promise, resolve } = Promise.withResolvers<AppendOnceResult>();
       append.mockReturnValueOnce(promise);
-      return (result: Failure | null) => {
+      return (result: AppendOnceResult) => {
         resolve(result);
         return time.advance(1);
       };
     },
     batches: () => append.mock.calls.join(" "),
-    delivered: () => idsOf(delivered),
+    delivered: () => idsOf(jobs.filter((job) => !shard.schedule().byDue.get(job))),
     /** Takes all jobs that will be retried. */
     retried: () => idsOf(Array.from({ length: 5 }, () => waiting.take(Number.MAX_VALUE)).flat()),
   };
@@ -133,9 +168,9 @@ test("jobs are appended in order, and count as delivered only after the commit",
   const { send, holdAppend, batches, delivered, retried, inFlightBytes } = start();
   const end = holdAppend();
   await send("abcde");
-  expect([delivered(), inFlightBytes.used]).toEqual(["", 50]);
+  expect([delivered(), inFlightBytes.used]).toEqual(["", 18]);
   await end(null);
-  expect([batches(), delivered(), retried()]).toEqual(["0:ab 0:cd 0:e", "abcde", ""]);
+  expect([batches(), delivered(), retried()]).toEqual(["0:ab", "ab", "cde"]);
   expect(inFlightBytes.used).toBe(0);
 });
 
@@ -148,22 +183,57 @@ test("later jobs wait for the append in flight, and no longer", async () => {
   expect([batches(), idsOf(waiting.take(time.monotonicMs()))]).toEqual(["0:a", "bc"]);
 });
 
-test("after a retriable error, exactly the uncommitted jobs are retried later", async () => {
-  const { send, append, batches, delivered, retried, waiting, time, log } = start();
-  append.mockResolvedValueOnce(null).mockResolvedValueOnce(retriable);
-  const startMs = time.monotonicMs();
-  await send("abcde");
-  expect(waiting.readyAtMs).toBeGreaterThan(startMs);
-  expect([batches(), delivered(), retried()]).toEqual(["0:ab 0:cd", "ab", "cde"]);
-  expect(log.lines).toMatchObject([{ fields: { topic: "a", error: retriable.error } }]);
+test.each([retriable, invalid])(
+  "after $error, the same batch is sent again later",
+  async (error) => {
+    const { send, append, retry, batches, stamps, delivered, log } = start();
+    append.mockResolvedValueOnce(error).mockResolvedValueOnce(9);
+    await send("ab");
+    await retry(0);
+    await send("c");
+    expect([batches(), delivered()]).toEqual(["0:ab", ""]);
+    await retry();
+    await retry(0);
+    expect([batches(), delivered()]).toEqual(["0:ab 0:ab 0:ab", "ab"]);
+    expect(stamps).toEqual(["7/32766@3", "7/32766@3", "7/32766@9"]);
+    expect(log.lines).toMatchObject([{ fields: { topic: "a", error: error.error } }]);
+  },
+);
+
+test("a successor repeats a claim before later jobs, although partitions were added", async () => {
+  const first = start({ partition: -1, key: utf8Encode("k") }, [0]);
+  await first.send("a");
+  first.holdAppend();
+  await first.send("b");
+  const { retry, batches, stamps, delivered, waiting } = start({}, [0, 0, 0], first.shard);
+  expect(waiting.isIdle(0)).toBe(false);
+  await retry(0);
+  expect([batches(), delivered(), stamps]).toEqual(["0:b", "b", first.stamps.slice(1)]);
 });
 
-test("a job that the leader refuses is kept, and does not block the others", async () => {
-  const { send, append, batches, delivered, retried, log } = start();
-  append.mockImplementation(async (batch) => (batch.includes("b") ? invalid : null));
-  await send("abc");
-  expect([batches(), delivered(), retried()]).toEqual(["0:ab 0:a 0:b 0:c", "ac", "b"]);
-  expect(log.lines).toMatchObject([{ fields: { id: "b", error: invalid.error } }]);
+test("each batch has a new epoch, and the last epoch is followed by a new producer", async () => {
+  const { send, stamps } = start();
+  for (const id of "abc") await send(id);
+  expect(stamps).toEqual(["7/32766@3", "7/32767@3", "8/32766@3"]);
+});
+
+test.each(["partition", "shard"])("nothing is claimed while the %s fails", async (failing) => {
+  const { send, offsetsOf, shard, batches, retried, waiting, time } = start();
+  if (failing === "shard") shard.execute.mockResolvedValue(false);
+  else offsetsOf.mockResolvedValue(retriable);
+  await send("ab");
+  expect(waiting.readyAtMs).toBeGreaterThan(time.monotonicMs());
+  expect([batches(), retried(), shard.schedule().claims.size]).toEqual(["", "ab", 0]);
+});
+
+test("a claim whose end could not be stored is tried again", async () => {
+  const { send, holdAppend, shard, retry, delivered } = start();
+  const end = holdAppend();
+  await send("a");
+  shard.execute.mockResolvedValueOnce(false);
+  await end(null);
+  await retry();
+  expect(delivered()).toBe("a");
 });
 
 test.each([
@@ -175,26 +245,30 @@ test.each([
   expect([batches(), delivered(), retried()]).toEqual(["", "", id]);
 });
 
-test("a job that is replaced while it is read is not sent", async () => {
-  const { send, replaced, batches, retried } = start();
+test("a job that is cancelled while it is read is not sent", async () => {
+  const { send, shard, batches, retried } = start();
   const sent = send("ab");
-  replaced.add("a");
+  shard.cancel("a");
   await sent;
   expect([batches(), retried()]).toEqual(["0:b", ""]);
 });
 
-test.each([
-  { ids: "abc", id: "c", result: null, expected: ["0:ab", ""] },
-  { ids: "abc", id: "b", result: retriable, expected: ["0:ab", "ac"] },
-  { ids: "a", id: "a", result: invalid, expected: ["0:a", ""] },
-  { ids: "ab", id: "a", result: invalid, expected: ["0:ab 0:b", ""] },
-])("job $id of $ids is dropped if it is replaced during an append", async (each) => {
-  const { send, holdAppend, replaced, batches, retried } = start();
-  const end = holdAppend();
-  await send(each.ids);
-  replaced.add(each.id);
-  await end(each.result);
-  expect([batches(), retried()]).toEqual(each.expected);
+test("rounds are bounded, and find a job behind the cursor only when it is due", () => {
+  const jobAt = (dueMs: number, sizeBytes = 1): Job => ({
+    id: `${dueMs}`,
+    dueMs,
+    offset: dueMs,
+    sizeBytes,
+    deduplicateMs: 0,
+  });
+  let byDue = emptySchedule.byDue.with(jobAt(10, 1 << 20));
+  for (let dueMs = 11; dueMs < 600; dueMs++) byDue = byDue.with(jobAt(dueMs));
+  const waiting = new WaitingJobs();
+  expect([9, 520, 520, 520].map((ms) => waiting.takeDue(byDue, ms).length)).toEqual([
+    0, 1, 500, 10,
+  ]);
+  for (const dueMs of [1, 5]) waiting.onAdded(jobAt(dueMs), 2);
+  expect([idsOf(waiting.take(0)), waiting.nextDueMs(byDue.with(jobAt(5)))]).toEqual(["1", 5]);
 });
 
 test("a job with a key goes to the key's partition", async () => {

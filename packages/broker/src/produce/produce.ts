@@ -39,6 +39,9 @@ export interface ProducePathOptions extends AppenderOptions {
   readonly verifier: TransactionVerifier;
 }
 
+/** The settings for a batch with `isAccepted`. */
+const noLimits = { maxMessageBytes: 2 ** 30, cleanupPolicy: "delete" } as const;
+
 /**
  * Handles produce requests: validates each partition's batches, and passes them to the `Appender`
  * in the order in which their connection sent them. All checks come before the append, so a
@@ -107,7 +110,8 @@ export class ProducePath {
     const { partition, caller, transaction } = request;
     const leader = findWritableLeader(this.#options, request);
     if (isFailure<LeaderReplica>(leader)) return leader;
-    const { config, validationQueue } = leader;
+    const { validationQueue } = leader;
+    const config = partition.isAccepted ? { ...leader.config, ...noLimits } : leader.config;
     const batches = validateProduced(partition.batches, crc32c, {
       batchBytesMax: config.maxMessageBytes,
       batchCountMax: 1,

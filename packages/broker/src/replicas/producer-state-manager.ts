@@ -52,6 +52,7 @@ export interface ProducerStateOwner {
 export type ProducerView = Pick<
   ProducerTable,
   | "check"
+  | "get"
   | "has"
   | "hasOpenTransaction"
   | "size"

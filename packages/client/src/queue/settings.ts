@@ -80,7 +80,7 @@ export function checkQueue(topic: Topic, options: QueueOptions): TopicDefinition
   return definition;
 }
 
-/** Validates the options of `add` or `addMany`, and returns whether they specify a delay. */
+/** Validates the options of `add` or `addMany`, and returns whether they have a delay or an id. */
 export function needsScheduler(options: AddJobOptions, subject: "add" | "addMany"): boolean {
   const known = ["delayMs", "at", "signal", ...(subject === "add" ? ["id", "deduplicateMs"] : [])];
   checkOptionNames(options, { subject, known });

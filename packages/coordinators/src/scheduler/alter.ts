@@ -1,11 +1,30 @@
-import { type Failure, failure, type Share } from "@sordini/base";
-import type { AlterSchedule, ChangeResult, ScheduleChange, SchedulerReply } from "./commands.ts";
+import { type Failure, failure, type Millis, type Share } from "@sordini/base";
+import type {
+  AlterSchedule,
+  ChangeResult,
+  NewJob,
+  ScheduleChange,
+  SchedulerReply,
+} from "./commands.ts";
 import type { Draft } from "./draft.ts";
-import { entryBytesOf, isClaimed, type Job } from "./image.ts";
+import { findJob, isClaimed, type Job, jobBytesOf, unclaimedDueMsOf } from "./image.ts";
+import { rememberedBytesOf } from "./remembered-ids.ts";
 
 /** The stored form of the result of a change. */
-const outcome = { done: "d", removed: "r", full: "f", invalid: "i" } as const;
+const outcome = {
+  done: "d",
+  removed: "r",
+  duplicate: "u",
+  promoted: "p",
+  full: "f",
+  invalid: "i",
+} as const;
 type Outcome = (typeof outcome)[keyof typeof outcome];
+
+interface Scope {
+  readonly bytesMax: number;
+  readonly nowMs: Millis;
+}
 
 /** Even at the memory limit, a topic may have this many writers, plus one for every four jobs. */
 const writersReserved = 100;
@@ -16,7 +35,7 @@ export function alter(
   command: AlterSchedule,
   share: Share,
 ): SchedulerReply | Failure {
-  const { writerId, sequence, changes } = command;
+  const { writerId, sequence, changes, nowMs } = command;
   const before = draft.schedule;
   const last = before.writers.get({ id: writerId });
   if (last?.sequence === sequence && last.outcomes.length === changes.length) {
@@ -27,43 +46,81 @@ export function alter(
     return failure("OUT_OF_ORDER_SEQUENCE_NUMBER", message);
   }
   const bytesMax = before.memoryBytes + share.limit - share.used;
-  const superseded: Job[] = [];
-  const outcomes = changes.map((each) => apply(draft, each, { bytesMax, superseded })).join("");
+  const outcomes = changes.map((each) => apply(draft, each, { bytesMax, nowMs })).join("");
   const { memoryBytes, writers, byId } = draft.schedule;
   const hasCapacity = share.used < share.limit || memoryBytes < before.memoryBytes;
   const isReserved = writers.size < writersReserved + byId.size / 4;
   if (last === undefined && !hasCapacity && !isReserved) return full(share);
   // Even a request that changed nothing is stored, because its duplicate could change something.
-  draft.write("writer", writerId, { sequence, outcomes });
-  return { results: resultsOf(changes, outcomes, share), superseded };
+  draft.write("writer", { id: writerId }, { sequence, outcomes });
+  return {
+    results: resultsOf(changes, outcomes, share),
+    added: draft.added,
+    removed: draft.removed,
+  };
 }
 
-function apply(
-  draft: Draft,
-  change: ScheduleChange,
-  { bytesMax, superseded }: { readonly bytesMax: number; readonly superseded: Job[] },
-): Outcome {
+function apply(draft: Draft, change: ScheduleChange, scope: Scope): Outcome {
   if (change.kind === "invalid") return outcome.invalid;
+  if ("job" in change) return store(draft, change, scope);
   const { schedule } = draft;
   const { id } = change;
-  const existing = schedule.byId.get(change);
-  const isRemovable = existing !== undefined && !isClaimed(schedule, existing);
-  if (change.kind === "schedule") {
-    const isFull = schedule.memoryBytes + entryBytesOf(id) > bytesMax;
-    if (existing === undefined && isFull) return outcome.full;
-    if (existing !== undefined && !isRemovable) superseded.push(existing);
-    // A new job must sort after the claim. The claim's time has passed, so this delays nothing.
-    const dueMs = Math.max(change.dueMs, schedule.claim?.dueMs ?? 0);
-    const { partition, key, value, headers } = change.content;
-    draft.write("job", id, { dueMs, partition, key, value, headers });
-  } else if (isRemovable) draft.write("job", id, null);
-  return isRemovable ? outcome.removed : outcome.done;
+  if (change.kind === "remember") {
+    const isNew = schedule.remembered.untilMsOf(id) < 0;
+    if (isNew && schedule.memoryBytes + rememberedBytesOf(id) > scope.bytesMax) return outcome.full;
+    draft.write("remembered", { id }, { untilMs: change.untilMs });
+    return outcome.done;
+  }
+  const job = findJob(schedule, id);
+  if (job === undefined) return outcome.done;
+  if (change.kind === "cancel") {
+    cancel(draft, job);
+    return outcome.removed;
+  }
+  const isDue = job.dueMs <= scope.nowMs || isClaimed(schedule, job);
+  if (!isDue) draft.setTiming(job, { dueMs: scope.nowMs });
+  return outcome.promoted;
+}
+
+function store(draft: Draft, { kind, id, job }: NewJob, { bytesMax, nowMs }: Scope): Outcome {
+  const { schedule } = draft;
+  const existing = findJob(schedule, id);
+  const replaced = kind === "add" ? undefined : existing;
+  if (kind !== "import" && replaced === undefined) {
+    const isInUse = existing !== undefined || schedule.remembered.untilMsOf(id) > nowMs;
+    // No job may hide a repeating one from `findJob`, or a cancellation would miss that.
+    if ((isInUse && job.deduplicateMs > 0) || existing?.repeat) return outcome.duplicate;
+  }
+  const growth = jobBytesOf(id, job) - (replaced ? jobBytesOf(id, replaced.repeat) : 0);
+  if (growth > 0 && schedule.memoryBytes + growth > bytesMax) return outcome.full;
+  if (replaced === undefined) {
+    draft.addJob(id, job);
+    return outcome.done;
+  }
+  // An instance that starts at 07:00:00.001 must not replace the tick of 07:00 with tomorrow's.
+  const { cron, timeZone } = replaced.repeat ?? {};
+  const keepsTick = kind !== "import" && cron === job.cron && timeZone === job.timeZone;
+  cancel(draft, replaced);
+  draft.addJob(id, keepsTick ? { ...job, dueMs: unclaimedDueMsOf(schedule, replaced) } : job);
+  return outcome.removed;
+}
+
+/** Removes a job. If a tick of it is claimed, that becomes its last. */
+function cancel(draft: Draft, job: Job): void {
+  if (isClaimed(draft.schedule, job)) draft.setTiming(job, { nextDueMs: -1 });
+  else draft.removeJob(job);
 }
 
 function resultsOf(changes: readonly ScheduleChange[], outcomes: string, share: Share) {
   return changes.map((change, i): ChangeResult => {
     if (outcomes[i] === outcome.full) return full(share);
-    if (outcomes[i] !== outcome.invalid) return { isRemoved: outcomes[i] === outcome.removed };
+    if (outcomes[i] !== outcome.invalid) {
+      return {
+        isRemoved: outcomes[i] === outcome.removed,
+        isDuplicate: outcomes[i] === outcome.duplicate,
+        isPromoted: outcomes[i] === outcome.promoted,
+      };
+    }
     if (change.kind === "invalid") return change.reason;
     return failure("INVALID_RECORD", "The topic refused this record before its settings changed");
   });
@@ -72,7 +129,8 @@ function resultsOf(changes: readonly ScheduleChange[], outcomes: string, share: 
 function full({ limit }: Share): Failure {
   return failure(
     "POLICY_VIOLATION",
-    `Too many scheduled records: this principal may use ${limit} bytes of the coordinator's ` +
-      "memory. Cancel some, wait until some are delivered, or raise sordini.scheduler.max.bytes.",
+    `Too many scheduled records and remembered ids: this principal may use ${limit} bytes of ` +
+      "the coordinator's memory. Cancel some records, use a shorter deduplicateMs, or raise " +
+      "sordini.scheduler.max.bytes.",
   );
 }

@@ -1,17 +1,21 @@
 import type { Failure, Millis, Offset, Share, TopicId } from "@sordini/base";
 import type { Job } from "./image.ts";
-import type { JobContent } from "./records.ts";
+import type { Claim, StoredJob } from "./records.ts";
 
 export type ScheduleChange =
-  | {
-      readonly kind: "schedule";
-      readonly id: string;
-      readonly dueMs: Millis;
-      readonly content: JobContent;
-    }
+  | NewJob
   | { readonly kind: "cancel"; readonly id: string }
+  | { readonly kind: "promote"; readonly id: string }
+  | { readonly kind: "remember"; readonly id: string; readonly untilMs: Millis }
   /** A change that has failed validation. A retry must not apply it either. */
   | { readonly kind: "invalid"; readonly reason: Failure };
+
+export interface NewJob {
+  /** "add" replaces no job. "import" is never a duplicate, and always keeps its due time. */
+  readonly kind: "schedule" | "add" | "import";
+  readonly id: string;
+  readonly job: StoredJob;
+}
 
 /** Applies a client's changes in order, unless its sequence number has been seen. */
 export interface AlterSchedule {
@@ -20,14 +24,31 @@ export interface AlterSchedule {
   readonly writerId: string;
   readonly sequence: number;
   readonly changes: readonly ScheduleChange[];
+  /** A time that has certainly been reached, as in the other commands. */
+  readonly nowMs: Millis;
 }
 
-/** Removes the jobs that have been delivered, and claims the next ones that are due. */
-export interface Advance {
-  readonly kind: "advance";
+/** Claims those of the jobs that are still claimable, unless the partition has a claim. */
+export interface ClaimJobs {
+  readonly kind: "claim";
   readonly topicId: TopicId;
-  readonly delivered: readonly Job[];
-  /** A time that has certainly been reached. */
+  readonly batch: Omit<Claim, "jobs">;
+  /** `nextDueMs` is the next tick of a repeating job, and otherwise -1. */
+  readonly jobs: readonly { readonly job: Job; readonly nextDueMs: Millis }[];
+  readonly nowMs: Millis;
+}
+
+/** Ends the claim of a partition, in which its batch has committed. */
+export interface FinishClaim {
+  readonly kind: "finish";
+  readonly topicId: TopicId;
+  readonly partition: number;
+}
+
+/** Forgets a bounded number of the remembered ids whose time has passed. */
+export interface ExpireIds {
+  readonly kind: "expireIds";
+  readonly topicId: TopicId;
   readonly nowMs: Millis;
 }
 
@@ -44,18 +65,25 @@ export interface DropTopic {
   readonly topicId: TopicId;
 }
 
-export type SchedulerCommand = AlterSchedule | Advance | ExpireWriters | DropTopic;
+export type SchedulerCommand =
+  | AlterSchedule
+  | ClaimJobs
+  | FinishClaim
+  | ExpireIds
+  | ExpireWriters
+  | DropTopic;
 
-/** `isRemoved` means that a job had this id, and will now certainly not be delivered. */
-export type ChangeResult = { readonly isRemoved: boolean } | Failure;
+/** The schema of AlterSchedule in `wire` describes the fields. */
+export type ChangeResult =
+  | { readonly isRemoved: boolean; readonly isDuplicate: boolean; readonly isPromoted: boolean }
+  | Failure;
 
 export interface SchedulerReply {
   /** For `alter`, the result of each change. */
   readonly results?: readonly ChangeResult[];
-  /** For `alter`, the claimed jobs that it has replaced. They need not be delivered any more. */
-  readonly superseded?: readonly Job[];
-  /** For `advance`, the jobs that it has claimed, in order. */
-  readonly claimed?: readonly Job[];
+  /** The jobs that have entered the order of delivery, and those that have then left it. */
+  readonly added?: readonly Job[];
+  readonly removed?: readonly Job[];
 }
 
 export interface SchedulerContext {

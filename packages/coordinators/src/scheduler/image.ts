@@ -1,6 +1,15 @@
 import type { Millis, Offset, TopicId } from "@sordini/base";
 import { compareText, PersistentMap } from "@sordini/metadata";
-import type { DuePosition, JobContent, LastRequest, SchedulerRecord } from "./records.ts";
+import type {
+  Claim,
+  DuePosition,
+  JobContent,
+  LastRequest,
+  Repeat,
+  SchedulerRecord,
+  StoredJob,
+} from "./records.ts";
+import { rememberedBytesOf, RememberedIds } from "./remembered-ids.ts";
 import { SortedSet } from "./sorted-set.ts";
 
 interface Identified {
@@ -11,7 +20,13 @@ interface Identified {
 export interface Job extends Identified, DuePosition {
   /** The memory of the decoded content, which bounds how many jobs are read at a time. */
   readonly sizeBytes: number;
+  readonly deduplicateMs: Millis;
+  readonly repeat?: Repeat;
+  /** Present if the job has a `Timing`, which describes it. */
+  readonly nextDueMs?: Millis;
 }
+
+type JobKey = Pick<Job, "id" | "offset">;
 
 /** A client that has changed the schedule. Its latest request is kept to recognize retries. */
 interface Writer extends Identified, LastRequest {
@@ -23,15 +38,15 @@ export type DueJobs = SortedSet<DuePosition, Job>;
 
 /** The scheduled records of one topic. */
 export interface Schedule {
-  readonly byId: SortedSet<Identified, Job>;
+  /** Jobs with the same id are ordered from the newest to the oldest. */
+  readonly byId: SortedSet<JobKey, Job>;
   readonly byDue: DueJobs;
-  /**
-   * The position of the last job that a coordinator has claimed for delivery. The jobs up to it may
-   * have been delivered, and so cannot be cancelled. The later ones certainly have not.
-   */
-  readonly claim: DuePosition | null;
+  readonly claims: SortedSet<Pick<Claim, "partition">, Claim>;
+  /** The jobs of all claims. They may be in the topic, whereas the others certainly are not. */
+  readonly claimed: SortedSet<DuePosition, DuePosition>;
+  readonly remembered: RememberedIds;
   readonly writers: SortedSet<Identified, Writer>;
-  /** An estimate of the memory that the jobs and the writers use. */
+  /** An estimate of the memory that the jobs, the remembered ids and the writers use. */
   readonly memoryBytes: number;
 }
 
@@ -54,9 +69,11 @@ const compareIds = (a: Identified, b: Identified): number => compareText(a.id, b
 export const emptyImage: SchedulerImage = PersistentMap.empty();
 
 export const emptySchedule: Schedule = {
-  byId: SortedSet.empty(compareIds),
+  byId: SortedSet.empty((a, b) => compareIds(a, b) || b.offset - a.offset),
   byDue: SortedSet.empty(compareDue),
-  claim: null,
+  claims: SortedSet.empty((a, b) => a.partition - b.partition),
+  claimed: SortedSet.empty(compareDue),
+  remembered: RememberedIds.empty,
   writers: SortedSet.empty(compareIds),
   memoryBytes: 0,
 };
@@ -67,13 +84,32 @@ export function compareDue(a: DuePosition, b: DuePosition): number {
 }
 
 /** Returns whether some coordinator may have delivered the job. */
-export function isClaimed({ claim }: Schedule, job: Job): boolean {
-  return claim !== null && compareDue(job, claim) <= 0;
+export function isClaimed({ claimed }: Schedule, job: Job): boolean {
+  return claimed.get(job) !== undefined;
 }
 
-/** Returns false if the job has been cancelled, replaced or recorded as delivered. */
-export function isScheduled({ byDue }: Schedule, job: Job): boolean {
-  return byDue.get(job) !== undefined;
+/** Returns false if the job has been cancelled, replaced, promoted or claimed. */
+export function isClaimable(schedule: Schedule, job: Job): boolean {
+  return schedule.byDue.get(job) !== undefined && !isClaimed(schedule, job);
+}
+
+/** Returns the due time of the job's first run that is not claimed, or -1 if it has none. */
+export function unclaimedDueMsOf(schedule: Schedule, job: Job): Millis {
+  return isClaimed(schedule, job) ? (job.nextDueMs ?? -1) : job.dueMs;
+}
+
+/** Returns the newest job with this id that can still be cancelled. */
+export function findJob(schedule: Schedule, id: string): Job | undefined {
+  for (const job of schedule.byId.after({ id, offset: Infinity })) {
+    if (job.id !== id) break;
+    if (unclaimedDueMsOf(schedule, job) >= 0) return job;
+  }
+  return undefined;
+}
+
+/** Returns the jobs of a claim, in the order of its batch. */
+export function jobsOf({ byDue }: Schedule, claim: Claim): Job[] {
+  return claim.jobs.flatMap((position) => byDue.get(position) ?? []);
 }
 
 /** Counts the jobs in logarithmic time. */
@@ -91,40 +127,70 @@ export function contentBytesOf({ key, value, headers }: JobContent): number {
 
 /** Returns the image with one schedule replaced. */
 export function withSchedule(image: SchedulerImage, topicId: TopicId, schedule: Schedule) {
-  const isEmpty = schedule.memoryBytes === 0 && schedule.claim === null;
+  const isEmpty = schedule.memoryBytes === 0 && schedule.claims.size === 0;
   return isEmpty ? image.delete(topicId) : image.set(topicId, schedule);
 }
 
 /** Applies one record. The result depends only on the last record of each key. */
 export function applyRecord(schedule: Schedule, record: SchedulerRecord, offset: Offset): Schedule {
-  let { byId, byDue, claim, writers, memoryBytes } = schedule;
   const { kind, id, value } = record;
-  if (kind === "claim") claim = value;
-  else if (kind === "writer") {
+  if (kind === "job") return withJob(schedule, record, value && toJob(record, value));
+  if (kind === "timing") {
+    // A timing is written after its job, and is removed only together with it.
+    const job = schedule.byId.get(record);
+    return job && value ? withJob(schedule, job, { ...job, ...value }) : schedule;
+  }
+  if (kind === "claim") return withClaim(schedule, Number(id), value);
+  let { writers, remembered, memoryBytes } = schedule;
+  if (kind === "writer") {
     const writer = value && { id, sequence: value.sequence, outcomes: value.outcomes, offset };
     memoryBytes += writerBytesOf(writer) - writerBytesOf(writers.get(record) ?? null);
     writers = writer === null ? writers.without(record) : writers.with(writer);
   } else {
-    const before = byId.get(record);
-    if (before !== undefined) {
-      byDue = byDue.without(before);
-      memoryBytes -= entryBytesOf(id);
-      if (value === null) byId = byId.without(before);
-    }
-    if (value !== null) {
-      const sizeBytes = contentBytesOf(value) + value.headers.length * decodedHeaderBytes;
-      const job = { id, dueMs: value.dueMs, offset, sizeBytes };
-      byId = byId.with(job);
-      byDue = byDue.with(job);
-      memoryBytes += entryBytesOf(id);
-    }
+    remembered = remembered.with(id, value && value.untilMs);
+    memoryBytes += (remembered.size - schedule.remembered.size) * rememberedBytesOf(id);
   }
-  return { byId, byDue, claim, writers, memoryBytes };
+  return { ...schedule, writers, remembered, memoryBytes };
 }
 
-/** Returns the memory of a job or a writer. A character can need two bytes. */
-export function entryBytesOf(id: string): number {
-  return 120 + 2 * id.length;
+function toJob({ id, offset }: JobKey, stored: StoredJob): Job {
+  const { dueMs, deduplicateMs, cron, timeZone, headers } = stored;
+  const sizeBytes = contentBytesOf(stored) + headers.length * decodedHeaderBytes;
+  const job = { id, dueMs, offset, sizeBytes, deduplicateMs };
+  return cron === "" ? job : { ...job, repeat: { cron, timeZone } };
+}
+
+function withJob(schedule: Schedule, key: JobKey, job: Job | null): Schedule {
+  let { byId, byDue, memoryBytes } = schedule;
+  const before = byId.get(key);
+  if (before !== undefined) {
+    byDue = byDue.without(before);
+    memoryBytes -= jobBytesOf(before.id, before.repeat);
+  }
+  if (job !== null) {
+    byDue = byDue.with(job);
+    memoryBytes += jobBytesOf(job.id, job.repeat);
+  }
+  byId = job === null ? byId.without(key) : byId.with(job);
+  return { ...schedule, byId, byDue, memoryBytes };
+}
+
+function withClaim(schedule: Schedule, partition: number, claim: Claim | null): Schedule {
+  let { claims, claimed } = schedule;
+  for (const job of claims.get({ partition })?.jobs ?? []) claimed = claimed.without(job);
+  for (const job of claim?.jobs ?? []) claimed = claimed.with(job);
+  claims = claim === null ? claims.without({ partition }) : claims.with(claim);
+  return { ...schedule, claims, claimed };
+}
+
+/** Returns the memory of a job. It is more than its id will need once that is remembered. */
+export function jobBytesOf(id: string, repeat: Repeat | undefined): number {
+  return entryBytesOf(id) + (repeat?.cron ? entryBytesOf(repeat.cron + repeat.timeZone) : 0);
+}
+
+/** A character can need two bytes. */
+function entryBytesOf(text: string): number {
+  return 120 + 2 * text.length;
 }
 
 function writerBytesOf(writer: Writer | null): number {

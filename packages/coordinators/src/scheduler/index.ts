@@ -1,16 +1,26 @@
 export type * from "./commands.ts";
 export {
+  applyRecord,
   compareDue,
   contentBytesOf,
   countsOf,
   type DueJobs,
   emptySchedule,
+  findJob,
+  isClaimable,
   isClaimed,
-  isScheduled,
+  jobsOf,
   type Job,
   type Schedule,
   type ScheduleCounts,
 } from "./image.ts";
 export * from "./machine.ts";
-export type { DuePosition, JobContent, SchedulerRecord } from "./records.ts";
-export { decodeRecord, encodeRecord } from "./records.ts";
+export type {
+  Claim,
+  DuePosition,
+  JobContent,
+  Repeat,
+  SchedulerRecord,
+  StoredJob,
+} from "./records.ts";
+export { decodeRecord, encodeRecord, withTick } from "./records.ts";

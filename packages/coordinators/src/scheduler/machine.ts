@@ -1,14 +1,20 @@
-import { type Failure, isFailure, type Offset } from "@sordini/base";
+import { type Failure, isFailure, type Millis, type Offset } from "@sordini/base";
 import { alter } from "./alter.ts";
-import type { Advance, SchedulerCommand, SchedulerContext, SchedulerReply } from "./commands.ts";
+import type {
+  ClaimJobs,
+  ExpireIds,
+  FinishClaim,
+  SchedulerCommand,
+  SchedulerContext,
+  SchedulerReply,
+} from "./commands.ts";
 import { Draft } from "./draft.ts";
 import {
   applyRecord,
   emptyImage,
   emptySchedule,
-  isClaimed,
-  isScheduled,
-  type Job,
+  isClaimable,
+  jobsOf,
   type SchedulerImage,
   withSchedule,
 } from "./image.ts";
@@ -34,8 +40,8 @@ export const bytesPerRoundMax = 1024 * 1024;
 const tombstonesPerPlanMax = 1_000;
 
 /**
- * The state machine of delayed delivery, keyed by topic id (docs/adr/0107). It sets no timers,
- * because the broker decides when to advance, at the pace at which the topic accepts records.
+ * The state machine of delayed delivery, keyed by topic id (docs/design/scheduler.md). It sets no
+ * timers, because the broker claims jobs at the pace at which the topic accepts records.
  */
 export const schedulerMachine = {
   emptyState: { image: emptyImage } as SchedulerState,
@@ -47,12 +53,7 @@ export const schedulerMachine = {
   keyOf: (command: SchedulerCommand) => command.topicId,
   restore: (state: SchedulerState) => state,
   wakeAt: () => Number.POSITIVE_INFINITY,
-  wakeCommand: (topicId: string): Advance => ({
-    kind: "advance",
-    topicId,
-    delivered: [],
-    nowMs: -1,
-  }),
+  wakeCommand: (topicId: string): ExpireIds => ({ kind: "expireIds", topicId, nowMs: -1 }),
 };
 
 function replay(before: SchedulerImage, batches: Iterable<Batch>): SchedulerImage {
@@ -79,45 +80,75 @@ function plan(
   let reply: SchedulerReply | Failure = {};
   let isPartial = false;
   if (kind === "alter") reply = alter(draft, command, share);
-  else if (kind === "advance") reply = advance(draft, command);
-  else if (kind === "expireWriters") isPartial = !removeAll(draft, "writer", command.belowOffset);
-  else isPartial = !removeAll(draft, "job") || !removeAll(draft, "writer");
-  removeUnusedClaim(draft);
+  else if (kind === "claim") claim(draft, command);
+  else if (kind === "finish") reply = finish(draft, command);
+  else if (kind === "expireIds") expireIds(draft, command.nowMs);
+  else {
+    if (kind === "expireWriters") expireWriters(draft, command.belowOffset);
+    else dropTopic(draft);
+    isPartial = isFull(draft);
+  }
   const { records, schedule } = draft;
   if (isFailure(reply) || records.length === 0) return { state, batch: null, reply };
   const image = withSchedule(state.image, topicId, schedule);
   return { state: { image }, batch: { kind: "data", records }, reply, isPartial };
 }
 
-function advance(draft: Draft, { delivered, nowMs }: Advance): SchedulerReply {
-  // A job that has replaced a delivered one has the same id, and must stay.
-  for (const job of delivered)
-    if (isScheduled(draft.schedule, job)) draft.write("job", job.id, null);
-  const claimed: Job[] = [];
-  let bytes = 0;
-  for (const job of draft.schedule.byDue.after(draft.schedule.claim)) {
-    if (job.dueMs > nowMs || claimed.length >= jobsPerRoundMax || bytes >= bytesPerRoundMax) break;
-    claimed.push(job);
-    bytes += job.sizeBytes;
+function claim(draft: Draft, { batch, jobs, nowMs }: ClaimJobs): void {
+  const claimable = jobs.filter(({ job }) => isClaimable(draft.schedule, job));
+  if (claimable.length === 0 || draft.schedule.claims.get(batch) !== undefined) return;
+  for (const { job, nextDueMs } of claimable) {
+    const { id, deduplicateMs } = job;
+    if (nextDueMs >= 0) draft.setTiming(job, { nextDueMs });
+    if (deduplicateMs === 0) continue;
+    const untilMs = Math.max(nowMs, job.dueMs) + deduplicateMs;
+    if (untilMs > draft.schedule.remembered.untilMsOf(id)) {
+      draft.write("remembered", { id }, { untilMs });
+    }
   }
-  const last = claimed.at(-1);
-  if (last !== undefined) draft.write("claim", "", { dueMs: last.dueMs, offset: last.offset });
-  return { claimed };
+  const positions = claimable.map(({ job }) => ({ dueMs: job.dueMs, offset: job.offset }));
+  draft.write("claim", { id: `${batch.partition}` }, { ...batch, jobs: positions });
 }
 
-/** Removes the entries below an offset. Returns false if they did not all fit in this plan. */
-function removeAll(draft: Draft, kind: "job" | "writer", belowOffset = Infinity): boolean {
-  for (const { id, offset } of kind === "job" ? draft.schedule.byId : draft.schedule.writers) {
-    if (draft.records.length >= tombstonesPerPlanMax) return false;
-    if (offset < belowOffset) draft.write(kind, id, null);
+function finish(draft: Draft, { partition }: FinishClaim): SchedulerReply {
+  const finished = draft.schedule.claims.get({ partition });
+  if (finished === undefined) return {};
+  draft.write("claim", { id: `${partition}` }, null);
+  for (const job of jobsOf(draft.schedule, finished)) {
+    const { nextDueMs = -1 } = job;
+    if (nextDueMs < 0) draft.removeJob(job);
+    else draft.setTiming(job, { dueMs: nextDueMs });
   }
-  return true;
+  return { added: draft.added };
 }
 
-/** Deletes the claim once it covers no job, so that an empty schedule leaves no record. */
-function removeUnusedClaim(draft: Draft): void {
-  const { schedule } = draft;
-  const { first } = schedule.byDue;
-  const isUsed = first !== undefined && isClaimed(schedule, first);
-  if (schedule.claim !== null && !isUsed) draft.write("claim", "", null);
+function expireIds(draft: Draft, nowMs: Millis): void {
+  for (const { id, untilMs } of draft.schedule.remembered) {
+    if (untilMs > nowMs || isFull(draft)) return;
+    draft.write("remembered", { id }, null);
+  }
+}
+
+function expireWriters(draft: Draft, belowOffset: Offset): void {
+  for (const { id, offset } of draft.schedule.writers) {
+    if (isFull(draft)) return;
+    if (offset < belowOffset) draft.write("writer", { id }, null);
+  }
+}
+
+function dropTopic(draft: Draft): void {
+  for (const { partition } of draft.schedule.claims) {
+    if (isFull(draft)) return;
+    draft.write("claim", { id: `${partition}` }, null);
+  }
+  for (const job of draft.schedule.byId) {
+    if (isFull(draft)) return;
+    draft.removeJob(job);
+  }
+  expireIds(draft, Infinity);
+  expireWriters(draft, Infinity);
+}
+
+function isFull({ records }: Draft): boolean {
+  return records.length >= tombstonesPerPlanMax;
 }

@@ -1,5 +1,6 @@
-import { MalformedError, type Millis, type Offset, type TopicId } from "@sordini/base";
-import { array, bytes, data, int8, int32, int64, string, uuid } from "@sordini/wire/data";
+import { MalformedError, type Millis, type Offset, type TopicId, utf8Encode } from "@sordini/base";
+import { jobTickHeader } from "@sordini/model";
+import { array, bytes, data, int8, int16, int32, int64, string, uuid } from "@sordini/wire/data";
 
 // The records of `__scheduled_records`. A null value is a tombstone.
 
@@ -10,6 +11,36 @@ export interface JobContent {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers: readonly { readonly key: string; readonly value: Uint8Array | null }[];
+}
+
+export interface Repeat {
+  /** In a `StoredJob`, it is empty unless the job repeats. */
+  readonly cron: string;
+  readonly timeZone: string;
+}
+
+export interface StoredJob extends JobContent, Repeat {
+  readonly dueMs: Millis;
+  /** How long the id is remembered once the job is claimed. */
+  readonly deduplicateMs: Millis;
+}
+
+/** Overrides the due time of a job that has been promoted, or that repeats. */
+export interface Timing {
+  readonly dueMs: Millis;
+  /** While a repeating job is claimed, its next tick. Otherwise, or if it is cancelled, -1. */
+  readonly nextDueMs: Millis;
+}
+
+/** A batch that must be appended exactly once. A partition has at most one at a time. */
+export interface Claim {
+  readonly partition: number;
+  /** The id and the epoch identify the batch, whose base sequence is always 0. */
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  /** A high watermark of the partition from before the claim. The batch cannot lie below it. */
+  readonly fromOffset: Offset;
+  readonly jobs: readonly DuePosition[];
 }
 
 /** A position in the order of delivery. The offset is that of the job in the scheduler's log. */
@@ -28,14 +59,21 @@ export interface LastRequest {
 interface RecordOf<Kind, Value> {
   readonly kind: Kind;
   readonly topicId: TopicId;
-  /** The id of the job or of the writer. It is empty for a claim. */
+  /** The id of the job or of the writer. For a claim, it is the partition. */
   readonly id: string;
+  /**
+   * The offset of the job, or -1 for the other kinds. It is part of the key, so that compaction
+   * keeps a claimed job when a later one takes its id.
+   */
+  readonly offset: Offset;
   readonly value: Value | null;
 }
 
 export type SchedulerRecord =
-  | RecordOf<"job", JobContent & { readonly dueMs: Millis }>
-  | RecordOf<"claim", DuePosition>
+  | RecordOf<"job", StoredJob>
+  | RecordOf<"timing", Timing>
+  | RecordOf<"claim", Claim>
+  | RecordOf<"remembered", { readonly untilMs: Millis }>
   | RecordOf<"writer", LastRequest>;
 
 interface EncodedRecord {
@@ -44,13 +82,13 @@ interface EncodedRecord {
 }
 
 /** The index of a kind is stored in the key. */
-const kinds = ["job", "claim", "writer"] as const;
-const format = { versions: [0, 0], flexibleSince: 0 } as const;
+const kinds = ["job", "claim", "writer", "timing", "remembered"] as const;
+const format = { versions: [1, 1], flexibleSince: 0 } as const;
 
 const keyData = data({
   ...format,
   name: "SchedulerKey",
-  fields: { kind: int8(), topicId: uuid(), id: string() },
+  fields: { kind: int8(), topicId: uuid(), id: string(), offset: int64() },
 });
 
 const valueData = {
@@ -59,13 +97,28 @@ const valueData = {
     name: "ScheduledJob",
     fields: {
       dueMs: int64(),
+      deduplicateMs: int64(),
+      cron: string(),
+      timeZone: string(),
       partition: int32(),
       key: bytes({ nullable: true }),
       value: bytes({ nullable: true }),
       headers: array({ key: string(), value: bytes({ nullable: true }) }),
     },
   }),
-  claim: data({ ...format, name: "SchedulerClaim", fields: { dueMs: int64(), offset: int64() } }),
+  timing: data({ ...format, name: "JobTiming", fields: { dueMs: int64(), nextDueMs: int64() } }),
+  claim: data({
+    ...format,
+    name: "SchedulerClaim",
+    fields: {
+      partition: int32(),
+      producerId: int64(),
+      producerEpoch: int16(),
+      fromOffset: int64(),
+      jobs: array({ dueMs: int64(), offset: int64() }),
+    },
+  }),
+  remembered: data({ ...format, name: "RememberedId", fields: { untilMs: int64() } }),
   writer: data({
     ...format,
     name: "SchedulerWriter",
@@ -73,19 +126,25 @@ const valueData = {
   }),
 };
 
+/** Returns the record of one tick of a repeating job. */
+export function withTick(content: JobContent, tickMs: Millis): JobContent {
+  const header = { key: jobTickHeader, value: utf8Encode(`${tickMs}`) };
+  return { ...content, headers: [...content.headers, header] };
+}
+
 /** Encodes the key and the value of a record. */
-export function encodeRecord({ kind, topicId, id, value }: SchedulerRecord): EncodedRecord {
+export function encodeRecord({ kind, topicId, id, offset, value }: SchedulerRecord): EncodedRecord {
   return {
-    key: keyData.encode({ kind: kinds.indexOf(kind), topicId, id }),
+    key: keyData.encode({ kind: kinds.indexOf(kind), topicId, id, offset }),
     value: value && valueData[kind].encode(value as never),
   };
 }
 
 /** Decodes a record, or throws MalformedError. The bytes of a job are views of `value`. */
 export function decodeRecord({ key, value }: EncodedRecord): SchedulerRecord {
-  const { kind: index, topicId, id } = keyData.decode(key);
+  const { kind: index, topicId, id, offset } = keyData.decode(key);
   const kind = kinds[index];
   if (kind === undefined) throw new MalformedError(`Unknown kind of scheduler record: ${index}`);
   const decoded = value && valueData[kind].decode(value, { isOwn: true });
-  return { kind, topicId, id, value: decoded } as SchedulerRecord;
+  return { kind, topicId, id, offset, value: decoded } as SchedulerRecord;
 }

@@ -3,23 +3,36 @@ import { expect, test } from "vitest";
 import {
   countsOf,
   emptySchedule,
-  type Job,
+  jobsOf,
   type ScheduleChange,
   type SchedulerCommand,
   schedulerMachine as machine,
   type SchedulerRecord,
   type SchedulerState,
+  type StoredJob,
 } from "../../src/scheduler/index.ts";
 
 const topicId = "BAAAAAAAAAAAAAAAAAAAAA";
 const content = { partition: -1, key: null, value: new Uint8Array(3), headers: [] };
-const put = (id: string, dueMs = 10): ScheduleChange => ({ kind: "schedule", id, dueMs, content });
+const stored = { ...content, dueMs: 10, deduplicateMs: 0, cron: "", timeZone: "" };
+const put = (id: string, dueMs = 10, more: Partial<StoredJob> = {}): ScheduleChange => ({
+  kind: "schedule",
+  id,
+  job: { ...stored, dueMs, ...more },
+});
+const add = (id: string, deduplicateMs = 100): ScheduleChange => ({
+  kind: "add",
+  id,
+  job: { ...stored, deduplicateMs },
+});
+const repeat = (dueMs: number, cron = "every 10") => put("r", dueMs, { cron });
 const cancel = (id: string): ScheduleChange => ({ kind: "cancel", id });
 
 /** Fails over after every command, to a coordinator that loads the fully compacted log. */
 class Coordinator {
   state = machine.emptyState;
   limit = Infinity;
+  nowMs = 10;
   readonly log = new Map<string, { offset: number; record: SchedulerRecord }>();
   #nextOffset = 0;
   #sequence = 0;
@@ -44,14 +57,34 @@ class Coordinator {
   }
 
   alter(changes: ScheduleChange[], { sequence = this.#sequence++, writerId = "w" } = {}) {
-    const { reply } = this.run({ kind: "alter", topicId, writerId, sequence, changes });
+    const { nowMs } = this;
+    const { reply } = this.run({ kind: "alter", topicId, writerId, sequence, changes, nowMs });
     if (isFailure(reply)) return reply.error;
-    return reply.results?.map((result) => (isFailure(result) ? result.error : result.isRemoved));
+    return reply.results?.map((result) => {
+      if (isFailure(result)) return result.error;
+      return result.isDuplicate ? "duplicate" : result.isRemoved || result.isPromoted;
+    });
   }
 
-  advance(nowMs: number, delivered: readonly Job[] = []): readonly Job[] {
-    const { reply } = this.run({ kind: "advance", topicId, nowMs, delivered });
-    return isFailure(reply) ? [] : (reply.claimed ?? []);
+  /** The ids and due times of all jobs. */
+  get jobs(): string {
+    return Array.from(this.schedule.byDue, ({ id, dueMs }) => `${id}@${dueMs}`).join(" ");
+  }
+
+  /** Tries to claim the due jobs, and returns the ids in the partition's claim. */
+  claim(partition = 0, candidates = [...this.schedule.byDue]): string[] {
+    const { nowMs } = this;
+    const jobs = candidates
+      .filter(({ dueMs }) => dueMs <= nowMs)
+      .map((job) => ({ job, nextDueMs: job.repeat ? nowMs + 10 : -1 }));
+    const batch = { partition, producerId: 1, producerEpoch: 0, fromOffset: 0 };
+    this.run({ kind: "claim", topicId, batch, jobs, nowMs });
+    const claim = this.schedule.claims.get(batch);
+    return claim ? jobsOf(this.schedule, claim).map(({ id }) => id) : [];
+  }
+
+  finish(): void {
+    this.run({ kind: "finish", topicId, partition: 0 });
   }
 }
 
@@ -60,23 +93,23 @@ function expectSame(loaded: SchedulerState, planned: SchedulerState): void {
 }
 
 function textOf({ image }: SchedulerState): string {
-  const { byId, byDue, writers, ...rest } = image.get(topicId) ?? emptySchedule;
-  return JSON.stringify([[...byId], [...byDue], [...writers], rest]);
+  const { memoryBytes, ...sets } = image.get(topicId) ?? emptySchedule;
+  return JSON.stringify([memoryBytes, Object.values(sets).map((each) => [...each])]);
 }
 
-test("jobs are claimed once, in order, and not before they are due", () => {
+test("a job has at most one claim, and so has a partition", () => {
   const coordinator = new Coordinator();
   coordinator.alter([put("c", 20), put("b"), put("a"), put("d", 21)]);
-  expect(coordinator.advance(9)).toEqual([]);
-  expect(coordinator.advance(20).map(({ id }) => id)).toEqual(["b", "a", "c"]);
-  expect(coordinator.advance(20)).toEqual([]);
+  expect(coordinator.claim()).toEqual(["b", "a"]);
+  coordinator.nowMs = 20;
+  expect([coordinator.claim(), coordinator.claim(1)]).toEqual([["b", "a"], ["c"]]);
   expect(countsOf(coordinator.schedule, 15)).toEqual({ scheduled: 4, overdue: 2, nextDueMs: 10 });
 });
 
 test("only a job that is not claimed can be cancelled", () => {
   const coordinator = new Coordinator();
   coordinator.alter([put("claimed"), put("later", 20)]);
-  coordinator.advance(10);
+  coordinator.claim();
   coordinator.alter([put("earlier", 5)]);
   const ids = ["claimed", "later", "earlier", "later"];
   expect(coordinator.alter(ids.map(cancel))).toEqual([false, true, true, false]);
@@ -86,9 +119,63 @@ test("only a job that is not claimed can be cancelled", () => {
 test("a job that replaces one during its delivery is delivered too", () => {
   const coordinator = new Coordinator();
   coordinator.alter([put("a")]);
-  const first = coordinator.advance(10);
+  coordinator.claim();
   expect(coordinator.alter([put("a")])).toEqual([false]);
-  expect(coordinator.advance(10, first)).toMatchObject([{ id: "a" }]);
+  expect(coordinator.jobs).toBe("a@10 a@10");
+  coordinator.finish();
+  expect(coordinator.claim()).toEqual(["a"]);
+});
+
+test("a job that was replaced after the broker read it is not claimed", () => {
+  const coordinator = new Coordinator();
+  coordinator.alter([put("a"), put("b")]);
+  const read = [...coordinator.schedule.byDue];
+  coordinator.alter([put("a")]);
+  expect(coordinator.claim(0, read)).toEqual(["b"]);
+});
+
+test("an id is a duplicate while its job is scheduled, claimed or remembered", () => {
+  const coordinator = new Coordinator();
+  expect(coordinator.alter([add("a"), add("a")])).toEqual([false, "duplicate"]);
+  coordinator.claim();
+  expect(coordinator.alter([put("a", 50, { deduplicateMs: 1 })])).toEqual(["duplicate"]);
+  coordinator.finish();
+  coordinator.nowMs = 109;
+  coordinator.run({ kind: "expireIds", topicId, nowMs: 109 });
+  coordinator.limit = 0;
+  expect(coordinator.alter([cancel("a"), add("a")])).toEqual([false, "duplicate"]);
+  coordinator.limit = Infinity;
+  coordinator.nowMs = 110;
+  expect(coordinator.alter([add("a"), cancel("a"), add("a"), add("a", 0)])).toEqual([
+    false,
+    true,
+    false,
+    false,
+  ]);
+  expect(coordinator.jobs).toBe("a@10 a@10");
+});
+
+test("registering again keeps the tick, unless the expression has changed", () => {
+  const coordinator = new Coordinator();
+  expect(coordinator.alter([repeat(10), repeat(20), add("r", 0)])?.at(-1)).toBe("duplicate");
+  expect(coordinator.claim()).toEqual(["r"]);
+  coordinator.alter([repeat(10), repeat(30)]);
+  coordinator.finish();
+  expect(coordinator.jobs).toBe("r@20");
+  coordinator.alter([repeat(15, "every 5")]);
+  expect(coordinator.jobs).toBe("r@15");
+});
+
+test("a promoted job keeps repeating, and a cancellation ends it even during a claim", () => {
+  const coordinator = new Coordinator();
+  expect(coordinator.alter([repeat(20), { kind: "promote", id: "r" }])).toEqual([false, true]);
+  expect(coordinator.claim()).toEqual(["r"]);
+  coordinator.finish();
+  coordinator.nowMs = 20;
+  expect(coordinator.claim()).toEqual(["r"]);
+  expect(coordinator.alter([cancel("r"), cancel("r")])).toEqual([true, false]);
+  coordinator.finish();
+  expect([coordinator.jobs, coordinator.log.size]).toEqual(["", 1]);
 });
 
 test("a retry gets the original results, and a delayed copy changes nothing", () => {
@@ -114,28 +201,28 @@ test("the limit refuses new ids and endless writers, but not replacing or cancel
 
 test("nothing remains once the jobs are delivered and the writers have expired", () => {
   const coordinator = new Coordinator();
-  coordinator.alter([put("a")]);
-  coordinator.advance(10, coordinator.advance(10));
+  coordinator.alter([add("a")]);
+  coordinator.claim();
+  coordinator.finish();
+  coordinator.run({ kind: "expireIds", topicId, nowMs: 110 });
   coordinator.run({ kind: "expireWriters", topicId, belowOffset: 1 });
   expect(coordinator.log.size).toBe(1);
   coordinator.run({ kind: "expireWriters", topicId, belowOffset: 2 });
   expect([coordinator.log.size, coordinator.state.image.size]).toEqual([0, 0]);
 });
 
-test("a backlog is claimed, and a topic dropped, in bounded steps", () => {
+test("a topic is dropped in bounded steps", () => {
   const coordinator = new Coordinator();
-  coordinator.alter(Array.from({ length: 1_100 }, (_, i) => put(`${i}`)));
-  expect(coordinator.advance(10)).toHaveLength(500);
+  coordinator.alter(Array.from({ length: 600 }, (_, i) => add(`${i}`)));
+  expect(coordinator.claim()).toHaveLength(600);
   expect(coordinator.run({ kind: "dropTopic", topicId }).isPartial).toBe(true);
   expect(coordinator.run({ kind: "dropTopic", topicId }).isPartial).toBe(false);
   expect([coordinator.log.size, coordinator.state.image.size]).toEqual([0, 0]);
 });
 
-test("the size of a round includes the memory of empty headers", () => {
+test("the size of a job includes the memory of empty headers", () => {
   const coordinator = new Coordinator();
   const headers = Array.from({ length: 10_000 }, () => ({ key: "", value: null }));
-  const job = { kind: "schedule", dueMs: 10, content: { ...content, headers } } as const;
-  coordinator.alter(["a", "b"].map((id) => ({ ...job, id })));
-  expect(coordinator.advance(10)).toMatchObject([{ id: "a" }]);
-  expect(coordinator.advance(10)).toMatchObject([{ id: "b" }]);
+  coordinator.alter([put("a", 10, { headers })]);
+  expect(coordinator.schedule.byDue.first?.sizeBytes).toBeGreaterThan(1 << 20);
 });

@@ -1,26 +1,10 @@
-// Restores what refers to the records of a topic: offsets, queue progress and scheduled jobs.
+// Restores what refers to the records of a topic: offsets and queue progress.
 
-import { chunkBytesMax, type Offset, type TopicId } from "@sordini/base";
-import { contentBytesOf, decodeRecord } from "@sordini/coordinators/scheduler";
-import {
-  type GroupBackup,
-  type RestoredJob,
-  type ShareBackup,
-  portableMetadataOf,
-  scheduledRecordsTopic,
-} from "@sordini/model";
-import { iterateRecords, recordBytesOf } from "@sordini/records";
+import type { Offset, TopicId } from "@sordini/base";
+import { type GroupBackup, type ShareBackup, portableMetadataOf } from "@sordini/model";
 import type { Backup, BackupTopic } from "../format/backup.ts";
 import { eachConcurrently } from "./concurrency.ts";
 import { chunksOf, type RestorePorts } from "./ports.ts";
-import type { Problems } from "./problems.ts";
-import {
-  describeLoss,
-  isLost,
-  type LostRange,
-  readPartition,
-  type StoredPartition,
-} from "./read-partition.ts";
 
 export interface CreatedTopic {
   readonly source: BackupTopic;
@@ -34,7 +18,6 @@ export type PendingTopics = ReadonlyMap<TopicId, CreatedTopic>;
 /** Even with the longest metadata or the fullest pages, this many fit into a request. */
 const offsetsPerRequest = 50;
 const pagesPerRequest = 10;
-const jobsPerRequest = 1_000;
 
 /** Stores a group's positions in the pending topics, capped at their restored ends. */
 export async function restoreGroup(
@@ -97,69 +80,4 @@ function rewound(share: ShareBackup, end: Offset): ShareBackup {
   const start = Math.min(share.progress.start, end);
   const counts = { ...share.progress.counts, ready: 0, active: 0, retrying: 0, deadLettering: 0 };
   return { ...share, progress: { start, next: start, counts }, pages: [] };
-}
-
-/**
- * Schedules the jobs of the topics that one scheduler partition has. It reads twice, to keep only
- * ids in memory. A job that was being delivered at the cut is delivered again, as after a crash.
- */
-export async function restoreJobs(
-  { target }: RestorePorts,
-  source: StoredPartition,
-  { topics, problems }: { readonly topics: PendingTopics; readonly problems: Problems },
-): Promise<void> {
-  const names = Array.from(topics.values(), ({ name }) => name);
-  const reported = new Set<Offset>();
-  const onLost = (range: LostRange): void => {
-    if (reported.has(range.from)) return;
-    reported.add(range.from);
-    problems.addGap(names, describeLoss(`${scheduledRecordsTopic}-${source.partition}`, range));
-  };
-  const latest = new Map<string, Offset>();
-  for await (const { topic, id, value, offset } of jobRecordsOf(source, topics, onLost)) {
-    if (value === null) latest.delete(`${topic}/${id}`);
-    else latest.set(`${topic}/${id}`, offset);
-  }
-  if (latest.size === 0) return;
-  const waiting: (RestoredJob & { readonly topic: string })[] = [];
-  let waitingBytes = 0;
-  const flush = async (): Promise<void> => {
-    waitingBytes = 0;
-    for (const [topic, jobs] of Map.groupBy(waiting.splice(0), (job) => job.topic)) {
-      // A lost object may have cancelled these jobs, and may yet be repaired.
-      if (!problems.mayOpen(topic)) continue;
-      await problems.attempt([topic], () => target.schedule(topic, jobs));
-    }
-  };
-  for await (const { topic, id, value, offset } of jobRecordsOf(source, topics, onLost)) {
-    if (value === null || latest.get(`${topic}/${id}`) !== offset) continue;
-    const bytes = contentBytesOf(value);
-    if (waiting.length === jobsPerRequest || waitingBytes + bytes > chunkBytesMax) await flush();
-    waiting.push({ ...value, topic, id, atMs: value.dueMs });
-    waitingBytes += bytes;
-  }
-  await flush();
-}
-
-async function* jobRecordsOf(
-  source: StoredPartition,
-  topics: PendingTopics,
-  onLost: (range: LostRange) => void,
-) {
-  for await (const block of readPartition(source, 0)) {
-    if (isLost(block)) {
-      onLost(block);
-      continue;
-    }
-    for (const { header, bytes } of block.batches) {
-      const records = iterateRecords(recordBytesOf(bytes, { header, position: 0 }), header);
-      for (const { key, value, offset } of records) {
-        if (key === null) continue;
-        // A view would keep its whole block in memory.
-        const record = decodeRecord({ key, value: value && new Uint8Array(value) });
-        const topic = topics.get(record.topicId)?.name;
-        if (record.kind === "job" && topic !== undefined) yield { ...record, topic, offset };
-      }
-    }
-  }
 }

@@ -18,6 +18,7 @@ export class Problems {
   readonly #accepted: AcceptedGaps | undefined;
   readonly #onNote: (text: string) => void;
   readonly #refusedGaps: string[] = [];
+  readonly #reported = new Set<string>();
   readonly #withGaps = new Set<string>();
   readonly #errors = new Map<string, Error>();
   #failuresInARow = 0;
@@ -32,6 +33,10 @@ export class Problems {
     const refusing = topics.filter((topic) => !acceptsGaps(this.#accepted, topic));
     const isAccepted = this.#accepted !== undefined && refusing.length === 0;
     for (const topic of refusing) this.#withGaps.add(topic);
+    // Several steps can read the same lost object.
+    const key = `${isAccepted} ${problem}`;
+    if (this.#reported.has(key)) return isAccepted;
+    this.#reported.add(key);
     if (!isAccepted) this.#refusedGaps.push(problem);
     this.#onNote(`${isAccepted ? "Accepted gap" : "Gap"}: ${problem}`);
     return isAccepted;

@@ -13,9 +13,10 @@ import { restoreAccess, restoreConfigs } from "./cluster-state.ts";
 import { eachConcurrently } from "./concurrency.ts";
 import { copyRecords } from "./copy-records.ts";
 import { whilePinned } from "./pin.ts";
-import { type PlannedTopic, type RestorePlan } from "./plan.ts";
+import { restoreJobs } from "./jobs.ts";
+import type { PlannedTopic, RestorePlan } from "./plan.ts";
 import { hasCode, type RestorePorts, type SourcePorts } from "./ports.ts";
-import { type CreatedTopic, restoreGroup, restoreJobs, rewindSubscribers } from "./positions.ts";
+import { type CreatedTopic, restoreGroup, rewindSubscribers } from "./positions.ts";
 import { Problems } from "./problems.ts";
 import {
   describeLoss,
@@ -112,11 +113,14 @@ class Restore {
     const scheduled = backup.topics.find(({ name }) => name === scheduledRecordsTopic);
     if (scheduled === undefined) return;
     const sources = storedPartitionsOf(this.#source, backup, scheduled);
+    const partitionsOf = (topic: CreatedTopic) =>
+      storedPartitionsOf(this.#source, backup, topic.source);
     const shards = Map.groupBy(this.#pending, ([id]) => coordinatorPartitionOf(id, sources.length));
     await eachConcurrently(sources, (source) => {
       const topics = new Map(shards.get(source.partition));
       const names = Array.from(topics.values(), ({ name }) => name);
-      return problems.attempt(names, () => restoreJobs(this.#ports, source, { topics, problems }));
+      const scope = { topics, problems, partitionsOf };
+      return problems.attempt(names, () => restoreJobs(this.#ports, source, scope));
     });
   }
 

@@ -1,6 +1,6 @@
 import { type Crc32c, type Failure, failure, isFailure, quoted } from "@sordini/base";
 import type { ReadableReplica } from "@sordini/broker/feature";
-import type { Job, Schedule } from "@sordini/coordinators/scheduler";
+import { findJob, type Job, type Schedule } from "@sordini/coordinators/scheduler";
 import { formatJobId, type JobEntries, type JobEntry, jobPageMax } from "@sordini/model";
 import { readJobs } from "../scheduler/read-jobs.ts";
 import type { listScheduledJobs, RequestOf } from "./calls.ts";
@@ -18,7 +18,7 @@ export async function listScheduled(
   const selected: Job[] = [];
   let sizeBytes = 0;
   let next: string | null = null;
-  for (const job of id === null ? schedule.byDue.after(after) : [schedule.byId.get({ id })]) {
+  for (const job of id === null ? schedule.byDue.after(after) : [findJob(schedule, id)]) {
     const last = selected.at(-1);
     if (last !== undefined && (selected.length >= limit || sizeBytes >= jobPageMax.bytes)) {
       next = `due:${last.dueMs}:${last.offset}`;
@@ -34,7 +34,7 @@ export async function listScheduled(
     if (content === undefined) continue;
     if (isFailure(content)) return content;
     const entry = entryOf(formatJobId({ kind: "scheduled", id: job.id }), content, { crc32c });
-    jobs.push({ ...entry, dueAtMs: job.dueMs });
+    jobs.push({ ...entry, ...job.repeat, dueAtMs: job.dueMs });
   }
   return { jobs, cursor: next };
 }

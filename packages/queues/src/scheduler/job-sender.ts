@@ -1,8 +1,28 @@
-import { type Failure, failure, isFailure, isRetriable, within } from "@sordini/base";
-import { internalTimeoutMs, type ReadableReplica } from "@sordini/broker/feature";
-import type { Job, JobContent } from "@sordini/coordinators/scheduler";
+import {
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  retryBackoffMs,
+  within,
+} from "@sordini/base";
+import { internalTimeoutMs, type ReadableReplica, slowRetryMs } from "@sordini/broker/feature";
+import {
+  type Claim,
+  isClaimable,
+  type Job,
+  type JobContent,
+  jobsOf,
+  jobsPerRoundMax,
+  type Schedule,
+  type SchedulerCommand,
+  withTick,
+} from "@sordini/coordinators/scheduler";
 import type { TopicImage } from "@sordini/metadata";
+import { producerEpochMax, type ProducerIdentity } from "@sordini/model";
 import { BatchBuilder, defaultPartitionOf } from "@sordini/records";
+import { yieldToEventLoop } from "@sordini/storage";
+import { nextTickOf } from "./cron.ts";
 import { readJobs } from "./read-jobs.ts";
 import { RecordRules } from "./record-rules.ts";
 import type { DeliveryOptions } from "./types.ts";
@@ -12,68 +32,112 @@ export interface JobSenderOptions extends DeliveryOptions {
   /** The partition of `__scheduled_records` that stores the contents of the jobs. */
   readonly source: ReadableReplica;
   readonly waiting: WaitingJobs;
-  /** Returns false once the job has been replaced, or the shard has stopped. */
-  readonly isWanted: (job: Job) => boolean;
-  /** Called when the appends to a partition have ended, with the jobs that have committed. */
-  readonly onAppended: (jobs: readonly Job[]) => void;
+  /** Returns the committed schedule. It is empty once the shard has stopped. */
+  readonly schedule: () => Schedule;
+  /** Runs a command on the shard, and resolves to whether it has committed. */
+  readonly execute: (command: SchedulerCommand) => Promise<boolean>;
+  /** Called when an attempt has ended, after which there may be new work. */
+  readonly onEnded: () => void;
 }
 
 interface LoadedJob {
   readonly job: Job;
   readonly content: JobContent;
+  readonly nextDueMs: Millis;
 }
 
 interface Destination {
   readonly topic: TopicImage;
   readonly partition: number;
-  readonly bytesMax: number;
+  readonly nowMs: Millis;
 }
+
+interface Attempt {
+  readonly claim: Claim;
+  readonly failures: number;
+}
+
+type Contents = Awaited<ReturnType<typeof readJobs>>;
 
 /** How long a round waits for its appends. Slower ones continue in the background. */
 const appendWaitMs = 20;
 const missing = failure("CORRUPT_MESSAGE", "The record is missing from the scheduler's log");
 
 /**
- * Appends claimed jobs to their topic. It passes the jobs that have committed to `onAppended`, and
- * returns the others to `waiting`, unless they are no longer wanted.
+ * Appends due jobs to their topic exactly once. For each partition, it commits a claim that
+ * describes one batch, sends that batch until it has committed, and then finishes the claim.
  */
 export class JobSender {
   readonly #options: JobSenderOptions;
+  /** The identity of each partition's latest batch. A new coordinator takes new producer ids. */
+  readonly #producers = new Map<number, ProducerIdentity>();
+  /** The claims that wait for another attempt, each with its monotonic time. */
+  readonly #retries = new Map<Attempt, Millis>();
   #lastPartition = -1;
 
   constructor(options: JobSenderOptions) {
     this.#options = options;
+    for (const claim of options.schedule().claims) {
+      options.waiting.onAppendStarted(claim.partition);
+      this.#retries.set({ claim, failures: 0 }, 0);
+    }
   }
 
-  /** Reads the jobs, which must be in order, and starts one append for each of their partitions. */
-  async send(topic: TopicImage, jobs: readonly Job[]): Promise<void> {
-    const { view, clock, source, waiting, isWanted } = this.#options;
-    const contents = await readJobs(source, jobs.filter(isWanted));
-    const rules = new RecordRules(view, topic);
-    const nowMs = clock.monotonicMs();
-    const keylessPartition = this.#choosePartition(topic);
-    const byPartition = new Map<number, LoadedJob[]>();
-    for (const job of jobs.filter(isWanted)) {
-      const read = contents.get(job.offset) ?? missing;
-      const content = isFailure<JobContent>(read) ? read : (rules.check(read) ?? read);
-      if (isFailure<JobContent>(content)) {
-        this.#refuse(topic, job, content);
-        continue;
-      }
-      const partition = requiredPartitionOf(content, topic) ?? keylessPartition;
-      if (!waiting.admits(partition, job, nowMs)) waiting.add(partition, job);
-      else if (byPartition.has(partition)) byPartition.get(partition)?.push({ job, content });
-      else byPartition.set(partition, [{ job, content }]);
+  /** The monotonic time from which `retry` has work to do. */
+  get retryAtMs(): Millis {
+    return [...this.#retries.values()].reduce((a, b) => Math.min(a, b), Infinity);
+  }
+
+  /** Repeats the appends that have failed, and those that an earlier coordinator has claimed. */
+  retry(topic: TopicImage): void {
+    const { clock, source, schedule, inFlightBytes } = this.#options;
+    for (const [attempt, atMs] of this.#retries) {
+      if (atMs > clock.monotonicMs() || !inFlightBytes.hasCapacity(topic.topicId)) continue;
+      this.#retries.delete(attempt);
+      const jobs = jobsOf(schedule(), attempt.claim);
+      const work = readJobs(source, jobs).then((read) => this.#complete(topic, attempt, read));
+      void this.#holding(topic, jobs, work);
     }
-    const appends = [...byPartition].map(([partition, loaded]) =>
-      this.#appendAll({ topic, partition, bytesMax: rules.batchBytesMax }, loaded),
+  }
+
+  /**
+   * Reads the jobs, which must be due and in order, and starts one batch for each of their
+   * partitions. The jobs that it does not claim return to `waiting`.
+   */
+  async send(topic: TopicImage, jobs: readonly Job[], nowMs: Millis): Promise<void> {
+    const { view, clock, timers, source, waiting } = this.#options;
+    const contents = await readJobs(source, jobs.filter(this.#isWanted));
+    const rules = new RecordRules(view, topic);
+    const loaded: LoadedJob[] = [];
+    for (const job of jobs) {
+      if (job.repeat !== undefined) await yieldToEventLoop(timers);
+      if (!this.#isWanted(job)) continue;
+      const result = load(job, { contents, rules, nowMs });
+      if (isFailure<LoadedJob>(result)) this.#refuse(topic, job, result);
+      else loaded.push(result);
+    }
+    const keyless = this.#choosePartition(topic);
+    const routed = Map.groupBy(
+      loaded,
+      (each) => requiredPartitionOf(each.content, topic) ?? keyless,
     );
+    const monotonicMs = clock.monotonicMs();
+    const appends = [...routed].map(async ([partition, all]) => {
+      const admitted = all.filter(({ job }) => waiting.admits(partition, job, monotonicMs));
+      const batch = firstBatchOf(admitted, rules.batchBytesMax);
+      for (const { job } of all.slice(batch.length)) waiting.add(partition, job);
+      if (batch.length === 0) return;
+      const held = batch.map(({ job }) => job);
+      return this.#holding(topic, held, this.#deliver({ topic, partition, nowMs }, batch));
+    });
     // A rejection is a bug. It stays unhandled, so that it is noticed even after the wait has
     // ended.
     const done = Promise.withResolvers<unknown>();
     void Promise.all(appends).then(done.resolve);
     await within(this.#options, done.promise, appendWaitMs);
   }
+
+  readonly #isWanted = (job: Job): boolean => isClaimable(this.#options.schedule(), job);
 
   /** Chooses the partition for this round's records without a key, preferably a healthy one. */
   #choosePartition({ partitions }: TopicImage): number {
@@ -87,48 +151,86 @@ export class JobSender {
     return partition;
   }
 
-  /** Appends the jobs in order. After a retriable error, the remaining ones return to `waiting`. */
-  async #appendAll(destination: Destination, loaded: readonly LoadedJob[]): Promise<void> {
-    const { clock, waiting, inFlightBytes, isWanted, onAppended } = this.#options;
-    const { topic, partition } = destination;
-    const bytes = loaded.reduce((sum, { job }) => sum + job.sizeBytes, 0);
-    inFlightBytes.acquire(topic.topicId, bytes);
-    waiting.onAppendStarted(partition);
-    const delivered: Job[] = [];
-    let rest = loaded;
-    let countMax = loaded.length;
-    while (rest.length > 0) {
-      const { jobs, error } = await this.#appendBatch(destination, rest.slice(0, countMax));
-      if (error === null) delivered.push(...jobs);
-      else if (isRetriable(error.error)) {
-        this.#warn(topic, error);
-        break;
-      } else if (jobs.length > 1) {
-        // Sending the records singly keeps one that is refused from blocking the others.
-        countMax = 1;
-        rest = rest.filter(({ job }) => isWanted(job));
-        continue;
-      } else for (const job of jobs.filter(isWanted)) this.#refuse(topic, job, error);
-      rest = rest.slice(jobs.length).filter(({ job }) => isWanted(job));
-    }
-    for (const { job } of rest) if (isWanted(job)) waiting.add(partition, job);
-    waiting.onAppendEnded(partition, { hasFailed: rest.length > 0, nowMs: clock.monotonicMs() });
-    inFlightBytes.release(topic.topicId, bytes);
-    onAppended(delivered);
+  /** Counts the contents of the jobs as in flight until the work has ended. */
+  async #holding({ topicId }: TopicImage, jobs: readonly Job[], work: Promise<void>) {
+    const { inFlightBytes, onEnded } = this.#options;
+    const bytes = jobs.reduce((sum, job) => sum + job.sizeBytes, 0);
+    inFlightBytes.acquire(topicId, bytes);
+    await work;
+    inFlightBytes.release(topicId, bytes);
+    onEnded();
   }
 
-  /** Appends as many of the jobs as fit in one batch, which is at least one. */
-  async #appendBatch({ topic, partition, bytesMax }: Destination, loaded: readonly LoadedJob[]) {
-    const { clock, crc32c, leaders } = this.#options;
-    const builder = new BatchBuilder({ bytesMax });
-    const timestamp = Math.floor(clock.wallMs());
-    const jobs: Job[] = [];
-    for (const { job, content } of loaded) {
-      if (!builder.append(content, timestamp)) break;
-      jobs.push(job);
+  async #deliver(destination: Destination, jobs: readonly LoadedJob[]): Promise<void> {
+    const { clock, waiting, schedule, execute } = this.#options;
+    const { topic, partition, nowMs } = destination;
+    waiting.onAppendStarted(partition);
+    const batch = await this.#nextBatch(destination);
+    if (isFailure(batch)) this.#warn(topic, batch);
+    else await execute({ kind: "claim", topicId: topic.topicId, batch, jobs, nowMs });
+    const unclaimed = jobs.filter(({ job }) => this.#isWanted(job));
+    for (const { job } of unclaimed) waiting.add(partition, job);
+    const claim = schedule().claims.get({ partition });
+    if (claim === undefined) {
+      const hasFailed = unclaimed.length > 0;
+      return waiting.onAppendEnded(partition, { hasFailed, nowMs: clock.monotonicMs() });
     }
-    const ref = { topicId: topic.topicId, partition };
-    return { jobs, error: await leaders.append(ref, builder.build({ crc32c }), internalTimeoutMs) };
+    const contents = new Map(jobs.map(({ job, content }) => [job.offset, content]));
+    await this.#complete(topic, { claim, failures: 0 }, contents);
+  }
+
+  /** Fails if the partition is unavailable, whose jobs can then still be cancelled or rerouted. */
+  async #nextBatch({ topic, partition }: Destination): Promise<Omit<Claim, "jobs"> | Failure> {
+    const { leaders, producerIds } = this.#options;
+    const offsets = await leaders.offsetsOf(
+      { topicId: topic.topicId, partition },
+      internalTimeoutMs,
+    );
+    if (isFailure(offsets)) return offsets;
+    const last = this.#producers.get(partition);
+    const producer =
+      last !== undefined && last.producerEpoch < producerEpochMax
+        ? { ...last, producerEpoch: last.producerEpoch + 1 }
+        : await producerIds.init(null);
+    if (isFailure(producer)) return producer;
+    this.#producers.set(partition, producer);
+    return { ...producer, partition, fromOffset: offsets.highWatermark };
+  }
+
+  /** Appends and finishes a claim. No error abandons it, because a copy may still be stored. */
+  async #complete(topic: TopicImage, { claim, failures }: Attempt, contents: Contents) {
+    const { clock, waiting, execute } = this.#options;
+    const { partition } = claim;
+    const result = await this.#append(topic, claim, contents);
+    if (result === null && (await execute({ kind: "finish", topicId: topic.topicId, partition }))) {
+      return waiting.onAppendEnded(partition, { hasFailed: false, nowMs: clock.monotonicMs() });
+    }
+    if (typeof result === "number") {
+      this.#retries.set({ claim: { ...claim, fromOffset: result }, failures }, 0);
+      return;
+    }
+    if (result !== null) this.#warn(topic, result);
+    const delayMs = Math.min(slowRetryMs, (failures + 1) * retryBackoffMs);
+    this.#retries.set({ claim, failures: failures + 1 }, clock.monotonicMs() + delayMs);
+  }
+
+  async #append({ topicId }: TopicImage, claim: Claim, contents: Contents) {
+    const { clock, crc32c, leaders, schedule } = this.#options;
+    const { partition, producerId, producerEpoch, fromOffset } = claim;
+    const jobs = jobsOf(schedule(), claim);
+    // The topic has been deleted, or the shard has stopped.
+    if (jobs.length === 0) return null;
+    const builder = new BatchBuilder({ bytesMax: Infinity });
+    const timestamp = Math.floor(clock.wallMs());
+    for (const job of jobs) {
+      const content = contents.get(job.offset) ?? missing;
+      if (isFailure<JobContent>(content)) return content;
+      builder.append(recordOf(job, content), timestamp);
+    }
+    const producer = { id: producerId, epoch: producerEpoch, baseSequence: 0 };
+    const batch = builder.build({ crc32c, producer });
+    const request = { partition: { topicId, partition }, batch, fromOffset };
+    return leaders.appendOnce(request, internalTimeoutMs);
   }
 
   #refuse(topic: TopicImage, job: Job, reason: Failure): void {
@@ -142,6 +244,32 @@ export class JobSender {
       fields: { topic: name, id, error, reason: message },
     });
   }
+}
+
+/** Returns the job with its content and next tick, or why it cannot be delivered now. */
+function load(
+  job: Job,
+  { contents, rules, nowMs }: { contents: Contents; rules: RecordRules; nowMs: Millis },
+): LoadedJob | Failure {
+  const content = contents.get(job.offset) ?? missing;
+  if (isFailure<JobContent>(content)) return content;
+  // Counting from the present turns all ticks that an outage has missed into this one run.
+  const nextDueMs = job.repeat ? nextTickOf(job.repeat, Math.max(nowMs, job.dueMs)) : -1;
+  if (typeof nextDueMs !== "number") return nextDueMs;
+  return rules.check(recordOf(job, content)) ?? { job, content, nextDueMs };
+}
+
+function recordOf(job: Job, content: JobContent): JobContent {
+  return job.repeat === undefined ? content : withTick(content, job.dueMs);
+}
+
+/** Returns as many of the jobs as fit in one batch. */
+function firstBatchOf(jobs: readonly LoadedJob[], bytesMax: number): readonly LoadedJob[] {
+  const builder = new BatchBuilder({ bytesMax });
+  const end = jobs.findIndex(
+    ({ job, content }, i) => i === jobsPerRoundMax || !builder.append(recordOf(job, content), 0),
+  );
+  return end === -1 ? jobs : jobs.slice(0, end);
 }
 
 function requiredPartitionOf({ partition, key }: JobContent, topic: TopicImage): number | null {

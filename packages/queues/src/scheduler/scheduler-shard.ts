@@ -24,10 +24,8 @@ export class SchedulerShard implements ShardHandler<SchedulerTypes> {
   }
 
   onCommitted(command: SchedulerCommand, { reply }: CoordinatorPlan<SchedulerTypes>): void {
-    if (command.kind !== "alter" || reply === null || isFailure(reply)) return;
-    const delivery = this.#deliveryOf(command.topicId);
-    for (const job of reply.superseded ?? []) delivery.waiting.remove(job);
-    delivery.wake();
+    if (reply === null || isFailure(reply) || reply.added === undefined) return;
+    this.#deliveryOf(command.topicId).onChanged(reply);
   }
 
   onStopped(): void {

@@ -10,6 +10,7 @@ import {
   type ChangeResult,
   countsOf,
   emptySchedule,
+  type ScheduleChange,
   type ScheduleCounts,
   schedulerMachine,
 } from "@sordini/coordinators/scheduler";
@@ -19,6 +20,7 @@ import {
   topicByName,
   type TopicImage,
 } from "@sordini/metadata";
+import { yieldToEventLoop } from "@sordini/storage";
 import { RecordRules } from "./record-rules.ts";
 import { SchedulerShard } from "./scheduler-shard.ts";
 import { schedulerTopicSpec } from "./topic.ts";
@@ -41,7 +43,7 @@ const clockUnconfirmed = failure(
   "Records cannot be scheduled until other nodes have confirmed this broker's clock; retry",
 );
 
-/** Stores records, and appends each to its topic when it is due (docs/adr/0107). */
+/** Stores records, and appends each to its topic when it is due (docs/design/scheduler.md). */
 export class Scheduler {
   readonly #options: SchedulerOptions;
   readonly #runtime: CoordinatorRuntime<SchedulerTypes, SchedulerShard>;
@@ -108,10 +110,15 @@ export class Scheduler {
     if (time === null && request.changes.some(({ action }) => action !== "cancel"))
       return clockUnconfirmed;
     const rules = new RecordRules(view, topic);
-    const nowMs = time?.latestMs ?? 0;
-    const changes = request.changes.map((each) => toChange(each, rules, { nowMs, isImport }));
+    const scope = { nowMs: time?.latestMs ?? 0, isImport };
+    const changes: ScheduleChange[] = [];
+    for (const change of request.changes) {
+      if (change.cron && !isImport) await yieldToEventLoop(this.#options.timers);
+      changes.push(toChange(change, rules, scope));
+    }
+    const command = { topicId, writerId, sequence, changes, nowMs: time?.earliestMs ?? 0 };
     const pending = this.#runtime.newCall(call.timeoutMs, call.caller.principal);
-    void this.#runtime.submit({ kind: "alter", topicId, writerId, sequence, changes }, pending);
+    void this.#runtime.submit({ kind: "alter", ...command }, pending);
     const reply = await pending.reply;
     return isFailure(reply) ? reply : (reply.results ?? []);
   }

@@ -10,9 +10,6 @@ import { type Shard, slowRetryMs } from "@sordini/broker/feature";
 import {
   compareDue,
   emptySchedule,
-  isScheduled,
-  type Job,
-  jobsPerRoundMax,
   type Schedule,
   type SchedulerCommand,
   type SchedulerReply,
@@ -32,19 +29,15 @@ export interface TopicDeliveryOptions extends DeliveryOptions {
 const roundIntervalMs = 10;
 /** A client's last request is forgotten after between one and two of these periods. */
 const writerIdleMs = 15 * 60_000;
+/** Expired ids stay in memory this much longer, so that many are removed in one commit. */
+const idExpiryDelayMs = 1_000;
 
-/**
- * Delivers the jobs of one topic in rounds. A round first commits tombstones for the delivered jobs
- * and a claim on the jobs that are due, after which clients cannot cancel them. Only then does it
- * append the claimed jobs to the topic.
- */
+/** Passes the due jobs of one topic to its sender in rounds, and removes what has expired. */
 export class TopicDelivery {
-  readonly waiting: WaitingJobs;
+  readonly #waiting = new WaitingJobs();
   readonly #topicId: TopicId;
   readonly #options: TopicDeliveryOptions;
   readonly #sender: JobSender;
-  /** The jobs that have committed in the topic and still need their tombstones. */
-  readonly #delivered: Job[] = [];
   #writerExpiry: { readonly atMs: Millis; readonly belowOffset: Offset };
   #timer: { readonly timer: Timer; readonly atMs: Millis } | null = null;
   #notBeforeMs: Millis = 0;
@@ -54,18 +47,23 @@ export class TopicDelivery {
   constructor(topicId: TopicId, options: TopicDeliveryOptions) {
     this.#topicId = topicId;
     this.#options = options;
-    this.waiting = new WaitingJobs(this.#schedule);
     this.#writerExpiry = this.#nextWriterExpiry();
     this.#sender = new JobSender({
       ...options,
       source: options.shard.leader,
-      waiting: this.waiting,
-      isWanted: (job) => !this.#isStopped && isScheduled(this.#schedule, job),
-      onAppended: (jobs) => {
-        this.#delivered.push(...jobs);
-        this.wake();
-      },
+      waiting: this.#waiting,
+      schedule: () => (this.#isStopped ? emptySchedule : this.#schedule),
+      execute: async (command) => !this.#isStopped && (await this.#execute(command)) !== null,
+      onEnded: () => this.wake(),
     });
+  }
+
+  /** Called when a change of the order of delivery has committed. */
+  onChanged({ added = [], removed = [] }: SchedulerReply): void {
+    const nowMs = this.#reachedMs;
+    for (const job of added) this.#waiting.onAdded(job, nowMs);
+    for (const job of removed) this.#waiting.onRemoved(job);
+    this.wake();
   }
 
   /** Sets the timer for the next round. Call it whenever there may be new work. */
@@ -96,15 +94,17 @@ export class TopicDelivery {
 
   /** Returns the time until a round has something to do. */
   #idleMs(): Millis {
-    if (this.#delivered.length > 0) return 0;
     // A restore adds overdue jobs in any order. Claiming some before it has finished would deliver
     // them ahead of jobs that were due earlier.
-    const { view } = this.#options;
+    const { view, clock } = this.#options;
     if (isImporting(view.image, view.topicName(this.#topicId) ?? "")) return Infinity;
-    const { byDue, claim } = this.#schedule;
-    const [next] = byDue.after(claim);
-    const untilRetryMs = this.waiting.readyAtMs - this.#options.clock.monotonicMs();
-    return Math.max(0, Math.min(untilRetryMs, (next?.dueMs ?? Infinity) - this.#reachedMs));
+    const retryAtMs = Math.min(this.#waiting.readyAtMs, this.#sender.retryAtMs);
+    const dueMs = Math.min(this.#waiting.nextDueMs(this.#schedule.byDue), this.#idExpiryMs);
+    return Math.max(0, Math.min(retryAtMs - clock.monotonicMs(), dueMs - this.#reachedMs));
+  }
+
+  get #idExpiryMs(): Millis {
+    return this.#schedule.remembered.firstExpiryMs + idExpiryDelayMs;
   }
 
   async #run(): Promise<void> {
@@ -125,18 +125,19 @@ export class TopicDelivery {
   async #deliver(topic: TopicImage): Promise<void> {
     const { clock, inFlightBytes } = this.#options;
     const { topicId } = topic;
+    const nowMs = this.#reachedMs;
+    if (nowMs >= this.#idExpiryMs) await this.#execute({ kind: "expireIds", topicId, nowMs });
     // The budget always admits a topic with nothing in flight. Any number of topics may be due at
     // once, so their total needs a limit too.
     const isOverrun = inFlightBytes.used >= 4 * inFlightBytes.total;
-    const hasCapacity = !isOverrun && inFlightBytes.hasCapacity(topicId);
-    const delivered = this.#delivered.slice(0, 4 * jobsPerRoundMax);
-    const nowMs = hasCapacity ? this.#reachedMs : -Infinity;
-    const reply = await this.#execute({ kind: "advance", topicId, delivered, nowMs });
-    if (reply === null) return;
-    this.#delivered.splice(0, delivered.length);
-    const retried = hasCapacity ? this.waiting.take(clock.monotonicMs()).sort(compareDue) : [];
-    const jobs = retried.concat(reply.claimed ?? []);
-    if (jobs.length > 0) await this.#sender.send(topic, jobs);
+    if (isOverrun || !inFlightBytes.hasCapacity(topicId)) return;
+    this.#sender.retry(topic);
+    const retried = this.#waiting.take(clock.monotonicMs());
+    const due = this.#waiting.takeDue(this.#schedule.byDue, nowMs);
+    const sorted = [...retried, ...due].sort(compareDue);
+    // After the cursor has moved back, both lists can have the same job.
+    const jobs = sorted.filter((job, i) => i === 0 || compareDue(job, sorted[i - 1] ?? job) > 0);
+    if (jobs.length > 0) await this.#sender.send(topic, jobs, nowMs);
   }
 
   /** Removes the jobs of a missing topic, but only if the metadata lists its deletion (I90). */

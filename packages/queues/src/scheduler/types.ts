@@ -1,5 +1,10 @@
 import type { Budget, Failure, Millis, NodeId, RateLimitedLogger } from "@sordini/base";
-import type { ClusterView, CoordinatorPorts, MetadataSync } from "@sordini/broker/feature";
+import type {
+  ClusterView,
+  Components,
+  CoordinatorPorts,
+  MetadataSync,
+} from "@sordini/broker/feature";
 import type {
   JobContent,
   SchedulerCommand,
@@ -22,7 +27,8 @@ export interface SchedulerOptions extends CoordinatorPorts {
   readonly view: ClusterView;
   readonly sync: MetadataSync;
   readonly budgets: { readonly scheduledBytes: Budget };
-  readonly leaders: Pick<PartitionLeaders, "append">;
+  readonly leaders: Pick<PartitionLeaders, "appendOnce" | "offsetsOf">;
+  readonly producerIds: Pick<Components["producerIds"], "init">;
 }
 
 /** What the deliveries of all topics share. */

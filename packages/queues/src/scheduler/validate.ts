@@ -1,8 +1,15 @@
-import { type Failure, failure, type Millis } from "@sordini/base";
-import type { ScheduleChange } from "@sordini/coordinators/scheduler";
+import { type Failure, failure, isFailure, type Millis, quoted } from "@sordini/base";
+import { type ScheduleChange, type StoredJob, withTick } from "@sordini/coordinators/scheduler";
 import { isInternalTopic } from "@sordini/metadata";
+import { deduplicateMsMax } from "@sordini/model";
+import { nextTickOf } from "./cron.ts";
 import type { RecordRules } from "./record-rules.ts";
 import type { AlterScheduleRequest, RequestedChange } from "./types.ts";
+
+interface Scope {
+  readonly nowMs: Millis;
+  readonly isImport: boolean;
+}
 
 const changesMax = 1_000;
 /** Bounds the memory of one decoded record, because a delivery round always reads at least one. */
@@ -31,24 +38,47 @@ export function checkRequest({ topic, writerId, changes }: AlterScheduleRequest)
 export function toChange(
   change: RequestedChange,
   rules: RecordRules,
-  { nowMs, isImport }: { readonly nowMs: Millis; readonly isImport: boolean },
+  scope: Scope,
 ): ScheduleChange {
-  const { id, action, atMs, delayMs, headers } = change;
+  const { id, action, atMs } = change;
   const invalidId = checkId(id, { name: "scheduled record", lengthMax: 255 });
   if (invalidId !== null) return { kind: "invalid", reason: invalidId };
-  if (action === "cancel") return { kind: "cancel", id };
+  if (action === "cancel" || action === "promote") return { kind: action, id };
+  if (action === "remember" && scope.isImport) {
+    return { kind: action, id, untilMs: Math.max(0, atMs) };
+  }
+  if (action !== "schedule" && action !== "add") {
+    const message = `The action must be schedule, add, cancel or promote, not ${quoted(action)}`;
+    return { kind: "invalid", reason: failure("INVALID_REQUEST", message) };
+  }
+  const job = toJob(change, scope);
+  if (isFailure<StoredJob>(job)) return { kind: "invalid", reason: job };
+  if (scope.isImport) return { kind: "import", id, job };
+  const reason = rules.check(job.cron === "" ? job : withTick(job, job.dueMs));
+  return reason === null ? { kind: action, id, job } : { kind: "invalid", reason };
+}
+
+function toJob(change: RequestedChange, { nowMs, isImport }: Scope): StoredJob | Failure {
+  const { atMs, delayMs, deduplicateMs = 0, partition, key, value, headers } = change;
   const dueMs = atMs === -1 ? nowMs + delayMs : Math.max(atMs, isImport ? 0 : nowMs);
   if (atMs < -1 || delayMs < 0 || dueMs > dueMsMax) {
     const message = `The time (${atMs}) and the delay (${delayMs}) must be 0 to ${dueMsMax} ms`;
-    return { kind: "invalid", reason: failure("INVALID_TIMESTAMP", message) };
+    return failure("INVALID_TIMESTAMP", message);
+  }
+  if (deduplicateMs < 0 || deduplicateMs > deduplicateMsMax) {
+    const message = `deduplicateMs must be 0 to ${deduplicateMsMax}, not ${deduplicateMs}`;
+    return failure("INVALID_REQUEST", message);
   }
   if (headers.length > headersMax) {
     const message = `A scheduled record may have ${headersMax} headers, not ${headers.length}`;
-    return { kind: "invalid", reason: failure("INVALID_RECORD", message) };
+    return failure("INVALID_RECORD", message);
   }
-  const reason = isImport ? null : rules.check(change);
-  if (reason !== null) return { kind: "invalid", reason };
-  return { kind: "schedule", id, dueMs, content: change };
+  const job = { dueMs, deduplicateMs, cron: "", timeZone: "", partition, key, value, headers };
+  if (!change.cron) return job;
+  const repeat = { cron: change.cron.trim(), timeZone: change.timeZone || "UTC" };
+  const tickMs = isImport ? dueMs : nextTickOf(repeat, nowMs);
+  if (typeof tickMs !== "number") return tickMs;
+  return { ...job, ...repeat, dueMs: tickMs, deduplicateMs: 0 };
 }
 
 function checkId(id: string, { name, lengthMax }: { name: string; lengthMax: number }) {

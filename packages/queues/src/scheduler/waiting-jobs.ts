@@ -8,7 +8,6 @@ import {
   emptySchedule,
   type Job,
   jobsPerRoundMax,
-  type Schedule,
 } from "@sordini/coordinators/scheduler";
 
 /** A partition that has an append in flight, or jobs that wait for it. */
@@ -24,23 +23,36 @@ const noJobs = emptySchedule.byDue;
 const refusedRetryMs = 10_000;
 
 /**
- * The claimed jobs of one topic that cannot be appended yet, without their contents. Each partition
+ * The due jobs of one topic that cannot be appended yet, without their contents. Each partition
  * has its own queue, so one that is slow or offline delays no other.
  */
 export class WaitingJobs {
   readonly #queues = new Map<number, PartitionQueue>();
-  /** The jobs whose partition is not known: those of an earlier leader, or refused ones. */
-  #unrouted: DueJobs;
-  /** At first `#unrouted` is the whole schedule, and only its jobs up to this claim count. */
-  #inheritedClaim: DuePosition | null;
+  /** The last job that `takeDue` has returned. Earlier jobs are waiting here or being sent. */
+  #cursor: DuePosition | null = null;
+  /** The jobs whose partition is not known: those added behind the cursor, or refused ones. */
+  #unrouted = noJobs;
   /** The jobs that the topic has refused, or that could not be read. */
   #refused = noJobs;
   #refusedRetryAtMs = Infinity;
 
-  /** Starts with the jobs that earlier leaders have claimed. */
-  constructor({ byDue, claim }: Schedule) {
-    this.#unrouted = claim === null ? noJobs : byDue;
-    this.#inheritedClaim = claim;
+  /** Returns the wall-clock time from which `takeDue` has work to do. */
+  nextDueMs(byDue: DueJobs): Millis {
+    const [next] = byDue.after(this.#cursor);
+    return next?.dueMs ?? Infinity;
+  }
+
+  /** Returns one round of the jobs that have become due since the previous call. */
+  takeDue(byDue: DueJobs, wallMs: Millis): Job[] {
+    const due: Job[] = [];
+    let bytes = 0;
+    for (const job of byDue.after(this.#cursor)) {
+      if (job.dueMs > wallMs || due.length >= jobsPerRoundMax || bytes >= bytesPerRoundMax) break;
+      due.push(job);
+      bytes += job.sizeBytes;
+      this.#cursor = job;
+    }
+    return due;
   }
 
   /** The monotonic time from which `take` has work to do. */
@@ -71,8 +83,12 @@ export class WaitingJobs {
       if (queue.jobs.size > 0) this.#queues.set(partition, queue);
       queue.jobs = takeFrom(queue.jobs, queue.failures > 0 ? 1 : Infinity);
     }
-    const count = this.#countUnrouted(nowMs);
-    this.#unrouted = takeFrom(this.#unrouted, count);
+    if (this.#unrouted.size === 0 && nowMs >= this.#refusedRetryAtMs) {
+      this.#unrouted = this.#refused;
+      this.#refused = noJobs;
+      this.#refusedRetryAtMs = Infinity;
+    }
+    this.#unrouted = takeFrom(this.#unrouted, Infinity);
     return taken;
   }
 
@@ -99,8 +115,20 @@ export class WaitingJobs {
     this.#refusedRetryAtMs = Math.min(this.#refusedRetryAtMs, nowMs + refusedRetryMs);
   }
 
-  /** Forgets a job that has been replaced. */
-  remove(job: Job): void {
+  /**
+   * Notes a new job or due time, which `takeDue` may have passed already. If the clock has been set
+   * back, such a job need not be due, and the cursor returns to the present.
+   */
+  onAdded(job: Job, wallMs: Millis): void {
+    if (!this.#isPassed(job)) return;
+    if (job.dueMs <= wallMs) this.#unrouted = this.#unrouted.with(job);
+    else this.#cursor = { dueMs: wallMs, offset: Infinity };
+  }
+
+  /** Forgets a job that has been cancelled or replaced. */
+  onRemoved(job: Job): void {
+    if (!this.#isPassed(job)) return;
+    this.#unrouted = this.#unrouted.without(job);
     this.#refused = this.#refused.without(job);
     for (const queue of this.#queues.values()) queue.jobs = queue.jobs.without(job);
   }
@@ -116,18 +144,8 @@ export class WaitingJobs {
     if (queue.jobs.size === 0) this.#queues.delete(partition);
   }
 
-  /** Counts the unrouted jobs. If none is left, refused jobs that are due a retry replace them. */
-  #countUnrouted(nowMs: Millis): number {
-    const end = this.#inheritedClaim;
-    const count = end === null ? this.#unrouted.size : this.#unrouted.countThrough(end);
-    if (count > 0) return count;
-    this.#unrouted = noJobs;
-    this.#inheritedClaim = null;
-    if (nowMs < this.#refusedRetryAtMs) return 0;
-    this.#unrouted = this.#refused;
-    this.#refused = noJobs;
-    this.#refusedRetryAtMs = Infinity;
-    return this.#unrouted.size;
+  #isPassed(job: Job): boolean {
+    return this.#cursor !== null && compareDue(job, this.#cursor) <= 0;
   }
 
   #queueOf(partition: number): PartitionQueue {

@@ -17,6 +17,7 @@ import {
 } from "@sordini/broker/feature";
 import { partitionOf, type PartitionRef } from "@sordini/metadata";
 import * as v from "valibot";
+import { appendClaimed, appendOnce, type ClaimedBatch } from "../append-once.ts";
 import type {
   LoadedShareState,
   LoadShareState,
@@ -104,6 +105,7 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
     serving(loadShareState, (request, ms) => this.#options.groups.loadShareState(request, ms)),
     serving(writeShareState, (request, ms) => this.#options.groups.writeShareState(request, ms)),
     serving(appendBatch, ({ partition, batch }, ms) => this.#appendLocally(partition, batch, ms)),
+    serving(appendClaimed, (request, ms) => appendOnce(this.#options, request, ms)),
     serving(readOffsets, ({ partition }) => this.#readOffsets(partition)),
   ];
   readonly #options: QueueCallsOptions;
@@ -127,6 +129,10 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
 
   appendForOffset(partition: PartitionRef, batch: Uint8Array, timeoutMs: Millis) {
     return this.callLeader(appendBatch, { partition, batch }, timeoutMs);
+  }
+
+  appendOnce(request: ClaimedBatch, timeoutMs: Millis) {
+    return this.callLeader(appendClaimed, request, timeoutMs);
   }
 
   offsetsOf(partition: PartitionRef, timeoutMs: Millis) {

@@ -19,7 +19,7 @@ export interface CommittedRecord {
 }
 
 /** Returns the data batches that have committed since the previous call, in log order. */
-export type CommittedLog = () => (readonly CommittedRecord[])[];
+export type CommittedLog = () => (readonly NumberedRecord[])[];
 
 export interface LogSources {
   readonly appended: AppendedBatches;

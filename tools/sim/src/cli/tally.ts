@@ -88,6 +88,8 @@ const activities: Readonly<Record<string, string>> = {
   "records delivered to restricted clients": "records delivered to restricted clients",
   "batches of the throttled user accepted": "batches of the throttled user accepted",
   "scheduled records delivered": "scheduled records delivered",
+  "scheduled records deduplicated": "scheduled records deduplicated",
+  "scheduled records repeated": "scheduled records repeated",
   "scheduled records removed": "scheduled records removed",
   "schemas registered": "schemas registered",
   "incompatible schemas refused": "registry errors INCOMPATIBLE_SCHEMA",

@@ -74,6 +74,11 @@ async function drainSchedule(client: SdkClient, { distantIds }: Load) {
   const wasScheduled = await Promise.all(distantIds.map((id) => queue.cancel(id)));
   while ((await queue.counts()).scheduled > 0) await client.process.sleep(100);
   const delivered = (await readTopic(client, reminders)).map(({ key }) => key);
+  const twice = delivered.find((key, index) => delivered.indexOf(key) !== index);
+  if (twice !== undefined) throw new InvariantViolation("I120", `${twice} was appended twice`);
+  const added = await Promise.all(delivered.map((id) => queue.add({ value: "" }, { id: `${id}` })));
+  const forgotten = added.find(({ isDuplicate }) => !isDuplicate);
+  if (forgotten) throw new InvariantViolation("I121", `the id ${forgotten.id} was not restored`);
   const early = distantIds.find((id) => delivered.includes(id));
   if (early !== undefined) throw new InvariantViolation("I91", `${early} was delivered early`);
   return [...delivered, ...distantIds.filter((_, index) => wasScheduled[index])];

@@ -23,10 +23,8 @@ export async function withoutRealWorld<T>(action: () => Promise<T>): Promise<T> 
     function refuse(): never {
       throw new Error(`${name} is not deterministic: use the Clock, Timers or Rng port instead`);
     }
-    // The proxy traps `Date()`, `new Date()` and `Date.now()`, but `instanceof Date` is harmless.
-    const get = (_: unknown, key: PropertyKey) =>
-      key === Symbol.hasInstance ? () => false : refuse();
-    const value = new Proxy(refuse, { apply: refuse, construct: refuse, get });
+    const traps = { apply: refuse, construct: refuse, get: refuse };
+    const value = name === "Date" ? withoutClock(Date, refuse) : new Proxy(refuse, traps);
     Object.defineProperty(owner, name, { value, configurable: true, writable: true });
   }
   try {
@@ -38,4 +36,15 @@ export async function withoutRealWorld<T>(action: () => Promise<T>): Promise<T> 
       else Object.defineProperty(owner, name, descriptor);
     }
   }
+}
+
+/** Allows only calculations with given times, which cron expressions need. */
+function withoutClock(real: DateConstructor, refuse: () => never): DateConstructor {
+  return new Proxy(real, {
+    apply: refuse,
+    construct: (_, [time, ...rest]) =>
+      typeof time === "number" && rest.length === 0 ? new real(time) : refuse(),
+    get: (_, key): unknown =>
+      key === "now" || key === "parse" ? refuse() : Reflect.get(real, key),
+  });
 }

@@ -81,7 +81,7 @@ test("a record arrives on time in its key's partition, and calls keep their orde
   expect(await run(queue.counts())).toMatchObject({ scheduled: 1 });
   await small.pass(2_100);
   const records = await read(partitionOfKey("k", 5));
-  expect(records).toMatchObject([{ value: "new", headers: ["trace"] }]);
+  expect(records).toMatchObject([{ value: "new", headers: ["trace", "sordini.job.id"] }]);
   expect(records[0]?.timestamp).toBeGreaterThanOrEqual(at.getTime());
   expect(records[0]?.timestamp).toBeLessThan(at.getTime() + 100);
   expect(await run(queue.cancel("a"))).toBe(false);
@@ -106,7 +106,7 @@ test("an offline partition delays no other, and its records survive a failover",
   small.cluster.node(other).start();
   await run(queue.add({ value: "last", partition: offline }, { delayMs: 1 }));
   await small.pass(2_000);
-  expect(new Set(await values(offline))).toEqual(new Set([...names, "last"]));
+  expect(await values(offline)).toEqual([...names, "last"]);
 });
 
 test("a topic's rules apply when scheduling, and a later change loses nothing", async () => {
@@ -157,6 +157,40 @@ test.each([5_000, -5_000])(
     expect(await values()).toEqual([]);
   },
 );
+
+test("an id is a duplicate until its time has passed, also after a restart", async () => {
+  const { small, queue, run, values, coordinator } = await start(single);
+  const add = async (value: string) =>
+    (await queue.add({ value }, { id: "event-7", deduplicateMs: 10_000 })).isDuplicate;
+  expect(await run(Promise.all([add("a"), add("b")]))).toEqual([false, true]);
+  await small.pass(100);
+  const node = coordinator();
+  node.kill();
+  node.start();
+  expect(await run(add("c"))).toBe(true);
+  await small.pass(10_000);
+  expect(await run(add("d"))).toBe(false);
+  await small.pass(100);
+  expect(await values()).toEqual(["a", "d"]);
+});
+
+test("a job repeats once for each tick, once after an outage, and not after cancel", async () => {
+  const { small, process, queue, run, values, coordinator } = await start(single);
+  const repeat = (value: string) => queue.repeat({ value }, { id: "r", cron: "*/5 * * * * *" });
+  await small.pass(5_100 - (process.wallMs() % 5_000));
+  await run(Promise.all([repeat("a"), repeat("a")]));
+  await small.pass(10_000);
+  await run(repeat("b"));
+  const node = coordinator();
+  node.kill();
+  await small.pass(20_000);
+  node.start();
+  await small.pass(3_000);
+  expect(await run(queue.cancel("r"))).toBe(true);
+  await small.pass(5_000);
+  expect(await values()).toEqual(["a", "a", "b"]);
+  await expect(run(queue.repeat({ value: "" }, { id: "r", cron: "x" }))).rejects.toThrow("five");
+});
 
 test("on Apache Kafka, a delay fails with a clear error", async () => {
   const { queue, run } = await start({ ...single, looksLikeKafka3: true });

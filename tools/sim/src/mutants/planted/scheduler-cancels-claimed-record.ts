@@ -5,12 +5,12 @@ export default {
   name: "scheduler-cancels-claimed-record",
   what: "The scheduler confirms a cancellation although the delivery has begun.",
   focus: schedulerFocus,
-  breaks: ["I92"],
+  breaks: ["I92", "I122"],
   edits: [
     {
-      file: "packages/coordinators/src/scheduler/alter.ts",
-      fragment: " && !isClaimed(schedule, existing)",
-      replacement: "",
+      file: "packages/coordinators/src/scheduler/image.ts",
+      fragment: "unclaimedDueMsOf(schedule, job) >= 0",
+      replacement: "true",
     },
   ],
 } satisfies Mutant;

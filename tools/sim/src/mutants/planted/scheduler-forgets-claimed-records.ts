@@ -13,9 +13,9 @@ export default {
   breaks: ["I90", "L18"],
   edits: [
     {
-      file: "packages/queues/src/scheduler/waiting-jobs.ts",
-      fragment: "claim === null ? noJobs : byDue",
-      replacement: "noJobs",
+      file: "packages/queues/src/scheduler/job-sender.ts",
+      fragment: "this.#retries.set({ claim, failures: 0 }, 0);",
+      replacement: "",
     },
   ],
 } satisfies Mutant;

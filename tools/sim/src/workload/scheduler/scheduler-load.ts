@@ -6,13 +6,14 @@ import {
   scheduledRecordsTopic,
   topicByName,
 } from "@sordini/metadata";
+import { jobTickHeader } from "@sordini/model";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
-import type { CommittedLog } from "../../checkers/committed-log.ts";
-import { type ScheduledRecord, ScheduleHistory } from "../../checkers/schedule-history.ts";
+import type { CommittedLog, NumberedRecord } from "../../checkers/committed-log.ts";
+import { ScheduleHistory, TickHistory } from "../../checkers/schedule-history.ts";
 import { delayedTopic, type SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import type { PartitionTruth } from "../groups/sdk-group.ts";
-import { delayedPartitions, ScheduleWriter } from "./schedule-writer.ts";
+import { delayedPartitions, repeatingId, ScheduleWriter } from "./schedule-writer.ts";
 
 /** With the default settings, a run would end long before the first compaction. */
 const compactionConfigs = {
@@ -24,11 +25,12 @@ const pollMs = 20;
 /** The short delays have ended this long after the writers have stopped. */
 const drainMs = 3_000;
 
-/** The clients of delayed delivery, and the checks of I90 to I92 and L18. */
+/** The clients of delayed delivery, and the checks of I90 to I92, I120 to I122 and L18. */
 export class SchedulerLoad {
   readonly #client: ClusterClient;
   readonly #truth: PartitionTruth;
-  readonly #history = new ScheduleHistory((record) => this.#mayBeDue(record));
+  readonly #history = new ScheduleHistory((record) => this.#latestMs(record));
+  readonly #ticks = new TickHistory(() => this.#latestMs({ isDelay: false }));
   readonly #writers: readonly [ScheduleWriter, ...ScheduleWriter[]];
   readonly #logs: readonly CommittedLog[];
   #isChecked = false;
@@ -36,7 +38,8 @@ export class SchedulerLoad {
   constructor(cluster: SimCluster, truth: PartitionTruth) {
     this.#client = new ClusterClient(cluster);
     this.#truth = truth;
-    const newWriter = () => new ScheduleWriter(new ClusterClient(cluster), this.#history);
+    const newWriter = () =>
+      new ScheduleWriter(new ClusterClient(cluster), this.#history, this.#ticks);
     const others = Array.from({ length: cluster.shape.scheduleWriters - 1 }, newWriter);
     this.#writers = [newWriter(), ...others];
     this.#logs = Array.from({ length: delayedPartitions }, (_, partition) =>
@@ -47,6 +50,7 @@ export class SchedulerLoad {
   /** Says why `check` has not resolved yet. */
   get outstanding(): string {
     if (this.#writers.some(({ isBusy }) => isBusy)) return "the scheduler accepts no request";
+    if (this.#history.undelivered.length === 0) return "the repeating job has no further tick";
     return `not delivered: ${this.#history.undelivered.map(({ name }) => name).join(", ")}`;
   }
 
@@ -88,14 +92,18 @@ export class SchedulerLoad {
     this.stop();
     await this.#waitUntil(() => this.#writers.every(({ isBusy }) => !isBusy));
     const endMs = process.wallMs() + drainMs;
-    const isDrained = () => history.undelivered.every(({ dueMs }) => dueMs > endMs);
+    const hasTicked = () => !this.#ticks.isRegistered || this.#ticks.lastTickMs > endMs - drainMs;
+    const isDrained = () => hasTicked() && history.undelivered.every(({ dueMs }) => dueMs > endMs);
     // If most clocks were ahead, even a short delay can end after the run.
     await this.#waitUntil(
       () => isDrained() || (cluster.clockSkewMs > 0 && process.wallMs() > endMs),
     );
     const ids = history.undelivered.map(({ id }) => id);
-    if (ids.length > 0 && !this.#isLost) void this.#writers[0].cancel(ids);
-    await this.#waitUntil(() => history.undelivered.length === 0);
+    if (!this.#isLost) void this.#writers[0].cancel([...ids, repeatingId]);
+    await this.#waitUntil(() => history.undelivered.length === 0 && !this.#ticks.isRegistered);
+    // A second copy, or a tick after the cancellation, would arrive during this time.
+    const quietMs = process.wallMs() + 1_200;
+    await this.#waitUntil(() => process.wallMs() > quietMs);
     this.#isChecked = true;
     if (!this.#isLost) cluster.counts.add("runs with all scheduled records checked");
   }
@@ -104,20 +112,28 @@ export class SchedulerLoad {
     do {
       await this.#client.process.sleep(pollMs);
       this.#logs.forEach((log, partition) => {
-        for (const { value } of log().flat()) {
-          if (value === null) throw new InvariantViolation("I90", "a record has lost its value");
-          this.#history.onDelivered(utf8Decode(value), partition);
-          this.#client.cluster.counts.add("scheduled records delivered");
-        }
+        for (const record of log().flat()) this.#onRecord(record, partition);
       });
     } while (!condition() && !this.#isLost);
   }
 
-  #mayBeDue({ dueMs, isDelay }: ScheduledRecord): boolean {
+  #onRecord(record: NumberedRecord, partition: number): void {
+    const { counts } = this.#client.cluster;
+    if (record.value === null) throw new InvariantViolation("I90", "a record has lost its value");
+    const name = utf8Decode(record.value);
+    if (name === repeatingId) {
+      const tick = record.headers.find(({ key }) => key === jobTickHeader)?.value;
+      this.#ticks.onTick(tick ? Number(utf8Decode(tick)) : Number.NaN);
+      counts.add("scheduled records repeated");
+    } else this.#history.onDelivered(name, partition);
+    counts.add("scheduled records delivered");
+  }
+
+  #latestMs({ isDelay }: { readonly isDelay: boolean }): number {
     const { cluster, process } = this.#client;
     // A broker whose clock is wrong starts a delay at the cluster's time, which reaches it late.
     const lagMs = isDelay && cluster.world.hasClockFaults ? clockErrorMsMax : 0;
-    return process.wallMs() + lagMs + cluster.clockSkewMs >= dueMs;
+    return process.wallMs() + lagMs + cluster.clockSkewMs;
   }
 
   get #isLost(): boolean {
