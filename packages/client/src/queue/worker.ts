@@ -123,7 +123,10 @@ class Worker {
       if (metadata.ageMs >= consumerTickMs / 2) metadata.refreshSoon();
       await metadata.lookUp(topic.name, lookup).catch((error: unknown) => {
         throwIfFatal(runtime, error);
-        if (isUnknownTopic(error)) throw error;
+        if (!isUnknownTopic(error)) return;
+        // No result can be stored any more, so the shutdown must not wait for that.
+        void this.#sessions.close();
+        throw error;
       });
     }
   }
