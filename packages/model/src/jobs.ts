@@ -3,6 +3,7 @@
 import type { Millis, Offset } from "@sordini/base";
 
 export const jobStates = ["ready", "active", "retrying", "scheduled", "dead"] as const;
+export const jobActions = ["retry", "promote", "remove"] as const;
 
 /** The limits of one page of jobs. Only its last job may take it beyond `bytes`. */
 export const jobPageMax = { count: 1_000, bytes: 1024 * 1024 } as const;
@@ -61,7 +62,7 @@ export interface JobEntries<Bytes = Uint8Array> {
 
 /** Changes a job that is not scheduled. Scheduled jobs are changed by AlterSchedule. */
 export interface JobChange extends OfQueue {
-  readonly action: "retry" | "promote" | "remove";
+  readonly action: (typeof jobActions)[number];
   readonly id: string;
 }
 

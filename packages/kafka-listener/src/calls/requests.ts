@@ -1,5 +1,5 @@
 import { entriesPerRequestMax } from "@sordini/base";
-import { jobPageMax, jobStates } from "@sordini/model";
+import type { JobChange, JobQuery } from "@sordini/model";
 import type { CallName, CallRequest } from "@sordini/model/calls";
 import {
   type CompatibilityLevel,
@@ -72,11 +72,7 @@ const restoredShare = v.object({
   pages: list(v.object({ index: int64, content: text }), entriesPerRequestMax),
 });
 const jobId = v.pipe(text, v.maxLength(512));
-const recordPosition = {
-  topic: text,
-  partition: v.pipe(int32, v.minValue(0)),
-  offset: v.pipe(int64, v.minValue(0)),
-};
+const recordPosition = { topic: text, partition: int32, offset: int64 };
 const restoredCredential = v.object({
   ...v.entriesFromList(["mechanism", "salt", "storedKey", "serverKey"], text),
   iterations: int32,
@@ -126,15 +122,15 @@ export const requestSchemas: {
   listJobs: v.object({
     groupId: text,
     topic: text,
-    state: v.picklist(jobStates),
-    limit: v.pipe(int32, v.minValue(1), v.maxValue(jobPageMax.count)),
+    state: choice<JobQuery["state"]>(),
+    limit: int32,
     cursor: v.nullable(jobId),
     id: v.nullable(jobId),
   }),
   changeJob: v.object({
     groupId: text,
     topic: text,
-    action: v.picklist(["retry", "promote", "remove"]),
+    action: choice<JobChange["action"]>(),
     id: jobId,
   }),
   listHandledJobs: v.object({ groupId: text, ...recordPosition, letter: v.object(recordPosition) }),

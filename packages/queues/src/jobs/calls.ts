@@ -2,7 +2,7 @@
 // an object store, and can have large responses.
 
 import { bytes, partitionFields, peerMethod, quantity } from "@sordini/broker/feature";
-import { type HandledOffsets, type JobEntries, type JobEntry, jobStates } from "@sordini/model";
+import { type HandledOffsets, jobActions, type JobEntries, type JobEntry, jobStates } from "@sordini/model";
 import * as v from "valibot";
 
 const text = v.nullable(v.string());
@@ -49,7 +49,7 @@ export const changePartitionJob = peerMethod({
   route: "direct",
   request: v.object({
     ...windowFields,
-    action: v.picklist(["retry", "promote", "remove"]),
+    action: v.picklist(jobActions),
     id: v.string(),
   }),
   response: v.object({ isChanged: v.boolean() }),

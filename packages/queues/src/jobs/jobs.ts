@@ -11,12 +11,14 @@ import { topicByName, type TopicImage } from "@sordini/metadata";
 import {
   formatJobId,
   type HandledOffsets,
+  jobActions,
   type JobChange,
   type JobEntries,
   type JobEntry,
   type JobLocation,
   jobPageMax,
   type JobQuery,
+  jobStates,
   type LetterQuery,
   parseJobId,
 } from "@sordini/model";
@@ -63,7 +65,11 @@ export class Jobs {
 
   /** Returns one page. It can be short or empty and still have a cursor. */
   async list(query: JobQuery, call: Call): Promise<JobEntries | Failure> {
-    const { state, id } = query;
+    const { state, id, limit } = query;
+    if (!jobStates.includes(state)) return invalid(`The state must be one of ${jobStates.join()}`);
+    if (limit < 1 || limit > jobPageMax.count) {
+      return invalid(`The limit must be from 1 to ${jobPageMax.count}, but is ${limit}`);
+    }
     const topic = await this.#findTopic(query);
     if (isFailure<TopicImage>(topic)) return topic;
     if (state === "scheduled") return this.#listScheduled(topic, query);
@@ -78,6 +84,9 @@ export class Jobs {
   /** Resolves once the change, or the state that forbids it, is durable. */
   async change(change: JobChange, { caller }: Call): Promise<{ isChanged: boolean } | Failure> {
     const { groupId, action, id } = change;
+    if (!jobActions.includes(action)) {
+      return invalid(`The action must be one of ${jobActions.join()}`);
+    }
     const topic = await this.#findTopic(change);
     if (isFailure<TopicImage>(topic)) return topic;
     const job = parseJobId(id);
@@ -92,6 +101,9 @@ export class Jobs {
   /** The query comes from a record's headers, so a queue that does not exist is no error. */
   async listHandled(query: LetterQuery, { caller }: Call): Promise<HandledOffsets | Failure> {
     const { groupId, offset, letter } = query;
+    if (Math.min(offset, letter.partition, letter.offset) < 0) {
+      return invalid("A partition or an offset must not be negative");
+    }
     const topic = await this.#findTopic(query);
     if (isFailure<TopicImage>(topic) || !topic.partitions.has(query.partition)) {
       return { jobOffsets: [], deadLetterOffsets: [] };
@@ -169,6 +181,10 @@ export class Jobs {
     const [fetched] = offsets;
     return fetched?.failure ?? { offset: Math.max(0, fetched?.committed?.offset ?? 0) };
   }
+}
+
+function invalid(message: string): Failure {
+  return failure("INVALID_REQUEST", message);
 }
 
 function canHaveState(
