@@ -44,7 +44,7 @@ export function sdkPage(): string {
     Producing: ["./types/producer.ts", "./producer/partitioner.ts"],
     Consuming: ["./types/consumer.ts"],
     "Consumer groups": ["./types/group.ts"],
-    "Job queues": ["./types/queue.ts"],
+    "Job queues": ["./types/queue.ts", "./types/jobs.ts", "./redrive/dead-jobs.ts"],
     "Topics and serdes": [
       "./types/topic.ts",
       "./types/serde.ts",

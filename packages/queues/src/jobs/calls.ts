@@ -2,7 +2,13 @@
 // an object store, and can have large responses.
 
 import { bytes, partitionFields, peerMethod, quantity } from "@sordini/broker/feature";
-import { type HandledOffsets, jobActions, type JobEntries, type JobEntry, jobStates } from "@sordini/model";
+import {
+  type HandledOffsets,
+  jobActions,
+  type JobEntries,
+  type JobEntry,
+  jobStates,
+} from "@sordini/model";
 import * as v from "valibot";
 
 const text = v.nullable(v.string());
