@@ -188,6 +188,8 @@ export class PartitionLocks {
     const isLate = lock.isLost || lock.outcome !== null;
     lock.outcome ??= outcome;
     this.#resolve(lock);
+    // A renewal can travel in a fetch that waits for records, which must not delay the result.
+    if (!isLate && this.#options.isSordini) lock.sent = null;
     if (!isLate && lock.sent === null) this.#due.add(lock);
     if (lock.isLost && this.#held.get(lock.offset) === lock) this.#held.delete(lock.offset);
     if (isLate && outcome === outcomes.accept) this.#acceptLate(lock);

@@ -33,8 +33,19 @@ test("on Kafka, one stale lock loses neither its own success nor those sent with
   expect(locks.takeDue().batches).toMatchObject(accepted);
 });
 
-test("a job that ends during its renewal is acknowledged afterwards", () => {
+test("a result does not wait for the response to its job's renewal", () => {
   const { locks, acquire } = setUp();
+  const lock = acquire(0);
+  locks.renew();
+  const renewed = locks.takeDue();
+  locks.settle(lock, outcomes.accept);
+  expect(locks.takeDue().batches).toMatchObject(accepted);
+  locks.confirm(renewed, 10);
+  expect(locks).toMatchObject({ hasDue: false, isEmpty: false });
+});
+
+test("on Kafka, a job that ends during its renewal is acknowledged afterwards", () => {
+  const { locks, acquire } = setUp({ isSordini: false });
   const lock = acquire(0);
   locks.renew();
   const renewed = locks.takeDue();
