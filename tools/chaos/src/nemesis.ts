@@ -94,11 +94,24 @@ export class Nemesis {
     await this.#start([nodeId]);
   }
 
+  /** Restarts each node cleanly, and waits for full ISRs in between. Throws on an unclean exit. */
+  async restartInTurn(): Promise<void> {
+    for (const { nodeId } of this.#nodes) {
+      this.#down.add(nodeId);
+      await this.#stop(nodeId);
+      await this.#rejoin([nodeId]);
+    }
+  }
+
   /** Shuts a node down for good. Throws unless it exits cleanly. */
   async retire(nodeId: number): Promise<void> {
+    this.#retired.add(nodeId);
+    await this.#stop(nodeId);
+  }
+
+  async #stop(nodeId: number): Promise<void> {
     const node = this.#parts.cluster.node(nodeId);
     this.#note(`stop ${nodeNames([nodeId])}`);
-    this.#retired.add(nodeId);
     const code = await node.stop();
     if (code !== 0) throw new Error(`Node ${nodeId} exited with ${code}; see ${node.logFile}`);
   }

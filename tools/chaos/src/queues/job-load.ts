@@ -40,7 +40,9 @@ export class JobLoad {
   async #add(id: number): Promise<void> {
     const chance = this.#chance;
     const kind = chance.pick(kinds);
-    const job = { value: { id, kind, workMs: chance.between(0, 300) } };
+    // The long jobs outlast a change of their leader.
+    const workMs = chance.between(0, kind === "immediate" && chance.isHit(0.05) ? 4_000 : 300);
+    const job = { value: { id, kind, workMs } };
     if (kind !== "delayed" && kind !== "cancelled") {
       await this.#queue.add(job);
       this.added.push({ id, kind, dueMs: 0, isCancelled: false });

@@ -16,13 +16,15 @@ export interface KillCounts {
 
 const workerCount = 3;
 const progressMsMax = 60_000;
-/** No other fault follows a measured kill within this time. */
-const measuredMs = 1_000;
+/** Outlasts the 5 s for which a closed connection keeps its locks. */
+const graceMs = 6_000;
 
 /** Runs the workers of the queue, and kills them and the brokers. */
 export class QueuesNemesis implements AsyncDisposable {
   /** See `QueueHistory`. */
   readonly killedAtMs = new Map<string, number>();
+  /** See `QueueHistory`. */
+  killsBeganMs = Infinity;
   readonly #context: RunContext;
   readonly #counts: KillCounts;
   /** Every process that was started, including those that have ended. */
@@ -34,10 +36,14 @@ export class QueuesNemesis implements AsyncDisposable {
     for (let i = 0; i < workerCount; i++) this.#start();
   }
 
-  /** Injects rounds of ten kills in random order, until `kills` are reached. */
+  /** Performs a rolling restart, and then rounds of ten kills until `kills` are reached. */
   async run(kills: number, view: LiveView): Promise<void> {
     const { chance } = this.#context;
     await this.#untilProgress();
+    await this.#context.nemesis.restartInTurn();
+    view.log("Restarted the brokers one at a time");
+    await sleep(graceMs);
+    this.killsBeganMs = Date.now();
     while (this.#counts.workers + this.#counts.brokers < kills) {
       const round = [
         ...Array.from({ length: 3 }, () => () => [this.#killWorker({ isMeasured: true })]),
@@ -98,7 +104,7 @@ export class QueuesNemesis implements AsyncDisposable {
     await victim.kill();
     this.#counts.workers++;
     this.#start();
-    if (isMeasured) await sleep(measuredMs);
+    if (isMeasured) await sleep(graceMs);
     return victim.name;
   }
 

@@ -49,8 +49,17 @@ export function runQueues(options: KillRoundsOptions, view: LiveView): Promise<Q
     view.log(`Waiting for the last of ${added.length} jobs`);
     const drainError = await drain(queue, nemesis);
     await nemesis.stop();
-    const deadIds = await readDeadIds(client);
-    jobs = checkJobs({ added, deadIds, events: nemesis.events(), killedAtMs: nemesis.killedAtMs });
+    const deadIds = await readIds(client, deadTopic);
+    const appendedIds = await readIds(client, jobsTopic);
+    const { killedAtMs, killsBeganMs } = nemesis;
+    jobs = checkJobs({
+      added,
+      appendedIds,
+      deadIds,
+      events: nemesis.events(),
+      killedAtMs,
+      killsBeganMs,
+    });
     if (killError !== null) throw new Error(killError);
     if (drainError !== null) throw new Error(drainError);
     if (failures.length > 0) throw new Error(`${failures.length} calls failed: ${failures[0]}`);
@@ -79,9 +88,10 @@ export function describeQueuesReport(report: QueuesReport): string {
   return describeRun(report, [
     killed,
     ["jobs", `${jobs.added} added, ${jobs.done} done, ${jobs.cancelled} cancelled`],
-    ["dead jobs", `${jobs.dead}, of which ${jobs.deadFromKills} were not poison`],
+    ["dead jobs", String(jobs.dead)],
     ["lost jobs", String(jobs.lost)],
     ["early jobs", String(jobs.early)],
+    ["before kills", `${jobs.startsBeforeKills} starts around a rolling restart`],
     ["repeats", String(jobs.repeats)],
     ["returned jobs", returnMs.length === 0 ? "0" : `${returnMs.length}: ${times}`],
   ]);
@@ -105,7 +115,7 @@ async function drain(queue: Pick<Queue, "counts">, nemesis: QueuesNemesis): Prom
   return error === null ? null : `${error}. The counts were ${JSON.stringify(counts)}`;
 }
 
-async function readDeadIds(client: Client): Promise<number[]> {
-  const records = await new AppView(client, group, () => []).read(deadTopic);
+async function readIds(client: Client, topic: typeof jobsTopic): Promise<number[]> {
+  const records = await new AppView(client, group, () => []).read(topic);
   return records.flatMap(({ value }) => value?.id ?? []);
 }

@@ -14,6 +14,10 @@ export interface QueueHistory {
   readonly added: readonly AddedJob[];
   /** The events of each worker are in the order in which it wrote them. */
   readonly events: readonly JobEvent[];
+  /** The id of each record in the jobs topic. */
+  readonly appendedIds: readonly number[];
+  /** Until this time, the only event was a rolling restart of the brokers. */
+  readonly killsBeganMs: number;
   readonly deadIds: readonly number[];
   /** When each worker was killed, for the kills that overlapped no other fault. */
   readonly killedAtMs: ReadonlyMap<string, number>;
@@ -24,8 +28,8 @@ export interface QueueVerdict {
   readonly done: number;
   readonly cancelled: number;
   readonly dead: number;
-  /** The dead jobs that are not poison. Kills can use up a job's attempts. */
-  readonly deadFromKills: number;
+  /** The starts that only a failure of the handler may have repeated. */
+  readonly startsBeforeKills: number;
   readonly lost: number;
   readonly early: number;
   /** Successes and dead letters beyond a job's first, which at-least-once delivery allows. */
@@ -37,8 +41,12 @@ export interface QueueVerdict {
 
 const idsShownMax = 20;
 
-/** Checks that no job was lost or early, and that no cancelled job was delivered. */
-export function checkJobs({ added, events, deadIds, killedAtMs }: QueueHistory): QueueVerdict {
+/**
+ * Checks that no job was lost, early, appended twice or repeated by a rolling restart, that only
+ * poison jobs are dead, and that no cancelled job was delivered.
+ */
+export function checkJobs(history: QueueHistory): QueueVerdict {
+  const { added, events, appendedIds, deadIds, killedAtMs, killsBeganMs } = history;
   const byJob = Map.groupBy(events, ({ id }) => id);
   const doneIds = events.filter(({ what }) => what === "done").map(({ id }) => id);
   const done = new Set(doneIds);
@@ -48,13 +56,22 @@ export function checkJobs({ added, events, deadIds, killedAtMs }: QueueHistory):
   const lost = added.filter(({ id, isCancelled }) => !isCancelled && !finished.has(id));
   const early = added.filter(({ id, dueMs }) => byJob.get(id)?.some(({ atMs }) => atMs < dueMs));
   const delivered = cancelled.filter(({ id }) => byJob.has(id) || dead.has(id));
+  const copies = Map.groupBy(appendedIds, (id) => id);
+  const duplicated = added.filter(({ id }) => (copies.get(id)?.length ?? 0) > 1);
+  const countBeforeKills = (some: readonly JobEvent[], wanted: JobEvent["what"]) =>
+    some.filter(({ what, atMs }) => what === wanted && atMs < killsBeganMs).length;
+  const restarted = added.filter(({ id }) => {
+    const ofJob = byJob.get(id) ?? [];
+    return countBeforeKills(ofJob, "started") > 1 + countBeforeKills(ofJob, "failed");
+  });
+  const innocent = added.filter(({ id, kind }) => kind !== "poison" && dead.has(id));
   const returnMs = [...byJob.values()].flatMap((ofJob) => returnTimesOf(ofJob, killedAtMs));
   return {
     added: added.length,
     done: done.size,
     cancelled: cancelled.length,
     dead: dead.size,
-    deadFromKills: added.filter(({ id, kind }) => kind !== "poison" && dead.has(id)).length,
+    startsBeforeKills: countBeforeKills(events, "started"),
     lost: lost.length,
     early: early.length,
     repeats: doneIds.length + deadIds.length - finished.size,
@@ -63,6 +80,9 @@ export function checkJobs({ added, events, deadIds, killedAtMs }: QueueHistory):
       ...violationOf(lost, "neither succeeded nor became dead letters"),
       ...violationOf(early, "started before their time"),
       ...violationOf(delivered, "were delivered although they had been cancelled"),
+      ...violationOf(duplicated, "were appended twice"),
+      ...violationOf(restarted, "started twice without a failure or a kill"),
+      ...violationOf(innocent, "became dead letters although they are not poison"),
       ...(done.size === 0 ? ["no job succeeded"] : []),
     ],
   };

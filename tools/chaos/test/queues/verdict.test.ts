@@ -12,6 +12,8 @@ const history: QueueHistory = {
     done,
     { ...done, id: 2, what: "failed" },
   ],
+  appendedIds: [1, 2],
+  killsBeganMs: 150,
   deadIds: [2, 2],
   killedAtMs: new Map([["a", 150]]),
 };
@@ -24,7 +26,10 @@ test.each<[string, Partial<QueueHistory>]>([
   ["neither succeeded nor became dead letters: 2", { deadIds: [] }],
   ["started before their time: 1", { added: [{ ...job, dueMs: 101 }] }],
   ["had been cancelled: 3", { events: [done, { ...done, id: 3, what: "started" }] }],
-  ["no job succeeded", { events: [], deadIds: [1, 2] }],
+  ["appended twice: 1", { appendedIds: [1, 2, 1] }],
+  ["started twice without a failure or a kill: 1", { killsBeganMs: 401 }],
+  ["they are not poison: 1", { deadIds: [1, 2] }],
+  ["no job succeeded", { events: [], added: [] }],
 ])("the checker reports: %s", (text, change) => {
   expect(checkJobs({ ...history, ...change }).violations).toEqual([expect.stringContaining(text)]);
 });
