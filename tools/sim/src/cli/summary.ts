@@ -1,3 +1,4 @@
+import { workerSituations } from "../checkers/workers/coverage.ts";
 import type { Branch } from "./branches.ts";
 import { missingFrom, type SimReport } from "./tally.ts";
 
@@ -24,6 +25,7 @@ export function describeReport(report: SimReport, profile?: string): string {
     ...table("activity", report.activity),
     ...missing.map((name) => `NEVER HAPPENED: ${name}; these runs have not tested it`),
     "",
+    ...describeWorkers(report),
     ...table("rows of the replica lifecycle", report.lifecycle),
     "",
     ...(report.rareBranches ? [...describeBranches(report.rareBranches), ""] : []),
@@ -33,6 +35,12 @@ export function describeReport(report: SimReport, profile?: string): string {
     ),
     ...(hidden > 0 ? [`  and ${hidden} more`] : []),
   ].join("\n");
+}
+
+function describeWorkers({ facts }: SimReport): string[] {
+  if (!workerSituations.some((name) => name in facts)) return [];
+  const counts = Object.fromEntries(workerSituations.map((name) => [name, facts[name] ?? 0]));
+  return [...table("situations that test the rules of queue workers (I104 to I108)", counts), ""];
 }
 
 function describeBranches(branches: readonly Branch[]): string[] {

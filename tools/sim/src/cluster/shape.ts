@@ -8,6 +8,7 @@ import type { NetworkConfig } from "../network/network.ts";
 import { drawDirectSyncs, drawIo, drawStorage, drawSync, shortTailBytes } from "./disk-shape.ts";
 import { type InstanceFault, instanceFaults } from "./instance-faults.ts";
 import { drawMoveShape, moveConfigsOf, type MoveShape } from "./move-shape.ts";
+import { drawController, drawRaft } from "./quorum-shape.ts";
 import { instantIo, type IoMs, type SyncMs } from "./sim-disk.ts";
 import { drawStoreShape, storeConfigsOf, type StoreShape } from "./store-shape.ts";
 
@@ -122,6 +123,8 @@ export interface Shape extends MoveShape, StoreShape {
   readonly shareMembers: number;
   /** True if those members are workers of the SDK. Otherwise they speak Kafka's protocol. */
   readonly usesQueueWorkers: boolean;
+  /** The number of workers whose every start is checked (I104). Only a profile has them. */
+  readonly jobWorkers: number;
   /** The number of machines that run instances of a Streams app. With 0 the run has no app. */
   readonly streamsHosts: number;
   /** The faults that hit those instances. Only a focus leaves out some kinds. */
@@ -282,6 +285,7 @@ function drawValues(chance: Chance): Omit<Shape, DrawnLast> {
     hasCopartitionedGroup: chance.between(1, 13) === 13,
     streamsHosts: chance.isHit(1 / 6) ? chance.pick([2, 3]) : 0,
     instanceFaults,
+    jobWorkers: 0,
   };
 }
 
@@ -451,37 +455,6 @@ function drawTimestampLimits(chance: Chance): Shape["timestampMsMax"] {
     { before: Number.MAX_SAFE_INTEGER, after: 5_000 },
     { before: 60_000, after: dayMs },
   ]);
-}
-
-function drawRaft(
-  chance: Chance,
-  { heartbeatMs, electionMs }: { readonly heartbeatMs: Millis; readonly electionMs: Millis },
-): RaftOptions {
-  return {
-    ...defaultRaftOptions,
-    heartbeatMs,
-    campaignStaggerMs: heartbeatMs,
-    // The wait outlasts many fault phases, so half of the runs omit it and have more elections.
-    restartWaitMs: heartbeatMs === 50 ? defaultRaftOptions.restartWaitMs : 0,
-    electionTimeoutMs: { min: electionMs, max: 2 * electionMs },
-    appendEntriesMax: chance.pick([1, 2, 64]),
-    appendsInFlightMax: chance.pick([1, 2, 16]),
-    committedEntriesMax: chance.pick([1, 2, 1_000]),
-  };
-}
-
-function drawController(chance: Chance): ControllerConfig {
-  const heartbeatIntervalMs = chance.pick([50, 100, 500]);
-  return {
-    ...defaultControllerConfig,
-    heartbeatIntervalMs,
-    sessionTimeoutMs: heartbeatIntervalMs * chance.pick([4, 6]),
-    disconnectGraceMs: chance.pick([10, 100, 100, 1_000]),
-    rebalanceLeaders: chance.isHit(0.7),
-    rebalanceIntervalMs: chance.pick([60, 300, 1_000, 5_000]),
-    snapshotIntervalEntries: chance.pick([2, 5, 20, 10_000]),
-    snapshotIntervalBytes: chance.pick([500, 4 * 1024 * 1024]),
-  };
 }
 
 function drawNetwork(chance: Chance): NetworkConfig {

@@ -10,6 +10,7 @@ import { ordinaryEvents } from "./ordinary-events.ts";
 import { otherFaults } from "./other-faults.ts";
 import { overloadFaults } from "./overload-faults.ts";
 import { processFaults } from "./process-faults.ts";
+import { queueEvents } from "./queue-events.ts";
 import { quorumFaults } from "./quorum-faults.ts";
 import { staleDiskFaults } from "./stale-disk-faults.ts";
 import { forgeryFaults } from "./forgery-faults.ts";
@@ -30,7 +31,7 @@ export const faults: readonly Fault[] = [
 ];
 
 /** Everything that an action can name. */
-export const knownFaults: readonly Fault[] = [...faults, ...ordinaryEvents];
+export const knownFaults: readonly Fault[] = [...faults, ...ordinaryEvents, ...queueEvents];
 
 /** Runs the fault phase of a scenario. */
 export async function injectFaults(

@@ -8,6 +8,7 @@ import { drawActionsOf } from "../faults/index.ts";
 import { networkFaults } from "../faults/network-faults.ts";
 import { ordinaryEvents } from "../faults/ordinary-events.ts";
 import { processFaults } from "../faults/process-faults.ts";
+import { queueEvents } from "../faults/queue-events.ts";
 import { staleDiskFaults } from "../faults/stale-disk-faults.ts";
 import { defaultNetwork } from "../network/network.ts";
 import { storeAccidents } from "../restores/store-accidents.ts";
@@ -40,8 +41,8 @@ const profiles = {
       ]),
       partitions: 2,
     }),
-  queues: (chance) =>
-    withFailovers(chance, chance.isHit(0.7) ? { shareMembers: 2 } : { scheduleWriters: 2 }),
+  queues: drawQueues,
+  workers: drawWorkers,
   store: (chance) => withFailovers(chance, { hasStore: true }),
   restore: drawRestore,
   streams: drawStreams,
@@ -168,6 +169,39 @@ function drawOrdinaryDay(chance: Chance): Ingredients {
     ],
     intervalMs: chance.pick([700, 1_500]),
     faultsMs: 10_000,
+  };
+}
+
+function drawQueues(chance: Chance): Ingredients {
+  if (chance.isHit(0.35)) return drawWorkers(chance);
+  return withFailovers(chance, chance.isHit(0.7) ? { shareMembers: 2 } : { scheduleWriters: 2 });
+}
+
+/** Machines and links are healthy, so only a fault of its own worker lets a job start again. */
+function drawWorkers(chance: Chance): Ingredients {
+  const bytes = 256 << 10;
+  return {
+    shape: {
+      jobWorkers: chance.between(1, 3),
+      brokers: 4,
+      producers: 0,
+      readers: 0,
+      controller: { heartbeatIntervalMs: 500, sessionTimeoutMs: 3_000, disconnectGraceMs: 100 },
+      replicaLagMs: 30_000,
+      retention: keepsAll,
+      messageBytesMax: 1 << 20,
+      produceInFlightBytes: 1 << 20,
+      delayedCallShare: 0,
+      network: { ...defaultNetwork, latencyMs: { min: 0.05, max: chance.pick([0.3, 8]) } },
+      syncMs: { ...fastSync, spikeProbability: 0.01 },
+      ioMs: instantIo,
+      segmentBytes: 1 << 20,
+      segmentMs: 60_000,
+      storage: { journalFileBytes: bytes, checkpointBytes: bytes, openFilesMax: 100 },
+    },
+    faults: [chance.pick(queueEvents).name, ...someOf(chance, 0.5, queueEvents)],
+    intervalMs: chance.pick([1_000, 2_500]),
+    faultsMs: 8_000,
   };
 }
 

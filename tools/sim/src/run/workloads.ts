@@ -28,6 +28,7 @@ import { Stragglers } from "../workload/stragglers.ts";
 import { StreamsLoad } from "../workload/streams/streams-load.ts";
 import type { Topics } from "../workload/topics.ts";
 import { TransactionLoad } from "../workload/transactions/transaction-load.ts";
+import { WorkersLoad } from "../workload/workers/workers-load.ts";
 import type { Exemptions } from "./exemptions.ts";
 
 interface WorkloadsOptions {
@@ -61,7 +62,7 @@ export class Workloads {
   readonly registry: RegistryLoad | null;
   readonly scheduler: SchedulerLoad | null;
   readonly streams: StreamsLoad | null;
-  readonly share: ShareLoad | null;
+  readonly share: ShareLoad | WorkersLoad | null;
   readonly store: StoreLoad | null;
   /** All but `recurring`, which ends by itself, and `operator`, which ends with the faults. */
   readonly #stoppable: readonly Workload[];
@@ -129,6 +130,7 @@ export class Workloads {
     this.streams = shape.streamsHosts > 0 ? new StreamsLoad(withLogs) : null;
     this.scheduler = shape.scheduleWriters > 0 ? new SchedulerLoad(cluster, truth) : null;
     this.share = shape.shareMembers > 0 ? new ShareLoad(withLogs) : null;
+    if (shape.jobWorkers > 0) this.share = new WorkersLoad(withLogs);
     this.store = cluster.objectStore && new StoreLoad({ ...withLogs, topics }, cluster.objectStore);
     const optional = [this.registry, this.streams, this.scheduler, this.share, this.store];
     this.#stoppable = [...stoppable, ...optional].filter((each) => each !== null);

@@ -20,6 +20,7 @@ import {
   type ShareHistory,
 } from "../../checkers/share/history.ts";
 import { checkOutcomes } from "../../checkers/share/outcomes.ts";
+import { Counts } from "../../cluster/counts.ts";
 import { clockRateMax } from "../../cluster/shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { stateOf } from "../transactions/transaction-topics.ts";
@@ -39,6 +40,8 @@ export class ObservedGroup {
   readonly deadLetterTopic: string;
   /** The initial offsets that a reset or `latest` has chosen. Other partitions start at 0. */
   readonly initialOffsets = new Map<number, Offset>();
+  /** How often the handlers of the SDK's workers have failed, by `partition:offset`. */
+  readonly handlerErrors = new Counts();
   /** Once this is false, members accept every record and have no more faults. */
   isChurning = true;
   readonly #cluster: SimCluster;

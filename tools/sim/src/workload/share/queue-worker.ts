@@ -1,4 +1,5 @@
 import { type Job, NonRetriableError, type Queue, RetryAfter, SordiniError } from "@sordini/client";
+import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import { jobsTopic } from "../../checkers/share/history.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import type { SimProcess } from "../../world/sim-process.ts";
@@ -56,8 +57,9 @@ export class QueueWorker extends LoadLoop {
     const queue = sdk.queue<string>(jobsTopic, { group: settings.groupId });
     this.#running = { process, queue };
     let hasStarted = false;
-    const handle = (job: Job) => {
+    const handle = (job: Job, { attempt }: { attempt: number }) => {
       hasStarted = true;
+      this.#checkAttempt(job, attempt);
       return this.#handle(job, process);
     };
     const running = queue.run(handle, {
@@ -80,12 +82,23 @@ export class QueueWorker extends LoadLoop {
       // The longest jobs need their locks renewed.
       await process.sleep(chance.within(0, chance.isHit(0.04) ? 2_000 : 30));
       if (chance.isHit(0.1)) throw new RetryAfter(chance.between(0, 1_000));
-      if (chance.isHit(0.15)) throw new Error("The job has failed");
+      if (chance.isHit(0.15)) {
+        group.handlerErrors.add(`${partition}:${offset}`);
+        throw new Error("The job has failed");
+      }
     }
     const type = group.isChurning && chance.isHit(0.1) ? "reject" : "accept";
     group.onAcknowledging(partition, { offset, type, delayMs: 0 });
     if (type === "reject") throw new NonRetriableError("The job is invalid");
     cluster.counts.add("queue jobs completed");
+  }
+
+  /** No fault of a worker or of the cluster may use an attempt. */
+  #checkAttempt({ partition, offset }: Job, attempt: number): void {
+    const errors = this.#group.handlerErrors.of(`${partition}:${offset}`);
+    if (attempt <= errors + 1) return;
+    const text = `job ${partition}:${offset} is at attempt ${attempt} after ${errors} errors`;
+    this.#supervisor.cluster.world.fail(new InvariantViolation("I107", text));
   }
 
   #kill(): void {

@@ -15,8 +15,7 @@ const retryMs = 50;
 /** Sets the group's configs. Call it before `createJobsTopic`, so that every leader has them. */
 export async function configureGroup(client: ClusterClient, group: ObservedGroup): Promise<void> {
   const { settings, deadLetterTopic } = group;
-  const resource = { type: "group", name: settings.groupId } as const;
-  const changes = Object.entries({
+  await setGroupConfigs(client, settings.groupId, {
     "share.record.lock.duration.ms": "1000",
     "share.delivery.count.limit": `${settings.deliveryCountLimit}`,
     "share.auto.offset.reset": settings.offsetReset,
@@ -26,7 +25,17 @@ export async function configureGroup(client: ClusterClient, group: ObservedGroup
     "sordini.share.retry.backoff.max.ms": "1000",
     "errors.deadletterqueue.topic.name": settings.hasDeadLetters ? deadLetterTopic : null,
     "errors.deadletterqueue.copy.record.enable": "true",
-  }).map(([key, value]) => ({ resource, key, value }));
+  });
+}
+
+/** Sets the configs of a group that has none yet. */
+export async function setGroupConfigs(
+  client: ClusterClient,
+  name: string,
+  configs: Record<string, string | null>,
+): Promise<void> {
+  const resource = { type: "group", name } as const;
+  const changes = Object.entries(configs).map(([key, value]) => ({ resource, key, value }));
   while (new Map(configsOf(client.cluster.image, resource)).size === 0) {
     await client.submit({ kind: "alterConfigs", changes, validateOnly: false }, submitMs);
     await client.process.sleep(retryMs);

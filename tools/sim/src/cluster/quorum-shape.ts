@@ -1,0 +1,35 @@
+import type { Millis } from "@sordini/base";
+import { type ControllerConfig, defaultControllerConfig } from "@sordini/controller";
+import { defaultRaftOptions, type RaftOptions } from "@sordini/raft";
+import type { Chance } from "../chance.ts";
+
+export function drawRaft(
+  chance: Chance,
+  { heartbeatMs, electionMs }: { readonly heartbeatMs: Millis; readonly electionMs: Millis },
+): RaftOptions {
+  return {
+    ...defaultRaftOptions,
+    heartbeatMs,
+    campaignStaggerMs: heartbeatMs,
+    // The wait outlasts many fault phases, so half of the runs omit it and have more elections.
+    restartWaitMs: heartbeatMs === 50 ? defaultRaftOptions.restartWaitMs : 0,
+    electionTimeoutMs: { min: electionMs, max: 2 * electionMs },
+    appendEntriesMax: chance.pick([1, 2, 64]),
+    appendsInFlightMax: chance.pick([1, 2, 16]),
+    committedEntriesMax: chance.pick([1, 2, 1_000]),
+  };
+}
+
+export function drawController(chance: Chance): ControllerConfig {
+  const heartbeatIntervalMs = chance.pick([50, 100, 500]);
+  return {
+    ...defaultControllerConfig,
+    heartbeatIntervalMs,
+    sessionTimeoutMs: heartbeatIntervalMs * chance.pick([4, 6]),
+    disconnectGraceMs: chance.pick([10, 100, 100, 1_000]),
+    rebalanceLeaders: chance.isHit(0.7),
+    rebalanceIntervalMs: chance.pick([60, 300, 1_000, 5_000]),
+    snapshotIntervalEntries: chance.pick([2, 5, 20, 10_000]),
+    snapshotIntervalBytes: chance.pick([500, 4 * 1024 * 1024]),
+  };
+}

@@ -1,0 +1,15 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "worker-locks-not-stored",
+  what: "A new leader finds the running jobs ready.",
+  profile: "workers",
+  breaks: ["I104"],
+  edits: [
+    {
+      file: "packages/replication/src/share/page-codec.ts",
+      fragment: 'delivery.lock === "consumer" ?',
+      replacement: 'delivery.state === "active" ?',
+    },
+  ],
+} satisfies Mutant;
