@@ -169,7 +169,7 @@ export class ShareSession {
   }
 
   /**
-   * Renews the locks while the event loop is blocked. For example, fifty handlers resume in one tick
+   * Renews the locks while the event loop is blocked. For example, 50 handlers resume in one tick
    * and each computes for a second. Between them the worker can write a request, but not read.
    */
   keepAlive(nowMs: Millis): void {

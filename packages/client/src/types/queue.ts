@@ -85,7 +85,7 @@ export interface QueueRunOptions {
   readonly retry?: RetryOptions;
   /**
    * The topic for jobs that fail their last attempt. It is created if it is missing. Dead letters
-   * have the same headers as those of `consumer.run`. Default: the topic in the group's configs, or
+   * have the same headers as those of `consumer.run`. Default: the one that this queue used before, or
    * else `dlq.` followed by the group.
    */
   readonly deadLetter?: Topic;

@@ -9,6 +9,9 @@ import { Client } from "../../src/index.ts";
 import { avro } from "../../src/serdes/avro.ts";
 import { createQueue, deadLetters, forever, lacksQueues, numbered } from "./support.ts";
 
+const hangingWorker = new URL("./worker-process.ts", import.meta.url);
+const busyWorker = new URL("./busy-worker-process.ts", import.meta.url);
+
 let cluster: TestCluster;
 let client: Client;
 
@@ -23,8 +26,8 @@ afterAll(async () => {
 });
 
 /** Starts a worker process, which prints a line for each job that it starts. */
-function spawnWorker(file: string, args: readonly string[]) {
-  const program = fileURLToPath(new URL(file, import.meta.url));
+function spawnWorker(file: URL, args: readonly string[]) {
+  const program = fileURLToPath(file);
   const child = spawn(process.execPath, [program, cluster.bootstrap, ...args], {
     stdio: ["pipe", "pipe", "inherit"],
   });
@@ -36,7 +39,7 @@ function spawnWorker(file: string, args: readonly string[]) {
 
 /** Starts a worker process, and resolves once it holds `count` jobs. */
 async function startWorker(name: string, count: number) {
-  const { child, started } = spawnWorker("./worker-process.ts", [name]);
+  const { child, started } = spawnWorker(hangingWorker, [name]);
   await expect.poll(() => started).toHaveLength(count);
   return child;
 }
@@ -53,7 +56,7 @@ test.skipIf(isKafka).each(["at once", "after an await"])(
     await setLockDuration(name, 2_000);
     await using jobs = open();
     await jobs.addMany(numbered(12));
-    const { started } = spawnWorker("./busy-worker-process.ts", [name, mode]);
+    const { started } = spawnWorker(busyWorker, [name, mode]);
     await expect.poll(() => started.length).toBeGreaterThan(0);
     let takenOver = 0;
     void jobs.run(() => takenOver++);
