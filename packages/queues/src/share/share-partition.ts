@@ -157,9 +157,9 @@ export class SharePartition implements ReplicaObserver {
     return this.#loaded && { groupId, leader, window: this.#loaded.window };
   }
 
-  /** Stores the changes to `contents`, and resolves to null once they are durable. */
+  /** Stores all changes so far, and resolves to null once they are durable. */
   async commit(): Promise<Failure | null> {
-    const flushed = this.#loaded?.writer.flush() ?? noLocks;
+    const flushed = this.#loaded?.writer.flush() ?? unloaded;
     this.#onChanged();
     return flushed;
   }
@@ -219,17 +219,12 @@ export class SharePartition implements ReplicaObserver {
 
   /**
    * Applies a worker's acknowledgements, and returns the stale ones, or null if the window is not
-   * loaded. The caller must wait for `flush` before it responds.
+   * loaded. The caller must wait for `commit` before it responds.
    */
   acknowledgeAsWorker(member: string, sent: PartitionAcknowledgements): OffsetSpan[] | null {
     const stale = this.#loaded?.window.acknowledgeAsWorker(member, sent, this.#context) ?? null;
     this.#onChanged();
     return stale;
-  }
-
-  /** Resolves to null when all changes so far are durable. */
-  flush(): Promise<PartitionFailure | null> {
-    return this.#loaded?.writer.flush() ?? Promise.resolve(unloaded);
   }
 
   /** See `ShareWindow.endLocks`. */

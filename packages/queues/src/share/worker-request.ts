@@ -90,7 +90,7 @@ export class WorkerRequest {
 
   #startWrites(): void {
     for (const [share, result] of this.#changed) {
-      const write = waitForWrite(share.flush(), this.#host.wheel).then((error) => {
+      const write = waitForWrite(share.commit(), this.#host.wheel).then((error) => {
         if (error !== null) this.#fail(result, error);
       });
       this.#writes.push(write);
