@@ -4,6 +4,7 @@ import { backupEndpoints } from "./backups.ts";
 import { clusterEndpoints } from "./cluster.ts";
 import { eventEndpoints } from "./events.ts";
 import { historyEndpoints } from "./history.ts";
+import { jobEndpoints } from "./jobs.ts";
 import { moveEndpoints } from "./moves.ts";
 import { overviewEndpoints } from "./overview.ts";
 import { groupEndpoints } from "./groups.ts";
@@ -23,6 +24,7 @@ export const endpoints = {
   ...topicEndpoints,
   ...groupEndpoints,
   ...queueEndpoints,
+  ...jobEndpoints,
   ...appEndpoints,
   ...clusterEndpoints,
   ...backupEndpoints,

@@ -4,6 +4,7 @@ import { type CallContext, change, query, type SharedResource, stream } from "..
 import { wholeNumber } from "../inputs.ts";
 import { type MessagesContext, readPage, readRecord } from "../messages/browse.ts";
 import { redriveLimits, sendRecord } from "../messages/changes.ts";
+import { parseDeadLetter } from "../messages/dead-letters.ts";
 import { createMessagesWorker, Inspection, type MessagesWorker } from "../messages/inspection.ts";
 import {
   exportRowsMax,
@@ -59,6 +60,7 @@ const destination = { topic, partition: v.optional(wholeNumber) };
 const redriveSource = { topic, to: v.optional(topic) };
 
 const noDecoding = { key: "hex", value: "hex" } as const;
+const exactBytes = { decoders: noDecoding, rendering: "raw" } as const;
 
 export const messagesEndpoints = {
   "messages.page": stream(v.object({ view, start, limit: rowCount(pageRowsMax) }), (page, call) =>
@@ -114,16 +116,26 @@ export const messagesEndpoints = {
     return sendRecord(contextOf(call), input.topic, { ...record, partition: input.partition });
   }),
 
+  /** Returns the job that a dead letter stands for, and the copy that could be sent back. */
+  "messages.deadLetter": query(v.object(address), async (source, call) => {
+    const record = await readRecord(contextOf(call), { ...source, ...exactBytes });
+    const { job, destination: origin, original } = parseDeadLetter(record, source);
+    const copy = origin && {
+      ...origin,
+      hasKey: original.key !== null,
+      headerNames: original.headers.map(([name]) => name),
+      jsonLine: await inspectionOf(call).toJsonLine(original),
+    };
+    return { job: (await call.admin.isSordini()) ? job : null, copy };
+  }),
+
   "messages.resend": change(
-    v.object({ ...destination, source: v.object(address) }),
-    async ({ source, topic: name, partition }, call) => {
+    v.object({ ...destination, source: v.object(address), isDeadLetter: v.optional(v.boolean()) }),
+    async ({ source, topic: name, partition, isDeadLetter }, call) => {
       const context = contextOf(call);
-      const record = await readRecord(context, {
-        ...source,
-        decoders: noDecoding,
-        rendering: "raw",
-      });
-      return sendRecord(context, name, { ...record, partition });
+      const record = await readRecord(context, { ...source, ...exactBytes });
+      const copy = isDeadLetter ? parseDeadLetter(record, source).original : record;
+      return sendRecord(context, name, { ...copy, partition });
     },
   ),
 
@@ -164,6 +176,7 @@ function contextOf(call: CallContext): MessagesContext {
   return { client: call.client, signal: call.signal, worker: workerOf(call) };
 }
 
-function inspectionOf(call: CallContext): Inspection {
+/** Returns one call's access to the worker that decodes records. */
+export function inspectionOf(call: CallContext): Inspection {
   return new Inspection(workerOf(call), call.client);
 }

@@ -3,6 +3,7 @@ import * as v from "valibot";
 import { change, query } from "../endpoint.ts";
 
 const ofQueue = v.object({ group: v.string() });
+const ofTopic = v.object({ group: v.string(), topic: v.nullish(v.string()) });
 
 export const queueEndpoints = {
   "queues.list": query(v.object({}), async (_, { admin }) => {
@@ -10,8 +11,9 @@ export const queueEndpoints = {
     return { queues: queues.map(toRow), warnings };
   }),
 
-  "queues.describe": query(ofQueue, async ({ group }, { admin }) => {
-    const queue = await admin.describeQueue(group);
+  /** With a topic, it counts only that one, and the group need not exist yet. */
+  "queues.describe": query(ofTopic, async ({ group, topic }, { admin }) => {
+    const queue = await admin.describeQueue(group, { topics: topic ? [topic] : undefined });
     const partitions = queue.partitions.map((each) => {
       return { ...each, error: each.error?.message ?? null };
     });

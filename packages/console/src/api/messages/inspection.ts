@@ -3,7 +3,7 @@ import { BoundedWorker, type CallResult, SchemaError } from "@sordini/schemas";
 import { resolveSchema } from "@sordini/schemas/wire";
 import { EndpointError } from "../failures.ts";
 import { schemaLookupMs, schemaLookupsMax, schemasLengthMax, workerDeadlineMs } from "./limits.ts";
-import type { RawRecord, Rendering } from "./model.ts";
+import type { RawRecord, RecordContent, Rendering } from "./model.ts";
 import type { KnownSchema, SchemaKey } from "./worker/codecs.ts";
 import type { Draft } from "./worker/encode.ts";
 import type { Examined, ExamineRequest } from "./worker/examine.ts";
@@ -35,10 +35,22 @@ export class Inspection {
     for (;;) {
       const result = await this.#worker.call("examine", { request, schemas: this.#schemas });
       const { examined, missing } = valueOf(result);
-      const wanted = missing.slice(0, schemaLookupsMax - this.#schemas.size);
-      if (wanted.length === 0) return examined as Examined<Form>;
-      await this.#lookUpAll(wanted);
+      if (!(await this.#lookUpMissing(missing))) return examined as Examined<Form>;
     }
+  }
+
+  /** Decodes records that were not read from a log, with the automatic decoders. */
+  async decode(request: readonly RawRecord[]): Promise<RecordContent[]> {
+    for (;;) {
+      const result = await this.#worker.call("decode", { request, schemas: this.#schemas });
+      const { contents, missing } = valueOf(result);
+      if (!(await this.#lookUpMissing(missing))) return contents;
+    }
+  }
+
+  /** Returns the line that makes `sordini produce` send a record. */
+  async toJsonLine(record: RawRecord): Promise<string> {
+    return valueOf(await this.#worker.call("toJsonLine", record));
   }
 
   /** Returns a draft's bytes, and the line that makes `sordini produce` send the same bytes. */
@@ -52,6 +64,13 @@ export class Inspection {
   async sample(request: { schemaId: number; messageName?: string | undefined }): Promise<string> {
     await this.#lookUpAll([request.schemaId]);
     return valueOf(await this.#worker.call("sample", { request, schemas: this.#schemas }));
+  }
+
+  /** Returns false if no schema is missing, or if the request may look up no more. */
+  async #lookUpMissing(missing: readonly SchemaKey[]): Promise<boolean> {
+    const wanted = missing.slice(0, schemaLookupsMax - this.#schemas.size);
+    if (wanted.length > 0) await this.#lookUpAll(wanted);
+    return wanted.length > 0;
   }
 
   /** The lookups share one deadline, so that an unavailable registry delays the page only once. */

@@ -33,14 +33,18 @@ export interface RecordAddress {
   readonly offset: number;
 }
 
-export interface Message extends RecordAddress {
-  readonly timestampMs: number;
+/** The decoded parts of a record or a job. */
+export interface RecordContent {
   readonly key: Field | null;
   /** Null for a tombstone. */
   readonly value: Field | null;
   /** The first headers, in their order and with any duplicates. */
   readonly headers: readonly { readonly name: string; readonly value: Field | null }[];
   readonly headerCount: number;
+}
+
+export interface Message extends RecordAddress, RecordContent {
+  readonly timestampMs: number;
   /** In a preview of a value that is an object: its first fields, by paths such as `user.name`. */
   readonly cells?: readonly (readonly [path: string, text: string])[] | undefined;
   /** Present if the record is a dead letter. */
@@ -56,6 +60,10 @@ export interface Failure {
   readonly step: string;
   /** The topic from which the record was consumed. */
   readonly topic: string;
+  readonly group: string;
+  readonly attempts: string;
+  /** The stack trace with its causes. A preview omits it. */
+  readonly stack: string;
 }
 
 /** Takes the place of the records of a batch that is corrupt or too large to decompress. */
@@ -70,6 +78,8 @@ export interface RawRecord {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers: readonly (readonly [name: string, value: Uint8Array | null])[];
+  /** The timestamp with which to produce it. Default: the current time. */
+  readonly timestampMs?: number | undefined;
 }
 
 /** The forms in which the worker returns a record. A `Row` is truncated at one of three lengths. */

@@ -1,10 +1,11 @@
 // The entry of the worker thread, in which records are decompressed, decoded, searched and encoded.
 import { serveCalls } from "@sordini/schemas";
 import { sampleLengthMax, schemaLookupsMax } from "../limits.ts";
+import type { RawRecord } from "../model.ts";
 import { Codecs, type SchemaLookups } from "./codecs.ts";
 import { type Draft, encodeDraft } from "./encode.ts";
 import { examine, type ExamineRequest } from "./examine.ts";
-import { toJsonLine } from "./render.ts";
+import { renderContent, toJsonLine } from "./render.ts";
 
 interface Call<Request> {
   readonly request: Request;
@@ -19,6 +20,12 @@ const functions = {
     const missing = [...codecs.missing].slice(0, schemaLookupsMax);
     return { examined, missing };
   },
+  async decode({ request, schemas }: Call<readonly RawRecord[]>) {
+    const codecs = await Codecs.load(schemas);
+    const contents = request.map((record) => renderContent(record, codecs));
+    return { contents, missing: [...codecs.missing].slice(0, schemaLookupsMax) };
+  },
+  toJsonLine: (record: RawRecord) => toJsonLine(record, { timestampMs: record.timestampMs }),
   async sample({ request, schemas }: Call<{ schemaId: number; messageName?: string | undefined }>) {
     const found = (await Codecs.load(schemas)).find(request.schemaId);
     if (found instanceof Error) throw found;

@@ -6,7 +6,7 @@ import { decode } from "./decode.ts";
 
 interface RecordSource {
   readonly partition: number;
-  readonly view: RecordView;
+  readonly view: Pick<RecordView, "offset" | "timestamp" | "key" | "value" | "readHeaders">;
   readonly decoders: Decoders;
   readonly codecs: Codecs;
 }
@@ -14,7 +14,7 @@ interface RecordSource {
 /** A record whose parts are decoded when they are asked for. */
 export class InspectedRecord {
   readonly partition: number;
-  readonly view: RecordView;
+  readonly view: RecordSource["view"];
   readonly #source: RecordSource;
 
   constructor(source: RecordSource) {

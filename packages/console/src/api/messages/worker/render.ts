@@ -1,5 +1,6 @@
 import { isUtf8 } from "node:buffer";
-import type { Message, RawRecord, Rendering, Renderings, Row, UnreadableBatch } from "../model.ts";
+import type { Message, RawRecord, RecordContent, Rendering, Renderings, Row, UnreadableBatch } from "../model.ts";
+import type { Codecs } from "./codecs.ts";
 import { decodeHeader, truncate } from "./decode.ts";
 import { InspectedRecord } from "./record.ts";
 import { cellsOf, failureOf } from "./summary.ts";
@@ -12,7 +13,7 @@ interface Extent {
 }
 
 const preview: Extent = { fieldLength: 300, headerCount: 4, headerLength: 60 };
-const detail: Extent = { fieldLength: 32 << 10, headerCount: 100, headerLength: 2 << 10 };
+const detail: Extent = { fieldLength: 32 << 10, headerCount: 100, headerLength: 4 << 10 };
 const whole: Extent = { fieldLength: 4 << 20, headerCount: 10_000, headerLength: 1 << 20 };
 
 /** A larger record would occupy the event loop for too long on its way to the browser. */
@@ -46,6 +47,14 @@ export function render(found: InspectedRecord | UnreadableBatch, rendering: Rend
   throw new Error(
     `${record} needs more than ${copiedBytesMax >> 20} MiB. Copy it with sordini consume.`,
   );
+}
+
+/** Decodes a record that has no position in a log, such as a scheduled job. */
+export function renderContent({ key, value, headers }: RawRecord, codecs: Codecs): RecordContent {
+  const parsed = headers.map(([name, bytes]) => ({ key: name, value: bytes }));
+  const view = { offset: -1, timestamp: -1, key, value, readHeaders: () => parsed };
+  const decoders = { key: "auto", value: "auto" } as const;
+  return toContent(new InspectedRecord({ partition: -1, view, decoders, codecs }), detail);
 }
 
 function renderCompletely(
@@ -95,11 +104,22 @@ function sizeOf({ view: { key, value }, headers }: InspectedRecord): number {
 }
 
 function toMessage(record: InspectedRecord, extent: Extent): Message {
-  const { partition, view, headers } = record;
+  const { partition, view } = record;
   return {
     partition,
     offset: view.offset,
     timestampMs: view.timestamp,
+    ...toContent(record, extent),
+    failure: failureOf(record, {
+      text: Math.min(extent.fieldLength, detail.headerLength),
+      stack: extent === preview ? 0 : detail.fieldLength,
+    }),
+  };
+}
+
+function toContent(record: InspectedRecord, extent: Extent): RecordContent {
+  const { headers } = record;
+  return {
     key: record.field("key", extent.fieldLength),
     value: record.field("value", extent.fieldLength),
     headers: headers.slice(0, extent.headerCount).map(({ key, value }) => ({
@@ -107,7 +127,6 @@ function toMessage(record: InspectedRecord, extent: Extent): Message {
       value: value && decodeHeader(value, extent.headerLength),
     })),
     headerCount: headers.length,
-    failure: failureOf(record, Math.min(extent.fieldLength, detail.headerLength)),
   };
 }
 

@@ -51,28 +51,31 @@ function* leavesOf(value: Json, path: readonly string[]): Generator<[string, Jso
   for (const [name, child] of value) yield* leavesOf(child, [...path, name]);
 }
 
-const spring = { error: "exception-fqcn", message: "exception-message", topic: "original-topic" };
+const sordini = {
+  error: "error", message: "message", stack: "stack", step: "node", topic: "topic", group: "group", attempts: "attempts" };
+const shareGroup = { message: "message", topic: "topic", group: "group", attempts: "delivery.count" };
+const connect = { error: "exception.class.name", message: "exception.message", stack: "exception.stacktrace", step: "stage", topic: "topic" };
+const spring = { error: "exception-fqcn", message: "exception-message", stack: "exception-stacktrace", topic: "original-topic", group: "original-consumer-group" };
 
-/** The headers of the SDK and Streams, of Kafka Connect (KIP-298) and of Spring, by prefix. */
+/** The headers of Sordini, share groups (KIP-1191), Connect (KIP-298) and Spring, by prefix. */
 const conventions: readonly (readonly [string, Partial<Failure>])[] = [
-  [deadLetterPrefix, { error: "error", message: "message", step: "node", topic: "topic" }],
-  [
-    "__connect.errors.",
-    { error: "exception.class.name", message: "exception.message", step: "stage", topic: "topic" },
-  ],
+  [deadLetterPrefix, sordini],
+  ["__dlq.errors.", shareGroup],
+  ["__connect.errors.", connect],
   ["kafka_dlt-", spring],
   ["kafka_", spring],
 ];
 
 /** Returns why a dead letter has failed, or undefined for any other record. */
-export function failureOf({ headers }: InspectedRecord, lengthMax: number): Failure | undefined {
+export function failureOf({ headers }: InspectedRecord, lengthsMax: { readonly text: number; readonly stack: number }): Failure | undefined {
   for (const [prefix, names] of conventions) {
-    const read = (name: string | undefined): string => {
+    const read = (name: string | undefined, lengthMax = lengthsMax.text): string => {
       const bytes = name && headers.findLast(({ key }) => key === prefix + name)?.value;
       return bytes ? shorten(utf8.decode(bytes.subarray(0, 4 * lengthMax)), lengthMax) : "";
     };
     const [error, message, topic] = [read(names.error), read(names.message), read(names.topic)];
-    if (error || message || topic) return { error, message, topic, step: read(names.step) };
+    if (!error && !message && !topic) continue;
+    return { error, message, topic, step: read(names.step), group: read(names.group), attempts: read(names.attempts), stack: read(names.stack, lengthsMax.stack) };
   }
   return undefined;
 }

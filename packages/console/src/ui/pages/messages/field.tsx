@@ -57,7 +57,8 @@ export function InlineField({ field, absent = "null" }: { field: Field | null; a
 }
 
 /** Why a dead letter has failed. */
-export function Reason({ failure: { error, message, step } }: { failure: Failure }) {
+export function Reason({ failure }: { failure: Pick<Failure, "error" | "message" | "step"> }) {
+  const { error, message, step } = failure;
   if (error === "" && message === "") return <span class="muted">No reason was recorded.</span>;
   return (
     <p class="messages-reason">

@@ -72,8 +72,21 @@ const valueColumn: Column<Row> = {
 const reasonColumn: Column<Row> = {
   id: "reason",
   header: "Reason",
-  width: 320,
   cell: ofMessage(({ failure }) => failure && <Reason failure={failure} />),
+};
+
+const attemptsColumn: Column<Row> = {
+  id: "attempts",
+  header: "Attempts",
+  width: 84,
+  align: "end",
+  optional: true,
+  cell: ofMessage(({ failure }) => failure && <VisibleText text={failure.attempts} />),
+};
+
+const wrappedValueColumn: Column<Row> = {
+  ...valueColumn,
+  cell: (row) => <p class="messages-wrapped">{valueColumn.cell(row)}</p>,
 };
 
 const headersColumn: Column<Row> = {
@@ -126,11 +139,17 @@ function columnsOf(messages: readonly Message[], paths: readonly string[]): Colu
     const texts = messages.map((each) => textAt(each, column.header));
     return { ...column, width: widthFor([column.header, ...texts], 25) };
   });
+  const key = { ...keyColumn, width: widthFor(keys, 18) };
+  if (!messages.some(({ failure }) => failure)) {
+    return [...positionColumns, key, ...(fields.length > 0 ? fields : [valueColumn, headersColumn])];
+  }
+  // The values and reasons of dead letters need the space of the columns that would say nothing.
+  const hasPartitions = messages.some(({ partition }) => partition > 0);
   return [
-    ...positionColumns,
-    { ...keyColumn, width: widthFor(keys, 18) },
-    ...(messages.some(({ failure }) => failure) ? [reasonColumn] : []),
-    ...(fields.length > 0 ? fields : [valueColumn, headersColumn]),
+    ...positionColumns.filter(({ id }) => id !== "partition" || hasPartitions),
+    ...(messages.some((each) => each.key) ? [key] : []),
+    ...(fields.length > 0 ? [...fields, { ...reasonColumn, width: 320 }] : [wrappedValueColumn, reasonColumn]),
+    attemptsColumn,
   ];
 }
 
@@ -139,6 +158,7 @@ function MessageCard({ row, paths }: { row: Row; paths: readonly string[] }) {
   const message = "problem" in row ? undefined : row;
   const parts = useMemo(() => {
     const values = hasCells(row) && paths.length > 0 ? paths.map(fieldColumn) : [valueColumn];
+    if (message?.failure?.attempts) values.push(attemptsColumn);
     return (message?.key ? [keyColumn, ...values] : values).map(({ id, header, cell }) => (
       <Fragment key={id}>
         <dt>

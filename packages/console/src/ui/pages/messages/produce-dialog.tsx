@@ -16,7 +16,7 @@ import { type Content, ContentField, type Draft } from "./content-field.tsx";
 import { sides, useContent, useSchemaConfirmation, useTopicSchemas } from "./topic-schemas.tsx";
 import { encodingLabels, optionsOf } from "./url-state.ts";
 
-interface DialogHandlers {
+export interface DialogHandlers {
   readonly onDone: () => void;
   readonly onClose: () => void;
 }
@@ -99,17 +99,19 @@ function useDraft(topic: string, original: Message | undefined) {
   return { draft, key, value, setHeaders, confirmation };
 }
 
-/** Copies a record's exact bytes, which never pass through the browser. */
+/** Copies a record's exact bytes. A dead letter goes to its origin, without its failure. */
 export function ResendDialog(
   props: DialogHandlers & {
     source: Input<"messages.resend">["source"];
-    original: Message | undefined;
+    original: Message;
+    letter?: Output<"messages.deadLetter">["copy"];
   },
 ) {
-  const { source, original } = props;
-  const { destination, fields } = useDestination(source.topic, source.partition);
+  const { source, original, letter } = props;
+  const initial = letter ?? source;
+  const { destination, fields } = useDestination(initial.topic, initial.partition);
   const { topic } = destination;
-  const plain = sides.filter((side) => original?.[side] !== null && !original?.[side]?.hasSchemaId);
+  const plain = sides.filter((side) => original[side] !== null && !original[side]?.hasSchemaId);
   const confirmation = useSchemaConfirmation(useTopicSchemas(topic), { topic, plain });
   const consume = cli("consume", [source.topic], {
     partition: source.partition,
@@ -121,26 +123,27 @@ export function ResendDialog(
   });
   const produce = cli("produce", [destination.topic], {
     input: "jsonl",
-    "new-timestamp": true,
+    "new-timestamp": !letter,
     "key-schema": confirmation.flagOf("key"),
     "value-schema": confirmation.flagOf("value"),
     partition: destination.partition,
   });
   return (
     <ChangeDialog
-      title="Resend the record"
+      title={letter ? "Resend the dead letter" : "Resend the record"}
       action="Resend"
       endpoint="messages.resend"
-      input={confirmation.isAllowed ? { ...destination, source } : null}
-      command={pipe(consume, produce)}
+      input={confirmation.isAllowed ? { ...destination, source, isDeadLetter: Boolean(letter) } : null}
+      command={letter ? withInput(letter.jsonLine, produce) : pipe(consume, produce)}
       success={describeStored}
       onDone={props.onDone}
       onClose={props.onClose}
     >
+      {letter ? (<p>This sends the record back without the headers that describe its failure. Every group of the topic will receive it. The dead letter stays, so a later redrive can send it again.</p>) : (
       <p>
         This appends a record with exactly the same key, value and headers, and the current time.
         Every consumer of the topic will receive it.
-      </p>
+      </p>)}
       {fields}
       {confirmation.notice}
     </ChangeDialog>

@@ -1,12 +1,11 @@
 import { Download, Pencil, Send } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { useAppOfTopic } from "../../client/apps.ts";
-import type { Field, Message, RecordAddress, Row } from "../../../api/messages/model.ts";
+import type { Failure, Message, RecordAddress, Row } from "../../../api/messages/model.ts";
 import { call } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import { toApiError } from "../../client/http.ts";
 import {
-  Badge,
   Button,
   Dialog,
   Notice,
@@ -14,11 +13,14 @@ import {
   QueryView,
   toast,
 } from "../../components/index.ts";
+import { link } from "../../routing/links.ts";
 import { setUrlParameters, urlParameter } from "../../routing/location.ts";
-import { formatBytes, formatTimestamp } from "../../text/format.ts";
+import { formatTimestamp } from "../../text/format.ts";
 import { download } from "./download.ts";
-import { FieldBlock, formatLabels, InlineField, Reason, VisibleText } from "./field.tsx";
+import { Reason, VisibleText } from "./field.tsx";
 import { ProduceDialog, ResendDialog } from "./produce-dialog.tsx";
+import { FieldSection, HeadersSection, StackSection } from "./record-content.tsx";
+import { ResendLetterDialog } from "./resend-letter-dialog.tsx";
 import { openDialog, type View } from "./url-state.ts";
 
 interface RecordDialogProps {
@@ -51,9 +53,12 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
     onProduced();
   };
   const handlers = { onDone, onClose: () => openDialog(null) };
-  if (dialog === "resend") return <ResendDialog source={source} original={message} {...handlers} />;
-  if (isEditing && message && isComplete(message)) {
-    return <ProduceDialog topic={topic} original={message} {...handlers} />;
+  if (message && (dialog === "resend" || (isEditing && isComplete(message)))) {
+    if (message.failure && message.failure.topic !== topic) {
+      return <ResendLetterDialog source={source} message={message} isEditing={isEditing} {...handlers} />;
+    }
+    if (isEditing) return <ProduceDialog topic={topic} original={message} {...handlers} />;
+    return <ResendDialog source={source} original={message} {...handlers} />;
   }
   const save = () =>
     call("messages.recordLine", source).then(
@@ -97,15 +102,15 @@ function isComplete({ key, value, headers, headerCount }: Message): boolean {
 
 function Details({ row, onLoadWhole }: { row: Row; onLoadWhole: (() => void) | undefined }) {
   if ("problem" in row) return <Notice tone="danger">{row.problem}</Notice>;
-  const { timestampMs, headers, headerCount } = row;
+  const { timestampMs, failure } = row;
   return (
     <>
-      {row.failure && (
+      {failure && (
         <Notice tone="neutral">
-          <Reason failure={row.failure} />
+          <Reason failure={failure} />
         </Notice>
       )}
-      <Properties items={{ "Local time": formatTimestamp(timestampMs), Timestamp: timestampMs }} />
+      <Properties items={{ ...(failure && originOf(failure)), "Local time": formatTimestamp(timestampMs), Timestamp: timestampMs }} />
       {!isComplete(row) && (
         <Notice
           action={
@@ -121,53 +126,23 @@ function Details({ row, onLoadWhole }: { row: Row; onLoadWhole: (() => void) | u
             : "This record is too large to show or edit completely. Download it instead."}
         </Notice>
       )}
-      <Section label="Key" field={row.key} absent="The record has no key." />
-      <Section
+      {(row.key || !failure) && <FieldSection label="Key" field={row.key} absent="The record has no key." />}
+      <FieldSection
         label="Value"
         field={row.value}
-        absent="The value is null, which makes this record a tombstone."
+        absent={failure ? "The dead letter has no value." : "The value is null, which makes this record a tombstone."}
       />
-      <section class="messages-section">
-        <h3>
-          Headers <span class="muted small">{headerCount || "none"}</span>
-        </h3>
-        {headers.length > 0 && (
-          <dl class="messages-headers">
-            {headers.map(({ name, value }, index) => (
-              <div key={index}>
-                <dt class="mono">
-                  <VisibleText text={name} />
-                </dt>
-                <dd>
-                  <InlineField field={value} />
-                </dd>
-              </div>
-            ))}
-          </dl>
-        )}
-      </section>
+      {failure?.stack && <StackSection stack={failure.stack} />}
+      <HeadersSection content={row} />
     </>
   );
 }
 
-function Section({ label, field, absent }: { label: string; field: Field | null; absent: string }) {
-  const isEmpty = field?.sizeBytes === 0 && field.text === "";
-  return (
-    <section class="messages-section">
-      <h3>
-        {label} {field && <Badge>{formatLabels[field.format]}</Badge>}
-        {field && (
-          <span class="muted small">
-            {formatBytes(field.sizeBytes)}
-            {field.schemaId !== undefined && `, schema ${field.schemaId}`}
-          </span>
-        )}
-      </h3>
-      {field === null || isEmpty ? (
-        <p class="muted">{isEmpty ? "It is empty, which differs from null." : absent}</p>
-      ) : (
-        <FieldBlock label={label.toLowerCase()} field={field} />
-      )}
-    </section>
-  );
+function originOf({ topic, group, attempts }: Failure) {
+  const show = (text: string) => (text === "" ? undefined : <VisibleText text={text} />);
+  return {
+    "Original topic": topic ? <a href={link("topicMessages", { topic })}>{show(topic)}</a> : undefined,
+    Group: show(group),
+    Attempts: show(attempts),
+  };
 }

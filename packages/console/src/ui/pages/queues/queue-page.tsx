@@ -3,7 +3,7 @@ import { Eraser, Users } from "lucide-preact";
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
 import { isSordini } from "../../client/features.ts";
-import { useQuery } from "../../client/hooks.ts";
+import { type Query, useQuery } from "../../client/hooks.ts";
 import {
   Badge,
   Button,
@@ -16,6 +16,7 @@ import {
   numberColumn,
   Page,
   QueryView,
+  SelectField,
   Stat,
   Stats,
   Table,
@@ -23,22 +24,45 @@ import {
   Warnings,
 } from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
+import { setUrlParameters, urlParameter } from "../../routing/location.ts";
 import { cli } from "../../text/cli.ts";
 import { formatCount, formatNumber, partitionName } from "../../text/format.ts";
 import { formatTimeLag } from "../groups/lag.tsx";
 import { formatAssignment } from "../groups/members.tsx";
+import { JobList } from "./job-list.tsx";
+import { stateNames, StateTabs } from "./job-states.tsx";
 import { backlogColumns } from "./queue-table.tsx";
+import "./queues.css";
 
 type Queue = Output<"queues.describe">;
+type Settings = Query<Output<"queues.settings">>;
 
 export function QueuePage({ group }: ViewProps<"queue">) {
-  const query = useQuery("queues.describe", { group }, { refreshMs: 3000 });
+  const whole = useQuery("queues.describe", { group }, { refreshMs: 3000 });
+  const topics = whole.data?.topics ?? [];
+  // Jobs are listed for one topic. With a topic, a queue can be shown before its group exists.
+  const hasChoice = topics.length > 1 && isSordini();
+  const topic = urlParameter("topic") ?? (hasChoice ? topics[0] : null);
+  const ofTopic = useQuery("queues.describe", topic ? { group, topic } : null, { refreshMs: 3000 });
+  const query = topic ? ofTopic : whole;
+  const settings = useQuery("queues.settings", whole.data ? { group } : null, { refreshMs: 30_000 });
   const { data } = query;
+  const actions = whole.data && (
+    <>
+      {hasChoice && (
+        <SelectField label="Topic" hideLabel value={topic ?? ""}
+          options={topics.map((name) => ({ value: name, label: name }))}
+          onChange={(name) => setUrlParameters({ topic: name, cursor: null, job: null })} />
+      )}
+      <Purge queue={whole.data} />
+    </>
+  );
   return (
     <Page
       title={group}
       breadcrumbs={[{ label: "Queues", href: link("queues") }]}
-      actions={data && <Purge queue={data} />}
+      actions={actions}
+      description={data && <Summary queue={data} />}
       badges={data && <WorkersBadge queue={data} />}
     >
       <QueryView query={query}>
@@ -50,8 +74,11 @@ export function QueuePage({ group }: ViewProps<"queue">) {
                 {formatCount(queue.expired ?? 0, "unfinished job")} since the last reset.
               </Notice>
             )}
-            <Counts queue={queue} />
-            <DeadLetters queue={queue} />
+            {whole.error?.status === 404 && (
+              <Notice>No worker has joined this queue yet, so its jobs wait for the first one.</Notice>
+            )}
+            <Jobs queue={queue} settings={settings} />
+            {whole.data && <DeadLetters queue={queue} query={settings} />}
             <Partitions queue={queue} />
             <Workers workers={queue.workers} />
           </>
@@ -67,8 +94,23 @@ function WorkersBadge({ queue: { workers, unfinished } }: { queue: Queue }) {
   return <Badge tone="success">{formatCount(workers.length, "worker")}</Badge>;
 }
 
-function Counts({ queue }: { queue: Queue }) {
-  if (!isSordini()) {
+function Summary({ queue: { topics, oldestAgeMs } }: { queue: Queue }) {
+  const [topic] = topics;
+  if (topic === undefined || topics.length > 1) return null;
+  return (
+    <>
+      Jobs of the topic <a href={link("topicMessages", { topic })}>{topic}</a>.
+      {Boolean(oldestAgeMs) && ` The oldest unfinished one is ${formatTimeLag(oldestAgeMs)} old.`}
+    </>
+  );
+}
+
+function Jobs({ queue, settings }: { queue: Queue; settings: Settings }) {
+  // The first state that has jobs is chosen only once, so that the page never changes by itself.
+  const [initial] = useState(() => stateNames.find((name) => queue[name]) ?? "ready");
+  const state = stateNames.find((name) => name === urlParameter("state")) ?? initial;
+  const [topic] = queue.topics;
+  if (!isSordini() || topic === undefined) {
     return (
       <Stats>
         <Stat label="Unfinished" value={formatNumber(queue.unfinished)} detail="Ready or active" />
@@ -76,27 +118,26 @@ function Counts({ queue }: { queue: Queue }) {
     );
   }
   return (
-    <Stats>
-      <Stat label="Ready" value={formatNumber(queue.ready)} detail="Waiting for a worker" />
-      <Stat label="Active" value={formatNumber(queue.active)} detail="Held by a worker" />
-      <Stat label="Retrying" value={formatNumber(queue.retrying)} detail="In their backoff" />
-      <Stat label="Scheduled" value={formatNumber(queue.scheduled)} detail="Not delivered yet" />
-      <Stat label="Dead" value={formatNumber(queue.dead)} detail="Since the last reset" />
-      <Stat label="Oldest" value={formatTimeLag(queue.oldestAgeMs)} detail="Unfinished job" />
-    </Stats>
+    <>
+      <StateTabs counts={queue} current={state} />
+      <JobList key={`${topic} ${state}`} queue={{ group: queue.group, topic }} state={state} workers={queue.workers}
+        actions={state === "dead" && Boolean(queue.dead) && <Redrive settings={settings} />} />
+    </>
   );
 }
 
-function DeadLetters({ queue: { group, deadLettering } }: { queue: Queue }) {
-  const query = useQuery("queues.settings", { group }, { refreshMs: 30_000 });
-  const target = query.data?.copiesRecords ? query.data.deadLetterTopic : null;
-  const redrive = target && (
-    <LinkButton small href={link("topicMessages", { topic: target, dialog: "redrive" })}>
-      Redrive
+function Redrive({ settings: { data } }: { settings: Settings }) {
+  if (!data?.copiesRecords || data.deadLetterTopic === null) return null;
+  return (
+    <LinkButton small href={link("topicMessages", { topic: data.deadLetterTopic, dialog: "redrive" })}>
+      Redrive all
     </LinkButton>
   );
+}
+
+function DeadLetters({ queue: { deadLettering }, query }: { queue: Queue; query: Settings }) {
   return (
-    <Card title="Dead letters" actions={redrive}>
+    <Card title="Dead letters" actions={!isSordini() && <Redrive settings={query} />}>
       <div class="stack">
         <QueryView query={query}>
           {({ deadLetterTopic: topic, copiesRecords }) =>

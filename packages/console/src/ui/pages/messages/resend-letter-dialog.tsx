@@ -1,0 +1,58 @@
+import { useState } from "preact/hooks";
+import type { Message } from "../../../api/messages/model.ts";
+import type { Input, Output } from "../../client/calls.ts";
+import { useQuery } from "../../client/hooks.ts";
+import { Button, Dialog, QueryView } from "../../components/index.ts";
+import { JobDialog } from "../queues/job-dialog.tsx";
+import { type DialogHandlers, ProduceDialog, ResendDialog } from "./produce-dialog.tsx";
+
+interface Props extends DialogHandlers {
+  readonly source: Input<"messages.deadLetter">;
+  readonly message: Message;
+  readonly isEditing: boolean;
+}
+
+/** Has a dead letter processed again: as a job of its queue, or as a copy in its original topic. */
+export function ResendLetterDialog({ source, message, isEditing, ...handlers }: Props) {
+  const query = useQuery("messages.deadLetter", source, { refreshMs: null });
+  const [wantsCopy, setWantsCopy] = useState(false);
+  const { job, copy } = query.data ?? {};
+  if (job && !wantsCopy && !isEditing) {
+    return (
+      <JobDialog action="retry" {...job} {...handlers}>
+        {copy && (
+          <div>
+            <Button small onClick={() => setWantsCopy(true)}>
+              Send a copy instead
+            </Button>
+          </div>
+        )}
+      </JobDialog>
+    );
+  }
+  if (!copy) {
+    return (
+      <Dialog title="Resend the dead letter" onClose={handlers.onClose}>
+        <QueryView query={query}>
+          {() => (
+            <p>
+              This dead letter cannot be sent back, because it names no other topic as its origin,
+              or holds no copy of the record.
+            </p>
+          )}
+        </QueryView>
+      </Dialog>
+    );
+  }
+  const original = withoutFailure(message, copy);
+  if (isEditing) return <ProduceDialog topic={copy.topic} original={original} {...handlers} />;
+  return <ResendDialog source={source} original={original} letter={copy} {...handlers} />;
+}
+
+function withoutFailure(
+  message: Message,
+  { hasKey, headerNames }: NonNullable<Output<"messages.deadLetter">["copy"]>,
+): Message {
+  const headers = message.headers.filter(({ name }) => headerNames.includes(name));
+  return { ...message, key: hasKey ? message.key : null, headers };
+}

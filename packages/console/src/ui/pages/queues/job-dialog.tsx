@@ -1,0 +1,49 @@
+import { ChevronsUp, RotateCw, Trash2 } from "lucide-preact";
+import type { ComponentChildren } from "preact";
+import type { Input } from "../../client/calls.ts";
+import { ChangeDialog } from "../../components/index.ts";
+import { cli } from "../../text/cli.ts";
+
+export type JobAction = Input<"jobs.change">["action"];
+
+export const jobActions = {
+  retry: { label: "Retry", icon: RotateCw, success: "The job is ready to run again." },
+  promote: { label: "Promote", icon: ChevronsUp, success: "The job is ready to run." },
+  remove: { label: "Remove", icon: Trash2, success: "Removed the job." },
+} as const;
+
+interface JobDialogProps extends Input<"jobs.change"> {
+  readonly isRepeating?: boolean;
+  readonly onDone: () => void;
+  readonly onClose: () => void;
+  readonly children?: ComponentChildren;
+}
+
+/** Retries, promotes or removes one job. */
+export function JobDialog({ action, queue, id, isRepeating, children, ...handlers }: JobDialogProps) {
+  const { label, success } = jobActions[action];
+  const loss = isRepeating ? "The job stops repeating." : "The job will not run.";
+  return (
+    <ChangeDialog
+      title={`${label} the job`}
+      action={`${label} job`}
+      endpoint="jobs.change"
+      input={{ action, queue, id }}
+      command={cli(`queue ${action}`, [queue.group, id], { topic: queue.topic })}
+      warning={action === "remove" ? `${loss} This cannot be undone.` : undefined}
+      success={success}
+      {...handlers}
+    >
+      {action === "retry" && (
+        <p>
+          The queue <strong>{queue.group}</strong> runs this job again, with all of its attempts. A
+          later redrive skips its dead letter.
+        </p>
+      )}
+      {action === "promote" && (
+        <p>The job becomes ready now{isRepeating && ", and also keeps its schedule"}.</p>
+      )}
+      {children}
+    </ChangeDialog>
+  );
+}
