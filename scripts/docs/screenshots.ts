@@ -27,7 +27,7 @@ interface View {
   /** How long the view collects data for its charts. */
   readonly watchMs?: number;
   /** The texts of the controls to click first. */
-  readonly clicks?: readonly string[];
+  readonly clicks?: readonly (string | RegExp)[];
   /** A lower height for a short page, in pixels. */
   readonly height?: number;
 }
@@ -46,6 +46,7 @@ const views: Readonly<Record<string, View>> = {
   "group-narrow": { path: "groups/billing", inDocs: ["narrow"], watchMs: 5_000 },
   group: { path: "groups/billing", inDocs: ["light"], watchMs: 15_000 },
   reset: { path: "groups/nightly-report", inDocs: ["light"], clicks: ["Reset offsets", "Latest"] },
+  queue: { path: "queues/refunder?state=dead", inDocs: ["light"], clicks: [/^dead\W\d/] },
   brokers: { path: "cluster/brokers", inDocs: ["light"], height: 480 },
   broker: { path: "cluster/brokers/1" },
   quorum: { path: "cluster/quorum" },
@@ -131,7 +132,7 @@ async function save(page: Page, name: string, view: View): Promise<void> {
   await show(page, "light");
   await page.goto(`./${path}`);
   await page.getByRole("heading", { level: 1, includeHidden: true }).waitFor();
-  for (const text of clicks) await page.getByText(text, { exact: true }).click();
+  for (const text of clicks) await page.getByText(text, { exact: true }).first().click();
   await setTimeout(watchMs);
   await page.locator(".loading").first().waitFor({ state: "detached" });
   await setTimeout(500);

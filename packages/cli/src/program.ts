@@ -57,8 +57,10 @@ import { profileShow } from "./commands/profile-show.ts";
 import { profileUse } from "./commands/profile-use.ts";
 import { quarantineDelete } from "./commands/quarantine-delete.ts";
 import { quarantineList } from "./commands/quarantine-list.ts";
+import { queueChangeJobs } from "./commands/queue-change-jobs.ts";
 import { queueDelete } from "./commands/queue-delete.ts";
 import { queueDescribe } from "./commands/queue-describe.ts";
+import { queueJobs } from "./commands/queue-jobs.ts";
 import { queueList } from "./commands/queue-list.ts";
 import { queueReset } from "./commands/queue-reset.ts";
 import { quorumAdd } from "./commands/quorum-add.ts";
@@ -147,9 +149,13 @@ function administration(context: Context): Command[] {
       groupDeleteOffsets(context),
       groupDelete(context),
     ]),
-    noun("queue", "Inspect, purge and delete job queues (share groups).", [
+    noun("queue", "Inspect and manage job queues (share groups) and their jobs.", [
       queueList(context),
       queueDescribe(context),
+      queueJobs(context),
+      queueChangeJobs(context, "retry"),
+      queueChangeJobs(context, "promote"),
+      queueChangeJobs(context, "remove"),
       queueReset(context),
       queueDelete(context),
     ]),

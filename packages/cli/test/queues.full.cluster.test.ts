@@ -123,3 +123,47 @@ test("every state is shown, and health says why dead letters are not written", a
   await queue.close();
   await running;
 });
+
+test("jobs are listed in pages, promoted and removed before any worker has run", async () => {
+  await run("topic create reports --partitions 1");
+  await using queue = client.queue("reports", { group: "reporter" });
+  await queue.addMany([{ value: "\x1b[2Jone" }, { value: Uint8Array.of(255) }, { value: "three" }]);
+  await queue.add({ value: "later" }, { id: "yearly", delayMs: 600_000 });
+  expect(await run("queue jobs reporter")).toContain("add --topic");
+  const name = "reporter --topic reports";
+  const first = await run(`queue jobs ${name} --limit 2`);
+  expect(first).toMatch(/scheduled +0 +due in .* later\n.* \\u001b\[2Jone\n.* base64:\/w==\n/);
+  const more = /for more, use (.*)/.exec(first)?.[1]?.replaceAll("'", "");
+  const third = JSON.parse(await run(`queue jobs ${name} ${more} -o jsonl`)) as { id: string };
+  expect(third).toMatchObject({ state: "ready", offset: 2, value: "three" });
+  expect(await run(`queue remove ${name} ${third.id}`)).toBe(`removed job ${third.id}\n`);
+  expect(await run(`queue jobs ${name} ${third.id}`)).toContain("not found");
+
+  const { id } = JSON.parse(await run(`queue jobs ${name} yearly -o json`)) as { id: string };
+  expect(await run(`queue promote ${name} ${id}`)).toContain("promoted job");
+  await expect.poll(() => run(`queue jobs ${name} --state ready`), patient).toContain("later");
+});
+
+test("a dead job shows its decoded value and its cause, and is retried once", async () => {
+  await run("topic create invoices");
+  const fields = [{ name: "cents", type: "int" }];
+  const schema = JSON.stringify({ type: "record", name: "Invoice", fields });
+  const registered = await client.schemaRegistry().register("invoices-value", { schema });
+  await using queue = client.queue("invoices", { group: "biller" });
+  await queue.add({ value: Uint8Array.of(0, 0, 0, 0, registered.id, 14) });
+  let starts = 0;
+  void queue.run(() => {
+    if (++starts === 1) throw new NonRetriableError("Unpaid", { cause: new Error("Declined") });
+  });
+  await expect.poll(() => queue.counts(), patient).toMatchObject({ dead: 1 });
+  const list = await run("queue jobs biller");
+  expect(list).toMatch(/dead +1 +failed .* {"cents":7} +NonRetriableError: Unpaid/);
+  const id = /\n(\S+)/.exec(list)?.[1];
+  expect(await run(`queue jobs biller ${id}`)).toMatch(
+    /Unpaid\n +at .*Caused by: Error: Declined/s,
+  );
+  // `rm` is short for `delete`, and must not delete the queue when a job is meant.
+  expect(await run(`queue rm biller ${id}`)).toContain("too many arguments");
+  expect(await run(`queue retry biller ${id} ${id}`)).toMatch(/^retried job .*\n.*has no dead job/);
+  await expect.poll(() => starts, patient).toBe(2);
+});

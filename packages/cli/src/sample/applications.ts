@@ -64,9 +64,13 @@ export const billSlowly: Application = async (client, signal) => {
   });
 };
 
-/** Schedules a refund every second. */
+/** Schedules a refund every second, and one that repeats every night. */
 export const requestRefunds: Application = async (client, signal) => {
   await using queue = client.queue(refundsTopic, { group: groups.queue });
+  await queue.repeat(
+    { value: flights[0] ?? null },
+    { id: "nightly-test-refund", cron: "0 3 * * *", signal },
+  );
   for (;;) {
     for (const value of flights) {
       await queue.add({ value }, { delayMs: 10_000, signal });
@@ -78,11 +82,17 @@ export const requestRefunds: Application = async (client, signal) => {
 /** Works on the queue of refunds. Some jobs need a retry, and a few become dead letters. */
 export const payRefunds: Application = async (client, signal) => {
   await using queue = client.queue(refundsTopic, { group: groups.queue });
+  /** Each job dies only once, so that it succeeds when the user retries it. */
+  const lastDeadOffsets = new Map<number, number>();
   await queue.run(
-    async ({ offset }, { attempt }) => {
+    async ({ partition, offset }, { attempt }) => {
       await setTimeout(800);
-      const fails = offset % 100 === 3 || (offset % 5 === 0 && attempt === 1);
-      if (fails) throw new Error("The sample simulates a failure of this job.");
+      const dies = offset % 100 === 3 && offset > (lastDeadOffsets.get(partition) ?? -1);
+      if (dies && attempt === 2) lastDeadOffsets.set(partition, offset);
+      if (dies || (offset % 5 === 0 && attempt === 1)) {
+        const cause = new Error("The sample simulates a timeout of the bank.");
+        throw new Error("The refund could not be paid.", { cause });
+      }
     },
     { concurrency: 3, retry: { attempts: 2, backoffMs: [10_000, 10_000] }, signal },
   );

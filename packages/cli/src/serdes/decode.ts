@@ -17,6 +17,14 @@ export interface DecoderOptions {
   readonly signal: AbortSignal;
 }
 
+/** A record, or a scheduled job, which has no position yet. */
+interface Encoded extends Pick<ConsumedRecord, "topic" | "key" | "value" | "headers"> {
+  readonly partition: number | null;
+  readonly offset: number | null;
+}
+
+type WithDecoded<R> = R & Pick<DecodedRecord, "decodedKey" | "decodedValue">;
+
 interface Framed {
   readonly id: SchemaId;
   readonly payload: Uint8Array;
@@ -40,12 +48,12 @@ export class RecordDecoder {
    * Returns a promise only if a schema must be fetched. A key or value that cannot be decoded is
    * left as it is, with a warning, unless the mode requires it. Then this throws UserError.
    */
-  decode(record: ConsumedRecord): DecodedRecord | Promise<DecodedRecord> {
+  decode<R extends Encoded>(record: R): WithDecoded<R> | Promise<WithDecoded<R>> {
     const key = frameOf(record, "key");
     const value = frameOf(record, "value");
     if (key === null && value === null && this.#options.mode === "auto") return record;
     const frames = [key, value].filter((frame) => frame !== null);
-    const convert = (): DecodedRecord =>
+    const convert = (): WithDecoded<R> =>
       Object.assign(record, {
         decodedKey: this.#convert(record, "key", key),
         decodedValue: this.#convert(record, "value", value),
@@ -75,7 +83,7 @@ export class RecordDecoder {
     }
   }
 
-  #convert(record: ConsumedRecord, side: RecordSide, frame: Framed | null): Decoded | undefined {
+  #convert(record: Encoded, side: RecordSide, frame: Framed | null): Decoded | undefined {
     const { mode } = this.#options;
     const isRequired = mode === side || mode === "both";
     if (frame === null) {
@@ -105,7 +113,7 @@ export class RecordDecoder {
   }
 }
 
-function frameOf(record: ConsumedRecord, side: RecordSide): Framed | null {
+function frameOf(record: Encoded, side: RecordSide): Framed | null {
   const bytes = record[side];
   if (bytes === null) return null;
   const { headers } = record;
@@ -116,6 +124,7 @@ function frameOf(record: ConsumedRecord, side: RecordSide): Framed | null {
   return { id: typeof frame.id === "number" ? frame.id : frame.id.guid, payload: frame.payload };
 }
 
-function describe({ topic, partition, offset }: ConsumedRecord, side: RecordSide): string {
+function describe({ topic, partition, offset }: Encoded, side: RecordSide): string {
+  if (offset === null) return `the ${side} of a scheduled job of ${topic}`;
   return `the ${side} of ${topic}-${partition} at offset ${offset}`;
 }

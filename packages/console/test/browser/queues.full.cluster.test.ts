@@ -49,7 +49,8 @@ describeConsole("the pages of queues", { brokers: 1, secure: true }, (fixture) =
     await screenshot(page, "queue");
 
     const queueUrl = page.url();
-    await page.getByRole("link", { name: "Redrive" }).click();
+    await page.getByRole("link", { name: /^Dead/ }).click();
+    await page.getByRole("link", { name: "Redrive all" }).click();
     await page.getByRole("dialog").getByRole("button", { name: "Redrive" }).click();
     await page.getByText("Sent 1 dead letter.").waitFor();
 

@@ -42,7 +42,9 @@ export function redriveLimits(
 }
 
 /** Refuses a dead letter whose headers would take too long to process on the event loop. */
-export function checkHeaderCount(record: Pick<ConsumedRecord, "topic" | "partition" | "offset" | "headers">): void {
+export function checkHeaderCount(
+  record: Pick<ConsumedRecord, "topic" | "partition" | "offset" | "headers">,
+): void {
   const { topic, partition, offset, headers } = record;
   if (headers.size <= redriveHeadersMax) return;
   const letter = `The dead letter at offset ${offset} of ${topic}-${partition}`;

@@ -1,5 +1,13 @@
 import { isUtf8 } from "node:buffer";
-import type { Message, RawRecord, RecordContent, Rendering, Renderings, Row, UnreadableBatch } from "../model.ts";
+import type {
+  Message,
+  RawRecord,
+  RecordContent,
+  Rendering,
+  Renderings,
+  Row,
+  UnreadableBatch,
+} from "../model.ts";
 import type { Codecs } from "./codecs.ts";
 import { decodeHeader, truncate } from "./decode.ts";
 import { InspectedRecord } from "./record.ts";

@@ -52,10 +52,34 @@ function* leavesOf(value: Json, path: readonly string[]): Generator<[string, Jso
 }
 
 const sordini = {
-  error: "error", message: "message", stack: "stack", step: "node", topic: "topic", group: "group", attempts: "attempts" };
-const shareGroup = { message: "message", topic: "topic", group: "group", attempts: "delivery.count" };
-const connect = { error: "exception.class.name", message: "exception.message", stack: "exception.stacktrace", step: "stage", topic: "topic" };
-const spring = { error: "exception-fqcn", message: "exception-message", stack: "exception-stacktrace", topic: "original-topic", group: "original-consumer-group" };
+  error: "error",
+  message: "message",
+  stack: "stack",
+  step: "node",
+  topic: "topic",
+  group: "group",
+  attempts: "attempts",
+};
+const shareGroup = {
+  message: "message",
+  topic: "topic",
+  group: "group",
+  attempts: "delivery.count",
+};
+const connect = {
+  error: "exception.class.name",
+  message: "exception.message",
+  stack: "exception.stacktrace",
+  step: "stage",
+  topic: "topic",
+};
+const spring = {
+  error: "exception-fqcn",
+  message: "exception-message",
+  stack: "exception-stacktrace",
+  topic: "original-topic",
+  group: "original-consumer-group",
+};
 
 /** The headers of Sordini, share groups (KIP-1191), Connect (KIP-298) and Spring, by prefix. */
 const conventions: readonly (readonly [string, Partial<Failure>])[] = [
@@ -67,7 +91,10 @@ const conventions: readonly (readonly [string, Partial<Failure>])[] = [
 ];
 
 /** Returns why a dead letter has failed, or undefined for any other record. */
-export function failureOf({ headers }: InspectedRecord, lengthsMax: { readonly text: number; readonly stack: number }): Failure | undefined {
+export function failureOf(
+  { headers }: InspectedRecord,
+  lengthsMax: { readonly text: number; readonly stack: number },
+): Failure | undefined {
   for (const [prefix, names] of conventions) {
     const read = (name: string | undefined, lengthMax = lengthsMax.text): string => {
       const bytes = name && headers.findLast(({ key }) => key === prefix + name)?.value;
@@ -75,7 +102,15 @@ export function failureOf({ headers }: InspectedRecord, lengthsMax: { readonly t
     };
     const [error, message, topic] = [read(names.error), read(names.message), read(names.topic)];
     if (!error && !message && !topic) continue;
-    return { error, message, topic, step: read(names.step), group: read(names.group), attempts: read(names.attempts), stack: read(names.stack, lengthsMax.stack) };
+    return {
+      error,
+      message,
+      topic,
+      step: read(names.step),
+      group: read(names.group),
+      attempts: read(names.attempts),
+      stack: read(names.stack, lengthsMax.stack),
+    };
   }
   return undefined;
 }

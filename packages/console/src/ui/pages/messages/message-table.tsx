@@ -141,14 +141,20 @@ function columnsOf(messages: readonly Message[], paths: readonly string[]): Colu
   });
   const key = { ...keyColumn, width: widthFor(keys, 18) };
   if (!messages.some(({ failure }) => failure)) {
-    return [...positionColumns, key, ...(fields.length > 0 ? fields : [valueColumn, headersColumn])];
+    return [
+      ...positionColumns,
+      key,
+      ...(fields.length > 0 ? fields : [valueColumn, headersColumn]),
+    ];
   }
   // The values and reasons of dead letters need the space of the columns that would say nothing.
   const hasPartitions = messages.some(({ partition }) => partition > 0);
   return [
     ...positionColumns.filter(({ id }) => id !== "partition" || hasPartitions),
     ...(messages.some((each) => each.key) ? [key] : []),
-    ...(fields.length > 0 ? [...fields, { ...reasonColumn, width: 320 }] : [wrappedValueColumn, reasonColumn]),
+    ...(fields.length > 0
+      ? [...fields, { ...reasonColumn, width: 320 }]
+      : [wrappedValueColumn, reasonColumn]),
     attemptsColumn,
   ];
 }

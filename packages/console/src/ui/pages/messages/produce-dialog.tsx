@@ -133,17 +133,25 @@ export function ResendDialog(
       title={letter ? "Resend the dead letter" : "Resend the record"}
       action="Resend"
       endpoint="messages.resend"
-      input={confirmation.isAllowed ? { ...destination, source, isDeadLetter: Boolean(letter) } : null}
+      input={
+        confirmation.isAllowed ? { ...destination, source, isDeadLetter: Boolean(letter) } : null
+      }
       command={letter ? withInput(letter.jsonLine, produce) : pipe(consume, produce)}
       success={describeStored}
       onDone={props.onDone}
       onClose={props.onClose}
     >
-      {letter ? (<p>This sends the record back without the headers that describe its failure. Every group of the topic will receive it. The dead letter stays, so a later redrive can send it again.</p>) : (
-      <p>
-        This appends a record with exactly the same key, value and headers, and the current time.
-        Every consumer of the topic will receive it.
-      </p>)}
+      {letter ? (
+        <p>
+          This sends the record back without the headers that describe its failure. Every group of
+          the topic will receive it. The dead letter stays, so a later redrive can send it again.
+        </p>
+      ) : (
+        <p>
+          This appends a record with exactly the same key, value and headers, and the current time.
+          Every consumer of the topic will receive it.
+        </p>
+      )}
       {fields}
       {confirmation.notice}
     </ChangeDialog>

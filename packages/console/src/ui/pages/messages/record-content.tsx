@@ -25,7 +25,15 @@ export function StackSection({ stack }: { stack: string }) {
   );
 }
 
-export function FieldSection({ label, field, absent }: { label: string; field: Field | null; absent: string }) {
+export function FieldSection({
+  label,
+  field,
+  absent,
+}: {
+  label: string;
+  field: Field | null;
+  absent: string;
+}) {
   const isEmpty = field?.sizeBytes === 0 && field.text === "";
   return (
     <section class="messages-section">
@@ -49,24 +57,24 @@ export function FieldSection({ label, field, absent }: { label: string; field: F
 
 export function HeadersSection({ content: { headers, headerCount } }: { content: RecordContent }) {
   return (
-      <section class="messages-section">
-        <h3>
-          Headers <span class="muted small">{headerCount || "none"}</span>
-        </h3>
-        {headers.length > 0 && (
-          <dl class="messages-headers">
-            {headers.map(({ name, value }, index) => (
-              <div key={index}>
-                <dt class="mono">
-                  <VisibleText text={name} />
-                </dt>
-                <dd>
-                  <InlineField field={value} />
-                </dd>
-              </div>
-            ))}
-          </dl>
-        )}
-      </section>
+    <section class="messages-section">
+      <h3>
+        Headers <span class="muted small">{headerCount || "none"}</span>
+      </h3>
+      {headers.length > 0 && (
+        <dl class="messages-headers">
+          {headers.map(({ name, value }, index) => (
+            <div key={index}>
+              <dt class="mono">
+                <VisibleText text={name} />
+              </dt>
+              <dd>
+                <InlineField field={value} />
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </section>
   );
 }

@@ -5,14 +5,7 @@ import type { Failure, Message, RecordAddress, Row } from "../../../api/messages
 import { call } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import { toApiError } from "../../client/http.ts";
-import {
-  Button,
-  Dialog,
-  Notice,
-  Properties,
-  QueryView,
-  toast,
-} from "../../components/index.ts";
+import { Button, Dialog, Notice, Properties, QueryView, toast } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { setUrlParameters, urlParameter } from "../../routing/location.ts";
 import { formatTimestamp } from "../../text/format.ts";
@@ -55,7 +48,9 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
   const handlers = { onDone, onClose: () => openDialog(null) };
   if (message && (dialog === "resend" || (isEditing && isComplete(message)))) {
     if (message.failure && message.failure.topic !== topic) {
-      return <ResendLetterDialog source={source} message={message} isEditing={isEditing} {...handlers} />;
+      return (
+        <ResendLetterDialog source={source} message={message} isEditing={isEditing} {...handlers} />
+      );
     }
     if (isEditing) return <ProduceDialog topic={topic} original={message} {...handlers} />;
     return <ResendDialog source={source} original={message} {...handlers} />;
@@ -110,7 +105,13 @@ function Details({ row, onLoadWhole }: { row: Row; onLoadWhole: (() => void) | u
           <Reason failure={failure} />
         </Notice>
       )}
-      <Properties items={{ ...(failure && originOf(failure)), "Local time": formatTimestamp(timestampMs), Timestamp: timestampMs }} />
+      <Properties
+        items={{
+          ...(failure && originOf(failure)),
+          "Local time": formatTimestamp(timestampMs),
+          Timestamp: timestampMs,
+        }}
+      />
       {!isComplete(row) && (
         <Notice
           action={
@@ -126,11 +127,17 @@ function Details({ row, onLoadWhole }: { row: Row; onLoadWhole: (() => void) | u
             : "This record is too large to show or edit completely. Download it instead."}
         </Notice>
       )}
-      {(row.key || !failure) && <FieldSection label="Key" field={row.key} absent="The record has no key." />}
+      {(row.key || !failure) && (
+        <FieldSection label="Key" field={row.key} absent="The record has no key." />
+      )}
       <FieldSection
         label="Value"
         field={row.value}
-        absent={failure ? "The dead letter has no value." : "The value is null, which makes this record a tombstone."}
+        absent={
+          failure
+            ? "The dead letter has no value."
+            : "The value is null, which makes this record a tombstone."
+        }
       />
       {failure?.stack && <StackSection stack={failure.stack} />}
       <HeadersSection content={row} />
@@ -141,7 +148,9 @@ function Details({ row, onLoadWhole }: { row: Row; onLoadWhole: (() => void) | u
 function originOf({ topic, group, attempts }: Failure) {
   const show = (text: string) => (text === "" ? undefined : <VisibleText text={text} />);
   return {
-    "Original topic": topic ? <a href={link("topicMessages", { topic })}>{show(topic)}</a> : undefined,
+    "Original topic": topic ? (
+      <a href={link("topicMessages", { topic })}>{show(topic)}</a>
+    ) : undefined,
     Group: show(group),
     Attempts: show(attempts),
   };

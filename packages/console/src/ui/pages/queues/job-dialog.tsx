@@ -20,7 +20,14 @@ interface JobDialogProps extends Input<"jobs.change"> {
 }
 
 /** Retries, promotes or removes one job. */
-export function JobDialog({ action, queue, id, isRepeating, children, ...handlers }: JobDialogProps) {
+export function JobDialog({
+  action,
+  queue,
+  id,
+  isRepeating,
+  children,
+  ...handlers
+}: JobDialogProps) {
   const { label, success } = jobActions[action];
   const loss = isRepeating ? "The job stops repeating." : "The job will not run.";
   return (

@@ -22,12 +22,7 @@ interface JobListProps {
 export function JobList({ queue, state, workers, actions }: JobListProps) {
   const cursor = urlParameter("cursor");
   const query = useQuery("jobs.list", { queue, state, cursor }, { refreshMs: 3000 });
-  const access = useQuery("jobs.access", queue, { refreshMs: null });
-  // If the check fails, the page offers every action and the brokers decide.
-  const allowed = jobStates[state].actions.filter((action) =>
-    access.data ? isAllowed(action, state, access.data) : access.error !== null,
-  );
-  const isReadOnly = access.data && allowed.length === 0 && state !== "active";
+  const { allowed, isReadOnly } = useActions(queue, state);
   const openId = urlParameter("job");
   const [change, setChange] = useState<{ job: Job; action: JobAction } | null>(null);
   const { page, list, isPaused, onChanged } = useSteadyPage(query.data, openId, change !== null);
@@ -54,7 +49,9 @@ export function JobList({ queue, state, workers, actions }: JobListProps) {
                   worker={workers.find(({ memberId }) => memberId === job.worker)}
                   actions={allowed}
                   isOpen={job.id === openId}
-                  onToggle={() => setUrlParameters({ state, job: job.id === openId ? null : job.id })}
+                  onToggle={() =>
+                    setUrlParameters({ state, job: job.id === openId ? null : job.id })
+                  }
                   onAction={(action) => setChange({ job, action })}
                 />
               ))}
@@ -82,6 +79,16 @@ export function JobList({ queue, state, workers, actions }: JobListProps) {
       )}
     </Card>
   );
+}
+
+function useActions(queue: QueueName, state: JobState) {
+  const access = useQuery("jobs.access", queue, { refreshMs: null });
+  // If the check fails, the page offers every action and the brokers decide.
+  const allowed = jobStates[state].actions.filter((action) =>
+    access.data ? isAllowed(action, state, access.data) : access.error !== null,
+  );
+  const isReadOnly = access.data && allowed.length === 0 && state !== "active";
+  return { allowed, isReadOnly };
 }
 
 function isAllowed(action: JobAction, state: JobState, access: Output<"jobs.access">): boolean {

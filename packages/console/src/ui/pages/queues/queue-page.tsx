@@ -45,14 +45,20 @@ export function QueuePage({ group }: ViewProps<"queue">) {
   const topic = urlParameter("topic") ?? (hasChoice ? topics[0] : null);
   const ofTopic = useQuery("queues.describe", topic ? { group, topic } : null, { refreshMs: 3000 });
   const query = topic ? ofTopic : whole;
-  const settings = useQuery("queues.settings", whole.data ? { group } : null, { refreshMs: 30_000 });
+  const settings = useQuery("queues.settings", whole.data ? { group } : null, {
+    refreshMs: 30_000,
+  });
   const { data } = query;
   const actions = whole.data && (
     <>
       {hasChoice && (
-        <SelectField label="Topic" hideLabel value={topic ?? ""}
+        <SelectField
+          label="Topic"
+          hideLabel
+          value={topic ?? ""}
           options={topics.map((name) => ({ value: name, label: name }))}
-          onChange={(name) => setUrlParameters({ topic: name, cursor: null, job: null })} />
+          onChange={(name) => setUrlParameters({ topic: name, cursor: null, job: null })}
+        />
       )}
       <Purge queue={whole.data} />
     </>
@@ -75,7 +81,9 @@ export function QueuePage({ group }: ViewProps<"queue">) {
               </Notice>
             )}
             {whole.error?.status === 404 && (
-              <Notice>No worker has joined this queue yet, so its jobs wait for the first one.</Notice>
+              <Notice>
+                No worker has joined this queue yet, so its jobs wait for the first one.
+              </Notice>
             )}
             <Jobs queue={queue} settings={settings} />
             {whole.data && <DeadLetters queue={queue} query={settings} />}
@@ -120,8 +128,13 @@ function Jobs({ queue, settings }: { queue: Queue; settings: Settings }) {
   return (
     <>
       <StateTabs counts={queue} current={state} />
-      <JobList key={`${topic} ${state}`} queue={{ group: queue.group, topic }} state={state} workers={queue.workers}
-        actions={state === "dead" && Boolean(queue.dead) && <Redrive settings={settings} />} />
+      <JobList
+        key={`${topic} ${state}`}
+        queue={{ group: queue.group, topic }}
+        state={state}
+        workers={queue.workers}
+        actions={state === "dead" && Boolean(queue.dead) && <Redrive settings={settings} />}
+      />
     </>
   );
 }
@@ -129,7 +142,10 @@ function Jobs({ queue, settings }: { queue: Queue; settings: Settings }) {
 function Redrive({ settings: { data } }: { settings: Settings }) {
   if (!data?.copiesRecords || data.deadLetterTopic === null) return null;
   return (
-    <LinkButton small href={link("topicMessages", { topic: data.deadLetterTopic, dialog: "redrive" })}>
+    <LinkButton
+      small
+      href={link("topicMessages", { topic: data.deadLetterTopic, dialog: "redrive" })}
+    >
       Redrive all
     </LinkButton>
   );

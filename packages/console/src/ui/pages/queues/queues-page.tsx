@@ -1,7 +1,18 @@
-import { useRef } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
+import { isSordini } from "../../client/features.ts";
 import { refreshMsFor } from "../../client/history.ts";
 import { useQuery } from "../../client/hooks.ts";
-import { Card, Page, QueryView, Warnings } from "../../components/index.ts";
+import {
+  Button,
+  Card,
+  Dialog,
+  Page,
+  QueryView,
+  TextField,
+  Warnings,
+} from "../../components/index.ts";
+import { link } from "../../routing/links.ts";
+import { navigate } from "../../routing/location.ts";
 import { QueueTable } from "./queue-table.tsx";
 
 export function QueuesPage() {
@@ -9,7 +20,7 @@ export function QueuesPage() {
   const query = useQuery("queues.list", {}, { refreshMs: refreshMsFor(queueCount.current) });
   queueCount.current = query.data?.queues.length ?? 0;
   return (
-    <Page title="Queues">
+    <Page title="Queues" actions={isSordini() && <OpenTopic />}>
       <Card flush>
         <QueryView query={query}>
           {({ queues, warnings }) => (
@@ -21,5 +32,42 @@ export function QueuesPage() {
         </QueryView>
       </Card>
     </Page>
+  );
+}
+
+/** Leads to a queue that the list cannot show, because its group does not exist yet. */
+function OpenTopic() {
+  const [isOpen, setOpen] = useState(false);
+  const [topic, setTopic] = useState("");
+  const [typedGroup, setGroup] = useState("");
+  // This is the default group of the SDK's `client.queue`.
+  const group = typedGroup || `${topic}.queue`;
+  const footer = (
+    <Button type="submit" variant="primary">
+      Show jobs
+    </Button>
+  );
+  return (
+    <>
+      <Button onClick={() => setOpen(true)}>View a topic's jobs</Button>
+      {isOpen && (
+        <Dialog
+          title="View a topic's jobs"
+          footer={footer}
+          onSubmit={() => navigate(link("queue", { group, topic }))}
+          onClose={() => setOpen(false)}
+        >
+          <p>A queue is listed once a worker has joined it. You can see its jobs before that.</p>
+          <TextField label="Topic" value={topic} onChange={setTopic} required mono />
+          <TextField
+            label="Group"
+            placeholder={topic && group}
+            value={typedGroup}
+            onChange={setGroup}
+            mono
+          />
+        </Dialog>
+      )}
+    </>
   );
 }

@@ -1,0 +1,110 @@
+import type { Command } from "commander";
+import type { Admin, JobState, ListedJob, QueueName } from "@sordini/client";
+import { oneOf, wholeNumber } from "../arguments.ts";
+import { watchableCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { UserError } from "../errors.ts";
+import { formatJob, jobColumns, type ShownJob, toShownJob } from "../output/jobs.ts";
+import {
+  type OutputFormat,
+  outputOption,
+  printListing,
+  printObject,
+  printWarnings,
+} from "../output/listing.ts";
+import { shellWord } from "../output/shell-word.ts";
+import { findQueue, queueTopicOption } from "../queue-name.ts";
+import { RecordDecoder } from "../serdes/decode.ts";
+
+interface Options {
+  readonly topic?: string;
+  readonly state?: JobState;
+  readonly limit: number;
+  readonly cursor?: string;
+  readonly output: OutputFormat;
+}
+
+/** The backlog comes last, because a search for one job would spend most of its time there. */
+const allStates = ["active", "retrying", "dead", "scheduled", "ready"] as const;
+const pageSizeMax = 1_000;
+
+/** `sordini queue jobs QUEUE [ID]` */
+export function queueJobs(context: Context): Command {
+  const command = watchableCommand("jobs", {
+    summary: "List a queue's jobs, or show one with its whole value and stack trace.",
+    examples: [
+      "sordini queue jobs mailer",
+      "sordini queue jobs mailer remind-bob",
+      "sordini queue jobs mailer --state dead -o jsonl | jq .error.message",
+    ],
+  });
+  return command
+    .argument("<queue>")
+    .argument("[id]", "An id from the list, or the id that the job was added with")
+    .option("--state <state>", `Only jobs in this state: ${allStates.join(", ")}`, oneOf(allStates))
+    .option("--limit <count>", "The most jobs of each state", wholeNumber(1, 100_000), 20)
+    .option("--cursor <cursor>", "Continue an earlier list of the same --state")
+    .addOption(queueTopicOption())
+    .addOption(outputOption())
+    .action(async (group: string, id: string | undefined, options: Options) => {
+      const { topic, state: only, output } = options;
+      if (options.cursor !== undefined && only === undefined) {
+        throw new UserError("--cursor needs the --state of the list that it continues");
+      }
+      const states = only === undefined ? allStates : [only];
+      await withAdmin(context, command, async (admin, client) => {
+        const queue = await findQueue(admin, { group, topic });
+        const decoder = new RecordDecoder({
+          client,
+          mode: "auto",
+          stderr: context.stderr,
+          signal: new AbortController().signal,
+        });
+        const show = (job: ListedJob) => toShownJob(job, queue.topic, decoder);
+        if (id !== undefined) {
+          const job = await show(await findJob(admin, queue, { id, states }));
+          return printObject(context, output, { object: job, text: () => formatJob(job) });
+        }
+        const items: ShownJob[] = [];
+        const hints = [];
+        for (const state of states) {
+          const { jobs, cursor } = await readJobs(admin, queue, { ...options, state });
+          for (const job of jobs) items.push(await show(job));
+          if (cursor !== null)
+            hints.push(`for more, use --state ${state} --cursor ${shellWord(cursor)}`);
+        }
+        await printListing(context, output, { items, columns: jobColumns(items, context.now()) });
+        printWarnings(context, hints);
+      });
+    });
+}
+
+/** Reads pages until it has `limit` jobs, because a page of large jobs ends early. */
+async function readJobs(admin: Admin, queue: QueueName, options: Options & { state: JobState }) {
+  const jobs: ListedJob[] = [];
+  let cursor = options.cursor ?? null;
+  do {
+    const limit = Math.min(options.limit - jobs.length, pageSizeMax);
+    const page = await admin.listJobs(queue, { state: options.state, limit, cursor });
+    jobs.push(...page.jobs);
+    cursor = page.cursor;
+  } while (cursor !== null && jobs.length < options.limit);
+  return { jobs, cursor };
+}
+
+async function findJob(
+  admin: Admin,
+  queue: QueueName,
+  { id, states }: { readonly id: string; readonly states: readonly JobState[] },
+): Promise<ListedJob> {
+  for (const state of states) {
+    let cursor: string | null = null;
+    do {
+      const page = await admin.listJobs(queue, { state, limit: pageSizeMax, cursor });
+      const job = page.jobs.find((each) => each.id === id || each.customId === id);
+      if (job !== undefined) return job;
+      cursor = page.cursor;
+    } while (cursor !== null);
+  }
+  throw new UserError(`job ${id} not found in queue ${queue.group}; it may have finished`);
+}
