@@ -18,6 +18,7 @@ import { checkDegradedMachine } from "./degraded-machine.ts";
 import { deadlines, type RunOptions, Simulation, StepLimitReached } from "./simulation.ts";
 import { FaultModelExceeded } from "./exempt-elections.ts";
 import { type FoundViolation, violationOf } from "./violation.ts";
+import { hideFramesFromClients } from "./stack-traces.ts";
 
 export interface SeedResult {
   readonly seed: number;
@@ -85,6 +86,7 @@ async function findViolation(
 ): Promise<FoundViolation | null> {
   // An unhandled rejection would end a real process, so it fails the run.
   const failed = (error: unknown): void => world.fail(error);
+  using _ = hideFramesFromClients();
   process.on("unhandledRejection", failed);
   try {
     await run();
