@@ -46,7 +46,12 @@ const views: Readonly<Record<string, View>> = {
   "group-narrow": { path: "groups/billing", inDocs: ["narrow"], watchMs: 5_000 },
   group: { path: "groups/billing", inDocs: ["light"], watchMs: 15_000 },
   reset: { path: "groups/nightly-report", inDocs: ["light"], clicks: ["Reset offsets", "Latest"] },
-  queue: { path: "queues/refunder?state=dead", inDocs: ["light"], clicks: [/^dead\W\d/] },
+  queue: {
+    path: "queues/refunder?state=dead",
+    inDocs: ["light"],
+    clicks: [/^Job \d/],
+    height: 900,
+  },
   brokers: { path: "cluster/brokers", inDocs: ["light"], height: 480 },
   broker: { path: "cluster/brokers/1" },
   quorum: { path: "cluster/quorum" },
@@ -113,6 +118,12 @@ async function takeScreenshots(welcome: ReadonlyMap<string, string[]>): Promise<
   const baseURL = `${welcome.get("console")?.[0]}/ui/`;
   const page = await browser.newPage({ baseURL, ignoreHTTPSErrors: true, timezoneId: "UTC" });
   page.setDefaultTimeout(120_000);
+  // Stack traces would show where the checkout is.
+  await page.route(/\/(jobs\.list|messages\.record)$/, async (route) => {
+    const response = await route.fetch();
+    const body = (await response.text()).replaceAll(join(root, "packages"), "/sordini/packages");
+    await route.fulfill({ response, body });
+  });
   await page.goto("./");
   await page.getByLabel("User name").fill("admin");
   const password = readFileSync(join(security, "admin.password"), "utf8").trim();

@@ -132,7 +132,7 @@ test("jobs are listed in pages, promoted and removed before any worker has run",
   expect(await run("queue jobs reporter")).toContain("add --topic");
   const name = "reporter --topic reports";
   const first = await run(`queue jobs ${name} --limit 2`);
-  expect(first).toMatch(/scheduled +0 +due in .* later\n.* \\u001b\[2Jone\n.* base64:\/w==\n/);
+  expect(first).toMatch(/\\u001b\[2Jone\n.* base64:\/w==\nyearly +scheduled +0 +due in .* later/);
   const more = /for more, use (.*)/.exec(first)?.[1]?.replaceAll("'", "");
   const third = JSON.parse(await run(`queue jobs ${name} ${more} -o jsonl`)) as { id: string };
   expect(third).toMatchObject({ state: "ready", offset: 2, value: "three" });

@@ -23,12 +23,17 @@ type Inspect = (value: unknown) => string;
  */
 export function describeError(thrown: unknown, inspect: Inspect): ErrorText {
   const sections: string[] = [];
+  const seenLines = new Set<string>();
   let first: ErrorText | undefined;
   // The loop also visits what it adds, and the set ends a cycle of causes.
   const errors = new Set([thrown]);
   for (const error of errors) {
     const { causes, ...text } = readError(error, inspect);
-    sections.push(first === undefined ? text.stack : `Caused by: ${text.stack}`);
+    const lines = text.stack.split("\n");
+    // A cause often ends with the frames of the error that wraps it. Its first frame always stays.
+    while (lines.length > 2 && seenLines.has(lines.at(-1) as string)) lines.pop();
+    for (const line of lines) seenLines.add(line);
+    sections.push((first === undefined ? "" : "Caused by: ") + lines.join("\n"));
     first ??= text;
     for (const cause of causes) if (errors.size < errorsMax) errors.add(cause);
   }

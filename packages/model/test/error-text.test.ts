@@ -15,6 +15,7 @@ test("a stack has the frames, the causes and their codes, but no other propertie
     "Caused by: { id: 7 }",
   ]);
   expect(stackOf(error)).toMatch(/fetch failed\n {4}at .*error-text\.test\.ts/);
+  expect(stackOf(error)).toMatch(/: refused\n {4}at .*\nCaused by/);
   expect(stackOf(error)).not.toContain("secret");
 });
 

@@ -11,29 +11,28 @@ const changes = {
     summary: "Run dead jobs again, with all their attempts.\nFor all of them, see `topic redrive`.",
     done: "retried",
     states: "dead",
-    example: "dead",
+    example: "dead:0:dlq.mailer:0:3",
   },
   promote: {
     summary: "Make scheduled or retrying jobs ready now.",
     done: "promoted",
     states: "scheduled or retrying",
-    example: "retrying",
+    example: "remind-bob",
   },
   remove: {
     summary: "Remove jobs that are not active, so that they never run.",
     done: "removed",
     states: "ready, retrying, scheduled or dead",
-    example: "dead",
+    example: "0:17 0:18",
   },
 } as const;
 
 /** `sordini queue retry|promote|remove QUEUE IDS...` */
 export function queueChangeJobs(context: Context, change: keyof typeof changes): Command {
   const { summary, done, states, example } = changes[change];
-  const listing = `sordini queue jobs mailer --state ${example} -o jsonl | jq -r .id`;
   const command = adminCommand(change, {
     summary,
-    examples: [`sordini queue ${change} mailer $(${listing})`],
+    examples: [`sordini queue ${change} mailer ${example}`],
   });
   return command
     .argument("<queue>")

@@ -1,5 +1,6 @@
 import type { Command } from "commander";
 import type { Admin, JobState, ListedJob, QueueName } from "@sordini/client";
+import { jobPageMax, jobStates } from "@sordini/model";
 import { oneOf, wholeNumber } from "../arguments.ts";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -24,24 +25,20 @@ interface Options {
   readonly output: OutputFormat;
 }
 
-/** The backlog comes last, because a search for one job would spend most of its time there. */
-const allStates = ["active", "retrying", "dead", "scheduled", "ready"] as const;
-const pageSizeMax = 1_000;
-
 /** `sordini queue jobs QUEUE [ID]` */
 export function queueJobs(context: Context): Command {
   const command = watchableCommand("jobs", {
     summary: "List a queue's jobs, or show one with its whole value and stack trace.",
     examples: [
       "sordini queue jobs mailer",
-      "sordini queue jobs mailer remind-bob",
+      "sordini queue jobs mailer 0:17",
       "sordini queue jobs mailer --state dead -o jsonl | jq .error.message",
     ],
   });
   return command
     .argument("<queue>")
-    .argument("[id]", "An id from the list, or the id that the job was added with")
-    .option("--state <state>", `Only jobs in this state: ${allStates.join(", ")}`, oneOf(allStates))
+    .argument("[id]", "An id from the list")
+    .option("--state <state>", `Only jobs in this state: ${jobStates.join(", ")}`, oneOf(jobStates))
     .option("--limit <count>", "The most jobs of each state", wholeNumber(1, 100_000), 20)
     .option("--cursor <cursor>", "Continue an earlier list of the same --state")
     .addOption(queueTopicOption())
@@ -51,7 +48,7 @@ export function queueJobs(context: Context): Command {
       if (options.cursor !== undefined && only === undefined) {
         throw new UserError("--cursor needs the --state of the list that it continues");
       }
-      const states = only === undefined ? allStates : [only];
+      const states = only === undefined ? jobStates : [only];
       await withAdmin(context, command, async (admin, client) => {
         const queue = await findQueue(admin, { group, topic });
         const decoder = new RecordDecoder({
@@ -84,7 +81,7 @@ async function readJobs(admin: Admin, queue: QueueName, options: Options & { sta
   const jobs: ListedJob[] = [];
   let cursor = options.cursor ?? null;
   do {
-    const limit = Math.min(options.limit - jobs.length, pageSizeMax);
+    const limit = Math.min(options.limit - jobs.length, jobPageMax.count);
     const page = await admin.listJobs(queue, { state: options.state, limit, cursor });
     jobs.push(...page.jobs);
     cursor = page.cursor;
@@ -98,13 +95,10 @@ async function findJob(
   { id, states }: { readonly id: string; readonly states: readonly JobState[] },
 ): Promise<ListedJob> {
   for (const state of states) {
-    let cursor: string | null = null;
-    do {
-      const page = await admin.listJobs(queue, { state, limit: pageSizeMax, cursor });
-      const job = page.jobs.find((each) => each.id === id || each.customId === id);
-      if (job !== undefined) return job;
-      cursor = page.cursor;
-    } while (cursor !== null);
+    const [job] = (await admin.listJobs(queue, { state, id })).jobs;
+    if (job !== undefined) return job;
   }
-  throw new UserError(`job ${id} not found in queue ${queue.group}; it may have finished`);
+  throw new UserError(
+    `job ${id} not found in queue ${queue.group}; its id changes when it becomes due or dead`,
+  );
 }

@@ -57,7 +57,7 @@ describeConsole("single jobs and dead letters", { brokers: 1, secure: true }, (f
     expect(await rows(page).innerText()).toMatch(/attempt 1 · .* at .*slow@example/s);
     await screenshot(page, "jobs-active");
     await tab(page, "Retrying").click();
-    await page.getByText("TypeError fetch failed").waitFor();
+    await page.getByText("TypeError fetch failed (caused by Error: connect ECONNREFUSED").waitFor();
     await screenshot(page, "jobs-retrying");
     await act(page, { action: "Promote", on: "late@" });
     await page.getByText("No retrying jobs").waitFor();

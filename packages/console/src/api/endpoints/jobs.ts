@@ -1,4 +1,5 @@
 import { type AclCheck, type Admin, type ListedJob, SordiniError } from "@sordini/client";
+import { jobStates } from "@sordini/model";
 import * as v from "valibot";
 import { change, query } from "../endpoint.ts";
 import { EndpointError } from "../failures.ts";
@@ -10,7 +11,7 @@ const jobsPerPage = 20;
 const queueName = v.object({ group: v.string(), topic: v.string() });
 const page = v.object({
   queue: queueName,
-  state: v.picklist(["ready", "active", "retrying", "scheduled", "dead"]),
+  state: v.picklist(jobStates),
   cursor: v.nullable(v.string()),
 });
 

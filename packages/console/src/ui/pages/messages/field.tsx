@@ -57,8 +57,13 @@ export function InlineField({ field, absent = "null" }: { field: Field | null; a
 }
 
 /** Why a dead letter has failed. */
-export function Reason({ failure }: { failure: Pick<Failure, "error" | "message" | "step"> }) {
-  const { error, message, step } = failure;
+export function Reason({
+  failure,
+}: {
+  failure: Pick<Failure, "error" | "message" | "step" | "stack">;
+}) {
+  const { error, message, step, stack } = failure;
+  const rootCause = stack.match(/(?<=^Caused by: ).*/gm)?.at(-1);
   if (error === "" && message === "") return <span class="muted">No reason was recorded.</span>;
   return (
     <p class="messages-reason">
@@ -70,6 +75,12 @@ export function Reason({ failure }: { failure: Pick<Failure, "error" | "message"
         <span class="muted">
           {" "}
           in <VisibleText text={step} />
+        </span>
+      )}
+      {rootCause && (
+        <span class="muted">
+          {" "}
+          (caused by <VisibleText text={rootCause} />)
         </span>
       )}
     </p>

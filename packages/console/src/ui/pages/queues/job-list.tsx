@@ -29,7 +29,7 @@ export function JobList({ queue, state, workers, actions }: JobListProps) {
   const { label, empty } = jobStates[state];
   const status = (
     <>
-      {isReadOnly && <Badge>Read-only</Badge>}
+      {page && isReadOnly && <Badge>Read-only</Badge>}
       {page && <span class="muted small">{isPaused ? "Paused while you read" : "Live"}</span>}
       {!isReadOnly && actions}
     </>
@@ -71,7 +71,7 @@ export function JobList({ queue, state, workers, actions }: JobListProps) {
           queue={queue}
           id={change.job.id}
           isRepeating={change.job.cron !== null}
-          onDone={onChanged}
+          onDone={() => onChanged(change.job)}
           onClose={() => setChange(null)}
         >
           <JobPreview job={change.job} />
@@ -104,7 +104,7 @@ type JobPage = Output<"jobs.list">;
  */
 function useSteadyPage(latest: JobPage | undefined, openId: string | null, hasDialog: boolean) {
   const ref = useRef<HTMLUListElement>(null);
-  const shown = useRef({ page: latest, latest, isOutdated: false }).current;
+  const shown = useRef({ page: latest, latest, changed: null as Job | null }).current;
   const [, setEventCount] = useState(0);
   const render = () => setEventCount((count) => count + 1);
   // On a touch screen, :hover would last until the next touch.
@@ -112,9 +112,12 @@ function useSteadyPage(latest: JobPage | undefined, openId: string | null, hasDi
   const isInUse = hasDialog || isPointedAt || ref.current?.querySelector(":focus-visible");
   const isPaused = () => shown.page?.jobs.some(({ id }) => isInUse || id === openId) ?? false;
   if (latest === undefined || !isPaused()) shown.page = latest;
-  if (shown.isOutdated && latest !== shown.latest) {
-    shown.page = latest;
-    shown.isOutdated = false;
+  const { changed } = shown;
+  if (changed && latest !== shown.latest) {
+    // A promoted job stays scheduled for a moment, until the scheduler has appended it.
+    const remains = ({ id, cron }: Job) => id !== changed.id || cron !== null;
+    shown.page = latest && { ...latest, jobs: latest.jobs.filter(remains) };
+    shown.changed = null;
     // The button that has the focus is about to disappear with its job.
     ref.current?.focus({ preventScroll: true });
   }
@@ -124,7 +127,7 @@ function useSteadyPage(latest: JobPage | undefined, openId: string | null, hasDi
     isPaused: isPaused(),
     list: { ref, onMouseEnter: render, onMouseLeave: render, onFocusIn: render },
     /** Shows the next result even while paused, because the user has changed a job. */
-    onChanged: () => void (shown.isOutdated = true),
+    onChanged: (job: Job) => void (shown.changed = job),
   };
 }
 

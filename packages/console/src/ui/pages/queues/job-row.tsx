@@ -26,7 +26,9 @@ const previewLengthMax = 300;
 /** One job in a few lines, which expand to everything that is known about it. */
 export function JobRow(props: JobRowProps) {
   const { job, nowMs, worker, actions, isOpen, onToggle, onAction } = props;
-  const name = job.customId ?? job.id;
+  // A dead job keeps the name that it had before, although its id has changed.
+  const name =
+    job.customId ?? (job.offset === null ? job.id : `Job ${job.partition}:${job.offset}`);
   return (
     <li class="queues-job">
       <div class="queues-job-summary">
@@ -74,7 +76,16 @@ export function JobPreview({ job: { value, error, isOmitted } }: { job: Job }) {
       <p>
         <InlineField field={start} absent={isOmitted ? "value not shown" : "no value"} />
       </p>
-      {error && <Reason failure={{ error: error.name, message: error.message, step: "" }} />}
+      {error && (
+        <Reason
+          failure={{
+            error: error.name,
+            message: error.message,
+            stack: error.stack ?? "",
+            step: "",
+          }}
+        />
+      )}
     </div>
   );
 }

@@ -1,3 +1,4 @@
+import { defaultQueueGroup } from "@sordini/model/share-groups";
 import { useRef, useState } from "preact/hooks";
 import { isSordini } from "../../client/features.ts";
 import { refreshMsFor } from "../../client/history.ts";
@@ -40,8 +41,7 @@ function OpenTopic() {
   const [isOpen, setOpen] = useState(false);
   const [topic, setTopic] = useState("");
   const [typedGroup, setGroup] = useState("");
-  // This is the default group of the SDK's `client.queue`.
-  const group = typedGroup || `${topic}.queue`;
+  const group = typedGroup || defaultQueueGroup(topic);
   const footer = (
     <Button type="submit" variant="primary">
       Show jobs
