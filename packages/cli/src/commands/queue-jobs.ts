@@ -5,7 +5,6 @@ import { oneOf, wholeNumber } from "../arguments.ts";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
-import { formatJob, jobColumns, type ShownJob, toShownJob } from "../output/jobs.ts";
 import {
   type OutputFormat,
   outputOption,
@@ -16,6 +15,7 @@ import {
 import { shellWord } from "../output/shell-word.ts";
 import { findQueue, queueTopicOption } from "../queue-name.ts";
 import { RecordDecoder } from "../serdes/decode.ts";
+import { formatJob, jobColumns, type ShownJob, toShownJob } from "../shown-jobs.ts";
 
 interface Options {
   readonly topic?: string;

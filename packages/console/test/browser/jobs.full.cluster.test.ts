@@ -57,7 +57,7 @@ describeConsole("single jobs and dead letters", { brokers: 1, secure: true }, (f
     expect(await rows(page).innerText()).toMatch(/attempt 1 · .* at .*slow@example/s);
     await screenshot(page, "jobs-active");
     await tab(page, "Retrying").click();
-    await page.getByText("TypeError fetch failed (caused by Error: connect ECONNREFUSED").waitFor();
+    await page.getByText("TypeError fetch failed").waitFor();
     await screenshot(page, "jobs-retrying");
     await act(page, { action: "Promote", on: "late@" });
     await page.getByText("No retrying jobs").waitFor();
@@ -65,6 +65,7 @@ describeConsole("single jobs and dead letters", { brokers: 1, secure: true }, (f
 
     await tab(page, "Dead").press("Enter");
     await rows(page).filter({ hasText: "ada@" }).getByRole("button").first().press("Enter");
+    expect(await rows(page).last().innerText()).toContain("(caused by Error: connect");
     await page.reload();
     await page.getByText("Caused by: Error: connect ECONNREFUSED").waitFor();
     await expectAccessible(page);
