@@ -159,8 +159,8 @@ function DeadLetters({ queue: { deadLettering }, query }: { queue: Queue; query:
           {({ deadLetterTopic: topic, copiesRecords }) =>
             topic === null ? (
               <p>
-                The group names no dead-letter topic, so the brokers skip jobs that fail for good.
-                A worker of the SDK names one when it starts.
+                The group names no dead-letter topic, so the brokers skip jobs that fail for good. A
+                worker of the SDK names one when it starts.
               </p>
             ) : (
               <p>
