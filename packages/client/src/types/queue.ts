@@ -85,8 +85,8 @@ export interface QueueRunOptions {
   readonly retry?: RetryOptions;
   /**
    * The topic for jobs that fail their last attempt. It is created if it is missing. Dead letters
-   * have the same headers as those of `consumer.run`. Default: the one that this queue used before, or
-   * else `dlq.` followed by the group.
+   * have the same headers as those of `consumer.run`. Default: the one that this queue used before,
+   * or else `dlq.` followed by the group.
    */
   readonly deadLetter?: Topic;
   /**
