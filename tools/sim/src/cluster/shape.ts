@@ -125,6 +125,8 @@ export interface Shape extends MoveShape, StoreShape {
   readonly usesQueueWorkers: boolean;
   /** The number of workers whose every start is checked (I104). Only a profile has them. */
   readonly jobWorkers: number;
+  /** Whether an operator changes single jobs (I130, I131). Only a profile has one. */
+  readonly hasJobOperator: boolean;
   /** The number of machines that run instances of a Streams app. With 0 the run has no app. */
   readonly streamsHosts: number;
   /** The faults that hit those instances. Only a focus leaves out some kinds. */
@@ -286,6 +288,7 @@ function drawValues(chance: Chance): Omit<Shape, DrawnLast> {
     streamsHosts: chance.isHit(1 / 6) ? chance.pick([2, 3]) : 0,
     instanceFaults,
     jobWorkers: 0,
+    hasJobOperator: false,
   };
 }
 

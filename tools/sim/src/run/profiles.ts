@@ -43,11 +43,20 @@ const profiles = {
     }),
   queues: drawQueues,
   workers: drawWorkers,
+  jobs: (chance) => withFailovers(chance, jobOperatorShape),
   store: (chance) => withFailovers(chance, { hasStore: true }),
   restore: drawRestore,
   streams: drawStreams,
   ordinary: drawOrdinaryDay,
 } satisfies Record<string, (chance: Chance) => Ingredients>;
+
+/** Retention and compaction are off, so that nothing excuses a missing or repeated job. */
+export const jobOperatorShape = {
+  hasJobOperator: true,
+  retention: keepsAll,
+  cleanerBackoffMs: 0,
+  messageBytesMax: 1 << 20,
+} satisfies ShapeOverrides;
 
 export type ProfileName = keyof typeof profiles;
 

@@ -18,6 +18,7 @@ import { RecordDeletions } from "../workload/record-deletions.ts";
 import type { Recorder } from "../workload/recorder.ts";
 import { RecurringLoad } from "../workload/recurring-load.ts";
 import { StoreLoad } from "../workload/remote/store-load.ts";
+import { JobOperatorLoad } from "../workload/jobs/operator-load.ts";
 import { SchedulerLoad } from "../workload/scheduler/scheduler-load.ts";
 import { RegistryLoad } from "../workload/schemas/registry-load.ts";
 import { SdkLoad } from "../workload/sdk-load.ts";
@@ -62,7 +63,7 @@ export class Workloads {
   readonly registry: RegistryLoad | null;
   readonly scheduler: SchedulerLoad | null;
   readonly streams: StreamsLoad | null;
-  readonly share: ShareLoad | WorkersLoad | null;
+  readonly share: ShareLoad | WorkersLoad | JobOperatorLoad | null;
   readonly store: StoreLoad | null;
   /** All but `recurring`, which ends by itself, and `operator`, which ends with the faults. */
   readonly #stoppable: readonly Workload[];
@@ -131,6 +132,7 @@ export class Workloads {
     this.scheduler = shape.scheduleWriters > 0 ? new SchedulerLoad(cluster, truth) : null;
     this.share = shape.shareMembers > 0 ? new ShareLoad(withLogs) : null;
     if (shape.jobWorkers > 0) this.share = new WorkersLoad(withLogs);
+    if (shape.hasJobOperator) this.share = new JobOperatorLoad(withLogs);
     this.store = cluster.objectStore && new StoreLoad({ ...withLogs, topics }, cluster.objectStore);
     const optional = [this.registry, this.streams, this.scheduler, this.share, this.store];
     this.#stoppable = [...stoppable, ...optional].filter((each) => each !== null);
