@@ -106,6 +106,9 @@ export class JobRetention {
     // The coordinator may not know yet of a partition that was just added.
     if (!starts.has(partitionKey({ topicId: ref.topicId, partition: 0 }))) return Infinity;
     const progress = starts.get(partitionKey(ref)) ?? null;
+    // With the default "latest", a load would skip the jobs of a queue that is still being set up.
+    const { offsetReset } = this.#options.view.shareGroupSettings(groupId);
+    if (progress === null && offsetReset === "latest") return 0;
     // Removed jobs are counted from a stored start, and only an open window stores the count.
     const isOutdated =
       progress === null ? leader.logEnd > leader.logStart : progress.start < leader.logStart;

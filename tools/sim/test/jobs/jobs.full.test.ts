@@ -42,6 +42,17 @@ test("a removed job deep in the backlog never runs, and paging survives a failov
     expect(started.filter((each) => /^(0|3|4|1099)#/.test(each))).toEqual([]);
   }));
 
+test("a removal before the first worker costs no job of another partition", () =>
+  withQueue({ topic: { partitions: 2 } }, async ({ admin, process, queue, work }) => {
+    await queue.add({ value: "kept", partition: 1 });
+    await queue.remove(await queue.add({ value: "removed", partition: 0 }));
+    // A worker names the topic first. Retention then runs before it has set the start position.
+    const resource = { type: "group", name: "g" } as const;
+    await admin.alterConfigs([{ resource, key: "sordini.share.queue.topics", value: "jobs" }]);
+    await process.sleep(5_000);
+    expect(await work()).toEqual(["kept#1"]);
+  }));
+
 test("a retry runs once, with fresh attempts, and only in its own group", () =>
   withQueue({ shape: threeBrokers }, async ({ sdk, queue, add, work, values, leader }) => {
     await queue.add({ key: "k", value: "bad-1", headers: { trace: "7" } });
@@ -141,7 +152,7 @@ test("retrying jobs can be promoted and removed, and active ones cannot", () =>
   }));
 
 test("scheduled jobs are listed by due time, even with an id that looks like an offset", () =>
-  withQueue({ shape: threeBrokers }, async ({ queue, values }) => {
+  withQueue({ shape: threeBrokers }, async ({ admin, queue, values, until }) => {
     for (const [i, id] of ["c", "0:0", "a"].entries()) {
       await queue.add({ value: id }, { id, delayMs: (9 - i) * 3_600_000 });
     }
@@ -149,6 +160,14 @@ test("scheduled jobs are listed by due time, even with an id that looks like an 
     const { jobs } = await queue.list("scheduled");
     expect(await queue.remove(jobs[1]!)).toBe(true);
     expect(await values("scheduled")).toEqual(["a", "c"]);
+    expect(await queue.promote("c")).toBe(true);
+    await until(async () => (await values("scheduled")).length === 1);
+    expect((await queue.list("ready")).jobs).toMatchObject([{ id: "0:0", customId: "c" }]);
+    const yearly = { id: "yearly", cron: "0 7 1 7 *", timeZone: "Europe/Berlin" };
+    await queue.repeat({ value: "report" }, yearly);
+    const name = { group: "g", topic: "jobs" };
+    const found = await admin.listJobs(name, { state: "scheduled", id: "yearly" });
+    expect(found.jobs).toMatchObject([{ ...yearly, customId: "yearly" }]);
   }));
 
 test("bad input is refused with its reason", () =>
