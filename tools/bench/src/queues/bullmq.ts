@@ -1,38 +1,46 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { installDirectory, run } from "@sordini/compat/install";
-import { freePorts } from "@sordini/testing";
 import { cpuSecondsOf } from "../processes.ts";
-import { until } from "../until.ts";
+import { Redis } from "./redis.ts";
 import { type Contender, measureThroughput, payload, type Throughput } from "./throughput.ts";
 
 export const bullmqVersion = "6.9.0";
 const packages = [`bullmq@${bullmqVersion}`, "ioredis@6.2.0"];
-const host = "127.0.0.1";
 
 /** The part of BullMQ that is used here. The repository does not depend on it. */
 interface BullMq {
-  readonly Queue: new (
-    name: string,
-    options: object,
-  ) => { addBulk(jobs: object[]): Promise<unknown>; close(): Promise<void> };
-  readonly Worker: new (
-    name: string,
-    handler: (job: { data: unknown }) => Promise<void>,
-    options: object,
-  ) => { run(): Promise<void>; close(): Promise<void> };
+  readonly Queue: new (name: string, options: object) => BullMqQueue;
+  readonly Worker: {
+    new (
+      name: string,
+      handler: (job: { data: unknown }) => Promise<void>,
+      options: object,
+    ): BullMqHandle & { run(): Promise<void> };
+    RateLimitError(): Error;
+  };
 }
 
-/** Measures BullMQ on a new Redis that syncs every write. Installs BullMQ on first use. */
+interface BullMqHandle {
+  on(event: "error", listener: (error: Error) => void): void;
+  close(): Promise<void>;
+}
+
+interface BullMqQueue extends BullMqHandle {
+  add(name: string, data: unknown, options: object): Promise<unknown>;
+  addBulk(jobs: object[]): Promise<unknown>;
+  upsertJobScheduler(id: string, repeat: object, template: object): Promise<unknown>;
+  removeJobScheduler(id: string): Promise<unknown>;
+  rateLimit(durationMs: number): Promise<void>;
+  getJobCounts(): Promise<Record<"waiting" | "active" | "delayed" | "failed", number>>;
+}
+
+/** Measures BullMQ on a new Redis that syncs every write. */
 export async function measureBullMq(scale: number): Promise<Throughput[]> {
   const { Queue, Worker } = await loadBullMq();
-  await using cleanup = new AsyncDisposableStack();
-  const { pid, port } = await startRedis(cleanup);
-  const connection = { host, port };
+  using redis = await Redis.start();
+  const { pid, connection } = redis;
   const job = { name: "job", data: payload, opts: { removeOnComplete: true } };
   const contender: Contender = {
     jobs: { 100: 30_000, 1: 10_000 },
@@ -55,7 +63,8 @@ export async function measureBullMq(scale: number): Promise<Throughput[]> {
   return await measureThroughput(contender, scale);
 }
 
-async function loadBullMq(): Promise<BullMq> {
+/** Loads BullMQ, which is installed on first use. */
+export async function loadBullMq(): Promise<BullMq> {
   const directory = installDirectory(`bullmq-${bullmqVersion}`);
   const lockFile = join(directory, "package-lock.json");
   if (!existsSync(lockFile)) {
@@ -63,27 +72,4 @@ async function loadBullMq(): Promise<BullMq> {
     await run("npm", ["install", ...flags, ...packages], { directory });
   }
   return createRequire(lockFile)("bullmq") as BullMq;
-}
-
-async function startRedis(cleanup: AsyncDisposableStack): Promise<{ pid: number; port: number }> {
-  const [port = 0] = await freePorts(1);
-  const dir = mkdtempSync(join(tmpdir(), "bench-redis-"));
-  const settings = { bind: host, port, dir, save: "", appendonly: "yes", appendfsync: "always" };
-  const args = Object.entries(settings).flatMap(([key, value]) => [`--${key}`, String(value)]);
-  const redis = spawn("redis-server", args, { stdio: ["ignore", "pipe", "inherit"] });
-  const remove = (): void => {
-    process.off("exit", remove);
-    redis.kill("SIGKILL");
-    rmSync(dir, { recursive: true, force: true, maxRetries: 3 });
-  };
-  process.once("exit", remove);
-  cleanup.defer(remove);
-  let log = "";
-  redis.stdout.setEncoding("utf8").on("data", (text: string) => (log += text));
-  await once(redis, "spawn");
-  await until("Redis has started", () => {
-    if (redis.exitCode !== null) throw new Error(`redis-server exited:\n${log}`);
-    return log.includes("Ready to accept connections");
-  });
-  return { pid: redis.pid as number, port };
 }

@@ -12,14 +12,14 @@ import { describeResults, type Results } from "./report.ts";
 import { measureScheduled } from "./scheduled.ts";
 import { measureThroughput, sdkContender } from "./throughput.ts";
 
-const help = `Measures job queues on Sordini, BullMQ and Apache Kafka, in about three minutes.
+const help = `Measures job queues on Sordini, BullMQ and Apache Kafka, in about five minutes.
 Needs Linux. Downloads BullMQ ${bullmqVersion}, which needs redis-server, and Kafka ${kafkaVersion},
 which needs Java and Maven. A row whose programs are missing is reported as skipped.
 
 Usage: npm run task bench:queues [-- options]
 
 Options:
-  --only ROW      Run only sordini, bullmq, kafka or scheduled; can be repeated
+  --only ROW      Run only sordini, uneven, bullmq, kafka or scheduled; can be repeated
   --quick         Do a third of the work
   --scale FACTOR  Multiply the amount of work by FACTOR, at most 10 (default: 1)
   -h, --help      Show this text
@@ -37,7 +37,8 @@ interface Row {
 const oneNode = { brokers: 1, settings: { "sordini.log.durability": "fsync" } };
 
 const rows: readonly Row[] = [
-  { name: "sordini", needs: [], run: measureSordini },
+  { name: "sordini", needs: [], run: (scale) => measureSordini({ brokers: 1, scale }) },
+  { name: "uneven", needs: [], run: (scale) => measureSordini({ brokers: 3, scale }) },
   { name: "bullmq", needs: ["redis-server", "npm"], run: measureBullMq },
   { name: "kafka", needs: ["java", "mvn"], run: measureKafka },
   {
@@ -85,11 +86,15 @@ async function runRows(chosen: readonly Row[], scale: number): Promise<void> {
   process.stderr.write(`\n${[describeResults(results), "", load, ...skipped].join("\n")}\n`);
 }
 
-function measureSordini(scale: number): Promise<Results["sordini"]> {
-  return withCluster(({ client, pids }) => {
-    const cpuSeconds = () => cpuSecondsOf(pids[0] as number) ?? Number.NaN;
-    return measureThroughput(sdkContender(client, cpuSeconds), scale);
-  }, oneNode);
+function measureSordini({ brokers, scale }: { brokers: number; scale: number }) {
+  return withCluster(
+    ({ client, pids }) => {
+      const cpuSeconds = () =>
+        pids.reduce((sum, pid) => sum + (cpuSecondsOf(pid) ?? Number.NaN), 0);
+      return measureThroughput(sdkContender(client, cpuSeconds, brokers), scale);
+    },
+    { ...oneNode, brokers },
+  );
 }
 
 function roundNumbers(_key: string, value: unknown): unknown {

@@ -6,12 +6,14 @@ import { type Concurrency, concurrencies, type Throughput } from "./throughput.t
 /** The results of the rows that have run. */
 export interface Results {
   readonly sordini?: readonly Throughput[];
+  /** Three Sordini brokers, of which one leads the partition with the whole backlog. */
+  readonly uneven?: readonly Throughput[];
   readonly bullmq?: readonly Throughput[];
   readonly kafka?: readonly Throughput[];
   readonly scheduled?: Scheduled;
 }
 
-const systems = ["sordini", "bullmq", "kafka"] as const;
+const systems = ["sordini", "uneven", "bullmq", "kafka"] as const;
 type System = (typeof systems)[number];
 
 /** Formats the throughputs, and every target as met, missed or not measured. */
@@ -28,9 +30,12 @@ export function describeResults(results: Results): string {
       return [system, ...[concurrency, perCpuSecond, perServerCpuSecond, perSecond].map(format)];
     }),
   );
+  const [uneven, bullmq] = [of("uneven", 100), of("bullmq", 100)];
+  const unevenRatio = uneven && bullmq && uneven.perCpuSecond / bullmq.perCpuSecond;
   const targets = [
     ["target", "measured", "wanted", "result"],
     atLeast("jobs/CPU s over BullMQ's, at 100", ratio("bullmq", 100, "perCpuSecond"), 5),
+    atLeast("the same with three uneven brokers", unevenRatio, 5),
     atLeast("jobs/CPU s over BullMQ's, at 1", ratio("bullmq", 1, "perCpuSecond"), 1),
     ...concurrencies.flatMap((at) => [
       atLeast(`jobs/CPU s over Kafka's, at ${at}`, ratio("kafka", at, "perCpuSecond"), 1),

@@ -73,16 +73,26 @@ export async function untilCount(count: () => number, wanted: number): Promise<v
   }
 }
 
-/** Returns the SDK's queues on Sordini or on Kafka, each with one partition. */
-export function sdkContender(client: Client, serverCpuSeconds: () => number): Contender {
+/**
+ * Returns the SDK's queues on Sordini or on Kafka. Each has one partition and one replica for each
+ * broker, and its whole backlog in the first partition.
+ */
+export function sdkContender(
+  client: Client,
+  serverCpuSeconds: () => number,
+  brokers = 1,
+): Contender {
+  const job = { value: payload, partition: 0 };
   return {
     jobs: { 100: 300_000, 1: 10_000 },
     serverCpuSeconds,
     async openQueue(name) {
-      await client.admin().createTopics([{ name, partitions: 1, replicationFactor: 1 }]);
+      await client
+        .admin()
+        .createTopics([{ name, partitions: brokers, replicationFactor: brokers }]);
       const queue = client.queue({ name, value: json<typeof payload>() }, { group: name });
       return {
-        add: (length) => queue.addMany(Array.from({ length }, () => ({ value: payload }))),
+        add: (length) => queue.addMany(Array.from({ length }, () => job)),
         run: (concurrency, onJob) => queue.run(async ({ value }) => onJob(value), { concurrency }),
         [Symbol.asyncDispose]: () => queue.close(),
       };
