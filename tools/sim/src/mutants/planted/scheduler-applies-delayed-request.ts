@@ -5,7 +5,7 @@ export default {
   name: "scheduler-applies-delayed-request",
   what: "The scheduler applies a delayed copy of an earlier request.",
   focus: schedulerFocus,
-  breaks: ["I90", "I92"],
+  breaks: ["I90", "I92", "I120"],
   edits: [
     {
       file: "packages/coordinators/src/scheduler/alter.ts",

@@ -6,8 +6,8 @@ export default {
   what: "A leader whose producer state has expired appends a claimed batch without a search.",
   focus: {
     shape: { ...schedulerFocus.shape, replicationFactor: 1, expiresProducers: true },
-    faults: ["kill"],
-    intervalMs: 300,
+    faults: ["one-way cut", "isolate"],
+    intervalMs: 200,
   },
   breaks: ["I120"],
   edits: [
