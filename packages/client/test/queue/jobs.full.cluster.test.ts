@@ -13,13 +13,13 @@ test.skipIf(isKafka)("large jobs are listed in bounded pages, and retried whole"
   const producer = { compression: "gzip", batchBytes: 2_000_000 } as const;
   const queue = client.queue({ name, value: string }, { producer });
   for (const [i, size] of [1_100_000, 600_000, 600_000, 1].entries()) {
-    await queue.add({ value: "x".repeat(size), partition: Math.min(i, 2) });
+    await queue.add({ value: "x".repeat(size), partition: Math.min(i, 1) });
   }
   const { jobs, cursor } = await queue.list("ready");
   expect(jobs.map(({ value }) => value?.length)).toEqual([undefined, 600_000, 600_000]);
   expect(jobs[0]).toMatchObject({ isOmitted: true, sizeBytes: 1_100_000 });
   const last = await client.queue({ name, value: json() }).list("ready", { cursor });
-  expect(() => last.jobs[0]?.value).toThrow("Cannot deserialize the value of job 2:1");
+  expect(() => last.jobs[0]?.value).toThrow("Cannot deserialize the value of job 1:2");
 
   const sizes: unknown[] = [];
   const handle = ({ value }: { value: string | null }) => {

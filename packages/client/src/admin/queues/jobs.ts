@@ -58,16 +58,21 @@ async function listJobs(
   if (!Number.isInteger(limit) || limit < 1 || limit > jobPageMax.count) {
     throw invalid(`limit must be an integer from 1 to ${jobPageMax.count}, but is ${limit}`);
   }
-  const query = { ...(await checkQueue(context, queue)), state, limit, id };
+  const query = { ...(await checkQueue(context, queue)), state, id };
   let { cursor = null } = options;
-  for (;;) {
-    const request = { ...query, cursor };
+  const jobs: ListedJob[] = [];
+  let sizeBytes = 0;
+  // The broker limits its work for one call, so a busy one can return few jobs or none.
+  do {
+    const request = { ...query, cursor, limit: limit - jobs.length };
     const page = await callAny(context, { name: "listJobs", request }, repeatable);
     ({ cursor } = page);
-    // The broker limits its work, so a page within a large aborted transaction is empty.
-    if (page.jobs.length === 0 && cursor !== null) continue;
-    return { jobs: page.jobs.map((entry) => toJob(entry, queue, state)), cursor };
-  }
+    for (const entry of page.jobs) {
+      jobs.push(toJob(entry, queue, state));
+      sizeBytes += entry.batch.length + (entry.error?.stack?.length ?? 0);
+    }
+  } while (cursor !== null && jobs.length < limit && sizeBytes < jobPageMax.bytes);
+  return { jobs, cursor };
 }
 
 async function changeJob(
