@@ -1,5 +1,5 @@
 import { crc32c } from "@sordini/base";
-import { putManifest } from "../src/format/index.ts";
+import { findEarlierManifest, newFileName, putManifest } from "../src/format/index.ts";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { emptyManifest } from "../src/upload/copy-draft.ts";
@@ -23,4 +23,14 @@ test.each([
     rng: { uint32: () => 1 },
   };
   expect((await rebuildManifest(target, options))?.pointer).toMatchObject(change);
+});
+
+test("the manifest before a quorum recovery stands in for a rebuilt one that is lost", async () => {
+  const target = { store: new MemoryObjectStore(), crc32c, prefix: "p/" };
+  const rng = { uint32: () => 1 };
+  const file = newFileName("manifest", { sequence: 2, leaderEpoch: 0, copyId: 1 }, rng);
+  await putManifest(target, file, { ...emptyManifest("a"), end: 5 });
+  const options = { topic: "a", salvaged: undefined, leaderEpoch: 10_000, rng };
+  const rebuilt = await rebuildManifest(target, options);
+  expect(await findEarlierManifest(target, rebuilt!.pointer.manifest)).toMatchObject({ end: 5 });
 });

@@ -23,7 +23,7 @@ export interface FileOrigin {
   readonly leaderEpoch: Epoch;
 }
 
-/** What a name still tells about a copy when objects are lost. Both are 0 outside of a draft. */
+/** What a name still tells about a copy when objects are lost. Both are 0 for a tail. */
 export interface FilePlace {
   /** Counts the files of one commit from 1, modulo 2^16. The manifest is in the last one. */
   readonly ordinal: number;

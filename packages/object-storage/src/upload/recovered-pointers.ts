@@ -13,8 +13,14 @@ import {
   parseFileName,
   type PartitionSource,
   type PartitionTarget,
+  placeOf,
 } from "../format/index.ts";
 import { emptyManifest, type StoredManifest, storeManifest } from "./copy-draft.ts";
+
+interface FoundManifest extends FileOrigin {
+  readonly file: string;
+  readonly manifest: Manifest;
+}
 
 interface RebuildOptions {
   readonly topic: string;
@@ -37,7 +43,8 @@ export async function rebuildManifest(
   const base = newest?.manifest ?? emptyManifest(topic);
   const sequence = Math.max(newest?.sequence ?? 0, salvaged?.sequence ?? 0) + 1;
   const isTiered = base.isTiered || salvaged?.isTiered === true;
-  const file = newFileName("manifest", { sequence, leaderEpoch }, rng);
+  const copyId = newest === null ? sequence : placeOf(newest.file).copyId;
+  const file = newFileName("manifest", { sequence, leaderEpoch, ordinal: 1, copyId }, rng);
   const { manifest, pointer } = await storeManifest(
     target,
     { ...base, isTiered },
@@ -51,9 +58,7 @@ export async function rebuildManifest(
  * Returns the newest manifest whose objects exist. It need not have been committed: it is based on
  * one that was, and adds only committed records. Rejects with an ObjectStoreError.
  */
-async function findNewestManifest(
-  source: PartitionSource,
-): Promise<(FileOrigin & { readonly manifest: Manifest }) | null> {
+async function findNewestManifest(source: PartitionSource): Promise<FoundManifest | null> {
   const files = new Set<string>();
   for await (const { name } of listAll(source.store, source.prefix)) {
     files.add(name.slice(source.prefix.length));
@@ -62,7 +67,7 @@ async function findNewestManifest(
     const origin = parseFileName(file);
     return origin !== null && hasManifest(file) ? [{ ...origin, file }] : [];
   });
-  let best: (FileOrigin & { readonly manifest: Manifest }) | null = null;
+  let best: FoundManifest | null = null;
   for (const candidate of candidates.toSorted(newestFirst)) {
     if (best !== null && newestFirst(best, candidate) !== 0) break;
     const manifest = await getManifest(source, candidate.file);
