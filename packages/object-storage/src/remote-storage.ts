@@ -57,6 +57,7 @@ export class RemoteStorage {
   readonly ownership: StoreOwnership;
   readonly #partitions: PartitionTable;
   readonly #committer: PointerCommitter;
+  readonly inherited: Reconciler["inherited"];
   readonly #queue: UploadQueue;
   readonly #reconciler: Reconciler;
   readonly #leaderships = new Map<Partition, Leadership>();
@@ -72,6 +73,7 @@ export class RemoteStorage {
     this.rebuilder = new TieredStateRebuilder(context, this.ownership, this.#committer);
     this.#queue = new UploadQueue(context, this.ownership);
     this.#reconciler = new Reconciler({ ...context, ownership: this.ownership });
+    this.inherited = this.#reconciler.inherited;
   }
 
   /** Whether this broker sees the cluster's store. It must not write or delete otherwise. */
@@ -206,7 +208,7 @@ export class RemoteStorage {
   onMetadata({ delta, image }: MetadataChange): void {
     this.#committer.onMetadata();
     this.ownership.succession.onMetadata();
-    this.#reconciler.onMetadata();
+    this.inherited.onMetadata();
     const lineage = lineageOf(image);
     const isSetBack = this.#storeId !== null && lineage !== this.#lineage;
     this.#lineage = lineage;

@@ -19,7 +19,6 @@ const unused: ObjectFacts = {
   isReached: false,
   hasCopyLosses: false,
   lossSequence: -1,
-  inheritedSequence: -1,
   spans: [],
 };
 
@@ -36,7 +35,6 @@ const objectCases: Record<string, Partial<ObjectFacts>[]> = {
   ],
   "the repair of the copy may need it": [{ hasCopyLosses: true }],
   "a lost object may list it": [{ lossSequence: 5 }],
-  "the original of a clone may need it": [{ inheritedSequence: 5 }],
   "a backup inside a span may reach it": [
     { spans: [{ first: at(4), last: at(4) }] },
     { spans: [{ first: at(5, 1), last: at(9) }] },

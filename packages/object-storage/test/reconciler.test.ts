@@ -176,18 +176,56 @@ test("the downloads of a pass follow what has changed", async () => {
   expect(reads).toEqual(["backup", "data"]);
 });
 
-test("without backups, the tiered records from before a start outlast their topic", async () => {
-  const { cluster, time, store, upload, restart, deleteTopic, settle, files } =
-    await startReconciled({ retentionChangeDelayMs: 5000 });
-  const resource = { type: "topic", name: "a" } as const;
-  const changes = [{ resource, key: "remote.storage.enable", value: "true" }];
-  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+/** Restarts a cluster without backups that has one tiered object, as a clone would start. */
+async function startInheriting(retentionMs = -1) {
+  const started = await startReconciled({ retentionChangeDelayMs: 8000 });
+  const { cluster, store, upload, restart, settle, files } = started;
+  const configure = (key: string, value: string) => {
+    const changes = [{ resource: { type: "topic", name: "a" }, key, value }] as const;
+    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  };
+  configure("remote.storage.enable", "true");
+  configure("retention.ms", `${retentionMs}`);
   await upload("a=1");
   await settle();
   await restart(1, store);
+  await started.time.advance(200);
   const [data] = files();
-  deleteTopic();
+  const applyRetention = async () => {
+    remoteOf(started.leader()).logOf(started.ref)!.partition.cold.scheduleRetention(null);
+    await started.time.until(() => started.pointer()?.logStart === 1);
+    await upload();
+  };
+  return { ...started, configure, applyRetention, hasData: () => files().includes(data!) };
+}
+
+test.each(["DeleteTopics", "DeleteRecords", "a shorter retention"])(
+  "without backups, the tiered records from before a start outlast %s and a restart",
+  async (cause) => {
+    const started = await startInheriting();
+    const { time, store, restart, settle, hasData } = started;
+    if (cause === "DeleteTopics") started.deleteTopic();
+    else if (cause === "DeleteRecords") await started.trim();
+    else {
+      started.configure("retention.ms", "1");
+      await time.advance(100);
+      await started.applyRetention();
+    }
+    await settle();
+    expect(hasData()).toBe(true);
+    await restart(1, store);
+    await settle();
+    expect(hasData()).toBe(true);
+    await time.advance(6000);
+    expect(hasData()).toBe(false);
+    expect([...store.objects.keys()].join()).not.toContain("/kept/");
+  },
+);
+
+test("a start does not delay ordinary retention", async () => {
+  const { time, settle, applyRetention, hasData } = await startInheriting(3000);
+  await time.advance(2000);
+  await applyRetention();
   await settle();
-  expect(files()).toContain(data);
-  await time.until(() => files().length === 0, 6000);
+  expect(hasData()).toBe(false);
 });

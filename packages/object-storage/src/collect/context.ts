@@ -6,7 +6,7 @@ import type { StoreOwnership } from "../ownership/store-ownership.ts";
 export interface CollectContext extends RemoteContext {
   readonly clock: ClusterClock;
   readonly callPeer: CallPeer;
-  readonly ownership: Pick<StoreOwnership, "isResponsible" | "mayDelete">;
+  readonly ownership: Pick<StoreOwnership, "isVerified" | "isResponsible" | "mayDelete">;
 }
 
 /** The number of requests that the reconciler has in flight. */

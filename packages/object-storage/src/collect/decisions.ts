@@ -24,16 +24,11 @@ export interface ObjectFacts {
   /** The partition at the previous pass, which was at least the grace period ago. */
   readonly before: PartitionFacts;
   readonly areBackupsKnown: boolean;
-  /** Whether either pointer, or the first or last backup of a span, reaches the object. */
+  /** Whether either pointer, a kept copy, or a backup at an end of a span reaches the object. */
   readonly isReached: boolean;
   readonly hasCopyLosses: boolean;
   /** The highest sequence of a manifest that is in use and reaches a lost object, or -1. */
   readonly lossSequence: number;
-  /**
-   * The sequence of a tiered copy without backups at a recent start of this process, if its topic
-   * has been deleted or reconfigured since. Otherwise -1.
-   */
-  readonly inheritedSequence: number;
   /** The spans that have further backups between their ends. */
   readonly spans: readonly { readonly first: FileOrigin; readonly last: FileOrigin }[];
 }
@@ -54,11 +49,6 @@ export const objectTable: readonly Row<ObjectFacts>[] = [
   ),
   keep("the repair of the copy may need it", ({ hasCopyLosses }) => hasCopyLosses),
   keep("a lost object may list it", ({ origin, lossSequence }) => origin.sequence <= lossSequence),
-  // A clone of a stopped cluster cannot be told from a restart, and becomes the owner.
-  keep(
-    "the original of a clone may need it",
-    ({ origin, inheritedSequence }) => origin.sequence <= inheritedSequence,
-  ),
   // A backup's tail has the sequence after that of its manifest.
   keep("a backup inside a span may reach it", ({ origin, spans }) =>
     spans.some(

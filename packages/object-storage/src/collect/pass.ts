@@ -1,11 +1,5 @@
 import { isFailure, partitionKey, type TopicId } from "@sordini/base";
-import {
-  configsOf,
-  type Image,
-  partitionOf,
-  type PartitionRef,
-  remotePointerOf,
-} from "@sordini/metadata";
+import { type Image, partitionOf, type PartitionRef, remotePointerOf } from "@sordini/metadata";
 import { yieldToEventLoop } from "@sordini/storage";
 import { asStoreError } from "../context.ts";
 import {
@@ -34,6 +28,7 @@ import {
   originOf,
   type ReachCache,
 } from "../upload/inventory.ts";
+import type { InheritedCopies } from "./inherited-copies.ts";
 import { requestRepair } from "./repair-calls.ts";
 
 /** What one pass leaves to the next, which begins at least the grace period later. */
@@ -46,8 +41,7 @@ export interface PassMemory {
 
 interface PassOptions {
   readonly memory: PassMemory;
-  /** The metadata at the start of this process, for a day, if backups were turned off then. */
-  readonly inherited: Image | null;
+  readonly inherited: InheritedCopies;
   readonly isCurrent: () => boolean;
   readonly onDeleted: () => void;
 }
@@ -85,6 +79,7 @@ export class Pass {
   readonly #result: PassResult = { losses: [], error: null, hasNewLosses: false };
   readonly #caches = new Map<string, ReachCache>();
   readonly #surplus: string[] = [];
+  #keptManifests: ReadonlyMap<string, readonly string[]> = new Map();
 
   private constructor(context: CollectContext, options: PassOptions, earlierReport: LossReport) {
     const { memory } = options;
@@ -115,6 +110,9 @@ export class Pass {
       this.#report.backups.push({ topicId: "", partition: 0, problem, firstId: id, lastId: id });
       this.#result.error = problem;
     }
+    const { manifests, expiredNotes } = await this.#options.inherited.list();
+    this.#keptManifests = manifests;
+    for (const name of expiredNotes) this.#surplus.push(name);
     const batch: ListedPartition[] = [];
     for await (const partition of this.#listPartitions()) {
       if (!isCurrent()) return null;
@@ -205,6 +203,9 @@ export class Pass {
     const copyLosses = await check(pointer);
     let mayReuseLostTail = false;
     if (this.#before !== null) await check(remotePointerOf(this.#before.image, ref));
+    for (const manifest of this.#keptManifests.get(prefix) ?? []) {
+      await check({ manifest, logStart: 0, end: Infinity });
+    }
     const indexed = index.partitions.get(prefix) ?? unindexed(ref);
     await splitAtLosses(indexed, inventory, index);
     for (const { first, last } of indexed.spans) {
@@ -226,7 +227,6 @@ export class Pass {
       areBackupsKnown: index.unreadable.length === 0,
       hasCopyLosses: copyLosses.length > 0,
       lossSequence,
-      inheritedSequence: this.#inheritedSequenceOf(ref),
       spans: indexed.spans
         .filter(({ first, last }) => last.position - first.position > 1)
         .map(({ first, last }) => ({ first: originOf(first.copy), last: originOf(last.copy) })),
@@ -242,22 +242,6 @@ export class Pass {
     if (facts.now.state !== "live") return;
     if (facts.hasCopyLosses) await this.#repair(ref, copyLosses);
     else if (mayReuseLostTail) await requestRepair(this.#context, ref);
-  }
-
-  /** An original would apply unchanged settings too, so ordinary retention is not delayed. */
-  #inheritedSequenceOf(ref: PartitionRef): number {
-    const { inherited } = this.#options;
-    const pointer = inherited && remotePointerOf(inherited, ref);
-    if (inherited === null || pointer?.isTiered !== true) return -1;
-    const settingsIn = (image: Image) => {
-      const name = image.topics.get(ref.topicId)?.name ?? "";
-      const resources = [
-        { type: "topic", name },
-        { type: "cluster", name: "" },
-      ] as const;
-      return JSON.stringify(resources.map((each) => [each, ...configsOf(image, each)]));
-    };
-    return settingsIn(inherited) === settingsIn(this.#now.image) ? -1 : pointer.sequence;
   }
 
   async #repair(ref: PartitionRef, losses: readonly Loss[]): Promise<void> {

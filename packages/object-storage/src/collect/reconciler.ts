@@ -1,10 +1,12 @@
 import type { Millis } from "@sordini/base";
-import type { Image } from "@sordini/metadata";
 import { asStoreError, repeat } from "../context.ts";
 import { BackupIndex } from "./backup-index.ts";
 import type { CollectContext } from "./context.ts";
 import { BackupExpiry } from "./expiry.ts";
+import { InheritedCopies } from "./inherited-copies.ts";
 import { Pass, type PassMemory } from "./pass.ts";
+
+type Job = "pass" | "expiry" | "notes";
 
 /**
  * Compares the store with the metadata and the backups, and expires backups. Only the responsible
@@ -14,27 +16,32 @@ export class Reconciler {
   deletedObjects = 0;
   /** Describes the lost records that the last pass could not have uploaded again. */
   losses: readonly string[] = [];
+  readonly inherited: InheritedCopies;
   readonly #context: CollectContext;
-  readonly #errors: Record<"pass" | "expiry", string | null> = { pass: null, expiry: null };
+  readonly #errors: Record<Job, string | null> = { pass: null, expiry: null, notes: null };
   #memory: PassMemory | null = null;
-  /** See `PassOptions.inherited`. The time is on the monotonic clock. */
-  #inherited: { image: Image | null; readonly untilMs: Millis } | null = null;
+  #notes: { cancel(): void } | null = null;
   #passes: { cancel(): void } | null = null;
   #expiries: { cancel(): void } | null = null;
 
   constructor(context: CollectContext) {
     this.#context = context;
+    this.inherited = new InheritedCopies(context);
   }
 
   /** The last error of the latest pass or expiry, or null. The affected objects were kept. */
   get error(): string | null {
-    return this.#errors.pass ?? this.#errors.expiry;
+    return this.#errors.pass ?? this.#errors.expiry ?? this.#errors.notes;
   }
 
   start(): void {
     const { timers, limits } = this.#context;
     const expiry = new BackupExpiry(this.#context);
     this.#schedulePasses(limits.collectIntervalMs);
+    this.#notes = repeat(timers, limits.uploadCheckMs, async () => {
+      this.#note("notes", await this.inherited.write().then(() => null, reasonOf));
+      return this.#errors.notes === null ? limits.uploadCheckMs : limits.retryMs;
+    });
     this.#expiries = repeat(timers, limits.retryMs, async () => {
       this.#note("expiry", await expiry.run().then(() => null, reasonOf));
       return expiry.pauseMs;
@@ -43,16 +50,10 @@ export class Reconciler {
 
   stop(): void {
     this.#passes?.cancel();
+    this.#notes?.cancel();
     this.#expiries?.cancel();
     this.#passes = null;
     this.#memory = null;
-  }
-
-  onMetadata(): void {
-    const { view, clock, limits } = this.#context;
-    if (this.#inherited !== null && view.isCaughtUp) return;
-    const image = view.setting("sordini.backup.interval.ms") === 0 ? view.image : null;
-    this.#inherited = { image, untilMs: clock.monotonicMs() + limits.retentionChangeDelayMs };
   }
 
   /** Starts over soon, because the store has been rolled back, emptied or adopted. */
@@ -69,9 +70,7 @@ export class Reconciler {
 
   async #runPass(): Promise<Millis> {
     const context = this.#context;
-    const { ownership, view, limits, clock } = context;
-    if (this.#inherited && clock.monotonicMs() >= this.#inherited.untilMs)
-      this.#inherited.image = null;
+    const { ownership, view, limits } = context;
     if (!ownership.isResponsible) {
       this.#memory = null;
       this.#errors.pass = null;
@@ -86,7 +85,7 @@ export class Reconciler {
     const memory = this.#memory;
     const isCurrent = () => this.#memory === memory && ownership.isResponsible;
     const onDeleted = () => void (this.deletedObjects += 1);
-    const inherited = this.#inherited?.image ?? null;
+    const { inherited } = this;
     const { image } = memory;
     try {
       const result = await Pass.run(context, { memory, inherited, isCurrent, onDeleted });
@@ -106,7 +105,7 @@ export class Reconciler {
     return limits.collectGraceMs;
   }
 
-  #note(job: "pass" | "expiry", reason: string | null): void {
+  #note(job: Job, reason: string | null): void {
     if (reason !== null && this.#errors[job] === null && this.#passes !== null) {
       this.#context.log.warn("Cannot delete unused objects from the object store", { reason });
     }

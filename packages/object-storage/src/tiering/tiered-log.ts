@@ -141,6 +141,7 @@ export class TieredLog extends PointerCache implements ColdLog {
   }
 
   async deleteBelow(start: Offset): Promise<Failure | null> {
+    this.#host.remote?.inherited.keep(this.#partition.ref);
     return this.#host.tiering?.deleteBelow(this.#partition, start) ?? noStoreError(this.#partition);
   }
 
