@@ -85,7 +85,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
   const disabler = remote ? undefined : new TieringDisabler({ ...core, timers: options.timers });
   const pacer = remote && new DiskPacer(remote);
   const own = { ...core, remote, backups, restore: { ...options, ...core, pacer } };
-  const deletion = backups && { deleteTopics: deleteAfterBackup(backups) };
+  const deleteTopics = deleteAfterBackup({ ...core, log: options.log, backups });
   const host: TieredLogHost = {
     view: core.view,
     log: options.log,
@@ -103,7 +103,7 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
       open: (partition) => new TieredLog(partition, host),
       spanOf: (ref) => ifTiered(remotePointerOf(core.view.image, ref)),
     },
-    operations: operationSet({ ...objectStorageOperations, ...deletion }, own),
+    operations: operationSet({ ...objectStorageOperations, deleteTopics }, own),
     peerCalls: [...backupCalls(cuts), repairCall(remote)],
     healthFacts: ({ mayName }) => ({ objectStore: visibleStatusOf(own, mayName) }),
     healthSchemas: { objectStore: v.exactOptional(v.nullable(statusSchema)) },

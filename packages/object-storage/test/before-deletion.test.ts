@@ -10,15 +10,23 @@ async function start() {
   const limits = { uploadDelayMs: 600_000, collectGraceMs: 600_000 };
   const base = await startUploading({ replicas: [1, 2] }, limits);
   const { cluster, store, time, finish } = base;
-  const { api } = cluster.broker(1);
+  const api = () => cluster.broker(1).api;
   await cluster.topic("b", { replicas: [2] });
   const beginRemoval = (name: string, timeoutMs = call.timeoutMs) =>
-    api.deleteTopics({ kind: "deleteTopics", names: [name], topicIds: [] }, { ...call, timeoutMs });
+    api().deleteTopics(
+      { kind: "deleteTopics", names: [name], topicIds: [] },
+      { ...call, timeoutMs },
+    );
   return {
     ...base,
-    backUp: () => finish(api.createBackup({}, call)),
+    backUp: () => finish(api().createBackup({}, call)),
     choose: (topic?: string) => finish(chooseBackup({ store, crc32c, timers: time }, { topic })),
     beginRemoval,
+    acceptLoss: () => {
+      const resource = { type: "topic", name: "a" } as const;
+      const changes = [{ resource, key: "remote.log.delete.on.disable", value: "true" }];
+      cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+    },
     remove: async (name: string, timeoutMs?: number) => {
       await finish(beginRemoval(name, timeoutMs));
       expect(cluster.controller.image.topicIds.has(name)).toBe(false);
@@ -48,8 +56,38 @@ test("another topic's offline partition does not affect the backup of a deleted 
   expect(await choose("a")).toMatchObject({ problems: [], topics: [{ partitions: [{ end: 1 }] }] });
 });
 
-test("a deletion goes ahead if an upload hangs, and earlier uploads are saved", async () => {
-  const { store, time, upload, write, remove, choose } = await start();
+test.each([
+  ["the store fails", "POLICY_VIOLATION"],
+  ["the store hangs", "REQUEST_TIMED_OUT"],
+  ["only the uploads fail", "REQUEST_TIMED_OUT"],
+  ["the broker lacks the URL", "POLICY_VIOLATION"],
+])("a deletion needs consent if %s", async (fault, error) => {
+  const { cluster, store, write, backUp, restart, beginRemoval, finish, acceptLoss, remove } =
+    await start();
+  await backUp();
+  await write("a=1");
+  if (fault === "the broker lacks the URL") await restart(1, undefined);
+  else if (fault === "the store hangs") store.onCall = () => new Promise(() => {});
+  else if (fault === "the store fails") store.onCall = () => "unavailable";
+  else store.onCall = ({ name }) => (name.endsWith(".data") ? "unavailable" : undefined);
+  const message = expect.stringContaining("remote.log.delete.on.disable=true");
+  expect(await finish(beginRemoval("a", 2000))).toMatchObject({ error, message });
+  expect(cluster.controller.image.topicIds.has("a")).toBe(true);
+  acceptLoss();
+  await remove("a", 2000);
+});
+
+test("an offline partition keeps its own topic, but not one that shares its backup", async () => {
+  const { cluster, beginRemoval, finish, remove } = await start();
+  cluster.killAndFence(2);
+  const refused = beginRemoval("b", 30_000);
+  await remove("a", 30_000);
+  expect(await finish(refused)).toMatchObject({ error: "POLICY_VIOLATION" });
+});
+
+test("a deletion that goes ahead while an upload hangs saves the earlier uploads", async () => {
+  const { store, time, upload, write, remove, choose, acceptLoss } = await start();
+  acceptLoss();
   await upload("a=1");
   await write("b=2");
   const put = store.put.bind(store);
@@ -67,7 +105,8 @@ test("a deletion goes ahead if an upload hangs, and earlier uploads are saved", 
 });
 
 test("the last records survive a deletion that goes ahead between two cuts", async () => {
-  const { cluster, time, write, remove, choose, finish } = await start();
+  const { cluster, time, write, remove, choose, finish, acceptLoss } = await start();
+  acceptLoss();
   const resource = { type: "cluster", name: "" } as const;
   const changes = [
     { resource, key: "offsets.topic.num.partitions", value: "2" },

@@ -2,6 +2,7 @@ import { type Failure, failure, isFailure, type Millis, type TopicId } from "@so
 import type { StoreState } from "@sordini/metadata";
 import type { BackupSummary } from "@sordini/model";
 import {
+  type BackupGap,
   backupNamesOf,
   listBackups,
   newBackupId,
@@ -18,6 +19,9 @@ import { type BackupContext, BackupError } from "./context.ts";
 /** While a cluster is starting, a backup would find many partitions offline. */
 const startDelayMs = 60_000;
 const retryPauseMsMax = 60_000;
+
+/** Only a partial backup tells its caller its gaps. */
+type Created = BackupSummary & { readonly gaps?: readonly BackupGap[] | undefined };
 
 /** Creates backups. The responsible broker (see `Succession`) does so periodically. */
 export class Backups {
@@ -77,7 +81,7 @@ export class Backups {
   }
 
   /** Creates a backup of only these topics, and of those that other callers name meanwhile. */
-  createPartial(topicIds: readonly TopicId[]): Promise<BackupSummary | Failure> {
+  createPartial(topicIds: readonly TopicId[]): Promise<Created | Failure> {
     for (const topicId of topicIds) this.#partialTopics.push(topicId);
     return this.#partial.next();
   }
@@ -124,7 +128,7 @@ export class Backups {
     return failed;
   }
 
-  async #create(onlyTopics?: ReadonlySet<TopicId>): Promise<BackupSummary> {
+  async #create(onlyTopics?: ReadonlySet<TopicId>): Promise<Created> {
     const { context } = this;
     const { view, clock, remote, limits, rng, log } = context;
     const { clusterId } = view;
@@ -156,7 +160,7 @@ export class Backups {
     }
     const summary = summaryOf(backup);
     await putDocument(context, names.marker, summary);
-    if (onlyTopics !== undefined) return summary;
+    if (onlyTopics !== undefined) return { ...summary, gaps: backup.gaps };
     await updateStoreState(context, (state) =>
       isSameStore(state) ? withBackup(state, summary) : state,
     );
