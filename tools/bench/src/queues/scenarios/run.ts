@@ -8,20 +8,7 @@ import { until } from "../../until.ts";
 import type { QueueSettings, ScenarioQueue, Servers, WorkerSettings } from "./system.ts";
 import { type SystemName, systems } from "./systems.ts";
 import type { Outcome } from "./verdict.ts";
-
-/** The argument of a worker process. */
-export interface WorkerOrder {
-  readonly system: SystemName;
-  readonly address: string;
-  readonly queue: QueueSettings;
-  readonly worker: WorkerSettings;
-  readonly eventFile: string;
-}
-
-export interface WorkerEvent {
-  readonly what: "started" | "succeeded";
-  readonly id: number;
-}
+import type { WorkerEvent, WorkerOrder } from "./worker.ts";
 
 export interface OpenQueue extends ScenarioQueue {
   /** Starts a process, which is restarted if it crashes. The result stops it in good order. */

@@ -2,9 +2,22 @@
 
 import { appendFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { WorkerEvent, WorkerOrder } from "./run.ts";
-import type { Work } from "./system.ts";
-import { systems } from "./systems.ts";
+import type { QueueSettings, Work, WorkerSettings } from "./system.ts";
+import { type SystemName, systems } from "./systems.ts";
+
+/** The argument of a worker process. */
+export interface WorkerOrder {
+  readonly system: SystemName;
+  readonly address: string;
+  readonly queue: QueueSettings;
+  readonly worker: WorkerSettings;
+  readonly eventFile: string;
+}
+
+export interface WorkerEvent {
+  readonly what: "started" | "succeeded";
+  readonly id: number;
+}
 
 const apiCallsPerSecond = 10;
 const api = { windowEndMs: 0, calls: 0, refusals: new Map<number, number>() };
