@@ -64,6 +64,7 @@ test.each<[string, string, Run[], Partial<WorkerHistory>?]>([
   ["I104", "two repeats for one expired lock", [expired, run(3_000), run(3_500)]],
   ["I104", "a repeat after a late success", [expired, run(6_000)]],
   ["I104", "two runs at once in one worker", [expired, run(4_000, { worker: expired.worker })]],
+  ["I104", "a worker that forgets its success", [expired, run(5_001, { worker: expired.worker })]],
   ["I105", "a dead letter after a success", [run(0)], dead],
   ["I106", "a dead letter beside a crashing job", besideCrashes, dead],
   ["I106", "a dead letter after a postponement", [postponed], { ...dead, attempts: 1 }],

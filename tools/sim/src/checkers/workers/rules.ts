@@ -37,7 +37,9 @@ export function reasonToRepeat(earlier: Run, next: Run, history: WorkerHistory) 
   if (endedMs <= next.startedMs) {
     if (result === "error") return "a failure";
     if (result === "postponement") return "a postponement";
-  } else if (worker === next.worker) return null;
+  }
+  // A worker knows which jobs it is running, and which have succeeded in it.
+  if (worker === next.worker && (endedMs > next.startedMs || result === "success")) return null;
   // A success counts even after its lock has expired.
   const hasSucceeded = result === "success" && storedMsOf(earlier, history) < sentMsOf(next);
   const loss = lossesOf(earlier, history).find(

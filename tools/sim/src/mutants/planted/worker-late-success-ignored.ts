@@ -2,14 +2,14 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "worker-late-success-ignored",
-  what: "The leader ignores a success after the lock has expired.",
+  what: "The leader ignores successes and renewals after the lock has expired.",
   profile: "workers",
   breaks: ["I104"],
   edits: [
     {
       file: "packages/replication/src/share/delivery.ts",
       fragment: "if (isSuccess(type)) return delivery;",
-      replacement: 'if (isSuccess(type) && state !== "active") return null;',
+      replacement: 'if (state !== "active") return null;',
     },
   ],
 } satisfies Mutant;
