@@ -98,6 +98,13 @@ export class JobRunner {
     return Math.min(this.#startable, this.#fetchLimit) - (this.size - this.#active.size);
   }
 
+  /** Whether jobs that have just arrived wait only for the next time slice. */
+  get isStarting(): boolean {
+    const next = this.#waiting.first;
+    if (next === undefined || this.#startable < this.#waiting.length) return false;
+    return this.#options.context.runtime.clock.monotonicMs() - next.sinceMs < surplusWaitMs;
+  }
+
   get #startable(): number {
     if (this.isolation.isPaused) return 0;
     const freeSlots = this.#options.settings.concurrency - this.#dispatcher.running;

@@ -158,6 +158,8 @@ class Worker {
     this.#isStepDue = false;
     const { isolation } = this.#jobs;
     isolation.advance();
+    // A request now would split 100 slots into fetches of, say, 80 and 20, which would stay split.
+    if (this.#jobs.isStarting) return;
     if (!shutdown.signal.aborted && !isolation.isPaused)
       return this.#sessions.send(this.#jobs.demand);
     this.#changes.notify();
