@@ -13,7 +13,7 @@ await client.admin().createTopics([emails], { ifNotExists: true });
 const jobs = client.queue(emails);
 
 await jobs.addMany(["ada@example.com", "busy@example.com", "bob"].map((to) => ({ value: { to } })));
-await jobs.add({ value: { to: "later@example.com" } }, { id: "reminder", delayMs: 3_000 });
+await jobs.add({ value: { to: "later@example.com" } }, { delayMs: 3_000 });
 
 for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => void client.close());
 
