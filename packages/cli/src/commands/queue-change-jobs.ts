@@ -36,7 +36,7 @@ export function queueChangeJobs(context: Context, change: keyof typeof changes):
   });
   return command
     .argument("<queue>")
-    .argument("<ids...>", "The ids that `queue jobs` shows")
+    .argument("<ids...>", "The ids that `queue jobs` shows, or that the jobs were added with")
     .addOption(queueTopicOption())
     .action(async (group: string, ids: string[], { topic }: { topic?: string }) => {
       await withAdmin(context, command, async (admin) => {

@@ -37,7 +37,7 @@ export function queueJobs(context: Context): Command {
   });
   return command
     .argument("<queue>")
-    .argument("[id]", "An id from the list")
+    .argument("[id]", "An id from the list, or the one that the job was added with")
     .option("--state <state>", `Only jobs in this state: ${jobStates.join(", ")}`, oneOf(jobStates))
     .option("--limit <count>", "The most jobs of each state", wholeNumber(1, 100_000), 20)
     .option("--cursor <cursor>", "Continue an earlier list of the same --state")
@@ -98,7 +98,5 @@ async function findJob(
     const [job] = (await admin.listJobs(queue, { state, id })).jobs;
     if (job !== undefined) return job;
   }
-  throw new UserError(
-    `job ${id} not found in queue ${queue.group}; its id changes when it becomes due or dead`,
-  );
+  throw new UserError(`job ${id} not found in queue ${queue.group}; it may have finished`);
 }

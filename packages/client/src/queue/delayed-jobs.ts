@@ -73,7 +73,7 @@ export class DelayedJobs {
         const headers = (framed ?? [])
           .map((header) => ({ ...header, key: header.key as string }))
           .filter((header) => header.key !== jobIdHeader && header.key !== jobTickHeader);
-        if (hasId) headers.push({ key: jobIdHeader, value: id });
+        headers.push({ key: jobIdHeader, value: id });
         return scheduled.schedule({ ...target, key, value, headers }, { signal, isAbandoned });
       });
       trace?.end({});

@@ -1,4 +1,4 @@
-import { deduplicateMsMax, retryDelayMsMax } from "@sordini/model";
+import { deduplicateMsMax, formatJobId, retryDelayMsMax } from "@sordini/model";
 import { groupSettings } from "../group/settings.ts";
 import { maxProcessingMsDefault } from "../limits.ts";
 import * as is from "../option-schemas.ts";
@@ -86,7 +86,7 @@ export function needsScheduler(options: AddJobOptions, subject: "add" | "addMany
   checkOptionNames(options, { subject, known });
   checkTypes(options, addTypes);
   const { id, delayMs, at } = options;
-  if (id !== undefined) checkJobId(id);
+  if (id !== undefined) checkNewId(id);
   else if (options.deduplicateMs !== undefined) throw invalid("deduplicateMs requires an id");
   if (at === undefined) return delayMs !== undefined || id !== undefined;
   if (delayMs !== undefined) throw invalid("Pass either delayMs or at, not both");
@@ -100,11 +100,21 @@ export function checkRepeat(options: RepeatJobOptions): void {
   checkOptionNames(options, { subject: "repeat", known, required: ["id", "cron"] });
   checkTypes(options, { signal: is.signal });
   const { id, cron, timeZone = "UTC" } = options;
-  checkJobId(id);
+  checkNewId(id);
   for (const [name, text] of Object.entries({ cron, timeZone })) {
     if (typeof text === "string" && text.length >= 1 && text.length <= 255) continue;
     throw invalid(`${name} must be text of 1 to 255 characters, got ${formatValue(text)}`);
   }
+}
+
+/** Refuses an id such as `0:17`, with which `remove` would remove the job at that offset. */
+function checkNewId(id: string): void {
+  checkJobId(id);
+  if (formatJobId({ kind: "scheduled", id }) === id) return;
+  throw invalid(
+    `The id ${formatValue(id)} has the form of the ids that the queue gives to other jobs. ` +
+      `Add a prefix, as in ${formatValue(`job-${id}`)}`,
+  );
 }
 
 /** Throws INVALID_CONFIG unless `id` can identify a delayed job. */

@@ -21,10 +21,11 @@ export interface JobError {
 export interface ListedJob<Key = Uint8Array, Value = Uint8Array> {
   /**
    * Identifies the job for a retry, a promotion or a removal. It changes when a scheduled job is
-   * appended to its topic, and each time the job becomes a dead letter.
+   * appended to its topic, and each time the job becomes a dead letter. The id that `add` has
+   * returned works in every state, but may need a search.
    */
   readonly id: string;
-  /** The id that the job was added with, if it has one. */
+  /** The id that `add` has returned, if the job was added with an id or a delay. */
   readonly customId: string | null;
   readonly state: JobState;
   /** The job's partition in the queue's topic. A scheduled job has none yet. */

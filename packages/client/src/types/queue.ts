@@ -32,7 +32,7 @@ export interface AddJobOptions extends AddJobsOptions {
   /**
    * Identifies the job within its topic, and becomes its header `sordini.job.id`. A further job
    * with this id is dropped as a duplicate, except that one with `delayMs` or `at` replaces a job
-   * that is still scheduled. 1 to 255 characters. Needs Sordini.
+   * that is still scheduled. 1 to 255 characters, and not of the form `0:17`. Needs Sordini.
    */
   readonly id?: string | undefined;
   /**

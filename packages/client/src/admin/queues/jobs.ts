@@ -1,10 +1,11 @@
-import { ByteReader, quoted, randomUuid, utf8Decode } from "@sordini/base";
+import { ByteReader, quoted, randomUuid, sleep, utf8Decode } from "@sordini/base";
 import {
   type JobChange,
   type JobEntry,
   jobIdHeader,
   jobPageMax,
   jobStates,
+  jobTickHeader,
   parseJobId,
 } from "@sordini/model";
 import { readBatchHeader, recordBytesOf, RecordView } from "@sordini/records";
@@ -13,7 +14,7 @@ import type { LeadersContext } from "../../cluster/leader-calls.ts";
 import { expandPartitions } from "../../cluster/topic-partitions.ts";
 import { SchedulerRoute } from "../../cluster/scheduler-route.ts";
 import { FetchedRecord } from "../../consumer/record.ts";
-import { errorOf } from "../../errors.ts";
+import { errorOf, SordiniError, TimeoutError } from "../../errors.ts";
 import * as is from "../../option-schemas.ts";
 import { checkOptions, invalid } from "../../options.ts";
 import type {
@@ -28,6 +29,21 @@ import type {
 
 /** A page can take long, so unlike other reads it is not sent to a second broker meanwhile. */
 const repeatable = { isIdempotent: true };
+
+/** No index leads from the id that `add` has returned to a record, so a search reads the list. */
+const searchPagesMax = 100;
+
+/** How a removal waits for a job that the scheduler is appending to its topic. */
+const appendWait = { pollMs: 100, pollsMax: 100 };
+
+/** A job that becomes ready during a search is still found, because `retrying` comes first. */
+const changeableStates = {
+  retry: ["dead"],
+  promote: ["retrying"],
+  remove: ["retrying", "ready", "dead"],
+} as const;
+
+type Change = Pick<JobChange, "action" | "id">;
 
 /** Implements the methods of `JobAdmin`. */
 export function jobAdmin(
@@ -44,7 +60,45 @@ export function jobAdmin(
   };
 }
 
-async function listJobs(
+async function listJobs(context: LeadersContext, queue: QueueName, options: ListJobsOptions) {
+  const page = await readPage(context, queue, options);
+  const { state, id } = options;
+  if (typeof id !== "string" || page.jobs.length > 0) return page;
+  const moved = await findMoved(context, queue, { state, id });
+  return moved === null ? page : { jobs: [moved], cursor: null };
+}
+
+/**
+ * Finds a job by an id that it had earlier. For example, the scheduled job `order-7` becomes the
+ * record `0:17`, and then a dead letter. The id of a repeating job does not name its ticks.
+ */
+async function findMoved(
+  context: LeadersContext,
+  queue: QueueName,
+  { state, id }: { readonly state: JobState; readonly id: string },
+): Promise<ListedJob | null> {
+  const was = parseJobId(id);
+  if (state === "scheduled" || was.kind === "dead") return null;
+  if (was.kind === "record" && state !== "dead") return null;
+  const matches = (job: ListedJob): boolean =>
+    was.kind === "record"
+      ? job.partition === was.partition && job.offset === was.offset
+      : job.customId === was.id && job.headers.getAll(jobTickHeader).length === 0;
+  let cursor: string | null = null;
+  for (let pages = 0; pages < searchPagesMax; pages++) {
+    const page = await readPage(context, queue, { state, cursor, limit: jobPageMax.count });
+    const found = page.jobs.find(matches) ?? null;
+    if (found !== null || page.cursor === null) return found;
+    ({ cursor } = page);
+  }
+  throw new SordiniError(
+    "POLICY_VIOLATION",
+    `Job ${quoted(id)} is not in the first ${searchPagesMax} pages of ${state} jobs. ` +
+      "List the jobs, and pass the id that the list shows.",
+  );
+}
+
+async function readPage(
   context: LeadersContext,
   queue: QueueName,
   options: ListJobsOptions,
@@ -75,10 +129,31 @@ async function listJobs(
   return { jobs, cursor };
 }
 
-async function changeJob(
+/** Changes a job where its id says that it is, or else where it has moved since. */
+async function changeJob(context: LeadersContext, queue: QueueName, { action, id }: Change) {
+  for (let polls = 0; ; polls++) {
+    if (await changeInPlace(context, queue, { action, id })) return true;
+    if (action !== "remove" || parseJobId(id).kind !== "scheduled") break;
+    // A job whose append has begun cannot be cancelled, and is not in the topic yet.
+    const [job] = (await readPage(context, queue, { state: "scheduled", id })).jobs;
+    if (job === undefined || job.cron !== null) break;
+    if (polls === appendWait.pollsMax) {
+      const message = `Job ${quoted(id)} is still being appended to its topic. Try again.`;
+      throw new TimeoutError(message, { topic: queue.topic });
+    }
+    await sleep(context.runtime.timers, appendWait.pollMs);
+  }
+  for (const state of changeableStates[action]) {
+    const moved = await findMoved(context, queue, { state, id });
+    if (moved !== null) return changeInPlace(context, queue, { action, id: moved.id });
+  }
+  return false;
+}
+
+async function changeInPlace(
   context: LeadersContext,
   queue: QueueName,
-  { action, id }: Pick<JobChange, "action" | "id">,
+  { action, id }: Change,
 ): Promise<boolean> {
   if (typeof id !== "string" || id === "") {
     throw invalid("A job's id must be a non-empty string. Take it from the list of jobs.");

@@ -1,0 +1,50 @@
+import { expect, test } from "vitest";
+import { threeBrokers, withQueue } from "./job-cluster.ts";
+
+const name = { group: "g", topic: "jobs" };
+
+test.each([
+  ["no options", () => ({})],
+  ["a delay", () => ({ delayMs: 1 })],
+  ["an id", (id: string) => ({ id })],
+])("the result of an add with %s names its job in every state", (_, optionsOf) =>
+  withQueue({ topic: { partitions: 2 } }, async ({ admin, queue, work, values, until }) => {
+    const add = (value: string) => queue.add({ value }, optionsOf(value));
+    await add("bad-0");
+    const [ready, later] = [await add("ready"), await add("later")];
+    const [retried, removed] = [await add("bad-1"), await add("bad-2")];
+    await until(async () => (await values("ready")).length === 5);
+    expect([await queue.remove(ready), await queue.remove(ready)]).toEqual([true, false]);
+    expect(await work()).not.toContain("ready#1");
+    expect((await admin.listJobs(name, { state: "dead", id: retried.id })).jobs).toHaveLength(1);
+    expect([await queue.retry(retried), await queue.retry(retried)]).toEqual([true, false]);
+    expect([await queue.promote(later), await queue.remove(removed)]).toEqual([true, true]);
+    expect(await work({ isFixed: true })).toEqual(["bad-1#1", "later#1"]);
+    expect(await values("dead")).toEqual(["bad-0"]);
+  }),
+);
+
+test("a job is removed while the scheduler appends it behind a backlog", () =>
+  withQueue({ shape: threeBrokers }, async ({ queue, process, add }) => {
+    for (let ms = 0; ms < 30; ms += 2) {
+      if (ms === 28) await add(...Array<string>(1_001).fill("other"));
+      const added = await queue.add({ value: "a" }, { id: `a-${ms}` });
+      await process.sleep(ms);
+      expect(await queue.remove(added)).toBe(true);
+    }
+  }));
+
+test("a second removal of a repeating job leaves its earlier ticks alone", () =>
+  withQueue({}, async ({ queue, values, until }) => {
+    await queue.repeat({ value: "tick" }, { id: "r", cron: "* * * * * *" });
+    await until(async () => (await values("ready")).length > 0);
+    expect([await queue.remove("r"), await queue.remove("r")]).toEqual([true, false]);
+  }));
+
+test("an id that would name another job is refused", () =>
+  withQueue({}, async ({ queue }) => {
+    for (const id of ["0:0", "dead:0:failed:0:0", "scheduled:a"]) {
+      await expect(queue.add({ value: "a" }, { id })).rejects.toThrow(`"job-${id}"`);
+      await expect(queue.repeat({ value: "a" }, { id, cron: "@daily" })).rejects.toThrow("prefix");
+    }
+  }));
