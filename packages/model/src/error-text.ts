@@ -12,6 +12,9 @@ export const errorLengthsMax = { name: 1_000, message: 1_000, stack: 4_000 } as 
 /** The most errors in one stack, including the thrown one. */
 const errorsMax = 8;
 
+/** What a stack shows of a cause that is an object but not an error, such as an HTTP response. */
+const shownProperties = ["name", "message", "code", "status", "statusCode"];
+
 type Inspect = (value: unknown) => string;
 
 /**
@@ -22,13 +25,14 @@ type Inspect = (value: unknown) => string;
  * @param inspect Formats a value that is neither an error nor a string, like `util.inspect`.
  */
 export function describeError(thrown: unknown, inspect: Inspect): ErrorText {
+  const inspectCause = (cause: unknown) => inspect(shownPartOf(cause));
   const sections: string[] = [];
   const seenLines = new Set<string>();
   let first: ErrorText | undefined;
   // The loop also visits what it adds, and the set ends a cycle of causes.
   const errors = new Set([thrown]);
   for (const error of errors) {
-    const { causes, ...text } = readError(error, inspect);
+    const { causes, ...text } = readError(error, first ? inspectCause : inspect);
     const lines = text.stack.split("\n");
     // A cause often ends with the frames of the error that wraps it. Its first frame always stays.
     while (lines.length > 2 && seenLines.has(lines.at(-1) as string)) lines.pop();
@@ -44,7 +48,7 @@ function readError(error: unknown, inspect: Inspect): ErrorText & { causes: unkn
   const textOf = (value: unknown, lengthMax: number) =>
     (typeof value === "string" ? value : inspect(value)).slice(0, lengthMax).toWellFormed();
   try {
-    if (!(error instanceof Error)) return withoutFrames(textOf(error, errorLengthsMax.message));
+    if (!isError(error)) return withoutFrames(textOf(error, errorLengthsMax.message));
     const name = textOf(error.name, errorLengthsMax.name);
     const message = textOf(error.message, errorLengthsMax.message);
     const { code, cause, stack } = error as Error & { code?: unknown };
@@ -62,6 +66,22 @@ function readError(error: unknown, inspect: Inspect): ErrorText & { causes: unkn
     // A getter, a proxy or a custom inspect method has thrown.
     return withoutFrames("A value was thrown that cannot be converted to text");
   }
+}
+
+/** `instanceof` alone misses the errors of another realm, such as those of Node under Jest. */
+function isError(value: unknown): value is Error {
+  return value instanceof Error || Object.prototype.toString.call(value) === "[object Error]";
+}
+
+function shownPartOf(cause: unknown): unknown {
+  if (typeof cause !== "object" || cause === null) return cause;
+  const entries = shownProperties.map((name): [string, unknown] => [
+    name,
+    Reflect.get(cause, name),
+  ]);
+  return Object.fromEntries(
+    entries.filter(([, value]) => typeof value === "string" || typeof value === "number"),
+  );
 }
 
 function withoutFrames(message: string) {

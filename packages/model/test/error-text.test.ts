@@ -1,4 +1,5 @@
 import { inspect } from "node:util";
+import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { deadLetterHeaders, describeError, errorLengthsMax } from "../src/index.ts";
 
@@ -7,16 +8,29 @@ const headingsOf = (thrown: unknown) => stackOf(thrown).match(/^\S.*/gm);
 
 test("a stack has the frames, the causes and their codes, but no other properties", () => {
   const refused = Object.assign(new Error("refused"), { code: "ECONNREFUSED", token: "secret" });
-  const error = new TypeError("fetch failed", { cause: new AggregateError([refused, { id: 7 }]) });
+  const error = new TypeError("fetch failed", { cause: new AggregateError([refused, 7]) });
   expect(headingsOf(error)).toEqual([
     "TypeError: fetch failed",
     "Caused by: AggregateError",
     "Caused by: Error [ECONNREFUSED]: refused",
-    "Caused by: { id: 7 }",
+    "Caused by: 7",
   ]);
   expect(stackOf(error)).toMatch(/fetch failed\n {4}at .*error-text\.test\.ts/);
   expect(stackOf(error)).toMatch(/: refused\n {4}at .*\nCaused by/);
   expect(stackOf(error)).not.toContain("secret");
+});
+
+test("a cause that is not an error does not reveal its credentials", () => {
+  const response = { status: 401, config: { headers: { authorization: "secret" } } };
+  expect(headingsOf(new Error("denied", { cause: response }))).toEqual([
+    "Error: denied",
+    "Caused by: { status: 401 }",
+  ]);
+});
+
+test("an error of another realm, as under Jest, is treated like any other", () => {
+  const error: unknown = runInNewContext('Object.assign(new RangeError("far"), { token: 1 })');
+  expect(describeError(error, inspect)).toMatchObject({ name: "RangeError", message: "far" });
 });
 
 test("a huge error leaves space for its cause, and fits into a header", () => {
