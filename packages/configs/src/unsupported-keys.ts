@@ -207,10 +207,33 @@ const rules: readonly {
     action: "warn",
     advice: "TLS always uses the OpenSSL library of Node",
   },
+  {
+    key: /^unstable\.(api|feature)\.versions\.enable$/,
+    when: isTrue,
+    action: "warn",
+    advice: "Kafka's unreleased APIs and features are not supported",
+  },
+  {
+    key: /^confluent\.(schema\.registry\.url|(key|value)\.schema\.validation)$/,
+    when: isSwitchedOn,
+    action: "warn",
+    advice: "brokers do not validate records against their schemas",
+  },
+  {
+    // The exceptions concern the licence, reports to Confluent, and Confluent's internal topics.
+    key: /^confluent\.(?!(license|support|metrics)\b|.*\.(replication(\.factor)?|replicas|isr)$)/,
+    when: isSwitchedOn,
+    action: "warn",
+    advice: "the features of Confluent Server are not supported: remove the key",
+  },
 ];
 
 function isTrue(value: string): boolean {
   return value.toLowerCase() === "true";
+}
+
+function isSwitchedOn(value: string): boolean {
+  return enablesFeature(value) && value.toLowerCase() !== "false";
 }
 
 /** Sordini is at least as strict as each of the security classes that ship with Kafka. */

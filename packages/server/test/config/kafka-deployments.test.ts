@@ -167,6 +167,10 @@ test.each([
   ["transaction.two.phase.commit.enable", "true", "false"],
   ["group.share.enable", "false", "true"],
   ["group.share.assignors", "com.example.Assignor", "simple"],
+  ["confluent.schema.registry.url", "http://registry:8081", ""],
+  ["confluent.tier.enable", "true", "false"],
+  ["confluent.authorizer.access.rule.providers", "CONFLUENT", ""],
+  ["unstable.api.versions.enable", "true", "false"],
 ])("the ignored setting %s gives a warning for %s, but not for %s", (key, relevant, harmless) => {
   const warningsOf = (value: string) =>
     load({}, `${image}\n${key}=${value}`).notices.filter(({ level }) => level === "warn");
