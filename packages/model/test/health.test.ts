@@ -286,6 +286,12 @@ describe("queues", () => {
     expect(assessHealth({ ...healthy, queues: [stuck] }).findings[0]?.message).toContain(cause);
   });
 
+  test("blocked dead letters are explained by a missing prefix", () => {
+    const deadLetterTopic = { name: "d", missingPrefix: "dead.", config: null };
+    const queues = [{ ...queue, isDeadLetteringStuck: true, deadLetterTopic }];
+    expect(assessHealth({ ...healthy, queues }).findings[0]?.message).toContain('prefix "dead."');
+  });
+
   test("overdue scheduled jobs make the cluster unhealthy, even without a queue", () => {
     const overdueSchedules = { count: 1, examples: ["emails (3 due)"] };
     const facts = { ...healthy, ...withBroker3(reporting({ overdueSchedules })) };

@@ -25,6 +25,7 @@ import {
 } from "@sordini/metadata";
 import { type QueueFacts, scheduleOverdueMs } from "@sordini/model/health";
 import type { Scheduler } from "./scheduler/scheduler.ts";
+import { missingPrefixOf } from "./share/dead-letter-topic.ts";
 
 /** Dead letters count as stuck if their partition has written none for this long. */
 const deadLetterWaitMs = 1_500;
@@ -202,11 +203,12 @@ function deadLetterFacts(
   const name = view.shareGroupSettings(groupId).deadLetterTopic;
   if (!name || ![groupResource(groupId), topicResource(name)].every(mayDescribeConfigs))
     return null;
-  if (topicByName(view.image, name) === undefined) return { name, config: null };
+  const missingPrefix = missingPrefixOf(name, view);
+  if (topicByName(view.image, name) === undefined) return { name, missingPrefix, config: null };
   const config = {
     acceptsDeadLetters: view.topicSetting(name, "errors.deadletterqueue.group.enable"),
     isCompacted: view.topicSetting(name, "cleanup.policy").includes("compact"),
     messageBytesMax: view.topicSetting(name, "max.message.bytes"),
   };
-  return { name, config };
+  return { name, missingPrefix, config };
 }

@@ -180,6 +180,8 @@ export interface QueueFacts {
   /** The group's dead-letter topic, or null if unknown. `config` is null if it does not exist. */
   readonly deadLetterTopic: {
     readonly name: string;
+    /** The prefix that the brokers require of the name, if it lacks that prefix. */
+    readonly missingPrefix?: string | undefined;
     readonly config: {
       readonly acceptsDeadLetters: boolean;
       readonly isCompacted: boolean;

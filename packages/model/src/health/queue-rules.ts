@@ -84,7 +84,9 @@ export function checkSchedules(reports: readonly BrokerReport[]): Finding[] {
 
 function likelyCause({ deadLetterTopic: topic, topics }: QueueFacts): string {
   if (topic === null) return "the brokers log the error";
-  const { name, config } = topic;
+  const { name, missingPrefix, config } = topic;
+  if (missingPrefix !== undefined)
+    return `topic ${name} lacks the errors.deadletterqueue.topic.name.prefix "${missingPrefix}"`;
   if (topics.some((each) => each.name === name))
     return `it reads its own dead-letter topic ${name}`;
   if (config === null) return `topic ${name} does not exist`;

@@ -19,22 +19,19 @@ const defaultPrefix = "dlq.";
 
 /**
  * Checks the name of a dead-letter topic, and creates the topic if it is missing and the broker's
- * settings allow that (KIP-1191). The prefix limits the topics that a user can have created with
- * only the right to alter a group.
+ * settings allow that (KIP-1191). The broker creates it with its own rights, so the prefix limits
+ * the topics that a user without the Create permission can cause to exist.
  */
 export async function prepareDeadLetterTopic(
   name: string,
   { view, client, sync }: DeadLetterTopicOptions,
 ): Promise<Failure | null> {
-  const prefix = view.setting(prefixKey).trim();
-  const mustCreate =
-    view.setting("errors.deadletterqueue.auto.create.topics.enable") &&
-    isFailure<TopicState>(view.topicState(name));
-  if (!name.startsWith(prefix) && (mustCreate || prefix !== defaultPrefix)) {
+  const prefix = missingPrefixOf(name, view);
+  if (prefix !== undefined) {
     const message = `The dead-letter topic ${name} must start with "${prefix}" (${prefixKey})`;
     return failure("INVALID_CONFIG", message);
   }
-  if (!mustCreate) return null;
+  if (!mustCreate(name, view)) return null;
   const configs = [{ key: "errors.deadletterqueue.group.enable", value: "true" }];
   const topics = [{ name, partitions: -1, replicationFactor: -1, assignments: [], configs }];
   const command = { kind: "createTopics", topics, validateOnly: false } as const;
@@ -44,4 +41,18 @@ export async function prepareDeadLetterTopic(
   if (result && isFailure(result) && result.error !== "TOPIC_ALREADY_EXISTS") return result;
   await sync.barrier(internalTimeoutMs);
   return null;
+}
+
+/** Returns the prefix that the name of a dead-letter topic needs but lacks, if there is one. */
+export function missingPrefixOf(name: string, view: ClusterView): string | undefined {
+  const prefix = view.setting(prefixKey).trim();
+  const isRequired = prefix !== defaultPrefix || mustCreate(name, view);
+  return isRequired && !name.startsWith(prefix) ? prefix : undefined;
+}
+
+function mustCreate(name: string, view: ClusterView): boolean {
+  return (
+    view.setting("errors.deadletterqueue.auto.create.topics.enable") &&
+    isFailure<TopicState>(view.topicState(name))
+  );
 }
