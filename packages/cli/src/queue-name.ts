@@ -1,5 +1,6 @@
 import { Option } from "commander";
 import type { Admin, QueueName } from "@sordini/client";
+import { defaultQueueGroup } from "@sordini/model";
 import { requireSordini } from "./command.ts";
 import { isSdkError, UserError } from "./errors.ts";
 
@@ -18,7 +19,10 @@ export async function findQueue(
   if (topic !== undefined) return { group, topic };
   const { topics } = await admin.describeQueue(group).catch((error: unknown) => {
     if (!isSdkError(error) || error.code !== "GROUP_ID_NOT_FOUND") throw error;
-    throw new UserError(`queue ${group} not found; if no worker has run yet, add --topic`);
+    throw new UserError(
+      `queue ${group} not found; a queue has the name of its group, by default ` +
+        `${defaultQueueGroup("TOPIC")}. If no worker has run yet, add --topic`,
+    );
   });
   if (topics.length === 1) return { group, topic: topics[0] as string };
   const found = topics.length === 0 ? "no topic yet" : `the topics ${topics.join(", ")}`;
