@@ -247,7 +247,13 @@ describe("assessStop", () => {
 });
 
 describe("queues", () => {
-  const topic = { name: "emails", oldestAgeMs: 600_000, retentionMs: -1, messageBytesMax: 9 };
+  const topic = {
+    name: "emails",
+    oldestAgeMs: 600_000,
+    retentionUsed: 0,
+    hasRecentLoss: false,
+    messageBytesMax: 9,
+  };
   const queue = {
     group: "mailer",
     workers: 1,
