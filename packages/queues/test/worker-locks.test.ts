@@ -1,4 +1,4 @@
-import { isFailure, type NodeId } from "@sordini/base";
+import { isFailure, type NodeId, sleep } from "@sordini/base";
 import { callFrom } from "@sordini/broker/test-client";
 import type { Acknowledgement } from "@sordini/replication";
 import { expect, test, vi } from "vitest";
@@ -169,4 +169,19 @@ test("neither another user nor a delayed request can take a worker's locks", asy
   expect(await delayed.fetch()).toBe("SHARE_SESSION_NOT_FOUND");
   expect(await join("x".repeat(65)).fetch()).toBe("INVALID_REQUEST");
   expect(await worker.send({ 0: renew, 1: renew })).toBe("");
+});
+
+test("a short lock does not expire while its worker waits for a slow coordinator", async () => {
+  const { cluster, worker, join } = await startWorking({ "share.record.lock.duration.ms": "2000" });
+  for (const id of [1, 2, 3]) {
+    const store = cluster.broker(id).groups as unknown as ShareStateStore;
+    const write = store.writeShareState.bind(store);
+    vi.spyOn(store, "writeShareState").mockImplementationOnce((...call) =>
+      sleep(cluster.time, 4_000).then(() => write(...call)),
+    );
+  }
+  expect(await worker.send({ 0: accept, 1: renew })).toBe("");
+  const other = join();
+  expect(await other.fetch()).toBe("");
+  expect(await other.fetch(10_000)).toBe("1:1");
 });

@@ -3,9 +3,10 @@
 import { assert, MalformedError } from "@sordini/base";
 import { acknowledgeTypes, type ShareGroupSettings, type SharePage } from "@sordini/model";
 import * as fc from "fast-check";
-import { expect, inject, test } from "vitest";
+import { expect, inject, onTestFinished, test, vi } from "vitest";
 import { type Acknowledgement, type AcquiredRange, ShareWindow } from "../src/index.ts";
 import { decodePage } from "../src/share/page-codec.ts";
+import { UnfinishedRanges } from "../src/share/unfinished-ranges.ts";
 
 const { accept, release, reject, renew } = acknowledgeTypes;
 const lockDurationMs = 100;
@@ -240,4 +241,24 @@ test("a page keeps errors within a bound, and the workers of all locks", () => {
 test("a page of the earlier format is refused", () => {
   const page = { index: 0, content: Uint8Array.of(0, 1, 0, 0) };
   expect(() => decodePage(page, new Queue(0).load)).toThrow(MalformedError);
+});
+
+test("acknowledgements of offsets that were never delivered do not search the window", () => {
+  const queue = new Queue(1);
+  const lock = queue.take("a");
+  const within = vi.spyOn(UnfinishedRanges.prototype, "within");
+  onTestFinished(() => within.mockRestore());
+  expect(queue.send(lock, accept, { firstOffset: 2 ** 30, lastOffset: 2 ** 31 })).toBe(false);
+  expect(within.mock.calls.filter(([{ from, to }]) => from < to)).toEqual([]);
+});
+
+test("postponed jobs and new jobs take turns, so that neither kind starves", () => {
+  const queue = new Queue(3);
+  const starts = Array.from({ length: 6 }, () => {
+    const lock = queue.take("a");
+    queue.send(lock, release, { isUnstarted: true, delayMs: 1 });
+    queue.wait(1);
+    return lock.from;
+  });
+  expect(starts).toEqual([0, 0, 1, 0, 2, 0]);
 });

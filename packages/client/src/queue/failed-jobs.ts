@@ -36,7 +36,8 @@ export class FailedJobs {
     const { runtime, group, signal } = context;
     const { topic, partition, offset } = failed.record;
     if (error instanceof RetryAfter && policy.isSordini) {
-      return { ...outcomes.unstarted, delayMs: error.delayMs };
+      // Without a delay, the broker would think that the job has not run.
+      return { ...outcomes.unstarted, delayMs: Math.max(1, error.delayMs) };
     }
     const attempt = failed.lock.delivery.deliveryCount;
     const isFinal = error instanceof NonRetriableError || error instanceof SerializationError;

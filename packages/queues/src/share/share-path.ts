@@ -131,13 +131,13 @@ export class SharePath {
     const isFetching = !isClosing && fetch !== null && fetch.recordsMax > 0;
     const partitions = mergeRepeated(request.partitions);
     const work = { ...request, partitions, fetch: isFetching ? fetch : null };
+    const { lockDurationMs } = view.shareGroupSettings(groupId);
     if (session.isWorker) {
-      await new WorkerRequest(this.#host, scope).run(work);
+      await new WorkerRequest(this.#host, scope).run(work, lockDurationMs);
       if (isClosing && session.latestArrival === arrivedAt) session.close();
     } else {
       await this.#serveConsumer(work, scope);
     }
-    const { lockDurationMs } = view.shareGroupSettings(groupId);
     return { lockDurationMs, partitions: [...results.values()] };
   }
 

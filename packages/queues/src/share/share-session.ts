@@ -1,5 +1,6 @@
 import {
   type Budget,
+  type Millis,
   type PartitionKey,
   partitionKey,
   type Timer,
@@ -124,6 +125,11 @@ export class ShareSession {
     this.changed.add(entry);
     share.subscribers.delete(entry.onChanged);
     share.subscribers.add(entry.onChanged);
+  }
+
+  /** See `ShareWindow.extendLocks`. It has no effect once a worker's connection has closed. */
+  extendLocks(untilMs: Millis): void {
+    for (const share of this.#locked) share.contents?.window.extendLocks(this.member, untilMs);
   }
 
   close(): void {

@@ -1,12 +1,14 @@
-import { type Failure, failure, isFailure } from "@sordini/base";
+import { type Failure, failure, isFailure, type Millis } from "@sordini/base";
 import {
   coordinatorLoadWaitMsMax,
+  Deadline,
   type DeadlineWheel,
   internalTimeoutMs,
   type PartitionFailure,
   PendingCall,
 } from "@sordini/broker/feature";
 import { checkAcknowledgements } from "@sordini/replication";
+import { workerGraceMs } from "../limits.ts";
 import type { AcknowledgedPartition, SharePartitionResult, ShareRequest } from "./api.ts";
 import {
   noRecords,
@@ -22,7 +24,7 @@ import type { SharePartition } from "./share-partition.ts";
  * stores both with one write for each partition. The response has a record only if its lock is
  * stored (I109), which a deposed leader cannot achieve (I87).
  */
-export class WorkerRequest {
+export class WorkerRequest extends Deadline {
   readonly #host: ShareFetcherHost;
   readonly #scope: RequestScope;
   /** The partitions that this request has changed since it last started their writes. */
@@ -33,12 +35,13 @@ export class WorkerRequest {
   #hasFailed = false;
 
   constructor(host: ShareFetcherHost, scope: RequestScope) {
+    super();
     this.#host = host;
     this.#scope = scope;
   }
 
   /** Resolves when the results are complete. Each partition must be listed only once. */
-  async run({ partitions, fetch }: Pick<ShareRequest, "partitions" | "fetch">): Promise<void> {
+  async run({ partitions, fetch }: ShareRequest, lockDurationMs: Millis): Promise<void> {
     const named = partitions.filter((each) => each.listsAllLocks || each.acknowledgements.length);
     await Promise.all(named.map((partition) => this.#acknowledge(partition)));
     if (fetch !== null && this.#isLatest) {
@@ -52,7 +55,15 @@ export class WorkerRequest {
       await this.#fetcher.run();
     }
     this.#startWrites();
+    this.#host.wheel.add(this, lockDurationMs / 4);
     await Promise.all(this.#writes);
+    this.#host.wheel.remove(this);
+  }
+
+  /** The worker cannot renew while it waits for slow writes, so its locks must outlast them. */
+  override onDue(): void {
+    const now = this.#host.clock.monotonicMs();
+    this.#scope.session.extendLocks(now + internalTimeoutMs + workerGraceMs);
   }
 
   get #isLatest(): boolean {

@@ -87,6 +87,11 @@ export class ShareWindow {
   #expiredCount: number;
   /** The token for records that have none, from 1 to `tokenMax`. */
   #token: number;
+  /**
+   * Which records the next fetches prefer. After a postponement, new ones get a turn. Jobs that
+   * postpone themselves until a later job has run could otherwise occupy all workers forever.
+   */
+  #turn: "ready" | "readyThenNew" | "new" = "ready";
 
   /**
    * Restores a stored window. Its state from `end` on is dropped, because the log no longer has
@@ -149,9 +154,9 @@ export class ShareWindow {
   firstAcquirable(end: Offset, { settings, unfinishedMax }: WindowContext): OffsetSpan | null {
     if (this.#ranges.counts.active >= settings.locksMax) return null;
     const ready = this.#ranges.firstReady;
-    if (ready !== undefined) return ready.from < end ? ready : null;
-    const hasNew = this.#next < end && this.unfinishedCount < unfinishedMax;
-    return hasNew ? { from: this.#next, to: end } : null;
+    const prefersNew = ready === undefined || this.#turn === "new";
+    if (prefersNew && this.#hasNew(end, unfinishedMax)) return { from: this.#next, to: end };
+    return ready !== undefined && ready.from < end ? ready : null;
   }
 
   /** Locks the records of one batch that are ready or new, as far as the limits allow. */
@@ -186,7 +191,9 @@ export class ShareWindow {
         reason: null,
       };
     };
-    for (const { from, to, delivery } of this.#ranges.within(batch, "ready")) {
+    const takesOnlyNew = this.#turn === "new" && this.#hasNew(batch.to, unfinishedMax);
+    for (const { from, to, delivery } of takesOnlyNew ? [] : this.#ranges.within(batch, "ready")) {
+      if (this.#turn === "readyThenNew") this.#turn = "new";
       // Each suspect occupies a whole worker, so the jobs of one crash must not occupy all workers.
       if (isSuspect(delivery) && this.#ranges.hasActiveSuspect) continue;
       // A consumer gets a last attempt alone, so that a record that crashes it fails alone.
@@ -203,6 +210,7 @@ export class ShareWindow {
     if (batch.from > from || to <= from) return acquired;
     this.#ranges.append({ from, to }, lock({ from, to }, neverDelivered));
     this.#next = to;
+    this.#turn = "ready";
     return acquired;
   }
 
@@ -251,7 +259,9 @@ export class ShareWindow {
         span.type === acknowledgeTypes.renew && !listsAllLocks && !span.source.isRunningAlone;
       const isAllowed = !isMereRenewal || context.settings.allowsRenewal;
       let from = span.from;
-      for (const range of isAllowed ? this.#ranges.within(span) : []) {
+      // Each wide span costs a search of all pages, and any number of them fit beyond `next`.
+      const delivered = { from, to: Math.min(span.to, this.#next) };
+      for (const range of isAllowed ? this.#ranges.within(delivered) : []) {
         if (!isSuccess(span.type)) addSpan(stale, { from, to: range.from });
         from = range.to;
         const held = claimedBy(member, range.delivery, span);
@@ -260,6 +270,8 @@ export class ShareWindow {
           continue;
         }
         const delivery = acknowledged(held, span, context);
+        const isPostponed = span.source.isUnstarted && delivery?.state === "retrying";
+        if (isPostponed && this.#turn === "ready") this.#turn = "readyThenNew";
         listed.add(delivery);
         this.#change(range, delivery, context);
       }
@@ -279,6 +291,13 @@ export class ShareWindow {
       const { delivery } = range;
       if (graceMs === 0) this.#change(range, lost(delivery, context), context);
       else if (untilMs < delivery.untilMs) this.#ranges.set(range, { ...delivery, untilMs });
+    }
+  }
+
+  /** Keeps a member's locks from expiring before the monotonic time `untilMs`. */
+  extendLocks(member: string, untilMs: Millis): void {
+    for (const range of this.#heldBy(member)) {
+      if (range.delivery.untilMs < untilMs) this.#ranges.set(range, { ...range.delivery, untilMs });
     }
   }
 
@@ -359,6 +378,10 @@ export class ShareWindow {
       `This member does not hold all of the offsets ${from} to ${to - 1}. ` +
         "They were already acknowledged, or their lock has expired.",
     );
+  }
+
+  #hasNew(end: Offset, unfinishedMax: number): boolean {
+    return this.#next < end && this.unfinishedCount < unfinishedMax;
   }
 
   #heldBy(member: string): RecordRange[] {

@@ -209,3 +209,13 @@ test.each([0, 2_000])("a conflicting queue that starts %i ms later is refused", 
     expect([...refused]).toEqual([]);
   }),
 );
+
+test("a job that postpones itself by 0 ms lets the later jobs of its partition run", () =>
+  withJobs(12, async (fleet) => {
+    const work: Work = (job) => {
+      const waits = job === 0 && new Set(fleet.starts).size < 12 && fleet.starts.length < 100;
+      if (waits) throw new RetryAfter(0);
+    };
+    fleet.start(work, { concurrency: 1 });
+    expect((await fleet.drained()).starts).toBeLessThan(100);
+  }));
