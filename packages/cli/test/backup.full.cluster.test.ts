@@ -205,3 +205,26 @@ test("a backup of three brokers restores onto one, and brings a deleted topic ba
   await using producer = live.producer();
   expect((await producer.send("orders", { value: "new" })).offset).toBeGreaterThan(10);
 }, 120_000);
+
+test("a job that was active during a backup is restored with all its attempts", async () => {
+  const shortLocks = { ...settings, "group.share.record.lock.duration.ms": "1000" };
+  await using cluster = await startCluster({ brokers: 1, objectStore: true, settings: shortLocks });
+  await using client = new Client({ bootstrap: cluster.bootstrap });
+  await client.admin().createTopics([{ name: "jobs", partitions: 1 }]);
+  const options = { concurrency: 1, retry: { attempts: 1 } };
+  await using before = client.queue("jobs", { group: "workers" });
+  await before.addMany([{ value: "finished" }, { value: "active" }]);
+  const backedUp = Promise.withResolvers<{ id: string }>();
+  const running = before.run(async ({ offset }) => {
+    if (offset === 1) await client.admin().createBackup().then(backedUp.resolve, backedUp.reject);
+  }, options);
+  const { id } = await backedUp.promise;
+  await Promise.all([before.close(), running]);
+  await client.admin().deleteTopics(["jobs"]);
+  await run(cluster, `restore --from ${cluster.objectStoreUrl} --backup ${id} --topic jobs`);
+
+  await using after = client.queue("jobs", { group: "workers" });
+  const starts: number[][] = [];
+  void after.run(({ offset }, { attempt }) => void starts.push([offset, attempt]), options);
+  await expect.poll(() => starts, patient).toEqual([[1, 1]]);
+});
