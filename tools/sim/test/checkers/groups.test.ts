@@ -85,7 +85,9 @@ describe("a group that expires and is created again", () => {
       },
     });
     const records = [deleted("other"), joined("a"), deleted("readers"), joined("b")];
-    const batches = records.map((record) => [{ ...encodeRecord(record), headerNames: [] }]);
+    const batches = records.map((record, offset) => [
+      { ...encodeRecord(record), headerNames: [], offset, timestamp: 0, headers: [] },
+    ]);
     const incarnations = new Incarnations("readers", () => batches.splice(0));
     expect(["a", "b"].map((id) => incarnations.of(id))).toEqual([0, 1]);
   });

@@ -23,7 +23,7 @@ function level(compatibilityLevel: string): CommittedRecord {
 }
 
 function historyOf(records: readonly CommittedRecord[]): RegistryHistory {
-  const batches = records.map((each) => [each]);
+  const batches = records.map((each, offset) => [{ ...each, offset, timestamp: 0, headers: [] }]);
   return new RegistryHistory(() => batches.splice(0));
 }
 
