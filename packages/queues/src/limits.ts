@@ -34,6 +34,9 @@ export const shareOffsetsWaitMsMax = 5_000;
 
 /** A page of jobs ends after this many reads in one partition, or after this time. */
 export const jobPageReadsMax = 256;
+
+/** The same limit for a search by id, which parses all that it reads and never fills its page. */
+export const jobSearchReadsMax = 16;
 export const jobPageMsMax = 2_000;
 /** How long a list of dead jobs waits for the letters that are being written. */
 export const pendingLettersWaitMs = 500;

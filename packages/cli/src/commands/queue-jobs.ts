@@ -95,7 +95,7 @@ async function findJob(
   { id, states }: { readonly id: string; readonly states: readonly JobState[] },
 ): Promise<ListedJob> {
   for (const state of states) {
-    const [job] = (await admin.listJobs(queue, { state, id })).jobs;
+    const [job] = (await admin.listJobs(queue, { state, id, limit: 1 })).jobs;
     if (job !== undefined) return job;
   }
   throw new UserError(`job ${id} not found in queue ${queue.group}; it may have finished`);

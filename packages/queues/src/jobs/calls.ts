@@ -46,7 +46,7 @@ export type RequestOf<Method extends { request: v.GenericSchema }> = v.InferOutp
 export const listPartitionJobs = peerMethod({
   name: "listPartitionJobs",
   route: "direct",
-  request: v.object({ ...windowFields, ...pageFields, state: v.picklist(jobStates), cursor: text }),
+  request: v.object({ ...windowFields, ...pageFields, state: v.picklist(jobStates), cursor: text, customId: text }),
   response: entries,
 });
 

@@ -32,6 +32,7 @@ export interface EntryRead<Span> {
   readonly isolation: Isolation;
   readonly limit: number;
   readonly bytesMax: number;
+  readonly readsMax?: number;
   /** Returns null to skip the record. */
   readonly toEntry: (record: RecordView, span: Span) => JobEntry | null;
 }
@@ -45,7 +46,7 @@ export interface ReadEntries {
 /** Reads records as a worker would get them: without markers, aborted batches and gaps. */
 export async function readEntries<Span extends OffsetSpan>(
   leader: LeaderReplica,
-  { spans, isolation, limit, bytesMax, toEntry }: EntryRead<Span>,
+  { spans, isolation, limit, bytesMax, readsMax = jobPageReadsMax, toEntry }: EntryRead<Span>,
   options: ChunkReaderOptions,
 ): Promise<ReadEntries | Failure> {
   const reader = new ChunkReader(leader, options);
@@ -60,7 +61,7 @@ export async function readEntries<Span extends OffsetSpan>(
     const to = Math.min(span.to, end);
     for (let offset = Math.max(span.from, leader.logStart); offset < to; offset = read.to) {
       if (offset >= read.to) {
-        if (readCount++ === jobPageReadsMax) return { jobs, next: offset };
+        if (readCount++ === readsMax) return { jobs, next: offset };
         const chunk = await reader.read({ ...request, offset });
         // Retention may have deleted the offset during the read.
         if (offset < leader.logStart) read = { to: leader.logStart, records: [] };

@@ -45,6 +45,8 @@ export interface JobsOptions extends JobsHost {
   readonly callPeer: CallPeer;
 }
 
+type PartitionsQuery = JobQuery & { readonly customId?: string | null };
+
 const noJobs: JobEntries = { jobs: [], cursor: null };
 
 /** Serves a client's request for single jobs, by calling the brokers that have their state. */
@@ -75,6 +77,9 @@ export class Jobs {
     if (state === "scheduled") return this.#listScheduled(topic, query);
     if (id === null) return this.#listPartitions(topic, query, call);
     const job = parseJobId(id);
+    if (job.kind === "scheduled" && state !== "dead") {
+      return this.#listPartitions(topic, { ...query, id: null, customId: job.id }, call);
+    }
     if (!canHaveState(job, state)) return noJobs;
     const page = await this.#listPartitions(topic, { ...query, cursor: id, limit: 1 }, call);
     if (isFailure<JobEntries>(page)) return page;
@@ -116,7 +121,7 @@ export class Jobs {
   /** A cursor is the id of the next job, or the number of the next partition. */
   async #listPartitions(
     { topicId, partitions }: TopicImage,
-    { groupId, state, limit, cursor: given, id }: JobQuery,
+    { groupId, state, limit, cursor: given, id, customId = null }: PartitionsQuery,
     { caller: { principal } }: Call,
   ): Promise<JobEntries | Failure> {
     const { calls, clock } = this.#options;
@@ -130,7 +135,7 @@ export class Jobs {
       if (clock.monotonicMs() > endMs) return { jobs, cursor: String(index) };
       const cursor = index === first && start !== null ? given : null;
       const partition = { topicId, partition: index };
-      const request = { ...left, groupId, partition, principal, state, cursor };
+      const request = { ...left, groupId, partition, principal, state, cursor, customId };
       const page = await calls.callLeader(listPartitionJobs, request, internalTimeoutMs);
       if (isFailure<JobEntries>(page)) return page;
       jobs.push(...page.jobs);

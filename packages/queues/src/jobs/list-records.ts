@@ -1,14 +1,17 @@
-import { type Failure, isFailure, type Offset } from "@sordini/base";
+import { type Failure, isFailure, type Offset, utf8Decode } from "@sordini/base";
 import { configsOf } from "@sordini/metadata";
-import { formatJobId, type JobEntries, type JobEntry } from "@sordini/model";
+import { formatJobId, type JobEntries, type JobEntry, jobIdHeader, jobTickHeader } from "@sordini/model";
 import type { RecordView } from "@sordini/records";
 import { type Delivery, type OffsetSpan, only } from "@sordini/replication";
+import { jobPageReadsMax, jobSearchReadsMax } from "../limits.ts";
 import { contentOf, entryOf, type ReadEntries, readEntries } from "./entries.ts";
 import type { PartitionScope } from "./scope.ts";
 
 export interface PageLimits {
   readonly limit: number;
   readonly bytesMax: number;
+  /** Limits the page to the jobs that were added with this id. */
+  readonly customId?: string | null;
 }
 
 /** Records that have never been delivered have no `delivery`. */
@@ -43,6 +46,7 @@ function readSpans(scope: PartitionScope, spans: readonly Span[], limits: PageLi
   const { partition } = leader.ref;
   const toEntry = (record: RecordView, { delivery }: Span): JobEntry | null => {
     const { offset, timestamp: timestampMs } = record;
+    if (limits.customId && customIdOf(record) !== limits.customId) return null;
     if (window.jobs.removedWithin(only(offset)).length > 0) return null;
     const id = formatJobId({ kind: "record", partition, offset });
     const entry = { ...entryOf(id, contentOf(record), host), offset, timestampMs };
@@ -52,7 +56,15 @@ function readSpans(scope: PartitionScope, spans: readonly Span[], limits: PageLi
   const { isolation: configured } = host.view.shareGroupSettings(groupId);
   const configs = configsOf(host.view.image, { type: "group", name: groupId });
   const isolation = configs.has("share.isolation.level") ? configured : "readCommitted";
-  return readEntries(leader, { ...limits, spans, isolation, toEntry }, host);
+  const readsMax = limits.customId ? jobSearchReadsMax : jobPageReadsMax;
+  return readEntries(leader, { ...limits, readsMax, spans, isolation, toEntry }, host);
+}
+
+/** The id of a repeating job does not name its ticks. */
+function customIdOf(record: RecordView): string | null {
+  const { headers } = contentOf(record);
+  const id = headers.findLast(({ key }) => key === jobIdHeader)?.value;
+  return id && !headers.some(({ key }) => key === jobTickHeader) ? utf8Decode(id) : null;
 }
 
 function describe(delivery: Delivery, { host: { clock } }: PartitionScope) {

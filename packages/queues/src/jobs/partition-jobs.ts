@@ -71,14 +71,14 @@ export class PartitionJobs {
   }
 
   async #list(request: RequestOf<typeof listPartitionJobs>): Promise<JobEntries | Failure> {
-    const { state, cursor, limit, bytesMax } = request;
+    const { state, cursor, limit, bytesMax, customId } = request;
     if (state === "scheduled") return { jobs: [], cursor: null };
     const start = cursor === null ? null : parseJobId(cursor);
     const from = start?.kind === "record" ? start.offset : 0;
     return this.#withWindow(request, (scope) =>
       state === "dead"
         ? listDead(scope, start, { limit, bytesMax })
-        : listRecords(scope, { state, from }, { limit, bytesMax }),
+        : listRecords(scope, { state, from }, { limit, bytesMax, customId }),
     );
   }
 

@@ -48,3 +48,20 @@ test("an id that would name another job is refused", () =>
       await expect(queue.repeat({ value: "a" }, { id, cron: "@daily" })).rejects.toThrow("prefix");
     }
   }));
+
+test("a search continues through a backlog that takes many reads", () =>
+  withQueue({}, async ({ sdk, queue }) => {
+    const compressed = sdk.queue("jobs", { producer: { compression: "gzip" } });
+    for (let i = 0; i < 40; i++) await compressed.add({ value: "x".repeat(500) });
+    await compressed.add({ value: "a", headers: { "sordini.job.id": "a" } });
+    expect([await queue.remove("b"), await queue.remove("a")]).toEqual([false, true]);
+  }));
+
+test("instances that keep registering a repeating job cost it no tick", () =>
+  withQueue({ shape: threeBrokers }, async ({ queue, process }) => {
+    const register = () => queue.repeat({ value: "tick" }, { id: "r", cron: "* * * * * *" });
+    await register();
+    const endMs = process.wallMs() + 4_500;
+    while (process.wallMs() < endMs) await register();
+    expect((await queue.list("ready")).jobs.length).toBeGreaterThanOrEqual(4);
+  }));

@@ -30,7 +30,7 @@ import type {
 /** A page can take long, so unlike other reads it is not sent to a second broker meanwhile. */
 const repeatable = { isIdempotent: true };
 
-/** No index leads from the id that `add` has returned to a record, so a search reads the list. */
+/** No index leads from a job to its dead letter, so a search reads the list of dead jobs. */
 const searchPagesMax = 100;
 
 /** How a removal waits for a job that the scheduler is appending to its topic. */
@@ -63,7 +63,7 @@ export function jobAdmin(
 async function listJobs(context: LeadersContext, queue: QueueName, options: ListJobsOptions) {
   const page = await readPage(context, queue, options);
   const { state, id } = options;
-  if (typeof id !== "string" || page.jobs.length > 0) return page;
+  if (state !== "dead" || typeof id !== "string" || page.jobs.length > 0) return page;
   const moved = await findMoved(context, queue, { state, id });
   return moved === null ? page : { jobs: [moved], cursor: null };
 }
@@ -78,8 +78,11 @@ async function findMoved(
   { state, id }: { readonly state: JobState; readonly id: string },
 ): Promise<ListedJob | null> {
   const was = parseJobId(id);
-  if (state === "scheduled" || was.kind === "dead") return null;
-  if (was.kind === "record" && state !== "dead") return null;
+  if (was.kind === "dead") return null;
+  if (state !== "dead") {
+    if (was.kind === "record") return null;
+    return (await readPage(context, queue, { state, id, limit: 1 })).jobs[0] ?? null;
+  }
   const matches = (job: ListedJob): boolean =>
     was.kind === "record"
       ? job.partition === was.partition && job.offset === was.offset
