@@ -46,7 +46,13 @@ export type RequestOf<Method extends { request: v.GenericSchema }> = v.InferOutp
 export const listPartitionJobs = peerMethod({
   name: "listPartitionJobs",
   route: "direct",
-  request: v.object({ ...windowFields, ...pageFields, state: v.picklist(jobStates), cursor: text, customId: text }),
+  request: v.object({
+    ...windowFields,
+    ...pageFields,
+    state: v.picklist(jobStates),
+    cursor: text,
+    customId: text,
+  }),
   response: entries,
 });
 

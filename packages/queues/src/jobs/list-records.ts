@@ -1,6 +1,12 @@
 import { type Failure, isFailure, type Offset, utf8Decode } from "@sordini/base";
 import { configsOf } from "@sordini/metadata";
-import { formatJobId, type JobEntries, type JobEntry, jobIdHeader, jobTickHeader } from "@sordini/model";
+import {
+  formatJobId,
+  type JobEntries,
+  type JobEntry,
+  jobIdHeader,
+  jobTickHeader,
+} from "@sordini/model";
 import type { RecordView } from "@sordini/records";
 import { type Delivery, type OffsetSpan, only } from "@sordini/replication";
 import { jobPageReadsMax, jobSearchReadsMax } from "../limits.ts";

@@ -18,7 +18,7 @@ export async function listScheduled(
   const selected: Job[] = [];
   let sizeBytes = 0;
   let next: string | null = null;
-  for (const job of id === null ? schedule.byDue.after(after) : [findJob(schedule, id)]) {
+  for (const job of id === null ? schedule.byDue.after(after) : [findListed(schedule, id)]) {
     const last = selected.at(-1);
     if (last !== undefined && (selected.length >= limit || sizeBytes >= jobPageMax.bytes)) {
       next = `due:${last.dueMs}:${last.offset}`;
@@ -37,6 +37,12 @@ export async function listScheduled(
     jobs.push({ ...entry, ...job.repeat, dueAtMs: job.dueMs });
   }
   return { jobs, cursor: next };
+}
+
+/** Unlike `findJob`, it also finds a job whose append has begun, as the whole list does. */
+function findListed(schedule: Schedule, id: string): Job | undefined {
+  const [newest] = schedule.byId.after({ id, offset: Infinity });
+  return findJob(schedule, id) ?? (newest?.id === id ? newest : undefined);
 }
 
 export function invalidCursor(cursor: string): Failure {

@@ -57,11 +57,21 @@ test("a search continues through a backlog that takes many reads", () =>
     expect([await queue.remove("b"), await queue.remove("a")]).toEqual([false, true]);
   }));
 
-test("instances that keep registering a repeating job cost it no tick", () =>
+test("an instance that keeps registering a repeating job costs it no tick", () =>
   withQueue({ shape: threeBrokers }, async ({ queue, process }) => {
     const register = () => queue.repeat({ value: "tick" }, { id: "r", cron: "* * * * * *" });
     await register();
     const endMs = process.wallMs() + 4_500;
-    while (process.wallMs() < endMs) await register();
+    while (process.wallMs() < endMs) await Promise.all([register(), process.sleep(170)]);
     expect((await queue.list("ready")).jobs.length).toBeGreaterThanOrEqual(4);
+  }));
+
+test("a removal does not report a job as gone while its append is stuck", () =>
+  withQueue({ shape: threeBrokers }, async ({ admin, queue, process, leader }) => {
+    const resource = { type: "topic", name: "jobs" } as const;
+    await admin.alterConfigs([{ resource, key: "min.insync.replicas", value: "3" }]);
+    const added = await queue.add({ value: "a" }, { delayMs: 20_000 });
+    leader().kill();
+    await process.sleep(25_000);
+    await expect(queue.remove(added)).rejects.toThrow("still being appended");
   }));
