@@ -76,6 +76,7 @@ export interface LetterQuery extends OfQueue {
 /** The SDK's `HandledJobs` describes the fields. */
 export interface HandledOffsets {
   readonly jobOffsets: readonly Offset[];
+  readonly spentLetterOffsets: readonly Offset[];
   readonly deadLetterOffsets: readonly Offset[];
 }
 

@@ -69,6 +69,9 @@ export const scheduledRecordsTopic = "__scheduled_records";
 /** The number of offsets whose unfinished records are stored together. */
 export const offsetsPerSharePage = 1_024;
 
+/** The pages from this index on survive a reset, because they describe a dead-letter topic. */
+export const firstLastingSharePage = 2 ** 45;
+
 /** The unfinished records from offset `index * offsetsPerSharePage`. Only leaders decode them. */
 export interface SharePage {
   readonly index: number;

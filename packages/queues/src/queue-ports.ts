@@ -17,16 +17,14 @@ export type {
 export interface PartitionLeaders {
   /**
    * Appends one batch without a producer id, with the broker's own rights and `acks=all`. The topic
-   * validates it like any other. After an error, it may still be stored.
+   * validates it like any other. Resolves to its offset. After an error, it may still be stored.
    */
-  append(partition: PartitionRef, batch: Uint8Array, timeoutMs: Millis): Promise<Failure | null>;
-  /** Like `append`, but resolves to the offset of the first record. */
   appendForOffset(
     partition: PartitionRef,
     batch: Uint8Array,
     timeoutMs: Millis,
   ): Promise<Offset | Failure>;
-  /** Appends a batch of the scheduler, unless the partition has it already. */
+  /** Appends a claimed batch, unless the partition has it already. */
   appendOnce(request: ClaimedBatch, timeoutMs: Millis): Promise<AppendOnceResult>;
   offsetsOf(partition: PartitionRef, timeoutMs: Millis): Promise<LogOffsets | Failure>;
 }

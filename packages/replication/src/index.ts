@@ -25,4 +25,4 @@ export * from "./share/share-window.ts";
 export type { Delivery } from "./share/delivery.ts";
 export type { RecordRange } from "./share/unfinished-ranges.ts";
 export { pageSpanOf } from "./share/offset-sets.ts";
-export { only } from "./share/window-jobs.ts";
+export { only, WindowJobs } from "./share/window-jobs.ts";

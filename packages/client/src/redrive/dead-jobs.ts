@@ -29,7 +29,7 @@ const entriesMax = 1_000;
 /** Finds the dead letters whose jobs have been retried or removed one by one. */
 export class HandledLetters {
   readonly #admin: Admin;
-  readonly #pages = new BoundedMap<string, HandledJobs>(entriesMax);
+  #pages = new BoundedMap<string, HandledJobs>(entriesMax);
   /** One job of each partition of each queue that the letters have named. */
   readonly #origins = new Map<string, DeadJob>();
   #isSordini: boolean | undefined;
@@ -46,7 +46,13 @@ export class HandledLetters {
     const key = `${origin} ${pageOf(job)} ${letter.partition} ${pageOf(letter)}`;
     const page = this.#pages.get(key) ?? (await this.#admin.listHandledJobs(job));
     this.#pages.set(key, page);
+    if (page.spentLetterOffsets.includes(letter.offset)) return true;
     return page.jobOffsets.includes(job.offset) && !page.deadLetterOffsets.includes(letter.offset);
+  }
+
+  /** Call it after joining the redrive's group. Dead jobs change only while that has no member. */
+  refresh(): void {
+    this.#pages = new BoundedMap(entriesMax);
   }
 
   /** Makes the queues notice a redrive now, so that their counts agree with it. */

@@ -75,8 +75,9 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
     // The topic may have been recreated with fewer partitions. The key then selects one.
     return partition < (partitionCounts.get(name) ?? 0) ? partition : undefined;
   };
-  await using consumer = client.consumer({ ...consumerOptions(options), group });
   const handled = new HandledLetters(client.admin());
+  const onAssigned = () => handled.refresh();
+  await using consumer = client.consumer({ ...consumerOptions(options), group, onAssigned });
   let isComplete = true;
   const send: TransactionalHandler<ConsumedRecord> = async (letter, { tx }) => {
     if (isComplete && until?.aborted === true) {

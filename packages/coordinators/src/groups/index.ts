@@ -31,4 +31,4 @@ export { shareGroupsOfDeletedTopics } from "./share/cleanup.ts";
 export type * from "./share/commands.ts";
 export * from "./share/describe.ts";
 export type * from "./share/group.ts";
-export { progressAt, shareStateOf } from "./share/group.ts";
+export { isValidPage, progressAt, shareStateOf } from "./share/group.ts";

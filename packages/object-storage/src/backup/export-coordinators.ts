@@ -1,6 +1,7 @@
 import { type Failure, failure, hexEncode, partitionKey } from "@sordini/base";
 import {
   type CoordinatorState,
+  isValidPage,
   offsetsOf,
   progressAt,
   replayMarker,
@@ -70,7 +71,7 @@ function* sharesOf(group: ShareGroup, cluster: Image): Generator<ShareBackup> {
       // A partition that was added later starts at 0, whatever `share.auto.offset.reset` says.
       if (state === null && partition < initialCount) continue;
       const pages = [...(stored?.pages ?? [])]
-        .filter(([, { resetId }]) => resetId === state?.resetId)
+        .filter((page) => isValidPage(page, state))
         .map(([index, { content }]) => ({ index, content: hexEncode(content) }));
       yield { topicId, partition, progress: state?.progress ?? progressAt(0), pages };
     }

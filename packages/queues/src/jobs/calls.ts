@@ -35,6 +35,7 @@ const entries: v.GenericSchema<unknown, JobEntries> = v.object({
 });
 const handled: v.GenericSchema<unknown, HandledOffsets> = v.object({
   jobOffsets: v.array(quantity),
+  spentLetterOffsets: v.array(quantity),
   deadLetterOffsets: v.array(quantity),
 });
 
@@ -117,4 +118,12 @@ export const readGroupOffset = peerMethod({
   route: "direct",
   request: v.object({ groupId: v.string(), ...logFields, requireStable: v.boolean() }),
   response: v.object({ offset: quantity }),
+});
+
+/** Tells whether a consumer group has members. Its coordinator serves it. */
+export const findGroupMembers = peerMethod({
+  name: "findGroupMembers",
+  route: "direct",
+  request: v.object({ groupId: v.string() }),
+  response: v.object({ exists: v.boolean() }),
 });

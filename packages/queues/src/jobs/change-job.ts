@@ -4,8 +4,9 @@ import { topicByName } from "@sordini/metadata";
 import { type JobChange, type JobEntry, type LetterPosition, parseJobId } from "@sordini/model";
 import { BatchBuilder, iterateRecords, readBatchHeader, recordBytesOf } from "@sordini/records";
 import { only } from "@sordini/replication";
+import type { AppendOnceResult, ClaimedBatch } from "../append-once.ts";
 import { compressToFit } from "../share/dead-letters.ts";
-import { forgetRedriven, readDead } from "./dead-jobs.ts";
+import { checkNoRedrive, forgetRedriven, readDead } from "./dead-jobs.ts";
 import type { ReadEntries } from "./entries.ts";
 import { readRecord } from "./list-records.ts";
 import type { PartitionScope } from "./scope.ts";
@@ -64,25 +65,45 @@ async function changeDead(
   action: "retry" | "remove",
 ): Promise<boolean | Failure> {
   const { jobs } = scope.window;
-  const failed = await forgetRedriven(scope, { requireStable: true });
-  if (failed !== null) return failed;
   if (!jobs.isDead(letter)) return false;
-  const wanted = { offsets: [letter.offset], bytesMax: 1, isWhole: action === "retry" };
+  // A claimed copy may be in the log already, so its retry is finished whatever the action is.
+  const isClaimed = claimOf(scope, letter) !== undefined;
+  if (!isClaimed) {
+    const running = await checkNoRedrive(scope, letter);
+    const failed = running ?? (await forgetRedriven(scope, { requireStable: true }));
+    if (failed !== null) return failed;
+  }
+  const isRetry = isClaimed || action === "retry";
+  if (!jobs.isDead(letter)) return false;
+  const wanted = { offsets: [letter.offset], bytesMax: 1, isWhole: isRetry };
   const read = await readDead(scope, letter, wanted);
   if (isFailure<ReadEntries>(read)) return read;
   const [job] = read.jobs;
   if (job === undefined || job.offset === null) return false;
-  if (action === "retry") {
+  if (isRetry) {
     const original = await readRecord(scope, job.offset);
     if (isFailure<ReadEntries>(original)) return original;
-    if (canRevive(scope, { job, original: original.jobs[0] })) jobs.revive(job.offset);
-    else {
-      const refused = await appendCopy(scope, job);
+    if (!isClaimed && canRevive(scope, { job, original: original.jobs[0] })) {
+      jobs.revive(job.offset);
+    } else {
+      const refused = await appendCopy(scope, letter, job);
       if (refused !== null) return refused;
     }
   }
   jobs.onHandled(job.offset, letter);
-  return true;
+  return action === "retry" || !isClaimed;
+}
+
+/** Returns the retries that an error or a failover has interrupted, and those that are running. */
+export function copyClaimsOf({ window, leader }: PartitionScope) {
+  return window.jobs.copyClaims.filter(({ topicId }) => topicId === leader.ref.topicId);
+}
+
+function claimOf(scope: PartitionScope, { topic, partition, offset }: LetterPosition) {
+  return copyClaimsOf(scope).find(
+    ({ letter }) =>
+      letter.topic === topic && letter.partition === partition && letter.offset === offset,
+  );
 }
 
 /**
@@ -111,29 +132,56 @@ function firstKept({ host, leader }: PartitionScope): Offset {
   return Math.max(leader.logStart, host.partitions.get(leader.ref)?.pins.announcedStart ?? 0);
 }
 
-/** Appends a dead letter's copy of its job. Until that has committed, the job stays dead. */
-async function appendCopy(scope: PartitionScope, job: JobEntry): Promise<Failure | null> {
-  const { host, leader } = scope;
+/**
+ * Appends a dead letter's copy of its job exactly once, as the scheduler does: it first stores the
+ * batch's producer id, by which a later attempt finds it. The job stays dead until then.
+ */
+async function appendCopy(
+  scope: PartitionScope,
+  letter: LetterPosition,
+  job: JobEntry,
+): Promise<Failure | null> {
+  const { host, leader, window } = scope;
   if (job.isOmitted) return noContent;
+  const { topicId, partition } = leader.ref;
+  const claim = claimOf(scope, letter);
+  const producer = claim ?? (await host.producerIds.init(null));
+  if ("error" in producer) return producer;
+  const { producerId } = producer;
+  const batch = await buildCopy(scope, job, producerId);
+  if (isFailure<Uint8Array>(batch)) return batch;
+  const fromOffset = claim?.fromOffset ?? leader.highWatermark;
+  if (!window.jobs.claimCopy({ letter, topicId, producerId, fromOffset })) return tooManyRemoved;
+  let result: AppendOnceResult = (await scope.commit()) ?? fromOffset;
+  while (typeof result === "number") {
+    const request: ClaimedBatch = { partition: { topicId, partition }, batch, fromOffset: result };
+    result = await host.calls.appendOnce(request, internalTimeoutMs);
+    // The search cannot advance beyond the high watermark.
+    if (result === request.fromOffset) return notCommitted;
+  }
+  return result;
+}
+
+/** Builds the copy, and checks it against the topic's limits, which `appendOnce` does not. */
+async function buildCopy({ host, leader }: PartitionScope, job: JobEntry, producerId: number) {
   const header = readBatchHeader(job.batch, 0);
   const builder = new BatchBuilder({ bytesMax: Infinity });
   for (const record of iterateRecords(recordBytesOf(job.batch, { position: 0, header }), header)) {
+    if (record.key === null && leader.config.cleanupPolicy.includes("compact")) return noKey;
     const headers = record
       .readHeaders()
       .map(({ key, value }) => ({ key: escapedBytesOf(key) ?? key, value }));
     builder.append({ key: record.key, value: record.value, headers }, host.clock.wallMs());
   }
-  const { topicId, partition } = leader.ref;
-  const topic = host.view.topicName(topicId) ?? "";
+  const topic = host.view.topicName(leader.ref.topicId) ?? "";
   const batchBytesMax = host.view.topicSetting(topic, "max.message.bytes");
-  const built = builder.build({ crc32c: host.crc32c });
-  const batch = await compressToFit(built, { batchBytesMax }, { ...host, leader });
-  if (isFailure<Uint8Array>(batch)) return batch;
-  // A deposed leader must not send a job that its successor has already retried.
-  const fenced = await scope.commit();
-  return fenced ?? host.calls.append({ topicId, partition }, batch, internalTimeoutMs);
+  const producer = { id: producerId, epoch: 0, baseSequence: 0 };
+  const built = builder.build({ crc32c: host.crc32c, producer });
+  return compressToFit(built, { batchBytesMax }, { ...host, leader });
 }
 
+const noKey = failure("INVALID_RECORD", "Cannot retry a job without a key in a compacted topic");
+const notCommitted = failure("REQUEST_TIMED_OUT", "The partition's replicas are lagging; retry");
 const noContent = failure(
   "INVALID_RECORD_STATE",
   "Cannot retry the job: its record has been deleted, and no dead letter has a copy. Remove it.",

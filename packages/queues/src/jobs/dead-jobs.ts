@@ -1,4 +1,4 @@
-import { type Failure, isFailure, type Offset, sleep } from "@sordini/base";
+import { type Failure, failure, isFailure, type Offset, sleep } from "@sordini/base";
 import { internalTimeoutMs } from "@sordini/broker/feature";
 import { compareText, type PartitionRef, topicByName } from "@sordini/metadata";
 import {
@@ -11,7 +11,7 @@ import {
 } from "@sordini/model";
 import { only } from "@sordini/replication";
 import { pendingLettersWaitMs } from "../limits.ts";
-import { readGroupOffset, readLetters } from "./calls.ts";
+import { findGroupMembers, readGroupOffset, readLetters } from "./calls.ts";
 import { entryBytesOf, type ReadEntries } from "./entries.ts";
 import { listRecords, type PageLimits } from "./list-records.ts";
 import type { PartitionScope } from "./scope.ts";
@@ -107,9 +107,25 @@ export async function forgetRedriven(
     ]);
     if (isFailure(redriven)) return redriven;
     if (isFailure(offsets)) return offsets;
-    window.jobs.forgetLetters(log, { from: 0, to: Math.max(redriven.offset, offsets.logStart) });
+    window.jobs.forgetLetters(log, { from: 0, to: offsets.logStart });
+    window.jobs.onRedriven(log, redriven.offset);
   }
   return null;
+}
+
+/**
+ * Fails with a retriable error while a redrive runs, which may already have decided to send a job.
+ * A redrive that starts after this check waits for the running change (`readHandledJobs`).
+ */
+export async function checkNoRedrive(
+  { host }: PartitionScope,
+  { topic }: LetterLog,
+): Promise<Failure | null> {
+  const groupId = redriveGroupOf(topic);
+  const found = await host.calls.callCoordinator(findGroupMembers, { groupId }, internalTimeoutMs);
+  if (isFailure(found)) return found;
+  const message = `A redrive of ${topic} is running. Retry once the group ${groupId} is empty.`;
+  return found.exists ? failure("UNSTABLE_OFFSET_COMMIT", message) : null;
 }
 
 /** A job gets another id with its letter, so a list would otherwise be out of date at once. */

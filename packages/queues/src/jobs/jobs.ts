@@ -27,6 +27,7 @@ import type { Scheduler } from "../scheduler/scheduler.ts";
 import { brokerItself } from "../share/queue-calls.ts";
 import {
   changePartitionJob,
+  findGroupMembers,
   findShareState,
   listPartitionJobs,
   listScheduledJobs,
@@ -53,6 +54,7 @@ const noJobs: JobEntries = { jobs: [], cursor: null };
 export class Jobs {
   readonly peerCalls = [
     serving(findShareState, (request, ms) => this.#findShareState(request, ms)),
+    serving(findGroupMembers, ({ groupId }, ms) => this.#findGroupMembers(groupId, ms)),
     serving(readGroupOffset, (request, ms) => this.#readGroupOffset(request, ms)),
     serving(listScheduledJobs, async (request, ms) => {
       const found = await this.#options.scheduler.read(request.topicId, ms);
@@ -111,7 +113,7 @@ export class Jobs {
     }
     const topic = await this.#findTopic(query);
     if (isFailure<TopicImage>(topic) || !topic.partitions.has(query.partition)) {
-      return { jobOffsets: [], deadLetterOffsets: [] };
+      return { jobOffsets: [], spentLetterOffsets: [], deadLetterOffsets: [] };
     }
     const partition = { topicId: topic.topicId, partition: query.partition };
     const request = { groupId, partition, principal: caller.principal, offset, letter };
@@ -174,6 +176,17 @@ export class Jobs {
     const { topicId, partition } = request.partition;
     const found = known.find((each) => each.topicId === topicId && each.partition === partition);
     return { exists: Boolean(found?.progress) };
+  }
+
+  async #findGroupMembers(groupId: string, timeoutMs: Millis) {
+    const { groups } = this.#options;
+    const call = { caller: brokerItself, timeoutMs };
+    const modern = await groups.describeConsumerGroups([groupId], call);
+    for (const group of [...modern, ...(await groups.describe([groupId], call))]) {
+      if ("members" in group && group.members.length > 0) return { exists: true };
+      if ("error" in group && group.error !== "GROUP_ID_NOT_FOUND") return group;
+    }
+    return { exists: false };
   }
 
   async #readGroupOffset(request: RequestOf<typeof readGroupOffset>, timeoutMs: Millis) {

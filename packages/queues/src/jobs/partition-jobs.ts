@@ -12,7 +12,7 @@ import {
 } from "@sordini/broker/feature";
 import { progressAt } from "@sordini/coordinators";
 import type { PartitionRef } from "@sordini/metadata";
-import { type HandledOffsets, type JobEntries, parseJobId } from "@sordini/model";
+import { formatJobId, type HandledOffsets, type JobEntries, parseJobId } from "@sordini/model";
 import type { RecordView } from "@sordini/records";
 import { only, pageSpanOf, ShareWindow } from "@sordini/replication";
 import { jobCallsMax } from "../limits.ts";
@@ -26,7 +26,7 @@ import {
   readLetters,
   type RequestOf,
 } from "./calls.ts";
-import { changeJob } from "./change-job.ts";
+import { changeJob, copyClaimsOf } from "./change-job.ts";
 import { forgetRedriven, listDead } from "./dead-jobs.ts";
 import { letterEntryOf, readEntries } from "./entries.ts";
 import { listRecords } from "./list-records.ts";
@@ -66,6 +66,7 @@ export class PartitionJobs {
   async sweep(share: SharePartition): Promise<void> {
     const scope = this.#scopeOf(share);
     if (isFailure<PartitionScope>(scope)) return;
+    if (this.#changesOf(scope).length === 0) await this.#finishCopies(scope);
     await forgetRedriven(scope, { requireStable: false });
     if (scope.window.jobs.hasChanges) await scope.commit();
   }
@@ -82,30 +83,50 @@ export class PartitionJobs {
     );
   }
 
-  async #change(request: RequestOf<typeof changePartitionJob>) {
-    const key = JSON.stringify([
-      request.groupId,
-      request.partition.topicId,
-      parseJobId(request.id),
-    ]);
-    while (this.#changes.has(key)) await this.#changes.get(key);
-    const running = this.#withWindow(request, async (scope) => {
-      const result = await changeJob(scope, request);
+  #change(request: RequestOf<typeof changePartitionJob>) {
+    return this.#withWindow(request, async (scope) => {
+      const result = await this.#changeInTurn(scope, request);
       return typeof result === "boolean" ? { isChanged: result } : result;
-    }).finally(() => this.#changes.delete(key));
+    });
+  }
+
+  async #changeInTurn(scope: PartitionScope, change: Parameters<typeof changeJob>[1]) {
+    const key = windowKeyOf(scope) + formatJobId(parseJobId(change.id));
+    while (this.#changes.has(key)) await this.#changes.get(key);
+    const running = changeJob(scope, change).finally(() => this.#changes.delete(key));
     this.#changes.set(key, running);
     return running;
+  }
+
+  #changesOf(scope: PartitionScope): Promise<unknown>[] {
+    const prefix = windowKeyOf(scope);
+    return [...this.#changes].filter(([key]) => key.startsWith(prefix)).map(([, each]) => each);
+  }
+
+  /** Finishes the interrupted retries, whose jobs may be both in the topic and in the dead list. */
+  async #finishCopies(scope: PartitionScope): Promise<Failure | null> {
+    for (const { letter } of copyClaimsOf(scope)) {
+      const id = formatJobId({ kind: "dead", partition: scope.leader.ref.partition, letter });
+      const result = await this.#changeInTurn(scope, { action: "retry", id });
+      if (typeof result !== "boolean") return result;
+    }
+    return null;
   }
 
   #readHandled(request: RequestOf<typeof readHandledJobs>): Promise<HandledOffsets | Failure> {
     const { letter, offset } = request;
     return this.#withWindow<HandledOffsets>(request, async (scope) => {
+      // These changes may have started before the redrive joined its group.
+      await Promise.all(this.#changesOf(scope));
+      const unfinished = await this.#finishCopies(scope);
+      if (unfinished !== null) return unfinished;
       const failed = await forgetRedriven(scope, { requireStable: true });
       // The open transaction of an interrupted redrive must not hold back the next one.
       if (failed !== null && failed.error !== "UNSTABLE_OFFSET_COMMIT") return failed;
       const { jobs } = scope.window;
       return {
         jobOffsets: jobs.handledWithin(letter, pageSpanOf(offset)),
+        spentLetterOffsets: jobs.spentWithin(letter, pageSpanOf(letter.offset)),
         deadLetterOffsets: [...jobs.lettersWithin(letter, pageSpanOf(letter.offset))],
       };
     });
@@ -201,6 +222,10 @@ export class PartitionJobs {
     void running.then((result) => call.respond(result));
     return call.reply;
   }
+}
+
+function windowKeyOf({ groupId, leader: { ref } }: PartitionScope): string {
+  return JSON.stringify([groupId, ref.topicId, ref.partition]);
 }
 
 const windowClosed = failure(

@@ -2,6 +2,7 @@ import type { Failure, Timers } from "@sordini/base";
 import type {
   ClusterClock,
   ClusterView,
+  Components,
   LeaderReplica,
   ReplicaLookup,
 } from "@sordini/broker/feature";
@@ -15,6 +16,7 @@ export interface JobsHost extends ChunkReaderOptions {
   readonly clock: ClusterClock;
   readonly timers: Timers;
   readonly calls: QueueCalls;
+  readonly producerIds: Pick<Components["producerIds"], "init">;
 }
 
 /** One group's jobs in a partition that this broker leads. */

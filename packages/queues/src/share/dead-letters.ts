@@ -47,7 +47,7 @@ export interface DeadLetterOptions extends ChunkReaderOptions, DeadLetterTopicOp
   readonly leader: LeaderReplica;
   readonly isClosed: () => boolean;
   /** Called for each dead letter that has committed, directly before `onFinished`. */
-  readonly onWritten: (offset: Offset, letter: LetterPosition) => void;
+  readonly onWritten: (offset: Offset, letter: LetterPosition, facts: { hasCopy: boolean }) => void;
   /** Returns false for a record whose worker has reported a success in the meantime. */
   readonly isPending: (offset: Offset) => boolean;
   /**
@@ -255,7 +255,10 @@ async function append(
       : await leaders.appendForOffset(target.partition, batch, internalTimeoutMs);
     if (typeof result === "number") {
       const log = { topic: target.topic, partition: target.partition.partition };
-      offsets.forEach((offset, i) => options.onWritten(offset, { ...log, offset: result + i }));
+      for (const [i, { offset, content }] of sent.entries()) {
+        // Only a letter that copies its record sets a key, even if that is null.
+        options.onWritten(offset, { ...log, offset: result + i }, { hasCopy: "key" in content });
+      }
       onFinished(offsets, sent.filter((each) => each.isRecordLost).length);
     } else if (isRetriable(result.error)) return result;
     else if (offsets.length === 1) lastError = result;

@@ -122,11 +122,6 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
     return this.callCoordinator(writeShareState, request, timeoutMs);
   }
 
-  async append(partition: PartitionRef, batch: Uint8Array, timeoutMs: Millis) {
-    const result = await this.appendForOffset(partition, batch, timeoutMs);
-    return typeof result === "number" ? null : result;
-  }
-
   appendForOffset(partition: PartitionRef, batch: Uint8Array, timeoutMs: Millis) {
     return this.callLeader(appendBatch, { partition, batch }, timeoutMs);
   }

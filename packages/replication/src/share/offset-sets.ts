@@ -11,7 +11,7 @@ import {
   utf8Decode,
   utf8Encode,
 } from "@sordini/base";
-import { offsetsPerSharePage, type SharePage } from "@sordini/model";
+import { firstLastingSharePage, offsetsPerSharePage, type SharePage } from "@sordini/model";
 import type { OffsetSpan } from "../aborted-index.ts";
 
 /** The pages of sets are numbered from here. No offset is large enough to have such a page. */
@@ -30,7 +30,7 @@ export class OffsetSets {
   /** The bitmaps of each set by their first offset. No set and no bitmap is empty. */
   readonly #sets = new Map<string, Map<Offset, Bitmap>>();
   readonly #changed = new Set<Bitmap>();
-  #nextIndex = firstSetPage;
+  #nextNumber = 0;
 
   /** Restores the sets from all pages of a window. Throws MalformedError if one is invalid. */
   constructor(pages: readonly SharePage[]) {
@@ -56,18 +56,23 @@ export class OffsetSets {
     return this.#sets.get(name)?.has(pageSpanOf(offset).from) !== true;
   }
 
-  add(name: string, offset: Offset): void {
+  /** With `isLasting`, which must always be the same for a name, the set survives a reset. */
+  add(name: string, offset: Offset, { isLasting = false } = {}): void {
+    const index = (isLasting ? firstLastingSharePage : firstSetPage) + this.#nextNumber;
     const base = pageSpanOf(offset).from;
     const known = this.#sets.get(name)?.get(base);
-    const bitmap = known ?? this.#insert({ index: this.#nextIndex, name, base, bits: 0n });
+    const bitmap = known ?? this.#insert({ index, name, base, bits: 0n });
     bitmap.bits |= bitOf(offset);
     this.#changed.add(bitmap);
   }
 
-  /** Deletes a set's offsets within a span, and returns their number. */
-  delete(name: string, span: OffsetSpan): number {
+  /** Deletes a set's offsets within a span, unless the set `kept` has them, and counts them. */
+  delete(name: string, span: OffsetSpan, kept?: string): number {
+    const keptSet = kept === undefined ? undefined : this.#sets.get(kept);
     let count = 0;
-    for (const [bitmap, bits] of this.#select(name, span)) {
+    for (const [bitmap, selected] of this.#select(name, span)) {
+      const bits = selected & ~(keptSet?.get(bitmap.base)?.bits ?? 0n);
+      if (bits === 0n) continue;
       count += countOf(bits);
       bitmap.bits ^= bits;
       this.#changed.add(bitmap);
@@ -127,7 +132,7 @@ export class OffsetSets {
     if (replaced !== undefined) this.#changed.add({ ...replaced, bits: 0n });
     else this.pageCount += 1;
     this.#sets.set(bitmap.name, set.set(bitmap.base, bitmap));
-    this.#nextIndex = bitmap.index + 1;
+    this.#nextNumber = Math.max(this.#nextNumber, (bitmap.index % firstSetPage) + 1);
     return bitmap;
   }
 }

@@ -20,7 +20,24 @@ const removed = "removed";
 const deadIn = ({ topic, partition }: LetterLog) => `dead ${topic} ${partition}`;
 /** The dead jobs that were retried or removed, by their offsets in the queue's topic. */
 const handledIn = ({ topic, partition }: LetterLog) => `handled ${topic} ${partition}`;
+/** The letters of those jobs. Unlike the other sets, it survives a reset. */
+const spentIn = ({ topic, partition }: LetterLog) => `spent ${topic} ${partition}`;
+/** The letters of dead jobs that have no copy of their job, which a redrive cannot send. */
+const bareIn = ({ topic, partition }: LetterLog) => `bare ${topic} ${partition}`;
+/** A claim is stored as a set whose only offset is its `fromOffset`. */
+const claimOf = ({ letter, topicId, producerId }: CopyClaim) =>
+  `copy ${letter.topic} ${letter.partition} ${letter.offset} ${topicId} ${producerId}`;
 const everything = { from: 0, to: Infinity };
+
+/** A retry that appends a copy of its job. Every attempt uses the same producer id. */
+export interface CopyClaim {
+  readonly letter: LetterPosition;
+  /** The queue's topic. In a restored topic, the producer id may be someone else's. */
+  readonly topicId: string;
+  readonly producerId: number;
+  /** The copy cannot be below this offset. */
+  readonly fromOffset: Offset;
+}
 
 interface Changes {
   readonly progress: Omit<ShareProgress, "lastEpoch">;
@@ -73,6 +90,22 @@ export class WindowJobs {
     });
   }
 
+  /** The retries whose copy may have been appended, although their job is still dead. */
+  get copyClaims(): CopyClaim[] {
+    return this.#sets.names.flatMap((name) => {
+      const match = /^copy (\S+) (\d{1,9}) (\d{1,15}) (\S+) (\d{1,16})$/.exec(name);
+      if (match === null) return [];
+      const [, topic = "", partition, offset, topicId = "", producerId] = match;
+      const letter = { topic, partition: Number(partition), offset: Number(offset) };
+      return { letter, topicId, producerId: Number(producerId), fromOffset: this.#sets.last(name) };
+    });
+  }
+
+  /** Keeps a claim until its job is no longer dead. Returns false at `setPagesMax`. */
+  claimCopy(claim: CopyClaim): boolean {
+    return this.#add(claimOf(claim), claim.fromOffset);
+  }
+
   rangesFrom(from: Offset, state: RecordState): RecordRange[] {
     return this.#ranges.within({ from, to: Infinity }, state);
   }
@@ -119,17 +152,18 @@ export class WindowJobs {
   }
 
   /** Records where a job's dead letter is. Call it before the window finishes the job. */
-  onLetterWritten(offset: Offset, letter: LetterPosition): void {
+  onLetterWritten(offset: Offset, letter: LetterPosition, { hasCopy = true } = {}): void {
     if (this.deliveryOf(offset)?.state !== "deadLettering") {
       // The job has succeeded late, or was retried or removed, during the append.
-      return this.skipInRedrive(offset, letter);
+      return this.onHandled(offset, letter);
     }
-    // The offset is already in the set only if the dead-letter topic has lost records.
+    // The offset is already in a set only if the dead-letter topic has lost records.
+    this.#sets.delete(spentIn(letter), only(letter.offset));
     this.forgetLetters(letter, only(letter.offset));
     // A job that cannot be listed must at least be redriven, even if it was once retried.
     if (!this.#add(deadIn(letter), letter.offset)) {
       this.#sets.delete(handledIn(letter), only(offset));
-    }
+    } else if (!hasCopy) this.#add(bareIn(letter), letter.offset);
   }
 
   isDead(letter: LetterPosition): boolean {
@@ -145,6 +179,12 @@ export class WindowJobs {
   onHandled(offset: Offset, letter: LetterPosition): void {
     this.forgetLetters(letter, only(letter.offset));
     this.skipInRedrive(offset, letter);
+    this.#add(spentIn(letter), letter.offset, { isLasting: true });
+  }
+
+  /** Returns the letters through which jobs were retried or removed, even before a reset. */
+  spentWithin(log: LetterLog, span: OffsetSpan): Offset[] {
+    return [...this.#sets.within(spentIn(log), span)];
   }
 
   /** Makes a redrive skip all letters of the job at `offset`, unless the job dies again. */
@@ -158,15 +198,24 @@ export class WindowJobs {
     return offsets.filter((offset) => this.deliveryOf(offset)?.state !== "deadLettering");
   }
 
-  /** Stops listing and counting the jobs whose letters have been redriven or deleted. */
+  /** Stops listing and counting the jobs whose letters have been handled or deleted. */
   forgetLetters(log: LetterLog, span: OffsetSpan): void {
     this.#noLongerDeadCount += this.#sets.delete(deadIn(log), span);
+    this.#sets.delete(bareIn(log), span);
+  }
+
+  /** Stops listing and counting the jobs that a redrive has sent, which has reached `end`. */
+  onRedriven(log: LetterLog, end: Offset): void {
+    this.#noLongerDeadCount += this.#sets.delete(deadIn(log), { from: 0, to: end }, bareIn(log));
   }
 
   /** Adds its own changes to those of the window. */
   amend(changes: Changes): Changes {
     if (this.#sets.pageCount + this.#noLongerDeadCount === 0 && !this.hasChanges) return changes;
     const { progress, pages } = changes;
+    for (const claim of this.hasChanges ? this.copyClaims : []) {
+      if (!this.isDead(claim.letter)) this.#sets.delete(claimOf(claim), everything);
+    }
     // A removal is forgotten only after a `next` beyond it has been stored.
     this.#removedCount -= this.#sets.delete(removed, { from: 0, to: this.#takenNext });
     this.#takenNext = progress.next;
@@ -186,15 +235,15 @@ export class WindowJobs {
   }
 
   /** At the limit, the oldest handled jobs are forgotten, which a redrive then sends again. */
-  #add(name: string, offset: Offset): boolean {
+  #add(name: string, offset: Offset, { isLasting = false } = {}): boolean {
     const sets = this.#sets;
     if (sets.pageCount >= setPagesMax && sets.needsPage(name, offset)) {
-      const handled = sets.names.find((each) => each.startsWith("handled "));
+      const handled = sets.names.find((each) => /^(handled|spent) /.test(each));
       if (handled === undefined) return false;
       const [oldest = 0] = sets.within(handled, everything);
       sets.delete(handled, pageSpanOf(oldest));
     }
-    sets.add(name, offset);
+    sets.add(name, offset, { isLasting });
     return true;
   }
 }

@@ -7,7 +7,7 @@ import type { Image } from "../image.ts";
 import { groupIdLengthPerPlanMax } from "../limits.ts";
 import { emptyMembership, nextDeadline } from "../live-group.ts";
 import type { CoordinatorRecord } from "../log/records.ts";
-import type { ShareGroup } from "./group.ts";
+import { isValidPage, type ShareGroup } from "./group.ts";
 import { removeMember, renewSession } from "./heartbeat.ts";
 import { bumpEpoch } from "./write.ts";
 
@@ -60,8 +60,8 @@ function* tombstonesOf(
     const key = { groupId, topicId, partition };
     const kept = isKept(topicId) ? state : null;
     if (kept !== state) yield { kind: "shareProgress", key, value: null };
-    for (const [index, { resetId }] of pages) {
-      if (resetId !== kept?.resetId)
+    for (const [index, page] of pages) {
+      if (!isValidPage([index, page], kept))
         yield { kind: "sharePage", key: { ...key, index }, value: null };
     }
   }

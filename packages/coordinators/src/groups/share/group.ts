@@ -7,7 +7,7 @@ import {
   type TopicId,
 } from "@sordini/base";
 import type { PartitionRef, PersistentMap } from "@sordini/metadata";
-import type { ShareProgress } from "@sordini/model";
+import { firstLastingSharePage, type ShareProgress } from "@sordini/model";
 import type { TopicPartitions } from "../assignment.ts";
 
 /** A share group (KIP-932). The group and its progress never expire. */
@@ -49,7 +49,7 @@ export interface SharePartition extends PartitionRef {
 
 export interface SharePartitionState {
   /**
-   * Only the pages with this id are valid. A reset is therefore one atomic record, even if the
+   * Selects the valid pages (`isValidPage`). A reset is therefore one atomic record, even if the
    * tombstones of the old pages need many batches.
    */
   readonly resetId: number;
@@ -90,4 +90,12 @@ export function assignedTo({ topics, assigned }: ShareMember): readonly TopicPar
     topicId,
     partitions: Array.from({ length: partitionCount }, (_, partition) => partition),
   }));
+}
+
+/** Returns whether a stored page is part of a partition's state, or only awaits its deletion. */
+export function isValidPage(
+  [index, { resetId }]: readonly [number, { readonly resetId: number }],
+  state: SharePartitionState | null,
+): boolean {
+  return state !== null && (resetId === state.resetId || index >= firstLastingSharePage);
 }

@@ -3,7 +3,7 @@ import { partitionOf } from "@sordini/metadata";
 import { type Done, done } from "../commands.ts";
 import type { Draft } from "../draft.ts";
 import type { LoadShareState, ShareReply, WriteShareState } from "./commands.ts";
-import { isAddedLater, progressAt, shareStateOf } from "./group.ts";
+import { isAddedLater, isValidPage, progressAt, shareStateOf } from "./group.ts";
 import { addTopic, bumpEpoch, checkCreatable, newStateEpoch, notShareGroup } from "./write.ts";
 
 /** Hands a partition's state to its leader, and fences the writes of all earlier loads. */
@@ -36,7 +36,7 @@ export function planLoadShareState(draft: Draft, command: LoadShareState): Share
   const value = { resetId, stateEpoch, leaderEpoch, sequence: 0, progress, expiredAtMs };
   draft.add({ kind: "shareProgress", key: { groupId, topicId, partition }, value });
   const pages = [...(group?.partitions.get(partitionKey(ref))?.pages ?? [])]
-    .filter(([, page]) => page.resetId === resetId)
+    .filter((page) => isValidPage(page, value))
     .map(([index, { content }]) => ({ index, content }));
   return { kind, stateEpoch, progress, pages };
 }
