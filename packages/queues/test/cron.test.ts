@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { nextTickOf } from "../src/scheduler/cron.ts";
 
 test.each([
@@ -22,8 +22,17 @@ test.each([
   ["1,".repeat(200), "UTC", "255 characters"],
   ["61 * * * *", "UTC", "minute: 61"],
   ["0 0 31 2 *", "UTC", "no future date"],
+  ["* * * * *", "+01:07", "not an IANA time zone"],
   ["* * * * *", "Berlin", "not an IANA time zone"],
 ])("bad expression %# is refused", (cron, timeZone, reason) => {
   const message = expect.stringContaining(reason) as string;
   expect(nextTickOf({ cron, timeZone }, 0)).toMatchObject({ error: "INVALID_CONFIG", message });
+});
+
+test("the spellings of a time zone share one formatter, which the library never frees", () => {
+  const tickIn = (timeZone: string) => nextTickOf({ cron: "@daily", timeZone }, 0);
+  const tickMs = tickIn("Asia/Tokyo");
+  using created = vi.spyOn(Intl, "DateTimeFormat");
+  expect(["aSia/Tokyo", "asIa/tokyO"].map(tickIn)).toEqual([tickMs, tickMs]);
+  expect(created).not.toHaveBeenCalled();
 });

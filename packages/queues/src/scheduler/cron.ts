@@ -29,15 +29,20 @@ export function nextTickOf({ cron, timeZone }: Repeat, afterMs: Millis): Millis 
   if (!syntax.test(cron)) {
     return invalid('it needs five standard fields as in "0 7 * * MON", or six with seconds first');
   }
+  const badZone = `${quoted(timeZone)} is not an IANA time zone such as "Europe/Berlin"`;
+  // The library keeps a large formatter for each spelling of a zone, forever. Lower case and the
+  // refusal of offsets such as "+01:07" leave only the few hundred names.
+  const timezone = timeZone.toLowerCase();
+  if (!/^[a-z]/.test(timezone)) return invalid(badZone);
   try {
     // Without a callback, the library sets no timer.
-    const parsed = new Cron(cron, timeZone === "UTC" ? { utcOffset: 0 } : { timezone: timeZone });
+    const parsed = new Cron(cron, timezone === "utc" ? { utcOffset: 0 } : { timezone });
     const after = new Date(afterMs);
     const tickMs = (parsed as unknown as WithoutClock)._nextTarget(after, after)?.getTime() ?? -1;
     return tickMs > afterMs ? tickMs : invalid("it matches no future date");
   } catch (error) {
     const { message } = error as Error;
     if (!message.includes("timezone")) return invalid(message.replace("CronPattern: ", ""));
-    return invalid(`${quoted(timeZone)} is not an IANA time zone such as "Europe/Berlin"`);
+    return invalid(badZone);
   }
 }

@@ -43,10 +43,17 @@ const clockUnconfirmed = failure(
   "Records cannot be scheduled until other nodes have confirmed this broker's clock; retry",
 );
 
+const cronTimedOut = failure(
+  "REQUEST_TIMED_OUT",
+  "The coordinator is busy with checking cron expressions; retry",
+);
+
 /** Stores records, and appends each to its topic when it is due (docs/design/scheduler.md). */
 export class Scheduler {
   readonly #options: SchedulerOptions;
   readonly #runtime: CoordinatorRuntime<SchedulerTypes, SchedulerShard>;
+  /** Lets all requests together evaluate one cron expression in each turn of the event loop. */
+  #cronTurn = Promise.resolve();
 
   constructor(options: SchedulerOptions) {
     const { view, clock, log, budgets } = options;
@@ -112,8 +119,12 @@ export class Scheduler {
     const rules = new RecordRules(view, topic);
     const scope = { nowMs: time?.latestMs ?? 0, isImport };
     const changes: ScheduleChange[] = [];
+    const endMs = clock.monotonicMs() + call.timeoutMs;
     for (const change of request.changes) {
-      if (change.cron && !isImport) await yieldToEventLoop(this.#options.timers);
+      if (change.cron && !isImport) {
+        await (this.#cronTurn = this.#cronTurn.then(() => yieldToEventLoop(this.#options.timers)));
+        if (clock.monotonicMs() > endMs) return cronTimedOut;
+      }
       changes.push(toChange(change, rules, scope));
     }
     const command = { topicId, writerId, sequence, changes, nowMs: time?.earliestMs ?? 0 };
