@@ -2,7 +2,7 @@ import { mkdtempDisposable, readdir, readFile, writeFile } from "node:fs/promise
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { Client } from "@sordini/client";
+import { Client, NonRetriableError, planRedrive } from "@sordini/client";
 import { topology, tumbling } from "@sordini/streams";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { expect, test } from "vitest";
@@ -59,17 +59,23 @@ async function fillTopics(client: Client): Promise<void> {
 async function fillQueue(client: Client): Promise<void> {
   await using queue = client.queue("emails", { group: "mailer" });
   await queue.addMany([{ value: "retried" }, { value: "done" }]);
+  await queue.addMany([{ value: "dead, then removed" }, { value: "dead" }]);
   for (const id of ["later", "cancelled"]) await queue.add({ value: id }, { id, delayMs: 600_000 });
   await queue.cancel("cancelled");
   const running = queue.run(
     ({ offset }) => {
       if (offset === 0) throw new Error("Try later");
+      if (offset > 1) throw new NonRetriableError("Invalid");
     },
     { retry: { attempts: 3, backoffMs: [600_000, 600_000] } },
   );
-  await expect.poll(() => queue.counts(), patient).toMatchObject(jobCounts);
+  await expect.poll(() => queue.counts(), patient).toMatchObject({ ...jobCounts, dead: 2 });
   await queue.close();
   await running;
+  await using idle = client.queue("emails", { group: "mailer" });
+  await idle.remove((await idle.list("dead")).jobs[0]!);
+  const [, removed] = await idle.addMany([{ value: "waiting" }, { value: "removed" }]);
+  await idle.remove(removed!);
 }
 
 const jobCounts = { ready: 0, active: 0, retrying: 1, scheduled: 1 };
@@ -191,7 +197,12 @@ test("a backup of three brokers restores onto one, and brings a deleted topic ba
   await expectExactVotes(client, votesDir);
 
   await using queue = client.queue("emails", { group: "mailer" });
-  expect(await queue.counts()).toMatchObject(jobCounts);
+  expect(await queue.counts()).toMatchObject({ ...jobCounts, ready: 1, dead: 1 });
+  expect((await queue.list("ready")).jobs).toMatchObject([{ offset: 4 }]);
+  expect((await queue.list("dead")).jobs).toMatchObject([{ offset: 3 }]);
+  expect((await planRedrive(client, { topic: "dlq.mailer" })).destinations).toMatchObject([
+    { count: 1 },
+  ]);
   expect(await queue.cancel("later")).toBe(true);
   expect((await client.schemaRegistry().register("c-value", { schema: '"null"' })).id).toBe(3);
   await click(client, state.path, 2);

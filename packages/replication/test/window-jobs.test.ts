@@ -1,4 +1,4 @@
-import type { SharePage } from "@sordini/model";
+import { firstLastingSharePage, type SharePage } from "@sordini/model";
 import { expect, test } from "vitest";
 import { unlocked } from "../src/share/delivery.ts";
 import { firstSetPage, OffsetSets } from "../src/share/offset-sets.ts";
@@ -42,7 +42,12 @@ test("a retried job becomes the first unfinished one, and its page is written fi
   jobs.onHandled(2_000, { ...log, offset: 0 });
   expect([ranges.firstOffset, ranges.firstReady?.from]).toEqual([2_000, 2_000]);
   const changed = [0, 1].map((index) => ({ index, content: new Uint8Array() }));
-  expect(write(jobs, 9_000, changed).pages.map(({ index }) => index)).toEqual([1, firstSetPage, 0]);
+  expect(write(jobs, 9_000, changed).pages.map(({ index }) => index)).toEqual([
+    1,
+    firstSetPage,
+    firstLastingSharePage + 1,
+    0,
+  ]);
 });
 
 test("at the limit, handled jobs are forgotten before a removal is refused", () => {

@@ -1,6 +1,7 @@
 import { redrive } from "@sordini/client";
 import { WindowJobs } from "@sordini/replication";
 import { expect, test, vi } from "vitest";
+import { tieredConfigs } from "../../src/cluster/store-shape.ts";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import { threeBrokers, withQueue } from "./job-cluster.ts";
 
@@ -72,8 +73,8 @@ test.each(["retry", "remove", "redrive"] as const)(
       void client.queue("jobs", { group: "g" }).retry(job);
       await until(() => crash.mock.calls.length > 0);
       if (next === "redrive") await redrive(sdk, failed);
-      else if (next === "retry") await queue.retry(job);
-      else expect(await queue.remove(job)).toBe(false);
+      if (next === "retry") await queue.retry(job);
+      expect(await queue.remove(job)).toBe(false);
       expect(await values("dead")).toEqual([]);
       expect(await values("ready")).toEqual(["bad-1"]);
     }),
@@ -94,3 +95,40 @@ test("a recreated dead-letter topic has only its own jobs, and a redrive sends t
     await redrive(sdk, failed);
     expect(await values("ready")).toEqual(["bad-3"]);
   }));
+
+test("jobs that are only in the object store are listed, removed and retried", () =>
+  withQueue(
+    { shape: { hasStore: true, storeFaultShare: 0 }, topic: { config: tieredConfigs } },
+    async ({ cluster, process, queue, add, work, values, leader, until }) => {
+      const [, removed] = await add("bad-1", "removed", "good");
+      await process.sleep(1_000);
+      await queue.remove(await queue.add({ value: "rolls the segment" }));
+      const replicas = [...(cluster.brokerAt(leader().nodeId)?.replicas ?? [])];
+      const log = replicas.find(({ name }) => name === "jobs-0")!.log!;
+      await until(() => log.logStart >= 3);
+      expect(await queue.remove(removed!)).toBe(true);
+      expect(await values("ready", { limit: 1 })).toEqual(["bad-1", "good"]);
+      expect(await work()).toEqual(["bad-1#1", "good#1"]);
+      await queue.retry((await queue.list("dead")).jobs[0]!);
+      expect(await work({ isFixed: true })).toEqual(["bad-1#1"]);
+    },
+  ));
+
+test("a compacted topic lists the jobs that are left, and retries one from its letter", () => {
+  const config = {
+    "cleanup.policy": "compact",
+    "segment.ms": "200",
+    "min.cleanable.dirty.ratio": "0",
+  };
+  return withQueue({ shape: { cleanerBackoffMs: 300 }, topic: { config } }, async (fixture) => {
+    const { process, queue, work, values, until } = fixture;
+    const [old] = await queue.addMany(["old", "bad-1"].map((value) => ({ key: "a", value })));
+    await process.sleep(1_000);
+    await queue.add({ key: "b", value: "good" });
+    await until(async () => (await values("ready")).length === 2);
+    expect(await queue.remove(old!)).toBe(false);
+    expect(await work()).toEqual(["bad-1#1", "good#1"]);
+    await queue.retry((await queue.list("dead")).jobs[0]!);
+    expect(await work({ isFixed: true })).toEqual(["bad-1#1"]);
+  });
+});
