@@ -12,5 +12,5 @@ export function refusingMissingFeatures(api: BrokerApi): BrokerApi {
     const missing = Object.keys(rows).filter((name) => !(name in api));
     return missing.map((name) => [name, () => Promise.resolve(refusal)] as const);
   });
-  return refusals.length === 0 ? api : { ...Object.fromEntries(refusals), ...api };
+  return refusals.length === 0 ? api : Object.setPrototypeOf(Object.fromEntries(refusals), api);
 }
