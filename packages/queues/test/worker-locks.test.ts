@@ -185,3 +185,29 @@ test("a short lock does not expire while its worker waits for a slow coordinator
   expect(await other.fetch()).toBe("");
   expect(await other.fetch(10_000)).toBe("1:1");
 });
+
+test.each(["closed", "silent"])("a new leader continues a %s worker's locks", async (kind) => {
+  const { cluster, worker, join } = await startWorking();
+  if (kind === "closed") worker.disconnect();
+  await cluster.time.advance(kind === "closed" ? 3_000 : 27_000);
+  cluster.killAndFence(1);
+  await cluster.time.advance(500);
+  const other = join();
+  expect(await other.fetch(4_500)).toBe("");
+  expect(await other.fetch(2_000)).toBe("0:1 1:1");
+});
+
+test("a broker that was paused reads the waiting renewals before locks expire", async () => {
+  const { cluster, worker, join } = await startWorking({ "share.record.lock.duration.ms": "2000" });
+  await cluster.time.stall(2_500);
+  const other = join();
+  expect(await other.fetch()).toBe("");
+  expect(await worker.send({ 0: accept })).toBe("");
+  expect(await other.fetch(6_000)).toBe("1:1");
+});
+
+test("locks also expire on a broker that is paused again and again", async () => {
+  const { cluster, join } = await startWorking({ "share.record.lock.duration.ms": "2000" });
+  for (let i = 0; i < 8; i++) await cluster.time.stall(700);
+  expect(await join().fetch()).toBe("0:1 1:1");
+});

@@ -146,9 +146,9 @@ test("only a failure uses an attempt, once, and a success counts however late it
 
 test("exactly the jobs that kill their workers are condemned", () => {
   const jobs = fc.array(fc.boolean(), { minLength: 1, maxLength: 20 });
-  const property = fc.property(jobs, fc.integer({ min: 1, max: 10 }), (kills, concurrency) => {
+  const property = fc.property(jobs, fc.integer({ min: 1, max: 20 }), (kills, concurrency) => {
     const queue = new Queue(kills.length);
-    for (let round = 0; round < 5 * kills.length; round++) {
+    for (let round = 0; round < 6 * kills.length; round++) {
       const member = `worker-${round}`;
       const locks = queue.fetch(member, concurrency);
       const together = locks.filter(({ mustRunAlone }) => !mustRunAlone);
@@ -260,5 +260,34 @@ test("postponed jobs and new jobs take turns, so that neither kind starves", () 
     queue.wait(1);
     return lock.from;
   });
-  expect(starts).toEqual([0, 0, 1, 0, 2, 0]);
+  expect(starts).toEqual([0, 0, 1, 0, 2, 1]);
+});
+
+test("postponed jobs do not starve a retry at a higher offset", () => {
+  const queue = new Queue(3, { deliveryCountLimit: 2 }, 1_022);
+  for (const lock of queue.fetch("a", 3)) queue.send(lock, release);
+  const starts = Array.from({ length: 5 }, () => {
+    const lock = queue.take("a");
+    queue.send(lock, release, { isUnstarted: true, delayMs: 1 });
+    queue.wait(1);
+    return lock.from;
+  });
+  expect(starts).toEqual([1_022, 1_022, 1_023, 1_024, 1_022]);
+});
+
+test.each([
+  { jobs: 10, kills: 2, fetches: 10, alone: 10 },
+  { jobs: 100, kills: 2, fetches: 10, alone: 0 },
+  { jobs: 100, kills: 3, fetches: 19, alone: 10 },
+])("of $jobs jobs, $alone run alone after $kills crashes", ({ jobs, kills, fetches, alone }) => {
+  const queue = new Queue(jobs);
+  for (let i = 0; i < kills; i++) {
+    queue.fetch("a", jobs);
+    queue.kill("a");
+  }
+  const started = Array.from({ length: fetches }).flatMap(() =>
+    queue.fetch("b", jobs).filter((lock) => queue.send(lock, accept)),
+  );
+  expect(started).toHaveLength(jobs);
+  expect(started.filter(({ mustRunAlone }) => mustRunAlone)).toHaveLength(alone);
 });

@@ -40,6 +40,7 @@ import {
   shareCosts,
   shareUnfinishedMax,
   shareWriteDelayMs,
+  workerGraceMs,
 } from "../limits.ts";
 import type { LoadedShareState, PartitionLeaders, ShareStateStore } from "../queue-ports.ts";
 import { acquireChunk, type FetchDemand } from "./acquire-chunk.ts";
@@ -82,6 +83,10 @@ export interface SharePartitionOptions {
   readonly onClosed: () => void;
 }
 
+/** A timer that is this late shows that the broker was paused. */
+const pauseMsMin = 100;
+const catchUpMsMin = 1_000;
+
 interface Loaded {
   readonly window: ShareWindow;
   readonly writer: StateWriter;
@@ -105,6 +110,8 @@ export class SharePartition implements ReplicaObserver {
   /** When to store changes that no request waits for, such as a consumer's new locks. */
   #writeAtMs = Infinity;
   #sweepAtMs: Millis;
+  /** The time until which the locks of workers were extended after the last pause. */
+  #caughtUpAtMs = -Infinity;
   #isWritingDeadLetters = false;
   #chargedCost = 0;
 
@@ -336,16 +343,23 @@ export class SharePartition implements ReplicaObserver {
     if (atMs < (this.#timer?.atMs ?? Infinity)) {
       this.#timer?.handle.cancel();
       const delayMs = Math.max(1, Math.ceil(atMs - now));
-      this.#timer = { atMs, handle: timers.after(delayMs, () => this.#onTimer()) };
+      this.#timer = { atMs, handle: timers.after(delayMs, () => this.#onTimer(atMs)) };
     }
     if (deadLettering > 0 && !this.#isWritingDeadLetters) void this.#writeDeadLetters(this.#loaded);
     this.onCommitted();
   }
 
-  #onTimer(): void {
+  #onTimer(dueMs: Millis): void {
     const { window, writer } = this.#loaded as Loaded;
     const context = this.#context;
     this.#timer = null;
+    // After a pause, timers fire before the renewals in the sockets are read. No lock is extended
+    // twice in a row, so locks also expire on a broker whose timers are always late.
+    const lateMs = context.now - dueMs;
+    if (lateMs >= pauseMsMin && dueMs > this.#caughtUpAtMs) {
+      this.#caughtUpAtMs = context.now + Math.min(Math.max(lateMs, catchUpMsMin), workerGraceMs);
+      window.extendLocks(this.#caughtUpAtMs);
+    }
     window.onTime(context);
     const isSweeping = context.now >= this.#sweepAtMs;
     if (isSweeping) {
@@ -354,6 +368,7 @@ export class SharePartition implements ReplicaObserver {
       const isUnused =
         this.subscribers.size === 0 && window.unfinishedCount === window.counts.ready;
       if (isUnused && writer.isIdle && !window.hasChanges) return this.onEnded(noLocks);
+      window.markLocksChanged();
       this.#host.onSweep(this);
     }
     // Even without changes, a flush reveals that the group has been reset or deleted.

@@ -129,7 +129,7 @@ export class ShareSession {
 
   /** See `ShareWindow.extendLocks`. It has no effect once a worker's connection has closed. */
   extendLocks(untilMs: Millis): void {
-    for (const share of this.#locked) share.contents?.window.extendLocks(this.member, untilMs);
+    for (const share of this.#locked) share.contents?.window.extendLocks(untilMs, this.member);
   }
 
   close(): void {

@@ -7,6 +7,8 @@ import type { TypedSpan } from "./acknowledgements.ts";
 /** The states of an unfinished record. `ShareCounts` describes them. */
 export type RecordState = "ready" | "active" | "retrying" | "deadLettering";
 
+export type Suspicion = "none" | "new" | "repeated";
+
 /** The last error of a retrying record, or the error for the headers of a dead letter. */
 export interface FailureReason {
   readonly name: string;
@@ -42,7 +44,7 @@ export interface DeliveryContext {
   readonly delayMsMax: Millis;
 }
 
-/** After this many losses a record runs alone, and after as many while alone it has failed. */
+/** After this many losses a record is a suspect, and after as many while alone it has failed. */
 const lossesMax = 2;
 const lockDoublingsMax = 3;
 const retryErrorLengthsMax = { name: 100, message: 300 };
@@ -76,9 +78,15 @@ export function unlocked(state: RecordState, deliveryCount: number, untilMs = In
   };
 }
 
-/** Returns whether the record may be what kills its workers, and must therefore run alone. */
+/** Returns whether the record may be what kills its workers. */
 export function isSuspect({ losses }: Delivery): boolean {
   return losses >= lossesMax;
+}
+
+/** Classifies a record by its losses. A new suspect has not been lost since it became one. */
+export function suspicionOf(delivery: Delivery): Suspicion {
+  if (!isSuspect(delivery)) return "none";
+  return delivery.losses === lossesMax ? "new" : "repeated";
 }
 
 /**

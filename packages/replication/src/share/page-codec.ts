@@ -3,6 +3,7 @@
 //   every range     first offset within the page, length, state, delivery count, losses, losses
 //                   while alone, token XOR that of the previous range, kind of lock
 //   with a lock     the worker, as a text
+//   active          the remaining time of the lock
 //   retrying        the remaining delay, and the wall-clock time of the write, or -1, as a varlong
 //   retrying, dead  the name, the message and the stack of the error, as texts
 //
@@ -29,12 +30,14 @@ export interface Instant {
 }
 
 export interface DecodeOptions extends Instant {
-  /** The group's lock duration. Each stored lock starts again. */
+  /** The group's lock duration, which limits the remaining time of stored locks. */
   readonly lockDurationMs: Millis;
 }
 
 /** The first format had no marker, and began with a number below `offsetsPerSharePage`. */
-const formatMarker = offsetsPerSharePage + 1;
+const formatMarker = offsetsPerSharePage + 2;
+/** The time that a worker gets to find the new leader, even if its lock had almost ended. */
+const restoredLockMsMin = 5_000;
 const unknownTime = -1;
 const storedStates: readonly RecordState[] = ["ready", "retrying", "deadLettering", "active"];
 const storedLocks: readonly Delivery["lock"][] = [null, "worker", "alone"];
@@ -56,11 +59,11 @@ export function encodePage(ranges: readonly RecordRange[], { now, wallMs }: Inst
     writer.uvarint(token ^ previousToken).uvarint(storedLocks.indexOf(stored.lock));
     previousToken = token;
     if (member !== null) writeText(member, "worker");
-    if (state === "ready" || state === "active") continue;
-    if (state === "retrying") {
+    if (state === "active" || state === "retrying") {
       writer.uvarint(Math.max(0, Math.ceil(untilMs - now)));
-      writer.varlong(Math.ceil(wallMs ?? unknownTime));
     }
+    if (state === "ready" || state === "active") continue;
+    if (state === "retrying") writer.varlong(Math.ceil(wallMs ?? unknownTime));
     writeText(reason?.name ?? "", state);
     writeText(reason?.message ?? "", state);
     writeText(reason?.stack ?? "", "stack");
@@ -126,7 +129,11 @@ function readDelivery(
   if (!isValid) return null;
   const member = lock === null ? null : readText(reader, texts);
   let untilMs = Infinity;
-  if (state === "active") untilMs = now + lockDurationOf({ losses }, lockDurationMs);
+  if (state === "active") {
+    // The time since the write does not count, because there may have been no leader to renew at.
+    const remainingMs = Math.max(reader.uvarint(), restoredLockMsMin);
+    untilMs = now + Math.min(remainingMs, lockDurationOf({ losses }, lockDurationMs));
+  }
   if (state === "retrying") untilMs = now + readDelayMs(reader, wallMs);
   const reason = state === "ready" || state === "active" ? null : readReason(reader, texts);
   return { state, deliveryCount, member, lock, untilMs, reason, token, losses, lossesAlone };

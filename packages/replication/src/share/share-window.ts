@@ -18,7 +18,6 @@ import {
   type Delivery,
   type DeliveryContext,
   isSuccess,
-  isSuspect,
   lockDurationOf,
   lost,
   released,
@@ -92,6 +91,11 @@ export class ShareWindow {
    * postpone themselves until a later job has run could otherwise occupy all workers forever.
    */
   #turn: "ready" | "readyThenNew" | "new" = "ready";
+  /**
+   * A postponement also starts a round, in which each ready record gets one turn. These are the
+   * offsets that it has yet to visit. Job 0 could otherwise always go before the retry of job 1.
+   */
+  #round: { from: Offset; readonly to: Offset } | null = null;
 
   /**
    * Restores a stored window. Its state from `end` on is dropped, because the log no longer has
@@ -153,7 +157,7 @@ export class ShareWindow {
   /** Returns the first offsets below `end` that a fetch could acquire, or null. */
   firstAcquirable(end: Offset, { settings, unfinishedMax }: WindowContext): OffsetSpan | null {
     if (this.#ranges.counts.active >= settings.locksMax) return null;
-    const ready = this.#ranges.firstReady;
+    const ready = this.#nextReady();
     const prefersNew = ready === undefined || this.#turn === "new";
     if (prefersNew && this.#hasNew(end, unfinishedMax)) return { from: this.#next, to: end };
     return ready !== undefined && ready.from < end ? ready : null;
@@ -170,9 +174,10 @@ export class ShareWindow {
     const lock = ({ from, to }: OffsetSpan, ready: Delivery): Delivery => {
       const deliveryCount = ready.deliveryCount + 1;
       const token = isWorker ? this.#tokenOf(ready) : ready.token;
+      const mustRunAlone = this.#ranges.mustRunAlone(ready);
       acquired.push(
         isWorker
-          ? { from, to, deliveryCount, recordToken: token, mustRunAlone: isSuspect(ready) }
+          ? { from, to, deliveryCount, recordToken: token, mustRunAlone }
           : { from, to, deliveryCount },
       );
       allowed -= to - from;
@@ -192,16 +197,18 @@ export class ShareWindow {
       };
     };
     const takesOnlyNew = this.#turn === "new" && this.#hasNew(batch.to, unfinishedMax);
-    for (const { from, to, delivery } of takesOnlyNew ? [] : this.#ranges.within(batch, "ready")) {
+    const rest = { from: Math.max(batch.from, this.#round?.from ?? 0), to: batch.to };
+    for (const { from, to, delivery } of takesOnlyNew ? [] : this.#ranges.within(rest, "ready")) {
+      const room = Math.min(allowed, this.#ranges.roomFor(delivery));
+      if (room === 0) continue;
       if (this.#turn === "readyThenNew") this.#turn = "new";
-      // Each suspect occupies a whole worker, so the jobs of one crash must not occupy all workers.
-      if (isSuspect(delivery) && this.#ranges.hasActiveSuspect) continue;
       // A consumer gets a last attempt alone, so that a record that crashes it fails alone.
       const isLastAttempt = delivery.deliveryCount + 1 >= Math.max(2, settings.deliveryCountLimit);
-      const isSingle = isSuspect(delivery) || (isLastAttempt && !isWorker);
-      const span = { from, to: Math.min(to, from + (isSingle ? 1 : allowed)) };
+      const isSingle = this.#ranges.mustRunAlone(delivery) || (isLastAttempt && !isWorker);
+      const span = { from, to: Math.min(to, from + (isSingle ? 1 : room)) };
       const fits = !isSingle || isWorker || demand.acquiredCount === 0;
       if (fits) this.#ranges.set(span, lock(span, delivery));
+      if (fits && this.#round !== null) this.#round.from = span.to;
       if (isSingle) demand.remaining = 0;
       if (isSingle || allowed === 0) return acquired;
     }
@@ -272,6 +279,7 @@ export class ShareWindow {
         const delivery = acknowledged(held, span, context);
         const isPostponed = span.source.isUnstarted && delivery?.state === "retrying";
         if (isPostponed && this.#turn === "ready") this.#turn = "readyThenNew";
+        if (isPostponed) this.#round ??= { from: 0, to: this.#next };
         listed.add(delivery);
         this.#change(range, delivery, context);
       }
@@ -294,11 +302,16 @@ export class ShareWindow {
     }
   }
 
-  /** Keeps a member's locks from expiring before the monotonic time `untilMs`. */
-  extendLocks(member: string, untilMs: Millis): void {
+  /** Keeps the locks of one worker, or of all, from expiring before a monotonic time. */
+  extendLocks(untilMs: Millis, member?: string): void {
     for (const range of this.#heldBy(member)) {
       if (range.delivery.untilMs < untilMs) this.#ranges.set(range, { ...range.delivery, untilMs });
     }
+  }
+
+  /** Makes the next write store how much time the locks of workers have left. */
+  markLocksChanged(): void {
+    for (const range of this.#heldBy()) this.#ranges.set(range, range.delivery);
   }
 
   /** Ends the locks and the backoffs that are due. */
@@ -384,8 +397,20 @@ export class ShareWindow {
     return this.#next < end && this.unfinishedCount < unfinishedMax;
   }
 
-  #heldBy(member: string): RecordRange[] {
+  /** Returns the ready records whose turn it is. Ends the round if none is left in it. */
+  #nextReady(): OffsetSpan | undefined {
+    const lowest = this.#ranges.firstReady;
+    if (this.#round === null || (lowest?.from ?? Infinity) >= this.#round.from) return lowest;
+    const found = this.#ranges.firstReadyWithin(this.#round);
+    if (found === undefined) this.#round = null;
+    else this.#round.from = found.from;
+    return found ?? lowest;
+  }
+
+  /** Returns the active records of a member, or else those of all workers. */
+  #heldBy(member?: string): RecordRange[] {
     const active = this.#ranges.within({ from: 0, to: this.#next }, "active");
+    if (member === undefined) return active.filter(({ delivery }) => delivery.lock !== "consumer");
     return active.filter(({ delivery }) => delivery.member === member);
   }
 

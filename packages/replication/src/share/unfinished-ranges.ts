@@ -1,7 +1,13 @@
 import { Heap, type Millis, type Offset } from "@sordini/base";
 import { offsetsPerSharePage } from "@sordini/model";
 import type { OffsetSpan } from "../aborted-index.ts";
-import { type Delivery, isSuspect, type RecordState } from "./delivery.ts";
+import {
+  type Delivery,
+  isSuspect,
+  type RecordState,
+  type Suspicion,
+  suspicionOf,
+} from "./delivery.ts";
 
 /** Consecutive records of one page that are in the same state. */
 export interface RecordRange extends OffsetSpan {
@@ -17,6 +23,9 @@ interface Page {
 
 type Wake = readonly [index: number, atMs: Millis];
 
+/** More new suspects than this would take too long alone, so this many of them run together. */
+const suspectGroupSize = 10;
+
 /** The unfinished records of a share partition. The cost of a change depends only on its pages. */
 export class UnfinishedRanges {
   /** The number of records in each state. */
@@ -26,10 +35,14 @@ export class UnfinishedRanges {
   readonly #changed = new Set<number>();
   /** The pages that may have ready records of a kind. A heap and its set have the same entries. */
   readonly #ready = {
-    usual: { heap: new Heap<number>(), indexes: new Set<number>() },
-    suspect: { heap: new Heap<number>(), indexes: new Set<number>() },
+    none: { heap: new Heap<number>(), indexes: new Set<number>() },
+    new: { heap: new Heap<number>(), indexes: new Set<number>() },
+    repeated: { heap: new Heap<number>(), indexes: new Set<number>() },
   };
   #activeSuspects = 0;
+  #newSuspects = 0;
+  /** Set when the new suspects exceed one group, and until none of them is left. */
+  #groupsSuspects = false;
   /** For each page, a time before which none of its locks or backoffs ends. */
   readonly #wakeTimes = new Map<number, Millis>();
   /** The wake times, earliest first. An entry that differs from `#wakeTimes` is obsolete. */
@@ -39,20 +52,43 @@ export class UnfinishedRanges {
     return this.#pages.values().next().value?.ranges[0]?.from;
   }
 
-  get hasActiveSuspect(): boolean {
-    return this.#activeSuspects > 0;
-  }
-
-  /** The ready range with the lowest offset. Suspects are left out while one is active. */
+  /** The ready range with the lowest offset, of those for which `roomFor` is positive. */
   get firstReady(): RecordRange | undefined {
-    const usual = this.#firstReadyOf("usual");
-    const suspect = this.hasActiveSuspect ? undefined : this.#firstReadyOf("suspect");
-    return (suspect?.from ?? Infinity) < (usual?.from ?? Infinity) ? suspect : usual;
+    return lower(
+      this.#firstReadyOf("none"),
+      lower(this.#firstReadyOf("new"), this.#firstReadyOf("repeated")),
+    );
   }
 
   /** No lock or backoff ends before this time. */
   get wakeAt(): Millis {
     return this.#wakes.peek()?.[1] ?? Infinity;
+  }
+
+  /** Like `firstReady`, but within a span. It is fast if the span's first page has the result. */
+  firstReadyWithin({ from, to }: OffsetSpan): OffsetSpan | undefined {
+    const isWanted = ({ to: end, delivery }: RecordRange) =>
+      end > from && delivery.state === "ready" && this.roomFor(delivery) > 0;
+    const search = (page?: Page) => (page?.counts.ready ? page.ranges.find(isWanted) : undefined);
+    if (from >= to) return undefined;
+    const found =
+      search(this.#pages.get(pageOf(from))) ??
+      search(this.#pagesBetween(pageOf(from) + 1, pageOf(to - 1)).find(search));
+    if (found === undefined || found.from >= to) return undefined;
+    return { from: Math.max(from, found.from), to: found.to };
+  }
+
+  mustRunAlone(ready: Delivery): boolean {
+    return suspicionOf(ready) === "new" ? !this.#groupsSuspects : isSuspect(ready);
+  }
+
+  /**
+   * Returns how many such records may become active now. A suspect that runs alone occupies a whole
+   * worker, so the jobs of one crash must not occupy all workers.
+   */
+  roomFor(ready: Delivery): number {
+    if (!isSuspect(ready)) return Infinity;
+    return Math.max(0, (this.mustRunAlone(ready) ? 1 : suspectGroupSize) - this.#activeSuspects);
   }
 
   /** Adds records whose offsets are above all others. */
@@ -154,12 +190,12 @@ export class UnfinishedRanges {
     return pages;
   }
 
-  #firstReadyOf(kind: "usual" | "suspect"): RecordRange | undefined {
+  #firstReadyOf(kind: Suspicion): RecordRange | undefined {
     const { heap, indexes } = this.#ready[kind];
     for (let index = heap.peek(); index !== undefined; index = heap.peek()) {
       const ranges = this.#pages.get(index)?.ranges;
       const found = ranges?.find(({ delivery }) => readyKindOf(delivery) === kind);
-      if (found !== undefined) return found;
+      if (found !== undefined) return this.roomFor(found.delivery) > 0 ? found : undefined;
       heap.pop();
       indexes.delete(index);
     }
@@ -178,6 +214,10 @@ export class UnfinishedRanges {
   #count(page: Page, delivery: Delivery, added: number): void {
     const { state } = delivery;
     if (state === "active" && isSuspect(delivery)) this.#activeSuspects += added;
+    if (state !== "deadLettering" && suspicionOf(delivery) === "new") {
+      this.#newSuspects += added;
+      this.#groupsSuspects = this.#newSuspects > (this.#groupsSuspects ? 0 : suspectGroupSize);
+    }
     page.counts[state] += added;
     this.counts[state] += added;
     this.#changed.add(page.index);
@@ -193,9 +233,12 @@ export class UnfinishedRanges {
   }
 }
 
-function readyKindOf(delivery: Delivery): "usual" | "suspect" | null {
-  if (delivery.state !== "ready") return null;
-  return isSuspect(delivery) ? "suspect" : "usual";
+function readyKindOf(delivery: Delivery): Suspicion | null {
+  return delivery.state === "ready" ? suspicionOf(delivery) : null;
+}
+
+function lower(a: RecordRange | undefined, b: RecordRange | undefined): RecordRange | undefined {
+  return (a?.from ?? Infinity) < (b?.from ?? Infinity) ? a : b;
 }
 
 /** Returns the position of the first range that ends after `offset`. */
