@@ -219,3 +219,25 @@ test("a job that postpones itself by 0 ms lets the later jobs of its partition r
     fleet.start(work, { concurrency: 1 });
     expect((await fleet.drained()).starts).toBeLessThan(100);
   }));
+
+test("a job that succeeds after the timeout of its last attempt stays dead", () =>
+  withJobs(1, async (fleet, world) => {
+    fleet.start((_, process) => process.sleep(2_000), { maxProcessingMs: 1_000, ...once });
+    await fleet.started(1);
+    await world.process.sleep(3_000);
+    expect(await fleet.drained()).toEqual({ starts: 1, dead: 1 });
+  }));
+
+test("two crashes with 100 running jobs delay the queue only briefly", () =>
+  withJobs(300, async (fleet, world) => {
+    const options = { concurrency: 100, ...once };
+    for (const starts of [100, 200]) {
+      const { process } = fleet.start((_, own) => own.sleep(60_000), options);
+      await fleet.started(starts);
+      fleet.kill(process);
+      await world.process.sleep(6_000);
+    }
+    fleet.start((_, process) => process.sleep(1_000), options);
+    expect(await fleet.started(500)).toBeLessThan(12_000);
+    expect(await fleet.drained()).toEqual({ starts: 500, dead: 0 });
+  }));
