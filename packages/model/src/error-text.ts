@@ -12,7 +12,7 @@ export const errorLengthsMax = { name: 1_000, message: 1_000, stack: 4_000 } as 
 /** The most errors in one stack, including the thrown one. */
 const errorsMax = 8;
 
-/** What a stack shows of a cause that is an object but not an error, such as an HTTP response. */
+/** What is shown of an object that is not an error, such as an HTTP response. */
 const shownProperties = ["name", "message", "code", "status", "statusCode"];
 
 type Inspect = (value: unknown) => string;
@@ -25,14 +25,13 @@ type Inspect = (value: unknown) => string;
  * @param inspect Formats a value that is neither an error nor a string, like `util.inspect`.
  */
 export function describeError(thrown: unknown, inspect: Inspect): ErrorText {
-  const inspectCause = (cause: unknown) => inspect(shownPartOf(cause));
   const sections: string[] = [];
   const seenLines = new Set<string>();
   let first: ErrorText | undefined;
   // The loop also visits what it adds, and the set ends a cycle of causes.
   const errors = new Set([thrown]);
   for (const error of errors) {
-    const { causes, ...text } = readError(error, first ? inspectCause : inspect);
+    const { causes, ...text } = readError(error, inspect);
     const lines = text.stack.split("\n");
     // A cause often ends with the frames of the error that wraps it. Its first frame always stays.
     while (lines.length > 2 && seenLines.has(lines.at(-1) as string)) lines.pop();
@@ -46,7 +45,7 @@ export function describeError(thrown: unknown, inspect: Inspect): ErrorText {
 
 function readError(error: unknown, inspect: Inspect): ErrorText & { causes: unknown[] } {
   const textOf = (value: unknown, lengthMax: number) =>
-    (typeof value === "string" ? value : inspect(value)).slice(0, lengthMax).toWellFormed();
+    shownTextOf(value, inspect).slice(0, lengthMax).toWellFormed();
   try {
     if (!isError(error)) return withoutFrames(textOf(error, errorLengthsMax.message));
     const name = textOf(error.name, errorLengthsMax.name);
@@ -73,15 +72,14 @@ function isError(value: unknown): value is Error {
   return value instanceof Error || Object.prototype.toString.call(value) === "[object Error]";
 }
 
-function shownPartOf(cause: unknown): unknown {
-  if (typeof cause !== "object" || cause === null) return cause;
-  const entries = shownProperties.map((name): [string, unknown] => [
-    name,
-    Reflect.get(cause, name),
-  ]);
-  return Object.fromEntries(
-    entries.filter(([, value]) => typeof value === "string" || typeof value === "number"),
-  );
+function shownTextOf(value: unknown, inspect: Inspect): string {
+  if (typeof value === "string") return value;
+  if (Object(value) !== value) return inspect(value);
+  const shown = shownProperties
+    .map((name): [string, unknown] => [name, Reflect.get(value as object, name)])
+    .filter(([, each]) => typeof each === "string" || typeof each === "number");
+  if (shown.length === 0) return "An object that is not an Error and has no message";
+  return inspect(Object.fromEntries(shown));
 }
 
 function withoutFrames(message: string) {

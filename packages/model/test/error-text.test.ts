@@ -28,6 +28,17 @@ test("a cause that is not an error does not reveal its credentials", () => {
   ]);
 });
 
+test("a thrown object does not reveal its credentials", () => {
+  const response = { status: 401, config: { headers: { authorization: "secret" } } };
+  const text = "{ status: 401 }";
+  expect(describeError(response, inspect)).toEqual({ name: "Error", message: text, stack: text });
+  expect(headingsOf(Object.assign(new Error(), { message: response }))).toEqual([`Error: ${text}`]);
+  for (const thrown of [[response], Object.assign(() => {}, response.config)]) {
+    expect(stackOf(thrown)).not.toContain("secret");
+  }
+  expect(stackOf({ token: "secret" })).toBe("An object that is not an Error and has no message");
+});
+
 test("an error of another realm, as under Jest, is treated like any other", () => {
   const error: unknown = runInNewContext('Object.assign(new RangeError("far"), { token: 1 })');
   expect(describeError(error, inspect)).toMatchObject({ name: "RangeError", message: "far" });
