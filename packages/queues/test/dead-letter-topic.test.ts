@@ -1,5 +1,8 @@
+import { TestCluster } from "@sordini/broker/test-cluster";
 import { topicByName } from "@sordini/metadata";
+import type { AuditEvent } from "@sordini/model";
 import { expect, test } from "vitest";
+import { createQueues } from "../src/feature.ts";
 import { optIn, reject, start } from "./queue-member.ts";
 
 test.each([
@@ -8,10 +11,16 @@ test.each([
   { name: "payments", creates: true, prefix: "dlq.", exists: false, letters: undefined },
   { name: "dlq.jobs", creates: false, prefix: "dead.", exists: true, letters: [] },
 ])("the broker's settings decide on the dead-letter topic: %j", async (given) => {
-  const { cluster, add, member } = await start({
+  const events: AuditEvent[] = [];
+  const cluster = new TestCluster();
+  const audit = { record: (event: AuditEvent) => void events.push(event) };
+  cluster.brokerOptions = { features: [createQueues], audit };
+  for (const id of [1, 2, 3]) await cluster.startBroker(id);
+  const configs = {
     "errors.deadletterqueue.topic.name": given.name,
     "errors.deadletterqueue.copy.record.enable": "true",
-  });
+  };
+  const { add, member } = await start(configs, { given: cluster });
   const changes = Object.entries({
     "auto.create.topics.enable": "false",
     "errors.deadletterqueue.auto.create.topics.enable": String(given.creates),
@@ -28,4 +37,6 @@ test.each([
   const leader = cluster.at(topic?.partitions.get(0)?.leader ?? 1);
   const letters = topic && (await leader.read({ topicId: topic.topicId, partition: 0 }));
   expect(letters).toEqual(given.letters);
+  const creation = { operation: "autoCreateTopics", resource: "topic:dlq.jobs", result: "success" };
+  expect(events).toMatchObject(topic && !given.exists ? [creation] : []);
 });

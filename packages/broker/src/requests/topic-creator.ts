@@ -1,9 +1,9 @@
-import { isFailure } from "@sordini/base";
+import { type Failure, isFailure } from "@sordini/base";
 import { type AuditSink, disabledAudit } from "@sordini/model";
 import { schemasTopic } from "@sordini/model/schemas";
-import { adminCommands, checkTopicName, type CreateTopics } from "@sordini/metadata";
+import { adminCommands, checkTopicName, type CreateTopics, type ReplyTo } from "@sordini/metadata";
 import type { MetadataView, TopicState } from "../api.ts";
-import type { Caller } from "../admission/caller.ts";
+import type { Call, Caller } from "../admission/caller.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { createCommandOf, type InternalTopicSpec } from "../coordinator/internal-topic.ts";
 import type { GroupsApi } from "../groups/api.ts";
@@ -76,17 +76,25 @@ export class TopicCreator {
       await coordinator.coordinatorOf(name, call);
       return;
     }
-    const command = this.#commandFor(name);
     // The caller reads the outcome from the metadata, which shows it when this resolves.
+    await this.submit(this.#commandFor(name), call);
+  }
+
+  /**
+   * Creates topics without checking ACLs or `auto.create.topics.enable`, and records that in the
+   * audit log. After a success, this broker knows the topics.
+   */
+  async submit(command: CreateTopics, call: Call): Promise<ReplyTo<CreateTopics> | Failure> {
     const { sync, audit = disabledAudit } = this.#options;
     const reply = await sync.submit(command, call);
     // Concurrent requests share this command, so it is recorded here and not once for each.
     recordChanges(audit, {
       operation: "autoCreateTopics",
-      caller,
+      caller: call.caller,
       changes: adminCommands.createTopics.audit(command, isFailure(reply) ? null : reply),
       failure: isFailure(reply) ? reply : null,
     });
+    return reply;
   }
 
   #commandFor(name: string): CreateTopics {

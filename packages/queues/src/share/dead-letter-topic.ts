@@ -1,16 +1,15 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
 import {
   type ClusterView,
-  type ControllerClient,
+  type Components,
   internalTimeoutMs,
-  type MetadataSync,
   type TopicState,
 } from "@sordini/broker/feature";
+import { brokerItself } from "./queue-calls.ts";
 
 export interface DeadLetterTopicOptions {
   readonly view: ClusterView;
-  readonly client: Pick<ControllerClient, "submit">;
-  readonly sync: Pick<MetadataSync, "barrier">;
+  readonly topicCreator: Pick<Components["topicCreator"], "submit">;
 }
 
 const prefixKey = "errors.deadletterqueue.topic.name.prefix";
@@ -24,7 +23,7 @@ const defaultPrefix = "dlq.";
  */
 export async function prepareDeadLetterTopic(
   name: string,
-  { view, client, sync }: DeadLetterTopicOptions,
+  { view, topicCreator }: DeadLetterTopicOptions,
 ): Promise<Failure | null> {
   const prefix = missingPrefixOf(name, view);
   if (prefix !== undefined) {
@@ -35,11 +34,11 @@ export async function prepareDeadLetterTopic(
   const configs = [{ key: "errors.deadletterqueue.group.enable", value: "true" }];
   const topics = [{ name, partitions: -1, replicationFactor: -1, assignments: [], configs }];
   const command = { kind: "createTopics", topics, validateOnly: false } as const;
-  const reply = await client.submit(command, internalTimeoutMs);
+  const call = { caller: brokerItself, timeoutMs: internalTimeoutMs };
+  const reply = await topicCreator.submit(command, call);
   const [result] = isFailure(reply) ? [reply] : reply.topics;
   // The leader of another partition may have created the topic first.
   if (result && isFailure(result) && result.error !== "TOPIC_ALREADY_EXISTS") return result;
-  await sync.barrier(internalTimeoutMs);
   return null;
 }
 

@@ -65,8 +65,7 @@ export interface SharePathOptions
       | "leaders"
       | "inspector"
       | "crc32c"
-      | "client"
-      | "sync"
+      | "topicCreator"
       | "onSweep"
     > {
   readonly wheel: DeadlineWheel;
