@@ -5,6 +5,9 @@ import { errorLengthsMax } from "./error-text.ts";
 /** The prefix of the headers that describe a dead letter's failure. */
 export const deadLetterPrefix = "sordini.dead-letter.";
 
+/** A dead letter that is too large for its topic is written without this header. */
+export const deadLetterStackHeader = `${deadLetterPrefix}stack`;
+
 const headerLengthMax = 1_000;
 
 /** Returns one header for each field. A value keeps 1,000 characters, and a stack 4,000. */

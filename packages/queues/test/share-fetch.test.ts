@@ -149,6 +149,20 @@ test("an oversized dead letter holds back no other, and is written once it fits"
   expect(await cluster.at(1).read(failed)).toEqual(["small", large]);
 });
 
+test("a dead letter loses its stack if it does not fit otherwise", async () => {
+  const { cluster, add, member } = await start(deadLetters);
+  const configs = { ...optIn, "max.message.bytes": "2000" };
+  const failed = await cluster.topic("failed", { configs });
+  const values = ["x".repeat(1_000), "small"];
+  await add(...values);
+  const worker = member("worker");
+  await worker.fetch();
+  const error = { errorName: "Error", errorMessage: "no", errorStack: "s".repeat(1_000) };
+  await worker.acknowledge(0, [reject, reject], error);
+  await cluster.time.advance(2_000);
+  expect(await cluster.at(1).read(failed)).toEqual(values);
+});
+
 test("a request cannot repeat a partition to have its window scanned many times", async () => {
   const { add, member } = await start();
   await add("a", "b");

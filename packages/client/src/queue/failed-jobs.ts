@@ -3,7 +3,7 @@ import { acknowledgeTypes, describeError } from "@sordini/model";
 import { needsSordini } from "../cluster/calls.ts";
 import { NonRetriableError, RetryAfter, SerializationError } from "../errors.ts";
 import { waitingAgainMs } from "../limits.ts";
-import { deadLetterOf, deadLetterOptions } from "../run/dead-letters.ts";
+import { deadLetterOptions, sendDeadLetter } from "../run/dead-letters.ts";
 import type { Producer } from "../types/producer.ts";
 import { abortable, pause, withinDeadline, withJitter } from "../waiting.ts";
 import type { Attempt } from "./attempt.ts";
@@ -82,9 +82,10 @@ export class FailedJobs {
     const attempts = Math.min(lock.delivery.deliveryCount, attemptsMax);
     while (!lock.isLost && lock.outcome === null) {
       signal.throwIfAborted();
-      this.#producer ??= newProducer(deadLetterOptions);
+      const producer = (this.#producer ??= newProducer(deadLetterOptions));
       try {
-        await this.#producer.send(topic, deadLetterOf(record, { group, error, attempts }));
+        const reason = { group, error, attempts };
+        await sendDeadLetter(record, reason, (letter) => producer.send(topic, letter));
         return outcomes.accept;
       } catch (err) {
         runtime.log?.warn({ group, topic, err }, "Could not write a dead letter");

@@ -22,6 +22,10 @@ export interface HandlerFailure {
   readonly attempts: number;
 }
 
+interface LetterForm {
+  readonly omitsStack?: boolean;
+}
+
 /**
  * Dead letters are compressed because the original record may have fit the size limit only when
  * compressed. The codec is gzip because every client can read it.
@@ -37,10 +41,38 @@ export const deadLetterOptions: ProducerOptions = { compression: "gzip" };
  */
 export function deadLetterOf(
   record: ConsumedRecord<unknown, unknown>,
-  { group, error, attempts = 1 }: DeadLetterReason,
+  reason: DeadLetterReason,
+): OutgoingRecord {
+  return buildLetter(record, reason);
+}
+
+/** Sends a record's dead letter. If that is too large, it is sent again without its stack. */
+export async function sendDeadLetter(
+  record: ConsumedRecord<unknown, unknown>,
+  reason: DeadLetterReason,
+  send: (letter: OutgoingRecord) => Promise<unknown>,
+): Promise<void> {
+  try {
+    await send(buildLetter(record, reason));
+  } catch (error) {
+    if (!isTooLarge(error)) throw error;
+    await send(buildLetter(record, { ...reason, omitsStack: true }));
+  }
+}
+
+/** Returns whether a send was refused for its size. */
+export function isTooLarge(error: unknown): boolean {
+  const code = error instanceof SordiniError ? error.code : null;
+  return code === "MESSAGE_TOO_LARGE" || code === "RECORD_LIST_TOO_LARGE";
+}
+
+function buildLetter(
+  record: ConsumedRecord<unknown, unknown>,
+  { group, error, attempts = 1, omitsStack }: DeadLetterReason & LetterForm,
 ): OutgoingRecord {
   const { topic, partition, offset, timestampMs: timestamp } = record;
-  const { name, ...details } = describeError(error, inspect);
+  const { name, message, stack } = describeError(error, inspect);
+  const details = omitsStack ? { message } : { message, stack };
   const fields = { topic, partition, offset, timestamp, group, attempts, error: name, ...details };
   const texts = Object.entries(fields).map(([field, detail]) => [field, String(detail)] as const);
   const added = deadLetterHeaders(Object.fromEntries(texts));
@@ -69,13 +101,14 @@ export class DeadLetters {
   /** Resolves once the dead letter is acknowledged. */
   async send(producer: Producer, record: FetchedRecord, failure: HandlerFailure): Promise<void> {
     const { topic, partition, offset } = record;
-    const sent = this.#sendWithRetries(producer, this.letterFor(record, failure));
+    const reason = { group: this.#options.groupId, ...failure };
+    const sent = sendDeadLetter(record, reason, (each) => this.#sendWithRetries(producer, each));
     await this.#explained(`did not accept offset ${offset} of ${topic}-${partition}`, sent);
   }
 
   /** Returns a copy of the record with headers that describe its origin and its failure. */
-  letterFor(record: FetchedRecord, failure: HandlerFailure): OutgoingRecord {
-    return deadLetterOf(record, { group: this.#options.groupId, ...failure });
+  letterFor(record: FetchedRecord, failure: HandlerFailure & LetterForm): OutgoingRecord {
+    return buildLetter(record, { group: this.#options.groupId, ...failure });
   }
 
   /** Closing the producer ends the retries, because CLIENT_CLOSED is fatal. */

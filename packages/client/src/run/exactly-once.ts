@@ -37,8 +37,7 @@ interface Output {
 
 interface QueuedOutput {
   readonly records: readonly HeldRecord[];
-  /** The record that fails if the output is refused. It is null for a dead letter. */
-  readonly input: Input | null;
+  readonly input: Input;
 }
 
 /** For each partition, the offset of its first record whose output is not known to be committed. */
@@ -107,7 +106,10 @@ export class ExactlyOnce implements Processor<Output>, Commits {
     const { deadLetters, cluster, producer } = this.#options;
     if (deadLetters === null) throw failure.error;
     const tx = new Outbox(cluster.runtime.clock, producer.transactionalId);
-    tx.send(deadLetters.topic, deadLetters.letterFor(record, failure));
+    const claim = this.membership.claims.find(record);
+    const omitsStack =
+      claim !== undefined && this.#refusals.hasOversizedLetter({ claim, offset: record.offset });
+    tx.send(deadLetters.topic, deadLetters.letterFor(record, { ...failure, omitsStack }));
     return { records: Outbox.close(tx), isDeadLetter: true };
   }
 
@@ -116,7 +118,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
     if (claim.isReleased) return;
     work.onPassed = () => {
       if (!this.#sources.has(claim)) this.#sources.set(claim, offset);
-      const input = isDeadLetter ? null : { claim, offset };
+      const input = { claim, offset, isDeadLetter };
       if (records.length > 0) this.#queue.push({ records, input });
       for (const { sizeBytes } of records) this.#queuedBytes += sizeBytes;
       this.#changes.notify();

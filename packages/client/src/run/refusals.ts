@@ -2,11 +2,14 @@ import type { Metadata } from "../cluster/metadata.ts";
 import { isUnknownTopic, NonRetriableError, SerializationError, SordiniError } from "../errors.ts";
 import type { Claim } from "../group/claim.ts";
 import { recordErrors } from "../producer/rejections.ts";
+import { isTooLarge } from "./dead-letters.ts";
 
 /** Identifies the record for which a handler has sent output. */
 export interface Input {
   readonly claim: Claim;
   readonly offset: number;
+  /** True if the output is the record's dead letter. */
+  readonly isDeadLetter?: boolean;
 }
 
 /**
@@ -18,15 +21,17 @@ export class Refusals {
   readonly #metadata: Metadata;
   /** The error of each refused record, by offset. */
   readonly #errors = new WeakMap<Claim, Map<number, SordiniError>>();
+  /** The offsets of the records whose dead letters were too large with their stacks. */
+  readonly #oversized = new WeakMap<Claim, Set<number>>();
   /** The first send that reported the latest failure. The later ones were discarded with it. */
-  #first: { readonly failure: unknown; readonly input: Input | null } | null = null;
+  #first: { readonly failure: unknown; readonly input: Input } | null = null;
 
   constructor(metadata: Metadata) {
     this.#metadata = metadata;
   }
 
-  /** Notes that a send has reported its transaction's failure. A dead letter has no `input`. */
-  onSendFailed(failure: unknown, input: Input | null): void {
+  /** Notes that a send has reported its transaction's failure. */
+  onSendFailed(failure: unknown, input: Input): void {
     if (this.#first?.failure !== failure) this.#first = { failure, input };
   }
 
@@ -38,6 +43,12 @@ export class Refusals {
     const input = this.#first?.failure === failure ? this.#first.input : null;
     const { cause } = failure;
     if (input === null || !(cause instanceof SordiniError)) return false;
+    if (input.isDeadLetter) {
+      if (!isTooLarge(cause) || this.hasOversizedLetter(input)) return false;
+      const offsets = this.#oversized.get(input.claim) ?? new Set<number>();
+      this.#oversized.set(input.claim, offsets.add(input.offset));
+      return true;
+    }
     // With `useLatest`, a serde may refuse a record when it adds the schema id.
     if (cause instanceof SerializationError) return this.#remember(input, cause);
     const { topic, partition } = cause;
@@ -68,10 +79,16 @@ export class Refusals {
     throw new NonRetriableError(message, { cause });
   }
 
+  /** Returns whether the record's dead letter must omit its stack. */
+  hasOversizedLetter({ claim, offset }: Input): boolean {
+    return this.#oversized.get(claim)?.has(offset) === true;
+  }
+
   /** Forgets the records below the claim's committed offset. */
   onCommitted(claim: Claim, committedOffset: number): void {
-    const errors = this.#errors.get(claim);
-    if (errors === undefined) return;
-    for (const offset of errors.keys()) if (offset < committedOffset) errors.delete(offset);
+    for (const refused of [this.#errors.get(claim), this.#oversized.get(claim)]) {
+      if (refused === undefined) continue;
+      for (const offset of refused.keys()) if (offset < committedOffset) refused.delete(offset);
+    }
   }
 }

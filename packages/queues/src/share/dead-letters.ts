@@ -15,7 +15,12 @@ import {
   type TopicState,
 } from "@sordini/broker/feature";
 import type { PartitionRef } from "@sordini/metadata";
-import { deadLetterHeaders, deadLetterPrefix, type LetterPosition } from "@sordini/model";
+import {
+  deadLetterHeaders,
+  deadLetterPrefix,
+  deadLetterStackHeader,
+  type LetterPosition,
+} from "@sordini/model";
 import {
   BatchBuilder,
   type CheckedRecords,
@@ -225,6 +230,14 @@ export function isFailureHeader(key: string): boolean {
   return key.startsWith(deadLetterPrefix) || key.startsWith(kafkaPrefix);
 }
 
+/** Returns the letter without its stack, or null if it has none. */
+function withoutStack(letter: DeadLetter): DeadLetter | null {
+  const all = letter.content.headers ?? [];
+  const headers = all.filter(({ key }) => key !== deadLetterStackHeader);
+  if (headers.length === all.length) return null;
+  return { ...letter, content: { ...letter.content, headers } };
+}
+
 /** Appends dead letters in batches, and returns the last error. A retriable error stops it. */
 async function append(
   letters: readonly DeadLetter[],
@@ -261,8 +274,12 @@ async function append(
       }
       onFinished(offsets, sent.filter((each) => each.isRecordLost).length);
     } else if (isRetriable(result.error)) return result;
-    else if (offsets.length === 1) lastError = result;
-    else {
+    else if (offsets.length === 1) {
+      const shorter = result.error === "MESSAGE_TOO_LARGE" && withoutStack(sent[0] as DeadLetter);
+      const error = shorter ? await append([shorter], target, options) : result;
+      if (error !== null && isRetriable(error.error)) return error;
+      lastError = error ?? lastError;
+    } else {
       // Sending the letters singly keeps one that is refused from holding back the others.
       countMax = 1;
       continue;

@@ -1,6 +1,11 @@
 import { inspect } from "node:util";
 import { type Bytes, deadLetterOf } from "@sordini/client";
-import { deadLetterHeaders, deadLetterPrefix, describeError } from "@sordini/model";
+import {
+  deadLetterHeaders,
+  deadLetterPrefix,
+  deadLetterStackHeader,
+  describeError,
+} from "@sordini/model";
 import { type DeadLetter, originIdOf, type WriteLimit } from "../contracts/task.ts";
 
 export interface DeadLetterRecord {
@@ -28,7 +33,7 @@ export function deadLetterRecordOf(letter: DeadLetter, target: DeadLetterTarget)
   const origin = originIdOf(letter.origin);
   const fits = (record: DeadLetterRecord) => limit.check(record, origin, partition) === null;
   const { own, added, ...content } = partsOf(letter, group);
-  const withoutStack = added.filter(([name]) => name !== `${deadLetterPrefix}stack`);
+  const withoutStack = added.filter(([name]) => name !== deadLetterStackHeader);
   const key =
     origin.kind === "record"
       ? `${origin.topic}-${partition}@${origin.offset}`
