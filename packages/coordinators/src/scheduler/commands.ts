@@ -1,6 +1,6 @@
 import type { Failure, Millis, Offset, Share, TopicId } from "@sordini/base";
 import type { Job } from "./image.ts";
-import type { Claim, StoredJob } from "./records.ts";
+import type { Claim, JobContent, StoredJob } from "./records.ts";
 
 export type ScheduleChange =
   | NewJob
@@ -28,13 +28,20 @@ export interface AlterSchedule {
   readonly nowMs: Millis;
 }
 
+/** A due job that the broker has read, checked and assigned to a partition. */
+export interface LoadedJob {
+  readonly job: Job;
+  readonly content: JobContent;
+  /** The next tick of a repeating job, and otherwise -1. */
+  readonly nextDueMs: Millis;
+}
+
 /** Claims those of the jobs that are still claimable, unless the partition has a claim. */
 export interface ClaimJobs {
   readonly kind: "claim";
   readonly topicId: TopicId;
   readonly batch: Omit<Claim, "jobs">;
-  /** `nextDueMs` is the next tick of a repeating job, and otherwise -1. */
-  readonly jobs: readonly { readonly job: Job; readonly nextDueMs: Millis }[];
+  readonly jobs: readonly LoadedJob[];
   readonly nowMs: Millis;
 }
 

@@ -1,4 +1,4 @@
-import type { Offset, TopicId } from "@sordini/base";
+import type { Millis, Offset, TopicId } from "@sordini/base";
 import { applyRecord, type Job, type Schedule } from "./image.ts";
 import type { SchedulerRecord, StoredJob, Timing } from "./records.ts";
 
@@ -29,16 +29,24 @@ export class Draft {
     this.records.push(record);
   }
 
-  addJob(id: string, job: StoredJob): void {
+  addJob(id: string, job: StoredJob): Job {
     const key = { id, offset: this.#baseOffset + this.records.length };
     this.write("job", key, job);
-    this.added.push(this.schedule.byId.get(key) as Job);
+    const added = this.schedule.byId.get(key) as Job;
+    this.added.push(added);
+    return added;
   }
 
   removeJob(job: Job): void {
     this.write("job", job, null);
     if (job.nextDueMs !== undefined) this.write("timing", job, null);
     this.removed.push(job);
+  }
+
+  /** Moves a job to its next tick, or removes it if that is -1. */
+  advance(job: Job, nextDueMs: Millis): void {
+    if (nextDueMs < 0) this.removeJob(job);
+    else this.setTiming(job, { dueMs: nextDueMs });
   }
 
   /** Changes the times of a job without writing its content again. */

@@ -4,6 +4,7 @@ import type {
   ClaimJobs,
   ExpireIds,
   FinishClaim,
+  LoadedJob,
   SchedulerCommand,
   SchedulerContext,
   SchedulerReply,
@@ -13,6 +14,7 @@ import {
   applyRecord,
   emptyImage,
   emptySchedule,
+  findJob,
   isClaimable,
   jobsOf,
   type SchedulerImage,
@@ -80,7 +82,7 @@ function plan(
   let reply: SchedulerReply | Failure = {};
   let isPartial = false;
   if (kind === "alter") reply = alter(draft, command, share);
-  else if (kind === "claim") claim(draft, command);
+  else if (kind === "claim") reply = claim(draft, command);
   else if (kind === "finish") reply = finish(draft, command);
   else if (kind === "expireIds") expireIds(draft, command.nowMs);
   else {
@@ -94,9 +96,12 @@ function plan(
   return { state: { image }, batch: { kind: "data", records }, reply, isPartial };
 }
 
-function claim(draft: Draft, { batch, jobs, nowMs }: ClaimJobs): void {
-  const claimable = jobs.filter(({ job }) => isClaimable(draft.schedule, job));
-  if (claimable.length === 0 || draft.schedule.claims.get(batch) !== undefined) return;
+function claim(draft: Draft, { batch, jobs, nowMs }: ClaimJobs): SchedulerReply {
+  if (draft.schedule.claims.get(batch) !== undefined) return {};
+  const claimable = jobs.flatMap((each) =>
+    isClaimable(draft.schedule, each.job) ? each : takeTickBack(draft, each),
+  );
+  if (claimable.length === 0) return {};
   for (const { job, nextDueMs } of claimable) {
     const { id, deduplicateMs } = job;
     if (nextDueMs >= 0) draft.setTiming(job, { nextDueMs });
@@ -108,17 +113,30 @@ function claim(draft: Draft, { batch, jobs, nowMs }: ClaimJobs): void {
   }
   const positions = claimable.map(({ job }) => ({ dueMs: job.dueMs, offset: job.offset }));
   draft.write("claim", { id: `${batch.partition}` }, { ...batch, jobs: positions });
+  return { added: draft.added, removed: draft.removed };
+}
+
+/**
+ * Lets a repeating job run its due tick although it was registered again after the broker read it.
+ * The result is as if the claim had come first. Otherwise frequent registrations would always win.
+ */
+function takeTickBack(draft: Draft, { job, content, nextDueMs }: LoadedJob): LoadedJob[] {
+  const { id, dueMs, deduplicateMs, repeat } = job;
+  const successor = findJob(draft.schedule, id);
+  if (!repeat || successor?.dueMs !== dueMs || !isClaimable(draft.schedule, successor)) return [];
+  const { cron, timeZone } = successor.repeat ?? {};
+  if (cron !== repeat.cron || timeZone !== repeat.timeZone) return [];
+  draft.advance(successor, nextDueMs);
+  // Compaction may have removed the replaced content, which the next coordinator would need.
+  const stored = draft.addJob(id, { ...content, ...repeat, dueMs, deduplicateMs });
+  return [{ job: stored, content, nextDueMs: -1 }];
 }
 
 function finish(draft: Draft, { partition }: FinishClaim): SchedulerReply {
   const finished = draft.schedule.claims.get({ partition });
   if (finished === undefined) return {};
   draft.write("claim", { id: `${partition}` }, null);
-  for (const job of jobsOf(draft.schedule, finished)) {
-    const { nextDueMs = -1 } = job;
-    if (nextDueMs < 0) draft.removeJob(job);
-    else draft.setTiming(job, { dueMs: nextDueMs });
-  }
+  for (const job of jobsOf(draft.schedule, finished)) draft.advance(job, job.nextDueMs ?? -1);
   return { added: draft.added };
 }
 

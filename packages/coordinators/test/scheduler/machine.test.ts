@@ -76,7 +76,7 @@ class Coordinator {
     const { nowMs } = this;
     const jobs = candidates
       .filter(({ dueMs }) => dueMs <= nowMs)
-      .map((job) => ({ job, nextDueMs: job.repeat ? nowMs + 10 : -1 }));
+      .map((job) => ({ job, content, nextDueMs: job.repeat ? nowMs + 10 : -1 }));
     const batch = { partition, producerId: 1, producerEpoch: 0, fromOffset: 0 };
     this.run({ kind: "claim", topicId, batch, jobs, nowMs });
     const claim = this.schedule.claims.get(batch);
@@ -164,6 +164,21 @@ test("registering again keeps the tick, unless the expression has changed", () =
   expect(coordinator.jobs).toBe("r@20");
   coordinator.alter([repeat(15, "every 5")]);
   expect(coordinator.jobs).toBe("r@15");
+});
+
+test.each([
+  ["registered again", repeat(20), { ids: ["r"], left: "r@20" }],
+  ["given another expression", repeat(10, "every 5"), { ids: [], left: "r@10" }],
+  ["cancelled", cancel("r"), { ids: [], left: "" }],
+])("a tick is claimed at most once if its job is %s meanwhile", (_, change, { ids, left }) => {
+  const coordinator = new Coordinator();
+  coordinator.alter([repeat(10)]);
+  const read = [...coordinator.schedule.byDue];
+  coordinator.alter([change]);
+  expect([coordinator.claim(0, read), coordinator.claim(1, read)]).toEqual([ids, []]);
+  coordinator.alter([change]);
+  coordinator.finish();
+  expect(coordinator.jobs).toBe(left);
 });
 
 test("a promoted job keeps repeating, and a cancellation ends it even during a claim", () => {

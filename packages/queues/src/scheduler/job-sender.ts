@@ -14,6 +14,7 @@ import {
   type JobContent,
   jobsOf,
   jobsPerRoundMax,
+  type LoadedJob,
   type Schedule,
   type SchedulerCommand,
   withTick,
@@ -38,12 +39,6 @@ export interface JobSenderOptions extends DeliveryOptions {
   readonly execute: (command: SchedulerCommand) => Promise<boolean>;
   /** Called when an attempt has ended, after which there may be new work. */
   readonly onEnded: () => void;
-}
-
-interface LoadedJob {
-  readonly job: Job;
-  readonly content: JobContent;
-  readonly nextDueMs: Millis;
 }
 
 interface Destination {
@@ -111,7 +106,8 @@ export class JobSender {
     const loaded: LoadedJob[] = [];
     for (const job of jobs) {
       if (job.repeat !== undefined) await yieldToEventLoop(timers);
-      if (!this.#isWanted(job)) continue;
+      // The claim decides about a repeating job that has been replaced since it was read.
+      if (!this.#isWanted(job) && !(job.repeat && contents.has(job.offset))) continue;
       const result = load(job, { contents, rules, nowMs });
       if (isFailure<LoadedJob>(result)) this.#refuse(topic, job, result);
       else loaded.push(result);
@@ -162,7 +158,7 @@ export class JobSender {
   }
 
   async #deliver(destination: Destination, jobs: readonly LoadedJob[]): Promise<void> {
-    const { clock, waiting, schedule, execute } = this.#options;
+    const { clock, source, waiting, schedule, execute } = this.#options;
     const { topic, partition, nowMs } = destination;
     waiting.onAppendStarted(partition);
     const batch = await this.#nextBatch(destination);
@@ -176,7 +172,9 @@ export class JobSender {
       return waiting.onAppendEnded(partition, { hasFailed, nowMs: clock.monotonicMs() });
     }
     const contents = new Map(jobs.map(({ job, content }) => [job.offset, content]));
-    await this.#complete(topic, { claim, failures: 0 }, contents);
+    const storedAgain = jobsOf(schedule(), claim).filter(({ offset }) => !contents.has(offset));
+    const all = new Map([...contents, ...(await readJobs(source, storedAgain))]);
+    await this.#complete(topic, { claim, failures: 0 }, all);
   }
 
   /** Fails if the partition is unavailable, whose jobs can then still be cancelled or rerouted. */
