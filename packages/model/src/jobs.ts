@@ -40,6 +40,7 @@ export interface JobQuery extends OfQueue {
 /** A job in a list. The SDK's `ListedJob` describes the fields. JSON has `Bytes` in base64. */
 export interface JobEntry<Bytes = Uint8Array> {
   readonly id: string;
+  readonly topicId: string | null;
   /** An uncompressed batch whose one record has the job's key, value and headers. */
   readonly batch: Bytes;
   readonly sizeBytes: number;
@@ -64,6 +65,8 @@ export interface JobEntries<Bytes = Uint8Array> {
 export interface JobChange extends OfQueue {
   readonly action: (typeof jobActions)[number];
   readonly id: string;
+  /** The listed job's `topicId`. Without it, the id refers to the current topic of that name. */
+  readonly topicId?: string | null | undefined;
 }
 
 /** Names a dead letter, and the job that its headers name. */

@@ -2,7 +2,7 @@ import { SordiniError } from "../errors.ts";
 import * as is from "../option-schemas.ts";
 import { checkIterable, checkTypes, closeTimeoutMs, invalid } from "../options.ts";
 import type { Handler } from "../types/group.ts";
-import type { JobPageOptions, JobState, QueueName } from "../types/jobs.ts";
+import type { JobPageOptions, JobRef, JobState, QueueName } from "../types/jobs.ts";
 import type {
   CloseOptions,
   Producer,
@@ -152,16 +152,16 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     return decodePage(this.#context, page) as ReturnType<Queue<T>["list"]>;
   }
 
-  retry(job: string | { readonly id: string }): Promise<boolean> {
-    return this.#context.admin.retryJob(this.#name, idOf(job));
+  retry(job: JobRef): Promise<boolean> {
+    return this.#context.admin.retryJob(this.#name, job);
   }
 
-  promote(job: string | { readonly id: string }): Promise<boolean> {
-    return this.#context.admin.promoteJob(this.#name, idOf(job));
+  promote(job: JobRef): Promise<boolean> {
+    return this.#context.admin.promoteJob(this.#name, job);
   }
 
-  remove(job: string | { readonly id: string }): Promise<boolean> {
-    return this.#context.admin.removeJob(this.#name, idOf(job));
+  remove(job: JobRef): Promise<boolean> {
+    return this.#context.admin.removeJob(this.#name, job);
   }
 
   /** Stops the workers and waits for them. Each reports its failure through its own `run`. */
@@ -211,10 +211,6 @@ export class JobQueue<T extends Topic> implements Queue<T> {
 
 function toAdded({ partition, offset }: RecordMetadata): AddedJob {
   return { id: `${partition}:${offset}`, isDuplicate: false };
-}
-
-function idOf(job: string | { readonly id: string }): string {
-  return typeof job === "string" ? job : job?.id;
 }
 
 function queueClosed(): SordiniError {

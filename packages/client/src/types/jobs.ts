@@ -25,6 +25,8 @@ export interface ListedJob<Key = Uint8Array, Value = Uint8Array> {
    * returned works in every state, but may need a search.
    */
   readonly id: string;
+  /** The id of the topic that has the job's record or dead letter. */
+  readonly topicId: string | null;
   /** The id that `add` has returned, if the job was added with an id or a delay. */
   readonly customId: string | null;
   readonly state: JobState;
@@ -59,6 +61,12 @@ export interface ListedJob<Key = Uint8Array, Value = Uint8Array> {
   /** The error of a dead job, or the last error of a retrying job if the broker still has it. */
   readonly error: JobError | null;
 }
+
+/**
+ * A job or its id. Prefer a listed job: if its topic has been deleted since, a change fails with
+ * `INVALID_RECORD_STATE`, whereas its id can name a job of a new topic with the same name.
+ */
+export type JobRef = string | { readonly id: string; readonly topicId?: string | null | undefined };
 
 /** Selects a page of jobs. */
 export interface JobPageOptions {
@@ -116,14 +124,14 @@ export interface JobAdmin {
    * Makes a dead job ready, with all its attempts. A later redrive skips its dead letter. Needs
    * Read on the group, and Read and Write on the topic.
    */
-  retryJob(queue: QueueName, id: string): Promise<boolean>;
+  retryJob(queue: QueueName, job: JobRef): Promise<boolean>;
   /**
    * Makes a scheduled or retrying job ready now. A scheduled job needs Write on the topic, and any
    * other needs Read on the group and the topic.
    */
-  promoteJob(queue: QueueName, id: string): Promise<boolean>;
+  promoteJob(queue: QueueName, job: JobRef): Promise<boolean>;
   /** Removes a job that is not active, so that it never runs. Needs the ACLs of `promoteJob`. */
-  removeJob(queue: QueueName, id: string): Promise<boolean>;
+  removeJob(queue: QueueName, job: JobRef): Promise<boolean>;
   /** Tells `redrive` which dead letters to skip. Needs Read on the dead-letter topic. */
   listHandledJobs(near: DeadJob): Promise<HandledJobs>;
 }

@@ -1,6 +1,6 @@
 import type { ConsumedRecord } from "./consumer.ts";
 import type { FailedAttempt, Handler, RetryOptions } from "./group.ts";
-import type { JobPage, JobPageOptions, JobState } from "./jobs.ts";
+import type { JobPage, JobPageOptions, JobRef, JobState } from "./jobs.ts";
 import type { BatchingOptions, CloseOptions, RecordFor, SendOptions } from "./producer.ts";
 import type { ReceivedKey, ReceivedValue, Topic } from "./topic.ts";
 
@@ -176,13 +176,13 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
   ): Promise<JobPage<ReceivedKey<T>, ReceivedValue<T>>>;
 
   /** Makes a dead job ready, with all its attempts. Resolves to false if it is no longer dead. */
-  retry(job: string | { readonly id: string }): Promise<boolean>;
+  retry(job: JobRef): Promise<boolean>;
 
   /** Makes a scheduled or retrying job ready now. Resolves to false for any other job. */
-  promote(job: string | { readonly id: string }): Promise<boolean>;
+  promote(job: JobRef): Promise<boolean>;
 
   /** Removes a job, so that it never runs. Resolves to false if it is active or gone. */
-  remove(job: string | { readonly id: string }): Promise<boolean>;
+  remove(job: JobRef): Promise<boolean>;
 
   /**
    * Stops taking jobs, waits up to `timeoutMs` for the running ones, and stores their results. Jobs

@@ -132,6 +132,7 @@ export const requestSchemas: {
     topic: text,
     action: choice<JobChange["action"]>(),
     id: jobId,
+    topicId: v.nullish(text),
   }),
   listHandledJobs: v.object({ groupId: text, ...recordPosition, letter: v.object(recordPosition) }),
   listBackups: v.object({ limit: int32 }),

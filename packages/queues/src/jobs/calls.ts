@@ -26,7 +26,7 @@ const entry: v.GenericSchema<unknown, JobEntry> = v.object({
   isOmitted: v.boolean(),
   attempts: quantity,
   ...v.entriesFromList(["offset", "timestampMs", "dueAtMs", "failedAtMs"], number),
-  ...v.entriesFromList(["cron", "timeZone", "worker"], text),
+  ...v.entriesFromList(["topicId", "cron", "timeZone", "worker"], text),
   error: v.nullable(v.object({ name: v.string(), message: v.string(), stack: text })),
 });
 const entries: v.GenericSchema<unknown, JobEntries> = v.object({

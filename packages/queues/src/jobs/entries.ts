@@ -74,7 +74,7 @@ export async function readEntries<Span extends OffsetSpan>(
         const job = record.offset < offset ? null : toEntry(record, span);
         if (job === null) continue;
         if (jobs.length >= limit || sizeBytes >= bytesMax) return { jobs, next: record.offset };
-        jobs.push(job);
+        jobs.push({ ...job, topicId: leader.ref.topicId });
         sizeBytes += entryBytesOf(job);
       }
     }
@@ -115,6 +115,7 @@ export function entryOf(
   builder.append(isOmitted ? { value: null, headers } : { key, value, headers }, 0);
   return {
     id,
+    topicId: null,
     batch: builder.build({ crc32c }),
     sizeBytes,
     isOmitted,

@@ -49,6 +49,10 @@ export interface JobsOptions extends JobsHost {
 type PartitionsQuery = JobQuery & { readonly customId?: string | null };
 
 const noJobs: JobEntries = { jobs: [], cursor: null };
+const topicGone = failure(
+  "INVALID_RECORD_STATE",
+  "The job was listed in another topic, or its topic was deleted or created again. List it again.",
+);
 
 /** Serves a client's request for single jobs, by calling the brokers that have their state. */
 export class Jobs {
@@ -97,6 +101,9 @@ export class Jobs {
     const topic = await this.#findTopic(change);
     if (isFailure<TopicImage>(topic)) return topic;
     const job = parseJobId(id);
+    const { image } = this.#options.view;
+    const holder = job.kind === "dead" ? topicByName(image, job.letter.topic) : topic;
+    if (change.topicId && change.topicId !== holder?.topicId) return topicGone;
     if (job.kind === "scheduled" || !topic.partitions.has(job.partition)) {
       return { isChanged: false };
     }

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { createSdk } from "../../src/workload/sdk-client.ts";
 import { threeBrokers, withQueue } from "./job-cluster.ts";
 
 const name = { group: "g", topic: "jobs" };
@@ -57,14 +58,43 @@ test("a search continues through a backlog that takes many reads", () =>
     expect([await queue.remove("b"), await queue.remove("a")]).toEqual([false, true]);
   }));
 
-test("an instance that keeps registering a repeating job costs it no tick", () =>
-  withQueue({ shape: threeBrokers }, async ({ queue, process }) => {
-    const register = () => queue.repeat({ value: "tick" }, { id: "r", cron: "* * * * * *" });
-    await register();
-    const endMs = process.wallMs() + 4_500;
-    while (process.wallMs() < endMs) await Promise.all([register(), process.sleep(170)]);
-    expect((await queue.list("ready")).jobs.length).toBeGreaterThanOrEqual(4);
-  }));
+test("instances that keep registering a repeating job cost it no tick", () =>
+  withQueue(
+    { shape: threeBrokers, topic: { partitions: 3 } },
+    async ({ cluster, queue, process }) => {
+      const options = { id: "r", cron: "* * * * * *" };
+      await queue.repeat({ value: "first" }, options);
+      const endMs = process.wallMs() + 3_300;
+      const instances = ["a", "b", "c", "d"].map(async (value) => {
+        const own = createSdk(cluster, cluster.newClient()).queue<string>("jobs");
+        while (process.wallMs() < endMs) await own.repeat({ value }, options);
+      });
+      await Promise.all(instances);
+      const { jobs } = await queue.list("ready");
+      expect(jobs.length).toBeOneOf([3, 4]);
+      for (const { timestampMs } of jobs) expect(timestampMs! % 1_000).toBeLessThan(200);
+    },
+  ));
+
+test.each([
+  ["ready", "jobs"],
+  ["dead", "failed"],
+] as const)("a listed %s job names no job of a recreated topic", (state, recreated) =>
+  withQueue({}, async ({ admin, queue, add, work, values }) => {
+    const listed = async (value: string) => {
+      await add(value);
+      if (state === "dead") await work();
+      return (await queue.list(state)).jobs[0]!;
+    };
+    const old = await listed("bad-old");
+    await admin.deleteTopics([recreated]);
+    await admin.createTopics([{ name: recreated }]);
+    const current = await listed("bad-new");
+    await expect(queue.remove(old)).rejects.toThrow("created again");
+    expect(await values(state)).toEqual(["bad-new"]);
+    expect(await queue.remove(current)).toBe(true);
+  }),
+);
 
 test("a removal does not report a job as gone while its append is stuck", () =>
   withQueue({ shape: threeBrokers }, async ({ admin, queue, process, leader }) => {

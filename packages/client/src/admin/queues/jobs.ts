@@ -21,6 +21,7 @@ import type {
   DeadJob,
   JobAdmin,
   JobPage,
+  JobRef,
   JobState,
   ListedJob,
   ListJobsOptions,
@@ -43,14 +44,16 @@ const changeableStates = {
   remove: ["retrying", "ready", "dead"],
 } as const;
 
-type Change = Pick<JobChange, "action" | "id">;
+type Change = Pick<JobChange, "action" | "id" | "topicId">;
 
 /** Implements the methods of `JobAdmin`. */
 export function jobAdmin(
   run: <T>(send: (context: LeadersContext) => Promise<T>) => Promise<T>,
 ): JobAdmin {
-  const change = (action: JobChange["action"]) => (queue: QueueName, id: string) =>
-    run((context) => changeJob(context, queue, { action, id }));
+  const change = (action: JobChange["action"]) => (queue: QueueName, job: JobRef) => {
+    const { id, topicId = null } = typeof job === "string" ? { id: job } : { ...job };
+    return run((context) => changeJob(context, queue, { action, id, topicId }));
+  };
   return {
     listJobs: (queue, options) => run((context) => listJobs(context, queue, options)),
     retryJob: change("retry"),
@@ -133,9 +136,10 @@ async function readPage(
 }
 
 /** Changes a job where its id says that it is, or else where it has moved since. */
-async function changeJob(context: LeadersContext, queue: QueueName, { action, id }: Change) {
+async function changeJob(context: LeadersContext, queue: QueueName, change: Change) {
+  const { action, id } = change;
   for (let polls = 0; ; polls++) {
-    if (await changeInPlace(context, queue, { action, id })) return true;
+    if (await changeInPlace(context, queue, change)) return true;
     if (action !== "remove" || parseJobId(id).kind !== "scheduled") break;
     // A job whose append has begun cannot be cancelled, and is not in the topic yet.
     const [job] = (await readPage(context, queue, { state: "scheduled", id })).jobs;
@@ -148,7 +152,7 @@ async function changeJob(context: LeadersContext, queue: QueueName, { action, id
   }
   for (const state of changeableStates[action]) {
     const moved = await findMoved(context, queue, { state, id });
-    if (moved !== null) return changeInPlace(context, queue, { action, id: moved.id });
+    if (moved !== null) return changeInPlace(context, queue, { ...moved, action });
   }
   return false;
 }
@@ -156,12 +160,12 @@ async function changeJob(context: LeadersContext, queue: QueueName, { action, id
 async function changeInPlace(
   context: LeadersContext,
   queue: QueueName,
-  { action, id }: Change,
+  { action, id, topicId }: Change,
 ): Promise<boolean> {
   if (typeof id !== "string" || id === "") {
     throw invalid("A job's id must be a non-empty string. Take it from the list of jobs.");
   }
-  const request = { ...(await checkQueue(context, queue)), action, id };
+  const request = { ...(await checkQueue(context, queue)), action, id, topicId };
   const job = parseJobId(id);
   if (job.kind !== "scheduled" || action === "retry") {
     return (await callAny(context, { name: "changeJob", request }, repeatable)).isChanged;

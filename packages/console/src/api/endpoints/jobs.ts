@@ -43,10 +43,11 @@ export const jobEndpoints = {
     v.object({
       queue: queueName,
       id: v.string(),
+      topicId: v.nullish(v.string()),
       action: v.picklist(["retry", "promote", "remove"]),
     }),
-    async ({ queue, id, action }, { admin }) => {
-      if (await admin[`${action}Job`](queue, id)) return;
+    async ({ queue, action, ...job }, { admin }) => {
+      if (await admin[`${action}Job`](queue, job)) return;
       throw new EndpointError(refusals[action], { status: 409, code: "INVALID_RECORD_STATE" });
     },
   ),

@@ -24,6 +24,7 @@ export function JobDialog({
   action,
   queue,
   id,
+  topicId,
   isRepeating,
   children,
   ...handlers
@@ -35,7 +36,7 @@ export function JobDialog({
       title={`${label} the job`}
       action={`${label} job`}
       endpoint="jobs.change"
-      input={{ action, queue, id }}
+      input={{ action, queue, id, topicId }}
       command={cli(`queue ${action}`, [queue.group, id], { topic: queue.topic })}
       warning={action === "remove" ? `${loss} This cannot be undone.` : undefined}
       success={success}

@@ -70,6 +70,7 @@ export function JobList({ queue, state, workers, actions }: JobListProps) {
           action={change.action}
           queue={queue}
           id={change.job.id}
+          topicId={change.job.topicId}
           isRepeating={change.job.cron !== null}
           onDone={() => onChanged(change.job)}
           onClose={() => setChange(null)}
