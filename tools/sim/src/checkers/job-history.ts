@@ -5,6 +5,10 @@ import { InvariantViolation } from "./cluster-view.ts";
 export interface SeenJob {
   readonly id: string;
   readonly value: string;
+  /** The partition and offset of its record. A copy has the same value, but another position. */
+  readonly position: string;
+  /** True if retention will soon delete its record, so that a retry appends a copy. */
+  readonly isAged: boolean;
 }
 
 /** Checks I130 and I131 against what one operator and the workers of a queue have seen. */
@@ -12,9 +16,25 @@ export class JobHistory {
   /** The jobs that were added, have not succeeded, and that no request may have removed. */
   readonly #open = new Set<string>();
   readonly #ended = new Set<string>();
+  /** The confirmed removals by position, or by value while a job cannot exist twice. */
   readonly #removedAtMs = new Map<string, Millis>();
   /** The ids of the dead letters whose retry or removal has been confirmed. */
   readonly #handledIds = new Set<string>();
+  /** One value for each letter that a removal, or a retry without a copy, has used. */
+  readonly #usedLetters: string[] = [];
+  #mayExistTwice = false;
+
+  /** A failover can write a letter twice, and a redrive then sends both. */
+  onRedriveStarted(): void {
+    this.#mayExistTwice = true;
+  }
+
+  /** Called before a purge, which may end these jobs, and forgets their second letters. */
+  onPurgeStarted(values: readonly string[]): void {
+    for (const value of values) this.mayEnd(value);
+    this.#removedAtMs.clear();
+    this.#mayExistTwice = true;
+  }
 
   onAdded(value: string): void {
     if (!this.#ended.has(value)) this.#open.add(value);
@@ -27,22 +47,38 @@ export class JobHistory {
   }
 
   /** A worker that existed before a removal may already have fetched the job and lost its lock. */
-  onStarted(value: string, workerStartedAtMs: Millis): void {
-    if (workerStartedAtMs <= (this.#removedAtMs.get(value) ?? Infinity)) return;
+  onStarted({ value, position }: Pick<SeenJob, "value" | "position">, workerStartedAtMs: Millis) {
+    const removedAtMs = this.#removedAtMs.get(value) ?? this.#removedAtMs.get(position);
+    if (workerStartedAtMs <= (removedAtMs ?? Infinity)) return;
     throw new InvariantViolation("I131", `${value} has started after its removal`);
   }
 
-  onListed({ id, value }: SeenJob): void {
-    if (!this.#handledIds.has(id) && !this.#removedAtMs.has(value)) return;
+  onListed({ id, value, position }: SeenJob): void {
+    const isRemoved = this.#removedAtMs.has(value) || this.#removedAtMs.has(position);
+    if (!this.#handledIds.has(id) && !isRemoved) return;
     throw new InvariantViolation("I131", `${value} is listed as ${id} after its retry or removal`);
   }
 
-  onChanged({ id, value }: SeenJob, action: string, nowMs: Millis): void {
+  onChanged({ id, value, position, isAged }: SeenJob, action: string, nowMs: Millis): void {
     if (this.#handledIds.has(id)) {
       throw new InvariantViolation("I131", `${value} was retried or removed twice as ${id}`);
     }
-    if (id.startsWith("dead:")) this.#handledIds.add(id);
-    if (action === "remove") this.#removedAtMs.set(value, nowMs);
+    if (id.startsWith("dead:")) {
+      this.#handledIds.add(id);
+      if (action === "remove" || !isAged) this.#usedLetters.push(value);
+    }
+    if (action === "remove") this.#removedAtMs.set(this.#mayExistTwice ? position : value, nowMs);
+  }
+
+  /** Checks, by the values in both topics, that no letter was used twice. */
+  checkCopies(records: readonly string[], letters: readonly string[]): void {
+    const uses = Map.groupBy([...records, ...this.#usedLetters], (value) => value);
+    for (const [value, { length }] of uses) {
+      const count = letters.filter((each) => each === value).length;
+      if (length - 1 <= count) continue;
+      const text = `was retried, redriven or removed ${length - 1} times, but has ${count} letters`;
+      throw new InvariantViolation("I131", `${value} ${text}`);
+    }
   }
 
   /** Called when no job is unfinished, and none is listed as dead. */

@@ -4,6 +4,7 @@ import {
   NonRetriableError,
   planRedrive,
   type Queue,
+  redrive,
   RetryAfter,
   SordiniError,
 } from "@sordini/client";
@@ -20,6 +21,9 @@ import type { ShareLoadOptions } from "../share/share-load.ts";
 const group = "share-operated";
 const deadLetter = "share-operated-failed";
 const pollMs = 100;
+const retentionMs = 1_000 * 86_400_000;
+/** A retry appends a copy of a job of this age, because retention will soon delete its record. */
+const agedMs = 0.95 * retentionMs;
 
 /** A queue whose jobs finish only with an operator's help. It replaces `ShareLoad`. */
 export class JobOperatorLoad {
@@ -33,7 +37,10 @@ export class JobOperatorLoad {
   /** A broken job fails until the operator has seen it dead. */
   readonly #fixed = new Set<string>();
   #worker: SimProcess | null = null;
-  #addedCount = 0;
+  readonly #values: string[] = [];
+  /** The jobs for which a retry has failed, which may still take effect. */
+  readonly #inDoubt = new Set<string>();
+  #redriving: Promise<void> | null = null;
   #isStopped = false;
 
   constructor({ cluster, isLost }: ShareLoadOptions) {
@@ -52,7 +59,10 @@ export class JobOperatorLoad {
   /** Creates the queue, and waits until it has dead jobs. */
   async prepare(): Promise<void> {
     await setGroupConfigs(this.#client, group, { "share.record.lock.duration.ms": "1000" });
-    await createJobsTopic(this.#client);
+    await createJobsTopic(this.#client, {
+      "retention.ms": `${retentionMs}`,
+      "message.timestamp.type": "CreateTime",
+    });
     await this.#add(20);
     await this.#operate("ready");
     do {
@@ -73,7 +83,11 @@ export class JobOperatorLoad {
   async #run(): Promise<void> {
     const { chance, process } = this.#client;
     const adding: Promise<void>[] = [];
+    const redriveShare = chance.pick([0, 0.1, 0.3]);
+    const purgeShare = chance.pick([0, 0, 0.1]);
     while (!this.#isStopped) {
+      if (chance.isHit(purgeShare)) await this.#purge();
+      if (chance.isHit(redriveShare)) this.#redriving ??= this.#redrive();
       adding.push(this.#add(chance.between(1, 6)));
       if (this.#worker === null && chance.isHit(0.5)) void this.#runWorker();
       else if (chance.isHit(0.1)) this.#killWorker();
@@ -81,6 +95,7 @@ export class JobOperatorLoad {
       await process.sleep(chance.within(0, 2 * pollMs));
     }
     await Promise.all(adding);
+    await this.#redriving;
     this.#killWorker();
     do {
       await process.sleep(5 * pollMs);
@@ -92,11 +107,45 @@ export class JobOperatorLoad {
     this.outstanding = null;
   }
 
+  /** Redrives beside the operator's other changes, until one call has succeeded. */
+  async #redrive(): Promise<void> {
+    const { chance, cluster, process } = this.#client;
+    const options = { topic: deadLetter, onRecord: () => process.sleep(chance.within(0, 20)) };
+    this.#history.onRedriveStarted();
+    cluster.world.note("JOBS redrive");
+    do await process.sleep(chance.within(0, pollMs));
+    while (!this.#isLost() && !(await unlessOutage(redrive(this.#sdk, options))));
+    cluster.counts.add("redrives of jobs");
+    this.#redriving = null;
+  }
+
+  /** Purges the queue. Its dead jobs must return with the following redrive. */
+  async #purge(): Promise<void> {
+    const { cluster, process } = this.#client;
+    this.#killWorker();
+    await this.#redriving;
+    const page = await unlessOutage(this.#queue.list("dead"));
+    const letters = page?.jobs.filter(({ id }) => id.startsWith("dead:")) ?? [];
+    const kept = new Set(letters.map(({ value }) => textOf(value)));
+    for (const value of this.#inDoubt) kept.delete(value);
+    this.#history.onPurgeStarted(this.#values.filter((value) => !kept.has(value)));
+    cluster.world.note("JOBS purge");
+    const purge = () => this.#sdk.admin().resetQueue(group, { to: "latest" });
+    // The killed worker is a member until its session expires.
+    while (!this.#isLost() && (await unlessOutage(purge(), "NON_EMPTY_GROUP")) === null) {
+      await process.sleep(5 * pollMs);
+    }
+    cluster.counts.add("purges of jobs");
+    this.#redriving = this.#redrive();
+  }
+
   async #add(length: number): Promise<void> {
-    const { chance } = this.#client;
+    const { chance, process } = this.#client;
     const adds = Array.from({ length }, async () => {
-      const value = `${chance.pick(["healthy", "broken", "postponed"])} job ${this.#addedCount++}`;
-      const added = this.#queue.add({ value, partition: chance.pick(jobPartitions) });
+      const value = `${chance.pick(["healthy", "broken", "postponed"])} job ${this.#values.length}`;
+      this.#values.push(value);
+      const timestampMs = Math.floor(process.wallMs() - chance.pick([0, agedMs]));
+      const added = this.#queue.add({ value, timestampMs, partition: chance.pick(jobPartitions) });
       if (await unlessOutage(added)) this.#history.onAdded(value);
     });
     await Promise.all(adds);
@@ -104,12 +153,17 @@ export class JobOperatorLoad {
 
   /** Pages through one state, and changes some of its jobs, or at the end all of them. */
   async #operate(state: JobState): Promise<void> {
-    const { chance } = this.#client;
+    const { chance, process } = this.#client;
     for (let cursor: string | null | undefined; cursor !== null; ) {
       const limit = chance.pick([2, 50]);
       const page = await unlessOutage(this.#queue.list(state, { limit, cursor }));
       if (page === null) return;
-      const jobs = page.jobs.map(({ id, value }) => ({ id, value: textOf(value) }));
+      const jobs = page.jobs.map(({ id, value, partition, offset, timestampMs }) => ({
+        id,
+        value: textOf(value),
+        position: `${partition}:${offset}`,
+        isAged: process.wallMs() - (timestampMs ?? 0) > agedMs / 2,
+      }));
       for (const job of jobs) this.#history.onListed(job);
       const chosen = jobs.filter(() => this.#isStopped || chance.isHit(0.4));
       await Promise.all(chosen.map((job) => this.#change(job, state)));
@@ -124,7 +178,10 @@ export class JobOperatorLoad {
     if (action === "remove") this.#history.mayEnd(job.value);
     if (action === "retry" && (this.#isStopped || chance.isHit(0.6))) this.#fixed.add(job.value);
     const clicks = Array.from({ length: chance.between(1, 2) }, async () => {
-      if (!(await unlessOutage(this.#queue[action](job)))) return;
+      const isChanged = await unlessOutage(this.#queue[action](job));
+      if (isChanged === null && action === "retry") this.#inDoubt.add(job.value);
+      if (!isChanged) return;
+      if (action === "retry" && job.isAged) cluster.counts.add("jobs retried as a copy");
       cluster.world.note(`JOBS ${action} ${job.value} (${job.id})`);
       cluster.counts.add(`jobs changed by ${action}`);
       this.#history.onChanged(job, action, cluster.nowMs);
@@ -140,7 +197,15 @@ export class JobOperatorLoad {
     const { unfinished, dead: deadCount } = await describe();
     if (unfinished !== 0 || deadCount === null) return false;
     this.#history.onDrained({ deadCount, redriveCount: destinations[0]?.count ?? 0 });
+    this.#history.checkCopies(await this.#read(jobsTopic), await this.#read(deadLetter));
     return true;
+  }
+
+  async #read(topic: string): Promise<string[]> {
+    await using consumer = this.#sdk.consumer({ from: "earliest", stopAtEnd: true });
+    const values: string[] = [];
+    for await (const { value } of consumer.subscribe(topic)) values.push(textOf(value));
+    return values;
   }
 
   async #runWorker(): Promise<void> {
@@ -151,8 +216,9 @@ export class JobOperatorLoad {
     const running = sdk.queue<string>(jobsTopic, { group }).run(
       async (job) => {
         const value = textOf(job.value);
+        const seen = { value, position: `${job.partition}:${job.offset}` };
         // The SDK would take a violation that is thrown here for a failure of the job.
-        cluster.world.after(0, "a job starts", () => this.#history.onStarted(value, startedAtMs));
+        cluster.world.after(0, "a job starts", () => this.#history.onStarted(seen, startedAtMs));
         await process.sleep(chance.within(0, 30));
         if (value.startsWith("broken") && !this.#fixed.has(value)) {
           throw new NonRetriableError("The job is invalid");
@@ -175,9 +241,10 @@ export class JobOperatorLoad {
 }
 
 /** Resolves to null after an error that a fault may cause. Any other error fails the run. */
-function unlessOutage<T>(call: Promise<T>): Promise<T | null> {
+function unlessOutage<T>(call: Promise<T>, expectedCode?: string): Promise<T | null> {
   return call.catch((error: unknown) => {
-    if (error instanceof SordiniError && error.retriable) return null;
+    if (error instanceof SordiniError && (error.retriable || error.code === expectedCode))
+      return null;
     throw error;
   });
 }

@@ -43,14 +43,17 @@ export async function setGroupConfigs(
 }
 
 /** Creates the jobs topic with the run's retention. It is compacted if the run uses compaction. */
-export function createJobsTopic(client: ClusterClient): Promise<void> {
+export function createJobsTopic(
+  client: ClusterClient,
+  configs: Record<string, string> = {},
+): Promise<void> {
   const isCompacted = client.cluster.shape.cleanerBackoffMs > 0;
   const compaction = {
     "cleanup.policy": "compact,delete",
     "segment.ms": "100",
     "min.cleanable.dirty.ratio": "0.01",
   };
-  return createTopic(client, jobsTopic, isCompacted ? compaction : {});
+  return createTopic(client, jobsTopic, { ...(isCompacted ? compaction : {}), ...configs });
 }
 
 export function createDeadLetterTopic(client: ClusterClient, group: ObservedGroup): Promise<void> {
