@@ -103,6 +103,20 @@ function batchOf({ from, recordToken, deliveryCount }: Lock, type: number): Ackn
   };
 }
 
+test.each([
+  { delays: [250], lockMs: 350 },
+  { delays: [60_000], lockMs: 800 },
+  { delays: [60_000, 0], lockMs: 100 },
+])("renewals that ask for $delays ms more lock a job for $lockMs ms", ({ delays, lockMs }) => {
+  const queue = new Queue(1);
+  const lock = queue.take("a");
+  for (const delayMs of delays) queue.send(lock, renew, { delayMs });
+  queue.wait(lockMs - 1);
+  expect(queue.fetch("b")).toEqual([]);
+  queue.wait(1);
+  expect(queue.fetch("b")).toHaveLength(1);
+});
+
 const anyStep = fc.record({
   kind: fc.constantFrom(
     ..."fetch fetch fetch accept fail fail postpone renew wait kill leader".split(" "),

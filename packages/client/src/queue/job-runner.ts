@@ -19,7 +19,7 @@ export interface JobRunnerOptions extends FailedJobsOptions {
   /** Called when a slot has become free or an acknowledgement is due. */
   readonly onChange: () => void;
   /** Called after each job that ends while the worker's timer is overdue. */
-  readonly onBlocked: (nowMs: Millis) => void;
+  readonly onBlocked: (nowMs: Millis, remainingMs: Millis) => void;
   /** Whether every result is stored, and no request is in flight. */
   readonly isQuiet: () => boolean;
 }
@@ -248,7 +248,9 @@ export class JobRunner {
     if (attempt.state === "running") this.#end(attempt, outcomes.unstarted);
     if (this.#active.size === 0) return;
     const nowMs = context.runtime.clock.monotonicMs();
-    if (nowMs - this.#tickedMs >= 3 * tickMs) this.#options.onBlocked(nowMs);
+    const blockedMs = nowMs - this.#tickedMs;
+    // The estimate allows each of the other jobs to block for twice as long.
+    if (blockedMs >= 3 * tickMs) this.#options.onBlocked(nowMs, 2 * blockedMs * this.#active.size);
   }
 
   async #fail(attempt: Attempt, error: unknown): Promise<void> {

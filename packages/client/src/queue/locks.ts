@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import { acknowledgeTypes } from "@sordini/model";
+import { acknowledgeTypes, retryDelayMsMax } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
 import { warnIfUnexpected } from "../fatal-errors.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -212,12 +212,12 @@ export class PartitionLocks {
   }
 
   /** Returns all successes and renewals, for a request whose response is ignored. */
-  snapshot(): Acknowledgements {
+  snapshot(extraMs: Millis): Acknowledgements {
+    const renewal = { ...outcomes.renew, delayMs: Math.min(Math.ceil(extraMs), retryDelayMsMax) };
     const locks = [...this.#held.values()].filter(
       ({ isLost, sent, outcome }) => !isLost && sent?.outcome !== outcome,
     );
-    const outcomeOf = ({ outcome }: Lock) =>
-      outcome === outcomes.accept ? outcome : outcomes.renew;
+    const outcomeOf = ({ outcome }: Lock) => (outcome === outcomes.accept ? outcome : renewal);
     return { batches: toBatches(locks, outcomeOf), listsAllLocks: false };
   }
 

@@ -171,14 +171,17 @@ export class ShareSession {
   /**
    * Renews the locks while the event loop is blocked. For example, 50 handlers resume in one tick
    * and each computes for a second. Between them the worker can write a request, but not read.
+   * Node's TLS sockets send only one write in each tick, so the renewal also asks for the time that
+   * the loop may stay blocked.
    */
-  keepAlive(nowMs: Millis): void {
+  keepAlive(nowMs: Millis, remainingMs: Millis): void {
     if (!this.#host.isSordini || this.#state !== "open") return;
     const holding = [...this.partitions.values()].filter(({ isEmpty }) => !isEmpty);
     const silenceMs = nowMs - this.#keptAliveMs;
     if (holding.every(({ durationMs }) => silenceMs < durationMs / 6)) return;
     this.#keptAliveMs = nowMs;
-    this.#request(this.#begin(noDemand, new Map(holding.map((each) => [each, each.snapshot()]))));
+    const acknowledged = new Map(holding.map((each) => [each, each.snapshot(remainingMs)]));
+    this.#request(this.#begin(noDemand, acknowledged));
   }
 
   /** Closes the session. Never rejects. */

@@ -106,8 +106,8 @@ export class ShareSessions {
   }
 
   /** See `ShareSession.keepAlive`. */
-  keepAlive(nowMs: Millis): void {
-    for (const session of this.#sessions.values()) session.keepAlive(nowMs);
+  keepAlive(nowMs: Millis, remainingMs: Millis): void {
+    for (const session of this.#sessions.values()) session.keepAlive(nowMs, remainingMs);
   }
 
   /** Ends the fetches that wait at a Sordini broker. */

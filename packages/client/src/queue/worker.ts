@@ -72,7 +72,7 @@ class Worker {
       policy,
       handler,
       ...events,
-      onBlocked: (nowMs) => this.#sessions.keepAlive(nowMs),
+      onBlocked: (nowMs, remainingMs) => this.#sessions.keepAlive(nowMs, remainingMs),
       isQuiet: () => this.#sessions.isQuiet,
     });
     let sessionCount = 0;

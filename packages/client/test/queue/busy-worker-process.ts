@@ -3,8 +3,8 @@
 import { setTimeout } from "node:timers/promises";
 import { Client } from "../../src/index.ts";
 
-const [bootstrap = "", group = "", mode] = process.argv.slice(2);
-const client = new Client({ bootstrap });
+const [bootstrap = "", group = "", mode, options = "{}"] = process.argv.slice(2);
+const client = new Client({ bootstrap, ...JSON.parse(options) });
 process.stdin.resume().once("end", () => void client.close({ timeoutMs: 0 }));
 await client.queue(group, { group }).run(
   async ({ offset }) => {

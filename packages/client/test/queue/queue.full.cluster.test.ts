@@ -44,19 +44,27 @@ async function startWorker(name: string, count: number) {
   return child;
 }
 
-async function setLockDuration(name: string, lockMs: number): Promise<void> {
+async function setLockDuration(name: string, lockMs: number, through = client): Promise<void> {
   const change = { key: "share.record.lock.duration.ms", value: String(lockMs) };
-  await client.admin().alterConfigs([{ resource: { type: "group", name }, ...change }]);
+  await through.admin().alterConfigs([{ resource: { type: "group", name }, ...change }]);
 }
 
-test.skipIf(isKafka).each(["at once", "after an await"])(
-  "jobs that block the event loop %s run once, although together they outlast a lock",
-  async (mode) => {
-    const { name, open } = await createQueue(client);
-    await setLockDuration(name, 2_000);
+test.skipIf(isKafka).each([
+  { mode: "at once", protocol: "TCP" },
+  { mode: "after an await", protocol: "TCP" },
+  { mode: "after an await", protocol: "TLS" },
+])(
+  "jobs that block the event loop $mode run once over $protocol, although they outlast a lock",
+  async ({ mode, protocol }) => {
+    await using secured =
+      protocol === "TLS" ? await startCluster({ brokers: 1, secure: true }) : null;
+    const { clientOptions } = secured ?? cluster;
+    await using own = new Client(clientOptions);
+    const { name, open } = await createQueue(own);
+    await setLockDuration(name, 2_000, own);
     await using jobs = open();
     await jobs.addMany(numbered(12));
-    const { started } = spawnWorker(busyWorker, [name, mode]);
+    const { started } = spawnWorker(busyWorker, [name, mode, JSON.stringify(clientOptions)]);
     await expect.poll(() => started.length).toBeGreaterThan(0);
     let takenOver = 0;
     void jobs.run(() => takenOver++);

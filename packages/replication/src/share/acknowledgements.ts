@@ -8,7 +8,7 @@ export interface Acknowledgement {
   readonly lastOffset: Offset;
   /** One of `acknowledgeTypes` for the whole range, or one for each offset. */
   readonly acknowledgeTypes: readonly number[];
-  /** If it is positive, it replaces the group's backoff for released records. */
+  /** If positive, it replaces the backoff of a release, or lengthens a worker's renewal. */
   readonly delayMs?: Millis | undefined;
   /** True if the release uses no attempt. With `delayMs`, it postpones the records. */
   readonly isUnstarted?: boolean | undefined;

@@ -106,7 +106,10 @@ export function acknowledged(
   if (isSuccess(type)) return null;
   if (type === acknowledgeTypes.renew) {
     const startsAlone = source.isRunningAlone && held.lock === "worker" && isSuspect(held);
-    const untilMs = context.now + lockDurationOf(held, context.settings.lockDurationMs);
+    const baseMs = context.settings.lockDurationMs;
+    const extraMs = held.lock === "consumer" ? 0 : (source.delayMs ?? 0);
+    const wantedMs = lockDurationOf(held, baseMs) + extraMs;
+    const untilMs = context.now + Math.min(wantedMs, baseMs * 2 ** lockDoublingsMax);
     return { ...held, lock: startsAlone ? "alone" : held.lock, untilMs };
   }
   const { errorName: name, errorMessage: message = "", errorStack: stack, delayMs } = source;

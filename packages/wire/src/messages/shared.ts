@@ -29,7 +29,10 @@ export const acknowledgementBatch = {
   lastOffset: int64(),
   /** One type for the whole range, or one for each offset. See `acknowledgeTypes`. */
   acknowledgeTypes: array(int8),
-  /** How long released records wait before their next delivery, instead of the group's backoff. */
+  /**
+   * How long released records wait before their next delivery, instead of the group's backoff. In a
+   * worker's renewal, it is added to the lock, up to eight lock durations in total.
+   */
   delayMs: privateField(0, int32()),
   /** Whether the release uses no attempt. With `delayMs`, it postpones the records. */
   isUnstarted: privateField(1, bool()),
