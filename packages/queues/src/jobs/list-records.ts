@@ -50,10 +50,12 @@ export function readRecord(scope: PartitionScope, offset: Offset): Promise<ReadE
 function readSpans(scope: PartitionScope, spans: readonly Span[], limits: PageLimits) {
   const { host, groupId, leader, window } = scope;
   const { partition } = leader.ref;
-  const toEntry = (record: RecordView, { delivery }: Span): JobEntry | null => {
+  const toEntry = (record: RecordView, { delivery, to }: Span): JobEntry | null => {
     const { offset, timestamp: timestampMs } = record;
     if (limits.customId && customIdOf(record) !== limits.customId) return null;
     if (window.jobs.removedWithin(only(offset)).length > 0) return null;
+    // Workers may have passed the backlog during the read, and the window then forgets removals.
+    if (to === Infinity && offset < window.next && !window.jobs.deliveryOf(offset)) return null;
     const id = formatJobId({ kind: "record", partition, offset });
     const entry = { ...entryOf(id, contentOf(record), host), offset, timestampMs };
     return delivery === undefined ? entry : { ...entry, ...describe(delivery, scope) };

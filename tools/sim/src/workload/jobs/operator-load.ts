@@ -84,7 +84,7 @@ export class JobOperatorLoad {
     const { chance, process } = this.#client;
     const adding: Promise<void>[] = [];
     const redriveShare = chance.pick([0, 0.1, 0.3]);
-    const purgeShare = chance.pick([0, 0, 0.1]);
+    const purgeShare = chance.pick([0, 0, 0.4]);
     while (!this.#isStopped) {
       if (chance.isHit(purgeShare)) await this.#purge();
       if (chance.isHit(redriveShare)) this.#redriving ??= this.#redrive();
