@@ -358,7 +358,7 @@ export class ShareSession {
       const { topicPartition } = owner;
       const failure = failures.find((each) => each.partitionIndex === topicPartition.partition);
       if (failure?.errorCode) {
-        this.#host.context.metadata.refreshSoon();
+        this.#host.context.metadata.refreshSoon([this.#leader]);
         owner.refuse(sent, errorOf(failure.errorCode, failure.errorMessage, topicPartition));
       } else owner.confirm(sent, sentMs, failure?.staleRecords);
     }
@@ -370,7 +370,7 @@ export class ShareSession {
     const owner = this.partitions.get(partitionIndex);
     if (owner === undefined || partitions.get(owner) !== owner.generation) return;
     if (errorCode !== 0) {
-      metadata.refreshSoon();
+      metadata.refreshSoon([this.#leader]);
       return owner.fail(errorOf(errorCode, errorMessage, owner.topicPartition));
     }
     const locks: Lock[] = [];
