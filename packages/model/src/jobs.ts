@@ -78,6 +78,7 @@ export interface LetterQuery extends OfQueue {
 
 /** The SDK's `HandledJobs` describes the fields. */
 export interface HandledOffsets {
+  readonly topicId: string | null;
   readonly jobOffsets: readonly Offset[];
   readonly spentLetterOffsets: readonly Offset[];
   readonly deadLetterOffsets: readonly Offset[];

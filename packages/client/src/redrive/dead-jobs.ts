@@ -1,5 +1,5 @@
 import { BoundedMap, groupTextLengthMax, utf8Decode } from "@sordini/base";
-import { formatJobId, offsetsPerSharePage } from "@sordini/model";
+import { deadLetterPrefix, formatJobId, offsetsPerSharePage } from "@sordini/model";
 import type { Admin } from "../types/admin.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { DeadJob, HandledJobs } from "../types/jobs.ts";
@@ -47,6 +47,9 @@ export class HandledLetters {
     const page = this.#pages.get(key) ?? (await this.#admin.listHandledJobs(job));
     this.#pages.set(key, page);
     if (page.spentLetterOffsets.includes(letter.offset)) return true;
+    // In a topic that was deleted and created again, the same offset is another job.
+    const topicId = letter.headers.getAll(`${deadLetterPrefix}topic-id`).at(-1);
+    if (!topicId || utf8Decode(topicId) !== page.topicId) return false;
     return page.jobOffsets.includes(job.offset) && !page.deadLetterOffsets.includes(letter.offset);
   }
 

@@ -34,6 +34,7 @@ const entries: v.GenericSchema<unknown, JobEntries> = v.object({
   cursor: text,
 });
 const handled: v.GenericSchema<unknown, HandledOffsets> = v.object({
+  topicId: text,
   jobOffsets: v.array(quantity),
   spentLetterOffsets: v.array(quantity),
   deadLetterOffsets: v.array(quantity),

@@ -120,7 +120,7 @@ export class Jobs {
     }
     const topic = await this.#findTopic(query);
     if (isFailure<TopicImage>(topic) || !topic.partitions.has(query.partition)) {
-      return { jobOffsets: [], spentLetterOffsets: [], deadLetterOffsets: [] };
+      return { topicId: null, jobOffsets: [], spentLetterOffsets: [], deadLetterOffsets: [] };
     }
     const partition = { topicId: topic.topicId, partition: query.partition };
     const request = { groupId, partition, principal: caller.principal, offset, letter };

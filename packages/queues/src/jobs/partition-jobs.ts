@@ -125,6 +125,7 @@ export class PartitionJobs {
       if (failed !== null && failed.error !== "UNSTABLE_OFFSET_COMMIT") return failed;
       const { jobs } = scope.window;
       return {
+        topicId: scope.leader.ref.topicId,
         jobOffsets: jobs.handledWithin(letter, pageSpanOf(offset)),
         spentLetterOffsets: jobs.spentWithin(letter, pageSpanOf(letter.offset)),
         deadLetterOffsets: [...jobs.lettersWithin(letter, pageSpanOf(letter.offset))],

@@ -207,7 +207,9 @@ function deadLetterOf(
   const fields = { ...origin, timestamp: String(record.timestamp), attempts, error, message };
   const described = reason?.stack ? { ...fields, stack: reason.stack } : fields;
   const added = deadLetterHeaders(described).map(([key, value]) => ({ key, value }));
-  return { key: record.key, value: record.value, headers: [...own, ...standard, ...added] };
+  const topicId = { key: `${deadLetterPrefix}topic-id`, value: leader.ref.topicId };
+  const headers = [...own, ...standard, ...added, topicId];
+  return { key: record.key, value: record.value, headers };
 }
 
 /**

@@ -96,6 +96,21 @@ test("a recreated dead-letter topic has only its own jobs, and a redrive sends t
     expect(await values("ready")).toEqual(["bad-3"]);
   }));
 
+test("a redrive sends a deleted topic's job, although a removed job has the same offset", () =>
+  withQueue({}, async ({ sdk, admin, queue, add, work, values }) => {
+    await add("bad-old");
+    await work();
+    await admin.deleteTopics(["jobs"]);
+    await admin.createTopics([{ name: "jobs", partitions: 1 }]);
+    await add("bad-new");
+    await work();
+    const { jobs } = await queue.list("dead");
+    expect(jobs).toMatchObject([{ value: "bad-new", offset: 0 }]);
+    await queue.remove(jobs[0]!);
+    await redrive(sdk, failed);
+    expect(await values("ready")).toEqual(["bad-old"]);
+  }));
+
 test("jobs that are only in the object store are listed, removed and retried", () =>
   withQueue(
     { shape: { hasStore: true, storeFaultShare: 0 }, topic: { config: tieredConfigs } },
