@@ -23,6 +23,7 @@ export * from "./limits.ts";
 export type { RequestedChange, SchedulerFailure } from "./scheduler/types.ts";
 export type { ShareOffset } from "./share-group-operations.ts";
 export type * from "./share/api.ts";
+export { QueueCalls } from "./share/queue-calls.ts";
 
 /** The rows that this feature adds to the broker's operation table. */
 export const queueOperations = {

@@ -20,7 +20,7 @@ export async function changeJob(
   if (job.kind === "dead" && action !== "promote") return changeDead(scope, job.letter, action);
   if (job.kind !== "record") return false;
   if (action === "promote") return scope.window.jobs.promote(job.offset);
-  return action === "remove" ? remove(scope, job.offset) : retryPending(scope, job.offset);
+  return action === "remove" ? remove(scope, job.offset) : changePending(scope, job.offset, action);
 }
 
 async function remove(scope: PartitionScope, offset: Offset): Promise<boolean | Failure> {
@@ -31,31 +31,32 @@ async function remove(scope: PartitionScope, offset: Offset): Promise<boolean | 
     if (read.jobs.length === 0) return false;
   }
   // A worker may have fetched the job during the read.
-  if (offset < window.next) return removeDelivered(scope, offset);
+  if (window.needsDeadLetter(offset)) return changePending(scope, offset, "remove");
+  if (offset < window.next) return window.jobs.remove(offset);
   const result = window.jobs.removeUndelivered(offset);
   // A removed job must not count as the oldest one while no worker fetches.
   while (window.jobs.removedWithin(only(window.next)).length > 0) window.skip(only(window.next));
   return result === "full" ? tooManyRemoved : result;
 }
 
-function removeDelivered(scope: PartitionScope, offset: Offset): boolean {
+/** Changes a dead job whose letter is unconfirmed. A redrive may already be reading that letter. */
+async function changePending(
+  scope: PartitionScope,
+  offset: Offset,
+  action: "retry" | "remove",
+): Promise<boolean | Failure> {
   const { host, groupId, leader, window } = scope;
+  if (!window.needsDeadLetter(offset)) return false;
   const topic = host.view.shareGroupSettings(groupId).deadLetterTopic;
   const count = topicByName(host.view.image, topic ?? "")?.partitions.size;
-  // The append of a pending letter may have succeeded although it has timed out.
-  if (topic && count && window.needsDeadLetter(offset)) {
-    window.jobs.skipInRedrive(offset, { topic, partition: leader.ref.partition % count });
-  }
-  return window.jobs.remove(offset);
-}
-
-/** Retries a job whose dead letter has not been written yet. */
-function retryPending(scope: PartitionScope, offset: Offset): boolean | Failure {
-  const { window } = scope;
+  const log = topic && count ? { topic, partition: leader.ref.partition % count } : null;
+  const running = log && (await checkNoRedrive(scope, log));
+  if (running !== null) return running;
   if (!window.needsDeadLetter(offset)) return false;
-  if (offset < firstKept(scope)) return noContent;
-  removeDelivered(scope, offset);
-  window.jobs.revive(offset);
+  if (action === "retry" && offset < firstKept(scope)) return noContent;
+  if (log !== null) window.jobs.skipInRedrive(offset, log);
+  window.jobs.remove(offset);
+  if (action === "retry") window.jobs.revive(offset);
   return true;
 }
 

@@ -1,4 +1,5 @@
 import { redrive } from "@sordini/client";
+import { QueueCalls } from "@sordini/queues";
 import { WindowJobs } from "@sordini/replication";
 import { expect, test, vi } from "vitest";
 import { tieredConfigs } from "../../src/cluster/store-shape.ts";
@@ -34,6 +35,37 @@ test("a retry during a redrive waits for it, so that the job runs once", () =>
     expect(await retried).toBe(false);
     expect(await work({ isFixed: true })).toEqual(["bad-1#1", "bad-2#1"]);
   }));
+
+test.each(["retry", "remove"] as const)(
+  "a %s also waits for a redrive while the append of the job's letter is unconfirmed",
+  (action) =>
+    withQueue({}, async ({ sdk, process, queue, add, values, until }) => {
+      const confirmation = Promise.withResolvers<void>();
+      let isAppended = false;
+      using append = vi.spyOn(QueueCalls.prototype, "appendForOffset");
+      append.mockImplementationOnce(async function (this: QueueCalls, ...request) {
+        const result = await this.appendForOffset(...request);
+        isAppended = true;
+        await confirmation.promise;
+        return result;
+      });
+      await add("bad-1", "bad-2");
+      const worker = sdk.queue("jobs", { group: "g" });
+      const options = { concurrency: 2, deadLetter: "failed", retry: { attempts: 1 } };
+      const working = worker.run(() => Promise.reject(new Error("Invalid")), options);
+      await until(() => isAppended);
+      await Promise.all([worker.close(), working]);
+      let changed: Promise<boolean> | undefined;
+      const onRecord = async ({ offset }: { offset: number }) => {
+        if (offset !== 1) return;
+        await Promise.race([(changed ??= queue[action]("0:1")), process.sleep(2_000)]);
+        confirmation.resolve();
+      };
+      await redrive(sdk, { ...failed, onRecord });
+      expect(await changed).toBe(false);
+      expect(await values("ready")).toEqual(["bad-1", "bad-2"]);
+    }),
+);
 
 test("a job stays dead if a redrive passes its letter but has no copy to send", () =>
   withQueue({}, async ({ sdk, admin, queue, add, until }) => {
