@@ -184,6 +184,11 @@ export class ShareSession {
     this.#request(this.#begin(noDemand, acknowledged));
   }
 
+  /** Ends the reports of past failures, for a connected worker that has nothing to request. */
+  forgetFailures(): void {
+    for (const each of this.#readyPartitions()) each.wait = null;
+  }
+
   /** Closes the session. Never rejects. */
   async close(): Promise<void> {
     const connection = this.#connection;

@@ -102,6 +102,7 @@ export class ShareSessions {
         session.send({ records, reserves, waits: isSingle || !session.isBusy });
         if (reserves) available -= records;
       } else if (hasDue) session.send(noDemand);
+      else if (freeSlots <= 0) session.forgetFailures();
     }
   }
 

@@ -14,6 +14,7 @@ const once = { retry: { attempts: 1 } };
 class Fleet {
   readonly world: SlowWorld;
   readonly starts: number[] = [];
+  blockedReports = 0;
 
   constructor(world: SlowWorld) {
     this.world = world;
@@ -22,7 +23,7 @@ class Fleet {
   start(work: Work, options: QueueRunOptions) {
     const { cluster } = this.world.small;
     const process = cluster.newClient();
-    const client = createSdk(cluster, process);
+    const client = createSdk(cluster, process, { onWaiting: () => void this.blockedReports++ });
     void client.queue(orders).run(({ value }, context) => {
       if (process.isDead) return undefined;
       this.starts.push(Number(value));
@@ -96,6 +97,20 @@ test("jobs that end while no broker runs count afterwards", () =>
     for (const nodeId of cluster.brokerIds) cluster.node(nodeId).start();
     await clock.sleep(15_000);
     expect(await fleet.drained()).toEqual({ starts: 6, dead: 0 });
+  }));
+
+test("a worker without a free slot is reported as blocked only until it has reconnected", () =>
+  withJobs(6, async (fleet, { small: { cluster }, process: clock }) => {
+    fleet.start((_, process) => process.sleep(200_000), { concurrency: 2 });
+    await fleet.started(2);
+    for (const nodeId of cluster.brokerIds) cluster.node(nodeId).kill();
+    await clock.sleep(20_000);
+    for (const nodeId of cluster.brokerIds) cluster.node(nodeId).start();
+    await clock.sleep(20_000);
+    const duringOutage = fleet.blockedReports;
+    expect(duringOutage).toBeGreaterThan(0);
+    await clock.sleep(60_000);
+    expect(fleet.blockedReports).toBe(duringOutage);
   }));
 
 test("a worker that closes while its leader moves stores its results", () =>
