@@ -69,19 +69,15 @@ export interface JobChange extends OfQueue {
   readonly topicId?: string | null | undefined;
 }
 
-/** Names a dead letter, and the job that its headers name. */
+/** Names a dead letter, and the partition that its headers name. */
 export interface LetterQuery extends OfQueue {
   readonly partition: number;
-  readonly offset: Offset;
   readonly letter: LetterPosition;
 }
 
 /** The SDK's `HandledJobs` describes the fields. */
 export interface HandledOffsets {
-  readonly topicId: string | null;
-  readonly jobOffsets: readonly Offset[];
-  readonly spentLetterOffsets: readonly Offset[];
-  readonly deadLetterOffsets: readonly Offset[];
+  readonly letterOffsets: readonly Offset[];
 }
 
 const scheduledPrefix = "scheduled:";

@@ -1,10 +1,11 @@
-// The side of a partition's leader in the scheduler's append (docs/design/scheduler.md).
+// The side of a partition's leader in the append of a claimed batch (docs/design/scheduler.md).
 
 import { type Failure, failure, isFailure, type Millis, type Offset } from "@sordini/base";
 import {
   bytes,
   type Caller,
   findLeaderReplica,
+  internalTimeoutMs,
   type LeaderReplica,
   partitionFields,
   peerMethod,
@@ -23,21 +24,27 @@ export interface ClaimedBatch {
   readonly fromOffset: Offset;
 }
 
-/** Null once the batch has committed. An offset is the `fromOffset` with which to call again. */
-export type AppendOnceResult = Offset | null | Failure;
+export interface CommittedBatch {
+  /** Null if a later batch of the producer was found instead, so that the caller is out of date. */
+  readonly baseOffset: Offset | null;
+}
+
+/** An offset is the `fromOffset` with which to call again. */
+export type AppendOnceResult = CommittedBatch | Offset | Failure;
 
 type Host = ReplicaLookup & { readonly produce: ProducePath };
 
-export const appendClaimed = peerMethod<ClaimedBatch, Offset | null>({
+export const appendClaimed = peerMethod<ClaimedBatch, CommittedBatch | Offset>({
   name: "appendClaimed",
   route: "stream",
   request: v.object({ partition: v.object(partitionFields), batch: bytes, fromOffset: quantity }),
-  response: v.nullable(quantity),
+  response: v.union([quantity, v.object({ baseOffset: v.nullable(quantity) })]),
 });
 
 const caller: Caller = { address: "scheduler", listener: "", clientId: "", principal: "" };
 const readBytesMax = 1024 * 1024;
 const readsPerCallMax = 64;
+const lagging = failure("REQUEST_TIMED_OUT", "The partition's replicas are lagging; retry");
 const uncommitted = failure("REQUEST_TIMED_OUT", "An earlier copy has not committed yet");
 
 /**
@@ -62,16 +69,31 @@ export async function appendOnce(
     if (isDeposed) return host.view.notLeaderError(partition);
     if (found !== "absent") return found;
   } else if (known.epoch >= sent.producerEpoch) {
-    return known.end <= leader.highWatermark ? null : uncommitted;
+    const baseOffset = known.epoch === sent.producerEpoch ? known.end - sent.recordCount : null;
+    return known.end <= leader.highWatermark ? { baseOffset } : uncommitted;
   }
   // The producer state drops a copy that is appended concurrently. The log keeps and modifies the
   // bytes, which may be part of a larger message.
   const entry = { ...partition, leaderEpoch: -1, batches: new Uint8Array(batch), isAccepted: true };
   return new Promise((resolve) => {
     host.produce.produce({ caller, timeoutMs, acks: -1, partitions: [entry] }, (_, result) => {
-      resolve(isFailure(result) ? result : null);
+      resolve(isFailure(result) ? result : { baseOffset: result.baseOffset });
     });
   });
+}
+
+/** Calls the partition's leader until its search for an earlier copy has ended. */
+export async function sendClaimed(
+  leaders: { appendOnce(request: ClaimedBatch, timeoutMs: Millis): Promise<AppendOnceResult> },
+  request: ClaimedBatch,
+): Promise<CommittedBatch | Failure> {
+  for (let { fromOffset } = request; ; ) {
+    const result = await leaders.appendOnce({ ...request, fromOffset }, internalTimeoutMs);
+    if (typeof result !== "number") return result;
+    // The search cannot advance beyond the high watermark.
+    if (result === fromOffset) return lagging;
+    fromOffset = result;
+  }
 }
 
 async function search(
@@ -88,7 +110,8 @@ async function search(
       const { recordSets, nextOffset } = await log.read({ offset, bytesMax: readBytesMax, end });
       for (const { header } of recordSets.flatMap((each) => [...iterateBatches(each)])) {
         if (header.producerId !== producerId || header.producerEpoch < producerEpoch) continue;
-        return header.nextOffset <= log.highWatermark ? null : uncommitted;
+        const baseOffset = header.producerEpoch === producerEpoch ? header.baseOffset : null;
+        return header.nextOffset <= log.highWatermark ? { baseOffset } : uncommitted;
       }
       if (recordSets.length === 0 && offset >= log.localStart) break;
       offset = Math.max(nextOffset, log.localStart);

@@ -60,7 +60,7 @@ export const changeJob = operation<JobChange, { readonly isChanged: boolean }, Q
   handle: (request, { core, context }) => core.jobs.change(request, context).then(retriable),
 });
 
-/** Tells a redrive what to skip. It reveals only the topic's id, and offsets of dead jobs. */
+/** Tells a redrive what to skip. It reveals only offsets in the dead-letter topic. */
 export const listHandledJobs = operation<LetterQuery, HandledOffsets, QueueCore>({
   authorize: ({ letter }, permissions) => permissions.check("read", topicResource(letter.topic)),
   handle: (request, { core, context }) => core.jobs.listHandled(request, context).then(retriable),

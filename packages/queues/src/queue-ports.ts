@@ -15,15 +15,6 @@ export type {
 
 /** Makes one attempt to call the leader of a partition, which may be this broker. */
 export interface PartitionLeaders {
-  /**
-   * Appends one batch without a producer id, with the broker's own rights and `acks=all`. The topic
-   * validates it like any other. Resolves to its offset. After an error, it may still be stored.
-   */
-  appendForOffset(
-    partition: PartitionRef,
-    batch: Uint8Array,
-    timeoutMs: Millis,
-  ): Promise<Offset | Failure>;
   /** Appends a claimed batch, unless the partition has it already. */
   appendOnce(request: ClaimedBatch, timeoutMs: Millis): Promise<AppendOnceResult>;
   offsetsOf(partition: PartitionRef, timeoutMs: Millis): Promise<LogOffsets | Failure>;

@@ -6,6 +6,8 @@ import { expect, test } from "vitest";
 import { appendOnce } from "../src/append-once.ts";
 import { settled } from "./queue-member.ts";
 
+const at = (baseOffset: number | null) => ({ baseOffset });
+
 async function start() {
   const cluster = new TestCluster();
   const cores: Components[] = [];
@@ -40,11 +42,12 @@ test("concurrent and late copies are dropped, also after the producer has expire
   const { cluster, leader, append, set } = await start();
   await append(0, 0);
   // The second copy is not acknowledged before the first has committed.
-  expect(await append(1, 1, 0)).toMatchObject([null, { error: "REQUEST_TIMED_OUT" }, {}]);
+  expect(await append(1, 1, 0)).toMatchObject([at(1), { error: "REQUEST_TIMED_OUT" }, {}]);
+  expect(await append(0, 1)).toEqual([at(null), at(1)]);
   await set("cluster", "producer.id.expiration.ms", "1000");
   await cluster.time.until(() => !leader.producers.has(7), 600_000);
-  expect([await append(0, 1), leader.logEnd]).toEqual([[null, null], 2]);
-  expect([await append(2), leader.logEnd]).toEqual([[null], 3]);
+  expect([await append(0, 1), leader.logEnd]).toEqual([[at(0), at(1)], 2]);
+  expect([await append(2), leader.logEnd]).toEqual([[at(2)], 3]);
 });
 
 test("settings that became stricter after the claim do not block the partition", async () => {
@@ -52,5 +55,5 @@ test("settings that became stricter after the claim do not block the partition",
   await set("topic", "max.message.bytes", "100");
   await set("topic", "cleanup.policy", "compact");
   expect(leader.config).toMatchObject({ maxMessageBytes: 100, cleanupPolicy: "compact" });
-  expect([await append(0), leader.logEnd]).toEqual([[null], 1]);
+  expect([await append(0), leader.logEnd]).toEqual([[at(0)], 1]);
 });

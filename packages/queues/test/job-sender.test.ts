@@ -104,7 +104,7 @@ function start(content: Partial<JobContent> = {}, leaders = [0, 0, 0], shard = s
   const jobs = [...shard.schedule().byDue];
   /** The producer id, the epoch and the `fromOffset` of each append. */
   const stamps: string[] = [];
-  const append = vi.fn<(batch: string) => Promise<AppendOnceResult>>().mockResolvedValue(null);
+  const append = vi.fn(async (_batch: string): Promise<AppendOnceResult> => ({ baseOffset: 0 }));
   const offsetsOf = vi.fn<() => Promise<object>>().mockResolvedValue({ highWatermark: 3 });
   const sender = new JobSender({
     view,
@@ -169,7 +169,7 @@ test("jobs are appended in order, and count as delivered only after the commit",
   const end = holdAppend();
   await send("abcde");
   expect([delivered(), inFlightBytes.used]).toEqual(["", 18]);
-  await end(null);
+  await end({ baseOffset: 0 });
   expect([batches(), delivered(), retried()]).toEqual(["0:ab", "ab", "cde"]);
   expect(inFlightBytes.used).toBe(0);
 });
@@ -179,7 +179,7 @@ test("later jobs wait for the append in flight, and no longer", async () => {
   const end = holdAppend();
   await send("a");
   await send("bc");
-  await end(null);
+  await end({ baseOffset: 0 });
   expect([batches(), idsOf(waiting.take(time.monotonicMs()))]).toEqual(["0:a", "bc"]);
 });
 
@@ -231,7 +231,7 @@ test("a claim whose end could not be stored is tried again", async () => {
   const end = holdAppend();
   await send("a");
   shard.execute.mockResolvedValueOnce(false);
-  await end(null);
+  await end({ baseOffset: 0 });
   await retry();
   expect(delivered()).toBe("a");
 });

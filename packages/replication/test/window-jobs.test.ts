@@ -39,21 +39,30 @@ test("a retried job becomes the first unfinished one, and its page is written fi
   const jobs = new WindowJobs(ranges, [], 9_000);
   ranges.append(only(8_000), unlocked("ready", 1));
   jobs.revive(2_000);
-  jobs.onHandled(2_000, { ...log, offset: 0 });
+  jobs.spend({ ...log, offset: 0 });
   expect([ranges.firstOffset, ranges.firstReady?.from]).toEqual([2_000, 2_000]);
   const changed = [0, 1].map((index) => ({ index, content: new Uint8Array() }));
   expect(write(jobs, 9_000, changed).pages.map(({ index }) => index)).toEqual([
     1,
-    firstSetPage,
-    firstLastingSharePage + 1,
+    firstLastingSharePage,
     0,
   ]);
 });
 
-test("at the limit, handled jobs are forgotten before a removal is refused", () => {
+test("a claim of letters is restored, unless the log has lost one of its jobs", () => {
+  const jobs = new WindowJobs(new UnfinishedRanges(), [], 9_000);
+  const ids = { topicId: "a", queueTopicId: "b", producerId: 2 ** 40, producerEpoch: 3 };
+  jobs.letterClaim = { ...log, ...ids, fromOffset: 20, hasCopies: true, offsets: [0, 2_000] };
+  const { pages } = write(jobs, 9_000);
+  const load = (end: number) => new WindowJobs(new UnfinishedRanges(), pages, end);
+  expect(load(2_001).letterClaim).toEqual(jobs.letterClaim);
+  expect(write(load(2_000), 2_000).pages).toMatchObject([{ content: new Uint8Array() }]);
+});
+
+test("at the limit, spent letters are forgotten before a removal is refused", () => {
   const jobs = new WindowJobs(new UnfinishedRanges(), [], Infinity);
-  jobs.onHandled(0, { ...log, offset: 0 });
+  jobs.spend({ ...log, offset: 0 });
   const remove = (_: unknown, page: number) => jobs.removeUndelivered(1_024 * (page + 1));
   expect(Array.from({ length: setPagesMax + 1 }, remove).slice(-2)).toEqual([true, "full"]);
-  expect(jobs.handledWithin(log, all)).toEqual([]);
+  expect(jobs.spentWithin(log, all)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { BoundedMap, groupTextLengthMax, utf8Decode } from "@sordini/base";
-import { deadLetterPrefix, formatJobId, offsetsPerSharePage } from "@sordini/model";
+import { formatJobId, offsetsPerSharePage } from "@sordini/model";
 import type { Admin } from "../types/admin.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { DeadJob, HandledJobs } from "../types/jobs.ts";
@@ -43,14 +43,10 @@ export class HandledLetters {
     if (job === null || !(this.#isSordini ??= await this.#admin.isSordini())) return false;
     const origin = JSON.stringify([job.queue, job.partition]);
     if (this.#origins.size < entriesMax) this.#origins.set(origin, job);
-    const key = `${origin} ${pageOf(job)} ${letter.partition} ${pageOf(letter)}`;
+    const key = `${origin} ${letter.partition} ${pageOf(letter)}`;
     const page = this.#pages.get(key) ?? (await this.#admin.listHandledJobs(job));
     this.#pages.set(key, page);
-    if (page.spentLetterOffsets.includes(letter.offset)) return true;
-    // In a topic that was deleted and created again, the same offset is another job.
-    const topicId = letter.headers.getAll(`${deadLetterPrefix}topic-id`).at(-1);
-    if (!topicId || utf8Decode(topicId) !== page.topicId) return false;
-    return page.jobOffsets.includes(job.offset) && !page.deadLetterOffsets.includes(letter.offset);
+    return page.letterOffsets.includes(letter.offset);
   }
 
   /** Call it after joining the redrive's group. Dead jobs change only while that has no member. */

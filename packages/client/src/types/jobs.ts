@@ -99,16 +99,10 @@ export interface DeadJob {
   readonly offset: number;
 }
 
-/** Each list covers the 1,024 offsets around the job or its letter, from a multiple of 1,024. */
+/** Covers the 1,024 offsets around a dead letter, from a multiple of 1,024. */
 export interface HandledJobs {
-  /** The id of the topic that `jobOffsets` refer to, or null if the partition does not exist. */
-  readonly topicId: string | null;
-  /** The offsets of the dead jobs that have been retried or removed since the last reset. */
-  readonly jobOffsets: readonly number[];
   /** The offsets of the letters whose jobs have been retried or removed, even before a reset. */
-  readonly spentLetterOffsets: readonly number[];
-  /** The offsets of the letters whose jobs are dead now, perhaps again after a retry. */
-  readonly deadLetterOffsets: readonly number[];
+  readonly letterOffsets: readonly number[];
 }
 
 /**

@@ -134,7 +134,12 @@ export const requestSchemas: {
     id: jobId,
     topicId: v.nullish(text),
   }),
-  listHandledJobs: v.object({ groupId: text, ...recordPosition, letter: v.object(recordPosition) }),
+  listHandledJobs: v.object({
+    groupId: text,
+    topic: text,
+    partition: int32,
+    letter: v.object(recordPosition),
+  }),
   listBackups: v.object({ limit: int32 }),
   restoreGroup: v.object({
     groupId: text,

@@ -2,13 +2,7 @@
 // an object store, and can have large responses.
 
 import { bytes, partitionFields, peerMethod, quantity } from "@sordini/broker/feature";
-import {
-  type HandledOffsets,
-  jobActions,
-  type JobEntries,
-  type JobEntry,
-  jobStates,
-} from "@sordini/model";
+import { jobActions, type JobEntries, type JobEntry, jobStates } from "@sordini/model";
 import * as v from "valibot";
 
 const text = v.nullable(v.string());
@@ -32,12 +26,6 @@ const entry: v.GenericSchema<unknown, JobEntry> = v.object({
 const entries: v.GenericSchema<unknown, JobEntries> = v.object({
   jobs: v.array(entry),
   cursor: text,
-});
-const handled: v.GenericSchema<unknown, HandledOffsets> = v.object({
-  topicId: text,
-  jobOffsets: v.array(quantity),
-  spentLetterOffsets: v.array(quantity),
-  deadLetterOffsets: v.array(quantity),
 });
 
 export type RequestOf<Method extends { request: v.GenericSchema }> = v.InferOutput<
@@ -74,10 +62,9 @@ export const readHandledJobs = peerMethod({
   route: "direct",
   request: v.object({
     ...windowFields,
-    offset: quantity,
     letter: v.object({ ...logFields, offset: quantity }),
   }),
-  response: handled,
+  response: v.object({ letterOffsets: v.pipe(v.array(quantity), v.readonly()) }),
 });
 
 /**

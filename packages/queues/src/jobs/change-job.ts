@@ -1,11 +1,9 @@
 import { escapedBytesOf, type Failure, failure, isFailure, type Offset } from "@sordini/base";
-import { internalTimeoutMs } from "@sordini/broker/feature";
-import { topicByName } from "@sordini/metadata";
 import { type JobChange, type JobEntry, type LetterPosition, parseJobId } from "@sordini/model";
 import { BatchBuilder, iterateRecords, readBatchHeader, recordBytesOf } from "@sordini/records";
 import { only } from "@sordini/replication";
-import type { AppendOnceResult, ClaimedBatch } from "../append-once.ts";
-import { compressToFit } from "../share/dead-letters.ts";
+import { sendClaimed } from "../append-once.ts";
+import { compressToFit } from "../share/letter-batches.ts";
 import { checkNoRedrive, forgetRedriven, readDead } from "./dead-jobs.ts";
 import type { ReadEntries } from "./entries.ts";
 import { readRecord } from "./list-records.ts";
@@ -20,7 +18,7 @@ export async function changeJob(
   if (job.kind === "dead" && action !== "promote") return changeDead(scope, job.letter, action);
   if (job.kind !== "record") return false;
   if (action === "promote") return scope.window.jobs.promote(job.offset);
-  return action === "remove" ? remove(scope, job.offset) : changePending(scope, job.offset, action);
+  return action === "remove" ? remove(scope, job.offset) : retryPending(scope, job.offset);
 }
 
 async function remove(scope: PartitionScope, offset: Offset): Promise<boolean | Failure> {
@@ -31,7 +29,6 @@ async function remove(scope: PartitionScope, offset: Offset): Promise<boolean | 
     if (read.jobs.length === 0) return false;
   }
   // A worker may have fetched the job during the read.
-  if (window.needsDeadLetter(offset)) return changePending(scope, offset, "remove");
   if (offset < window.next) return window.jobs.remove(offset);
   const result = window.jobs.removeUndelivered(offset);
   // A removed job must not count as the oldest one while no worker fetches.
@@ -39,24 +36,13 @@ async function remove(scope: PartitionScope, offset: Offset): Promise<boolean | 
   return result === "full" ? tooManyRemoved : result;
 }
 
-/** Changes a dead job whose letter is unconfirmed. A redrive may already be reading that letter. */
-async function changePending(
-  scope: PartitionScope,
-  offset: Offset,
-  action: "retry" | "remove",
-): Promise<boolean | Failure> {
-  const { host, groupId, leader, window } = scope;
+/** Retries a dead job whose letter is unconfirmed. If that is claimed, it will count as spent. */
+function retryPending(scope: PartitionScope, offset: Offset): boolean | Failure {
+  const { window } = scope;
   if (!window.needsDeadLetter(offset)) return false;
-  const topic = host.view.shareGroupSettings(groupId).deadLetterTopic;
-  const count = topicByName(host.view.image, topic ?? "")?.partitions.size;
-  const log = topic && count ? { topic, partition: leader.ref.partition % count } : null;
-  const running = log && (await checkNoRedrive(scope, log));
-  if (running !== null) return running;
-  if (!window.needsDeadLetter(offset)) return false;
-  if (action === "retry" && offset < firstKept(scope)) return noContent;
-  if (log !== null) window.jobs.skipInRedrive(offset, log);
+  if (offset < firstKept(scope)) return noContent;
   window.jobs.remove(offset);
-  if (action === "retry") window.jobs.revive(offset);
+  window.jobs.revive(offset);
   return true;
 }
 
@@ -91,7 +77,7 @@ async function changeDead(
       if (refused !== null) return refused;
     }
   }
-  jobs.onHandled(job.offset, letter);
+  jobs.spend(letter);
   return action === "retry" || !isClaimed;
 }
 
@@ -153,14 +139,9 @@ async function appendCopy(
   if (isFailure<Uint8Array>(batch)) return batch;
   const fromOffset = claim?.fromOffset ?? leader.highWatermark;
   if (!window.jobs.claimCopy({ letter, topicId, producerId, fromOffset })) return tooManyRemoved;
-  let result: AppendOnceResult = (await scope.commit()) ?? fromOffset;
-  while (typeof result === "number") {
-    const request: ClaimedBatch = { partition: { topicId, partition }, batch, fromOffset: result };
-    result = await host.calls.appendOnce(request, internalTimeoutMs);
-    // The search cannot advance beyond the high watermark.
-    if (result === request.fromOffset) return notCommitted;
-  }
-  return result;
+  const request = { partition: { topicId, partition }, batch, fromOffset };
+  const result = (await scope.commit()) ?? (await sendClaimed(host.calls, request));
+  return "error" in result ? result : null;
 }
 
 /** Builds the copy, and checks it against the topic's limits, which `appendOnce` does not. */
@@ -182,7 +163,6 @@ async function buildCopy({ host, leader }: PartitionScope, job: JobEntry, produc
 }
 
 const noKey = failure("INVALID_RECORD", "Cannot retry a job without a key in a compacted topic");
-const notCommitted = failure("REQUEST_TIMED_OUT", "The partition's replicas are lagging; retry");
 const noContent = failure(
   "INVALID_RECORD_STATE",
   "Cannot retry the job: its record has been deleted, and no dead letter has a copy. Remove it.",

@@ -27,7 +27,8 @@ export async function listDead(
   if (start?.kind === "record") {
     return listRecords(scope, { state, from: start.offset }, { limit, bytesMax });
   }
-  await awaitPendingLetters(scope);
+  // A job gets another id with its letter, so a list would otherwise be out of date at once.
+  await waitBriefly(scope, () => window.counts.deadLettering === 0);
   const failed = await forgetRedriven(scope, { requireStable: false });
   if (failed !== null) return failed;
   const first = start?.kind === "dead" ? start.letter : { topic: "", partition: 0, offset: 0 };
@@ -128,10 +129,22 @@ export async function checkNoRedrive(
   return found.exists ? failure("UNSTABLE_OFFSET_COMMIT", message) : null;
 }
 
-/** A job gets another id with its letter, so a list would otherwise be out of date at once. */
-async function awaitPendingLetters({ host, window }: PartitionScope): Promise<void> {
+/** Waits until the window knows its letters in a log so far, or fails with a retriable error. */
+export async function awaitClaimedLetters(
+  scope: PartitionScope,
+  log: LetterLog,
+): Promise<Failure | null> {
+  const { jobs } = scope.window;
+  const claim = jobs.letterClaim;
+  if (claim === null || compareLogs(claim, log) !== 0) return null;
+  await waitBriefly(scope, () => jobs.letterClaim !== claim);
+  const message = `The queue is still appending dead letters to ${log.topic}; retry`;
+  return jobs.letterClaim === claim ? failure("UNSTABLE_OFFSET_COMMIT", message) : null;
+}
+
+async function waitBriefly({ host }: PartitionScope, isDone: () => boolean): Promise<void> {
   const endMs = host.clock.monotonicMs() + pendingLettersWaitMs;
-  while (window.counts.deadLettering > 0 && host.clock.monotonicMs() < endMs) {
+  while (!isDone() && host.clock.monotonicMs() < endMs) {
     await sleep(host.timers, pendingLettersWaitMs / 25);
   }
 }

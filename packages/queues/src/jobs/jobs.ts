@@ -114,16 +114,16 @@ export class Jobs {
 
   /** The query comes from a record's headers, so a queue that does not exist is no error. */
   async listHandled(query: LetterQuery, { caller }: Call): Promise<HandledOffsets | Failure> {
-    const { groupId, offset, letter } = query;
-    if (Math.min(offset, letter.partition, letter.offset) < 0) {
+    const { groupId, letter } = query;
+    if (Math.min(letter.partition, letter.offset) < 0) {
       return invalid("A partition or an offset must not be negative");
     }
     const topic = await this.#findTopic(query);
     if (isFailure<TopicImage>(topic) || !topic.partitions.has(query.partition)) {
-      return { topicId: null, jobOffsets: [], spentLetterOffsets: [], deadLetterOffsets: [] };
+      return { letterOffsets: [] };
     }
     const partition = { topicId: topic.topicId, partition: query.partition };
-    const request = { groupId, partition, principal: caller.principal, offset, letter };
+    const request = { groupId, partition, principal: caller.principal, letter };
     return this.#options.calls.callLeader(readHandledJobs, request, internalTimeoutMs);
   }
 

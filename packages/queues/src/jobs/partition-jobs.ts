@@ -27,7 +27,7 @@ import {
   type RequestOf,
 } from "./calls.ts";
 import { changeJob, copyClaimsOf } from "./change-job.ts";
-import { forgetRedriven, listDead } from "./dead-jobs.ts";
+import { awaitClaimedLetters, forgetRedriven, listDead } from "./dead-jobs.ts";
 import { letterEntryOf, readEntries } from "./entries.ts";
 import { listRecords } from "./list-records.ts";
 import type { JobsHost, PartitionScope } from "./scope.ts";
@@ -114,22 +114,17 @@ export class PartitionJobs {
   }
 
   #readHandled(request: RequestOf<typeof readHandledJobs>): Promise<HandledOffsets | Failure> {
-    const { letter, offset } = request;
+    const { letter } = request;
     return this.#withWindow<HandledOffsets>(request, async (scope) => {
       // These changes may have started before the redrive joined its group.
       await Promise.all(this.#changesOf(scope));
-      const unfinished = await this.#finishCopies(scope);
+      const unfinished =
+        (await this.#finishCopies(scope)) ?? (await awaitClaimedLetters(scope, letter));
       if (unfinished !== null) return unfinished;
       const failed = await forgetRedriven(scope, { requireStable: true });
       // The open transaction of an interrupted redrive must not hold back the next one.
       if (failed !== null && failed.error !== "UNSTABLE_OFFSET_COMMIT") return failed;
-      const { jobs } = scope.window;
-      return {
-        topicId: scope.leader.ref.topicId,
-        jobOffsets: jobs.handledWithin(letter, pageSpanOf(offset)),
-        spentLetterOffsets: jobs.spentWithin(letter, pageSpanOf(letter.offset)),
-        deadLetterOffsets: [...jobs.lettersWithin(letter, pageSpanOf(letter.offset))],
-      };
+      return { letterOffsets: scope.window.jobs.spentWithin(letter, pageSpanOf(letter.offset)) };
     });
   }
 

@@ -228,7 +228,8 @@ export class JobSender {
     const producer = { id: producerId, epoch: producerEpoch, baseSequence: 0 };
     const batch = builder.build({ crc32c, producer });
     const request = { partition: { topicId, partition }, batch, fromOffset };
-    return leaders.appendOnce(request, internalTimeoutMs);
+    const result = await leaders.appendOnce(request, internalTimeoutMs);
+    return typeof result === "number" || "error" in result ? result : null;
   }
 
   #refuse(topic: TopicImage, job: Job, reason: Failure): void {

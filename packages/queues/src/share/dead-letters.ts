@@ -18,31 +18,27 @@ import type { PartitionRef } from "@sordini/metadata";
 import {
   deadLetterHeaders,
   deadLetterPrefix,
-  deadLetterStackHeader,
-  type LetterPosition,
+  type LetterLog,
+  type ProducerIdentity,
 } from "@sordini/model";
 import {
-  BatchBuilder,
-  type CheckedRecords,
   iterateRecords,
-  opaqueBatch,
-  permissiveRecordRules,
-  readBatchHeader,
   type RecordContent,
   recordBytesOf,
   type RecordView,
-  withBlock,
 } from "@sordini/records";
-import type { Delivery, RecordRange } from "@sordini/replication";
-import { deadLetterHeadersMax, shareReadBytesMin } from "../limits.ts";
+import type { Delivery, LetterClaim, RecordRange, ShareWindow } from "@sordini/replication";
+import { sendClaimed } from "../append-once.ts";
+import { deadLetterHeadersMax } from "../limits.ts";
 import type { PartitionLeaders } from "../queue-ports.ts";
 import {
   type Chunk,
-  ChunkReader,
+  type ChunkReader,
   type ChunkReaderOptions,
   isCostlyToSearch,
 } from "./chunk-reader.ts";
 import { type DeadLetterTopicOptions, prepareDeadLetterTopic } from "./dead-letter-topic.ts";
+import { buildLetters, type DeadLetter, splitLetters } from "./letter-batches.ts";
 
 export interface DeadLetterOptions extends ChunkReaderOptions, DeadLetterTopicOptions {
   readonly view: ClusterView;
@@ -51,10 +47,12 @@ export interface DeadLetterOptions extends ChunkReaderOptions, DeadLetterTopicOp
   readonly groupId: string;
   readonly leader: LeaderReplica;
   readonly isClosed: () => boolean;
-  /** Called for each dead letter that has committed, directly before `onFinished`. */
-  readonly onWritten: (offset: Offset, letter: LetterPosition, facts: { hasCopy: boolean }) => void;
-  /** Returns false for a record whose worker has reported a success in the meantime. */
-  readonly isPending: (offset: Offset) => boolean;
+  readonly chunkReader: ChunkReader;
+  readonly window: ShareWindow;
+  /** Resolves to null once the window's changes are durable. */
+  readonly commit: () => Promise<Failure | null>;
+  /** Returns a producer id and an epoch that no earlier batch has had. */
+  readonly nextProducer: () => Promise<ProducerIdentity | Failure>;
   /**
    * Called for records whose dead letters have committed, or that no longer need one. `lostCount`
    * of them had left the log, so that their dead letters only name them.
@@ -63,19 +61,18 @@ export interface DeadLetterOptions extends ChunkReaderOptions, DeadLetterTopicOp
 }
 
 interface Target {
-  readonly topic: string;
-  readonly partition: PartitionRef;
+  readonly log: LetterLog & PartitionRef;
+  readonly hasCopies: boolean;
+  readonly needsKeys: boolean;
   readonly batchBytesMax: number;
 }
 
 type Content = Pick<Chunk, "to" | "batches">;
+type ReadOptions = DeadLetterOptions & Pick<Target, "hasCopies">;
+type Death = Pick<Delivery, "deliveryCount" | "reason">;
 
-interface DeadLetter {
-  readonly offset: Offset;
-  readonly content: RecordContent;
-  readonly isRecordLost?: boolean;
-}
-
+/** Stands in for a claimed job that has since succeeded or been removed. */
+const ended: Death = { deliveryCount: 1, reason: null };
 export const kafkaPrefix = "__dlq.errors.";
 /** Stands in for an error that exceeded the limits of the window or of its stored page. */
 const unknownReason = {
@@ -84,20 +81,22 @@ const unknownReason = {
 };
 
 /**
- * Copies failed records to the dead-letter topic (KIP-1191). Returns the last error, or null
- * if all are finished. A record that the topic refuses stays pending, and holds back no other.
+ * Copies failed records to the dead-letter topic (KIP-1191) exactly once, and returns the last
+ * error. A record that the topic refuses stays pending, and holds back no other. If a claim is
+ * open, it only resumes that (docs/design/queues.md).
  */
 export async function writeDeadLetters(
   ranges: readonly RecordRange[],
   options: DeadLetterOptions,
 ): Promise<Failure | null> {
-  const { view, groupId, leader, isClosed, isPending, onFinished } = options;
+  const { view, groupId, window, onFinished } = options;
+  if (window.jobs.letterClaim !== null) return resume(window.jobs.letterClaim, options);
   const topic = view.shareGroupSettings(groupId).deadLetterTopic;
   const refused = topic !== null && (await prepareDeadLetterTopic(topic, options));
   if (refused) return refused;
   const target = topic === null ? null : findTarget(topic, options);
   if (target !== null && isFailure<Target>(target)) return target;
-  const pending = new Map<Offset, Delivery>();
+  const pending = new Map<Offset, Death>();
   for (const { from, to, delivery } of ranges) {
     for (let offset = from; offset < to; offset++) pending.set(offset, delivery);
   }
@@ -105,33 +104,42 @@ export async function writeDeadLetters(
     onFinished([...pending.keys()], 0);
     return null;
   }
-  const reader = new ChunkReader(leader, options);
   let lastError: Failure | null = null;
-  for (const offset of pending.keys()) {
-    if (isClosed()) break;
-    const deleted = { to: Math.min(leader.logStart, offset + entriesPerStepMax), batches: [] };
-    const chunk =
-      offset < deleted.to
-        ? deleted
-        : await reader.read({
-            offset,
-            isolation: "readUncommitted",
-            recordCount: 0,
-            shouldExtract: isCostlyToSearch,
-          });
-    if (isFailure<Content>(chunk)) return chunk;
-    const letters = takeLetters(chunk, pending, options).filter((each) => isPending(each.offset));
+  while (pending.size > 0 && !mustStop(lastError, options)) {
+    const read = await readLetters(pending, { ...options, hasCopies: target.hasCopies });
+    if (isFailure<DeadLetter[]>(read)) return read;
+    const letters = read.filter(({ offset }) => window.needsDeadLetter(offset));
     lastError = (await append(letters, target, options)) ?? lastError;
-    if (lastError !== null && isRetriable(lastError.error)) break;
   }
   return lastError;
+}
+
+/** Reads one chunk, removes its offsets from `pending`, and returns their dead letters. */
+async function readLetters(
+  pending: Map<Offset, Death>,
+  options: ReadOptions,
+): Promise<DeadLetter[] | Failure> {
+  const { leader, chunkReader } = options;
+  const [offset = 0] = pending.keys();
+  const deleted = { to: Math.min(leader.logStart, offset + entriesPerStepMax), batches: [] };
+  if (offset < deleted.to) return takeLetters(deleted, pending, options);
+  const chunk = await chunkReader.read({
+    offset,
+    isolation: "readUncommitted",
+    recordCount: 0,
+    shouldExtract: isCostlyToSearch,
+  });
+  if (isFailure<Chunk>(chunk)) return chunk;
+  const letters = takeLetters(chunk, pending, options);
+  const message = `Offset ${offset} of ${leader.name} cannot be read yet`;
+  return letters.length > 0 ? letters : failure("OFFSET_NOT_AVAILABLE", message);
 }
 
 /**
  * Finds the partition for the dead letters. The topic must have opted in, because the broker
  * appends to it without checking ACLs.
  */
-function findTarget(name: string, { view, leader }: DeadLetterOptions): Target | Failure {
+function findTarget(name: string, { view, leader, groupId }: DeadLetterOptions): Target | Failure {
   const topic = view.topicState(name);
   if (isFailure<TopicState>(topic)) return topic;
   if (!view.topicSetting(name, "errors.deadletterqueue.group.enable")) {
@@ -141,9 +149,11 @@ function findTarget(name: string, { view, leader }: DeadLetterOptions): Target |
   if (topic.topicId === leader.ref.topicId) {
     return failure("INVALID_CONFIG", `The group consumes its own dead-letter topic ${name}`);
   }
+  const partition = leader.ref.partition % topic.partitions.size;
   return {
-    topic: name,
-    partition: { topicId: topic.topicId, partition: leader.ref.partition % topic.partitions.size },
+    log: { topic: name, topicId: topic.topicId, partition },
+    hasCopies: view.shareGroupSettings(groupId).copiesDeadLetters,
+    needsKeys: view.topicSetting(name, "cleanup.policy").includes("compact"),
     batchBytesMax: view.topicSetting(name, "max.message.bytes"),
   };
 }
@@ -151,8 +161,8 @@ function findTarget(name: string, { view, leader }: DeadLetterOptions): Target |
 /** Removes the offsets at the start of a chunk from `pending`, and returns their dead letters. */
 function takeLetters(
   chunk: Content,
-  pending: Map<Offset, Delivery>,
-  options: DeadLetterOptions,
+  pending: Map<Offset, Death>,
+  options: ReadOptions,
 ): DeadLetter[] {
   const letters: DeadLetter[] = [];
   const end = chunk.batches.find(isCostlyToSearch)?.from ?? chunk.to;
@@ -184,8 +194,8 @@ function takeLetters(
  */
 function deadLetterOf(
   { offset, record }: { readonly offset: Offset; readonly record: RecordView | null },
-  { deliveryCount, reason }: Delivery,
-  { view, leader, groupId: group }: DeadLetterOptions,
+  { deliveryCount, reason }: Death,
+  { view, leader, groupId: group, hasCopies }: ReadOptions,
 ): RecordContent {
   const { name: error, message } = reason ?? unknownReason;
   const attempts = String(deliveryCount);
@@ -198,7 +208,7 @@ function deadLetterOf(
   const standard = Object.entries({ ...origin, "delivery.count": attempts, message }).map(
     ([field, value]) => ({ key: kafkaPrefix + field, value }),
   );
-  if (!view.shareGroupSettings(group).copiesDeadLetters) return { value: null, headers: standard };
+  if (!hasCopies) return { value: null, headers: standard };
   if (record === null) {
     const omitted = { key: `${deadLetterPrefix}omitted`, value: "deleted" };
     return { value: null, headers: [...standard, omitted] };
@@ -207,9 +217,7 @@ function deadLetterOf(
   const fields = { ...origin, timestamp: String(record.timestamp), attempts, error, message };
   const described = reason?.stack ? { ...fields, stack: reason.stack } : fields;
   const added = deadLetterHeaders(described).map(([key, value]) => ({ key, value }));
-  const topicId = { key: `${deadLetterPrefix}topic-id`, value: leader.ref.topicId };
-  const headers = [...own, ...standard, ...added, topicId];
-  return { key: record.key, value: record.value, headers };
+  return { key: record.key, value: record.value, headers: [...own, ...standard, ...added] };
 }
 
 /**
@@ -232,79 +240,105 @@ export function isFailureHeader(key: string): boolean {
   return key.startsWith(deadLetterPrefix) || key.startsWith(kafkaPrefix);
 }
 
-/** Returns the letter without its stack, or null if it has none. */
-function withoutStack(letter: DeadLetter): DeadLetter | null {
-  const all = letter.content.headers ?? [];
-  const headers = all.filter(({ key }) => key !== deadLetterStackHeader);
-  if (headers.length === all.length) return null;
-  return { ...letter, content: { ...letter.content, headers } };
-}
-
-/** Appends dead letters in batches, and returns the last error. A retriable error stops it. */
+/** Appends dead letters in batches, and returns the last error. */
 async function append(
   letters: readonly DeadLetter[],
   target: Target,
   options: DeadLetterOptions,
 ): Promise<Failure | null> {
-  const { leaders, clock, crc32c, isClosed, onFinished } = options;
-  const bytesMax = Math.min(shareReadBytesMin, target.batchBytesMax);
-  let lastError: Failure | null = null;
-  let countMax = Infinity;
-  for (let start = 0; start < letters.length && !isClosed(); ) {
-    let builder = new BatchBuilder({ bytesMax });
-    const appendNext = () => {
-      const letter = letters[start + builder.count];
-      return letter !== undefined && builder.append(letter.content, clock.wallMs());
-    };
-    while (builder.count < countMax && appendNext());
-    if (builder.count === 0) {
-      // A large record gets a batch of its own, so that only it can be refused.
-      builder = new BatchBuilder({ bytesMax: Infinity });
-      appendNext();
-    }
-    const sent = letters.slice(start, start + builder.count);
-    const offsets = sent.map(({ offset }) => offset);
-    const batch = await compressToFit(builder.build({ crc32c }), target, options);
-    const result = isFailure<Uint8Array>(batch)
-      ? batch
-      : await leaders.appendForOffset(target.partition, batch, internalTimeoutMs);
-    if (typeof result === "number") {
-      const log = { topic: target.topic, partition: target.partition.partition };
-      for (const [i, { offset, content }] of sent.entries()) {
-        // Only a letter that copies its record sets a key, even if that is null.
-        options.onWritten(offset, { ...log, offset: result + i }, { hasCopy: "key" in content });
-      }
-      onFinished(offsets, sent.filter((each) => each.isRecordLost).length);
-    } else if (isRetriable(result.error)) return result;
-    else if (offsets.length === 1) {
-      const shorter = result.error === "MESSAGE_TOO_LARGE" && withoutStack(sent[0] as DeadLetter);
-      const error = shorter ? await append([shorter], target, options) : result;
-      if (error !== null && isRetriable(error.error)) return error;
-      lastError = error ?? lastError;
-    } else {
-      // Sending the letters singly keeps one that is refused from holding back the others.
-      countMax = 1;
-      continue;
-    }
-    start += offsets.length;
+  const valid = letters.filter(({ content }) => !target.needsKeys || content.key);
+  const message = `The compacted topic ${target.log.topic} refuses dead letters without a key`;
+  let lastError = valid.length < letters.length ? failure("INVALID_RECORD", message) : null;
+  for (const batch of splitLetters(valid, target.batchBytesMax)) {
+    if (mustStop(lastError, options)) break;
+    lastError = (await claimAndSend(batch, target, options)) ?? lastError;
   }
   return lastError;
 }
 
-/**
- * Compresses a batch that is too large for the dead-letter topic, because the original record may
- * also have fit only when compressed. It uses gzip, which every client can read.
- */
-export async function compressToFit(
-  bytes: Uint8Array,
-  { batchBytesMax }: Pick<Target, "batchBytesMax">,
-  { inspector, crc32c, leader }: Pick<DeadLetterOptions, "inspector" | "crc32c" | "leader">,
-): Promise<Uint8Array | Failure> {
-  if (bytes.length <= batchBytesMax) return bytes;
-  const batch = { position: 0, header: readBatchHeader(bytes, 0) };
-  const targetCompression = { codec: "gzip", batchBytesMax } as const;
-  const query = { kind: "check", rules: permissiveRecordRules, targetCompression } as const;
-  const result = await inspector.inspect(opaqueBatch(bytes, batch), query, `queues:${leader.name}`);
-  if (isFailure<CheckedRecords>(result)) return result;
-  return withBlock(bytes, batch, { block: result.block as Uint8Array, codec: "gzip", crc32c });
+function mustStop(last: Failure | null, { window, isClosed }: DeadLetterOptions): boolean {
+  return (
+    isClosed() || window.jobs.letterClaim !== null || (last !== null && isRetriable(last.error))
+  );
+}
+
+/** Claims nothing if the partition is unavailable or the batch is too large for it. */
+async function claimAndSend(
+  letters: readonly DeadLetter[],
+  { log, batchBytesMax, hasCopies }: Target,
+  options: DeadLetterOptions,
+): Promise<Failure | null> {
+  const { leaders, leader, window, nextProducer, commit } = options;
+  const found = await leaders.offsetsOf(refOf(log), internalTimeoutMs);
+  if (isFailure(found)) return found;
+  const producer = await nextProducer();
+  if (isFailure(producer)) return producer;
+  const batch = await buildLetters(letters, { ...producer, batchBytesMax }, options);
+  if (isFailure<Uint8Array>(batch)) return batch;
+  const claim = {
+    ...log,
+    ...producer,
+    queueTopicId: leader.ref.topicId,
+    fromOffset: found.highWatermark,
+    hasCopies,
+    offsets: letters.map(({ offset }) => offset),
+  };
+  window.jobs.letterClaim = claim;
+  return (await commit()) ?? send(claim, { letters, batch }, options);
+}
+
+/** Builds and sends a claimed batch again, after an error or a failover. */
+async function resume(claim: LetterClaim, options: DeadLetterOptions): Promise<Failure | null> {
+  const { view, leader, window } = options;
+  if (claim.queueTopicId !== leader.ref.topicId || view.topicName(claim.topicId) !== claim.topic) {
+    // A topic was deleted or restored. The jobs are still pending, and get new letters.
+    window.jobs.letterClaim = null;
+    return null;
+  }
+  // A job that has ended keeps its place, because any copy of the batch may be the stored one.
+  const pending = new Map(claim.offsets.map((at) => [at, window.jobs.deliveryOf(at) ?? ended]));
+  const letters: DeadLetter[] = [];
+  while (pending.size > 0) {
+    const read = await readLetters(pending, { ...options, hasCopies: claim.hasCopies });
+    if (isFailure<DeadLetter[]>(read)) return read;
+    letters.push(...read);
+  }
+  const build = (batchBytesMax: number) =>
+    buildLetters(letters, { ...claim, batchBytesMax }, options);
+  let batch = await build(view.topicSetting(claim.topic, "max.message.bytes"));
+  // A limit that was lowered after the claim does not apply.
+  if (isFailure<Uint8Array>(batch) && !isRetriable(batch.error)) batch = await build(Infinity);
+  return isFailure<Uint8Array>(batch) ? batch : send(claim, { letters, batch }, options);
+}
+
+/** Appends a claimed batch, and then ends the claim and finishes its jobs in one step. */
+async function send(
+  claim: LetterClaim,
+  { letters, batch }: { readonly letters: readonly DeadLetter[]; readonly batch: Uint8Array },
+  { leaders, view, groupId, window, onFinished }: DeadLetterOptions,
+): Promise<Failure | null> {
+  const { topic, partition, fromOffset } = claim;
+  const result = await sendClaimed(leaders, { partition: refOf(claim), batch, fromOffset });
+  if (isFailure(result)) {
+    // Neither an invalid batch nor a topic that the group has left may hold back other letters.
+    const isRefused = result.error === "MESSAGE_TOO_LARGE" || result.error === "INVALID_RECORD";
+    const hasLeft = view.shareGroupSettings(groupId).deadLetterTopic !== topic;
+    if (isRefused || hasLeft) window.jobs.letterClaim = null;
+    return result;
+  }
+  window.jobs.letterClaim = null;
+  // This leader has been fenced, or the coordinator has lost writes. The jobs stay pending.
+  if (result.baseOffset === null) return null;
+  const lost = letters.filter((each) => each.isRecordLost && window.needsDeadLetter(each.offset));
+  for (const [i, { offset, content }] of letters.entries()) {
+    const letter = { topic, partition, offset: result.baseOffset + i };
+    // Only a letter that copies its record sets a key, even if that is null.
+    window.jobs.onLetterWritten(offset, letter, { hasCopy: "key" in content });
+  }
+  onFinished(claim.offsets, lost.length);
+  return null;
+}
+
+function refOf({ topicId, partition }: PartitionRef): PartitionRef {
+  return { topicId, partition };
 }

@@ -78,13 +78,6 @@ const writeShareState = peerMethod<WriteShareState, null>({
   response: v.null(),
 });
 
-const appendBatch = peerMethod({
-  name: "appendBatch",
-  route: "stream",
-  request: v.object({ partition: partitionSchema, batch: bytes }),
-  response: quantity,
-});
-
 const readOffsets = peerMethod({
   name: "readOffsets",
   route: "stream",
@@ -104,7 +97,6 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
   readonly peerCalls = [
     serving(loadShareState, (request, ms) => this.#options.groups.loadShareState(request, ms)),
     serving(writeShareState, (request, ms) => this.#options.groups.writeShareState(request, ms)),
-    serving(appendBatch, ({ partition, batch }, ms) => this.#appendLocally(partition, batch, ms)),
     serving(appendClaimed, (request, ms) => appendOnce(this.#options, request, ms)),
     serving(readOffsets, ({ partition }) => this.#readOffsets(partition)),
   ];
@@ -120,10 +112,6 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
 
   writeShareState(request: WriteShareState, timeoutMs: Millis) {
     return this.callCoordinator(writeShareState, request, timeoutMs);
-  }
-
-  appendForOffset(partition: PartitionRef, batch: Uint8Array, timeoutMs: Millis) {
-    return this.callLeader(appendBatch, { partition, batch }, timeoutMs);
   }
 
   appendOnce(request: ClaimedBatch, timeoutMs: Millis) {
@@ -156,17 +144,6 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
     if (state.leader >= 0) return callPeer(method, request, { nodeId: state.leader, timeoutMs });
     const name = `${view.topicName(ref.topicId)}-${ref.partition}`;
     return failure("LEADER_NOT_AVAILABLE", `${name} has no leader`);
-  }
-
-  #appendLocally(ref: PartitionRef, batch: Uint8Array, timeoutMs: Millis) {
-    // The batch is copied because the log keeps and modifies it, and the caller may send it again.
-    const partitions = [{ ...ref, leaderEpoch: -1, batches: new Uint8Array(batch) }];
-    const request = { caller: brokerItself, timeoutMs, acks: -1, partitions };
-    return new Promise<number | Failure>((resolve) => {
-      this.#options.produce.produce(request, (_, result) => {
-        resolve(isFailure(result) ? result : result.baseOffset);
-      });
-    });
   }
 
   #readOffsets(ref: PartitionRef): LogOffsets | Failure {

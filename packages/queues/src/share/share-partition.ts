@@ -17,6 +17,7 @@ import {
   boundsOf,
   type ClusterClock,
   type ClusterView,
+  type Components,
   downloading,
   type LeaderReplica,
   type PartitionFailure,
@@ -27,6 +28,7 @@ import {
   slowRetryMs,
   sweepIntervalMs,
 } from "@sordini/broker/feature";
+import type { ProducerIdentity } from "@sordini/model";
 import {
   type Acknowledgement,
   type OffsetSpan,
@@ -66,6 +68,7 @@ export interface SharePartitionHost extends ChunkReaderOptions, DeadLetterTopicO
   readonly warnings: RateLimitedLogger;
   readonly store: ShareStateStore;
   readonly leaders: PartitionLeaders;
+  readonly producerIds: Pick<Components["producerIds"], "init">;
   readonly counter: EventCounter;
   /** The memory of all windows, by principal. See `shareCosts`. */
   readonly memory: Budget;
@@ -113,6 +116,8 @@ export class SharePartition implements ReplicaObserver {
   /** The time until which the locks of workers were extended after the last pause. */
   #caughtUpAtMs = -Infinity;
   #isWritingDeadLetters = false;
+  /** The producer of the last batch of dead letters. All batches of this load share its id. */
+  #producer: ProducerIdentity | null = null;
   #chargedCost = 0;
 
   constructor(host: SharePartitionHost, options: SharePartitionOptions) {
@@ -345,7 +350,8 @@ export class SharePartition implements ReplicaObserver {
       const delayMs = Math.max(1, Math.ceil(atMs - now));
       this.#timer = { atMs, handle: timers.after(delayMs, () => this.#onTimer(atMs)) };
     }
-    if (deadLettering > 0 && !this.#isWritingDeadLetters) void this.#writeDeadLetters(this.#loaded);
+    if (owesLetters(window) && !this.#isWritingDeadLetters)
+      void this.#writeDeadLetters(this.#loaded);
     this.onCommitted();
   }
 
@@ -396,9 +402,15 @@ export class SharePartition implements ReplicaObserver {
       groupId,
       leader,
       onFinished,
-      onWritten: window.jobs.onLetterWritten.bind(window.jobs),
+      window,
+      chunkReader: new ChunkReader(leader, this.#host),
+      commit: () => writer.flush(),
+      nextProducer: async () => {
+        const next = await this.#host.producerIds.init(this.#producer);
+        if (!isFailure(next)) this.#producer = next;
+        return next;
+      },
       isClosed: () => this.isClosed,
-      isPending: (offset: Offset) => window.needsDeadLetter(offset),
     };
     const backoff = new Backoff({
       minMs: slowRetryMs / 4,
@@ -406,11 +418,11 @@ export class SharePartition implements ReplicaObserver {
       rng: options.rng,
     });
     this.#isWritingDeadLetters = true;
-    while (window.counts.deadLettering > 0) {
+    while (owesLetters(window)) {
       const ranges = window.pendingDeadLetters();
       if ((await writer.flush()) !== null) return;
       const problem = await writeDeadLetters(ranges, options);
-      if (problem === null) continue;
+      if (problem === null || this.isClosed) continue;
       this.#host.warnings.report("deadLetters", {
         logMessage: "A share group's dead letters cannot be written, and will be retried",
         fields: { group: groupId, partition: leader.name, reason: problem.message },
@@ -440,6 +452,10 @@ export class SharePartition implements ReplicaObserver {
     if (added > 0) this.#host.memory.acquire(this.#options.principal, added);
     else this.#host.memory.release(this.#options.principal, -added);
   }
+}
+
+function owesLetters({ counts, jobs }: ShareWindow): boolean {
+  return counts.deadLettering > 0 || jobs.letterClaim !== null;
 }
 
 const unloaded = failure(

@@ -63,6 +63,7 @@ export interface SharePathOptions
       | "rng"
       | "store"
       | "leaders"
+      | "producerIds"
       | "inspector"
       | "crc32c"
       | "topicCreator"

@@ -24,7 +24,7 @@ import {
   returned,
   unlocked,
 } from "./delivery.ts";
-import { firstSetPage } from "./offset-sets.ts";
+import { letterClaimPage } from "./letter-claim.ts";
 import { type DecodeOptions, decodePage, encodePage, type Instant } from "./page-codec.ts";
 import { type RecordRange, UnfinishedRanges } from "./unfinished-ranges.ts";
 import { WindowJobs } from "./window-jobs.ts";
@@ -109,7 +109,7 @@ export class ShareWindow {
     this.#expiredCount = progress.counts.expired;
     this.jobs = new WindowJobs(this.#ranges, pages, options.end);
     for (const page of pages.toSorted((a, b) => a.index - b.index)) {
-      if (page.index >= firstSetPage) break;
+      if (page.index >= letterClaimPage) break;
       for (const range of decodePage(page, options)) this.#ranges.append(range, range.delivery);
     }
     this.#ranges.takeChanged();

@@ -8,6 +8,7 @@ import {
 } from "@sordini/model";
 import type { OffsetSpan } from "../aborted-index.ts";
 import { type Delivery, type RecordState, released, unlocked } from "./delivery.ts";
+import { decodeLetterClaim, encodeLetterClaim, type LetterClaim } from "./letter-claim.ts";
 import { OffsetSets, pageSpanOf } from "./offset-sets.ts";
 import type { RecordRange, UnfinishedRanges } from "./unfinished-ranges.ts";
 
@@ -18,9 +19,7 @@ export const setPagesMax = 8_192;
 const removed = "removed";
 /** The letters of this window's dead jobs, by their offsets in the dead-letter topic. */
 const deadIn = ({ topic, partition }: LetterLog) => `dead ${topic} ${partition}`;
-/** The dead jobs that were retried or removed, by their offsets in the queue's topic. */
-const handledIn = ({ topic, partition }: LetterLog) => `handled ${topic} ${partition}`;
-/** The letters of those jobs. Unlike the other sets, it survives a reset. */
+/** The letters of jobs that were retried or removed. Only this set survives a reset. */
 const spentIn = ({ topic, partition }: LetterLog) => `spent ${topic} ${partition}`;
 /** The letters of dead jobs that have no copy of their job, which a redrive cannot send. */
 const bareIn = ({ topic, partition }: LetterLog) => `bare ${topic} ${partition}`;
@@ -49,6 +48,8 @@ interface Changes {
  * window's own writes, so a retried job becomes ready and stops being dead in one step.
  */
 export class WindowJobs {
+  /** The letters that are being appended. The next write stores a change. */
+  letterClaim: LetterClaim | null;
   readonly #ranges: UnfinishedRanges;
   readonly #sets: OffsetSets;
   /** The jobs that have stopped being dead since the window was loaded. */
@@ -59,6 +60,9 @@ export class WindowJobs {
   #lastRemoved: Offset;
   /** The pages in which jobs were revived since the last write. */
   readonly #revivedPages = new Set<number>();
+  /** The pages of the jobs whose letters were confirmed since the last write. */
+  readonly #letteredPages = new Set<number>();
+  #takenClaim: LetterClaim | null;
 
   /** From `end` on, the log has other records than those that the stored pages describe. */
   constructor(ranges: UnfinishedRanges, pages: readonly SharePage[], end: Offset) {
@@ -67,10 +71,12 @@ export class WindowJobs {
     this.#sets.delete(removed, { from: end, to: Infinity });
     this.#removedCount = this.#sets.count(removed, everything);
     this.#lastRemoved = this.#sets.last(removed);
+    const claim = (this.#takenClaim = decodeLetterClaim(pages));
+    this.letterClaim = claim?.offsets.every((offset) => offset < end) ? claim : null;
   }
 
   get hasChanges(): boolean {
-    return this.#sets.hasChanged;
+    return this.#sets.hasChanged || this.letterClaim !== this.#takenClaim;
   }
 
   get pageCount(): number {
@@ -155,15 +161,14 @@ export class WindowJobs {
   onLetterWritten(offset: Offset, letter: LetterPosition, { hasCopy = true } = {}): void {
     if (this.deliveryOf(offset)?.state !== "deadLettering") {
       // The job has succeeded late, or was retried or removed, during the append.
-      return this.onHandled(offset, letter);
+      return this.spend(letter);
     }
+    this.#letteredPages.add(Math.floor(offset / offsetsPerSharePage));
     // The offset is already in a set only if the dead-letter topic has lost records.
     this.#sets.delete(spentIn(letter), only(letter.offset));
     this.forgetLetters(letter, only(letter.offset));
-    // A job that cannot be listed must at least be redriven, even if it was once retried.
-    if (!this.#add(deadIn(letter), letter.offset)) {
-      this.#sets.delete(handledIn(letter), only(offset));
-    } else if (!hasCopy) this.#add(bareIn(letter), letter.offset);
+    const isListed = this.#add(deadIn(letter), letter.offset);
+    if (isListed && !hasCopy) this.#add(bareIn(letter), letter.offset);
   }
 
   isDead(letter: LetterPosition): boolean {
@@ -175,10 +180,9 @@ export class WindowJobs {
     return this.#sets.within(deadIn(log), span);
   }
 
-  /** Records that the dead job at `offset` has been retried or removed. */
-  onHandled(offset: Offset, letter: LetterPosition): void {
+  /** Records that a letter's job has been retried or removed, so that a redrive skips it. */
+  spend(letter: LetterPosition): void {
     this.forgetLetters(letter, only(letter.offset));
-    this.skipInRedrive(offset, letter);
     this.#add(spentIn(letter), letter.offset, { isLasting: true });
   }
 
@@ -187,18 +191,7 @@ export class WindowJobs {
     return [...this.#sets.within(spentIn(log), span)];
   }
 
-  /** Makes a redrive skip all letters of the job at `offset`, unless the job dies again. */
-  skipInRedrive(offset: Offset, log: LetterLog): void {
-    this.#add(handledIn(log), offset);
-  }
-
-  /** Returns the retried and removed jobs, except those whose next letter is being written. */
-  handledWithin(log: LetterLog, span: OffsetSpan): Offset[] {
-    const offsets = [...this.#sets.within(handledIn(log), span)];
-    return offsets.filter((offset) => this.deliveryOf(offset)?.state !== "deadLettering");
-  }
-
-  /** Stops listing and counting the jobs whose letters have been handled or deleted. */
+  /** Stops listing and counting the jobs whose letters have been spent or deleted. */
   forgetLetters(log: LetterLog, span: OffsetSpan): void {
     this.#noLongerDeadCount += this.#sets.delete(deadIn(log), span);
     this.#sets.delete(bareIn(log), span);
@@ -227,21 +220,33 @@ export class WindowJobs {
     };
     // A large write takes several requests, and a crash can end it after any of them. In this
     // order, a job is ready before it stops being dead, and dead before it is finished.
-    const revived = pages.filter(({ index }) => this.#revivedPages.has(index));
-    const others = pages.filter(({ index }) => !this.#revivedPages.has(index));
+    // A claim ends first, or a successor would take its finished jobs for removed ones. Those jobs
+    // come early, so that the same request finishes them.
+    const claim =
+      this.letterClaim === this.#takenClaim ? [] : [encodeLetterClaim(this.letterClaim)];
+    const {
+      revived = [],
+      lettered = [],
+      others = [],
+    } = Object.groupBy(pages, ({ index }) => {
+      if (this.#revivedPages.has(index)) return "revived";
+      return this.#letteredPages.has(index) ? "lettered" : "others";
+    });
+    this.#takenClaim = this.letterClaim;
     this.#revivedPages.clear();
-    const ordered = [...revived, ...this.#sets.takeChanged(), ...others];
+    this.#letteredPages.clear();
+    const ordered = [...claim, ...revived, ...this.#sets.takeChanged(), ...lettered, ...others];
     return { progress: { ...progress, counts }, pages: ordered };
   }
 
-  /** At the limit, the oldest handled jobs are forgotten, which a redrive then sends again. */
+  /** At the limit, the oldest spent letters are forgotten, which a redrive then sends again. */
   #add(name: string, offset: Offset, { isLasting = false } = {}): boolean {
     const sets = this.#sets;
     if (sets.pageCount >= setPagesMax && sets.needsPage(name, offset)) {
-      const handled = sets.names.find((each) => /^(handled|spent) /.test(each));
-      if (handled === undefined) return false;
-      const [oldest = 0] = sets.within(handled, everything);
-      sets.delete(handled, pageSpanOf(oldest));
+      const spent = sets.names.find((each) => each.startsWith("spent "));
+      if (spent === undefined) return false;
+      const [oldest = 0] = sets.within(spent, everything);
+      sets.delete(spent, pageSpanOf(oldest));
     }
     sets.add(name, offset, { isLasting });
     return true;

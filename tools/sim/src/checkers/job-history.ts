@@ -11,7 +11,7 @@ export interface SeenJob {
   readonly isAged: boolean;
 }
 
-/** Checks I130 and I131 against what one operator and the workers of a queue have seen. */
+/** Checks I89, I130 and I131 against what one operator and the workers of a queue have seen. */
 export class JobHistory {
   /** The jobs that were added, have not succeeded, and that no request may have removed. */
   readonly #open = new Set<string>();
@@ -22,14 +22,15 @@ export class JobHistory {
   readonly #handledIds = new Set<string>();
   /** One value for each letter that a removal, or a retry without a copy, has used. */
   readonly #usedLetters: string[] = [];
+  /** The value of each id for which a retry was requested. */
+  readonly #retried = new Map<string, string>();
   #mayExistTwice = false;
 
-  /** A failover can write a letter twice, and a redrive then sends both. */
-  onRedriveStarted(): void {
-    this.#mayExistTwice = true;
+  onRetryStarted({ id, value }: SeenJob): void {
+    this.#retried.set(id, value);
   }
 
-  /** Called before a purge, which may end these jobs, and forgets their second letters. */
+  /** Called before a purge, which may end these jobs, and forgets the open claims. */
   onPurgeStarted(values: readonly string[]): void {
     for (const value of values) this.mayEnd(value);
     this.#removedAtMs.clear();
@@ -70,8 +71,16 @@ export class JobHistory {
     if (action === "remove") this.#removedAtMs.set(this.#mayExistTwice ? position : value, nowMs);
   }
 
-  /** Checks, by the values in both topics, that no letter was used twice. */
+  /** Checks, by the values in both topics, that no letter was written or used twice. */
   checkCopies(records: readonly string[], letters: readonly string[]): void {
+    for (const [value, { length }] of Map.groupBy(letters, (each) => each)) {
+      const retries = [...this.#retried].filter(([, each]) => each === value);
+      // Unlike a letter's id, a record's id can revive its job any number of times.
+      if (retries.some(([id]) => !id.startsWith("dead:"))) continue;
+      const deathsMax = records.filter((each) => each === value).length + retries.length;
+      if (length <= deathsMax) continue;
+      throw new InvariantViolation("I89", `${value} has ${length} letters for ${deathsMax} deaths`);
+    }
     const uses = Map.groupBy([...records, ...this.#usedLetters], (value) => value);
     for (const [value, { length }] of uses) {
       const count = letters.filter((each) => each === value).length;

@@ -89,7 +89,6 @@ const methods: Record<CallName, Variant | Variant[]> = {
   listHandledJobs: reads([onTopic("read")], (targets) => ({
     ...queueOf(targets),
     partition: 0,
-    offset: 0,
     letter: { topic: targets.topic, partition: 0, offset: 0 },
   })),
   listEvents: describesCluster({

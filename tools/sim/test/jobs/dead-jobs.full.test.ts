@@ -1,3 +1,4 @@
+import { failure } from "@sordini/base";
 import { redrive } from "@sordini/client";
 import { QueueCalls } from "@sordini/queues";
 import { WindowJobs } from "@sordini/replication";
@@ -36,35 +37,74 @@ test("a retry during a redrive waits for it, so that the job runs once", () =>
     expect(await work({ isFixed: true })).toEqual(["bad-1#1", "bad-2#1"]);
   }));
 
-test.each(["retry", "remove"] as const)(
-  "a %s also waits for a redrive while the append of the job's letter is unconfirmed",
-  (action) =>
-    withQueue({}, async ({ sdk, process, queue, add, values, until }) => {
-      const confirmation = Promise.withResolvers<void>();
-      let isAppended = false;
-      using append = vi.spyOn(QueueCalls.prototype, "appendForOffset");
-      append.mockImplementationOnce(async function (this: QueueCalls, ...request) {
-        const result = await this.appendForOffset(...request);
-        isAppended = true;
-        await confirmation.promise;
-        return result;
-      });
-      await add("bad-1", "bad-2");
-      const worker = sdk.queue("jobs", { group: "g" });
-      const options = { concurrency: 2, deadLetter: "failed", retry: { attempts: 1 } };
-      const working = worker.run(() => Promise.reject(new Error("Invalid")), options);
-      await until(() => isAppended);
-      await Promise.all([worker.close(), working]);
-      let changed: Promise<boolean> | undefined;
-      const onRecord = async ({ offset }: { offset: number }) => {
-        if (offset !== 1) return;
-        await Promise.race([(changed ??= queue[action]("0:1")), process.sleep(2_000)]);
-        confirmation.resolve();
-      };
-      await redrive(sdk, { ...failed, onRecord });
-      expect(await changed).toBe(false);
-      expect(await values("ready")).toEqual(["bad-1", "bad-2"]);
-    }),
+type Fixture = Parameters<Parameters<typeof withQueue>[1]>[0];
+
+/** Fails two jobs, and loses the responses to their letters' append until the spy is restored. */
+async function openClaim({ sdk, add, until }: Fixture, { isAppended = true } = {}) {
+  const original = Reflect.get(QueueCalls.prototype, "appendOnce");
+  const append = vi.spyOn(QueueCalls.prototype, "appendOnce");
+  append.mockImplementation(async function (this: QueueCalls, ...request) {
+    if (isAppended) await original.apply(this, request);
+    return failure("REQUEST_TIMED_OUT", "The response was lost");
+  });
+  await add("bad-1", "bad-2");
+  const worker = sdk.queue("jobs", { group: "g" });
+  const options = { concurrency: 2, deadLetter: "failed", retry: { attempts: 1 } };
+  const working = worker.run(() => Promise.reject(new Error("Invalid")), options);
+  await until(() => append.mock.calls.length > 1);
+  await Promise.all([worker.close(), working]);
+  return append;
+}
+
+test.each([
+  ["retry", ["bad-1", "bad-2"]],
+  ["remove", ["bad-2"]],
+] as const)("a redrive waits for unconfirmed letters, and respects a %s", (action, ready) =>
+  withQueue({}, async (fixture) => {
+    const { sdk, process, queue, values } = fixture;
+    using append = await openClaim(fixture);
+    const reading = Promise.withResolvers<void>();
+    const redriving = redrive(sdk, { ...failed, onRecord: () => reading.resolve() });
+    await reading.promise;
+    await process.sleep(2_000);
+    expect(await queue[action]("0:0")).toBe(true);
+    append.mockRestore();
+    await redriving;
+    expect(await values("ready")).toEqual(ready);
+  }),
+);
+
+test.each([true, false])("a successor finishes claimed letters (appended: %s)", (isAppended) =>
+  withQueue({ shape: threeBrokers }, async (fixture) => {
+    const { sdk, queue, values, leader, work } = fixture;
+    using append = await openClaim(fixture, { isAppended });
+    await queue.remove("0:0");
+    leader().kill();
+    append.mockRestore();
+    await work();
+    expect((await queue.list("dead")).jobs).toMatchObject([{ id: "dead:0:failed:0:1" }]);
+    await redrive(sdk, failed);
+    expect(await values("ready")).toEqual(["bad-2"]);
+  }),
+);
+
+test.each(["recreated", "changed", "limited"])("a claim ends although its topic is %s", (how) =>
+  withQueue({}, async (fixture) => {
+    const { sdk, admin, process, values, work } = fixture;
+    using append = await openClaim(fixture, { isAppended: false });
+    const topic = how === "changed" ? "other" : "failed";
+    if (how === "recreated") await admin.deleteTopics([topic]);
+    if (how === "limited") {
+      const resource = { type: "topic", name: topic } as const;
+      await admin.alterConfigs([{ resource, key: "max.message.bytes", value: "100" }]);
+    }
+    const working = work({}, { deadLetter: topic });
+    await process.sleep(10_000);
+    append.mockRestore();
+    await working;
+    await redrive(sdk, { topic });
+    expect(await values("ready")).toEqual(["bad-1", "bad-2"]);
+  }),
 );
 
 test("a job stays dead if a redrive passes its letter but has no copy to send", () =>
@@ -96,8 +136,8 @@ test.each(["retry", "remove", "redrive"] as const)(
       const job = (await queue.list("dead")).jobs[0]!;
       await admin.deleteRecords([{ topic: "jobs", partition: 0, beforeOffset: 1 }]);
       const operator = cluster.newClient();
-      // The copy has committed when the leader marks the job as handled.
-      using crash = vi.spyOn(WindowJobs.prototype, "onHandled").mockImplementationOnce(() => {
+      // The copy has committed when the leader marks the letter as spent.
+      using crash = vi.spyOn(WindowJobs.prototype, "spend").mockImplementationOnce(() => {
         leader().kill();
         operator.kill();
       });

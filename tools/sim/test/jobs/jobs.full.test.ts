@@ -77,22 +77,22 @@ test("a retry runs once, with fresh attempts, and only in its own group", () =>
     expect((await planRedrive(sdk, failed)).destinations).toMatchObject([{ count: 5 }]);
   }));
 
-test("a redrive agrees with the list and the count, although a letter exists twice", () =>
+test("a client's copy of a letter is no dead job, and a redrive sends it like any record", () =>
   withQueue({}, async ({ sdk, queue, add, work, values }) => {
     await add("bad-1", "bad-2");
     await work();
     const letters = sdk.consumer({ from: "earliest", stopAtEnd: true }).subscribe("failed");
     const letter = (await letters.next()).value as ConsumedRecord;
-    const { offset } = await sdk.producer().send("failed", letter);
+    const { offset } = await sdk.producer().send("failed", { ...letter, value: "copy" });
     const { jobs } = await queue.list("dead");
     expect(jobs).toHaveLength(2);
     expect(await queue.retry(deadJobOf({ ...letter, offset })!)).toBe(false);
     expect(await queue.retry(deadJobOf(letter)!)).toBe(true);
-    expect((await redrive(sdk, failed)).destinations).toEqual([{ topic: "jobs", count: 1 }]);
+    expect((await redrive(sdk, failed)).destinations).toEqual([{ topic: "jobs", count: 2 }]);
     expect(await queue.counts()).toMatchObject({ dead: 0 });
     expect(await values("dead")).toEqual([]);
     expect(await queue.retry(jobs[1]!)).toBe(false);
-    expect(await work({ isFixed: true })).toEqual(["bad-1#1", "bad-2#1"]);
+    expect(await work({ isFixed: true })).toEqual(["bad-1#1", "bad-2#1", "copy#1"]);
   }));
 
 test("a job whose record is gone is retried from its letter, until that is gone too", () =>

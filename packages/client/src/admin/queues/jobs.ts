@@ -182,11 +182,11 @@ async function changeInPlace(
   throw errorOf(result?.errorCode ?? -1, result?.errorMessage, { topic });
 }
 
-async function listHandledJobs(context: LeadersContext, { queue, id, offset }: DeadJob) {
+async function listHandledJobs(context: LeadersContext, { queue, id }: DeadJob) {
   const job = parseJobId(id);
   if (job.kind !== "dead") throw invalid(`${quoted(id)} is not the id of a dead job`);
   const { partition, letter } = job;
-  const request = { groupId: queue.group, topic: queue.topic, partition, offset, letter };
+  const request = { groupId: queue.group, topic: queue.topic, partition, letter };
   return callAny(context, { name: "listHandledJobs", request }, repeatable);
 }
 

@@ -8,7 +8,7 @@ export const longDelayMs = 600_000;
 
 /**
  * Checks that the stored progress has finished no record without a reason (I86), and that dead
- * letters are complete and correct (I89). Returns why the group has not drained (L17), or null.
+ * letters are correct and unique (I89). Returns why the group has not drained (L17), or null.
  */
 export function checkOutcomes(
   history: ShareHistory,
@@ -17,6 +17,7 @@ export function checkOutcomes(
 ): string | null {
   const { name, rules } = history;
   const { accepted, rejected, postponed, mayHaveFailed } = summarize(history);
+  const dead = new Set<Offset>();
   for (const { offset, value } of truth.deadLetters) {
     const what = `${name} has a dead letter for ${offset}`;
     const job = truth.jobs.get(offset);
@@ -25,8 +26,9 @@ export function checkOutcomes(
       throw new InvariantViolation("I89", `${what} with the wrong value ${value}`);
     }
     if (!mayHaveFailed(offset)) throw new InvariantViolation("I86", `${what}, which never failed`);
+    if (dead.has(offset)) throw new InvariantViolation("I89", `${what} twice`);
+    dead.add(offset);
   }
-  const dead = new Set(truth.deadLetters.map(({ offset }) => offset));
   const open = [...truth.jobs]
     .filter(([offset, job]) => offset >= truth.firstOffset && job.isCommitted && !job.isSuperseded)
     .map(([offset]) => offset)

@@ -9,8 +9,8 @@ export default {
   edits: [
     {
       file: "packages/replication/src/share/window-jobs.ts",
-      fragment: "[...revived, ...this",
-      replacement: "[...this",
+      fragment: "...revived, ...this",
+      replacement: "...this",
     },
   ],
 } satisfies Mutant;

@@ -111,7 +111,6 @@ export class JobOperatorLoad {
   async #redrive(): Promise<void> {
     const { chance, cluster, process } = this.#client;
     const options = { topic: deadLetter, onRecord: () => process.sleep(chance.within(0, 20)) };
-    this.#history.onRedriveStarted();
     cluster.world.note("JOBS redrive");
     do await process.sleep(chance.within(0, pollMs));
     while (!this.#isLost() && !(await unlessOutage(redrive(this.#sdk, options))));
@@ -177,6 +176,7 @@ export class JobOperatorLoad {
     const action = chance.isHit(0.3) ? "remove" : helpful;
     if (action === "remove") this.#history.mayEnd(job.value);
     if (action === "retry" && (this.#isStopped || chance.isHit(0.6))) this.#fixed.add(job.value);
+    if (action === "retry") this.#history.onRetryStarted(job);
     const clicks = Array.from({ length: chance.between(1, 2) }, async () => {
       const isChanged = await unlessOutage(this.#queue[action](job));
       if (isChanged === null && action === "retry") this.#inDoubt.add(job.value);

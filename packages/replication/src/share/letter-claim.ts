@@ -1,0 +1,62 @@
+// The stored page has the three texts, each after its length, and then the numbers as varlongs.
+
+import { ByteReader, ByteWriter, MalformedError, type Offset, utf8Encode } from "@sordini/base";
+import type { LetterLog, ProducerIdentity, SharePage } from "@sordini/model";
+import { firstSetPage } from "./offset-sets.ts";
+
+/** The page between those of the records and those of the sets. */
+export const letterClaimPage = firstSetPage - 1;
+
+/** A batch of dead letters that may have been appended. A window has at most one. */
+export interface LetterClaim extends LetterLog, ProducerIdentity {
+  readonly topicId: string;
+  /** In a restored topic, which has another id, the producer id may be someone else's. */
+  readonly queueTopicId: string;
+  /** The batch cannot be below this offset. */
+  readonly fromOffset: Offset;
+  /** Whether the group copied its records into the letters at the time of the claim. */
+  readonly hasCopies: boolean;
+  /** The job of each letter, in ascending order. */
+  readonly offsets: readonly Offset[];
+}
+
+/** Encodes a claim. Null gives an empty page, which deletes the stored one. */
+export function encodeLetterClaim(claim: LetterClaim | null): SharePage {
+  const writer = new ByteWriter(256);
+  if (claim !== null) {
+    for (const text of [claim.topic, claim.topicId, claim.queueTopicId]) {
+      const bytes = utf8Encode(text);
+      writer.uvarint(bytes.length).raw(bytes);
+    }
+    writer.varlong(claim.partition).varlong(claim.producerId).varlong(claim.producerEpoch);
+    writer.varlong(claim.fromOffset).varlong(Number(claim.hasCopies));
+    for (const offset of claim.offsets) writer.varlong(offset);
+  }
+  return { index: letterClaimPage, content: new Uint8Array(writer.written) };
+}
+
+/** Finds the claim among a window's pages. Throws MalformedError if it is invalid. */
+export function decodeLetterClaim(pages: readonly SharePage[]): LetterClaim | null {
+  const page = pages.find(({ index }) => index === letterClaimPage);
+  if (page === undefined) return null;
+  const reader = new ByteReader(page.content);
+  const text = () => reader.string(reader.uvarint());
+  const number = (min = 0, max = Number.MAX_SAFE_INTEGER) => {
+    const value = reader.varlong();
+    if (value >= min && value <= max) return value;
+    throw new MalformedError("The stored share state has an invalid claim of dead letters");
+  };
+  const claim = {
+    topic: text(),
+    topicId: text(),
+    queueTopicId: text(),
+    partition: number(),
+    producerId: number(),
+    producerEpoch: number(0, 2 ** 15 - 1),
+    fromOffset: number(),
+    hasCopies: number() === 1,
+    offsets: [number()],
+  };
+  while (reader.remaining > 0) claim.offsets.push(number((claim.offsets.at(-1) ?? 0) + 1));
+  return claim;
+}
