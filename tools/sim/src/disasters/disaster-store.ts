@@ -1,4 +1,5 @@
-import type { Offset } from "@sordini/base";
+import { isFailure, type Offset } from "@sordini/base";
+import type { Broker } from "@sordini/broker";
 import { remotePointerOf } from "@sordini/metadata";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { Bucket, copiesOf } from "../checkers/remote/bucket.ts";
@@ -6,6 +7,7 @@ import { Reachability } from "../checkers/remote/reachability.ts";
 import { findDifference, type PlainRecord, type RecordRange } from "../checkers/remote/records.ts";
 import type { SimObjectStore } from "../cluster/sim-object-store.ts";
 import { tieredConfigs } from "../cluster/store-shape.ts";
+import { callerNamed } from "../workload/cluster-client.ts";
 import { alterTopic } from "../workload/remote/store-admin.ts";
 import { permanentTopic } from "../workload/topics.ts";
 import type { DisasterRun } from "./disaster-run.ts";
@@ -38,6 +40,21 @@ export class DisasterStore {
 
   startFaults(): void {
     this.#store.faultShare = this.#run.cluster.shape.storeFaultShare;
+  }
+
+  /** Runs `sordini object-store adopt` until the store accepts the recovered cluster. */
+  async adopt(): Promise<void> {
+    const { cluster, client } = this.#run;
+    const context = { caller: callerNamed("operator"), timeoutMs: 5_000 };
+    let isAdopted = false;
+    const adoptAt = async ({ api }: Broker): Promise<void> => {
+      if (!isFailure(await api.adoptObjectStore({}, context))) isAdopted = true;
+    };
+    for (;;) {
+      await client.process.sleep(200);
+      await client.request(client.chance.pick(cluster.brokerIds), "adopt", adoptAt);
+      if (isAdopted) return;
+    }
   }
 
   /** Ends the faults, and waits for an upload of the current leader (L19). */

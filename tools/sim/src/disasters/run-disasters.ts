@@ -50,6 +50,7 @@ export async function runDisasters(cluster: SimCluster): Promise<void> {
     cluster.world.note(`FAULT ${disaster.name}`);
     const fileCount = quarantinedFiles(cluster).length;
     await disaster.inject(run, { isLast: round === disastersPerRun });
+    if (disaster.name === "rebuild") void store?.adopt();
     if (run.chance.isHit(0.2)) await startWithLittleSpace(run);
     if (run.chance.isHit(0.5)) interruptQuarantines(run);
     await run.recover();

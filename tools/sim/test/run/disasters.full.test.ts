@@ -14,3 +14,9 @@ test("no acknowledged record is destroyed beyond the fault model (I80)", async (
   }
   expect(quarantined).toBeGreaterThan(0);
 }, 300_000);
+
+test("a rebuilt cluster serves and uploads again once it has adopted its store", async () => {
+  const { violation, counts } = await runScenario(drawDisasterScenario(2892823018));
+  expect(violation).toBeNull();
+  expect(counts["disaster: rebuild"]).toBeGreaterThan(0);
+}, 120_000);
