@@ -146,7 +146,7 @@ export class MemoryApp implements StateAccess {
         keyCheck: this.#keyCheck,
         scenario: this.#options.scenario,
         partitionCountOf: (topic) => this.#topic(topic).partitionCount,
-        recordsOf: (topic) => this.#topic(topic).recordsOf(partition),
+        logOf: (topic) => this.#topic(topic).partitionAt(partition),
         publish: (checkpoint) => this.#publish(checkpoint, partition),
       });
     const tasks = Array.from({ length: partitionCount }, (_, partition) => createAt(partition));

@@ -4,7 +4,8 @@ import type { Checkpoint, RunResult, Task, TaskOptions } from "../contracts/task
 import { noTime, type SourceTime, type TimeAdvice } from "../contracts/time.ts";
 import { createTask } from "../task/task.ts";
 import type { PartitionState } from "../task/time/advisor.ts";
-import { consumedRecord, type StoredRecord } from "../task/stored-records.ts";
+import { consumedRecord } from "../task/stored-records.ts";
+import type { MemoryPartition } from "./memory-topic.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface MemoryTaskOptions extends Pick<TaskOptions, "limits" | "keyCheck"> {
@@ -14,8 +15,8 @@ export interface MemoryTaskOptions extends Pick<TaskOptions, "limits" | "keyChec
   readonly hasDeadLetterTopic: boolean;
   readonly partitionCountOf: (topic: string) => number;
   readonly scenario: Scenario;
-  /** Returns the committed records of a source topic in the task's partition. */
-  readonly recordsOf: (topic: string) => readonly StoredRecord[];
+  /** Returns the task's partition of a source topic. */
+  readonly logOf: (topic: string) => MemoryPartition;
   /** Writes the outputs and the dead letters of a checkpoint that is being committed. */
   readonly publish: (checkpoint: Checkpoint) => void;
 }
@@ -57,17 +58,17 @@ export class MemoryTask {
   get hasWork(): boolean {
     if (this.#draining !== null || this.#hasNewAdvice) return true;
     for (const [topic, offset] of this.#positions) {
-      if (offset < this.#options.recordsOf(topic).length) return true;
+      if (offset < this.#options.logOf(topic).endOffset) return true;
     }
     return this.#pendingAdvanceMs > 0;
   }
 
   /** What the task has committed for each of its sources. */
   get progress(): PartitionState[] {
-    const { partition, recordsOf } = this.#options;
+    const { partition, logOf } = this.#options;
     return Array.from(this.#committedOffsets, ([topic, offset]) => {
       const time = this.#committedTimes.get(topic) ?? noTime;
-      return { topic, partition, offset, time, endOffset: recordsOf(topic).length };
+      return { topic, partition, offset, time, endOffset: logOf(topic).endOffset };
     });
   }
 
@@ -137,7 +138,7 @@ export class MemoryTask {
   async *#drain(): AsyncGenerator<void, void> {
     const endOffsets = new Map<string, number>();
     for (const topic of this.#committedOffsets.keys()) {
-      endOffsets.set(topic, this.#options.recordsOf(topic).length);
+      endOffsets.set(topic, this.#options.logOf(topic).endOffset);
     }
     let task = this.#task ?? (await this.restart());
     for (;;) {
@@ -151,14 +152,14 @@ export class MemoryTask {
 
   /** Appends one fetch of each source, and returns true if any source has more records. */
   #fetch(task: Task, positions: Map<string, number>, ends: ReadonlyMap<string, number>): boolean {
-    const { subtopology, scenario, recordsOf } = this.#options;
+    const { subtopology, scenario, logOf } = this.#options;
     let hasLag = false;
     for (const { topic, topicName } of subtopology.sources) {
       const offset = positions.get(topicName) as number;
       const endOffset = ends.get(topicName) as number;
       const nextOffset = Math.min(endOffset, offset + (scenario.nextFetchLimit?.() ?? endOffset));
-      const records = recordsOf(topicName)
-        .slice(offset, nextOffset)
+      const records = logOf(topicName)
+        .read({ from: offset, to: nextOffset })
         .map((stored) => consumedRecord(topic, stored));
       task.append(topicName, Object.assign(records, { nextOffset, uncompressedBytes: 0 }));
       task.setAtEnd(topicName, nextOffset === endOffset);
