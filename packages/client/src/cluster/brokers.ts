@@ -104,7 +104,7 @@ export class Brokers {
     this.#live = new Set(live.map(formatEndpoint));
     const all = new Map([...live, ...bootstrap].map((a) => [formatEndpoint(a), a]));
     this.#addresses = [...all.values()];
-    this.#prefer(current);
+    this.prefer(current);
   }
 
   /** Makes the next call use another broker, for example after a stale response. */
@@ -115,6 +115,12 @@ export class Brokers {
   /** Makes the next call use another broker if it would use one of these. */
   avoid(addresses: readonly Address[]): void {
     if (addresses.map(formatEndpoint).includes(formatEndpoint(this.#current()))) this.rotate();
+  }
+
+  /** The running brokers other than the one that the next call uses, in the order of rotation. */
+  get alternatives(): Address[] {
+    const others = this.#addresses.map((_, offset) => this.#current(offset)).slice(1);
+    return others.filter((address) => this.#live.has(formatEndpoint(address)));
   }
 
   /** Sends a request to any broker, with the retries of `withAnyBroker`. */
@@ -190,11 +196,12 @@ export class Brokers {
       },
     }).run();
     if (isReadOnly) this.#responseTime.record(served.afterMs, { timeoutMs });
-    if (hasAvoided) this.#prefer(served.address);
+    if (hasAvoided) this.prefer(served.address);
     return served.response;
   }
 
-  #prefer(address: Address): void {
+  /** Makes the next call use this broker. */
+  prefer(address: Address): void {
     this.#index = Math.max(0, this.#addresses.map(formatEndpoint).indexOf(formatEndpoint(address)));
   }
 

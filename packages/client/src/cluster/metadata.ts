@@ -3,7 +3,7 @@ import { apis } from "@sordini/wire";
 import type { Response } from "../connection/request.ts";
 import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
 import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
-import { lagMsMax, namesPerRequestMax } from "../limits.ts";
+import { consumerTickMs, lagMsMax, namesPerRequestMax } from "../limits.ts";
 import { checkWellFormed } from "../options.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { PartitionDescription } from "../types/admin.ts";
@@ -84,6 +84,8 @@ export class Metadata {
   /** The minimum delay between background refreshes, which grows with the response size. */
   #refreshDelayMs = 0;
   readonly #searches = new Set<TopicSearch>();
+  #comparedMs = Number.NEGATIVE_INFINITY;
+  #comparisonCount = 0;
   /** The error of the last refresh attempt, or null if it succeeded. */
   lastError: SordiniError | null = null;
   /** Empty until the first response. */
@@ -262,6 +264,43 @@ export class Metadata {
     if (this.ageMs < this.#refreshDelayMs) return;
     if (this.#refreshing === null) this.#brokers.avoid(failing.map(({ address }) => address));
     this.refresh().catch(() => {});
+  }
+
+  /** Looks for new leaders and partitions. Consumers and workers call it every `consumerTickMs`. */
+  tick(): void {
+    if (this.ageMs >= consumerTickMs / 2) this.refreshSoon();
+    const nowMs = this.#runtime.clock.monotonicMs();
+    if (nowMs - this.#comparedMs < 2 * consumerTickMs + this.#refreshDelayMs) return;
+    this.#comparedMs = nowMs;
+    this.#compareLeaders().catch((err: unknown) => {
+      this.#runtime.log?.debug({ err }, "Cannot compare the leaders with another broker");
+    });
+  }
+
+  /**
+   * Switches to another broker if that one knows a newer leader. A broker that is cut off from the
+   * cluster keeps naming itself as the leader, and its partitions merely look idle. Two brokers are
+   * asked in turn, because a bootstrap address may be another name for one of them.
+   */
+  async #compareLeaders(): Promise<void> {
+    const address = this.#brokers.alternatives[this.#comparisonCount++ % 2];
+    if (address === undefined || this.#addresses.size < 2) return;
+    const call = { api: apis.metadata, timeoutMs: lagMsMax, isReadOnly: true };
+    const topics = await inChunks([...this.#interests], namesPerRequestMax, async (names) => {
+      const body = metadataRequest(names);
+      return (await this.#brokers.connections.request(address, { ...call, body })).topics;
+    });
+    const isAhead = topics.some((topic) => {
+      const known = this.#topics.get(topic.name ?? "");
+      if (known?.topicId !== topicIdOf(topic)) return false;
+      return topic.partitions.some(
+        ({ partitionIndex, leaderEpoch }) =>
+          leaderEpoch > (known.partitions[partitionIndex]?.leaderEpoch ?? -1),
+      );
+    });
+    if (!isAhead) return;
+    this.#brokers.prefer(address);
+    this.refreshSoon();
   }
 
   /**

@@ -98,7 +98,7 @@ export class Fetcher {
     const { runtime, metadata } = this.#options;
     return runtime.timers.after(consumerTickMs, () => {
       this.#ticking = this.#tickLater();
-      if (metadata.ageMs >= consumerTickMs / 2) metadata.refreshSoon();
+      metadata.tick();
       this.#options.waits.report(this.#stuck());
     });
   }

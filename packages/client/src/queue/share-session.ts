@@ -75,7 +75,7 @@ export class ShareSession {
   fetchedMs = -Infinity;
   readonly #host: SessionHost;
   readonly #topicId: string;
-  readonly leader: Leader;
+  readonly #leader: Leader;
   /** The requests that await their responses, in order. */
   #inFlight: InFlightRequest[] = [];
   /** The partitions that the broker has in the session. */
@@ -90,7 +90,7 @@ export class ShareSession {
   constructor(host: SessionHost, topicId: string, leader: Leader) {
     this.#host = host;
     this.#topicId = topicId;
-    this.leader = leader;
+    this.#leader = leader;
   }
 
   get hasLocks(): boolean {
@@ -208,7 +208,7 @@ export class ShareSession {
 
   async #open(): Promise<void> {
     const { brokers, metadata } = this.#host.context;
-    const address = metadata.addressOf(this.leader.nodeId) ?? this.leader.address;
+    const address = metadata.addressOf(this.#leader.nodeId) ?? this.#leader.address;
     let connection = this.#connection;
     this.#state = "opening";
     this.#epoch = 0;
@@ -363,7 +363,7 @@ export class ShareSession {
       const { topicPartition } = owner;
       const failure = failures.find((each) => each.partitionIndex === topicPartition.partition);
       if (failure?.errorCode) {
-        this.#host.context.metadata.refreshSoon([this.leader]);
+        this.#host.context.metadata.refreshSoon([this.#leader]);
         owner.refuse(sent, errorOf(failure.errorCode, failure.errorMessage, topicPartition));
       } else owner.confirm(sent, sentMs, failure?.staleRecords);
     }
@@ -375,7 +375,7 @@ export class ShareSession {
     const owner = this.partitions.get(partitionIndex);
     if (owner === undefined || partitions.get(owner) !== owner.generation) return;
     if (errorCode !== 0) {
-      metadata.refreshSoon([this.leader]);
+      metadata.refreshSoon([this.#leader]);
       return owner.fail(errorOf(errorCode, errorMessage, owner.topicPartition));
     }
     const locks: Lock[] = [];
@@ -405,7 +405,7 @@ export class ShareSession {
       for (const locks of this.partitions.values()) locks.loseAll("the worker has failed");
       return this.#host.onFailed(error);
     }
-    const { nodeId } = this.leader;
+    const { nodeId } = this.#leader;
     runtime.log?.debug({ group, nodeId, err: error }, "Reopening a share session");
     for (const locks of this.partitions.values()) locks.fail(error as SordiniError);
     metadata.refreshAfterFailover(nodeId);

@@ -1,5 +1,4 @@
 import type { Millis } from "@sordini/base";
-import type { Leader } from "../cluster/metadata.ts";
 import type { Stuck } from "../wait-reporter.ts";
 import { PartitionLocks } from "./locks.ts";
 import { noDemand, type SessionHost, ShareSession } from "./share-session.ts";
@@ -22,10 +21,6 @@ export class ShareSessions {
   constructor(host: SessionHost, concurrency: number) {
     this.#host = host;
     this.#concurrency = concurrency;
-  }
-
-  get leaders(): Leader[] {
-    return [...this.#sessions.values()].map(({ leader }) => leader);
   }
 
   /** Whether no lock is left, and no fetch can acquire more records. */

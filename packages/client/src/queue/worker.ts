@@ -120,8 +120,7 @@ class Worker {
     const lookup = { topicTimeoutMs: lagMsMax, timeoutMs: 2 * lagMsMax, signal };
     for (;;) {
       await pause(runtime, consumerTickMs, signal);
-      // A leader that is cut off from the cluster looks idle, so only another broker can expose it.
-      if (metadata.ageMs >= consumerTickMs / 2) metadata.refreshSoon(this.#sessions.leaders);
+      metadata.tick();
       await metadata.lookUp(topic.name, lookup).catch((error: unknown) => {
         throwIfFatal(runtime, error);
         if (!isUnknownTopic(error)) return;
