@@ -21,6 +21,8 @@ export interface InstanceOptions extends Omit<StartOptions, "stateDir" | "cacheB
   /** Returns a random secret. It is called only if the app has none yet. */
   readonly newSecret: () => string;
   readonly startQueries: (source: QuerySource) => Promise<QueryService>;
+  /** Replaces `repartitionHistoryMsMax`, which no simulated run would reach. */
+  readonly repartitionHistoryMs?: number | undefined;
   /** Called once, after the first commit that has dropped a late record. */
   readonly onFirstLateRecord?: (() => void) | undefined;
 }

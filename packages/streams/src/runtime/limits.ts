@@ -38,5 +38,7 @@ export const topicCheckIntervalMs = 5_000;
 /** How often the settings of the topics that an instance writes are read. */
 export const limitCheckIntervalMs = 10_000;
 export const trimIntervalMs = 30_000;
+/** How long a repartition topic keeps processed records if its sources keep theirs even longer. */
+export const repartitionHistoryMsMax = 7 * 24 * 3_600_000;
 /** The shortest time between two warnings about late records. */
 export const lateWarningIntervalMs = 60_000;

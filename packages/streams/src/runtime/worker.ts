@@ -33,6 +33,7 @@ export interface WorkerOptions extends Pick<StartOptions, Settings> {
   readonly sourceStarts: readonly SourceStart[];
   readonly state: TaskStores;
   readonly instanceId: string;
+  readonly repartitionHistoryMs?: number | undefined;
   /** The address at which the instance serves queries. */
   readonly address: string;
   readonly onFirstLateRecord?: (() => void) | undefined;
@@ -82,7 +83,7 @@ export class Worker {
     const knownIds = new Map([...topicIds, ...sourceIds]);
     this.#topics = new TopicWatcher(context, { admin: this.#admin, names, topicIds: knownIds });
     this.#started = new StartedPartitions(context, client, consumer);
-    this.#trimmer = new RepartitionTrimmer(context, this.#admin, topicIds);
+    this.#trimmer = new RepartitionTrimmer(context, this.#admin, options);
     this.#limitWatcher = this.#newLimitWatcher(subtopologies);
     const hasState = stores.length > 0;
     this.#agreement = this.#newAgreement(hasState);

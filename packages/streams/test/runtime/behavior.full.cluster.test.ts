@@ -365,13 +365,22 @@ test("a task that loses one of its partitions resumes the other at its offset", 
   expect(await app.tables.n.get("k")).toBe(300);
 });
 
-test("processed records are deleted from a repartition topic", async () => {
+test("a repartition topic keeps processed records as long as its source does", async () => {
   const { app, words, counts } = wordCount("trimmed");
   await createTopics(client, 1, [words, counts]);
   await send(words.name, ["a", "b"]);
   const plan = planOf(app);
-  const after: Timers["after"] = (delayMs, callback) =>
-    systemTimers.after(delayMs === trimIntervalMs ? 50 : delayMs, callback);
+  let rounds = 0;
+  const after: Timers["after"] = (delayMs, callback) => {
+    if (delayMs === trimIntervalMs) rounds++;
+    return systemTimers.after(delayMs === trimIntervalMs ? 50 : delayMs, callback);
+  };
+  const keptAfterTrimming = async () => {
+    const target = rounds + 10;
+    await until(async () => rounds >= target);
+    await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
+    return await Array.fromAsync(consumer.records("trimmed-by-word-repartition"));
+  };
   await using _instance = await startInstance(plan, {
     client,
     clock: systemClock,
@@ -382,10 +391,11 @@ test("processed records are deleted from a repartition topic", async () => {
     startQueries: (source) => startQueryService({ ...source, client, plan }),
   });
   await readAtLeast(client, counts, 2);
-  await until(async () => {
-    const [start] = await client.admin().listOffsets(["trimmed-by-word-repartition"], "earliest");
-    return (start?.offset ?? 0) >= 2;
-  });
+  expect(await keptAfterTrimming()).toHaveLength(2);
+  await send(words.name, ["c"]);
+  await readAtLeast(client, counts, 3);
+  await client.admin().deleteRecords([{ topic: words.name, partition: 0, beforeOffset: 2 }]);
+  await expect.poll(keptAfterTrimming).toHaveLength(1);
 });
 
 test.each(["aborted", "unknown at first", "unknown but committed", "unknown and aborted"])(

@@ -114,6 +114,7 @@ export class AppInstance {
         return { address: `client:${process.nodeId}`, access: noAccess, close: async () => {} };
       },
       deadLetter: appTopics.deadLetters,
+      repartitionHistoryMs: 0,
       standby: chance.isHit(0.3),
       commitIntervalMs: chance.pick([20, 100, 300]),
       idlePartitionMs: chance.pick([250, 500]),
