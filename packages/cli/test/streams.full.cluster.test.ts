@@ -1,7 +1,7 @@
 import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Client } from "@sordini/client";
+import { Client, string } from "@sordini/client";
 import { topology } from "@sordini/streams";
 import { planOf, prepareApp } from "@sordini/streams/internal";
 import { type Cluster, startCluster } from "@sordini/testing";
@@ -93,4 +93,22 @@ test("the commands describe a stopped app, hide its topics and protect its offse
   }
   expect(await client.admin().listGroupOffsets("site")).toMatchObject([{ offset: 1 }]);
   expect((await run("group reset site --shift-by 1")).exitCode).toBe(0);
+});
+
+test("topic alter names the apps that more partitions would stop, and needs --yes", async () => {
+  await client.admin().createTopics(["flights", "planes", "trips"].map((name) => ({ name })));
+  const fleet = topology("fleet", ({ stream, table }) => {
+    stream("flights")
+      .join(table({ name: "planes", value: string }), (flight) => flight)
+      .count("flown");
+    stream("trips")
+      .keyBy("by-value", (trip) => String(trip))
+      .count("taken");
+  });
+  await prepareApp(client, planOf(fleet), { newSecret: () => "secret" });
+  const stderr = expect.stringMatching(/app "fleet" would stop.*"planes".*"flown"/);
+  expect(await run("topic alter planes -p 5")).toMatchObject({ exitCode: 1, stderr });
+  expect(await run("topic alter planes -p 5 --dry-run")).toMatchObject({ exitCode: 0, stderr });
+  expect(await run("topic alter planes -p 5 --yes")).toMatchObject({ exitCode: 0, stderr });
+  expect(await run("topic alter trips -p 5")).toMatchObject({ exitCode: 0, stderr: "" });
 });

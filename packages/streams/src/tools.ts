@@ -1,6 +1,7 @@
 // "@sordini/streams/tools" is the entry point for the command line and the console. It loads
 // neither the runtime nor LevelDB, and is not published.
 
+export { checkAddedPartitions } from "./admin/added-partitions.ts";
 export type { DescribedNode } from "./admin/description.ts";
 export * from "./admin/inspect.ts";
 export { type ResetSummary, resetApp } from "./admin/reset.ts";

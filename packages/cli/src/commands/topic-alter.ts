@@ -1,17 +1,21 @@
 import type { Command } from "commander";
-import type { Admin, ConfigChange, ReplicaChange } from "@sordini/client";
+import type { Admin, ClientApi, ConfigChange, ReplicaChange } from "@sordini/client";
 import { collected, setting, wholeNumber } from "../arguments.ts";
-import { withAdmin } from "../command.ts";
+import { withClient } from "../command.ts";
 import type { Context } from "../context.ts";
+import { UserError } from "../errors.ts";
 import { movesTo } from "../moves/changes.ts";
 import { conclude, follow, moveCommand, type MoveCommandOptions } from "../moves/command.ts";
 import { changeColumns } from "../moves/tables.ts";
 import { write } from "../output/byte-sink.ts";
 import { printObject } from "../output/listing.ts";
+import { printable } from "../output/printable.ts";
 import { formatTable } from "../output/table.ts";
+import { withStreamsTools } from "../streams-apps.ts";
 
 interface Options extends MoveCommandOptions {
   readonly partitions?: number;
+  readonly yes?: boolean;
   readonly replicationFactor?: number;
   readonly config?: readonly (readonly [key: string, value: string])[];
   readonly resetConfig?: readonly string[];
@@ -48,6 +52,7 @@ export function topicAlter(context: Context): Command {
       "Restore a setting's default; repeatable",
       collected((key) => key),
     )
+    .option("--yes", "Add partitions even if that stops a Streams app")
     .action(async (name: string, options: Options, command: Command) => {
       const { partitions, replicationFactor, dryRun = false, output } = options;
       const requestCount = [
@@ -61,7 +66,9 @@ export function topicAlter(context: Context): Command {
             "--reset-config.",
         );
       }
-      await withAdmin(context, command, async (admin) => {
+      await withClient(context, { command }, async (client) => {
+        const admin = client.admin();
+        if (partitions !== undefined) await checkApps(context, client, { ...options, name });
         // Validate all changes first, so that a failure does not leave some of them applied.
         if (requestCount > 1 && !dryRun) await alter(admin, name, { ...options, dryRun: true });
         const moves = await alter(admin, name, options);
@@ -75,6 +82,22 @@ export function topicAlter(context: Context): Command {
         else await follow(context, options, movesTo(admin, moves, done));
       });
     });
+}
+
+/** Names the Streams apps that more partitions would stop, and then requires `--yes`. */
+async function checkApps(
+  { stderr }: Context,
+  client: ClientApi,
+  { name, yes, dryRun }: Options & { readonly name: string },
+): Promise<void> {
+  const { broken, unchecked } = await withStreamsTools((tools) =>
+    tools.checkAddedPartitions(client, name),
+  );
+  for (const sentence of [...broken, ...unchecked]) stderr.write(`${printable(sentence)}\n`);
+  if (broken.length === 0 || yes === true || dryRun === true) return;
+  throw new UserError(
+    "partitions cannot be removed again. Nothing was changed. Run again with --yes to proceed.",
+  );
 }
 
 /** Sends each requested change, and returns the moves that a new replication factor needs. */

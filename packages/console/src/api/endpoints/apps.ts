@@ -1,5 +1,6 @@
 import { appsAmong } from "@sordini/model/internal-topics";
 import {
+  checkAddedPartitions,
   findAppTopics,
   inspectApp,
   listApps,
@@ -29,6 +30,10 @@ export const appEndpoints = {
       const topics = input.topics ?? listing.map(({ name }) => name);
       return [...(await findAppTopics(client, { apps: appsAmong(listing), topics }))];
     },
+  ),
+
+  "apps.previewAddPartitions": query(v.object({ topic: v.string() }), ({ topic }, { client }) =>
+    checkAddedPartitions(client, topic),
   ),
 
   "apps.previewReset": query(ofApp, ({ app }, { client }) =>

@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { useQuery } from "../../client/hooks.ts";
 import { ChangeDialog, Notice, TextField } from "../../components/index.ts";
 import { cli } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
@@ -14,6 +15,7 @@ interface Props {
 export function AddPartitionsDialog({ topic, current, onClose }: Props) {
   const [text, setText] = useState(String(current + 1));
   const count = parseInteger(text) ?? 0;
+  const { data: apps } = useQuery("apps.previewAddPartitions", { topic });
   return (
     <ChangeDialog
       title="Add partitions"
@@ -36,6 +38,11 @@ export function AddPartitionsDialog({ topic, current, onClose }: Props) {
         value={text}
         onChange={setText}
       />
+      {[...(apps?.broken ?? []), ...(apps?.unchecked ?? [])].map((sentence) => (
+        <Notice key={sentence} tone="warning">
+          {sentence}
+        </Notice>
+      ))}
     </ChangeDialog>
   );
 }

@@ -1,0 +1,60 @@
+import { abortable } from "@sordini/base";
+import { type ClientApi, SordiniError } from "@sordini/client";
+import { appsAmong } from "@sordini/model/internal-topics";
+import { listed } from "../errors.ts";
+import { reachable } from "../topology/traversal.ts";
+import type { AppDescription } from "./description.ts";
+import { readDescription } from "./status-topic.ts";
+
+/** What more partitions in a topic would do to Streams apps, in one sentence for each app. */
+export interface AddedPartitionsReport {
+  /** The apps that would stop. */
+  readonly broken: readonly string[];
+  /** The apps whose description could not be read. */
+  readonly unchecked: readonly string[];
+}
+
+const timeoutMs = 10_000;
+
+/** Checks the apps, running or stopped, whose status topic the client may describe. */
+export async function checkAddedPartitions(
+  client: ClientApi,
+  topic: string,
+): Promise<AddedPartitionsReport> {
+  const broken: string[] = [];
+  const unchecked: string[] = [];
+  const apps = appsAmong(await client.admin().listTopics());
+  const signal = AbortSignal.timeout(timeoutMs);
+  const check = async (app: string): Promise<void> => {
+    try {
+      const description = await abortable(readDescription(client, app, signal), signal);
+      const reason = description && reasonToStop(description, topic);
+      if (reason) broken.push(`Streams app "${app}" would stop, because ${reason}`);
+    } catch (error) {
+      if (!(error instanceof SordiniError || signal.aborted)) throw error;
+      const { message } = error as Error;
+      unchecked.push(`Cannot tell whether Streams app "${app}" would stop: ${message}`);
+    }
+  };
+  await Promise.all(apps.map(check));
+  return { broken: broken.sort(), unchecked: unchecked.sort() };
+}
+
+function reasonToStop({ nodes, subtopologies }: AppDescription, topic: string): string | null {
+  const sources = subtopologies.find((each) => each.includes(topic));
+  if (sources === undefined) return null;
+  const inSubtopology = reachable(
+    nodes.filter(({ kind, label }) => kind !== "operator" && sources.includes(label)),
+    (input) =>
+      nodes.filter(
+        ({ kind, inputs }) => kind === "operator" && inputs.some((at) => nodes[at] === input),
+      ),
+  );
+  const stores = [...new Set(inSubtopology.flatMap(({ store }) => store ?? []))];
+  if (stores.length > 0) {
+    return `keys would move away from their state. It would have to rebuild ${listed(stores)}.`;
+  }
+  const others = sources.filter((each) => each !== topic);
+  if (others.length === 0) return null;
+  return `it needs the same number of partitions in ${listed(others)}, and then a restart.`;
+}
