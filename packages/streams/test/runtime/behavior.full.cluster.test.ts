@@ -379,7 +379,9 @@ test("a repartition topic keeps processed records as long as its source does", a
     const target = rounds + 10;
     await until(async () => rounds >= target);
     await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
-    return await Array.fromAsync(consumer.records("trimmed-by-word-repartition"));
+    const kept = [];
+    for await (const record of consumer.subscribe("trimmed-by-word-repartition")) kept.push(record);
+    return kept;
   };
   await using _instance = await startInstance(plan, {
     client,
