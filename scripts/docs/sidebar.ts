@@ -31,6 +31,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     Guide: "streams/index",
     "Tutorial: an order service": "streams/tutorial",
     "Running an app": "streams/running",
+    Limits: "streams/limits",
     "From Kafka Streams": "streams/from-kafka-streams",
   },
   "Schema registry": {

@@ -17,3 +17,4 @@ export { MemoryStore } from "./memory/memory-store.ts";
 export { LocalState } from "./restore/local-state.ts";
 export { type InstanceOptions, startInstance } from "./runtime/instance.ts";
 export { planOf } from "./topology/plans.ts";
+export { streamTimeTopology } from "./topology.ts";

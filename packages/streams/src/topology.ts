@@ -2,9 +2,10 @@ import type { ClientApi } from "@sordini/client";
 import { buildPlan } from "./topology/build-plan.ts";
 import { describePlan } from "./topology/describe.ts";
 import { withPlan } from "./topology/plans.ts";
+import { invalidTopology } from "./topology/validation.ts";
 import type { App, View, ViewOptions } from "./types/app.ts";
 import type { ReaderOf } from "./types/queries.ts";
-import type { Sources, Topology, TopologyOptions, TopologyResult } from "./types/topology.ts";
+import type { Sources, Topology, TopologyDefinition, TopologyResult } from "./types/topology.ts";
 
 /**
  * Defines a stream processing application. `define` is called once, synchronously. It connects
@@ -16,9 +17,11 @@ import type { Sources, Topology, TopologyOptions, TopologyResult } from "./types
 export function topology<Tables extends TopologyResult<Tables> = void>(
   name: string,
   define: (sources: Sources) => Tables,
-  options: TopologyOptions = {},
 ): Topology<Tables> {
-  const plan = buildPlan(name, define, options);
+  if (arguments.length > 2) {
+    throw invalidTopology("topology takes no options. Remove its third argument.");
+  }
+  const plan = buildPlan(name, define);
   const definition: Topology<Tables> = {
     name,
     describe: () => describePlan(plan),
@@ -37,4 +40,16 @@ export function topology<Tables extends TopologyResult<Tables> = void>(
     },
   };
   return withPlan(definition, plan);
+}
+
+/**
+ * Defines a topology for `testDriver` that has no watermarks. As in Kafka Streams, an operator's
+ * time is the largest that has reached it. It exists only to compare the operators with Java's.
+ */
+export function streamTimeTopology(
+  name: string,
+  define: (sources: Sources) => void,
+): TopologyDefinition<void> {
+  const plan = buildPlan(name, define, { usesStreamTime: true });
+  return withPlan({ name, describe: () => describePlan(plan) }, plan);
 }

@@ -106,9 +106,9 @@ describe("a join with a table after a keyBy sees the table as of each record's t
   });
 });
 
-test("timers in another branch do not make a window trust one wrong timestamp", async () => {
+test("timers in another branch do not make a window trust a refused time", async () => {
   const define = ({ stream }: Sources) => {
-    const events = stream(quiet);
+    const events = stream(quiet, { validTime: (timeMs) => timeMs < 86_400_000 });
     counted(events).to(out);
     events.process<never, string>("timers", { onRecord() {}, onTimer() {} }).to(shared);
   };

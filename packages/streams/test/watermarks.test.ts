@@ -4,6 +4,7 @@ import { noTime } from "../src/contracts/time.ts";
 import { type Sources, testDriver, topology, tumbling } from "../src/index.ts";
 import { TimeAdvisor } from "../src/task/time/advisor.ts";
 import { buildPlan } from "../src/topology/build-plan.ts";
+import { streamTimeTopology } from "../src/topology.ts";
 import { TaskHarness, text } from "./task/harness.ts";
 
 const views = text("views");
@@ -28,20 +29,16 @@ describe("watermarks", () => {
     ["watermarks", 0],
     ["stream-time", 1],
   ] as const)("with %s, a slow partition has %i late records", async (time, late) => {
-    const app = topology("pages", countViews, { time });
+    const app = time === "watermarks" ? pages : streamTimeTopology("pages", countViews);
     const driver = testDriver(app, { partitions: 2, idlePartitions: false });
     await driver.sendMany(views, [view(1), view(25), view(2, 1), view(26, 1)]);
     expect(valuesOf(driver.read(totals))).toEqual([2 - late]);
     expect(driver.counts).toMatchObject({ late, processed: 8 });
   });
 
-  test("ignore one record from the future, but follow two", async () => {
+  test("follow a single record after a long pause", async () => {
     const driver = testDriver(pages, { partitions: 3 });
-    await driver.sendMany(views, [view(1), view(dayMs)]);
-    await driver.crash();
-    await driver.sendMany(views, [view(2, 1), view(3), view(dayMs)]);
-    expect(driver.read(totals)).toEqual([]);
-    await driver.send(views, view(dayMs, 2));
+    await driver.sendMany(views, [view(1), view(2, 1), view(3), view(dayMs)]);
     expect(valuesOf(driver.read(totals))).toEqual([3]);
   });
 
@@ -122,9 +119,9 @@ describe("watermarks", () => {
     expect((await harness.commit()).offsets.get("views")).toBe(51_000);
   });
 
-  test("refuse invalid options", () => {
-    expect(() => topology("a", countViews, { maxJumpMs: 0 })).toThrow("maxJumpMs");
-    expect(() => topology("a", countViews, { time: "wall" as never })).toThrow('"stream-time"');
+  test("cannot be turned off", () => {
+    // @ts-expect-error: A topology has no options.
+    expect(() => topology("a", countViews, { time: "stream-time" })).toThrow("takes no options");
   });
 });
 

@@ -1,7 +1,6 @@
 // Records whose event time is wrong or missing must neither make others late nor hold them up.
 
 import { describe, expect, test } from "vitest";
-import type { Subtopology } from "../src/contracts/plan.ts";
 import { noTime } from "../src/contracts/time.ts";
 import { type Sources, testDriver, topology, tumbling } from "../src/index.ts";
 import { TimeAdvisor } from "../src/task/time/advisor.ts";
@@ -13,6 +12,7 @@ const out = text("out");
 const minuteMs = 60_000;
 const dayMs = 86_400_000;
 const futureMs = 10_000_000_000_000;
+const brokerDefault = { "message.timestamp.after.max.ms": "3600000" };
 
 function countViews({ stream }: Sources): void {
   stream(views)
@@ -36,10 +36,10 @@ describe("records that are ahead of the wall clock", () => {
     await driver.sendMany(views, [view(1), view(futureMs), view(futureMs + 1), view(futureMs, 1)]);
     await driver.crash();
     await driver.sendMany(views, [view(futureMs + 2), view(2), view(3, 1)]);
-    expect(driver.counts.late).toBe(0);
+    expect(driver.counts.late).toBe(4);
   });
 
-  test("do not move the watermark even if they are within maxJumpMs", async () => {
+  test("do not move the watermark even if they are only minutes ahead", async () => {
     const harness = new TaskHarness(countViews, { wallMs: () => 100 });
     expect(await watermarkAfter(harness, rowsAt(90, 5 * minuteMs, 5 * minuteMs))).toBe(90);
     expect(await watermarkAfter(harness, rowsAt(95))).toBe(95);
@@ -58,7 +58,7 @@ describe("records that are ahead of the wall clock", () => {
       const pages = stream(text("pages"))
         .keyBy("by-page", () => "k")
         .toTable("latest");
-      stream(views)
+      stream(views, { maxFutureMs: futureMs })
         .leftJoin(pages, (value) => value)
         .to(out);
     });
@@ -69,12 +69,55 @@ describe("records that are ahead of the wall clock", () => {
   });
 });
 
-test("a burst of wrong timestamps in a backlog does not move the watermark", async () => {
-  const burst = Array.from({ length: 100 }, (_, index) => dayMs + index);
-  expect(await watermarkAfter(new TaskHarness(countViews), rowsAt(1, ...burst, 2))).toBe(2);
+describe("I136: a refused time", () => {
+  const late = text("late");
+  const validTime = (timeMs: number) => timeMs !== dayMs;
+
+  test.each([false, true])("is late only where time matters (sorted: %s)", async (isSorted) => {
+    const app = topology("pages", ({ stream }) => {
+      const pages = stream(views, { validTime })
+        .keyBy("first", () => "k")
+        .mapAsync(async (page) => page)
+        .keyBy("by-page", (page) => page);
+      pages.to(out);
+      pages.window(tumbling({ sizeMs: 10, graceMs: 0 }), { late }).count("counts");
+      if (isSorted) pages.process("timers", { onRecord() {}, onTimer() {} });
+    });
+    const driver = testDriver(app, { seed: 1, configs: { late: brokerDefault } });
+    const times = [1, dayMs, 2, futureMs, 3];
+    await driver.sendMany(
+      views,
+      times.map((timeMs) => view(timeMs)),
+    );
+    expect(driver.read(out).map(({ timestampMs }) => timestampMs)).toEqual(times);
+    const refused = driver.read(late).map(({ headers }) => headers?.get("sordini.refused-time"));
+    expect(refused.map((bytes) => Number(Buffer.from(bytes ?? [])))).toEqual([dayMs, futureMs]);
+    expect(driver.counts.late).toBe(isSorted ? 4 : 2);
+  });
+
+  test.each([
+    [{}, 3_600_000],
+    [{ maxFutureMs: 5_000 }, 5_000],
+  ])("with %o is one beyond %i ms", async (options, boundMs) => {
+    const define = ({ stream }: Sources) => {
+      stream(views, options)
+        .window(tumbling({ sizeMs: 10, graceMs: 0 }))
+        .count("counts");
+    };
+    const harness = new TaskHarness(define, { wallMs: () => 0 });
+    harness.append("views", rowsAt(boundMs, boundMs + 1, 0));
+    await harness.run();
+    expect((await harness.commit()).counts.late).toBe(1);
+  });
+
+  test("stops an instance whose clock is far behind what the app has reached", async () => {
+    const times = new Map([["views", { ...noTime, timeMs: dayMs }]]);
+    const harness = new TaskHarness(countViews, { wallMs: () => 0, times });
+    await expect(watermarkAfter(harness, rowsAt(dayMs))).rejects.toThrow("Correct the clock");
+  });
 });
 
-test("a processor gets the only record after a pause, unless it is implausible", async () => {
+test("a processor gets the only record after a pause", async () => {
   const app = topology("timers", ({ stream }) => {
     stream(views)
       .process<never, string>("timers", {
@@ -84,11 +127,9 @@ test("a processor gets the only record after a pause, unless it is implausible",
       .to(out);
   });
   const driver = testDriver(app);
-  const days = [1_000, 1_003, 1_100, 1_004];
+  const days = [1_000, 1_003, 1_100];
   for (const day of days) await driver.send(views, { ...view(day * dayMs), key: "k" });
-  expect(driver.read(out).map(({ timestampMs }) => timestampMs / dayMs)).toEqual([
-    1_000, 1_003, 1_004,
-  ]);
+  expect(driver.read(out).map(({ timestampMs }) => timestampMs / dayMs)).toEqual(days);
 });
 
 test("a partition that keeps receiving only tombstones is idle", async () => {
@@ -111,22 +152,4 @@ test("a partition that keeps receiving only tombstones is idle", async () => {
   }
   expect(slowestMs).toBe(70);
   expect(await watermarkAfter(harness, [["k", null]])).toBe(70);
-});
-
-test("each sorted record of an unconfirmed jump adds the same amount of state", async () => {
-  const { subtopologies } = buildPlan("test", ({ stream }) => {
-    stream(views)
-      .keyBy("by-page", (page) => page)
-      .process("timers", { onRecord() {}, onTimer() {} });
-  });
-  const harness = new TaskHarness(subtopologies[1] as Subtopology);
-  const row: Row = ["k", `j 0 0 ${dayMs} ${dayMs} "home"`];
-  harness.append(
-    "test-by-page-repartition",
-    Array.from({ length: 500 }, () => row),
-  );
-  await harness.run();
-  const entries = [...((await harness.commit()).changes.get("by-page-time")?.values() ?? [])];
-  expect(entries.length).toBeGreaterThan(500);
-  expect(Math.max(...entries.map((entry) => entry?.length ?? 0))).toBeLessThan(100);
 });

@@ -19,6 +19,12 @@ export interface Message extends Keyed {
   readonly meta: Meta;
 }
 
+/** A message as a source has read it. */
+export interface SourceMessage extends Message {
+  /** Whether `validTime`, or the task that has repartitioned the record, has refused its time. */
+  readonly isRefused: boolean;
+}
+
 /**
  * Implements one node of a topology in one task. An operator is synchronous and keeps all of its
  * state in its store, so the task can undo a record that fails, and a restored task continues

@@ -1,6 +1,6 @@
 import type { Bytes, ConsumedRecord, Serde, Topic } from "@sordini/client";
 import type { SourcePartitioner } from "../types/topology.ts";
-import type { Message, Operator, OperatorContext } from "./operator.ts";
+import type { Message, Operator, OperatorContext, SourceMessage } from "./operator.ts";
 import type { StateAccess } from "./store.ts";
 import type { TimePlan, TimeUse } from "./time.ts";
 
@@ -65,12 +65,14 @@ export interface SourceNode extends NodeBase {
   readonly keyGroup?: KeyGroup;
   /** The `partitioner` option of the source. */
   readonly partitioner?: SourcePartitioner;
+  /** The `maxFutureMs` option of the source. */
+  readonly maxFutureMs?: number | undefined;
   /** `comparingSerde` is set if a join or a query finds the keys by the bytes of that serde. */
   readonly keys: { readonly comparingSerde: Serde<unknown> | null };
   /** Whether a repartition must be read in event-time order, whichever operators follow it. */
   readonly needsOrder?: boolean;
   /** Decodes a record and finds its event time. Returns null to skip it, and throws if invalid. */
-  read(record: InputRecord): Message | null;
+  read(record: InputRecord): SourceMessage | null;
 }
 
 /** The sources that share a store or a join, so that equal keys must be in equal partitions. */

@@ -59,8 +59,6 @@ export interface Task {
   run(stepsMax: number): RunResult;
   /** Tells a task that uses watermarks about the other partitions. The next `run` acts on it. */
   advise(topic: string, advice: TimeAdvice): void;
-  /** Advances the stream time of every store that has one. Call it only while the task is idle. */
-  advanceTime(byMs: number): void;
   /** Whether a checkpoint would contain anything. */
   readonly hasChanges: boolean;
   /** The approximate memory of the changes and outputs that are not in a checkpoint yet. */

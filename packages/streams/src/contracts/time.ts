@@ -5,15 +5,15 @@ import type { CommitMetadata } from "./commit-metadata.ts";
 /** How far a record may be ahead of the app's wall clock and still advance a watermark. */
 export const clockSkewMsMax = 1_000;
 
+/** The default of `maxFutureMs`, which equals that of `message.timestamp.after.max.ms`. */
+export const maxFutureMsDefault = 3_600_000;
+
 /** The event time that follows from the records of one source partition so far. */
 export interface RecordsTime {
-  /** The largest event time among the partition's own records, apart from unconfirmed jumps. */
+  /** The largest event time among the partition's records that has counted for its watermark. */
   readonly timeMs: number;
-  /**
-   * The time of an unconfirmed jump: a record that is more than `maxJumpMs` ahead of its partition,
-   * or ahead of the wall clock, and whose time no later record has confirmed.
-   */
-  readonly jumpMs: number;
+  /** If the last records were ahead of the wall clock, the largest of their times. */
+  readonly aheadMs: number;
   /** If the last records have not counted for event time, the offset of the first of them. */
   readonly untimedFrom: number;
 }
@@ -47,19 +47,19 @@ export function fieldsOfTime(time: SourceTime | undefined): CommitMetadata["fiel
   return {
     ...time.watermarks,
     time: time.timeMs,
-    jump: time.jumpMs,
+    ahead: time.aheadMs,
     untimed: time.untimedFrom,
     pending: Number(time.isPending),
   };
 }
 
 export function timeOfCommit({ fields }: CommitMetadata): SourceTime {
-  const { time = -1, jump = -1, untimed = -1, pending } = fields;
+  const { time = -1, ahead = -1, untimed = -1, pending } = fields;
   const watermarks = Object.entries(fields).filter(([name]) => name.startsWith(sharedScope));
   return {
     watermarks: Object.fromEntries(watermarks) as ScopedTimes,
     timeMs: time,
-    jumpMs: jump,
+    aheadMs: ahead,
     untimedFrom: untimed,
     isPending: pending === 1,
   };
@@ -129,7 +129,6 @@ export interface TimedRepartition {
  * to the subtopology; the other fields describe the whole topology.
  */
 export interface TimePlan {
-  readonly maxJumpMs: number;
   /**
    * How many records a partition may process beyond the time of the slowest one. A limit in event
    * time would not bound dense input, and would take many rounds for a sparse backlog.

@@ -89,16 +89,9 @@ export class MemoryApp implements StateAccess {
 
   /** Lets all partitions become idle, and then lets time run on. */
   async advanceTime(byMs: number): Promise<void> {
-    if (this.#advisor !== null) {
-      await this.settle({ idlePartitions: true });
-      this.#advise(true, byMs);
-      return this.settle({ idlePartitions: true });
-    }
-    // With stream time, each task first receives what the earlier ones have emitted.
-    for (const task of this.#tasks) {
-      task.requestAdvance(byMs);
-      await this.settle();
-    }
+    await this.settle({ idlePartitions: true });
+    this.#advise(true, byMs);
+    await this.settle({ idlePartitions: true });
   }
 
   async restart(): Promise<void> {
@@ -120,7 +113,6 @@ export class MemoryApp implements StateAccess {
       {
         monotonicMs: 0,
         wallMs: driverWallMs(),
-        trustsFirstRecord: true,
         idlePartitionMs: idlePartitions ? 0 : Infinity,
         runOnMs: () => runOnMs,
       },

@@ -40,8 +40,6 @@ export class MemoryTask {
   /** The changes of each commit, by store. The offset of a commit is its index. */
   readonly #changelogs: ReadonlyMap<string, StoreChanges[]>;
   readonly #stores = new Map<string, LocalStore>();
-  /** An advance of event time that has been requested, but not committed. */
-  #pendingAdvanceMs = 0;
   #task: Task | null = null;
   /** The drain that the scenario has suspended, if there is one. */
   #draining: AsyncGenerator<void, void> | null = null;
@@ -60,7 +58,7 @@ export class MemoryTask {
     for (const [topic, offset] of this.#positions) {
       if (offset < this.#options.logOf(topic).endOffset) return true;
     }
-    return this.#pendingAdvanceMs > 0;
+    return false;
   }
 
   /** What the task has committed for each of its sources. */
@@ -81,11 +79,6 @@ export class MemoryTask {
   /** Returns a local store, or undefined if the task has never been started. */
   storeNamed(name: string): LocalStore | undefined {
     return this.#stores.get(name);
-  }
-
-  /** Makes the next `run` advance the task's event time. */
-  requestAdvance(byMs: number): void {
-    this.#pendingAdvanceMs += byMs;
   }
 
   /** Discards the running task, and starts another one from what has been committed. */
@@ -144,7 +137,6 @@ export class MemoryTask {
     for (;;) {
       for (const [topic, advice] of this.#advice) task.advise(topic, advice);
       this.#hasNewAdvice = false;
-      if (this.#pendingAdvanceMs > 0) task.advanceTime(this.#pendingAdvanceMs);
       if ((yield* this.#runScenario(task, endOffsets)) === "drained") return;
       task = await this.restart();
     }
@@ -196,8 +188,6 @@ export class MemoryTask {
       this.#ready = Promise.withResolvers();
       result = task.run(scenario.stepsMax);
     }
-    // An advance changes nothing in a task whose stores have no time yet.
-    this.#pendingAdvanceMs = 0;
     return "drained";
   }
 
@@ -209,7 +199,6 @@ export class MemoryTask {
     for (const [name, changes] of checkpoint.changes) this.#changelogs.get(name)?.push(changes);
     this.#committedOffsets = checkpoint.offsets;
     this.#committedTimes = checkpoint.times;
-    this.#pendingAdvanceMs = 0;
     yield;
     for (const [name, changes] of checkpoint.changes) {
       const store = this.#stores.get(name) as LocalStore;

@@ -56,11 +56,7 @@ export class ActiveTask {
   #hasCheckpoint = false;
   /** The metadata of the checkpoint that is being committed. */
   readonly #pendingCommits = new Map<string, CommitMetadata>();
-  #lastResult: RunResult = "waiting";
   #stepsPerRun = 1;
-  #lastInputMs: number;
-  /** The monotonic time up to which idle time has been added to the event time. */
-  #advancedUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: ActiveTaskOptions) {
     const { subtopology, partition, offsets } = options;
@@ -70,7 +66,6 @@ export class ActiveTask {
     this.#options = options;
     this.lastCommits = options.lastCommits;
     this.#task = createTask({ ...options, wallMs: () => options.clock.wallMs() });
-    this.#lastInputMs = options.clock.monotonicMs();
     for (const [topic, nextOffset] of offsets) {
       const lastEpoch = options.lastCommits.get(topic)?.lastEpoch;
       this.#inputs.set(topic, { topic, partition, nextOffset, resumeAtBytes: null, lastEpoch });
@@ -115,7 +110,6 @@ export class ActiveTask {
       input.lastEpoch = { epoch: batch.leaderEpoch, start: batch.firstOffset };
     }
     this.#task.append(batch.topic, batch);
-    this.#lastResult = "busy";
   }
 
   onProgress({ topic, position, isAtEnd }: PartitionProgress): void {
@@ -130,7 +124,6 @@ export class ActiveTask {
       });
     }
     this.#task.setAtEnd(topic, isAtEnd);
-    if (!isAtEnd && this.#lastResult === "idle") this.#lastResult = "waiting";
   }
 
   /** Stops fetching a topic until half of its queue is processed. The other inputs continue. */
@@ -146,13 +139,10 @@ export class ActiveTask {
     if (this.#state !== "running") return "waiting";
     const { clock, consumer } = this.#options;
     const startMs = clock.monotonicMs();
-    const hadInput = [...this.#inputs.keys()].some((topic) => this.queuedBytes(topic) > 0);
     const result = this.#task.run(this.#stepsPerRun);
     const endMs = clock.monotonicMs();
     if (endMs - startMs > timeSliceMs) this.#stepsPerRun = Math.ceil(this.#stepsPerRun / 4);
     else if (result === "busy") this.#stepsPerRun = Math.min(this.#stepsPerRun * 2, stepsPerRunMax);
-    if (hadInput) this.#lastInputMs = endMs;
-    this.#lastResult = result;
     for (const input of this.#inputs.values()) {
       const { topic, resumeAtBytes } = input;
       if (resumeAtBytes === null || this.queuedBytes(topic) > resumeAtBytes) continue;
@@ -160,20 +150,6 @@ export class ActiveTask {
       consumer.resume([input]);
     }
     return result;
-  }
-
-  /**
-   * If the task has been idle for longer than `idleMs`, adds the excess to its stream time and
-   * returns true.
-   */
-  advanceIfIdle(idleMs: number): boolean {
-    if (this.#state !== "running" || this.#lastResult !== "idle") return false;
-    const fromMs = Math.max(this.#lastInputMs + idleMs, this.#advancedUntilMs);
-    const byMs = Math.floor(this.#options.clock.monotonicMs() - fromMs);
-    if (byMs <= 0) return false;
-    this.#advancedUntilMs = fromMs + byMs;
-    this.#task.advanceTime(byMs);
-    return true;
   }
 
   advise(topic: string, advice: TimeAdvice): void {

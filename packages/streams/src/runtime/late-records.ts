@@ -3,7 +3,8 @@ import { lateWarningIntervalMs } from "./limits.ts";
 
 export const lateRecordsAdvice =
   "Raise graceMs to cover the disorder within a partition, " +
-  "or idlePartitionMs to cover how long a producer can stall.";
+  "or idlePartitionMs to cover how long a producer can stall. " +
+  "Times that maxFutureMs or validTime refuses are late too, so check this machine's clock.";
 
 /** Warns about late records, at a limited rate, because the results silently lack them. */
 export class LateRecordReporter {

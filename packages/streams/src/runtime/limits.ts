@@ -32,8 +32,6 @@ export const runsPerSliceMax = 32;
 export const idlePartitionMsDefault = 2_000;
 /** How often an app with watermarks reads the progress of its other instances. */
 export const timePollMs = { min: 50, max: 250 } as const;
-/** How often the stream time of idle tasks advances. Each advance costs a commit. */
-export const idleTickMs = { min: 100, max: 1_000 } as const;
 export const topicCheckIntervalMs = 5_000;
 /** How often the settings of the topics that an instance writes are read. */
 export const limitCheckIntervalMs = 10_000;

@@ -10,11 +10,11 @@ import { topicNameOf } from "../topics.ts";
 import type { RecordCounts, StartOptions } from "../types/app.ts";
 import { CommitCopies } from "./commit-copies.ts";
 import { Committer } from "./committer.ts";
-import { type InstanceContext, repeat, startStep } from "./context.ts";
+import { type InstanceContext, startStep } from "./context.ts";
 import { InputLoop } from "./input-loop.ts";
 import { LateRecordReporter } from "./late-records.ts";
 import { LimitWatcher } from "./limit-watcher.ts";
-import { commitIntervalMsDefault, fetchBytes, idleTickMs } from "./limits.ts";
+import { commitIntervalMsDefault, fetchBytes } from "./limits.ts";
 import { KeyAgreement } from "./key-agreement.ts";
 import { RepartitionTrimmer } from "./repartition-trimmer.ts";
 import { Scheduler } from "./scheduler.ts";
@@ -142,9 +142,6 @@ export class Worker {
     if (advisor !== null) {
       const parts = { advisor, admin: this.#admin, tasks: this.tasks, scheduler: this.#scheduler };
       watchTime(this.#context, { ...parts, idleMs, idlePartitionMs }).catch(this.#context.fail);
-    } else if (idleMs !== undefined) {
-      const tickMs = Math.max(idleTickMs.min, Math.min(idleMs, idleTickMs.max));
-      repeat(this.#context, tickMs, () => this.#advanceIdleTasks(idleMs));
     }
     await this.#input.start();
   }
@@ -221,11 +218,5 @@ export class Worker {
       onRevoked: (partitions) => this.tasks.onRevoked(partitions),
       onLost: (partitions) => this.tasks.onLost(partitions),
     });
-  }
-
-  #advanceIdleTasks(idleMs: number): void {
-    for (const task of this.tasks.running) {
-      if (task.advanceIfIdle(idleMs)) this.#scheduler.wake(task);
-    }
   }
 }

@@ -6,6 +6,7 @@ import { CallQueue } from "./call-queue.ts";
 import type { Executor } from "./executor.ts";
 import type { Receiver } from "./job.ts";
 import { outputStage, type StageNumbers } from "./stages.ts";
+import { createRefusing, writeRefused } from "./time/refusal.ts";
 
 export interface GraphOptions {
   readonly stages: StageNumbers;
@@ -141,7 +142,7 @@ function createOperator(
 ): Operator {
   switch (node.kind) {
     case "operator":
-      return node.create({
+      return createRefusing(node, executor, {
         emit,
         store: storeOf,
         drop(reason) {
@@ -163,7 +164,8 @@ function createSink(sink: SinkNode, executor: Executor): Operator {
   return {
     process(message) {
       const { job } = executor;
-      const output = { sink, record: sink.write(message), origin: originIdOf(job.origin) };
+      const record = job.isRefused ? writeRefused(sink, message) : sink.write(message);
+      const output = { sink, record, origin: originIdOf(job.origin) };
       check(output.record, output.origin);
       job.addEffect(output);
     },

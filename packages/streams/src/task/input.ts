@@ -1,5 +1,5 @@
 import { Fifo } from "@sordini/base";
-import type { Message } from "../contracts/operator.ts";
+import type { SourceMessage } from "../contracts/operator.ts";
 import type { InputRecord, SourceNode } from "../contracts/plan.ts";
 import type { InputBatch } from "../contracts/task.ts";
 
@@ -14,7 +14,7 @@ export interface InputOptions {
 export interface Head {
   readonly record: InputRecord;
   /** Null if the source skips the record, or has failed to read it. */
-  readonly message: Message | null;
+  readonly message: SourceMessage | null;
   readonly failure: { readonly error: unknown } | null;
 }
 
@@ -27,8 +27,6 @@ export class Input {
   /** The rest of the first batch. */
   #records: Iterator<InputRecord> | null = null;
   #head: Head | null = null;
-  /** The records after the head that `peekAhead` has decoded. */
-  readonly #ahead: Head[] = [];
   #queuedBytes = 0;
   #position: number;
 
@@ -58,20 +56,10 @@ export class Input {
     return this.#head;
   }
 
-  /** Returns a record after the head, counted from 0, or null if the queue ends before it. */
-  peekAhead(index: number): Head | null {
-    while (this.#ahead.length <= index) {
-      const next = this.#readNext();
-      if (next === null) return null;
-      this.#ahead.push(next);
-    }
-    return this.#ahead[index] as Head;
-  }
-
   /** Removes and returns the head that `peek` has returned. */
   take(): Head {
     const head = this.#head as Head;
-    this.#head = this.#ahead.shift() ?? null;
+    this.#head = null;
     this.#position = Math.max(this.#position, head.record.offset + 1);
     return head;
   }

@@ -91,17 +91,6 @@ class StagedTask implements Task {
     this.#time?.feed.advise(topic, advice);
   }
 
-  advanceTime(byMs: number): void {
-    if (this.#time !== null) return;
-    for (const store of this.#stores.values()) {
-      if (store.timeMs < 0) continue;
-      store.advanceTime(store.timeMs + byMs);
-      this.#hasWorked = true;
-    }
-    // These writes belong to no job, and are never undone.
-    this.#executor.lastWrite = null;
-  }
-
   get hasChanges(): boolean {
     const hasMoved = (position: number, i: number) => position !== this.#checkpointedPositions[i];
     return this.#hasWorked || this.#positions().some(hasMoved);

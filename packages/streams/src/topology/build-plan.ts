@@ -3,7 +3,7 @@ import { statusTopicOf } from "@sordini/model/internal-topics";
 import type { Plan, QueryableTable } from "../contracts/plan.ts";
 import { formatValue } from "../operators/checks.ts";
 import { checkStages } from "../task/stages.ts";
-import type { Sources, TopologyOptions } from "../types/topology.ts";
+import type { Sources } from "../types/topology.ts";
 import { Graph } from "./graph.ts";
 import { requireOneEncoding } from "./key-sources.ts";
 import { orderTableJoins } from "./ordered-joins.ts";
@@ -23,7 +23,7 @@ import { WindowedTableBuilder } from "./windowed.ts";
 export function buildPlan(
   name: string,
   define: (sources: Sources) => unknown,
-  options: TopologyOptions = {},
+  { usesStreamTime = false } = {},
 ): Plan {
   checkName(name, "a topology");
   checkInternalTopicLength(statusTopicOf(name));
@@ -35,9 +35,10 @@ export function buildPlan(
     table: (topic: Topic, options?: AnySourceOptions) => builder.table(topic, options),
   };
   const result = define(sources as unknown as Sources);
-  const tableSources = builder.finish(options);
-  if (options.time !== "stream-time") orderTableJoins(graph);
-  const subtopologies = planTime(graph, splitIntoSubtopologies(graph, tableSources), options);
+  const tableSources = builder.finish();
+  if (!usesStreamTime) orderTableJoins(graph);
+  const parts = splitIntoSubtopologies(graph, tableSources);
+  const subtopologies = usesStreamTime ? parts : planTime(graph, parts);
   graph.seal();
   const tables = queryableTablesOf(graph, result);
   checkTopics(graph);

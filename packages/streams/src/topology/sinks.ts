@@ -14,6 +14,7 @@ import {
 } from "../operators/codecs.ts";
 import { asBytes, HeaderList, receivedHeaders } from "../operators/headers.ts";
 import { keyCodecOf, losslessText } from "../operators/keys.ts";
+import { refusedPrefix } from "../task/time/format.ts";
 import { labelOf, type Outlet } from "./graph.ts";
 import { KeySource } from "./key-sources.ts";
 import { checkedSerde, checkedTopic, checkedValueCodec } from "./validation.ts";
@@ -120,10 +121,12 @@ export function addRepartitionTopic(input: Outlet, spec: RepartitionSpec): Outle
     isRepartition: true,
     keys: keySource,
     read(record) {
-      const { timeMs, value } = decodeTimed(values, String(record.value));
+      const text = String(record.value);
+      const { timeMs, value } = decodeTimed(values, text);
       checkedTime(timeMs, "The event time in a repartition record");
       const meta = { timeMs, headers: receivedHeaders(record, asBytes(value)) };
-      return { key: record.key, keyBytes: keySource.bytesOf(record), value, meta };
+      const isRefused = text.startsWith(refusedPrefix);
+      return { key: record.key, keyBytes: keySource.bytesOf(record), value, meta, isRefused };
     },
   });
   return { graph, node, keySources: [keySource] };

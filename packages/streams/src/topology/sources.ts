@@ -1,23 +1,27 @@
 import type { Topic } from "@sordini/client";
-import type { Message } from "../contracts/operator.ts";
+import type { SourceMessage } from "../contracts/operator.ts";
 import type { InputRecord, PlanNode, SourceNode } from "../contracts/plan.ts";
-import { checkedTime, checkSynchronous } from "../operators/checks.ts";
+import { clockSkewMsMax } from "../contracts/time.ts";
+import { checkedTime, checkSynchronous, formatValue } from "../operators/checks.ts";
 import { type AnySerde, valueCodecOf } from "../operators/codecs.ts";
 import { receivedHeaders } from "../operators/headers.ts";
 import { losslessText } from "../operators/keys.ts";
 import { filterMessages } from "../operators/stateless.ts";
-import type { SourcePartitioner, TopologyOptions } from "../types/topology.ts";
+import type { SourcePartitioner } from "../types/topology.ts";
 import { addOperator, type Graph, type Outlet } from "./graph.ts";
 import { KeySource } from "./key-sources.ts";
 import { addRepartitionTopic } from "./sinks.ts";
 import { addLatestTable, StreamBuilder } from "./stream.ts";
 import type { TableBuilder } from "./table.ts";
-import { checkedTopic, checkFunction, invalidTopology } from "./validation.ts";
+import { checkedInteger, checkedTopic, checkFunction, invalidTopology } from "./validation.ts";
 
 type TimeExtractor = (value: unknown, record: InputRecord) => unknown;
+type TimeValidator = (timeMs: number, record: InputRecord) => unknown;
 
 export interface AnySourceOptions {
   readonly time?: TimeExtractor;
+  readonly validTime?: TimeValidator;
+  readonly maxFutureMs?: number;
   readonly partitioner?: SourcePartitioner;
   readonly tombstones?: boolean;
   readonly name?: string;
@@ -29,6 +33,8 @@ interface Decoding {
   readonly key: AnySerde;
   readonly value: AnySerde | undefined;
   readonly time: TimeExtractor | undefined;
+  readonly validTime: TimeValidator | undefined;
+  readonly maxFutureMs: number | undefined;
 }
 
 const timeResultSubject = "The result of the time callback";
@@ -57,6 +63,7 @@ class SharedSource {
       topicName: name,
       topic: value === undefined ? { name, key } : { name, key, value },
       isRepartition: false,
+      maxFutureMs: decoding.maxFutureMs,
       keys: this.#keys,
       read: (record) => this.#read(record),
     });
@@ -82,17 +89,10 @@ class SharedSource {
    * operators then read. The id differs between subjects and versions, and producers hash it with
    * the key, so equal keys are in different partitions until it is removed.
    */
-  removeSchemaIds({ time }: TopologyOptions): PlanNode {
+  removeSchemaIds(): PlanNode {
     const { graph, node } = this.outlet;
     const { key, value } = this.decoding;
     if (key.preparation === undefined || !this.#keys.reachesState) return node;
-    if (time === "stream-time") {
-      throw invalidTopology(
-        `The keys of the topic "${this.topicName}" have a schema id, so they are repartitioned ` +
-          'before they reach state. With time: "stream-time", that would reorder the records, ' +
-          "so joins could miss them. Remove that option.",
-      );
-    }
     let values = valueCodecOf(undefined);
     if (value !== undefined && value.preparation === undefined) {
       this.#emitsRawValues = true;
@@ -108,10 +108,10 @@ class SharedSource {
     return Object.assign(source, { needsOrder: true });
   }
 
-  #read(record: InputRecord): Message | null {
+  #read(record: InputRecord): SourceMessage | null {
     const { value } = record;
     if (value === null && !this.readsTombstones) return null;
-    const { time } = this.decoding;
+    const { time, validTime } = this.decoding;
     const timeMs =
       time === undefined
         ? checkedTime(record.timestampMs, "The record's timestamp")
@@ -122,6 +122,7 @@ class SharedSource {
       keyBytes: hasSchemaId ? null : this.#keys.bytesOf(record),
       value: this.#emitsRawValues ? record.rawValue : value,
       meta: { timeMs, headers: receivedHeaders(record) },
+      isRefused: validTime !== undefined && !checkedVerdict(validTime(timeMs, record)),
     };
   }
 }
@@ -179,10 +180,10 @@ export class SourceBuilder {
   }
 
   /** Completes the sources, now that all of their uses are known, and returns those of tables. */
-  finish(options: TopologyOptions): Set<PlanNode> {
+  finish(): Set<PlanNode> {
     const tableSources = new Set<PlanNode>();
     for (const source of this.#sources.values()) {
-      const node = source.removeSchemaIds(options);
+      const node = source.removeSchemaIds();
       if (source.tables.size > 0) tableSources.add(node);
       if (source.readsTombstones) continue;
       for (const filter of source.tombstoneFilters) this.#graph.bypass(filter);
@@ -193,9 +194,13 @@ export class SourceBuilder {
   #sourceOf(topic: Topic, options: AnySourceOptions | undefined, operator: string): SharedSource {
     this.#graph.checkOpen();
     const { name, key = losslessText, value } = checkedTopic(topic, operator);
-    const time = options?.time;
+    const { time, validTime, maxFutureMs } = options ?? {};
     if (time !== undefined) checkFunction(time, `The time option of the topic "${name}"`);
-    const decoding = { key, value, time };
+    if (validTime !== undefined) checkFunction(validTime, `The validTime of the topic "${name}"`);
+    if (maxFutureMs !== undefined) {
+      checkedInteger(maxFutureMs, clockSkewMsMax, `The maxFutureMs of the topic "${name}"`);
+    }
+    const decoding = { key, value, time, validTime, maxFutureMs };
     const source = this.#sources.get(name) ?? new SharedSource(this.#graph, name, decoding);
     this.#sources.set(name, source);
     if (source.decoding.key !== key || source.decoding.value !== value) {
@@ -204,10 +209,11 @@ export class SourceBuilder {
           "Define the topic once, and use that definition in both places.",
       );
     }
-    if (source.decoding.time !== time) {
+    for (const option of ["time", "validTime", "maxFutureMs"] as const) {
+      if (source.decoding[option] === decoding[option]) continue;
       throw invalidTopology(
-        `The topic "${name}" is read twice with different time options. ` +
-          "A record has one event time, so pass the same function in both places.",
+        `The topic "${name}" is read twice with different ${option} options. ` +
+          "A record has one event time, so pass the same function or value in both places.",
       );
     }
     if (options?.partitioner !== undefined) source.setPartitioner(options.partitioner);
@@ -218,4 +224,11 @@ export class SourceBuilder {
 /** Avro decodes a timestamp as a bigint, and a schema may convert one to a date. */
 function toMillis(time: unknown): unknown {
   return typeof time === "bigint" || time instanceof Date ? Number(time) : time;
+}
+
+/** A callback that lacks its `return` must not refuse every record. */
+function checkedVerdict(result: unknown): boolean {
+  if (typeof result === "boolean") return result;
+  checkSynchronous(result, "validTime");
+  throw new TypeError(`validTime must return true or false, got ${formatValue(result)}.`);
 }

@@ -1,13 +1,9 @@
 import type { PlanNode, SourceNode, StoreDefinition, Subtopology } from "../contracts/plan.ts";
 import type { JoinedTopics, TimedRepartition } from "../contracts/time.ts";
-import { formatValue } from "../operators/checks.ts";
-import type { TopologyOptions } from "../types/topology.ts";
 import type { Graph } from "./graph.ts";
 import { groupTopics, planIdleGroups } from "./idle-groups.ts";
 import { needsOrder, reachable, timeUseOf, upstreamNodesOf, writesTo } from "./traversal.ts";
-import { checkedInteger, invalidTopology } from "./validation.ts";
 
-const maxJumpMsDefault = 15 * 60_000;
 const historyMsBase = 3_600_000;
 const recordsAheadMax = 50_000;
 
@@ -15,16 +11,8 @@ const recordsAheadMax = 50_000;
  * Adds a time plan, and the stores that it needs, to each subtopology that uses event time or
  * feeds one that does. The others stay as they are, so they pay nothing for watermarks.
  */
-export function planTime(
-  graph: Graph,
-  parts: readonly Subtopology[],
-  options: TopologyOptions,
-): readonly Subtopology[] {
-  checkOptions(options);
-  if (options.time === "stream-time") return parts;
+export function planTime(graph: Graph, parts: readonly Subtopology[]): readonly Subtopology[] {
   const clocked = graph.nodes.filter((node) => timeUseOf(node).spanMs !== undefined);
-  const spanMs = Math.max(0, ...clocked.map((node) => timeUseOf(node).spanMs as number));
-  const { maxJumpMs = Math.max(maxJumpMsDefault, 2 * spanMs) } = options;
   const joins = graph.nodes.filter((node) => timeUseOf(node).joinsTable);
   // The history must outlast the windows that hold a stream's records back one after the other.
   const spansMs = clocked.reduce((sum, node) => sum + (timeUseOf(node).spanMs as number), 0);
@@ -61,7 +49,6 @@ export function planTime(
       ...part,
       stores,
       time: {
-        maxJumpMs,
         recordsAheadMax,
         groups,
         idleGroups,
@@ -72,23 +59,6 @@ export function planTime(
       },
     };
   });
-}
-
-function checkOptions(options: TopologyOptions): void {
-  const { time = "watermarks", maxJumpMs, ...others } = options;
-  const [unknown] = Object.keys(others);
-  if (unknown !== undefined) {
-    throw invalidTopology(`topology has no option "${unknown}". It has time and maxJumpMs.`);
-  }
-  if (time !== "watermarks" && time !== "stream-time") {
-    throw invalidTopology(
-      `The option time must be "watermarks" or "stream-time", got ${formatValue(time)}.`,
-    );
-  }
-  if (maxJumpMs === undefined) return;
-  checkedInteger(maxJumpMs, 1, "The maxJumpMs option of topology");
-  if (time === "watermarks") return;
-  throw invalidTopology('maxJumpMs has no effect with time: "stream-time". Remove one of them.');
 }
 
 /**

@@ -21,6 +21,16 @@ export interface SourceOptions<T extends Topic, V = ReceivedValue<T>> {
     record: ConsumedRecord<KeyOf<T>, ReceivedValue<T>>,
   ) => number | bigint | Date;
   /**
+   * A time that is further ahead of the app's clock is refused: windows, joins of two streams and
+   * processors with timers treat its record as late. At least 1,000. Default: one hour.
+   */
+  readonly maxFutureMs?: number;
+  /** Returns false to refuse a record's time too, so that it does not move the watermark. */
+  readonly validTime?: (
+    timeMs: number,
+    record: ConsumedRecord<KeyOf<T>, ReceivedValue<T>>,
+  ) => boolean;
+  /**
    * The producers' partitioner, if it is not the default of Java, librdkafka or Sarama. It also
    * applies to the topics that this one is joined with, and gets the same `topic` for all of them.
    * If the topic reaches state without a `keyBy`, a record in another partition fails with
@@ -40,22 +50,6 @@ export type SourcePartitioner = (choice: {
 export interface TableOptions<T extends Topic> extends SourceOptions<T, ReceivedValue<T> | null> {
   /** Names the table's store. Default: the name of the topic. */
   readonly name?: string;
-}
-
-/** The options of `topology`. */
-export interface TopologyOptions {
-  /**
-   * What advances the time of windows, joins and timers. With "watermarks", it is the slowest input
-   * partition, so a backlog gives the same results as live input. With "stream-time", it is the
-   * largest event time that has reached the operator, as in Kafka Streams. Default: "watermarks".
-   */
-  readonly time?: "watermarks" | "stream-time";
-  /**
-   * A record that is more than this far ahead of its partition advances the watermark only once the
-   * following records confirm it. Default: 15 minutes or, if that is more, twice the longest window
-   * including its grace period. A record that is ahead of the wall clock never advances it.
-   */
-  readonly maxJumpMs?: number;
 }
 
 /** The argument of the function that defines a topology. */

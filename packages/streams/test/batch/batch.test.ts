@@ -34,7 +34,7 @@ const examples: Record<string, Case> = {
     lags: [5, 0],
     draws: [draw(1, 0), draw(0, 1)],
   },
-  "an unconfirmed jump precedes earlier timers": {
+  "a record after a long pause precedes earlier timers": {
     ...plain,
     chain: ["silence"],
     pauseMs: 3_600_000,
@@ -47,7 +47,7 @@ const examples: Record<string, Case> = {
   },
 };
 
-test("a record from the future does not show that the jump before it was wrong", () =>
+test("a record from the future does not reorder the records before it", () =>
   expectBatchResults({
     ...plain,
     chain: ["keyBy", "rekeyedTable"],
@@ -62,7 +62,7 @@ test("a record from the future does not show that the jump before it was wrong",
     futureIndexes: [12],
   }));
 
-test("a record of a merged topic does not show that a jump in the other one was wrong", () =>
+test("records from the future do not reorder those of a merged topic", () =>
   expectBatchResults({
     ...plain,
     chain: ["merge", "keyBy", "rekeyedTable"],

@@ -114,7 +114,7 @@ export async function expectBatchResults(subject: Case): Promise<void> {
 
 function topologyOf({ chain, graceMs }: Case) {
   return topology("app", (sources) => {
-    let events: Events = sources.stream(topicNamed("in"));
+    let events: Events = sources.stream(topicNamed("in"), { maxFutureMs: futureMs });
     for (const [index, step] of chain.entries()) {
       events = steps[step].build(events, { ...sources, name: nameAt(index), graceMs });
     }

@@ -62,7 +62,8 @@ const keyBy: Step = {
 
 const merge: Step = {
   reads: "stream",
-  build: (input, { name, stream }) => input.merge(stream(topicNamed(name))),
+  build: (input, { name, stream }) =>
+    input.merge(stream(topicNamed(name), { maxFutureMs: futureMs })),
   batch: (input, { others }) => [...input, ...others],
 };
 
@@ -230,7 +231,7 @@ function streamJoin({ isLeft, rekeysRight }: { isLeft: boolean; rekeysRight: boo
     reads: "stream",
     build(input, context) {
       const { name, graceMs, stream } = context;
-      const source = stream(topicNamed(name));
+      const source = stream(topicNamed(name), { maxFutureMs: futureMs });
       const right = rekeysRight ? keyBy.build(source, context) : source;
       const options = { name, withinMs, graceMs };
       return isLeft ? input.leftJoin(right, pairOf, options) : input.join(right, pairOf, options);

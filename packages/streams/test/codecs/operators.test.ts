@@ -161,13 +161,6 @@ test("a table keeps the newer value of a key that a new schema id has moved", as
   expect(await driver.tables.rows.get({ id: 1n })).toBe("new");
 });
 
-test("stream time refuses to join keys whose repartition it cannot sort", () => {
-  const define = ({ stream, table }: Sources) => {
-    stream({ name: "in", key: avroKey }).join(table({ name: "rows", key: avroKey }), String);
-  };
-  expect(() => topology("app", define, { time: "stream-time" })).toThrow("Remove that option");
-});
-
 test("the layout of a store names the encoding of its Avro keys", () => {
   const app = topology("app", ({ table }) => ({ rows: table({ name: "rows", key: avroKey }) }));
   expect(planOf(app).tables.get("rows")?.stores[0]?.layout).toContain("keys as Avro {id: long}");

@@ -6,10 +6,10 @@ import {
   session,
   type Table,
   testDriver,
-  topology,
   tumbling,
   type WindowedTable,
 } from "@sordini/streams";
+import { streamTimeTopology } from "@sordini/streams/internal";
 import { callbacksOf } from "./callbacks.ts";
 import {
   type Case,
@@ -33,15 +33,10 @@ type Observed = [value: Text, ...window: number[]];
 /** Runs a case in `testDriver`. Every node also writes what it emits to a topic of its own. */
 export async function runInSordini({ nodes, records }: Case): Promise<Trace> {
   const driver = testDriver(
-    topology(
-      "oracle",
-      (sources) => {
-        const builder = new Builder(sources);
-        for (const node of nodes) builder.add(node);
-        return {};
-      },
-      { time: "stream-time" },
-    ),
+    streamTimeTopology("oracle", (sources) => {
+      const builder = new Builder(sources);
+      for (const node of nodes) builder.add(node);
+    }),
   );
   const trace = Object.fromEntries(nodes.map(({ id }) => [id, [] as Output[]]));
   for (const [step, [topic, key, value, timestampMs]] of records.entries()) {

@@ -25,8 +25,6 @@ export interface AdviceOptions {
   /** When the snapshot was requested, if that was before `monotonicMs`. */
   readonly requestedMs?: number;
   readonly wallMs: number;
-  /** Set by the test driver, whose first record counts as recent whatever its time is. */
-  readonly trustsFirstRecord?: boolean;
   readonly idlePartitionMs: number;
   /** Returns how far time runs on once all partitions of a group have been quiet for `quietMs`. */
   readonly runOnMs: (quietMs: number) => number;
@@ -39,6 +37,8 @@ export interface AdvisedPartition extends PartitionState {
 interface Observed extends AdvisedPartition {
   /** For how long the partition has been at its end without new records, or -1. */
   readonly quietMs: number;
+  /** The largest time of its records, including one that the wall clock has reached since. */
+  readonly recordsMs: number;
   /** Whether the partition will cause no more output unless a producer writes again. */
   isFinished: boolean;
 }
@@ -53,8 +53,6 @@ interface IdleSubgroup {
 }
 
 const historyLengthMax = 10_000;
-/** An unconfirmed jump is plausible this close to the previous time or to the wall clock. */
-const plausibleGapMsMax = 30 * 86_400_000;
 
 /** The changes of a value, oldest first. */
 type History = { readonly seenAtMs: number; readonly value: number }[];
@@ -169,55 +167,49 @@ export class TimeAdvisor {
       untimedFrom,
       isIdle: quietMs >= options.idlePartitionMs,
     };
-    return { ...state, quietMs, isFinished: isAtEnd && !time.isPending, advice };
+    const isAhead = time.aheadMs > options.wallMs + clockSkewMsMax;
+    const recordsMs = isAhead ? time.timeMs : Math.max(time.timeMs, time.aheadMs);
+    return { ...state, quietMs, recordsMs, isFinished: isAtEnd && !time.isPending, advice };
   }
 
-  #adviseIdle({ id, group, members, streams }: IdleSubgroup, options: AdviceOptions): void {
-    const { scope, hasTimers } = group;
-    const history = this.#histories.get(id) ?? { times: [], runsFromMs: null };
-    this.#histories.set(id, history);
-    const times = members.map(({ time }) => time);
-    const jumps = times
-      .map(({ jumpMs }) => jumpMs)
-      .filter((jumpMs) => jumpMs <= options.wallMs + clockSkewMsMax);
-    const quietMs = Math.min(...members.map((member) => member.quietMs));
-    const acceptedMs = Math.max(...times.map(({ timeMs }) => timeMs));
-    // A processor stores the record of a jump, and must not wait forever for its confirmation.
-    const isTrusting = hasTimers && quietMs >= options.idlePartitionMs;
-    const trusted = isTrusting
-      ? jumps.filter((each) => isPlausible(each, acceptedMs, options))
-      : [];
-    const trustedMs = Math.max(-1, ...trusted);
-    const ownMs = Math.max(trustedMs, acceptedMs);
-    const awaitedMs = Math.max(-1, ...streams.map(({ time }) => awaitedMsOf(time, scope)));
-    const recordsMs = Math.max(awaitedMs, this.#withJumps(jumps, ownMs));
-    const reached = [...members, ...streams].map(({ time }) => reachedMs(time, scope));
-    const currentMs = this.#withJumps(jumps, Math.max(ownMs, awaitedMs, ...reached));
-    let targetMs = Math.max(trustedMs, delayed(history.times, currentMs, options));
-    const runOnMs = quietMs < 0 ? 0 : Math.floor(options.runOnMs(quietMs));
-    if (runOnMs > 0) {
-      // An app that lets time run on trusts the wall clock, which can therefore confirm a jump.
-      history.runsFromMs ??= Math.max(currentMs, ...jumps);
-      if (history.runsFromMs >= 0) targetMs = Math.max(targetMs, history.runsFromMs + runOnMs);
-    } else {
-      history.runsFromMs = null;
-    }
+  /** Raises the watermarks of the idle partitions of a subgroup. */
+  #adviseIdle(subgroup: IdleSubgroup, options: AdviceOptions): void {
+    const {
+      members,
+      group: { scope },
+    } = subgroup;
+    const neededMs = neededMsOf(subgroup);
+    const targetMs = this.#targetMsOf(subgroup, options);
     for (const member of members) {
       const isIdle = member.quietMs >= options.idlePartitionMs;
       const watermarkMs = member.time.watermarks[scope] ?? -1;
       if (isIdle && targetMs > watermarkMs) {
         member.advice.idleWatermarks = { ...member.advice.idleWatermarks, [scope]: targetMs };
       }
-      member.isFinished &&= isIdle && watermarkMs >= recordsMs;
+      member.isFinished &&= isIdle && watermarkMs >= neededMs;
     }
   }
 
-  /** Raises a time by the jumps that another partition confirms. */
-  #withJumps(jumps: readonly number[], timeMs: number): number {
-    const [largest = -1, second = -1] = jumps.toSorted((a, b) => b - a);
-    const confirmedMs = Math.max(timeMs, second);
-    const isNear = largest <= confirmedMs + this.#plan.maxJumpMs;
-    return isNear ? Math.max(confirmedMs, largest) : confirmedMs;
+  /**
+   * Returns the time to which idle partitions rise: the one that the fastest partition had
+   * `idlePartitionMs` ago or, with `idleMs`, the one to which time has run on.
+   */
+  #targetMsOf(subgroup: IdleSubgroup, options: AdviceOptions): number {
+    const { id, group, members, streams } = subgroup;
+    const history = this.#histories.get(id) ?? { times: [], runsFromMs: null };
+    this.#histories.set(id, history);
+    const reached = [...members, ...streams].map(({ time }) => reachedMs(time, group.scope));
+    const fastestMs = Math.max(neededMsOf(subgroup), ...reached);
+    const earlierMs = delayed(history.times, fastestMs, options);
+
+    const quietMs = Math.min(...members.map((member) => member.quietMs));
+    const runOnMs = quietMs < 0 ? 0 : Math.floor(options.runOnMs(quietMs));
+    if (runOnMs <= 0 || fastestMs < 0) {
+      history.runsFromMs = null;
+      return earlierMs;
+    }
+    history.runsFromMs ??= fastestMs;
+    return Math.max(earlierMs, history.runsFromMs + runOnMs);
   }
 
   /**
@@ -277,21 +269,19 @@ function delayed(history: History, value: number, options: AdviceOptions): numbe
   return earlier;
 }
 
-/** Whether a jump can be the end of a real pause, or a record that was written recently. */
-function isPlausible(jumpMs: number, acceptedMs: number, options: AdviceOptions): boolean {
-  if (acceptedMs < 0 && options.trustsFirstRecord) return true;
-  return Math.min(jumpMs - acceptedMs, options.wallMs - jumpMs) <= plausibleGapMsMax;
-}
-
 function subgroupIdOf({ scope, topics, spansPartitions }: IdleGroup, partition: number): string {
   return `${scope}/${topics[0]}/${spansPartitions ? "all" : partition}`;
 }
 
-/** Returns the watermark that a table needs to release a stream's records, apart from jumps. */
-function awaitedMsOf(time: SourceTime, scope: string): number {
-  const isJumpReached = time.jumpMs <= reachedMs(time, scope);
-  const lastMs = Math.max(time.timeMs, isJumpReached ? time.jumpMs : -1);
-  return lastMs < 0 ? -1 : lastMs + 1;
+/**
+ * Returns the watermark that releases all records of a subgroup. A table's watermark must be beyond
+ * the time of a stream's record, because an update with the same time comes first.
+ */
+function neededMsOf({ members, streams }: IdleSubgroup): number {
+  return Math.max(
+    ...members.map(({ recordsMs }) => recordsMs),
+    ...streams.map(({ recordsMs }) => (recordsMs < 0 ? -1 : recordsMs + 1)),
+  );
 }
 
 /** Returns the time that a partition has reached in a scope, by default in its slowest scope. */

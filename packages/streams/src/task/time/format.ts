@@ -1,7 +1,9 @@
 // The value of a repartition record normally begins with its event time. Watermarks add two forms:
 //
 //   <scope> <upstream partition> <upstream partition count> <time>
-//   <cause> <upstream partition> <source> <sort time> <the normal value>    (in a sorted topic)
+//   s <upstream partition> <sort time> <the normal value>    (in a sorted topic)
+//
+// If the event time is refused, the normal value begins with a plus sign.
 
 import type { InputRecord } from "../../contracts/plan.ts";
 
@@ -14,16 +16,15 @@ export interface UpstreamWatermark {
 
 /** Determines the position of a record among those of all upstream partitions. */
 export interface SortKey {
-  /** The record was caused by a due entry (e), an input record (r) or an unconfirmed jump (j). */
-  readonly cause: "e" | "r" | "j";
   readonly partition: number;
-  /** The index of the upstream task's source that the input record came from. */
-  readonly source: number;
   readonly sortMs: number;
 }
 
+/** Marks a refused time. The time remains a valid number. */
+export const refusedPrefix = "+";
+
 const watermarkPattern = /^(watermark\S*) (\d+) (\d+) (\d+)$/;
-const sortKeyPattern = /^([erj]) (\d+) (\d+) (\d+) /;
+const sortKeyPattern = /^s (\d+) (\d+) /;
 
 export function formatWatermark(watermark: UpstreamWatermark): string {
   const { scope, partition, partitionCount, watermarkMs } = watermark;
@@ -43,22 +44,15 @@ export function parseWatermark(record: InputRecord): UpstreamWatermark | null {
   };
 }
 
-export function withSortKey({ cause, partition, source, sortMs }: SortKey, value: string): string {
-  return `${cause} ${partition} ${source} ${sortMs} ${value}`;
+export function withSortKey({ partition, sortMs }: SortKey, value: string): string {
+  return `s ${partition} ${sortMs} ${value}`;
 }
 
 /** A record without a sort key comes first. An earlier version of the topology has written it. */
 export function splitSortKey(record: InputRecord): readonly [SortKey, value: string] {
   const text = textOf(record);
-  const [prefix = "", cause = "e", partition = 0, source = 0, sortMs = 0] =
-    sortKeyPattern.exec(text) ?? [];
-  const key = {
-    cause,
-    partition: Number(partition),
-    source: Number(source),
-    sortMs: Number(sortMs),
-  };
-  return [key as SortKey, text.slice(prefix.length)];
+  const [prefix = "", partition = 0, sortMs = 0] = sortKeyPattern.exec(text) ?? [];
+  return [{ partition: Number(partition), sortMs: Number(sortMs) }, text.slice(prefix.length)];
 }
 
 function textOf({ rawValue: bytes }: InputRecord): string {

@@ -103,7 +103,8 @@ export class RepartitionReader implements TimedReader {
       return this.watermarkIn(sharedScope);
     }
     this.#decoded ??= decodeHead(input.source, head.record);
-    return this.#decoded.message?.meta.timeMs ?? -1;
+    const { message } = this.#decoded;
+    return message === null || message.isRefused ? -1 : message.meta.timeMs;
   }
 
   runNext(): Job {

@@ -1,11 +1,9 @@
 // Besides the upstream watermarks, the store of a sorted repartition topic has these entries:
 //
 //   @<sort time><upstream partition><offset>  a record that waits for the watermark
-//   j<upstream partition>/<source>            the record count and the time of an unconfirmed jump
-//   j<upstream partition>/<source> <number>   the key of one of those records
 
 import { utf8Encode } from "@sordini/base";
-import { parseScheduledKey, type Store, scheduledKey } from "../../contracts/operator.ts";
+import { type Store, scheduledKey } from "../../contracts/operator.ts";
 import type { InputRecord } from "../../contracts/plan.ts";
 import type { TimeAdvice } from "../../contracts/time.ts";
 import { consumedRecord } from "../stored-records.ts";
@@ -13,7 +11,7 @@ import type { DueEntries, DueEntry } from "../due-entries.ts";
 import { decodeHead, type Input } from "../input.ts";
 import { Job } from "../job.ts";
 import { runHead } from "../stage.ts";
-import { type SortKey, splitSortKey } from "./format.ts";
+import { splitSortKey } from "./format.ts";
 import type { ReaderOptions, TimedReader } from "./reader.ts";
 import { UpstreamWatermarks } from "./repartition-reader.ts";
 
@@ -94,37 +92,10 @@ export class SortingReader implements TimedReader {
     const envelope = JSON.stringify([record.timestampMs, toBase64(record.rawKey), headers]);
     try {
       store.put(key, `${envelope}\n${value}`);
-      if (sortKey.cause !== "e") this.#trackJump(sortKey, key);
     } catch (error) {
       executor.fail(input.source.label, error);
     }
   };
-
-  /**
-   * If an older record of the same source follows an unconfirmed jump, the jump was wrong. Its
-   * records move in front of that record, so that the upstream partition keeps its order.
-   */
-  #trackJump({ cause, partition, source, sortMs }: SortKey, newKey: string): void {
-    const { store } = this.#options;
-    const jumpKey = `j${partition}/${source}`;
-    const [count = 0, jumpMs] = store.get(jumpKey)?.split(" ").map(Number) ?? [];
-    const keptCount = cause === "j" && jumpMs === sortMs ? count : 0;
-    for (let number = keptCount; number < count; number++) {
-      const key = store.get(`${jumpKey} ${number}`) as string;
-      store.delete(`${jumpKey} ${number}`);
-      const { atMs, id } = parseScheduledKey(key);
-      const entry = store.get(key);
-      if (entry === undefined || atMs <= sortMs) continue;
-      store.delete(key);
-      store.put(scheduledKey(sortMs, id), entry);
-    }
-    if (cause === "j") {
-      store.put(`${jumpKey} ${keptCount}`, newKey);
-      store.put(jumpKey, `${keptCount + 1} ${sortMs}`);
-    } else if (count > 0) {
-      store.delete(jumpKey);
-    }
-  }
 
   #parse(entry: string): InputRecord {
     const { topic, topicName } = this.input.source;

@@ -1,23 +1,29 @@
 import { Fifo } from "@sordini/base";
+import type { SourceMessage } from "../../contracts/operator.ts";
 import {
   clockSkewMsMax,
+  maxFutureMsDefault,
   type ScopedTimes,
   type SourceTime,
   type TimeAdvice,
 } from "../../contracts/time.ts";
+import { StreamsError } from "../../errors.ts";
 import type { Input } from "../input.ts";
 import { Job } from "../job.ts";
 import { runHead } from "../stage.ts";
 import type { ReaderOptions, TimedReader } from "./reader.ts";
 
 const samplesMax = 50;
-/** How many of the records after a jump can show that its timestamp is wrong. */
-const lookAheadMax = 100;
+
+/**
+ * What a record's time does (docs/design/streams-time.md). It moves the watermark, or it is ahead
+ * of the wall clock and does not, or it is refused.
+ */
+type TimeKind = "counted" | "ahead" | "refused";
 
 export interface SourceReaderOptions extends ReaderOptions {
   readonly committed: SourceTime;
   readonly scopes: readonly string[];
-  readonly maxJumpMs: number;
   /** The partition pauses when it is this many records ahead of the slowest one. */
   readonly recordsAheadMax: number;
   readonly wallMs: () => number;
@@ -33,17 +39,14 @@ export class SourceReader implements TimedReader {
   readonly #options: SourceReaderOptions;
   /** For each scope, the committed watermark, or the later time it was raised to while idle. */
   readonly #raised: Map<string, number>;
-  #smallestRaisedMs = -1;
   #timeMs: number;
-  /** The unconfirmed jumps of the last record that was processed, and of the next one. */
-  #jumpMs: number;
-  #nextJumpMs = -1;
+  #aheadMs: number;
   #untimedFrom: number;
-  /** The last reading of the wall clock plus the tolerated skew. A later time is in the future. */
-  #presentMs = -1;
+  /** The last reading of the wall clock. It is read again only for a later record. */
+  #wallMs = -1;
   /** The smallest time of the last records, if they were all ahead of the wall clock. */
-  #aheadMs = Infinity;
-  #isNextAhead = false;
+  #firstAheadMs = Infinity;
+  #nextKind: TimeKind = "counted";
   /** The partition's time after every `recordsPerSample` records, if ahead of the slowest one. */
   readonly #samples = new Fifo<number>();
   readonly #recordsPerSample: number;
@@ -56,7 +59,7 @@ export class SourceReader implements TimedReader {
     this.#raised = new Map(options.scopes.map((scope) => [scope, -1]));
     this.#raise(options.committed.watermarks);
     this.#timeMs = options.committed.timeMs;
-    this.#jumpMs = options.committed.jumpMs;
+    this.#aheadMs = options.committed.aheadMs;
     this.#untimedFrom = options.committed.untimedFrom;
   }
 
@@ -91,30 +94,32 @@ export class SourceReader implements TimedReader {
       return input.isAtEnd ? Infinity : null;
     }
     if (head.message === null) return -1;
-    const { timeMs } = head.message.meta;
-    this.#nextJumpMs = -1;
-    this.#isNextAhead = this.#isAhead(timeMs);
-    if (this.#isNextAhead) return this.#peekFuture(timeMs);
-    if (this.#confirms(timeMs, this.#jumpMs) && !this.#isAhead(this.#jumpMs)) {
-      this.#accept(this.#jumpMs);
+    this.#nextKind = this.#classify(head.message);
+    if (this.#nextKind === "counted") {
+      this.#count(head.message.meta.timeMs);
+    } else if (this.#firstAheadMs <= this.#wallMs + clockSkewMsMax) {
+      // If the app's clock is a minute behind, all records are ahead, and count a minute later.
+      this.#count(this.#firstAheadMs);
     }
-    const reachedMs = Math.max(this.#timeMs, this.#smallestRaisedMs);
-    if (timeMs > reachedMs + this.#options.maxJumpMs) return this.#peekJump(timeMs);
-    this.#accept(timeMs);
-    return this.#timeMs;
+    return Math.max(0, this.#timeMs);
   }
 
   runNext(): Job {
     const head = this.input.take();
-    const job = new Job({ kind: "record", record: head.record });
-    if (head.message !== null) {
-      const { timeMs } = head.message.meta;
-      this.#jumpMs = this.#nextJumpMs;
-      this.#aheadMs = this.#isNextAhead ? Math.min(this.#aheadMs, timeMs) : Infinity;
+    const { record, message } = head;
+    const job = new Job({ kind: "record", record });
+    job.isRefused = this.#nextKind === "refused";
+    if (message !== null && this.#nextKind === "ahead") {
+      this.#firstAheadMs = Math.min(this.#firstAheadMs, message.meta.timeMs);
+      this.#aheadMs = Math.max(this.#aheadMs, message.meta.timeMs);
     }
-    if (head.message !== null && !this.#isNextAhead) this.#untimedFrom = -1;
-    else if (this.#untimedFrom < 0) this.#untimedFrom = head.record.offset;
-    job.sourceTime = { timeMs: this.#timeMs, jumpMs: this.#jumpMs, untimedFrom: this.#untimedFrom };
+    const isUntimed = message === null || this.#nextKind !== "counted";
+    if (isUntimed && this.#untimedFrom < 0) this.#untimedFrom = record.offset;
+    job.sourceTime = {
+      timeMs: this.#timeMs,
+      aheadMs: this.#aheadMs,
+      untimedFrom: this.#untimedFrom,
+    };
     if (++this.#recordCount === this.#recordsPerSample) {
       this.#recordCount = 0;
       this.#samples.push(this.#timeMs);
@@ -129,57 +134,39 @@ export class SourceReader implements TimedReader {
     return position > endOffset && this.#untimedFrom >= 0 && this.#untimedFrom === untimedFrom;
   }
 
-  #isAhead(timeMs: number): boolean {
-    if (timeMs > this.#presentMs) this.#presentMs = this.#options.wallMs() + clockSkewMsMax;
-    return timeMs > this.#presentMs;
+  #classify({ isRefused, meta: { timeMs } }: SourceMessage): TimeKind {
+    if (isRefused) return "refused";
+    if (timeMs > this.#wallMs + clockSkewMsMax) this.#wallMs = this.#options.wallMs();
+    const aheadByMs = timeMs - this.#wallMs;
+    if (aheadByMs <= clockSkewMsMax) return "counted";
+    if (aheadByMs <= (this.input.source.maxFutureMs ?? maxFutureMsDefault)) return "ahead";
+    this.#checkClock();
+    return "refused";
   }
 
-  /**
-   * A record that is ahead of the wall clock neither advances time nor waits. If all records are
-   * ahead, the app's own clock may be the wrong one, so their times count once it has reached them.
-   */
-  #peekFuture(timeMs: number): number {
-    if (this.#aheadMs <= this.#presentMs) {
-      this.#accept(this.#aheadMs);
-      this.#aheadMs = Infinity;
-      this.#untimedFrom = -1;
-    }
-    // An earlier jump stays unconfirmed, because this record says nothing about it.
-    const hasJump = this.#jumpMs > this.#timeMs && this.#jumpMs <= this.#presentMs;
-    this.#nextJumpMs = hasJump ? this.#jumpMs : timeMs;
-    return hasJump ? this.#jumpMs : Math.max(0, this.#timeMs);
+  /** Stops an instance whose clock is far behind an earlier one, before it refuses all records. */
+  #checkClock(): void {
+    if (this.#timeMs <= this.#wallMs + maxFutureMsDefault) return;
+    const [now, reached] = [this.#wallMs, this.#timeMs].map((ms) => new Date(ms).toISOString());
+    throw new StreamsError(
+      "WRONG_CLOCK",
+      `This machine's clock shows ${now}, but the app has already reached ${reached} in the ` +
+        `topic "${this.input.source.topicName}". Correct the clock. If it is right, an earlier ` +
+        "instance had a wrong clock, so reset the app.",
+    );
   }
 
-  /** Lets the following records decide whether time has jumped, or some timestamps are wrong. */
-  #peekJump(jumpMs: number): number | null {
-    let isConfirmed = false;
-    for (let index = 0; index < lookAheadMax; index++) {
-      const next = this.input.peekAhead(index);
-      if (next === null && !this.input.isAtEnd) return null;
-      if (next === null) break;
-      if (next.message === null || this.#isAhead(next.message.meta.timeMs)) continue;
-      if (!this.#confirms(next.message.meta.timeMs, jumpMs)) return Math.max(0, this.#timeMs);
-      isConfirmed = true;
-    }
-    if (isConfirmed) this.#accept(jumpMs);
-    else this.#nextJumpMs = jumpMs;
-    return jumpMs;
-  }
-
-  #confirms(timeMs: number, jumpMs: number): boolean {
-    return timeMs >= jumpMs - this.#options.maxJumpMs / 2;
-  }
-
-  #accept(timeMs: number): void {
+  /** Lets a time count for the watermark. */
+  #count(timeMs: number): void {
     this.#timeMs = Math.max(this.#timeMs, timeMs);
+    this.#firstAheadMs = Infinity;
+    this.#aheadMs = -1;
+    this.#untimedFrom = -1;
   }
 
   #raise(times: ScopedTimes): void {
     for (const [scope, oldMs] of this.#raised) {
-      const newMs = times[scope] ?? -1;
-      if (newMs <= oldMs) continue;
-      this.#raised.set(scope, newMs);
-      this.#smallestRaisedMs = Math.min(...this.#raised.values());
+      this.#raised.set(scope, Math.max(oldMs, times[scope] ?? -1));
     }
   }
 }

@@ -154,7 +154,7 @@ export class TaskTime {
 
   #sortKeyOf({ origin, sortMs }: Job, timeMs: number): SortKey {
     const { partition } = this.#options;
-    if (origin.kind === "entry") return { cause: "e", partition, source: 0, sortMs: timeMs };
+    if (origin.kind === "entry") return { partition, sortMs: timeMs };
     const source = this.#topics.indexOf(origin.record.topic);
     // The sort time is raised only to the source's smallest watermark. With a later sort time, the
     // watermark of a slower scope could pass the record while it waits, and make it late.
@@ -162,8 +162,7 @@ export class TaskTime {
     // An update of a table can have the later time of another source. It must not be sorted
     // before the previous update, which that source has caused.
     const resultMs = timeMs <= Math.max(...this.#watermarks) ? timeMs : 0;
-    const cause = sortMs > ownMs + this.#plan.maxJumpMs ? "j" : "r";
-    return { cause, partition, source, sortMs: Math.max(sortMs, ownMs, resultMs) };
+    return { partition, sortMs: Math.max(sortMs, ownMs, resultMs) };
   }
 
   #scopesOf(topic: string): readonly string[] {
@@ -199,7 +198,7 @@ export class TaskTime {
 
   #createReader(options: ReaderOptions, { storeOf, entriesOf }: TaskParts): TimedReader {
     const { subtopology, partition, times, wallMs } = this.#options;
-    const { groups, repartitions, joins, maxJumpMs } = this.#plan;
+    const { groups, repartitions, joins } = this.#plan;
     const { topicName, isRepartition } = options.input.source;
     if (!isRepartition) {
       const isAligned =
@@ -208,14 +207,7 @@ export class TaskTime {
       const recordsAheadMax = isAligned ? this.#plan.recordsAheadMax : Infinity;
       const committed = times.get(topicName) ?? noTime;
       const scopes = this.#scopesOf(topicName);
-      return new SourceReader({
-        ...options,
-        committed,
-        scopes,
-        maxJumpMs,
-        recordsAheadMax,
-        wallMs,
-      });
+      return new SourceReader({ ...options, committed, scopes, recordsAheadMax, wallMs });
     }
     const timed = repartitions.get(topicName);
     if (timed?.isSorted) {

@@ -28,7 +28,10 @@ const { sizeMs, graceMs, withinMs, periodMs } = visitSettings;
  */
 export function checkReports(read: ReadCommitted): string | undefined {
   const readAll = (topic: string) => appPartitions.flatMap((partition) => read(topic, partition));
-  const visits = readAll(appTopics.visits).map(({ value }) => JSON.parse(value ?? "") as Visit);
+  // A visit whose time is refused must be in no report (I136).
+  const visits = readAll(appTopics.visits)
+    .map(({ value }) => JSON.parse(value ?? "") as Visit)
+    .filter(({ timeMs }) => timeMs < futureMs);
   const titles = readAll(appTopics.titles).map(({ key, value }) => ({
     page: key,
     ...(JSON.parse(value ?? "") as Title),
@@ -47,8 +50,7 @@ export function checkReports(read: ReadCommitted): string | undefined {
     }
     missing.splice(index, 1);
   }
-  const times = visits.map(({ timeMs }) => timeMs).filter((timeMs) => timeMs < futureMs);
-  const reachedMs = Math.max(...times);
+  const reachedMs = Math.max(...visits.map(({ timeMs }) => timeMs));
   const due = missing.find(({ dueMs }) => dueMs <= reachedMs);
   return due && `the report "${due.value}" for ${due.key} is missing at event time ${reachedMs}`;
 }

@@ -3,13 +3,13 @@ import { streamsFocus } from "../streams-focus.ts";
 
 export default {
   name: "streams-trusts-future-record",
-  what: "A single record from the far future advances the watermark.",
+  what: "A time that the source's validator has refused advances the watermark.",
   focus: streamsFocus,
   breaks: ["I82"],
   edits: [
     {
       file: "packages/streams/src/task/time/source-reader.ts",
-      fragment: "return this.#peekJump(timeMs);",
+      fragment: 'if (isRefused) return "refused";',
       replacement: "{}",
     },
   ],

@@ -5,6 +5,7 @@ import {
   alarmBytesMax,
   appName,
   appTopics,
+  futureMs,
   type Chain,
   type ChainedReading,
   type Reading,
@@ -65,7 +66,10 @@ export function planApp(wait: () => Promise<void>): Plan {
       .changes()
       .to(jsonTopic<Total>(appTopics.totals));
     addReports(
-      stream(jsonTopic<Visit>(appTopics.visits), { time: ({ timeMs }) => timeMs }),
+      stream(jsonTopic<Visit>(appTopics.visits), {
+        time: ({ timeMs }) => timeMs,
+        validTime: (timeMs) => timeMs !== futureMs,
+      }),
       table(jsonTopic<Title>(appTopics.titles), {
         name: "titles",
         time: (title) => title?.timeMs ?? 0,

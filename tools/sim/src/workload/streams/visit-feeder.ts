@@ -127,7 +127,6 @@ export class VisitFeeder extends LoadLoop {
     const ownMs = id === this.#futureId ? futureMs : this.#eventTimeMs - delayMs;
     const visit: Visit = {
       id,
-      // A record that is ahead of the wall clock confirms no jump, so both kinds may be adjacent.
       timeMs: isClockWrong ? beyondWallClockMs + id : ownMs,
       page,
       isPurchase: chance.isHit(0.3),
