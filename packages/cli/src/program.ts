@@ -83,6 +83,7 @@ import { schemaTakeOver } from "./commands/schema-take-over.ts";
 import { schemaVersions } from "./commands/schema-versions.ts";
 import { server } from "./commands/server.ts";
 import { streamsDescribe } from "./commands/streams-describe.ts";
+import { streamsGet } from "./commands/streams-get.ts";
 import { streamsList } from "./commands/streams-list.ts";
 import { streamsReset } from "./commands/streams-reset.ts";
 import { topicAlter } from "./commands/topic-alter.ts";
@@ -179,6 +180,7 @@ function administration(context: Context): Command[] {
     noun("streams", "Manage the apps that are built with @sordini/streams.", [
       streamsList(context),
       streamsDescribe(context),
+      streamsGet(context),
       streamsReset(context),
     ]),
   ];

@@ -24,12 +24,13 @@ async function lagOf(client: Client, group: string): Promise<number> {
   return described.partitions.reduce((sum, { lag }) => sum + (lag ?? Infinity), 0);
 }
 
-/** Waits until the producer has added to `flights`, and the notifier to `delay-alerts`. */
+/** Waits until the producer, the notifier and the app have added to their topics. */
 async function expectFlowing(client: Client): Promise<void> {
   await expect
     .poll(() => countRecords(client, "flights"), patiently)
     .toBeGreaterThan(flights.length);
-  for (const topic of ["flights", "delay-alerts"]) {
+  await expect.poll(() => countRecords(client, "airport-delays"), patiently).toBeGreaterThan(0);
+  for (const topic of ["flights", "delay-alerts", "flight-stats-arrivals-changelog"]) {
     const before = await countRecords(client, topic);
     await expect.poll(() => countRecords(client, topic), patiently).toBeGreaterThan(before + 3);
   }

@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { Command } from "commander";
 import type { Cluster, NodeProcess } from "@sordini/testing";
@@ -48,7 +49,11 @@ const firstCommands = [
   "echo 'SFO:{\"delay\":12}' | npx sordini produce flights -k : -v",
   "npx sordini consume flights --from start --exit-at-end",
 ];
-const sampleCommands = ["npx sordini consume flights --from end", "npx sordini group lag billing"];
+const sampleCommands = [
+  "npx sordini consume flights --from end",
+  "npx sordini group lag billing",
+  "npx sordini streams get flight-stats arrivals SFO",
+];
 
 /** `sordini dev` */
 export function dev(context: Context): Command {
@@ -88,7 +93,7 @@ export function dev(context: Context): Command {
     )
     .option("--secure", "Enable TLS, logins and ACLs, and print the settings for clients")
     .option("--object-store [url]", "Enable backups and tiered storage (default: in a directory)")
-    .option("--sample", "Add sample topics, schemas and groups, and keep records flowing")
+    .option("--sample", "Add sample topics, schemas, groups and an app, and keep records flowing")
     .option("--log", "Print the brokers' logs in a readable format")
     .action(async (given: Options) => {
       const startMs = performance.now();
@@ -207,7 +212,8 @@ function startFailure(message: string): string {
 
 async function startSample(cluster: Cluster, { stderr }: Context): Promise<AsyncDisposable> {
   const { Sample } = await import("../sample/sample.ts");
-  return new Sample(cluster.clientOptions, (message) => stderr.write(`${message}\n`));
+  const stateDir = join(cluster.directory, "sample-state");
+  return new Sample(cluster.clientOptions, stateDir, (message) => stderr.write(`${message}\n`));
 }
 
 function welcome(

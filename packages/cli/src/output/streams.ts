@@ -10,7 +10,7 @@ export const progressColumns: readonly Column<Progress>[] = [
   { title: "WATERMARK", value: ({ watermarkMs }) => timeCell(watermarkMs) },
 ];
 
-function timeCell(timeMs: number | null): string | number | null {
+export function timeCell(timeMs: number | null): string | number | null {
   // An event time can be outside the range of a Date.
   return timeMs === null ? null : (new Date(timeMs).toJSON() ?? timeMs);
 }

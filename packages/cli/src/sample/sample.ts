@@ -10,6 +10,7 @@ import {
   sendFlights,
 } from "./applications.ts";
 import { fill } from "./fill.ts";
+import { computeFlightStats } from "./flight-stats.ts";
 import { groups } from "./topics.ts";
 
 const retryDelayMs = 1_000;
@@ -27,10 +28,10 @@ export class Sample implements AsyncDisposable {
   readonly #stop = new AbortController();
   readonly #finished: Promise<void>;
 
-  constructor(options: ClientOptions, report: (message: string) => void) {
+  constructor(options: ClientOptions, stateDir: string, report: (message: string) => void) {
     this.#client = new Client({ ...options, clientId: "sordini-sample" });
     this.#report = report;
-    this.#finished = this.#run();
+    this.#finished = this.#run(stateDir);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -39,7 +40,7 @@ export class Sample implements AsyncDisposable {
     await this.#finished;
   }
 
-  async #run(): Promise<void> {
+  async #run(stateDir: string): Promise<void> {
     if (!(await this.#runWithRetries(fill, "the sample was not loaded"))) return;
     await Promise.all([
       this.#runWithRetries(sendFlights, "the sample's producer has stopped"),
@@ -47,6 +48,10 @@ export class Sample implements AsyncDisposable {
       this.#runWithRetries(billSlowly, `the sample's group ${groups.lagging} has stopped`),
       this.#runWithRetries(requestRefunds, "the sample has stopped adding jobs"),
       this.#runWithRetries(payRefunds, `the sample's queue ${groups.queue} has stopped`),
+      this.#runWithRetries(
+        computeFlightStats(stateDir),
+        `the sample's app ${groups.app} has stopped`,
+      ),
     ]);
   }
 

@@ -29,6 +29,7 @@ export const flightsTopicV1 = { ...flightsTopic, value: avro(FlightV1) } as cons
 export const airportsTopic = { name: "airports", key: string, value: json<Airport>() } as const;
 export const alertsTopic = { name: "delay-alerts", key: string, value: string } as const;
 export const deadLettersTopic = { name: "flights-dead-letters" } as const;
+export const delaysTopic = { name: "airport-delays", key: string, value: json() } as const;
 export const refundsTopic = { name: "refunds", value: json<Flight>() } as const;
 
 export const flightPartitions = 6;
@@ -43,6 +44,7 @@ export const newTopics: readonly NewTopic[] = [
   { name: airportsTopic.name, partitions: 3, config: { "cleanup.policy": "compact" } },
   { name: alertsTopic.name, partitions: 3, config: keepForADay },
   { name: deadLettersTopic.name, partitions: 1 },
+  { name: delaysTopic.name, partitions: 3, config: keepForADay },
   { name: refundsTopic.name, partitions: 2, config: keepForADay },
 ];
 
@@ -50,6 +52,7 @@ export const groups = {
   keepingUp: "notifier",
   lagging: "billing",
   queue: "refunder",
+  app: "flight-stats",
   /** This group has no members, so users can try to reset its offsets. */
   stopped: "nightly-report",
 } as const;

@@ -18,9 +18,12 @@ export interface DecoderOptions {
 }
 
 /** A record, or a scheduled job, which has no position yet. */
-interface Encoded extends Pick<ConsumedRecord, "topic" | "key" | "value" | "headers"> {
+interface Encoded extends Pick<ConsumedRecord, "topic" | "key" | "value"> {
+  readonly headers: Pick<ConsumedRecord["headers"], "size" | "getAll">;
   readonly partition: number | null;
   readonly offset: number | null;
+  /** Names what has no offset, unless it is a scheduled job. */
+  readonly what?: string;
 }
 
 type WithDecoded<R> = R & Pick<DecodedRecord, "decodedKey" | "decodedValue">;
@@ -124,7 +127,7 @@ function frameOf(record: Encoded, side: RecordSide): Framed | null {
   return { id: typeof frame.id === "number" ? frame.id : frame.id.guid, payload: frame.payload };
 }
 
-function describe({ topic, partition, offset }: Encoded, side: RecordSide): string {
-  if (offset === null) return `the ${side} of a scheduled job of ${topic}`;
+function describe({ topic, partition, offset, what }: Encoded, side: RecordSide): string {
+  if (offset === null) return `the ${side} of ${what ?? "a scheduled job"} of ${topic}`;
   return `the ${side} of ${topic}-${partition} at offset ${offset}`;
 }

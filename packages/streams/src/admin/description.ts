@@ -11,6 +11,12 @@ const nodesAndInputsMax = 2_000;
 
 const texts = v.array(v.string());
 
+const encodings = { hasTextKeys: v.boolean(), hasJsonValues: v.boolean() };
+const storeFormat = v.variant("entries", [
+  v.object({ entries: v.picklist(["rows", "state", "sessions"]), ...encodings }),
+  v.object({ entries: v.literal("windows"), sizeMs: v.number(), ...encodings }),
+]);
+
 const schema = v.object({
   /** The topics and the operators. A topic that is both written and read is one node. */
   nodes: v.array(
@@ -28,7 +34,15 @@ const schema = v.object({
   ),
   /** The source topics of each subtopology. */
   subtopologies: v.array(texts),
-  stores: v.array(v.object({ name: v.string(), layout: v.string(), changelogTopic: v.string() })),
+  stores: v.array(
+    v.object({
+      name: v.string(),
+      layout: v.string(),
+      changelogTopic: v.string(),
+      format: v.optional(storeFormat),
+      isPartitionedByProducers: v.optional(v.boolean()),
+    }),
+  ),
   deadLetterTopic: v.nullable(v.string()),
   lateTopics: texts,
 });
@@ -67,7 +81,9 @@ export function descriptionOf(
     nodes,
     subtopologies: subtopologies.map(({ sources }) => sources.map(({ topicName }) => topicName)),
     stores: subtopologies.flatMap(({ stores }) =>
-      stores.map(({ name, layout, changelogTopic }) => ({ name, layout, changelogTopic })),
+      stores.map(({ name, layout, changelogTopic, format, isPartitionedByProducers }) => {
+        return { name, layout, changelogTopic, format, isPartitionedByProducers };
+      }),
     ),
     deadLetterTopic,
     lateTopics: [...new Set(lateTopics)],

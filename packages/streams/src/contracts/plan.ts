@@ -37,6 +37,8 @@ export interface StoreDefinition {
    * that was written with another layout is unusable.
    */
   readonly layout: string;
+  /** Absent if the store has no values by key, like the buffer of a join. */
+  readonly format?: StoreFormat;
   /** Set if no `keyBy` precedes the store, so that a query cannot compute a key's partition. */
   readonly isPartitionedByProducers?: true;
   /** Set if the store is a table that a stream is joined with as of each record's time. */
@@ -44,6 +46,17 @@ export interface StoreDefinition {
   /** How much event time the history still covers when it is truncated behind a slow stream. */
   readonly historyMsMin?: number;
 }
+
+/** What a tool must know to look up a key without the app's code. */
+export type StoreFormat = StoreEntries & {
+  readonly hasTextKeys: boolean;
+  readonly hasJsonValues: boolean;
+};
+
+/** What a key has: a row of a table, the state of a processor, its sessions or its time windows. */
+export type StoreEntries =
+  | { readonly entries: "rows" | "state" | "sessions" }
+  | { readonly entries: "windows"; readonly sizeMs: number };
 
 export type PlanNode = SourceNode | OperatorNode | AsyncNode | SinkNode;
 

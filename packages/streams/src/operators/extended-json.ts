@@ -20,6 +20,11 @@ export function parseExtended(text: string): unknown {
   return text.startsWith(marker) ? untagged(JSON.parse(text.slice(1))) : JSON.parse(text);
 }
 
+/** Returns the text as valid JSON, in which the objects for special values remain. */
+export function withoutMarker(text: string): string {
+  return text.startsWith(marker) ? text.slice(marker.length) : text;
+}
+
 function isPlainJson(value: unknown, depth: number): boolean {
   if (typeof value === "string" || typeof value === "boolean" || value === null) return true;
   if (typeof value === "number") return Number.isFinite(value) && !Object.is(value, -0);

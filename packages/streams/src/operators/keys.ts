@@ -28,7 +28,7 @@ export const losslessText: Serde<string> = {
 /** Precedes a text key that is stored in hex. Unicode reserves this character for internal use. */
 const hexMarker = "\u{10ffff}";
 
-const textKeys: KeyCodec = {
+export const textKeys: KeyCodec = {
   description: "text keys",
   serialize({ key }) {
     if (typeof key === "string") return losslessText.serialize(key);

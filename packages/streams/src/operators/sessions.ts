@@ -121,8 +121,8 @@ export class SessionOperator implements Operator {
 }
 
 /** Returns the sessions in the entry of one key, oldest first. */
-export function parseSessions(entry: string | undefined): Session[] {
-  return entry === undefined ? [] : entry.split("\n").map(parseSession);
+export function parseSessions(entry: string | undefined, limit?: number): Session[] {
+  return entry === undefined ? [] : entry.split("\n", limit).map(parseSession);
 }
 
 function parseSession(line: string): Session {

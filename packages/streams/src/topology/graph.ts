@@ -1,6 +1,7 @@
-import type { OperatorNode, PlanNode, StoreDefinition } from "../contracts/plan.ts";
+import type { OperatorNode, PlanNode, StoreDefinition, StoreEntries } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";
-import type { KeyCodec } from "../operators/keys.ts";
+import { jsonValues } from "../operators/codecs.ts";
+import { type KeyCodec, textKeys } from "../operators/keys.ts";
 import type { OperatorFactory } from "../operators/stateless.ts";
 import type { KeyedStore } from "../operators/tables.ts";
 import { checkedKeyCodec, type KeySource } from "./key-sources.ts";
@@ -147,12 +148,16 @@ export function addOperator(inputs: readonly [Outlet, ...Outlet[]], spec: Operat
 export function addKeyedStore(
   input: Outlet,
   { operator, name, contents, serde }: StoreSpec,
+  entries: StoreEntries = { entries: "rows" },
 ): KeyedStore & { readonly label: string } {
   const label = labelOf(operator, name);
   const keys = checkedKeyCodec(input.keySources, label);
   const values = checkedValueCodec(serde, label);
   const layout = `${contents}, with ${keys.description} and ${values.description}`;
-  return { label, definition: input.graph.addStore(name, layout), keys, values };
+  const hasJsonValues = values.description === jsonValues.description;
+  const format = { ...entries, hasTextKeys: keys === textKeys, hasJsonValues };
+  const definition = Object.assign(input.graph.addStore(name, layout), { format });
+  return { label, definition, keys, values };
 }
 
 /** Validates an operator's name, and returns a label such as `count "words"`. */

@@ -128,7 +128,7 @@ export class StreamBuilder {
     const input = options?.inputSerde === undefined ? "" : " whose input has a serde";
     const contents = `the state and timers of a processor${input}`;
     const spec = { operator: "process", name, contents, serde: options?.serde };
-    const store = addKeyedStore(this.#outlet, spec);
+    const store = addKeyedStore(this.#outlet, spec, { entries: "state" });
     const { label, definition } = store;
     const { onRecord, onTimer }: Partial<Record<keyof AnyProcessor, unknown>> = processor ?? {};
     checkFunction(onRecord, `The onRecord of ${label}`);

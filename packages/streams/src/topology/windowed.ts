@@ -84,7 +84,13 @@ export class WindowedStreamBuilder {
   #aggregate(spec: AggregationSpec): WindowedTableBuilder {
     const windows = this.#windows;
     const contents = `${spec.contents} in ${describeWindows(windows)}`;
-    const store = addKeyedStore(this.#input, { ...spec, contents });
+    const store = addKeyedStore(
+      this.#input,
+      { ...spec, contents },
+      windows.kind === "time"
+        ? { entries: "windows", sizeMs: windows.sizeMs }
+        : { entries: "sessions" },
+    );
     const { initial, add } = spec;
     let create: OperatorFactory;
     let createReader: QueryableTable["createReader"];

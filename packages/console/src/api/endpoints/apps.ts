@@ -10,6 +10,8 @@ import {
 import * as v from "valibot";
 import { change, query } from "../endpoint.ts";
 import { EndpointError } from "../failures.ts";
+import { lookUpInStore } from "../messages/store-lookup.ts";
+import { content, inspectionOf } from "./messages.ts";
 
 const ofApp = v.object({ app: v.string() });
 
@@ -20,6 +22,11 @@ export const appEndpoints = {
 
   "apps.describe": query(ofApp, ({ app }, { client, signal }) =>
     inspectApp(client, app, signal).catch(explain),
+  ),
+
+  "apps.lookUp": query(
+    v.object({ ...ofApp.entries, store: v.string(), key: content }),
+    (input, call) => lookUpInStore(call, inspectionOf(call), input).catch(explain),
   ),
 
   /** Returns a pair of topic and app for each of `topics` that is an internal topic of an app. */

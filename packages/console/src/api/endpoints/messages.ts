@@ -25,7 +25,7 @@ const isolation = v.picklist(["read_committed", "read_uncommitted"]);
 const decoders = v.object({ key: v.picklist(decoderNames), value: v.picklist(decoderNames) });
 const rowCount = (max: number) => v.pipe(wholeNumber, v.minValue(1), v.maxValue(max));
 
-const content = v.object({
+export const content = v.object({
   encoding: v.picklist(encodingNames),
   text: v.string(),
   schemaId: v.optional(wholeNumber),

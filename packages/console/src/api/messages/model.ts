@@ -101,6 +101,8 @@ export interface Conditions {
   /** A CEL expression. */
   readonly filter?: string | undefined;
   readonly key?: Uint8Array | undefined;
+  /** How many leading bytes of a record's key are not compared with `key`. Default: 0. */
+  readonly keyStart?: number;
 }
 
 /** "forward" reads towards higher offsets. */

@@ -6,20 +6,22 @@ import type { InspectedRecord } from "./record.ts";
 /** Tests records against the user's conditions, starting with the cheapest. */
 export class Matcher {
   readonly #key: Uint8Array | undefined;
+  readonly #keyStart: number;
   readonly #search: string | undefined;
   readonly #filter: Filter | undefined;
   /** The first error of the filter. */
   filterError: string | null = null;
 
   /** Throws if the filter is invalid. */
-  constructor({ key, search, filter }: Conditions) {
+  constructor({ key, keyStart = 0, search, filter }: Conditions) {
     this.#key = key;
+    this.#keyStart = keyStart;
     this.#search = search ? search.toLowerCase() : undefined;
     this.#filter = filter ? compileFilter(filter) : undefined;
   }
 
   matches(record: InspectedRecord): boolean {
-    if (this.#key !== undefined && !hasKey(record, this.#key)) return false;
+    if (this.#key !== undefined && !hasKey(record, this.#key, this.#keyStart)) return false;
     if (this.#search !== undefined && !contains(record, this.#search)) return false;
     const result = this.#filter?.(variablesOf(record)) ?? true;
     if (typeof result === "boolean") return result;
@@ -28,8 +30,8 @@ export class Matcher {
   }
 }
 
-function hasKey({ view: { key } }: InspectedRecord, wanted: Uint8Array): boolean {
-  return key !== null && Buffer.compare(key, wanted) === 0;
+function hasKey({ view: { key } }: InspectedRecord, wanted: Uint8Array, start: number): boolean {
+  return key !== null && Buffer.compare(key.subarray(start), wanted) === 0;
 }
 
 function contains(record: InspectedRecord, lowerCase: string): boolean {

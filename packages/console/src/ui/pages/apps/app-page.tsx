@@ -1,7 +1,8 @@
-import { RotateCcw } from "lucide-preact";
+import { RotateCcw, Search } from "lucide-preact";
 import { useLastHour } from "../../client/history.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
+  actionsColumn,
   Button,
   Card,
   type Column,
@@ -17,9 +18,10 @@ import {
   textColumn,
 } from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
-import { useUrlFlag } from "../../routing/location.ts";
+import { setUrlParameters, useUrlFlag, useUrlState } from "../../routing/location.ts";
 import { formatBytes, formatDateTime, formatNumber, formatTime } from "../../text/format.ts";
 import { LagChart } from "../groups/lag.tsx";
+import { LookupDialog } from "./lookup-dialog.tsx";
 import { type App, AppStateBadge, progressColumns } from "./progress.tsx";
 import { ResetAppDialog } from "./reset-dialog.tsx";
 import { TopologyGraph } from "./topology-graph.tsx";
@@ -29,6 +31,8 @@ import "./apps.css";
 export function AppPage({ app }: ViewProps<"app">) {
   const query = useQuery("apps.describe", { app }, { refreshMs: 3000 });
   const [isResetting, setResetting] = useUrlFlag("reset");
+  const [store] = useUrlState("store");
+  const closeLookup = () => setUrlParameters({ store: null, key: null });
   const actions = (
     <>
       <LinkButton href={link("group", { group: app })}>Consumer group</LinkButton>
@@ -46,6 +50,7 @@ export function AppPage({ app }: ViewProps<"app">) {
     >
       <QueryView query={query}>{(report) => <Sections app={report} />}</QueryView>
       {isResetting && <ResetAppDialog app={app} onClose={() => setResetting(false)} />}
+      {store !== "" && <LookupDialog app={app} store={store} onClose={closeLookup} />}
     </Page>
   );
 }
@@ -157,6 +162,14 @@ function Stores({ app }: { app: App }) {
       (store) => topics?.find(({ name }) => name === store.changelogTopic)?.sizeBytes,
       { format: formatBytes, width: 108 },
     ),
+    actionsColumn([
+      {
+        icon: Search,
+        label: ({ name }) => `Look up a key in ${name}`,
+        appliesTo: ({ format }) => format !== undefined,
+        onClick: ({ name }) => setUrlParameters({ store: name }),
+      },
+    ]),
   ];
   return (
     <Card title="Stores" flush>

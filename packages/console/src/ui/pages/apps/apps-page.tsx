@@ -32,7 +32,7 @@ export function AppsPage() {
               <Table
                 label="Apps"
                 rows={apps}
-                columns={columns}
+                columns={appColumns}
                 rowKey={({ app }) => app}
                 filterBy={({ app }) => app}
                 empty={empty}
@@ -45,7 +45,7 @@ export function AppsPage() {
   );
 }
 
-const columns: readonly Column<Output<"apps.list">["apps"][number]>[] = [
+export const appColumns: readonly Column<Output<"apps.list">["apps"][number]>[] = [
   {
     id: "name",
     header: "Name",

@@ -22,6 +22,7 @@ import { formatAge, formatNumber, groupName, unknownValue } from "../../text/for
 import { formatTimeLag } from "../groups/lag.tsx";
 import { Health } from "./health.tsx";
 import { Traffic } from "./traffic.tsx";
+import { Apps, Queues } from "./workloads.tsx";
 import "./overview.css";
 
 export function OverviewPage() {
@@ -45,6 +46,8 @@ export function OverviewPage() {
       )}
       {topics === 0 && bootstrap && <FirstSteps bootstrap={bootstrap} />}
       <Traffic />
+      <Apps />
+      <Queues />
       <WorstLag query={lag} />
     </Page>
   );

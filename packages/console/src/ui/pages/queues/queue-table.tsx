@@ -21,7 +21,26 @@ export function QueueTable({
   queues: readonly Row[];
   urlPrefix?: string;
 }) {
-  const columns: Column<Row>[] = [
+  const empty = (
+    <EmptyState title="No queues" icon={ListChecks}>
+      A queue is a share group. It appears here once a worker joins it, if you may describe it.
+    </EmptyState>
+  );
+  return (
+    <Table
+      label="Queues"
+      rows={queues}
+      columns={queueColumns()}
+      rowKey={({ group }) => group}
+      filterBy={({ group, topics }) => [group, ...topics].join(" ")}
+      urlPrefix={urlPrefix}
+      empty={empty}
+    />
+  );
+}
+
+export function queueColumns(): Column<Row>[] {
+  return [
     {
       id: "name",
       header: "Name",
@@ -33,22 +52,6 @@ export function QueueTable({
     numberColumn("Scheduled", (row) => row.scheduled, { wideOnly: true, sordiniOnly: true }),
     ...backlogColumns(),
   ];
-  const empty = (
-    <EmptyState title="No queues" icon={ListChecks}>
-      A queue is a share group. It appears here once a worker joins it, if you may describe it.
-    </EmptyState>
-  );
-  return (
-    <Table
-      label="Queues"
-      rows={queues}
-      columns={columns}
-      rowKey={({ group }) => group}
-      filterBy={({ group, topics }) => [group, ...topics].join(" ")}
-      urlPrefix={urlPrefix}
-      empty={empty}
-    />
-  );
 }
 
 /** The columns that a queue and its partitions have in common. */

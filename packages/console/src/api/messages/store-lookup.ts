@@ -1,0 +1,67 @@
+import { readFrame, schemaIdHeaders } from "@sordini/schemas/wire";
+import { type ChangelogSearch, lookUpKey } from "@sordini/streams/tools";
+import type { CallContext } from "../endpoint.ts";
+import { EndpointError } from "../failures.ts";
+import type { Inspection } from "./inspection.ts";
+import { scanMsMax } from "./limits.ts";
+import { Scan } from "./scan.ts";
+import { takeSnapshot } from "./snapshot.ts";
+import type { Content } from "./worker/encode.ts";
+
+/** The most windows that are decoded and sent to the page. */
+const windowsMax = 100;
+
+/** Looks up a key in a store of a Streams app. The worker thread searches the changelog. */
+export async function lookUpInStore(
+  { client, admin, signal }: CallContext,
+  inspection: Inspection,
+  request: { readonly app: string; readonly store: string; readonly key: Content },
+) {
+  const key = await encodeKey(inspection, request.key);
+  const timeLimit = AbortSignal.timeout(scanMsMax);
+  async function* search({ topic, partition, ...conditions }: ChangelogSearch) {
+    const selection = { topic, partitions: [partition], isolation: "read_committed" } as const;
+    const { bounds, unavailable } = await takeSnapshot(admin, selection);
+    const scan = new Scan({
+      ...selection,
+      admin,
+      inspection,
+      direction: "backward",
+      ranges: bounds.map(({ start, end }) => ({ partition, from: end, to: start })),
+      conditions,
+      decoders: { key: "hex", value: "hex" },
+      rendering: "raw",
+      // Only the newest record of an exact key matters.
+      limit: conditions.keyStart === 0 ? 1 : Number.MAX_SAFE_INTEGER,
+    });
+    while (!scan.isDone) {
+      signal.throwIfAborted();
+      timeLimit.throwIfAborted();
+      yield* await scan.step();
+    }
+    const [failure] = [...unavailable, ...scan.unavailable];
+    if (failure) throw new EndpointError(`Cannot read ${topic}-${partition}. ${failure.reason}`);
+  }
+  const found = await lookUpKey(client, { ...request, key, search, timeLimit });
+  const shown = found.values.slice(-windowsMax);
+  const decoded = await inspection.decode(
+    shown.map(({ bytes, schemaIdHeader }) => {
+      return { key: null, value: bytes, headers: [[schemaIdHeaders.value, schemaIdHeader]] };
+    }),
+  );
+  return {
+    ...found,
+    stoppedBy: found.stoppedBy ?? (shown.length < found.values.length ? ("size" as const) : null),
+    values: shown.map(({ window, timeMs }, index) => {
+      return { window, timeMs, value: decoded[index]?.value ?? null };
+    }),
+  };
+}
+
+/** Returns the key as a store has it, which is without a schema id. */
+async function encodeKey(inspection: Inspection, content: Content): Promise<Uint8Array> {
+  const draft = { key: content, value: { encoding: "none", text: "" }, headers: [] } as const;
+  const { key } = (await inspection.encode(draft)).record;
+  if (key === null) throw new EndpointError("A lookup needs a key.");
+  return content.encoding === "schema" ? (readFrame(key)?.payload ?? key) : key;
+}
