@@ -22,6 +22,8 @@ export interface StreamsProgress {
   readonly address: string;
   /** Times and counts, which are also valid in a restored cluster. */
   readonly fields: Readonly<Record<string, number | undefined>>;
+  /** The counts of each operator, in a format that only Streams reads. */
+  readonly nodes?: string | undefined;
 }
 
 const prefix = "sordini:";
@@ -76,10 +78,11 @@ function isEpochPair(value: unknown): value is [number, number] {
 }
 
 function progressOf(value: unknown): StreamsProgress | null {
-  const { address, fields }: Readonly<Record<string, unknown>> = Object(value);
+  const { address, fields, nodes }: Readonly<Record<string, unknown>> = Object(value);
   if (typeof address !== "string" || typeof fields !== "object" || fields === null) return null;
+  if (!isOptionalText(nodes)) return null;
   const numbers = Object.entries(fields).flatMap(([name, each]) =>
     typeof each === "object" || Number.isNaN(Number(each)) ? [] : [[name, Number(each)] as const],
   );
-  return { address, fields: Object.fromEntries(numbers) };
+  return { address, fields: Object.fromEntries(numbers), nodes };
 }

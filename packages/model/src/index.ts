@@ -20,6 +20,7 @@ export * from "./scheduled-jobs.ts";
 export * from "./security.ts";
 export * from "./share-groups.ts";
 export * from "./streams-entries.ts";
+export * from "./streams-status.ts";
 export * from "./traffic.ts";
 export * from "./transactions.ts";
 export * from "./jobs.ts";

@@ -3,9 +3,12 @@ import type { ClientApi } from "@sordini/client";
 import { systemClock, systemRng, systemTimers } from "@sordini/platform/system";
 import type { Plan } from "./contracts/plan.ts";
 import { startQueryService } from "./queries/service.ts";
+import { expiredResultsAdvice } from "./runtime/expired-results.ts";
 import { startInstance } from "./runtime/instance.ts";
 import { lateRecordsAdvice } from "./runtime/late-records.ts";
+import { failureCloseTimeoutMs } from "./runtime/limits.ts";
 import { checkStartArguments, guardedLogger } from "./runtime/options.ts";
+import { StateReporter } from "./runtime/state-reporter.ts";
 import { openStateDirectory } from "./stores/state-directory.ts";
 import type { App, StartOptions } from "./types/app.ts";
 
@@ -18,7 +21,14 @@ export async function startApp(
   checkStartArguments(client, options);
   const { stateDir, cacheBytes, queries: listener, ...settings } = options;
   const logger = options.logger && guardedLogger(options.logger);
-  const stores = await openStateDirectory({ stateDir, app: plan.name, cacheBytes, logger });
+  const app = plan.name;
+  const stores = await openStateDirectory({ stateDir, app, cacheBytes, logger }).catch(
+    async (error: unknown) => {
+      const reporter = new StateReporter({ app, timers: systemTimers, logger }, client);
+      await reporter.reportEnd({ error }, failureCloseTimeoutMs);
+      throw error;
+    },
+  );
   return startInstance(plan, {
     ...settings,
     ...(logger && { logger }),
@@ -29,6 +39,8 @@ export async function startApp(
     stores,
     newSecret: () => randomBytes(32).toString("base64url"),
     startQueries: (source) => startQueryService({ ...source, client, plan, listener }),
+    onFirstExpiredResult:
+      logger === undefined ? (topic) => warnOfExpiry({ app, topic }) : undefined,
     onFirstLateRecord: logger === undefined ? () => warnOfLateRecords(plan.name) : undefined,
   });
 }
@@ -37,6 +49,14 @@ function warnOfLateRecords(app: string): void {
   process.emitWarning(
     `App "${app}" has dropped late records, so its results lack them. ${lateRecordsAdvice} ` +
       "For further warnings, pass a logger to start.",
+    "SordiniWarning",
+  );
+}
+
+function warnOfExpiry({ app, topic }: { readonly app: string; readonly topic: string }): void {
+  process.emitWarning(
+    `App "${app}" has written a result that is already older than the retention of topic ` +
+      `"${topic}", so it may be deleted at once. ${expiredResultsAdvice}`,
     "SordiniWarning",
   );
 }

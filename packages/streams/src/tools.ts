@@ -4,8 +4,10 @@
 export { checkAddedPartitions } from "./admin/added-partitions.ts";
 export type { DescribedNode } from "./admin/description.ts";
 export * from "./admin/inspect.ts";
+export type { AppError } from "./admin/last-error.ts";
 export * from "./admin/lookup.ts";
 export { type ResetSummary, resetApp } from "./admin/reset.ts";
 export { ownMetadataOf } from "./contracts/commit-metadata.ts";
 export { StreamsError } from "./errors.ts";
 export type { StoredValue } from "./operators/stored-values.ts";
+export type { NodeCounts } from "./task/node-counts.ts";

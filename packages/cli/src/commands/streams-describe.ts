@@ -4,7 +4,7 @@ import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { sizeCell } from "../output/amounts.ts";
 import { type OutputFormat, outputOption, printObject, printWarnings } from "../output/listing.ts";
-import { progressColumns } from "../output/streams.ts";
+import { progressColumns, timeCell } from "../output/streams.ts";
 import { type Column, formatTable } from "../output/table.ts";
 import { withStreamsTools } from "../streams-apps.ts";
 
@@ -25,6 +25,20 @@ const nodeColumns: readonly Column<[number, DescribedNode]>[] = [
   { title: "KIND", value: ([, { kind }]) => kind },
   { title: "NAME", value: ([, { label }]) => label },
 ];
+
+function countColumns({ nodeCounts }: AppReport): Column<[number, DescribedNode]>[] {
+  return (["in", "out", "unmatched", "late"] as const).map((kind) => ({
+    title: kind.toUpperCase(),
+    value: ([index]) => nodeCounts[index]?.[kind] ?? null,
+    align: "right",
+  }));
+}
+
+function errorLines({ lastError }: AppReport): string[] {
+  if (lastError === null) return [];
+  const { timeMs, code, message } = lastError;
+  return [`Last error, at ${timeCell(timeMs)}: ${code}: ${message}\n`];
+}
 
 const instanceColumns: readonly Column<InstanceReport>[] = [
   { title: "INSTANCE", value: ({ address }) => address },
@@ -72,7 +86,8 @@ export function streamsDescribe(context: Context): Command {
         const text = () =>
           [
             ...table(appColumns, [report]),
-            ...table(nodeColumns, [...report.nodes.entries()]),
+            ...errorLines(report),
+            ...table([...nodeColumns, ...countColumns(report)], [...report.nodes.entries()]),
             ...table(instanceColumns, report.instances),
             ...table(taskColumns, report.tasks),
             ...table(storeColumns, stores),

@@ -5,6 +5,7 @@ import type { Column } from "./table.ts";
 export const progressColumns: readonly Column<Progress>[] = [
   { title: "LAG", value: ({ lag }) => lag, align: "right" },
   { title: "PROCESSED", value: ({ counts }) => counts?.processed ?? null, align: "right" },
+  { title: "UNMATCHED", value: ({ counts }) => counts?.unmatched ?? null, align: "right" },
   { title: "LATE", value: ({ counts }) => counts?.late ?? null, align: "right" },
   { title: "DEAD-LETTERS", value: ({ counts }) => counts?.deadLettered ?? null, align: "right" },
   { title: "WATERMARK", value: ({ watermarkMs }) => timeCell(watermarkMs) },

@@ -3,6 +3,7 @@
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import * as v from "valibot";
 import type { Plan, PlanNode } from "../contracts/plan.ts";
+import { nodeIdsOf } from "../task/node-counts.ts";
 import { metadataTopicOf } from "./metadata-topic.ts";
 
 // Any writer of a status topic can make a broker's console analyze a description.
@@ -30,6 +31,8 @@ const schema = v.object({
       store: v.nullable(v.string()),
       /** The stores of other nodes that it reads. */
       reads: texts,
+      /** The ids of its counts. A topic has one for its source, and one for each of its sinks. */
+      ids: texts,
     }),
   ),
   /** The source topics of each subtopology. */
@@ -68,8 +71,10 @@ export function descriptionOf(
   const planned = subtopologies.flatMap(({ nodes }) => nodes);
   const groups = Map.groupBy(planned, identityOf);
   const identities = [...groups.keys()];
+  const ids = new Map(subtopologies.flatMap(({ nodes }) => [...nodeIdsOf(nodes)]));
   const nodes = Array.from(groups.values(), (group) => ({
     ...describeNode(group[0] as PlanNode),
+    ids: [...new Set(group.map((node) => ids.get(node) as string))],
     inputs: group.flatMap(({ inputs }) =>
       inputs.map((input) => identities.indexOf(identityOf(input))),
     ),
@@ -90,7 +95,7 @@ export function descriptionOf(
   };
 }
 
-function describeNode(node: PlanNode): Omit<DescribedNode, "inputs"> {
+function describeNode(node: PlanNode): Omit<DescribedNode, "inputs" | "ids"> {
   const { label } = node;
   if (node.kind === "operator") {
     return { kind: "operator", label, store: node.store, reads: [...node.reads] };

@@ -14,13 +14,16 @@ import { appsAmong, isNamedAfterApp, statusTopicOf } from "@sordini/model/intern
 import { ownMetadataOf } from "../contracts/commit-metadata.ts";
 import { smallestWatermarkOf, timeOfCommit } from "../contracts/time.ts";
 import { listed, StreamsError } from "../errors.ts";
+import { addNodeCounts, committedNodeCounts, type NodeCounts } from "../task/node-counts.ts";
 import { committedCounts } from "../task/results.ts";
 import type { RecordCounts } from "../types/app.ts";
 import { ignoreMissingTopic, recoverFrom } from "./cluster.ts";
 import { type AppDescription, internalTopicsIn, topicsBefore } from "./description.ts";
-import { readDescription } from "./status-topic.ts";
+import type { AppError } from "./last-error.ts";
+import { type AppOutcome, readDescription, readOutcome } from "./status-topic.ts";
 
-export type AppState = "running" | "rebalancing" | "stopped" | "unknown";
+/** "crashed": the app has no instance, and the last one failed or ended without `close`. */
+export type AppState = "running" | "rebalancing" | "stopped" | "crashed" | "unknown";
 
 /** What a task, or all tasks of an app, had reached at their last commit. */
 export interface Progress {
@@ -42,11 +45,17 @@ export interface AppSummary extends Progress {
   /** "unknown" if the app has no group that the client may describe. */
   readonly state: AppState;
   readonly instanceCount: number | null;
+  /** Also null if the status topic cannot be read, and a crashed app then shows as stopped. */
+  readonly lastError: AppError | null;
 }
 
 export interface AppReport extends AppDescription, DetailedProgress {
   readonly app: string;
   readonly state: AppState;
+  /** It remains after the app has recovered, until a reset. */
+  readonly lastError: AppError | null;
+  /** The totals of each of `nodes`, or null if no task has committed any. */
+  readonly nodeCounts: readonly (NodeCounts | null)[];
   readonly instances: readonly InstanceReport[];
   readonly tasks: readonly TaskReport[];
   /** Sentences about offsets that were changed from outside the app, or whose lag is unknown. */
@@ -82,9 +91,11 @@ export async function listApps(
     const group = groups.find((each) => each.group === app);
     const offsets =
       group && (await admin.listGroupOffsets(app).catch(recoverFrom("GROUP_AUTHORIZATION_FAILED")));
+    const outcome = await readOutcomePromptly(client, app);
     return {
       app,
-      state: group === undefined ? "unknown" : stateOf(group.state),
+      state: group === undefined ? "unknown" : stateOf(group.state, outcome),
+      lastError: outcome?.lastError ?? null,
       instanceCount: group?.members ?? null,
       ...progressOf(offsets ?? [], group === undefined ? [] : [group]),
     };
@@ -126,9 +137,13 @@ export async function inspectApp(
     const address = owned[0]?.address ?? null;
     return { memberId, clientId, host, address, taskCount: owned.length };
   });
+  // An instance reports its end before it leaves, so this must be read after the group.
+  const outcome = await readOutcome(client, app, signal);
   return {
     app,
-    state: stateOf(group?.state ?? "Empty"),
+    state: stateOf(group?.state ?? "Empty", outcome),
+    lastError: outcome.lastError,
+    nodeCounts: nodeCountsOf(description, offsets),
     ...progressOf(offsets, partitions),
     heldBy: holderOf(offsets),
     instances,
@@ -161,9 +176,27 @@ export async function findAppTopics(
   return new Map((await Promise.all(owned)).flat());
 }
 
-function stateOf(state: GroupState): AppState {
+/** One unreadable status topic must not fail or delay the list of all apps. */
+function readOutcomePromptly(client: ClientApi, app: string): Promise<AppOutcome | null> {
+  const signal = AbortSignal.timeout(2_000);
+  return abortable(readOutcome(client, app, signal), signal).catch((error: unknown) => {
+    if (error instanceof SordiniError || signal.aborted) return null;
+    throw error;
+  });
+}
+
+function nodeCountsOf({ nodes }: AppDescription, offsets: readonly GroupOffset[]) {
+  const totals = committedNodeCounts(offsets.flatMap((each) => ownMetadataOf(each) ?? []));
+  return nodes.map(({ ids }) => {
+    const parts = ids.flatMap((id) => totals.get(id) ?? []);
+    return parts.length === 0 ? null : parts.reduce(addNodeCounts);
+  });
+}
+
+function stateOf(state: GroupState, outcome: AppOutcome | null): AppState {
   if (state === "Stable") return "running";
-  return state === "Empty" ? "stopped" : "rebalancing";
+  if (state !== "Empty") return "rebalancing";
+  return outcome?.expectsInstance ? "crashed" : "stopped";
 }
 
 /** What the group knows about the partitions that an app reads. */

@@ -2,6 +2,7 @@
 // its own manifest with the recorded one before it starts.
 
 import { counted } from "@sordini/base";
+import { statusPartitions } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import type { Plan, PlanNode, Subtopology } from "../contracts/plan.ts";
 import { listed } from "../errors.ts";
@@ -86,7 +87,7 @@ export function internalTopicsOf(app: string, manifest: Manifest | null): Intern
   return [
     ...changelogs,
     ...repartitions,
-    { name: statusTopicOf(app), kind: "status", partitions: 2 },
+    { name: statusTopicOf(app), kind: "status", partitions: Object.keys(statusPartitions).length },
   ];
 }
 

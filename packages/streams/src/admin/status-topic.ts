@@ -1,5 +1,5 @@
-// The compacted topic `<app>-streams-status` has one partition for the app's description, and one
-// for copies of its commits. It has no secret, so an operator may read it (docs/adr/0102).
+// The compacted topic `<app>-streams-status` has the app's description, copies of its commits, its
+// state and its last error. It has no secret, so an operator may read it (docs/adr/0102).
 
 import {
   type ClientApi,
@@ -7,12 +7,13 @@ import {
   type OutgoingRecord,
   SordiniError,
 } from "@sordini/client";
+import { expectsInstance, statusPartitions } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import { type CommitMetadata, decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import { type AppDescription, decodeDescription } from "./description.ts";
+import { type AppError, decodeError } from "./last-error.ts";
 
-const descriptionPartition = 0;
-const commitPartition = 1;
+const { description: descriptionPartition, commits: commitPartition } = statusPartitions;
 const recentOffsetCount = 2_000;
 const utf8 = new TextDecoder();
 
@@ -31,13 +32,45 @@ export async function readDescription(
   app: string,
   signal?: AbortSignal,
 ): Promise<AppDescription | null> {
-  const source = { topic: statusTopicOf(app), partition: descriptionPartition };
+  const last = await readLast(client, { app, partition: descriptionPartition }, signal);
+  return last && decodeDescription(last.value);
+}
+
+/** How the app's instances have ended. */
+export interface AppOutcome {
+  /** False if the last instance that reported its state has closed, or if none has reported. */
+  readonly expectsInstance: boolean;
+  readonly lastError: AppError | null;
+}
+
+export async function readOutcome(
+  client: ClientApi,
+  app: string,
+  signal?: AbortSignal,
+): Promise<AppOutcome> {
+  const [state, error] = await Promise.all([
+    readLast(client, { app, partition: statusPartitions.state }, signal),
+    readLast(client, { app, partition: statusPartitions.error }, signal),
+  ]);
+  return {
+    expectsInstance: expectsInstance(state?.key ?? null),
+    lastError: error && decodeError(error.value, error.timestampMs),
+  };
+}
+
+async function readLast(
+  client: ClientApi,
+  { app, partition }: { readonly app: string; readonly partition: number },
+  signal: AbortSignal | undefined,
+) {
+  const source = { topic: statusTopicOf(app), partition };
   const [end] = await client.admin().listOffsets([source], "latest");
   if (!end?.offset) return null;
   await using consumer = client.consumer({ stopAtEnd: true });
   const last = { ...source, from: end.offset - 1 };
-  for await (const { value } of consumer.subscribe(last, { signal })) {
-    if (value !== null) return decodeDescription(utf8.decode(value));
+  for await (const { key, value, timestampMs } of consumer.subscribe(last, { signal })) {
+    if (value === null) continue;
+    return { key: key && utf8.decode(key), value: utf8.decode(value), timestampMs };
   }
   return null;
 }

@@ -31,6 +31,13 @@ const initialSettings: Settings = {
   "unclean.leader.election.enable": "false",
 };
 
+const statusSettings: Settings = {
+  // A status topic has few keys, so nearly all of a closed segment is compacted away.
+  "segment.bytes": `${4 * mebibyte}`,
+  // The age of an error must not depend on the clock of the instance that has failed.
+  "message.timestamp.type": "LogAppendTime",
+};
+
 /**
  * A metadata topic is empty between its creation and its first record. This arbitrary size, which
  * is set atomically with the creation, distinguishes it from a user's empty topic of that name.
@@ -40,8 +47,7 @@ const metadataSignature = { key: "max.message.bytes", value: "4194371" } as cons
 /** Returns the settings of a new topic. */
 export function settingsOf(kind: TopicKind): Settings {
   const settings = { ...initialSettings, ...requiredSettings[kind] };
-  // A status topic has few keys, so nearly all of a closed segment is compacted away.
-  if (kind === "status") return { ...settings, "segment.bytes": `${4 * mebibyte}` };
+  if (kind === "status") return { ...settings, ...statusSettings };
   if (kind !== "metadata") return settings;
   return { ...settings, [metadataSignature.key]: metadataSignature.value };
 }

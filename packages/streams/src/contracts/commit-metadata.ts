@@ -18,22 +18,38 @@ export interface CommitMetadata {
     readonly watermark?: number;
     readonly [name: string]: number | undefined;
   };
+  /** The first source also has the totals of each node, from `encodeNodeCounts`. */
+  readonly nodes?: string | undefined;
   /** The last leader epoch that the app has received, with the first offset that it got in it. */
   readonly lastEpoch?: EpochStart | undefined;
 }
 
-export function encodeCommitMetadata({ address, fields, lastEpoch }: CommitMetadata): string {
+/** The default of `offset.metadata.max.bytes`, less what the SDK adds to a note. */
+const noteLengthMax = 4_096 - 400;
+
+/** Leaves out the counts of the nodes if they could make the commit fail. */
+export function encodeCommitMetadata(metadata: CommitMetadata): string {
+  const text = encode(metadata);
+  return text.length <= noteLengthMax ? text : encode({ ...metadata, nodes: undefined });
+}
+
+function encode({ address, fields, nodes, lastEpoch }: CommitMetadata): string {
   const { offset = 0, ...progress } = fields;
   const epochs = lastEpoch !== undefined && lastEpoch.epoch >= 0 ? [lastEpoch] : [];
-  return encodeCommitNote({ offset, epochs, streams: { address, fields: progress } });
+  return encodeCommitNote({ offset, epochs, streams: { address, fields: progress, nodes } });
 }
 
 /** A tool may have committed any text, which then has no address and no fields. */
 export function decodeCommitMetadata(text: string): CommitMetadata {
   const note = decodeCommitNote(text);
   if (note?.streams === undefined) return { address: "", fields: {} };
-  const { address, fields } = note.streams;
-  return { address, fields: { ...fields, offset: note.offset }, lastEpoch: note.epochs.at(-1) };
+  const { address, fields, nodes } = note.streams;
+  return {
+    address,
+    fields: { ...fields, offset: note.offset },
+    nodes,
+    lastEpoch: note.epochs.at(-1),
+  };
 }
 
 /** Returns the metadata of a committed offset, or null unless the app itself has committed it. */

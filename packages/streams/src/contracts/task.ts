@@ -1,4 +1,5 @@
 import type { Bytes, HeadersInput } from "@sordini/client";
+import type { CountsByNode } from "../task/node-counts.ts";
 import type { RecordCounts } from "../types/app.ts";
 import type { Keyed } from "./operator.ts";
 import type {
@@ -100,6 +101,7 @@ export interface Checkpoint {
   readonly times: ReadonlyMap<string, SourceTime>;
   readonly deadLetters: readonly DeadLetter[];
   readonly counts: RecordCounts;
+  readonly nodeCounts: CountsByNode;
   /** Tells the task that the stores contain the changes, so that it can forget them. */
   release(): void;
 }

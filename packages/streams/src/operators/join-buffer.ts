@@ -25,6 +25,9 @@ type Header = readonly [nextNumber: number, count: number, timeMsMax: number];
 
 const emptyHeader: Header = [0, 0, -1];
 const numberDigits = 12;
+/** The value of the scheduled key of a record that has had no partner. */
+export const withoutPartner = "-1";
+const withPartner = "1";
 
 /** Buffers the records of a join of two streams, and needs only point reads to search them. */
 export class JoinBuffer {
@@ -38,12 +41,12 @@ export class JoinBuffer {
   }
 
   /** Appends a record to a list, and returns its id, which begins with the list's name. */
-  add(list: string, { timeMs, text }: BufferedRecord): string {
+  add(list: string, { timeMs, text }: BufferedRecord, needsPartner: boolean): string {
     const [number, count, timeMsMax] = this.#headerOf(list);
     const id = idOf(list, number);
     const endMs = checkedTime(timeMs + this.#spanMs, "The end of a join window");
     this.#store.put(recordKey(id), `[${timeMs},${timeMsMax}]\n${text}`);
-    this.#store.put(scheduledKey(endMs, id), String(number));
+    this.#store.put(scheduledKey(endMs, id), needsPartner ? withoutPartner : withPartner);
     this.#writeHeader(list, [number + 1, count + 1, Math.max(timeMsMax, timeMs)]);
     return id;
   }
@@ -61,6 +64,11 @@ export class JoinBuffer {
       remaining--;
     }
     return found.reverse().sort(byTime);
+  }
+
+  markMatched({ id, timeMs }: StoredRecord): void {
+    const key = scheduledKey(timeMs + this.#spanMs, id);
+    if (this.#store.get(key) === withoutPartner) this.#store.put(key, withPartner);
   }
 
   /** Removes the record whose scheduled key has become due. */

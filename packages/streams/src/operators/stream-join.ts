@@ -10,7 +10,7 @@ import {
 import { dropsNullKey, dropsNullValue } from "./checks.ts";
 import { type Codec, decodeTimed, encodeTimed } from "./codecs.ts";
 import { asBytes, decodeHeaders, encodeHeaders } from "./headers.ts";
-import { JoinBuffer, listOf, type StoredRecord } from "./join-buffer.ts";
+import { JoinBuffer, listOf, type StoredRecord, withoutPartner } from "./join-buffer.ts";
 import type { KeyCodec } from "./keys.ts";
 import type { Joiner } from "./tables.ts";
 
@@ -69,7 +69,8 @@ export class StreamJoinOperator implements Operator {
     const { timeMs, headers } = message.meta;
     const encodedKey = keys.encode(message);
     const partners = this.#find(rightSide + encodedKey, timeMs - beforeMs, timeMs + afterMs);
-    const id = this.#add(leftSide + encodedKey, leftValues, message);
+    const needsPartner = !this.#join.isLeftJoin && partners.length === 0;
+    const id = this.#add(leftSide + encodedKey, { values: leftValues, needsPartner }, message);
     if (this.#join.isLeftJoin && partners.length === 0) {
       const unmatchedKey = id === null ? null : this.#unmatchedKey({ id, timeMs });
       if (unmatchedKey === null) this.#emitUnmatched(message);
@@ -87,9 +88,10 @@ export class StreamJoinOperator implements Operator {
     const { key, keyBytes, value } = message;
     const { timeMs, headers } = message.meta;
     const encodedKey = keys.encode(message);
-    this.#add(rightSide + encodedKey, rightValues, message);
+    this.#add(rightSide + encodedKey, { values: rightValues, needsPartner: false }, message);
     for (const partner of this.#find(leftSide + encodedKey, timeMs - afterMs, timeMs + beforeMs)) {
       if (this.#join.isLeftJoin) this.#markMatched(partner);
+      else this.#buffer.markMatched(partner);
       const result = joiner(leftValues.decode(partner.text), value, key);
       const meta = { timeMs: Math.max(timeMs, partner.timeMs), headers };
       this.#context.emit({ key, keyBytes, value: result, meta });
@@ -103,9 +105,13 @@ export class StreamJoinOperator implements Operator {
   }
 
   /** Buffers a record and returns its id, or counts it as late and returns null. */
-  #add(list: string, values: Codec, { value, meta: { timeMs } }: Message): string | null {
+  #add(
+    list: string,
+    { values, needsPartner }: { readonly values: Codec; readonly needsPartner: boolean },
+    { value, meta: { timeMs } }: Message,
+  ): string | null {
     if (timeMs >= this.#oldestMs) {
-      return this.#buffer.add(list, { timeMs, text: values.encode(value) });
+      return this.#buffer.add(list, { timeMs, text: values.encode(value) }, needsPartner);
     }
     this.#context.drop("late");
     return null;
@@ -132,7 +138,10 @@ export class StreamJoinOperator implements Operator {
   }
 
   #expire(entry: ScheduledEntry): void {
-    if (!entry.id.startsWith(unmatched)) return this.#buffer.remove(entry.id);
+    if (!entry.id.startsWith(unmatched)) {
+      if (entry.value === withoutPartner) this.#context.drop("unmatched");
+      return this.#buffer.remove(entry.id);
+    }
     const encodedKey = listOf(entry.id).slice(unmatched.length + leftSide.length);
     const { keys, leftValues } = this.#join;
     const keyed = keys.decode(encodedKey);
@@ -155,6 +164,7 @@ export class StreamJoinOperator implements Operator {
 
   #emitUnmatched({ key, keyBytes, value, meta: { timeMs, headers } }: Message): void {
     const { joiner } = this.#join;
+    this.#context.drop("unmatched");
     this.#context.emit({
       key,
       keyBytes,

@@ -224,6 +224,7 @@ export function joinWithTable({
         };
         const other = key === null ? undefined : right.get(message, read);
         if (isLate) return context.drop("late");
+        if (other === undefined) context.drop("unmatched");
         if (other === undefined && !isLeftJoin) return;
         context.emit({ key, keyBytes, value: joiner(value, other?.value ?? null, key), meta });
       },

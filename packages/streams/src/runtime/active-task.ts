@@ -12,9 +12,9 @@ import type { InputRecord, Subtopology } from "../contracts/plan.ts";
 import type { ChangelogEnd, LocalStore } from "../contracts/store.ts";
 import type { Checkpoint, RunResult, Task, TaskOptions } from "../contracts/task.ts";
 import { fieldsOfTime, type TimeAdvice } from "../contracts/time.ts";
-import { addCounts, committedCounts } from "../task/results.ts";
 import { createTask } from "../task/task.ts";
 import { stepsPerRunMax } from "./limits.ts";
+import { totalsAfter } from "./task-totals.ts";
 
 export interface ActiveTaskOptions extends Omit<TaskOptions, "wallMs"> {
   readonly app: string;
@@ -163,7 +163,8 @@ export class ActiveTask {
 
   /** Returns the offsets that commit a checkpoint. Their metadata extends that of the instance. */
   commitsOf(checkpoint: Checkpoint, instance: CommitMetadata): GroupOffset[] {
-    const totals = addCounts(committedCounts(this.lastCommits.values()), checkpoint.counts);
+    const wallMs = this.#options.clock.wallMs();
+    const totals = totalsAfter([...this.lastCommits.values()], checkpoint, wallMs);
     return Array.from(checkpoint.offsets, ([topic, offset], index) => {
       const time = fieldsOfTime(checkpoint.times.get(topic));
       const { lastEpoch } = this.#inputs.get(topic) as Input;
@@ -171,10 +172,11 @@ export class ActiveTask {
         ...instance.fields,
         offset,
         ...time,
-        ...(index === 0 && totals),
+        ...(index === 0 && totals.fields),
       };
-      this.#pendingCommits.set(topic, { ...instance, fields, lastEpoch });
-      const metadata = encodeCommitMetadata({ ...instance, fields, lastEpoch });
+      const nodes = index === 0 ? totals.nodes : undefined;
+      this.#pendingCommits.set(topic, { ...instance, fields, nodes, lastEpoch });
+      const metadata = encodeCommitMetadata({ ...instance, fields, nodes, lastEpoch });
       return { topic, partition: this.partition, offset, metadata };
     });
   }

@@ -1,4 +1,4 @@
-import type { Clock, Rng, Timers } from "@sordini/base";
+import { type Clock, type Rng, type Timers, within } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import { type PreparedApp, prepareApp } from "../admin/prepare.ts";
 import type { Plan } from "../contracts/plan.ts";
@@ -6,9 +6,15 @@ import type { QueryService } from "../contracts/queries.ts";
 import type { CommittedStore, StorePartition, StoreProvider } from "../contracts/store.ts";
 import { LocalState } from "../restore/local-state.ts";
 import type { App, RecordCounts, StartOptions, TaskStatus } from "../types/app.ts";
-import { type InstanceContext, startStep } from "./context.ts";
-import { closeTimeoutMsDefault, failureCloseTimeoutMs } from "./limits.ts";
+import { type InstanceContext, repeat, startStep } from "./context.ts";
+import {
+  closeTimeoutMsDefault,
+  failureCloseTimeoutMs,
+  stateIntervalMs,
+  stateWaitMs,
+} from "./limits.ts";
 import { checkCloseOptions } from "./options.ts";
+import { StateReporter } from "./state-reporter.ts";
 import { Worker } from "./worker.ts";
 
 export interface InstanceOptions extends Omit<StartOptions, "stateDir" | "cacheBytes" | "queries"> {
@@ -23,6 +29,8 @@ export interface InstanceOptions extends Omit<StartOptions, "stateDir" | "cacheB
   readonly startQueries: (source: QuerySource) => Promise<QueryService>;
   /** Replaces `repartitionHistoryMsMax`, which no simulated run would reach. */
   readonly repartitionHistoryMs?: number | undefined;
+  /** Called once for each topic that gets a result which is older than its retention. */
+  readonly onFirstExpiredResult?: ((topic: string) => void) | undefined;
   /** Called once, after the first commit that has dropped a late record. */
   readonly onFirstLateRecord?: (() => void) | undefined;
 }
@@ -45,6 +53,7 @@ class Instance implements App<unknown> {
   readonly #plan: Plan;
   readonly #options: InstanceOptions;
   readonly #context: InstanceContext;
+  readonly #reporter: StateReporter;
   readonly #stopping = new AbortController();
   readonly #stopped = Promise.withResolvers<void>();
   #state: LocalState | null = null;
@@ -69,6 +78,7 @@ class Instance implements App<unknown> {
       signal: this.#stopping.signal,
       fail: (error) => this.#fail(error),
     };
+    this.#reporter = new StateReporter(this.#context, options.client);
   }
 
   get tasks(): readonly TaskStatus[] {
@@ -119,8 +129,12 @@ class Instance implements App<unknown> {
     if (signal.aborted) return;
     const { instanceId } = options.stores;
     const parts = { partitionCounts, topicIds, sourceStarts, state, address, instanceId };
-    this.#worker = new Worker(this.#context, { ...options, ...parts });
+    const onAssigned = () => void this.#reporter.reportRunning();
+    this.#worker = new Worker(this.#context, { ...options, ...parts, onAssigned });
     await this.#worker.start();
+    if (signal.aborted) return;
+    await within({ timers: options.timers }, this.#reporter.reportRunning(), stateWaitMs);
+    repeat(this.#context, stateIntervalMs, () => this.#reporter.reportRunning());
   }
 
   async #startQueries(source: QuerySource): Promise<QueryService> {
@@ -139,11 +153,14 @@ class Instance implements App<unknown> {
   async #shutDown(timeoutMs: number): Promise<void> {
     const { clock } = this.#context;
     const deadlineMs = clock.monotonicMs() + timeoutMs;
+    const remainingMs = () => Math.max(0, Math.ceil(deadlineMs - clock.monotonicMs()));
     await this.#opened;
     const steps = [
       () => (this.#failure === null ? this.#worker?.drain(timeoutMs) : undefined),
       async () => this.#stopping.abort(),
-      () => this.#worker?.close(Math.max(0, Math.ceil(deadlineMs - clock.monotonicMs()))),
+      // The other half of the time remains for leaving the group.
+      () => this.#reporter.reportEnd(this.#failure, Math.min(remainingMs() >> 1, stateWaitMs)),
+      () => this.#worker?.close(remainingMs()),
       () => this.#queries?.close(),
       () => this.#state?.close(),
       () => this.#options.stores.close(),

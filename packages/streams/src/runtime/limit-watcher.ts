@@ -4,6 +4,7 @@ import type { Subtopology } from "../contracts/plan.ts";
 import { TopicLimits } from "../task/topic-limits.ts";
 import { isMissingTopic } from "../topics.ts";
 import { type InstanceContext, repeat, throwIfFatal } from "./context.ts";
+import { ExpiredResultReporter } from "./expired-results.ts";
 import { limitCheckIntervalMs } from "./limits.ts";
 
 export interface LimitWatcherOptions {
@@ -12,11 +13,13 @@ export interface LimitWatcherOptions {
   readonly deadLetterTopic: string | null;
   /** Whether the producer compresses its batches. */
   readonly isCompressed: boolean;
+  readonly onFirstExpiredResult?: ((topic: string) => void) | undefined;
 }
 
 /** Keeps the limits of the topics that an instance writes up to date with their settings. */
 export class LimitWatcher {
   readonly limits = new TopicLimits();
+  readonly expiredResults: ExpiredResultReporter;
   readonly #context: InstanceContext;
   readonly #admin: Admin;
   readonly #topics: readonly string[];
@@ -32,6 +35,7 @@ export class LimitWatcher {
     // A store entry must fit without compression. Many records contribute to it, so a refusal
     // would not show which of them has made it too large.
     for (const topic of outputs) this.limits.of(topic).isCompressed = options.isCompressed;
+    this.expiredResults = new ExpiredResultReporter(context, options.onFirstExpiredResult);
     this.#context = context;
     this.#admin = options.admin;
     this.#topics = [...new Set(outputs), ...stores.map((store) => store.changelogTopic)];
@@ -60,9 +64,9 @@ export class LimitWatcher {
       .catch(recoverFrom("TOPIC_AUTHORIZATION_FAILED"));
     if (described === undefined) this.#denied.add(name);
     for (const { entries } of described ?? []) {
-      this.limits
-        .of(name)
-        .configure(Object.fromEntries(entries.map(({ key, value }) => [key, value])));
+      const settings = Object.fromEntries(entries.map(({ key, value }) => [key, value]));
+      this.limits.of(name).configure(settings);
+      this.expiredResults.configure(name, settings);
     }
   }
 }

@@ -2,8 +2,8 @@ import { quickRetryMs } from "@sordini/base";
 
 export const commitIntervalMsDefault = 100;
 export const closeTimeoutMsDefault = 30_000;
-/** How long an instance that has failed waits for brokers while it aborts and leaves its group. */
-export const failureCloseTimeoutMs = 2_000;
+/** How long an instance that has failed waits for brokers while it reports that and leaves. */
+export const failureCloseTimeoutMs = 4_000;
 
 /** Uncommitted output and state of this size trigger a commit. Processing waits for it to begin. */
 export const uncommittedBytesMax = 16 << 20;
@@ -40,3 +40,9 @@ export const trimIntervalMs = 30_000;
 export const repartitionHistoryMsMax = 7 * 24 * 3_600_000;
 /** The shortest time between two warnings about late records. */
 export const lateWarningIntervalMs = 60_000;
+/** The shortest time between two warnings about results that are older than a topic's retention. */
+export const expiredWarningIntervalMs = 3_600_000;
+/** How often an instance repeats that it is running. */
+export const stateIntervalMs = 60_000;
+/** The longest time by which publishing its state delays the start or the end of an instance. */
+export const stateWaitMs = 5_000;

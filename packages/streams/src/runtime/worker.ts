@@ -36,6 +36,8 @@ export interface WorkerOptions extends Pick<StartOptions, Settings> {
   readonly repartitionHistoryMs?: number | undefined;
   /** The address at which the instance serves queries. */
   readonly address: string;
+  readonly onAssigned: () => void;
+  readonly onFirstExpiredResult?: ((topic: string) => void) | undefined;
   readonly onFirstLateRecord?: (() => void) | undefined;
 }
 
@@ -94,7 +96,8 @@ export class Worker {
       transactions: this.#transactions,
       commitIntervalMs: options.commitIntervalMs ?? commitIntervalMsDefault,
       onTaken: () => this.#scheduler.resume(),
-      onCommitted: (task) => {
+      onCommitted: (task, { outputs }) => {
+        this.#limitWatcher.expiredResults.report(outputs);
         this.#trimmer.onCommitted(task);
         lateRecords.report(this.counts.late);
         if (task.hasDiverged) this.#input.rejoin();
@@ -176,6 +179,7 @@ export class Worker {
       subtopologies,
       deadLetterTopic: this.#deadLetterTopic,
       isCompressed: (this.#options.producer?.compression ?? "none") !== "none",
+      onFirstExpiredResult: this.#options.onFirstExpiredResult,
     });
   }
 
@@ -214,7 +218,10 @@ export class Worker {
       from: "earliest",
       outOfRange: (missing) => this.#input.onOutOfRange(missing),
       fetchBytes,
-      onAssigned: (partitions) => this.tasks.onAssigned(partitions),
+      onAssigned: (partitions) => {
+        this.#options.onAssigned();
+        return this.tasks.onAssigned(partitions);
+      },
       onRevoked: (partitions) => this.tasks.onRevoked(partitions),
       onLost: (partitions) => this.tasks.onLost(partitions),
     });

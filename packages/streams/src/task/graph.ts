@@ -5,6 +5,7 @@ import type { BufferedStore } from "./buffered-store.ts";
 import { CallQueue } from "./call-queue.ts";
 import type { Executor } from "./executor.ts";
 import type { Receiver } from "./job.ts";
+import { counterOf } from "./node-counts.ts";
 import { outputStage, type StageNumbers } from "./stages.ts";
 import { createRefusing, writeRefused } from "./time/refusal.ts";
 
@@ -45,7 +46,9 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
   const checkPartition = partitionCheckOf(nodes, options);
   // A node's downstream nodes must exist before it does.
   for (const node of nodes.toReversed()) {
-    const emit = fanOut(downstream.get(node) as Receiver[]);
+    const index = nodes.indexOf(node);
+    const receivers = fanOut(downstream.get(node) as Receiver[]);
+    const emit = counted(receivers, counterOf(index, "out"), executor);
     if (node.kind === "source") {
       sources.set(node, withKeyCheck(node, emit, options));
       continue;
@@ -53,8 +56,8 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
     if (isLateSink(node)) continue;
     const stage = stages.get(node) as number;
     const lateSinks = nodes.filter(isLateSink).filter(({ inputs }) => inputs[0] === node);
-    const operator = withLateSinks(lateSinks, options, (onLate) =>
-      createOperator(node, { emit, onLate }, options),
+    const operator = withLateSinks(lateSinks, { nodes, executor }, (onLate) =>
+      createOperator(node, { index, emit, onLate }, options),
     );
     const { schedule } = operator;
     if (node.kind === "operator" && node.store !== null && schedule !== undefined) {
@@ -116,14 +119,18 @@ function isLateSink(node: PlanNode): node is SinkNode & { readonly lateInput: nu
 /** Creates an operator, and passes each message that it drops as late to its input's sink. */
 function withLateSinks(
   sinks: readonly SinkNode[],
-  { executor }: GraphOptions,
+  { nodes, executor }: { readonly nodes: readonly PlanNode[]; readonly executor: Executor },
   create: (onLate: () => void) => Operator,
 ): Operator {
   let lateCount = 0;
   const operator = create(() => lateCount++);
   if (sinks.length === 0) return operator;
   const receiverOf = (sink: SinkNode) =>
-    guardInput(createSink(sink, executor), { label: sink.label, position: 0 }, executor);
+    counted(
+      guardInput(createSink(sink, executor), { label: sink.label, position: 0 }, executor),
+      counterOf(nodes.indexOf(sink), "in"),
+      executor,
+    );
   const receivers = new Map(sinks.map((sink) => [sink.lateInput, receiverOf(sink)]));
   return {
     ...operator,
@@ -137,7 +144,7 @@ function withLateSinks(
 
 function createOperator(
   node: Exclude<PlanNode, SourceNode>,
-  { emit, onLate }: { readonly emit: Receiver; readonly onLate: () => void },
+  { index, emit, onLate }: { index: number; emit: Receiver; onLate: () => void },
   { executor, storeOf, signal, onReady }: GraphOptions,
 ): Operator {
   switch (node.kind) {
@@ -147,6 +154,9 @@ function createOperator(
         store: storeOf,
         drop(reason) {
           executor.job.addEffect(reason);
+          if (reason === "late" || reason === "unmatched") {
+            executor.job.addEffect(counterOf(index, reason));
+          }
           if (reason === "late") onLate();
         },
       });
@@ -194,6 +204,14 @@ function guardSchedule(schedule: Schedule, label: string, executor: Executor) {
     } catch (error) {
       executor.fail(label, error);
     }
+  };
+}
+
+/** A count is an effect of its job, so that it is undone and committed with the job's results. */
+function counted(receiver: Receiver, counter: number, executor: Executor): Receiver {
+  return (message) => {
+    executor.job.addEffect(counter);
+    receiver(message);
   };
 }
 

@@ -15,8 +15,8 @@ export class Job {
   readonly origin: Origin;
   /** The newest of the job's writes to stores, which links to the earlier ones. */
   lastWrite: Write | null = null;
-  /** The job's outputs, and the reason for each message that an operator has dropped. */
-  effects: (Output | DropReason)[] | null = null;
+  /** The job's outputs, the reason for each dropped message, and counters from `counterOf`. */
+  effects: (Output | DropReason | number)[] | null = null;
   /** The messages for the next stage, in the order in which they were emitted. */
   handoffs: Handoff[] | null = null;
   /** The number of handoffs whose `mapAsync` call has not settled. */
@@ -38,7 +38,7 @@ export class Job {
     this.origin = origin;
   }
 
-  addEffect(effect: Output | DropReason): void {
+  addEffect(effect: Output | DropReason | number): void {
     if (this.effects === null) this.effects = [effect];
     else this.effects.push(effect);
   }

@@ -5,11 +5,13 @@ import type { SinkNode } from "../contracts/plan.ts";
 import type { Checkpoint, DeadLetter, Origin, Output } from "../contracts/task.ts";
 import type { RecordCounts } from "../types/app.ts";
 import type { Job } from "./job.ts";
+import type { NodeCounters } from "./node-counts.ts";
 
 export const noCounts: RecordCounts = {
   processed: 0,
   deadLettered: 0,
   late: 0,
+  unmatched: 0,
   nullKey: 0,
   nullValue: 0,
 };
@@ -27,7 +29,12 @@ export class Results {
   readonly #lastIndexes = new Map<SinkNode, IndexesByKey>();
   readonly #deadLetters: DeadLetter[] = [];
   readonly #counts: Record<keyof RecordCounts, number> = { ...noCounts };
+  readonly #counters: NodeCounters;
   #sizeBytes = 0;
+
+  constructor(counters: NodeCounters) {
+    this.#counters = counters;
+  }
 
   get sizeBytes(): number {
     return this.#sizeBytes;
@@ -39,14 +46,20 @@ export class Results {
     if (failure !== null) this.#addDeadLetter({ origin, ...failure });
     if (effects === null) return;
     for (const effect of effects) {
-      if (typeof effect === "string") this.#counts[effect]++;
+      if (typeof effect === "number") this.#counters.add(effect);
+      else if (typeof effect === "string") this.#counts[effect]++;
       else this.#addOutput(effect);
     }
   }
 
-  take(): Pick<Checkpoint, "outputs" | "deadLetters" | "counts"> {
+  take(): Pick<Checkpoint, "outputs" | "deadLetters" | "counts" | "nodeCounts"> {
     const outputs = this.#outputs.filter((output) => output !== null);
-    return { outputs, deadLetters: this.#deadLetters, counts: this.#counts };
+    return {
+      outputs,
+      deadLetters: this.#deadLetters,
+      counts: this.#counts,
+      nodeCounts: this.#counters.take(),
+    };
   }
 
   #addDeadLetter(letter: DeadLetter): void {

@@ -10,6 +10,7 @@ import { Executor } from "./executor.ts";
 import { buildGraph, type Graph, type NodeSchedule } from "./graph.ts";
 import { Input } from "./input.ts";
 import type { Job, Receiver } from "./job.ts";
+import { NodeCounters } from "./node-counts.ts";
 import { stoppingError } from "./record-failed.ts";
 import { Results } from "./results.ts";
 import { JobQueue, type Destination, RecordFeed, type ScheduledStore, Stage } from "./stage.ts";
@@ -39,7 +40,8 @@ class StagedTask implements Task {
   /** The queue with the oldest jobs comes first. */
   readonly #queues: JobQueue[] = [];
   #time: TaskTime | null = null;
-  #results = new Results();
+  readonly #counters: NodeCounters;
+  #results: Results;
   #hasWorked = false;
   #checkpointedPositions: readonly number[];
   #isReleased = true;
@@ -48,6 +50,8 @@ class StagedTask implements Task {
     const { subtopology } = options;
     this.#executor = new Executor(options);
     this.#options = options;
+    this.#counters = new NodeCounters(subtopology.nodes);
+    this.#results = new Results(this.#counters);
     for (const source of subtopology.sources) {
       const offset = required(options.offsets, source.topicName);
       const isRaw = source.isRepartition && subtopology.time !== undefined;
@@ -115,7 +119,7 @@ class StagedTask implements Task {
         this.#isReleased = true;
       },
     };
-    this.#results = new Results();
+    this.#results = new Results(this.#counters);
     this.#hasWorked = false;
     this.#checkpointedPositions = this.#positions();
     this.#isReleased = false;

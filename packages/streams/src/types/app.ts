@@ -73,8 +73,11 @@ export interface RestoreProgress {
   readonly isDone: boolean;
 }
 
-/** Why an operator has ignored a record. */
-export type DropReason = "late" | "nullKey" | "nullValue";
+/**
+ * Why an operator has ignored a record. "unmatched" is a record of a stream for which a join found
+ * no partner. A left join counts it too, but still emits it.
+ */
+export type DropReason = "late" | "unmatched" | "nullKey" | "nullValue";
 
 /** Counts of the records in this instance's committed transactions. */
 export interface RecordCounts extends Readonly<Record<DropReason, number>> {

@@ -117,7 +117,7 @@ export class TaskTime {
       this.#sourceTimes[this.#topics.indexOf(origin.record.topic)] = sourceTime;
     }
     if (effects === null || !this.#hasSortedSink) return;
-    job.effects = effects.map((each) => (typeof each === "string" ? each : this.#keyed(each, job)));
+    job.effects = effects.map((each) => (typeof each !== "object" ? each : this.#keyed(each, job)));
   }
 
   checkpoint(): Pick<Checkpoint, "times" | "watermarks"> {

@@ -8,6 +8,7 @@ const states = {
   running: { tone: "success", label: "Running" },
   rebalancing: { tone: "info", label: "Rebalancing" },
   stopped: { tone: "neutral", label: "Stopped" },
+  crashed: { tone: "danger", label: "Crashed" },
   unknown: { tone: "neutral", label: "Unknown" },
 } as const;
 
