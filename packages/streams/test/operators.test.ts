@@ -196,6 +196,7 @@ describe("tables", () => {
       stream(a).join(
         table(b).map((v) => `${v}!`),
         pair,
+        { version: "as-of" },
       ),
     );
     expect(await app.a("k=x@1 -=x@1")).toBe("");

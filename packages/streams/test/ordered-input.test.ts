@@ -10,7 +10,7 @@ const out = text("out");
 
 function joinPrices({ stream, table }: Sources): void {
   stream(orders)
-    .leftJoin(table(prices), (order, price) => `${order} ${price}`)
+    .leftJoin(table(prices), (order, price) => `${order} ${price}`, { version: "as-of" })
     .to(out);
 }
 
@@ -58,7 +58,7 @@ describe("a join with a table", () => {
     const { subtopologies } = buildPlan("app", ({ stream, table }) => {
       stream(orders)
         .keyBy("item", (item) => item)
-        .join(table(prices), (item) => item);
+        .join(table(prices), (item) => item, { version: "as-of" });
     });
     expect(subtopologies[0]?.time?.repartitions.get("app-item-repartition")?.isSorted).toBe(false);
   });

@@ -4,7 +4,7 @@ import { TaskHarness, text, valuesOf } from "./task/harness.ts";
 
 function joinPlain({ stream, table }: Sources): void {
   stream(text("events"))
-    .leftJoin(table(text("a")), (event, row) => `${event} ${row}`)
+    .leftJoin(table(text("a")), (event, row) => `${event} ${row}`, { version: "as-of" })
     .to(text("out"));
 }
 

@@ -32,7 +32,7 @@ function joinMerged({ stream }: Sources): void {
 }
 
 function joinPlain({ stream, table }: Sources): void {
-  stream(events).leftJoin(table(a), pair).to(out);
+  stream(events).leftJoin(table(a), pair, { version: "as-of" }).to(out);
 }
 
 const mergedSends: Send[] = [
@@ -103,7 +103,11 @@ test("a record between two updates that arrived out of order sees both", async (
   expect(await run(joinMerged, mergedSends, "idle")).toEqual({ values: ["v 2"], late: 0 });
 });
 
-describe.each(["plain", "merged"])("a quiet stream that is joined with a %s table", (kind) => {
+describe.each([
+  ["plain", "latest"],
+  ["plain", "as-of"],
+  ["merged", "as-of"],
+] as const)("a quiet stream that is joined with a %s table (%s)", (kind, version) => {
   const seconds = tumbling({ sizeMs: 1_000, graceMs: 0 });
   const tableOf = ({ stream, table }: Sources) =>
     kind === "plain" ? table(a) : stream(a).merge(stream(c)).toTable("last");
@@ -112,9 +116,15 @@ describe.each(["plain", "merged"])("a quiet stream that is joined with a %s tabl
     const define = (sources: Sources) => {
       const [input, table] = [sources.stream(events), tableOf(sources)];
       if (position === "after") {
-        input.join(table, pair).window(seconds).count("own").closed().map(String).to(out);
+        input
+          .join(table, pair, { version })
+          .window(seconds)
+          .count("own")
+          .closed()
+          .map(String)
+          .to(out);
       } else {
-        input.window(seconds).count("own").closed().join(table, String).to(out);
+        input.window(seconds).count("own").closed().join(table, String, { version }).to(out);
       }
     };
     const sends: Send[] = [
@@ -130,7 +140,7 @@ describe.each(["plain", "merged"])("a quiet stream that is joined with a %s tabl
 
   test("has its last record joined without later input", async () => {
     const define = (sources: Sources) => {
-      sources.stream(events).join(tableOf(sources), pair).to(out);
+      sources.stream(events).join(tableOf(sources), pair, { version }).to(out);
     };
     const driver = testDriver(topology("app", define));
     const nowMs = Date.now();

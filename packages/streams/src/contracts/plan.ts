@@ -27,6 +27,17 @@ export interface Subtopology {
   readonly stores: readonly StoreDefinition[];
   /** Absent if the subtopology needs no watermarks, or the topology uses stream time. */
   readonly time?: TimePlan;
+  /** One for each "latest" join, in the order in which the tables must be loaded. */
+  readonly tableLoads?: readonly TableLoad[];
+}
+
+/** The topics of a join with the latest version of a table. */
+export interface TableLoad {
+  /** The sources of the join's subtopology that feed the stream, and those that feed the table. */
+  readonly stream: readonly string[];
+  readonly table: readonly string[];
+  /** The user's topics that reach the table through a repartition topic. */
+  readonly upstream: readonly string[];
 }
 
 export interface StoreDefinition {

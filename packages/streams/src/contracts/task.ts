@@ -9,6 +9,7 @@ import type {
   SinkNode,
   SourceNode,
   Subtopology,
+  TableLoad,
 } from "./plan.ts";
 import type { CommittedStore, StoreChanges } from "./store.ts";
 import type { SourceTime, TimeAdvice, WatermarkRecord } from "./time.ts";
@@ -31,6 +32,14 @@ export interface TaskOptions {
   readonly limits?: WriteLimits | undefined;
   /** Checks the sources that have a `keyGroup`. Default: no check. */
   readonly keyCheck?: KeyCheck | undefined;
+  /**
+   * Reads the end offsets of the task's partitions of `load.stream`, waits until the app has
+   * processed what `load.upstream` has, and then reads those of `load.table`. Resolves to them by
+   * topic. Default: a table is loaded until `setAtEnd` says that it has no more records.
+   */
+  readonly readEnds?:
+    | ((load: TableLoad, signal: AbortSignal) => Promise<ReadonlyMap<string, number>>)
+    | undefined;
   /** Called when a scan or a `mapAsync` call has settled, so that `run` can continue. */
   readonly onReady: () => void;
   /** Returns the wall-clock time. A record that is ahead of it does not advance a watermark. */

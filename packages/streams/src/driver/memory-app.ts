@@ -70,8 +70,8 @@ export class MemoryApp implements StateAccess {
   async settle({ idlePartitions = this.#options.idlePartitions ?? true } = {}): Promise<void> {
     try {
       for (let runs = 0; runs < taskRunsMax; ) {
-        if (!this.#tasks.some(({ hasWork }) => hasWork)) this.#advise(idlePartitions, 0);
-        const ready = this.#tasks.filter(({ hasWork }) => hasWork);
+        if (!this.#tasks.some(this.#isReady)) this.#advise(idlePartitions, 0);
+        const ready = this.#tasks.filter(this.#isReady);
         if (ready.length === 0) return;
         const task = ready[this.#options.scenario.chooseTask?.(ready.length) ?? 0] as MemoryTask;
         if ((await task.run()) === "drained") runs++;
@@ -106,6 +106,13 @@ export class MemoryApp implements StateAccess {
 
   readonly scan: StateAccess["scan"] = async (target, range) =>
     this.#storeAt(target)?.scan(range) ?? [];
+
+  /** A "latest" join waits until the updates of its table have passed their `keyBy`. */
+  readonly #isReady = ({ hasWork, awaitedTopics }: MemoryTask): boolean =>
+    hasWork &&
+    awaitedTopics
+      .flatMap((topic) => this.#tasksByTopic.get(topic) ?? [])
+      .every(({ progress }) => progress.every(({ offset, endOffset }) => offset >= endOffset));
 
   #advise(idlePartitions: boolean, runOnMs: number): void {
     const advised = this.#advisor?.advise(

@@ -61,6 +61,11 @@ export class MemoryTask {
     return false;
   }
 
+  /** The topics that other tasks must process before this one can load its tables. */
+  get awaitedTopics(): string[] {
+    return this.#options.subtopology.tableLoads?.flatMap(({ upstream }) => upstream) ?? [];
+  }
+
   /** What the task has committed for each of its sources. */
   get progress(): PartitionState[] {
     const { partition, logOf } = this.#options;

@@ -14,6 +14,8 @@ export interface KeyedStore {
   readonly definition: StoreDefinition;
   readonly keys: KeyCodec;
   readonly values: Codec;
+  /** Whether `table(topic)` has created the store. */
+  readonly isSourceTable?: boolean;
 }
 
 /** Computes the value of a key from the entries of one or more stores. */
@@ -191,18 +193,19 @@ export function joinedLookup({ left, right, joiner, isLeftJoin }: TableJoin): Ta
 }
 
 /**
- * Joins each message of a stream with the value that its key had at the message's time. With stream
- * time, tables keep no history, so that is the current value.
+ * Joins each message of a stream with the current value of its key or, if `isAsOf`, with the value
+ * at the message's time. With stream time, tables keep no history, so the two are the same.
  */
 export function joinWithTable({
   right,
   joiner,
   isLeftJoin,
-}: Omit<TableJoin, "left">): OperatorFactory {
+  isAsOf,
+}: Omit<TableJoin, "left"> & { readonly isAsOf: () => boolean }): OperatorFactory {
   return (context) => {
     const histories = new Map(
       right.stores
-        .filter(({ definition }) => definition.keepsHistory)
+        .filter(({ definition }) => definition.keepsHistory && isAsOf())
         .map((each) => [
           each,
           new TableHistory(context.store(each.definition.name), each.definition),

@@ -1,5 +1,5 @@
 import { retry } from "@sordini/base";
-import type { Consumer, TopicPartition } from "@sordini/client";
+import type { Admin, Consumer, TopicPartition } from "@sordini/client";
 import type { CommitMetadata } from "../contracts/commit-metadata.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
@@ -15,6 +15,7 @@ import { type InstanceContext, throwIfFatal } from "./context.ts";
 import { retryDelays } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { StartedPartitions } from "./started-partitions.ts";
+import { endsReaderOf } from "./table-ends.ts";
 import type { TopicWatcher } from "./topic-watcher.ts";
 
 export interface TaskManagerOptions {
@@ -22,6 +23,7 @@ export interface TaskManagerOptions {
   /** The recorded start offsets, by topic and partition. Other partitions are read in full. */
   readonly startOffsets: ReadonlyMap<string, readonly number[]>;
   readonly consumer: Consumer;
+  readonly admin: Admin;
   readonly stores: TaskStores;
   readonly topics: TopicWatcher;
   readonly started: StartedPartitions;
@@ -250,6 +252,7 @@ export class TaskManager {
         partitionCounts.get(this.#subtopologyByTopic.get(topic) as Subtopology) as number,
       limits: this.#options.limits,
       keyCheck: this.#options.keyCheck,
+      readEnds: endsReaderOf(this.#context, this.#options.admin, partition),
       onReady: () => scheduler.wake(task),
       consumer,
       clock: this.#context.clock,

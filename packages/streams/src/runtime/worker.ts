@@ -109,6 +109,7 @@ export class Worker {
       partitionCounts,
       startOffsets: new Map(sourceStarts.map(({ topic, offsets }) => [topic, offsets])),
       consumer,
+      admin: this.#admin,
       stores: options.state,
       topics: this.#topics,
       started: this.#started,

@@ -22,6 +22,10 @@ export interface Head {
 export class Input {
   readonly source: SourceNode;
   isAtEnd = false;
+  /** False for a table that is loaded by its offsets, whatever the times of its records. */
+  isReadInTimeOrder = true;
+  /** The offset after the last batch that was appended. */
+  receivedOffset = 0;
   readonly #options: InputOptions;
   readonly #batches = new Fifo<InputBatch>();
   /** The rest of the first batch. */
@@ -36,6 +40,11 @@ export class Input {
     this.#position = options.offset;
   }
 
+  /** Whether an empty queue blocks the other inputs, because an older record may come (KIP-695). */
+  get isAwaited(): boolean {
+    return !this.isAtEnd && this.isReadInTimeOrder;
+  }
+
   get queuedBytes(): number {
     return this.#queuedBytes;
   }
@@ -47,6 +56,7 @@ export class Input {
 
   append(batch: InputBatch): void {
     this.#batches.push(batch);
+    this.receivedOffset = batch.nextOffset;
     this.#queuedBytes += batch.uncompressedBytes;
   }
 
@@ -108,7 +118,7 @@ export function chooseInput(inputs: readonly Input[]): Input | null {
   for (const input of inputs) {
     const head = input.peek();
     if (head === null) {
-      isBlocked ||= !input.isAtEnd;
+      isBlocked ||= input.isAwaited;
       continue;
     }
     const timeMs = head.message === null ? -1 : head.message.meta.timeMs;

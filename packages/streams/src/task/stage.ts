@@ -147,7 +147,16 @@ export class RecordFeed implements Feed {
 
   runNext(): Job | null {
     const input = chooseInput(this.#inputs);
-    if (input === null) return null;
+    return input === null ? null : this.#runHeadOf(input);
+  }
+
+  /** Implements `LoadingFeed`. */
+  load(input: Input, hasReadEnough: boolean): Job | "loaded" | null {
+    if (hasReadEnough) return "loaded";
+    return input.peek() === null ? null : this.#runHeadOf(input);
+  }
+
+  #runHeadOf(input: Input): Job {
     const head = input.take();
     const receiver = this.#receivers.get(input.source) as Receiver;
     const job = new Job({ kind: "record", record: head.record });

@@ -15,6 +15,7 @@ import { stoppingError } from "./record-failed.ts";
 import { Results } from "./results.ts";
 import { JobQueue, type Destination, RecordFeed, type ScheduledStore, Stage } from "./stage.ts";
 import { assignStages, outputStage } from "./stages.ts";
+import { type LoadingFeed, TablesFirstFeed } from "./tables-first.ts";
 
 /** Creates a task that continues from its committed offsets and its restored stores. */
 export function createTask(options: TaskOptions): Task {
@@ -42,6 +43,7 @@ class StagedTask implements Task {
   #time: TaskTime | null = null;
   readonly #counters: NodeCounters;
   #results: Results;
+  #tablesFirst: TablesFirstFeed | null = null;
   #hasWorked = false;
   #checkpointedPositions: readonly number[];
   #isReleased = true;
@@ -137,9 +139,10 @@ class StagedTask implements Task {
     return false;
   }
 
-  /** Whether a scan or a `mapAsync` call has yet to finish. */
+  /** Whether a scan, a `mapAsync` call or the loading of a table has yet to finish. */
   #isWaiting(): boolean {
     return (
+      this.#tablesFirst?.isLoading === true ||
       this.#time?.feed.isScanning === true ||
       this.#stages.some((stage) => stage.isScanning) ||
       this.#queues.some((queue) => queue.jobs.length > 0)
@@ -160,6 +163,11 @@ class StagedTask implements Task {
 
   readonly #onReady = (): void => {
     if (!this.#closing.signal.aborted) this.#options.onReady();
+  };
+
+  readonly #onError = (error: unknown): void => {
+    this.#executor.reportStoreError(error);
+    this.#onReady();
   };
 
   #buildStages(subtopology: Subtopology): void {
@@ -189,9 +197,22 @@ class StagedTask implements Task {
       this.#queues.push(feed);
       destination = feed;
     }
-    const feed =
-      this.#time?.feed ?? new RecordFeed([...this.#inputs.values()], graph.sources, executor);
+    const feed = this.#withTablesFirst(
+      this.#time?.feed ?? new RecordFeed([...this.#inputs.values()], graph.sources, executor),
+    );
     this.#stages.push(new Stage({ executor, schedules: schedulesOf(0), feed, destination }));
+  }
+
+  #withTablesFirst(feed: LoadingFeed): LoadingFeed | TablesFirstFeed {
+    if (this.#options.subtopology.tableLoads === undefined) return feed;
+    this.#tablesFirst = new TablesFirstFeed(feed, {
+      ...this.#options,
+      inputOf: (topic) => required(this.#inputs, topic),
+      signal: this.#closing.signal,
+      onReady: this.#onReady,
+      onError: this.#onError,
+    });
+    return this.#tablesFirst;
   }
 
   #schedule({ store: name, delayMs, take, onDue }: NodeSchedule): ScheduledStore {
@@ -218,10 +239,7 @@ class StagedTask implements Task {
       delayMs,
       scanLimit: this.#options.scanLimit ?? defaultScanLimit,
       onReady: this.#onReady,
-      onError: (error) => {
-        this.#executor.reportStoreError(error);
-        this.#onReady();
-      },
+      onError: this.#onError,
     });
   }
 }

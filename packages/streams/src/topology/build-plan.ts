@@ -6,6 +6,7 @@ import { checkStages } from "../task/stages.ts";
 import type { Sources } from "../types/topology.ts";
 import { Graph } from "./graph.ts";
 import { requireOneEncoding } from "./key-sources.ts";
+import { planTableLoads, takeLatestJoins } from "./latest-joins.ts";
 import { orderTableJoins } from "./ordered-joins.ts";
 import { type AnySourceOptions, SourceBuilder } from "./sources.ts";
 import { splitIntoSubtopologies } from "./subtopologies.ts";
@@ -36,8 +37,9 @@ export function buildPlan(
   };
   const result = define(sources as unknown as Sources);
   const tableSources = builder.finish();
+  const latestJoins = usesStreamTime ? [] : takeLatestJoins(graph);
   if (!usesStreamTime) orderTableJoins(graph);
-  const parts = splitIntoSubtopologies(graph, tableSources);
+  const parts = planTableLoads(graph, splitIntoSubtopologies(graph, tableSources), latestJoins);
   const subtopologies = usesStreamTime ? parts : planTime(graph, parts);
   graph.seal();
   const tables = queryableTablesOf(graph, result);

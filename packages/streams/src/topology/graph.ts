@@ -4,6 +4,7 @@ import { jsonValues } from "../operators/codecs.ts";
 import { type KeyCodec, textKeys } from "../operators/keys.ts";
 import type { OperatorFactory } from "../operators/stateless.ts";
 import type { KeyedStore } from "../operators/tables.ts";
+import type { TableJoinOptions } from "../types/stream.ts";
 import { checkedKeyCodec, type KeySource } from "./key-sources.ts";
 import {
   checkedValueCodec,
@@ -38,7 +39,9 @@ export interface StoreSpec {
 }
 
 /** A join of a stream with the table that is computed from `stores`. */
-interface TableJoinNode {
+export interface TableJoinNode {
+  /** Undefined if the join has left the choice to the default. */
+  readonly version: TableJoinOptions["version"];
   readonly node: PlanNode;
   readonly keys: KeyCodec;
   readonly stores: readonly [KeyedStore, ...KeyedStore[]];

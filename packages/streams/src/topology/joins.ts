@@ -1,10 +1,12 @@
+import { formatValue } from "../operators/checks.ts";
 import { StreamJoinOperator } from "../operators/stream-join.ts";
 import { type Joiner, joinWithTable } from "../operators/tables.ts";
-import type { JoinOptions } from "../types/stream.ts";
+import type { JoinOptions, TableJoinOptions } from "../types/stream.ts";
 import { addOperator, checkSameGraph, labelOf, type Outlet } from "./graph.ts";
 import { addLateSinks, checkedLateOptions } from "./late-sinks.ts";
 import { checkedKeyCodec } from "./key-sources.ts";
 import type { TableBuilder } from "./table.ts";
+import { timeUseOf } from "./traversal.ts";
 import { checkedInteger, checkedValueCodec, invalidTopology } from "./validation.ts";
 
 export type AnyJoinOptions = JoinOptions<unknown, unknown> & { readonly late?: unknown };
@@ -22,14 +24,28 @@ export function addTableJoin(stream: Outlet, table: TableBuilder, spec: JoinSpec
   const keys = checkedKeyCodec([...stream.keySources, ...table.outlet.keySources], label);
   const isLeftJoin = operator === "leftJoin";
   const { stores } = table.lookup;
+  const version = checkedVersion(spec.options, label);
+  // The default depends on the whole topology, so the planner removes `time` for "latest" later.
+  const isAsOf = (): boolean => timeUseOf(outlet.node).joinsTable === true;
   const outlet = addOperator([stream], {
     label,
     reads: stores,
     time: { joinsTable: true },
-    create: joinWithTable({ right: table.lookup, joiner, isLeftJoin }),
+    create: joinWithTable({ right: table.lookup, joiner, isLeftJoin, isAsOf }),
   });
-  stream.graph.tableJoins.push({ node: outlet.node, keys, stores });
+  stream.graph.tableJoins.push({ node: outlet.node, keys, stores, version });
   return outlet;
+}
+
+function checkedVersion(options: unknown, label: string): TableJoinOptions["version"] {
+  const { version, ...others } = (options ?? {}) as TableJoinOptions;
+  const [unknown] = Object.keys(others);
+  if (unknown === undefined && [undefined, "latest", "as-of"].includes(version)) return version;
+  const given = unknown === undefined ? formatValue(version) : `the option "${unknown}"`;
+  throw invalidTopology(
+    `The options of the ${label} must be { version: "latest" } or { version: "as-of" }, ` +
+      `got ${typeof options === "object" ? given : formatValue(options)}.`,
+  );
 }
 
 export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outlet {

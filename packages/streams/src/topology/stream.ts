@@ -174,7 +174,8 @@ export function addLatestTable(input: Outlet, spec: Omit<StoreSpec, "contents">)
   const store = addKeyedStore(input, { ...spec, contents: "a table" });
   const { label, definition } = store;
   const outlet = addOperator([input], { label, store: definition, create: storeLatest(store) });
-  return new TableBuilder(outlet, storedLookup(store), toStream);
+  const lookup = storedLookup({ ...store, isSourceTable: spec.operator === "table" });
+  return new TableBuilder(outlet, lookup, toStream);
 }
 
 function toStream(outlet: Outlet): StreamBuilder {

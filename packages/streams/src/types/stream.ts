@@ -119,12 +119,13 @@ export interface Stream<K, V, M extends Meta = Meta> {
   ): SessionStream<NonNullable<K>, NonNullable<V>>;
 
   /**
-   * Joins each record with the value that the table had for its key at the record's time. A
+   * Joins each record with its key's value in the table, whose version `options` selects. A
    * record whose key is not in the table has no result. A change of the table emits nothing.
    */
   join<T, R>(
     table: Table<NonNullable<K>, T>,
     joiner: (value: NonNullable<V>, other: T, key: NonNullable<K>) => R,
+    options?: TableJoinOptions,
   ): Stream<NonNullable<K>, R, M>;
   /**
    * Joins each pair of records that have the same key and are at most `withinMs` apart. A result
@@ -140,6 +141,7 @@ export interface Stream<K, V, M extends Meta = Meta> {
   leftJoin<T, R>(
     table: Table<NonNullable<K>, T>,
     joiner: (value: NonNullable<V>, other: T | null, key: K) => R,
+    options?: TableJoinOptions,
   ): Stream<K, R, M>;
   /**
    * Like `join`, but a record that has found no partner is joined with null once the join's event
@@ -166,6 +168,20 @@ export interface Stream<K, V, M extends Meta = Meta> {
   ): Stream<NonNullable<K>, Out>;
   /** Writes each record to an existing topic. Its event time becomes the record's timestamp. */
   to<const T extends Topic>(topic: T & NoInfer<SinkFor<T, K, V>>): void;
+}
+
+/** The options of a join of a stream with a table. */
+export interface TableJoinOptions {
+  /**
+   * With "latest", the table is loaded first, and a record sees at least every update that was
+   * written before it. With "as-of", it sees the table as of its event time, so the table's topic
+   * must keep its history.
+   *
+   * Default: "latest" for `table(topic)`, also after `map`, `filter` and joins with such tables.
+   * It is "as-of" for a table that is computed from a stream, and if the table's topic also feeds
+   * the stream of this join or of an "as-of" join.
+   */
+  readonly version?: "latest" | "as-of" | undefined;
 }
 
 /** The options of `Stream.window`. */

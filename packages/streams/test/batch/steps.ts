@@ -258,7 +258,8 @@ function tableJoin(reads: "fixed table" | "changing table"): Step {
   return {
     reads,
     needsOrder: reads === "changing table",
-    build: (input, { name, table }) => input.leftJoin(table(topicNamed(name)), pairOf),
+    build: (input, { name, table }) =>
+      input.leftJoin(table(topicNamed(name)), pairOf, { version: "as-of" }),
     batch: (input, { others }) =>
       input.map(({ key, value, timeMs }) => {
         const row = others.findLast((other) => other.key === key && other.timeMs <= timeMs);

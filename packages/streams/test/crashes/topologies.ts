@@ -99,7 +99,7 @@ export const topologies: readonly TestTopology[] = [
     define({ stream, table }) {
       const rights = table(right);
       const lefts = stream(left, { tombstones: true }).toTable("lefts");
-      stream(left).join(rights, pair).to(out);
+      stream(left).join(rights, pair, { version: "as-of" }).to(out);
       stream(left)
         .leftJoin(
           rights.map((value) => value.toUpperCase()),

@@ -43,7 +43,7 @@ test("counts words, and sums joined orders in windows", async () => {
       .keyBy("by-word", (word) => word)
       .count("words");
     const revenue = stream(orders, { time: (order) => order.atMs })
-      .join(table(customers, { time: () => 0 }), ({ cents }, { country }) => ({ cents, country }))
+      .join(table(customers), ({ cents }, { country }) => ({ cents, country }))
       .keyBy("by-country", (sale) => sale.country)
       .window(tumbling({ sizeMs: 60_000, graceMs: 10_000 }))
       .aggregate(

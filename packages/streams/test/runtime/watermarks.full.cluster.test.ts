@@ -61,7 +61,7 @@ test("a backlog after keyBy joins the table as of each record's time", async () 
   const shop = topology("shop", ({ stream, table }) => {
     stream(orders, { time })
       .keyBy("by-item", () => "lamp")
-      .join(table(prices, { time }), (ordered, priced) => ordered - priced)
+      .join(table(prices, { time }), (ordered, priced) => ordered - priced, { version: "as-of" })
       .to(ages);
   });
   await createTopics(client, 4, [orders, prices]);
@@ -81,7 +81,7 @@ test("a join after keyBy sees a table as of each record's time, also if it is be
   const taxed = topology("taxed", ({ stream, table }) => {
     stream(sales, { time })
       .keyBy("by-rate", () => "rate")
-      .join(table(rates, { time }), (second, rate) => second - rate)
+      .join(table(rates, { time }), (second, rate) => second - rate, { version: "as-of" })
       .to(taxes);
   });
   await createTopics(client, 4, [sales, rates]);

@@ -85,7 +85,7 @@ test("a table that is joined after a mapAsync does not run ahead of the stream",
   const harness = new TaskHarness(({ stream, table }) => {
     stream(a)
       .mapAsync(calls.mapper)
-      .join(table(b), (value, other) => value + other)
+      .join(table(b), (value, other) => value + other, { version: "as-of" })
       .to(out);
   });
   harness.append("a", [["k", "x", 2]]);

@@ -61,7 +61,7 @@ export const loyalty = topology("loyalty", ({ stream, table }) => {
   const byAccount = byShop
     .mapAsync((payment) => nextTick(payment))
     .keyBy("by-account", ({ account }) => account)
-    .join(table(rates, { time: () => 0 }), ({ id, cents }, rate) => ({ id, points: cents * rate }));
+    .join(table(rates), ({ id, cents }, rate) => ({ id, points: cents * rate }));
   const accountTotals = byAccount.aggregate(
     "totals",
     (): Total => ({ count: 0, points: 0, lastId: 0 }),

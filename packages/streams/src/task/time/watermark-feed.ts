@@ -5,6 +5,7 @@ import {
   type WatermarkSlot,
   type Watermarks,
 } from "../../contracts/time.ts";
+import type { Input } from "../input.ts";
 import { type Job, timeJob } from "../job.ts";
 import type { Feed } from "../stage.ts";
 import type { TimedReader } from "./reader.ts";
@@ -69,8 +70,9 @@ export class WatermarkFeed implements Feed {
     let sortMs = Infinity;
     let isBlocked = false;
     for (let i = 0; i < this.#readers.length; i++) {
-      const ownMs = (this.#readers[i] as TimedReader).peek();
-      isBlocked ||= ownMs === null;
+      const reader = this.#readers[i] as TimedReader;
+      const ownMs = reader.peek();
+      isBlocked ||= ownMs === null && reader.input.isReadInTimeOrder;
       this.#nextMs[i] = ownMs ?? Infinity;
       if (ownMs === null || ownMs > sortMs) continue;
       // On a tie, a table precedes the streams that are joined with it.
@@ -91,6 +93,20 @@ export class WatermarkFeed implements Feed {
     const job = next.runNext();
     job.sortMs = sortMs;
     return job;
+  }
+
+  /** Implements `LoadingFeed`. A sorted input is stored first, so that it stays in time order. */
+  load(input: Input, hasReadEnough: boolean): Job | "loaded" | null {
+    const reader = this.#readers.find((each) => each.input === input) as TimedReader;
+    if (!hasReadEnough && input.peek() === null) return null;
+    if (reader instanceof SortingReader) {
+      if (!hasReadEnough) return reader.receive();
+    } else if (hasReadEnough) {
+      return "loaded";
+    }
+    const sortMs = reader.peek();
+    if (sortMs === null) return null;
+    return sortMs === Infinity ? "loaded" : Object.assign(reader.runNext(), { sortMs });
   }
 
   /**

@@ -145,7 +145,9 @@ function addReports(
     .closed();
   views
     .map((count, _page, { endMs }) => `${count} views until ${endMs}`)
-    .leftJoin(titles, (report, title) => (title === null ? report : `${report} of ${title.text}`))
+    .leftJoin(titles, (report, title) => (title === null ? report : `${report} of ${title.text}`), {
+      version: "as-of",
+    })
     .to(reports);
   // The table is built from closed windows, so the join orders its inputs.
   const edits = titles.changes().window(tumbling({ sizeMs, graceMs })).count("edits").closed();
