@@ -52,6 +52,8 @@ const views: Readonly<Record<string, View>> = {
     clicks: [/^Job \d/],
     height: 900,
   },
+  app: { path: "apps/flight-stats", inDocs: ["light"], height: 880 },
+  lookup: { path: "apps/flight-stats?store=airports&key=SFO" },
   brokers: { path: "cluster/brokers", inDocs: ["light"], height: 480 },
   broker: { path: "cluster/brokers/1" },
   quorum: { path: "cluster/quorum" },
@@ -63,7 +65,7 @@ const views: Readonly<Record<string, View>> = {
   users: { path: "security/users" },
   acls: { path: "security/acls", inDocs: ["light"] },
   quotas: { path: "security/quotas" },
-  overview: { path: "", inDocs: ["light"], watchMs: 60_000 },
+  overview: { path: "", inDocs: ["light"], watchMs: 60_000, height: 1_040 },
 };
 
 const viewsAfterFailure: Readonly<Record<string, View>> = {

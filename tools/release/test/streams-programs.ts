@@ -79,3 +79,25 @@ console.log(left.some(({ name }) => name.startsWith("shop-")));
 `;
 
 export const appOutput = "CZ 0 5\n2\nfalse\n";
+
+/** Starts the sample, and prints a row of its app's table once that has been committed. */
+export const sample = `
+import { spawn, spawnSync } from "node:child_process";
+import { createInterface } from "node:readline";
+import { freePorts } from "@sordini/testing";
+
+const cli = "node_modules/sordini/lib/sordini.js";
+const options = ["--sample", "--brokers", "1", "--port", String(await freePorts(1))];
+const dev = spawn("node", [cli, "dev", ...options], { timeout: 90_000 });
+let bootstrap;
+for await (const line of createInterface(dev.stdout)) {
+  bootstrap = /^bootstrap +([^ ]+)/.exec(line)?.[1];
+  if (bootstrap) break;
+}
+const get = [cli, "-b", bootstrap, "streams", "get", "flight-stats", "airports", "SFO"];
+let found;
+do found = spawnSync("node", get, { encoding: "utf8" });
+while (found.status !== 0 && process.uptime() < 60);
+dev.kill("SIGINT");
+console.log(found.stdout, found.stderr, (await dev.stderr.toArray()).join(""));
+`;

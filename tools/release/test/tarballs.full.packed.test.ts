@@ -105,6 +105,11 @@ describe.each(versions)("on Node %s", (version) => {
     expect(shell.runCleanly("node", "driver.mjs")).toBe(shop.driverOutput);
     expect(shell.runCleanly("node", "app.mjs")).toBe(shop.appOutput);
   });
+
+  test("dev --sample runs its app, and the CLI looks up a key in it", () => {
+    shell.write("sample.mjs", shop.sample);
+    expect(shell.runCleanly("node", "sample.mjs")).toContain("San Francisco");
+  });
 });
 
 const nestVersions = inject("tier") === "nightly" ? [10, 11, 12] : [12];

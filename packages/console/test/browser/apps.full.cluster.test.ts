@@ -2,19 +2,25 @@ import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json, string } from "@sordini/client";
+import { avro } from "@sordini/client/avro";
 import { topology, tumbling } from "@sordini/streams";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { describeConsole, expectAccessible, screenshot } from "./harness.ts";
 
 const orders = { name: "orders", key: string, value: json<{ atMs: number }>() } as const;
-const customers = { name: "customers", key: string, value: string } as const;
+const Customer = {
+  type: "record",
+  name: "Customer",
+  fields: [{ name: "country", type: "string" }],
+} as const;
+const customers = { name: "customers", key: string, value: avro(Customer) } as const;
 const sales = { name: "sales", key: string, value: json<number>() } as const;
 const late = { name: "late-orders", key: string, value: string } as const;
 
 const shop = topology("shop", ({ stream, table }) => {
   stream(orders, { time: (order) => order.atMs })
-    .leftJoin(table(customers), (_, country) => country ?? "unknown")
+    .leftJoin(table(customers), (_, customer) => customer?.country ?? "unknown")
     .keyBy("by-country", (country) => country)
     .window(tumbling({ sizeMs: 60_000, graceMs: 0 }), { late })
     .count("per-minute")
@@ -26,6 +32,8 @@ const patient = { timeout: 60_000 };
 const visit = (page: Page, path: string) => page.goto(new URL(path, page.url()).href);
 const statOf = (page: Page, label: string) =>
   page.locator(".stat", { hasText: label }).locator(".stat-value").innerText();
+const countsOf = (page: Page, label: string) =>
+  page.locator(".apps-node", { hasText: label }).locator(".apps-counts span").allInnerTexts();
 
 describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
   beforeAll(async () => {
@@ -40,6 +48,7 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
     await using producer = fixture.client.producer();
     const order = (ageMs: number) =>
       producer.send(orders, { key: "ada", value: { atMs: Date.now() - ageMs } });
+    await producer.send(customers, { key: "bob", value: { country: "Peru" } });
     await order(300_000);
     await order(0);
     await producer.send(orders.name, { key: "ada", value: "not JSON" });
@@ -59,11 +68,54 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
     expect(await statOf(page, "Late records")).toBe("1");
     expect(await statOf(page, "Dead letters")).toBe("1");
     await expect.poll(() => statOf(page, "Watermark"), patient).toMatch(/\d\d:\d\d/);
+    expect(await countsOf(page, "leftJoin")).toEqual(["3 in", "3 out", "3 unmatched"]);
+    expect(await countsOf(page, "per-minute")).toContain("1 late");
+    expect(await countsOf(page, "sales")).toEqual(["1 written"]);
     await expectAccessible(page);
     await screenshot(page, "app");
 
     await page.getByRole("button", { name: "Reset app" }).click();
     await page.getByText("it has 1 running instance").waitFor();
+  });
+
+  test("a key can be looked up in the table and the windows of a stopped app", async () => {
+    const page = await fixture.open("/ui/apps/shop");
+    await page.getByRole("button", { name: "Look up a key in customers" }).click();
+    const dialog = page.getByRole("dialog");
+    for (const [key, expected] of Object.entries({ eve: "The store has no value", bob: "Peru" })) {
+      await dialog.getByLabel("Key", { exact: true }).fill(key);
+      await page.keyboard.press("Enter");
+      await dialog.getByText(expected).waitFor();
+    }
+    await expectAccessible(page);
+    await screenshot(page, "app-lookup");
+
+    // The first of the key's two windows has closed.
+    await visit(page, "/ui/apps/shop?store=per-minute&key=unknown");
+    await dialog.getByRole("heading", { name: /:00 to / }).waitFor();
+    expect(await dialog.locator(".messages-section pre").allInnerTexts()).toEqual(["1"]);
+  });
+
+  test("the dialog that adds partitions names the app that would stop", async () => {
+    const page = await fixture.open("/ui/topics/orders/partitions");
+    await page.getByRole("button", { name: "Add partitions" }).click();
+    await page.getByText('Streams app "shop" would stop').waitFor();
+  });
+
+  test("the overview leads to a crashed app and its error", async () => {
+    await using directory = await mkdtempDisposable(join(tmpdir(), "sordini-console-"));
+    await using app = await shop.start(fixture.client, { stateDir: directory.path });
+    await using producer = fixture.client.producer();
+    const sent = producer.send(orders.name, { key: "ada", value: "not JSON" });
+    await Promise.all([sent, expect(app.stopped).rejects.toMatchObject({ code: "RECORD_FAILED" })]);
+    const page = await fixture.open("/ui/");
+    const apps = page.getByRole("table", { name: "Apps" });
+    await apps.getByText("Crashed").waitFor();
+    await screenshot(page, "app-overview");
+    await apps.getByRole("link", { name: "shop" }).click();
+    await page.getByText("The app has crashed").waitFor();
+    await page.getByText("RECORD_FAILED").waitFor();
+    await screenshot(page, "app-crashed");
   });
 
   test("internal topics are hidden, name their app, and take no records", async () => {
@@ -81,7 +133,7 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
     await page.getByText("The records are not shown").waitFor();
   });
 
-  test("a user who may not read the secret sees a stopped app, but cannot reset it", async () => {
+  test("a user who may not read the secret sees a stopped app, but not its state", async () => {
     const consume = ["orders", "customers", "shop-by-country-repartition", "shop-streams-status"];
     const user = await fixture.cluster.security.createUser("viewer", { consume, groups: ["shop"] });
     const page = await fixture.open("/ui/apps/shop", { user });
@@ -89,6 +141,8 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
     expect(await statOf(page, "Late records")).toBe("1");
     await page.getByRole("button", { name: "Reset app" }).click();
     await page.getByText("You lack permission").waitFor();
+    await visit(page, "/ui/apps/shop?store=customers&key=bob");
+    await page.getByRole("dialog").getByText("You lack permission").waitFor();
   });
 
   test("an app's group leads to a reset that includes the state", async () => {

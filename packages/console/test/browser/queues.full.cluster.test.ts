@@ -38,7 +38,9 @@ describeConsole("the pages of queues", { brokers: 1, secure: true }, (fixture) =
     );
     await expect.poll(() => queue.counts(), patient).toMatchObject({ retrying: 2, dead: 1 });
 
-    const page = await fixture.open("/ui/queues");
+    const page = await fixture.open("/ui/");
+    await page.getByRole("table", { name: "Queues" }).getByText("mailer").waitFor();
+    await page.getByRole("link", { name: "All queues" }).click();
     await page.getByRole("link", { name: "mailer" }).waitFor();
     await expectAccessible(page);
     await screenshot(page, "queues");

@@ -15,6 +15,7 @@ import {
   Stat,
   Stats,
   Table,
+  TextWithCode,
   textColumn,
 } from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
@@ -64,15 +65,20 @@ function Sections({ app }: { app: App }) {
   );
   return (
     <>
+      <LastError app={app} />
       {app.warnings.map((warning) => (
         <Notice key={warning} tone="warning">
-          {warning}
+          <TextWithCode text={warning} />
         </Notice>
       ))}
       <Summary app={app} />
       <div class="apps-sections">
-        <Card title="Topology" description="A dashed line is a lookup in a store." flush>
-          <TopologyGraph nodes={app.nodes} />
+        <Card
+          title="Topology"
+          description="Records since the last reset. A dashed line is a lookup in a store."
+          flush
+        >
+          <TopologyGraph app={app} />
         </Card>
         <div class="apps-side">
           <Instances app={app} />
@@ -93,6 +99,27 @@ function Sections({ app }: { app: App }) {
   );
 }
 
+/** The last error remains after the app has recovered, so only a crash is shown as an alarm. */
+function LastError({ app: { state, lastError } }: { app: App }) {
+  const hasCrashed = state === "crashed";
+  if (!hasCrashed && lastError === null) return null;
+  return (
+    <Notice tone={hasCrashed ? "danger" : "info"}>
+      {hasCrashed && (
+        <p>
+          <strong>The app has crashed: its last instance has failed or was killed.</strong>
+        </p>
+      )}
+      {lastError && (
+        <p class="apps-error">
+          Last error, at {formatDateTime(lastError.timeMs)}: <code>{lastError.code}</code>{" "}
+          <TextWithCode text={lastError.message} />
+        </p>
+      )}
+    </Notice>
+  );
+}
+
 function Summary({ app }: { app: App }) {
   const { counts, watermarkMs, heldBy, lateTopics, deadLetterTopic } = app;
   const watermarkDetail = (
@@ -106,13 +133,18 @@ function Summary({ app }: { app: App }) {
       <Stat
         label="Lag"
         value={formatNumber(app.lag)}
-        detail={counts && `${formatNumber(counts.processed)} processed by all tasks`}
+        detail={counts && `${formatNumber(counts.processed)} processed`}
       />
       <Stat label="Watermark" value={formatTime(watermarkMs)} detail={watermarkDetail} />
       <Stat
         label="Late records"
         value={<ProblemCount count={counts?.late} />}
         detail={lateTopics.length === 0 ? "Left out of the results" : lateTopics.map(topicLink)}
+      />
+      <Stat
+        label="Unmatched"
+        value={<ProblemCount count={counts?.unmatched} />}
+        detail="Found no match in a join"
       />
       <Stat
         label="Dead letters"

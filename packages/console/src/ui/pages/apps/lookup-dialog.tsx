@@ -35,6 +35,13 @@ export function LookupDialog({ app, store, onClose }: LookupDialogProps) {
     shareKey(draft.encoding === "text" ? draft.text : "");
     query.refresh();
   };
+  // A line break would become part of the key, so it takes Shift.
+  const submitOnEnter = (event: KeyboardEvent) => {
+    if (event.key !== "Enter" || event.shiftKey || event.isComposing) return;
+    if (!(event.target instanceof HTMLTextAreaElement)) return;
+    event.preventDefault();
+    lookUp();
+  };
   const footer = (
     <Button type="submit" variant="primary">
       Look up
@@ -48,13 +55,15 @@ export function LookupDialog({ app, store, onClose }: LookupDialogProps) {
       onClose={onClose}
       wide
     >
-      <ContentField
-        label="Key"
-        topic=""
-        content={draft}
-        encodings={keyEncodings}
-        onChange={(changes) => setDraft({ ...draft, ...changes })}
-      />
+      <div onKeyDown={submitOnEnter}>
+        <ContentField
+          label="Key"
+          topic=""
+          content={draft}
+          encodings={keyEncodings}
+          onChange={(changes) => setDraft({ ...draft, ...changes })}
+        />
+      </div>
       {key && <QueryView query={query}>{(found) => <Values found={found} />}</QueryView>}
       {key?.encoding === "text" && (
         <CodeBlock label="command" text={cli("streams get", [app, store, key.text])} />

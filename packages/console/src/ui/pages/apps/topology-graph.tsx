@@ -3,32 +3,61 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Loading, Notice } from "../../components/index.ts";
 import type { layOutGraph, Point, Size } from "../../graph-layout.ts";
 import { link } from "../../routing/links.ts";
+import { formatNumber } from "../../text/format.ts";
 import type { App } from "./progress.tsx";
 
-type Node = App["nodes"][number];
+type Node = App["nodes"][number] & { readonly counts: readonly Count[] };
 type LayoutModule = { readonly layOutGraph: typeof layOutGraph };
 
-const nodeHeight = 30;
+interface Count {
+  readonly name: string;
+  readonly value: number;
+  readonly isProblem?: true;
+}
+
+const nodeHeight = 44;
+const compact = new Intl.NumberFormat("en-US", {
+  notation: "compact",
+  maximumSignificantDigits: 3,
+});
 /** The width of a character in the nodes' monospace font, rounded up. */
 const characterWidth = 7.3;
 
 /** Draws the topics and the operators of an app. Records flow from the top down. */
-export function TopologyGraph({ nodes }: Pick<App, "nodes">) {
+export function TopologyGraph({ app }: { app: App }) {
   const [module, setModule] = useState<LayoutModule | "failed">();
   useEffect(() => {
     const url = document.querySelector<HTMLMetaElement>("meta[name=graph-layout]")?.content;
     import(url as string).then(setModule, () => setModule("failed"));
   }, []);
   if (module === undefined) return <Loading />;
+  const nodes = app.nodes.map((node, index) => ({ ...node, counts: countsOf(app, index) }));
   if (module !== "failed") return <Drawing nodes={nodes} module={module} />;
   return <Notice tone="warning">The graph could not be loaded. Reload the page.</Notice>;
 }
 
+/** A topic has only the directions that the app uses, and a problem appears once it occurs. */
+function countsOf({ nodes, nodeCounts, subtopologies }: App, index: number): Count[] {
+  const [node, counts] = [nodes[index], nodeCounts[index]];
+  if (!node || !counts) return [];
+  const isOperator = node.kind === "operator";
+  const shown: Count[] = [];
+  if (node.inputs.length > 0) shown.push({ name: isOperator ? "in" : "written", value: counts.in });
+  if (isOperator || subtopologies.flat().includes(node.label)) {
+    shown.push({ name: isOperator ? "out" : "read", value: counts.out });
+  }
+  for (const name of ["unmatched", "late"] as const) {
+    if (counts[name] > 0) shown.push({ name, value: counts[name], isProblem: true });
+  }
+  return shown;
+}
+
 function Drawing({ nodes, module }: { nodes: readonly Node[]; module: LayoutModule }) {
   const edges = edgesOf(nodes);
+  const sizes = nodes.map(sizeOf);
   const { width, height, centers, routes } = useMemo(
-    () => module.layOutGraph(nodes.map(sizeOf), edges),
-    [JSON.stringify(nodes)],
+    () => module.layOutGraph(sizes, edges),
+    [JSON.stringify([sizes, edges])],
   );
   const viewport = useRef<HTMLDivElement>(null);
   useEffect(() => viewport.current?.scrollTo((width - viewport.current.clientWidth) / 2, 0), []);
@@ -73,9 +102,10 @@ function Drawing({ nodes, module }: { nodes: readonly Node[]; module: LayoutModu
 function NodeBox({ node, center }: { node: Node; center: Point }) {
   const { width, height } = sizeOf(node);
   const { Icon, tone, meaning } = appearanceOf(node);
+  const exact = node.counts.map(({ name, value }) => `${formatNumber(value)} ${name}`);
   const props = {
     class: `apps-node ${node.kind} tone-${tone}`,
-    title: `${meaning}: ${node.label}`,
+    title: [`${meaning}: ${node.label}`, ...exact].join("\n"),
     style: {
       left: `${Math.round(center.x - width / 2)}px`,
       top: `${center.y - height / 2}px`,
@@ -85,8 +115,17 @@ function NodeBox({ node, center }: { node: Node; center: Point }) {
   };
   const content = (
     <>
-      {Icon && <Icon />}
-      <span>{node.label}</span>
+      <div>
+        {Icon && <Icon />}
+        <span>{node.label}</span>
+      </div>
+      <div class="apps-counts">
+        {node.counts.map(({ name, value, isProblem }) => (
+          <span key={name} class={isProblem ? "apps-problem" : ""}>
+            {value < 10_000 ? formatNumber(value) : compact.format(value)} {name}
+          </span>
+        ))}
+      </div>
     </>
   );
   if (node.kind === "operator") return <div {...props}>{content}</div>;
@@ -108,8 +147,10 @@ function appearanceOf({ kind, store }: Node) {
 
 function sizeOf(node: Node): Size {
   const padding = appearanceOf(node).Icon === null ? 24 : 46;
-  const width = Math.min(300, Math.ceil(node.label.length * characterWidth) + padding);
-  return { width, height: nodeHeight };
+  const width = Math.min(340, Math.ceil(node.label.length * characterWidth) + padding);
+  // Each number gets a fixed width, so that the graph stays in place while the counts grow.
+  const countsWidth = node.counts.reduce((sum, { name }) => sum + 46 + 7 * name.length, 12);
+  return { width: Math.max(width, countsWidth), height: nodeHeight };
 }
 
 function edgesOf(nodes: readonly Node[]) {

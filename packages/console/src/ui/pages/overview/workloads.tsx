@@ -15,7 +15,10 @@ const refresh = { refreshMs: 10_000 };
 export function Apps() {
   const { data, error } = useQuery("apps.list", {}, refresh);
   const { apps = [], warnings = [] } = data ?? {};
-  const rows = apps.toSorted((a, b) => (b.lag ?? 0) - (a.lag ?? 0));
+  const rows = apps.toSorted(
+    (a, b) =>
+      Number(b.state === "crashed") - Number(a.state === "crashed") || (b.lag ?? 0) - (a.lag ?? 0),
+  );
   return (
     <Workloads title="Apps" view="apps" count={apps.length} error={error}>
       <Warnings sentences={warnings} />
