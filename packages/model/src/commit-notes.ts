@@ -24,6 +24,8 @@ export interface StreamsProgress {
   readonly fields: Readonly<Record<string, number | undefined>>;
   /** The counts of each operator, in a format that only Streams reads. */
   readonly nodes?: string | undefined;
+  /** How far each store and sink has got in the partition, in a format that only Streams reads. */
+  readonly parts?: string | undefined;
 }
 
 const prefix = "sordini:";
@@ -78,11 +80,11 @@ function isEpochPair(value: unknown): value is [number, number] {
 }
 
 function progressOf(value: unknown): StreamsProgress | null {
-  const { address, fields, nodes }: Readonly<Record<string, unknown>> = Object(value);
+  const { address, fields, nodes, parts }: Readonly<Record<string, unknown>> = Object(value);
   if (typeof address !== "string" || typeof fields !== "object" || fields === null) return null;
-  if (!isOptionalText(nodes)) return null;
+  if (!isOptionalText(nodes) || !isOptionalText(parts)) return null;
   const numbers = Object.entries(fields).flatMap(([name, each]) =>
     typeof each === "object" || Number.isNaN(Number(each)) ? [] : [[name, Number(each)] as const],
   );
-  return { address, fields: Object.fromEntries(numbers), nodes };
+  return { address, fields: Object.fromEntries(numbers), nodes, parts };
 }

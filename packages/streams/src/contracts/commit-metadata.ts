@@ -20,6 +20,8 @@ export interface CommitMetadata {
   };
   /** The first source also has the totals of each node, from `encodeNodeCounts`. */
   readonly nodes?: string | undefined;
+  /** The positions of the task's parts in this source, from `Positions.encode`. */
+  readonly parts?: string | undefined;
   /** The last leader epoch that the app has received, with the first offset that it got in it. */
   readonly lastEpoch?: EpochStart | undefined;
 }
@@ -33,21 +35,22 @@ export function encodeCommitMetadata(metadata: CommitMetadata): string {
   return text.length <= noteLengthMax ? text : encode({ ...metadata, nodes: undefined });
 }
 
-function encode({ address, fields, nodes, lastEpoch }: CommitMetadata): string {
+function encode({ address, fields, nodes, parts, lastEpoch }: CommitMetadata): string {
   const { offset = 0, ...progress } = fields;
   const epochs = lastEpoch !== undefined && lastEpoch.epoch >= 0 ? [lastEpoch] : [];
-  return encodeCommitNote({ offset, epochs, streams: { address, fields: progress, nodes } });
+  return encodeCommitNote({ offset, epochs, streams: { address, fields: progress, nodes, parts } });
 }
 
 /** A tool may have committed any text, which then has no address and no fields. */
 export function decodeCommitMetadata(text: string): CommitMetadata {
   const note = decodeCommitNote(text);
   if (note?.streams === undefined) return { address: "", fields: {} };
-  const { address, fields, nodes } = note.streams;
+  const { address, fields, nodes, parts } = note.streams;
   return {
     address,
     fields: { ...fields, offset: note.offset },
     nodes,
+    parts,
     lastEpoch: note.epochs.at(-1),
   };
 }

@@ -24,6 +24,8 @@ export interface TaskOptions {
   readonly offsets: ReadonlyMap<string, number>;
   /** The times that were committed with those offsets. */
   readonly times: ReadonlyMap<string, SourceTime>;
+  /** In a replay, the watermarks never pass these, and rise to them when an input has ended. */
+  readonly endTimes?: ReadonlyMap<string, SourceTime> | undefined;
   /** Returns the partition count of a repartition topic. */
   readonly partitionCountOf: (topic: string) => number;
   /** Whether a record that fails becomes a dead letter. Otherwise `run` throws. */

@@ -1,8 +1,11 @@
 import type { Subtopology } from "../contracts/plan.ts";
 import type { LocalStore, StoreChanges } from "../contracts/store.ts";
-import type { Checkpoint, RunResult, Task, TaskOptions } from "../contracts/task.ts";
+import type { Checkpoint, RunResult, TaskOptions } from "../contracts/task.ts";
 import { noTime, type SourceTime, type TimeAdvice } from "../contracts/time.ts";
-import { createTask } from "../task/task.ts";
+import type { Part, PartLives } from "../contracts/parts.ts";
+import { partsOf } from "../task/replay/parts.ts";
+import { holdsBackOthers } from "../task/replay/positions.ts";
+import { openTask, type ReplayingTask } from "../task/replay/replaying-task.ts";
 import type { PartitionState } from "../task/time/advisor.ts";
 import { consumedRecord } from "../task/stored-records.ts";
 import type { MemoryPartition } from "./memory-topic.ts";
@@ -15,6 +18,7 @@ export interface MemoryTaskOptions extends Pick<TaskOptions, "limits" | "keyChec
   readonly hasDeadLetterTopic: boolean;
   readonly partitionCountOf: (topic: string) => number;
   readonly scenario: Scenario;
+  readonly lives?: PartLives | undefined;
   /** Returns the task's partition of a source topic. */
   readonly logOf: (topic: string) => MemoryPartition;
   /** Writes the outputs and the dead letters of a checkpoint that is being committed. */
@@ -31,8 +35,10 @@ export function driverWallMs(): number {
 /** Does for one task what the runtime and the brokers do: feeds it, commits it and restores it. */
 export class MemoryTask {
   readonly #options: MemoryTaskOptions;
+  readonly #parts: readonly Part[];
   #committedOffsets: ReadonlyMap<string, number>;
   #committedTimes: ReadonlyMap<string, SourceTime> = new Map();
+  #committedParts: ReadonlyMap<string, string> = new Map();
   /** The next offset to fetch. It is ahead of the committed one while records wait in the task. */
   #positions: Map<string, number>;
   readonly #advice = new Map<string, TimeAdvice>();
@@ -40,7 +46,7 @@ export class MemoryTask {
   /** The changes of each commit, by store. The offset of a commit is its index. */
   readonly #changelogs: ReadonlyMap<string, StoreChanges[]>;
   readonly #stores = new Map<string, LocalStore>();
-  #task: Task | null = null;
+  #task: ReplayingTask | null = null;
   /** The drain that the scenario has suspended, if there is one. */
   #draining: AsyncGenerator<void, void> | null = null;
   #ready = Promise.withResolvers<void>();
@@ -48,6 +54,7 @@ export class MemoryTask {
   constructor(options: MemoryTaskOptions) {
     const { sources, stores } = options.subtopology;
     this.#options = options;
+    this.#parts = partsOf(options.subtopology);
     this.#committedOffsets = new Map(sources.map(({ topicName }) => [topicName, 0]));
     this.#positions = new Map(this.#committedOffsets);
     this.#changelogs = new Map(stores.map(({ name }) => [name, []]));
@@ -68,10 +75,18 @@ export class MemoryTask {
 
   /** What the task has committed for each of its sources. */
   get progress(): PartitionState[] {
-    const { partition, logOf } = this.#options;
+    const { partition, logOf, lives } = this.#options;
     return Array.from(this.#committedOffsets, ([topic, offset]) => {
       const time = this.#committedTimes.get(topic) ?? noTime;
-      return { topic, partition, offset, time, endOffset: logOf(topic).endOffset };
+      const text = this.#committedParts.get(topic);
+      const isBehind = holdsBackOthers({ topic, text }, this.#parts, lives);
+      return {
+        topic,
+        partition,
+        offset: isBehind ? -1 : offset,
+        time,
+        endOffset: logOf(topic).endOffset,
+      };
     });
   }
 
@@ -87,7 +102,7 @@ export class MemoryTask {
   }
 
   /** Discards the running task, and starts another one from what has been committed. */
-  async restart(): Promise<Task> {
+  async restart(): Promise<ReplayingTask> {
     const { subtopology, partition, partitionCount, hasDeadLetterTopic, scenario } = this.#options;
     this.close();
     for (const [name, changelog] of this.#changelogs) {
@@ -98,7 +113,7 @@ export class MemoryTask {
       this.#stores.set(name, store);
     }
     this.#positions = new Map(this.#committedOffsets);
-    this.#task = createTask({
+    this.#task = openTask({
       subtopology,
       partition,
       partitionCount,
@@ -108,6 +123,8 @@ export class MemoryTask {
       stores: this.#stores,
       offsets: this.#committedOffsets,
       times: this.#committedTimes,
+      parts: this.#committedParts,
+      lives: this.#options.lives,
       partitionCountOf: this.#options.partitionCountOf,
       wallMs: driverWallMs,
       scanLimit: scenario.scanLimit,
@@ -148,12 +165,19 @@ export class MemoryTask {
   }
 
   /** Appends one fetch of each source, and returns true if any source has more records. */
-  #fetch(task: Task, positions: Map<string, number>, ends: ReadonlyMap<string, number>): boolean {
+  #fetch(
+    task: ReplayingTask,
+    positions: Map<string, number>,
+    ends: ReadonlyMap<string, number>,
+  ): boolean {
     const { subtopology, scenario, logOf } = this.#options;
     let hasLag = false;
+    for (const [topic, to] of task.takeSeeks())
+      positions.set(topic, to ?? (ends.get(topic) as number));
     for (const { topic, topicName } of subtopology.sources) {
       const offset = positions.get(topicName) as number;
       const endOffset = ends.get(topicName) as number;
+      if (offset < logOf(topicName).startOffset) task.onMissing(topicName);
       const nextOffset = Math.min(endOffset, offset + (scenario.nextFetchLimit?.() ?? endOffset));
       const records = logOf(topicName)
         .read({ from: offset, to: nextOffset })
@@ -168,7 +192,7 @@ export class MemoryTask {
 
   /** Performs the scenario's actions until everything is committed or the task crashes. */
   async *#runScenario(
-    task: Task,
+    task: ReplayingTask,
     endOffsets: ReadonlyMap<string, number>,
   ): AsyncGenerator<void, "drained" | "crashed"> {
     const { scenario } = this.#options;
@@ -185,7 +209,12 @@ export class MemoryTask {
       }
       if (action === "commit" || result === "idle") {
         commit ??= this.#commit(task);
+        const { isReplaying } = task;
         if ((await commit.next()).done) commit = null;
+        if (commit !== null || !isReplaying) continue;
+        // The next replay, or the processing of new records, may begin now.
+        hasLag = this.#fetch(task, positions, endOffsets);
+        result = "busy";
         continue;
       }
       if (result === "waiting" && hasLag) hasLag = this.#fetch(task, positions, endOffsets);
@@ -197,19 +226,20 @@ export class MemoryTask {
   }
 
   /** Commits a checkpoint, and pauses wherever a real instance could crash or process more. */
-  async *#commit(task: Task): AsyncGenerator<void, void> {
+  async *#commit(task: ReplayingTask): AsyncGenerator<void, void> {
     const checkpoint = task.checkpoint();
     yield;
     this.#options.publish(checkpoint);
     for (const [name, changes] of checkpoint.changes) this.#changelogs.get(name)?.push(changes);
     this.#committedOffsets = checkpoint.offsets;
     this.#committedTimes = checkpoint.times;
+    this.#committedParts = checkpoint.parts;
     yield;
     for (const [name, changes] of checkpoint.changes) {
       const store = this.#stores.get(name) as LocalStore;
       await store.apply(changes, store.nextOffset + 1);
       yield;
     }
-    checkpoint.release();
+    await checkpoint.release();
   }
 }

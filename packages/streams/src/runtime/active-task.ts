@@ -10,19 +10,26 @@ import {
 import { type CommitMetadata, encodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import type { InputRecord, Subtopology } from "../contracts/plan.ts";
 import type { ChangelogEnd, LocalStore } from "../contracts/store.ts";
-import type { Checkpoint, RunResult, Task, TaskOptions } from "../contracts/task.ts";
+import type { RunResult } from "../contracts/task.ts";
 import { fieldsOfTime, type TimeAdvice } from "../contracts/time.ts";
-import { createTask } from "../task/task.ts";
+import { hasStoppedParts } from "../task/replay/positions.ts";
+import {
+  openTask,
+  type PositionedCheckpoint,
+  type ReplayingTask,
+  type ReplayingTaskOptions,
+} from "../task/replay/replaying-task.ts";
 import { stepsPerRunMax } from "./limits.ts";
 import { totalsAfter } from "./task-totals.ts";
 
-export interface ActiveTaskOptions extends Omit<TaskOptions, "wallMs"> {
+export interface ActiveTaskOptions extends Omit<ReplayingTaskOptions, "wallMs"> {
   readonly app: string;
   readonly stores: ReadonlyMap<string, LocalStore>;
   /** The metadata that the app has last committed for each source topic, if any. */
   readonly lastCommits: ReadonlyMap<string, CommitMetadata>;
   readonly consumer: Consumer;
   readonly clock: Clock;
+  readonly onError: (error: unknown) => void;
 }
 
 interface Input extends TopicPartition {
@@ -46,9 +53,9 @@ export class ActiveTask {
   /** The metadata that was committed with those offsets. */
   lastCommits: ReadonlyMap<string, CommitMetadata>;
   readonly #options: ActiveTaskOptions;
-  readonly #task: Task;
+  readonly #task: ReplayingTask;
   readonly #inputs = new Map<string, Input>();
-  #state: "running" | "revoked" | "closed" = "running";
+  #state: "new" | "running" | "revoked" | "closed" = "new";
   /**
    * The first checkpoint is committed even if it is empty, because that publishes the instance's
    * query address.
@@ -56,6 +63,7 @@ export class ActiveTask {
   #hasCheckpoint = false;
   /** The metadata of the checkpoint that is being committed. */
   readonly #pendingCommits = new Map<string, CommitMetadata>();
+  #hasCommitted = false;
   #stepsPerRun = 1;
 
   constructor(options: ActiveTaskOptions) {
@@ -65,7 +73,8 @@ export class ActiveTask {
     this.committedOffsets = offsets;
     this.#options = options;
     this.lastCommits = options.lastCommits;
-    this.#task = createTask({ ...options, wallMs: () => options.clock.wallMs() });
+    const parts = new Map(Array.from(this.lastCommits, ([topic, last]) => [topic, last.parts]));
+    this.#task = openTask({ ...options, parts, wallMs: () => options.clock.wallMs() });
     for (const [topic, nextOffset] of offsets) {
       const lastEpoch = options.lastCommits.get(topic)?.lastEpoch;
       this.#inputs.set(topic, { topic, partition, nextOffset, resumeAtBytes: null, lastEpoch });
@@ -95,8 +104,25 @@ export class ActiveTask {
     return this.#state === "closed" ? 0 : this.#task.uncommittedBytes;
   }
 
+  get isReplaying(): boolean {
+    return this.#task.isReplaying;
+  }
+
+  /** Returns a store for queries, unless it has yet to catch up. */
   store(name: string): LocalStore | undefined {
-    return this.#options.stores.get(name);
+    return this.#task.isBehind(name) ? undefined : this.#options.stores.get(name);
+  }
+
+  /** Begins to fetch the task's partitions. */
+  start(): void {
+    if (this.#state !== "new") return;
+    this.#state = "running";
+    this.#seek();
+  }
+
+  /** Throws if a replay needs the deleted records of a topic. */
+  onMissing(topic: string): void {
+    this.#task.onMissing(topic);
   }
 
   queuedBytes(topic: string): number {
@@ -106,7 +132,7 @@ export class ActiveTask {
   append(batch: ConsumedBatch<InputRecord>): void {
     const input = this.#inputAt(batch.topic, batch.firstOffset);
     input.nextOffset = batch.nextOffset;
-    if (batch.leaderEpoch !== input.lastEpoch?.epoch) {
+    if (!this.isReplaying && batch.leaderEpoch !== input.lastEpoch?.epoch) {
       input.lastEpoch = { epoch: batch.leaderEpoch, start: batch.firstOffset };
     }
     this.#task.append(batch.topic, batch);
@@ -138,6 +164,7 @@ export class ActiveTask {
   run(): RunResult {
     if (this.#state !== "running") return "waiting";
     const { clock, consumer } = this.#options;
+    this.#seek();
     const startMs = clock.monotonicMs();
     const result = this.#task.run(this.#stepsPerRun);
     const endMs = clock.monotonicMs();
@@ -156,13 +183,25 @@ export class ActiveTask {
     this.#task.advise(topic, advice);
   }
 
-  checkpoint(): Checkpoint {
+  checkpoint(): PositionedCheckpoint {
     this.#hasCheckpoint = true;
     return this.#task.checkpoint();
   }
 
+  /**
+   * Whether a checkpoint has positions that the status topic may lack. A restored cluster has no
+   * valid copies, so the first commit repeats the positions of the parts that have stopped.
+   */
+  hasNewPositions({ parts }: PositionedCheckpoint): boolean {
+    return [...parts].some(
+      ([topic, text]) =>
+        text !== this.lastCommits.get(topic)?.parts ||
+        (!this.#hasCommitted && hasStoppedParts(text)),
+    );
+  }
+
   /** Returns the offsets that commit a checkpoint. Their metadata extends that of the instance. */
-  commitsOf(checkpoint: Checkpoint, instance: CommitMetadata): GroupOffset[] {
+  commitsOf(checkpoint: PositionedCheckpoint, instance: CommitMetadata): GroupOffset[] {
     const wallMs = this.#options.clock.wallMs();
     const totals = totalsAfter([...this.lastCommits.values()], checkpoint, wallMs);
     return Array.from(checkpoint.offsets, ([topic, offset], index) => {
@@ -175,8 +214,9 @@ export class ActiveTask {
         ...(index === 0 && totals.fields),
       };
       const nodes = index === 0 ? totals.nodes : undefined;
-      this.#pendingCommits.set(topic, { ...instance, fields, nodes, lastEpoch });
-      const metadata = encodeCommitMetadata({ ...instance, fields, nodes, lastEpoch });
+      const note = { ...instance, fields, nodes, parts: checkpoint.parts.get(topic), lastEpoch };
+      this.#pendingCommits.set(topic, note);
+      const metadata = encodeCommitMetadata(note);
       return { topic, partition: this.partition, offset, metadata };
     });
   }
@@ -186,28 +226,49 @@ export class ActiveTask {
    * which restores these changes from the changelogs.
    */
   async apply(
-    checkpoint: Checkpoint,
+    checkpoint: PositionedCheckpoint,
     changelogEnds: ReadonlyMap<string, ChangelogEnd>,
   ): Promise<void> {
+    this.#hasCommitted = true;
     this.committedOffsets = checkpoint.offsets;
     this.lastCommits = new Map(this.#pendingCommits);
     if (this.#state === "closed") return;
     const writes = [...checkpoint.changes].map(async ([store, changes]) => {
       const end = changelogEnds.get(store);
-      if (end) await this.store(store)?.apply(changes, end.nextOffset, end.leaderEpoch);
+      if (end)
+        await this.#options.stores.get(store)?.apply(changes, end.nextOffset, end.leaderEpoch);
     });
     await Promise.all(writes);
-    if (this.isOwned && !this.hasDiverged) checkpoint.release();
+    if (!this.isOwned || this.hasDiverged) return;
+    const { isReplaying } = this;
+    await checkpoint.release();
+    // The next replay, or the processing of new records, may begin now.
+    if (isReplaying) this.#options.onReady();
   }
 
   /** Stops processing, so that the next checkpoint is the last one. */
   revoke(): void {
-    if (this.#state === "running") this.#state = "revoked";
+    if (this.#state !== "closed") this.#state = "revoked";
   }
 
   close(): void {
     this.#state = "closed";
     this.#task.close();
+  }
+
+  /** Moves the consumer to the records that the task needs next. */
+  #seek(): void {
+    const { consumer, onError } = this.#options;
+    for (const [topic, to] of this.#task.takeSeeks()) {
+      const input = this.#inputs.get(topic) as Input;
+      input.resumeAtBytes = null;
+      consumer.pause([input]);
+      if (to === null || !this.isOwned) continue;
+      input.nextOffset = to;
+      // A seek to an offset takes effect before it returns.
+      consumer.seek({ topic, partition: this.partition, to }).catch(onError);
+      consumer.resume([input]);
+    }
   }
 
   /**

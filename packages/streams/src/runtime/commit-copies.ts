@@ -20,7 +20,7 @@ import type { TopicWatcher } from "./topic-watcher.ts";
 export interface CommitCopiesOptions {
   readonly client: ClientApi;
   readonly topics: Pick<TopicWatcher, "idOf">;
-  /** Whether the app has stores. Any other app may be rewound, so it keeps no copies. */
+  /** Whether the app has stores. Any other app may be rewound, and copies only new positions. */
   readonly hasState: boolean;
 }
 
@@ -51,7 +51,6 @@ export class CommitCopies {
 
   /** Adds the copies to the transaction that commits the offsets. */
   async write(tx: Transaction, offsets: readonly ConsumerOffset[]): Promise<void> {
-    if (!this.#options.hasState) return;
     const topic = statusTopicOf(this.#context.app);
     for (const each of offsets) {
       const record = commitCopyOf({ key: this.#keyOf(each), value: each.metadata });
@@ -75,9 +74,10 @@ export class CommitCopies {
 
   async #verifyMoved({ topic, partition, offset }: ConsumerOffset): Promise<CommitMetadata | null> {
     const { client, hasState } = this.#options;
-    if (offset === null || !hasState) return null;
+    if (offset === null) return null;
     const key = this.#keyOf({ topic, partition });
     const copy = (await this.#read()).get(key) ?? null;
+    if (!hasState) return copy && { address: "", fields: {}, parts: copy.parts };
     const reached = copy?.fields.offset ?? 0;
     if (copy === null || offset >= reached) return copy;
     // The state may include lost records, but not those that have replaced them.

@@ -60,6 +60,12 @@ export class InputLoop {
   /** A user's topic may lose records to retention. A repartition topic must never lose any. */
   onOutOfRange(missing: PartitionPosition): OutOfRangePolicy {
     const { app, logger } = this.#context;
+    const task = this.#options.tasks.find(missing);
+    if (task?.isReplaying) {
+      task.onMissing(missing.topic);
+      logger?.warn({ app, ...missing }, "A replay starts after records that have been deleted");
+      return "earliest";
+    }
     const source = this.#options.sources.find(({ topicName }) => topicName === missing.topic);
     if (source?.isRepartition) {
       this.#missing ??= missing;

@@ -54,12 +54,14 @@ export class RepartitionTrimmer {
     );
   }
 
-  onCommitted({ subtopology, partition, committedOffsets }: ActiveTask): void {
+  onCommitted({ subtopology, partition, committedOffsets, isReplaying }: ActiveTask): void {
     for (const { topicName, isRepartition } of subtopology.sources) {
       const offset = committedOffsets.get(topicName) ?? 0;
       if (!isRepartition || offset === 0) continue;
       const topic = this.#topics.get(topicName) ?? { committed: new Map(), marks: [] };
-      topic.committed.set(partition, offset);
+      // A replay still needs the processed records.
+      if (isReplaying) topic.committed.delete(partition);
+      else topic.committed.set(partition, offset);
       this.#topics.set(topicName, topic);
     }
   }

@@ -17,11 +17,15 @@ import type { Scheduler } from "./scheduler.ts";
 import type { StartedPartitions } from "./started-partitions.ts";
 import { endsReaderOf } from "./table-ends.ts";
 import type { TopicWatcher } from "./topic-watcher.ts";
+import type { PartLives } from "../contracts/parts.ts";
+import { replayOptionsOf, type ReplaySupport } from "./replays.ts";
 
 export interface TaskManagerOptions {
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
   /** The recorded start offsets, by topic and partition. Other partitions are read in full. */
   readonly startOffsets: ReadonlyMap<string, readonly number[]>;
+  readonly lives: PartLives | undefined;
+  readonly replays: ReplaySupport;
   readonly consumer: Consumer;
   readonly admin: Admin;
   readonly stores: TaskStores;
@@ -76,7 +80,9 @@ export class TaskManager {
   }
 
   get statuses(): TaskStatus[] {
-    return this.#all.flatMap(({ subtopology, partition, state: { kind: state } }) => {
+    return this.#all.flatMap((assignment) => {
+      const { subtopology, partition } = assignment;
+      const state = taskOf(assignment)?.isReplaying ? "restoring" : assignment.state.kind;
       const topics = subtopology.sources.map(({ topicName }) => topicName);
       return state === "incomplete" ? [] : [{ topics, partition, state }];
     });
@@ -253,6 +259,9 @@ export class TaskManager {
       limits: this.#options.limits,
       keyCheck: this.#options.keyCheck,
       readEnds: endsReaderOf(this.#context, this.#options.admin, partition),
+      lives: this.#options.lives,
+      ...replayOptionsOf(this.#context, this.#options.replays, partition),
+      onError: this.#context.fail,
       onReady: () => scheduler.wake(task),
       consumer,
       clock: this.#context.clock,
@@ -266,7 +275,7 @@ export class TaskManager {
 
   /** Lets a task read its partitions, as soon as a loss of their offsets would be noticed. */
   async #resume(task: ActiveTask, partitions: readonly TopicPartition[]): Promise<void> {
-    const { consumer, scheduler, committer, started } = this.#options;
+    const { scheduler, committer, started } = this.#options;
     // The first commit stores the start offsets, and publishes this instance's query address.
     committer.onRun(task);
     const firstCommit = committer.flush();
@@ -275,7 +284,7 @@ export class TaskManager {
       if (task.isOwned) await this.#retry(this.#context.signal, () => started.add(partitions));
       if (!task.isOwned) return;
     }
-    consumer.resume(partitions);
+    task.start();
     scheduler.wake(task);
   }
 

@@ -7,9 +7,13 @@ import type { InstanceContext } from "./context.ts";
 import { idlePartitionMsDefault, timePollMs } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { TaskManager } from "./task-manager.ts";
+import type { Part, PartLives } from "../contracts/parts.ts";
+import { holdsBackOthers } from "../task/replay/positions.ts";
 
 export interface TimeWatcherOptions {
   readonly advisor: TimeAdvisor;
+  readonly parts: readonly Part[];
+  readonly lives: PartLives | undefined;
   readonly admin: Admin;
   readonly tasks: TaskManager;
   readonly scheduler: Scheduler;
@@ -56,7 +60,7 @@ export async function watchTime(
 
 async function readSnapshot(
   app: string,
-  { admin, advisor }: TimeWatcherOptions,
+  { admin, advisor, parts, lives }: TimeWatcherOptions,
 ): Promise<PartitionState[]> {
   const offsets = await admin.listGroupOffsets(app);
   // The ends are read second, so they include all records that were written before those times.
@@ -64,7 +68,16 @@ async function readSnapshot(
   const committed = new Map(offsets.map((each) => [`${each.topic}/${each.partition}`, each]));
   return ends.map(({ topic, partition, offset: endOffset }) => {
     const { offset = -1, metadata = "" } = committed.get(`${topic}/${partition}`) ?? {};
-    const time = timeOfCommit(decodeCommitMetadata(metadata));
-    return { topic, partition, offset, time, endOffset: endOffset as number };
+    const note = decodeCommitMetadata(metadata);
+    const time = timeOfCommit(note);
+    // A partition whose history has yet to reach a new keyBy is not idle, whatever its offset.
+    const isBehind = holdsBackOthers({ topic, text: note.parts }, parts, lives);
+    return {
+      topic,
+      partition,
+      offset: isBehind ? -1 : offset,
+      time,
+      endOffset: endOffset as number,
+    };
   });
 }

@@ -7,7 +7,7 @@ import {
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
 import type { ChangelogEnd } from "../contracts/store.ts";
-import type { Checkpoint } from "../contracts/task.ts";
+import type { PositionedCheckpoint } from "../task/replay/replaying-task.ts";
 import { isMissingTopic, topicNameOf } from "../topics.ts";
 import type { ActiveTask } from "./active-task.ts";
 import { CheckpointWriter } from "./checkpoint-writer.ts";
@@ -35,7 +35,7 @@ export interface TransactionsOptions {
 
 export interface PendingCheckpoint {
   readonly task: ActiveTask;
-  readonly checkpoint: Checkpoint;
+  readonly checkpoint: PositionedCheckpoint;
 }
 
 export interface CommittedCheckpoint extends PendingCheckpoint {
@@ -185,7 +185,9 @@ export class Transactions {
     void tx.sendOffsets(consumer, offsets);
     // Reading markers again is harmless, so a commit that passes only those needs no copy.
     const effective = pending.filter(
-      ({ checkpoint }) => checkpoint.counts.processed > 0 || checkpoint.changes.size > 0,
+      ({ task, checkpoint }) =>
+        task.hasNewPositions(checkpoint) ||
+        (copies.hasState && (checkpoint.counts.processed > 0 || checkpoint.changes.size > 0)),
     );
     await copies.write(tx, effective.flatMap(commitsOf));
     const committed: CommittedCheckpoint[] = [];

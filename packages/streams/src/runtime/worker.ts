@@ -23,10 +23,14 @@ import { TaskManager } from "./task-manager.ts";
 import { watchTime } from "./time-watcher.ts";
 import { TopicWatcher } from "./topic-watcher.ts";
 import { Transactions } from "./transactions.ts";
+import type { PartLives } from "../contracts/parts.ts";
+import type { ReplaySupport } from "./replays.ts";
+import { partsOf } from "../task/replay/parts.ts";
 
 type Settings = "deadLetter" | "idleMs" | "idlePartitionMs" | "commitIntervalMs" | "producer";
 
-export interface WorkerOptions extends Pick<StartOptions, Settings> {
+export interface WorkerOptions extends Pick<StartOptions, Settings>, ReplaySupport {
+  readonly lives?: PartLives | undefined;
   readonly client: ClientApi;
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
   readonly topicIds: ReadonlyMap<string, string>;
@@ -110,6 +114,8 @@ export class Worker {
       startOffsets: new Map(sourceStarts.map(({ topic, offsets }) => [topic, offsets])),
       consumer,
       admin: this.#admin,
+      lives: options.lives,
+      replays: options,
       stores: options.state,
       topics: this.#topics,
       started: this.#started,
@@ -145,7 +151,13 @@ export class Worker {
     const advisor = TimeAdvisor.of([...partitionCounts.keys()]);
     if (advisor !== null) {
       const parts = { advisor, admin: this.#admin, tasks: this.tasks, scheduler: this.#scheduler };
-      watchTime(this.#context, { ...parts, idleMs, idlePartitionMs }).catch(this.#context.fail);
+      const planned = {
+        parts: [...partitionCounts.keys()].flatMap(partsOf),
+        lives: this.#options.lives,
+      };
+      watchTime(this.#context, { ...parts, ...planned, idleMs, idlePartitionMs }).catch(
+        this.#context.fail,
+      );
     }
     await this.#input.start();
   }

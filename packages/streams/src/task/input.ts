@@ -2,12 +2,15 @@ import { Fifo } from "@sordini/base";
 import type { SourceMessage } from "../contracts/operator.ts";
 import type { InputRecord, SourceNode } from "../contracts/plan.ts";
 import type { InputBatch } from "../contracts/task.ts";
+import { parseWatermark } from "./time/format.ts";
 
 export interface InputOptions {
   /** The committed offset. */
   readonly offset: number;
   /** Whether heads have no message, because the reader of the input decodes them. */
   readonly isRaw: boolean;
+  /** Set for a repartition topic whose watermarks only another version of the topology needs. */
+  readonly skipsWatermarks: boolean;
 }
 
 /** The next record of an input, which has been decoded but not processed. */
@@ -78,8 +81,10 @@ export class Input {
     for (let batch = this.#batches.first; batch !== undefined; batch = this.#batches.first) {
       this.#records ??= batch[Symbol.iterator]();
       const next = this.#records.next();
-      if (!next.done) return this.#read(next.value);
-      this.#finish(batch);
+      if (next.done) this.#finish(batch);
+      else if (!this.#options.skipsWatermarks || parseWatermark(next.value) === null) {
+        return this.#read(next.value);
+      }
     }
     return null;
   }

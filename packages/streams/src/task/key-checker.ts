@@ -115,7 +115,7 @@ function shapeOf(value: unknown): string {
 }
 
 /** Returns a hash of 53 bits, which keeps claims small and keys out of the metadata topic. */
-function hashOf(content: Bytes): number {
+export function hashOf(content: Bytes): number {
   const bytes = typeof content === "string" ? bufferOf(content) : content;
   return crc32(bytes) * 2 ** 21 + (fnv1a(bytes) >>> 11);
 }

@@ -112,6 +112,13 @@ export function committedCounts(commits: Iterable<CommitMetadata>): RecordCounts
   return sum;
 }
 
+/** Estimates the memory of a job with its outputs. */
+export function sizeOfJob({ origin, effects }: Job): number {
+  let bytes = outputOverheadBytes + sizeOfOrigin(origin);
+  for (const effect of effects ?? []) if (typeof effect === "object") bytes += sizeOfOutput(effect);
+  return bytes;
+}
+
 function sizeOfOutput({ record }: Output): number {
   let bytes = outputOverheadBytes + (record.key?.length ?? 0) + (record.value?.length ?? 0);
   if (record.headers === undefined) return bytes;

@@ -12,7 +12,7 @@ import { Input } from "./input.ts";
 import type { Job, Receiver } from "./job.ts";
 import { NodeCounters } from "./node-counts.ts";
 import { stoppingError } from "./record-failed.ts";
-import { Results } from "./results.ts";
+import { Results, sizeOfJob } from "./results.ts";
 import { JobQueue, type Destination, RecordFeed, type ScheduledStore, Stage } from "./stage.ts";
 import { assignStages, outputStage } from "./stages.ts";
 import { type LoadingFeed, TablesFirstFeed } from "./tables-first.ts";
@@ -23,6 +23,7 @@ export function createTask(options: TaskOptions): Task {
 }
 
 const defaultScanLimit = 1024;
+const heldBytesMax = 16 * 1024 * 1024;
 
 /**
  * Moves jobs through a pipeline of stages. Without `mapAsync` there is only one. Jobs never
@@ -44,6 +45,12 @@ class StagedTask implements Task {
   readonly #counters: NodeCounters;
   #results: Results;
   #tablesFirst: TablesFirstFeed | null = null;
+  /**
+   * The jobs of due entries, until the watermark that made them due has finished too. A committed
+   * watermark then tells which windows have closed, so that a replay emits none of them again.
+   */
+  #held: Job[] = [];
+  #heldBytes = 0;
   #hasWorked = false;
   #checkpointedPositions: readonly number[];
   #isReleased = true;
@@ -57,7 +64,9 @@ class StagedTask implements Task {
     for (const source of subtopology.sources) {
       const offset = required(options.offsets, source.topicName);
       const isRaw = source.isRepartition && subtopology.time !== undefined;
-      this.#inputs.set(source.topicName, new Input(source, { offset, isRaw }));
+      const skipsWatermarks =
+        source.isRepartition && !subtopology.time?.repartitions.has(source.topicName);
+      this.#inputs.set(source.topicName, new Input(source, { offset, isRaw, skipsWatermarks }));
     }
     for (const { name, changelogTopic } of subtopology.stores) {
       const store = new BufferedStore(required(options.stores, name), this.#executor);
@@ -86,6 +95,7 @@ class StagedTask implements Task {
     let steps = 0;
     while (steps < stepsMax && this.#step()) steps++;
     const hasWork = steps === stepsMax || this.#isWaiting();
+    if (!hasWork) this.#addHeld();
     if (this.#time?.onRunEnded({ hasWork }) || steps > 0) this.#hasWorked = true;
     if (steps === stepsMax) return "busy";
     return hasWork || [...this.#inputs.values()].some((input) => !input.isAtEnd)
@@ -110,7 +120,7 @@ class StagedTask implements Task {
 
   checkpoint(): Checkpoint {
     assert(this.#isReleased, "the previous checkpoint has not been released");
-    const inFlight = this.#queues.flatMap((queue) => [...queue.jobs]);
+    const inFlight = [...this.#held, ...this.#queues.flatMap((queue) => [...queue.jobs])];
     const checkpoint = {
       ...this.#results.take(),
       ...(this.#time?.checkpoint() ?? { times: new Map(), watermarks: [] }),
@@ -158,7 +168,22 @@ class StagedTask implements Task {
       throw stoppingError({ origin: job.origin, ...job.failure }, this.#options.partition);
     }
     this.#time?.onFinished(job);
+    if (this.#time !== null && job.origin.kind === "entry" && job.watermarks === null) {
+      this.#held.push(job);
+      this.#heldBytes += sizeOfJob(job);
+      if (this.#heldBytes > heldBytesMax) this.#addHeld();
+      return;
+    }
+    this.#addHeld();
     this.#results.add(job);
+  }
+
+  #addHeld(): void {
+    if (this.#held.length === 0) return;
+    for (const job of this.#held) this.#results.add(job);
+    this.#held = [];
+    this.#heldBytes = 0;
+    this.#hasWorked = true;
   }
 
   readonly #onReady = (): void => {

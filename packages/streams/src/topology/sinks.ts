@@ -14,7 +14,7 @@ import {
 } from "../operators/codecs.ts";
 import { asBytes, HeaderList, receivedHeaders } from "../operators/headers.ts";
 import { keyCodecOf, losslessText } from "../operators/keys.ts";
-import { refusedPrefix } from "../task/time/format.ts";
+import { refusedPrefix, withoutSortKey } from "../task/time/format.ts";
 import { labelOf, type Outlet } from "./graph.ts";
 import { KeySource } from "./key-sources.ts";
 import { checkedSerde, checkedTopic, checkedValueCodec } from "./validation.ts";
@@ -121,7 +121,7 @@ export function addRepartitionTopic(input: Outlet, spec: RepartitionSpec): Outle
     isRepartition: true,
     keys: keySource,
     read(record) {
-      const text = String(record.value);
+      const text = withoutSortKey(String(record.value));
       const { timeMs, value } = decodeTimed(values, text);
       checkedTime(timeMs, "The event time in a repartition record");
       const meta = { timeMs, headers: receivedHeaders(record, asBytes(value)) };

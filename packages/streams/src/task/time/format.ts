@@ -55,6 +55,11 @@ export function splitSortKey(record: InputRecord): readonly [SortKey, value: str
   return [{ partition: Number(partition), sortMs: Number(sortMs) }, text.slice(prefix.length)];
 }
 
+/** Removes the sort key that another version of the topology has added to a value. */
+export function withoutSortKey(text: string): string {
+  return text[0] === "s" ? text.replace(sortKeyPattern, "") : text;
+}
+
 function textOf({ rawValue: bytes }: InputRecord): string {
   return bytes === null ? "" : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString();
 }

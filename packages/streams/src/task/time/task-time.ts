@@ -85,7 +85,9 @@ export class TaskTime {
       );
     this.#hasSortedSink = this.#sinks.some(({ topic }) => plan.repartitions.get(topic)?.isSorted);
     const readers = parts.inputs.map((input) => this.#createReader(input, parts));
-    this.feed = new WatermarkFeed(readers, { slots, watermarks: this.#watermarks }, plan.joins);
+    const ends = this.#topics.map((topic) => options.endTimes?.get(topic)?.watermarks);
+    const committedTimes = { slots, watermarks: this.#watermarks, ends };
+    this.feed = new WatermarkFeed(readers, committedTimes, plan.joins);
   }
 
   /**

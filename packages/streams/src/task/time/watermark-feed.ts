@@ -1,5 +1,6 @@
 import {
   type JoinedTopics,
+  type ScopedTimes,
   sharedScope,
   type TimeAdvice,
   type WatermarkSlot,
@@ -13,6 +14,13 @@ import { RepartitionReader } from "./repartition-reader.ts";
 import { SortingReader } from "./sorting-reader.ts";
 import type { SourceReader } from "./source-reader.ts";
 
+interface CommittedTimes {
+  readonly slots: readonly WatermarkSlot[];
+  readonly watermarks: Watermarks;
+  /** For each reader of a replay, the watermarks at which it ends. */
+  readonly ends: readonly (ScopedTimes | undefined)[];
+}
+
 /**
  * Feeds the first stage with the records of all inputs, by their sort times. Whenever a watermark
  * rises, it inserts a job that carries the new watermarks through the stages.
@@ -25,12 +33,13 @@ export class WatermarkFeed implements Feed {
   /** For each reader, the result of its last `peek`. */
   readonly #nextMs: number[];
   readonly #slots: readonly WatermarkSlot[];
+  readonly #ends: CommittedTimes["ends"];
   #watermarks: Watermarks;
   #isEmpty = false;
 
   constructor(
     readers: readonly TimedReader[],
-    committed: { readonly slots: readonly WatermarkSlot[]; readonly watermarks: Watermarks },
+    committed: CommittedTimes,
     joins: readonly JoinedTopics[],
   ) {
     const topics = readers.map(({ input }) => input.source.topicName);
@@ -44,6 +53,7 @@ export class WatermarkFeed implements Feed {
     this.#readers = readers;
     this.#sorters = readers.filter((reader) => reader instanceof SortingReader);
     this.#slots = committed.slots;
+    this.#ends = committed.ends;
     this.#watermarks = committed.watermarks;
   }
 
@@ -172,7 +182,16 @@ export class WatermarkFeed implements Feed {
   }
 
   #receivedMs({ source, scope }: WatermarkSlot): number {
-    return (this.#readers[source] as TimedReader).watermarkIn(scope);
+    const reader = this.#readers[source] as TimedReader;
+    const ownMs = reader.watermarkIn(scope);
+    const end = this.#ends[source];
+    if (end === undefined) return ownMs;
+    // A replay closes the same windows as the first run, where the partition may have been idle.
+    const hasEnded = reader.input.isAtEnd && reader.input.peek() === null;
+    return Math.min(
+      hasEnded && scope in end ? Infinity : ownMs,
+      end[scope] ?? end[sharedScope] ?? -1,
+    );
   }
 
   /** Reads from the sorted input that is furthest behind, which keeps the stores small. */

@@ -1,0 +1,75 @@
+import type { StoreProvider } from "../contracts/store.ts";
+import { holdsRecords } from "../task/replay/replay-plan.ts";
+import type { ReplayingTaskOptions, ReplayStep } from "../task/replay/replaying-task.ts";
+import type { TemporaryStore } from "../task/replay/scratch-store.ts";
+import type { StartOptions } from "../types/app.ts";
+import type { InstanceContext } from "./context.ts";
+
+export interface ReplaySupport extends Pick<StartOptions, "onRestore"> {
+  readonly stores: StoreProvider;
+}
+
+/** Gives the replays of one task their scratch space, and reports their progress. */
+export function replayOptionsOf(
+  context: InstanceContext,
+  { stores, onRestore }: ReplaySupport,
+  partition: number,
+): Pick<ReplayingTaskOptions, "openTemporary" | "onReplayed"> {
+  const { app, logger } = context;
+  let last: ReplayStep | undefined;
+  let restoredRecords = 0;
+  const onReplayed = (step: ReplayStep): void => {
+    const parts = step.replay.targets.filter(holdsRecords).map(({ name }) => name);
+    if (parts.length === 0) return;
+    const offsets = offsetsOf(step);
+    const fields = { app, parts, partition, ...offsets };
+    if (step.replay !== last?.replay) {
+      restoredRecords = 0;
+      logger?.info(fields, "Replaying input for the parts of a task that are behind");
+    }
+    last = step;
+    restoredRecords += step.recordCount;
+    const { skipped, isDone } = step;
+    if (skipped.length > 0) {
+      const failures = { ...fields, count: skipped.length, err: skipped[0] };
+      logger?.warn(failures, "A replay has skipped records that fail");
+    }
+    if (isDone) logger?.info(fields, "Finished a replay");
+    for (const store of parts)
+      onRestore?.({ store, partition, ...offsets, restoredRecords, isDone });
+  };
+  return { onReplayed, openTemporary: () => openTemporary(context, stores, partition) };
+}
+
+/** Sums the offsets of the replayed sources. */
+function offsetsOf({ replay, offsets }: ReplayStep) {
+  const sums = { startOffset: 0, offset: 0, endOffset: 0 };
+  for (const [topic, { from, to }] of replay.ranges) {
+    if (to === null) continue;
+    sums.startOffset += from.offset;
+    sums.offset += offsets.get(topic) as number;
+    sums.endOffset += to.offset;
+  }
+  return sums;
+}
+
+/** A copy that outlives the instance is deleted later, like that of any unknown store. */
+async function openTemporary(
+  { rng, fail }: InstanceContext,
+  stores: StoreProvider,
+  partition: number,
+): Promise<TemporaryStore> {
+  const target = { store: `scratch-${rng.uint32()}-${rng.uint32()}`, partition };
+  const stamp = { topicId: "", layout: "scratch", nextOffset: 0, currentAtMs: 0 };
+  const copy = await stores.open(target);
+  const discard = async (): Promise<void> => {
+    await copy.close();
+    await stores.delete(target);
+  };
+  return {
+    get: (key) => copy.get(key),
+    scan: (range) => copy.scan(range),
+    write: (changes) => copy.write(changes, stamp),
+    close: () => discard().catch(fail),
+  };
+}

@@ -1,0 +1,139 @@
+import type { Replay } from "../../contracts/parts.ts";
+import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../../contracts/task.ts";
+import type { SourceTime } from "../../contracts/time.ts";
+import { createTask } from "../task.ts";
+
+/** All records of a replay are old, so no input waits for a table or for other partitions. */
+const neverWait = { endOffset: 0, earlierEndOffset: Infinity, slowestMs: Infinity };
+
+interface OpenRange {
+  nextOffset: number;
+  /** It is infinite for a table whose end is not known yet. */
+  endOffset: number;
+}
+
+/** Runs one replay as an ordinary task whose inputs end where the replay's ranges do. */
+export class BoundedTask implements Task {
+  readonly replay: Replay;
+  /** Whether the next checkpoint is the last one. */
+  isDone = false;
+  readonly #options: TaskOptions;
+  readonly #task: Task;
+  readonly #onInputEnded: (topic: string) => void;
+  readonly #open = new Map<string, OpenRange>();
+  readonly #closing = new AbortController();
+  #failure: { readonly error: unknown } | null = null;
+
+  constructor(replay: Replay, options: TaskOptions, onInputEnded: (topic: string) => void) {
+    const { subtopology, ranges } = replay;
+    this.replay = replay;
+    this.#options = options;
+    this.#onInputEnded = onInputEnded;
+    const offsets = new Map<string, number>();
+    const times = new Map<string, SourceTime>();
+    const endTimes = new Map<string, SourceTime>();
+    for (const [topic, { from, to }] of ranges) {
+      offsets.set(topic, from.offset);
+      if (from.time) times.set(topic, from.time);
+      if (to?.time) endTimes.set(topic, to.time);
+      this.#open.set(topic, { nextOffset: from.offset, endOffset: to?.offset ?? Infinity });
+    }
+    const own = { subtopology, offsets, times, endTimes, readEnds: undefined };
+    this.#task = createTask({ ...options, ...own });
+    for (const topic of ranges.keys()) this.#task.advise(topic, neverWait);
+    this.#endInputs();
+    this.#findTableEnds().catch((error: unknown) => {
+      this.#failure = { error };
+      options.onReady();
+    });
+  }
+
+  /** Whether the replay has yet to receive some records of a topic. */
+  needs(topic: string): boolean {
+    return this.#open.has(topic);
+  }
+
+  append(topic: string, batch: InputBatch): void {
+    const range = this.#open.get(topic);
+    if (range === undefined) return;
+    range.nextOffset = batch.nextOffset;
+    const { endOffset } = range;
+    this.#task.append(topic, batch.nextOffset > endOffset ? truncated(batch, endOffset) : batch);
+    this.#endInputs();
+  }
+
+  setAtEnd(topic: string, isAtEnd: boolean): void {
+    const range = this.#open.get(topic);
+    if (!isAtEnd || range?.endOffset !== Infinity || this.#options.readEnds) return;
+    range.endOffset = range.nextOffset;
+    this.#endInputs();
+  }
+
+  queuedBytes(topic: string): number {
+    return this.needs(topic) ? this.#task.queuedBytes(topic) : 0;
+  }
+
+  run(stepsMax: number): RunResult {
+    if (this.#failure !== null) throw this.#failure.error;
+    const result = this.#task.run(stepsMax);
+    this.isDone = result === "idle";
+    return result;
+  }
+
+  /** Advice describes the present, so it does not apply to a replay. */
+  advise(): void {}
+
+  get hasChanges(): boolean {
+    return this.isDone || this.#task.hasChanges;
+  }
+
+  get uncommittedBytes(): number {
+    return this.#task.uncommittedBytes;
+  }
+
+  checkpoint(): Checkpoint {
+    return this.#task.checkpoint();
+  }
+
+  close(): void {
+    this.#closing.abort();
+    this.#task.close();
+  }
+
+  async #findTableEnds(): Promise<void> {
+    const { readEnds, subtopology, onReady } = this.#options;
+    const tables = [...this.#open].filter(([, { endOffset }]) => endOffset === Infinity);
+    if (readEnds === undefined || tables.length === 0) return;
+    // The task's own sources do not move before the replay has ended.
+    const upstream = (this.replay.subtopology.tableLoads ?? [])
+      .flatMap((load) => load.upstream)
+      .filter((topic) => !subtopology.sources.some(({ topicName }) => topicName === topic));
+    const table = tables.map(([topic]) => topic);
+    const ends = await readEnds({ stream: [], table, upstream }, this.#closing.signal);
+    for (const [topic, range] of tables) range.endOffset = ends.get(topic) as number;
+    this.#endInputs();
+    onReady();
+  }
+
+  #endInputs(): void {
+    for (const [topic, { nextOffset, endOffset }] of this.#open) {
+      if (nextOffset < endOffset) continue;
+      this.#open.delete(topic);
+      this.#task.setAtEnd(topic, true);
+      this.#onInputEnded(topic);
+    }
+  }
+}
+
+function truncated(batch: InputBatch, endOffset: number): InputBatch {
+  return {
+    nextOffset: endOffset,
+    uncompressedBytes: batch.uncompressedBytes,
+    *[Symbol.iterator]() {
+      for (const record of batch) {
+        if (record.offset >= endOffset) return;
+        yield record;
+      }
+    },
+  };
+}

@@ -1,0 +1,181 @@
+// The positions of the parts in one source partition are committed with its offset, as in
+//
+//   0|a1 b2.3|c3;offset=50;watermark=9000
+//
+// The app began at offset 0. The parts a1 and b2, which has generation 3, are at the committed
+// offset. The part c3 has stopped at offset 50. The positions that were recorded last come last.
+
+import type { Part, PartLives, Position, TaskProgress } from "../../contracts/parts.ts";
+import { fieldsOfTime, type SourceTime, timeOfCommit } from "../../contracts/time.ts";
+import { partsOf } from "./parts.ts";
+
+/** Beyond this length, the oldest positions are forgotten, and their stores need a rebuild. */
+const textLengthMax = 2_500;
+
+interface Entry {
+  readonly generation: number;
+  /** Null if the part is at the committed offset. */
+  readonly position: Position | null;
+}
+
+interface SourceEntries {
+  readonly firstOffset: number;
+  /** By the part's id. */
+  readonly entries: Map<string, Entry>;
+}
+
+/** The positions of all parts that a task has or once had, in each of its sources. */
+export class Positions {
+  readonly parts: readonly Part[];
+  readonly offsets: ReadonlyMap<string, number>;
+  readonly times: Map<string, SourceTime>;
+  readonly #sources = new Map<string, SourceEntries>();
+
+  constructor({ subtopology, offsets, times, parts, lives = new Map() }: TaskProgress) {
+    this.parts = partsOf(subtopology);
+    this.offsets = offsets;
+    this.times = new Map([...times].filter(([, time]) => hasWatermarks(time)));
+    for (const { topicName } of subtopology.sources) {
+      this.#addSource(topicName, parts?.get(topicName), lives);
+    }
+  }
+
+  /** Returns where the app began to read a source. */
+  first(topic: string): Position {
+    return { offset: this.#source(topic).firstOffset };
+  }
+
+  committed(topic: string): Position {
+    return { offset: this.offsets.get(topic) as number, time: this.times.get(topic) };
+  }
+
+  of({ id }: Part, topic: string): Position {
+    return this.#source(topic).entries.get(id)?.position ?? this.committed(topic);
+  }
+
+  isBehind({ id, sources }: Part): boolean {
+    return sources.some((topic) => this.#source(topic).entries.get(id)?.position);
+  }
+
+  move({ id }: Part, topic: string, to: Position): void {
+    const { entries } = this.#source(topic);
+    const { generation } = entries.get(id) as Entry;
+    entries.delete(id);
+    entries.set(id, { generation, position: isSame(to, this.committed(topic)) ? null : to });
+  }
+
+  /** Returns the text to commit with each source's offset. */
+  encode(): Map<string, string> {
+    return new Map(Array.from(this.#sources, ([topic, source]) => [topic, encodeEntries(source)]));
+  }
+
+  #source(topic: string): SourceEntries {
+    return this.#sources.get(topic) as SourceEntries;
+  }
+
+  #addSource(topic: string, text: string | undefined, lives: PartLives): void {
+    const committed = this.committed(topic);
+    const { firstOffset, entries } = decodeEntries(text ?? String(committed.offset));
+    this.#sources.set(topic, { firstOffset: Math.min(firstOffset, committed.offset), entries });
+    // Every part stops here, and those of this topology then continue.
+    for (const [id, entry] of [...entries].filter(([, { position }]) => position === null)) {
+      entries.delete(id);
+      entries.set(id, { ...entry, position: committed });
+    }
+    const newest = [...lives.values()].sort((a, b) => a.generation - b.generation).at(-1);
+    for (const part of this.parts.filter(({ sources }) => sources.includes(topic))) {
+      // The clock of a user's topic has no life of its own, and serves the store that was added.
+      const { generation = 0, startsEmpty = part.kind === "clock" && newest?.startsEmpty } =
+        lives.get(part.topic) ?? {};
+      const known = entries.get(part.id);
+      const start =
+        text === undefined || startsEmpty ? committed : { ...this.first(topic), isFilling: true };
+      entries.set(part.id, { generation, position: null });
+      this.move(part, topic, (known?.generation === generation && known.position) || start);
+    }
+  }
+}
+
+/** Whether the committed text of a source says that the parts are at its committed offset. */
+export function areCurrent(text: string, parts: readonly Part[], lives?: PartLives): boolean {
+  const { entries } = decodeEntries(text);
+  return parts.every(({ id, topic }) => {
+    const { position, generation } = entries.get(id) ?? {};
+    return position === null && generation === (lives?.get(topic)?.generation ?? generation);
+  });
+}
+
+/** Whether the committed text of a source lacks a part that other tasks wait for. */
+export function holdsBackOthers(
+  { topic, text }: { readonly topic: string; readonly text: string | undefined },
+  parts: readonly Part[],
+  lives?: PartLives,
+): boolean {
+  const awaited = parts.filter(
+    ({ kind, sources }) => (kind === "keyBy" || kind === "clock") && sources.includes(topic),
+  );
+  return text !== undefined && awaited.length > 0 && !areCurrent(text, awaited, lives);
+}
+
+/** Whether the committed text of a source has a part that is not at its committed offset. */
+export function hasStoppedParts(text: string): boolean {
+  return text.includes(";");
+}
+
+/** Whether records or watermarks lie between two positions. */
+export function isBefore(a: Position, b: Position): boolean {
+  if (a.offset !== b.offset) return a.offset < b.offset;
+  return Object.entries(b.time?.watermarks ?? {}).some(
+    ([scope, watermarkMs]) => (a.time?.watermarks[scope] ?? -1) < watermarkMs,
+  );
+}
+
+export function isSame(a: Position, b: Position): boolean {
+  return !isBefore(a, b) && !isBefore(b, a);
+}
+
+function hasWatermarks({ watermarks }: SourceTime): boolean {
+  return Object.keys(watermarks).length > 0;
+}
+
+function encodeEntries({ firstOffset, entries }: SourceEntries): string {
+  for (let forgotten = 0; ; forgotten++) {
+    const groups = Map.groupBy(entries, ([, { position }], index) =>
+      position === null ? "" : encodePosition(index < forgotten ? { offset: -1 } : position),
+    );
+    const texts = Array.from(groups, ([position, members]) => {
+      const ids = members.map(([id, { generation }]) => (generation ? `${id}.${generation}` : id));
+      return ids.join(" ") + position;
+    });
+    const text = [firstOffset, ...texts].join("|");
+    if (text.length <= textLengthMax || forgotten >= entries.size) return text;
+  }
+}
+
+function encodePosition({ offset, time, isFilling }: Position): string {
+  return Object.entries({ offset, ...fieldsOfTime(time), ...(isFilling && { filling: 1 }) })
+    .map(([name, value]) => `;${name}=${value}`)
+    .join("");
+}
+
+function decodeEntries(text: string): SourceEntries {
+  const [firstOffset, ...groups] = text.split("|");
+  const entries = new Map<string, Entry>();
+  for (const group of groups) {
+    const [ids = "", ...pairs] = group.split(";");
+    const position = pairs.length === 0 ? null : decodePosition(pairs);
+    for (const [id = "", generation = 0] of ids.split(" ").map((each) => each.split("."))) {
+      entries.set(id, { generation: Number(generation), position });
+    }
+  }
+  return { firstOffset: Number(firstOffset), entries };
+}
+
+function decodePosition(pairs: readonly string[]): Position {
+  const fields: Record<string, number> = Object.fromEntries(
+    pairs.map((pair) => pair.split("=")).map(([name, value]) => [name, Number(value)]),
+  );
+  const time = timeOfCommit({ address: "", fields });
+  const { offset = -1, filling } = fields;
+  return { offset, time: hasWatermarks(time) ? time : undefined, isFilling: filling === 1 };
+}
