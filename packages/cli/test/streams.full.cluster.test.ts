@@ -27,7 +27,7 @@ function run(line: string) {
 
 test("streams reset deletes an app's topics and offsets only with --yes", async () => {
   const shop = topology("shop", ({ stream }) => ({ counts: stream("orders").count("counts") }));
-  await prepareApp(client, planOf(shop), { newSecret: () => "secret" });
+  await prepareApp(client, planOf(shop), { newSecret: () => "secret", clock: { wallMs: () => 0 } });
   await client.admin().resetGroupOffsets("shop", { to: "earliest", topics: ["orders"] });
   const report = (verb: string) =>
     `${verb} topic shop-counts-changelog\n${verb} topic shop-streams-status\n` +
@@ -105,7 +105,10 @@ test("topic alter names the apps that more partitions would stop, and needs --ye
       .keyBy("by-value", (trip) => String(trip))
       .count("taken");
   });
-  await prepareApp(client, planOf(fleet), { newSecret: () => "secret" });
+  await prepareApp(client, planOf(fleet), {
+    newSecret: () => "secret",
+    clock: { wallMs: () => 0 },
+  });
   const stderr = expect.stringMatching(/app "fleet" would stop.*"planes".*"flown"/);
   expect(await run("topic alter planes -p 5")).toMatchObject({ exitCode: 1, stderr });
   expect(await run("topic alter planes -p 5 --dry-run")).toMatchObject({ exitCode: 0, stderr });

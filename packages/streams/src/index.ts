@@ -4,6 +4,7 @@ export { RecordFailedError, StreamsError, type StreamsErrorCode } from "./errors
 export { topology } from "./topology.ts";
 export { hopping, session, tumbling } from "./topology/windows.ts";
 export type * from "./types/app.ts";
+export type * from "./types/deployment.ts";
 export type * from "./types/driver.ts";
 export type * from "./types/queries.ts";
 export type * from "./types/state.ts";

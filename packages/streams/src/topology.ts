@@ -25,6 +25,10 @@ export function topology<Tables extends TopologyResult<Tables> = void>(
   const definition: Topology<Tables> = {
     name,
     describe: () => describePlan(plan),
+    async plan(client, options = {}) {
+      const { planStart } = await import("./plan.ts");
+      return planStart(plan, client, options);
+    },
     async start(client, options) {
       // The import is dynamic, so that the test driver never loads `level` or the runtime.
       const { startApp } = await import("./start.ts");

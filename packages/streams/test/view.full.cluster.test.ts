@@ -31,7 +31,7 @@ async function createApp(name: string) {
   const words = { name: `${name}.words`, key: string, value: string };
   const app = topology(name, ({ stream }) => ({ counts: stream(words).count("counts") }));
   await client.admin().createTopics([{ name: words.name, partitions: 2 }]);
-  await prepareApp(client, planOf(app), { newSecret: () => "secret" });
+  await prepareApp(client, planOf(app), { newSecret: () => "secret", clock: { wallMs: () => 0 } });
   const changelog = { name: `${name}-counts-changelog`, key: string, value: string };
   const write = async (counts: Record<string, number | null>) => {
     await using producer = client.producer({ transactionalId: name });

@@ -62,6 +62,13 @@ const storeColumns: readonly Column<Store>[] = [
   { title: "CONTENTS", value: ({ layout }) => layout },
 ];
 
+const retiredColumns: readonly Column<AppReport["retired"][number]>[] = [
+  { title: "RETIRED", value: ({ name }) => name },
+  { title: "KIND", value: ({ kind }) => kind },
+  { title: "TOPIC", value: ({ topic }) => topic },
+  { title: "SINCE", value: ({ retiredAtMs }) => new Date(retiredAtMs).toJSON() },
+];
+
 /** `sordini streams describe APP` */
 export function streamsDescribe(context: Context): Command {
   const table = <T>(columns: readonly Column<T>[], items: readonly T[]) =>
@@ -91,6 +98,7 @@ export function streamsDescribe(context: Context): Command {
             ...table(instanceColumns, report.instances),
             ...table(taskColumns, report.tasks),
             ...table(storeColumns, stores),
+            ...table(retiredColumns, report.retired),
           ].join("\n");
         await printObject(context, output, { object: { ...report, stores }, text });
         printWarnings(context, report.warnings);

@@ -92,7 +92,7 @@ export async function deleteGroupOffsets(
     (each) => topics.has(each.topic) || topicPartitions.has(partitionName(each)),
   );
   const changes = named.map(toTopicPartition);
-  return changeOffsets(context, { groupId, changes }, async (chunk, address, timeoutMs) => {
+  const send = async (chunk: TopicPartition[], address: Address, timeoutMs: number) => {
     const body = { groupId, topics: groupByTopic(chunk, () => ({})) };
     const response = await context.brokers.connections.request(address, {
       api: apis.offsetDelete,
@@ -108,7 +108,10 @@ export async function deleteGroupOffsets(
       const isSubscribed = errorName(code) === "GROUP_SUBSCRIBED_TO_TOPIC";
       return { errorCode: code, errorMessage: isSubscribed ? message : null };
     });
-  });
+  };
+  if (sources.length > 0) return changeOffsets(context, { groupId, changes }, send);
+  await withCoordinator(context, { groupId }, (address, timeoutMs) => send([], address, timeoutMs));
+  return [];
 }
 
 /** Commits offsets as a non-member, which is allowed only while the group has no members. */

@@ -6,22 +6,18 @@ import { statusTopicOf } from "@sordini/model/internal-topics";
 import type { Plan } from "../contracts/plan.ts";
 import { listed, StreamsError } from "../errors.ts";
 import { topicNameOf } from "../topics.ts";
+import { resolvePartitionCounts } from "../topology/partition-counts.ts";
 import { describeSettings, findTopics } from "./cluster.ts";
-import {
-  compareManifests,
-  type InternalTopic,
-  type Manifest,
-  type ManifestChanges,
-} from "./manifest.ts";
+import { type InternalTopic, resetCommand } from "./manifest.ts";
 import { metadataTopicOf } from "./metadata-topic.ts";
 import { checkSettings } from "./topic-settings.ts";
 
-/** Checks the sources, the sinks and the dead-letter topic, and returns their partition counts. */
+/** Checks the sources, the sinks and the dead-letter topic. */
 export async function checkUserTopics(
   client: ClientApi,
   plan: Plan,
   deadLetter: Topic | undefined,
-): Promise<Map<string, number>> {
+): Promise<void> {
   const nodes = plan.subtopologies
     .flatMap((subtopology) => subtopology.nodes)
     .filter((node) => node.kind === "source" || node.kind === "sink");
@@ -41,12 +37,14 @@ export async function checkUserTopics(
 
   const counts = await findTopics(client, [...names]);
   const missing = [...names].filter((name) => !counts.has(name));
-  if (missing.length === 0) return counts;
-  throw new StreamsError(
-    "MISSING_TOPIC",
-    `App "${plan.name}" uses topics that do not exist: ${listed(missing)}. Create them first, ` +
-      "for example with `sordini topic create`.",
-  );
+  if (missing.length > 0) {
+    throw new StreamsError(
+      "MISSING_TOPIC",
+      `App "${plan.name}" uses topics that do not exist: ${listed(missing)}. Create them first, ` +
+        "for example with `sordini topic create`.",
+    );
+  }
+  resolvePartitionCounts(plan, (topic) => counts.get(topic) as number);
 }
 
 function checkNotInternal(plan: Plan, userTopics: ReadonlySet<string>): void {
@@ -64,21 +62,6 @@ function checkNotInternal(plan: Plan, userTopics: ReadonlySet<string>): void {
   );
 }
 
-/** Returns the additions to the recorded topology. Throws if the stored data no longer fits. */
-export function checkCompatible(
-  app: string,
-  { recorded, wanted }: { readonly recorded: Manifest | null; readonly wanted: Manifest },
-): ManifestChanges["additions"] {
-  if (recorded === null) return [];
-  const { conflicts, additions } = compareManifests(recorded, wanted);
-  if (conflicts.length === 0) return additions;
-  throw new StreamsError(
-    "TOPOLOGY_CHANGED",
-    `The topology of app "${app}" no longer fits its stored data. ${conflicts.join(" ")} ` +
-      `Undo the change, give the app a new name, or ${resetAdvice(app)}.`,
-  );
-}
-
 /** Checks that the internal topics exist and have the expected partition counts. */
 export async function checkInternalTopics(
   client: ClientApi,
@@ -92,17 +75,19 @@ export async function checkInternalTopics(
     throw new StreamsError(
       "MISSING_TOPIC",
       `App "${app}" has lost data, because internal topics were deleted: ${listed(missing)}. ` +
-        `To start over, ${resetAdvice(app)}.`,
+        resetAdvice(
+          app,
+          topics.filter(({ name }) => !counts.has(name)),
+        ),
     );
   }
-  const mismatches = topics
-    .filter(({ name, partitions }) => counts.get(name) !== partitions)
-    .map(({ name, partitions }) => {
-      const actual = counted(counts.get(name) as number, "partition");
-      return `Topic "${name}" has ${actual}, but app "${app}" needs ${partitions}.`;
-    });
+  const grown = topics.filter(({ name, partitions }) => counts.get(name) !== partitions);
+  const mismatches = grown.map(({ name, partitions }) => {
+    const actual = counted(counts.get(name) as number, "partition");
+    return `Topic "${name}" has ${actual}, but app "${app}" needs ${partitions}.`;
+  });
   if (mismatches.length > 0) {
-    const message = `${mismatches.join(" ")} To start over, ${resetAdvice(app)}.`;
+    const message = `${mismatches.join(" ")} ${resetAdvice(app, grown)}`;
     throw new StreamsError("PARTITION_COUNT_MISMATCH", message);
   }
 }
@@ -121,9 +106,10 @@ export async function checkTopicSettings(
   if (problems.length > 0) throw new StreamsError("INVALID_INTERNAL_TOPIC", problems.join(" "));
 }
 
-function resetAdvice(app: string): string {
-  return (
-    `stop all instances and run \`sordini streams reset ${app}\`, which deletes the app's state ` +
-    "and offsets"
-  );
+function resetAdvice(app: string, topics: readonly InternalTopic[]): string {
+  const stores = topics.flatMap(({ part }) => part ?? []);
+  return stores.length === topics.length
+    ? `To rebuild only that state, stop all instances and run ${resetCommand(app, stores)}.`
+    : `To start over, stop all instances and run ${resetCommand(app, [])}, which deletes the ` +
+        "app's state and offsets.";
 }

@@ -4,6 +4,7 @@ import { statusTopicOf } from "@sordini/model/internal-topics";
 import * as v from "valibot";
 import type { Plan, PlanNode } from "../contracts/plan.ts";
 import { nodeIdsOf } from "../task/node-counts.ts";
+import type { Manifest } from "./manifest.ts";
 import { metadataTopicOf } from "./metadata-topic.ts";
 
 // Any writer of a status topic can make a broker's console analyze a description.
@@ -45,6 +46,18 @@ const schema = v.object({
       format: v.optional(storeFormat),
       isPartitionedByProducers: v.optional(v.boolean()),
     }),
+  ),
+  /** The stores and `keyBy`s of earlier topologies whose topics still exist. */
+  retired: v.optional(
+    v.array(
+      v.object({
+        kind: v.picklist(["store", "keyBy"]),
+        name: v.string(),
+        topic: v.string(),
+        retiredAtMs: v.number(),
+      }),
+    ),
+    [],
   ),
   deadLetterTopic: v.nullable(v.string()),
   lateTopics: texts,
@@ -90,9 +103,16 @@ export function descriptionOf(
         return { name, layout, changelogTopic, format, isPartitionedByProducers };
       }),
     ),
+    retired: [],
     deadLetterTopic,
     lateTopics: [...new Set(lateTopics)],
   };
+}
+
+export function retiredPartsOf({ parts }: Manifest): AppDescription["retired"] {
+  return parts.flatMap(({ kind, name, topic, retiredAtMs }) =>
+    retiredAtMs === null ? [] : [{ kind, name, topic, retiredAtMs }],
+  );
 }
 
 function describeNode(node: PlanNode): Omit<DescribedNode, "inputs" | "ids"> {
@@ -111,10 +131,14 @@ export function decodeDescription(text: string): AppDescription | null {
   return parsed.success ? parsed.output : null;
 }
 
-export function internalTopicsIn(app: string, { nodes, stores }: AppDescription): string[] {
+export function internalTopicsIn(
+  app: string,
+  { nodes, stores, retired }: AppDescription,
+): string[] {
   return [
     ...stores.map(({ changelogTopic }) => changelogTopic),
     ...nodes.filter(({ kind }) => kind === "repartition").map(({ label }) => label),
+    ...retired.map(({ topic }) => topic),
     statusTopicOf(app),
     metadataTopicOf(app),
   ];

@@ -1,172 +1,158 @@
-// A manifest records the parts of a topology that its stored data depends on. An instance compares
-// its own manifest with the recorded one before it starts.
+// A manifest records what an app's stored data depends on. Each deployment and each reset of a
+// store writes the next revision. How far each part has come is in the commits of the tasks.
 
-import { counted } from "@sordini/base";
 import { statusPartitions } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
-import type { Plan, PlanNode, Subtopology } from "../contracts/plan.ts";
-import { listed } from "../errors.ts";
+import * as v from "valibot";
+import type { PartLives } from "../contracts/parts.ts";
+import { listed, StreamsError } from "../errors.ts";
 
-export interface Manifest {
-  readonly sources: readonly SourceManifest[];
-  readonly stores: readonly StoreManifest[];
-}
+const text = v.pipe(v.string(), v.nonEmpty());
+const natural = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const positive = v.pipe(natural, v.minValue(1));
 
-export interface SourceManifest {
-  readonly topic: string;
-  readonly role: "input" | "repartition";
-  /** The number of tasks that read the topic. */
-  readonly partitions: number;
-}
+const inputSchema = v.object({
+  topic: text,
+  partitions: positive,
+  /** The end offsets when the app noticed added partitions. Earlier keys may be misplaced. */
+  grownAt: v.array(natural),
+});
 
-export interface StoreManifest {
-  readonly name: string;
-  readonly changelogTopic: string;
-  readonly layout: string;
-  readonly partitions: number;
-  /** The topics whose records reach the store without passing through another topic. */
-  readonly sources: readonly string[];
-}
+const partSchema = v.object({
+  kind: v.picklist(["store", "keyBy"]),
+  name: text,
+  /** The changelog or the repartition topic, which identifies the part. */
+  topic: text,
+  layout: v.string(),
+  partitions: positive,
+  /** The topics whose records have reached the part without passing through another topic. */
+  sources: v.array(text),
+  /** For a store that the planner has added, the topic of the part that it serves. */
+  owner: v.nullable(text),
+  /** Whether it holds results or records back until a watermark has passed them. */
+  holdsRecords: v.boolean(),
+  /** It changes whenever the part's positions in the commits must be ignored. */
+  generation: natural,
+  /** Whether this generation began at the committed offsets, instead of being filled. */
+  startsEmpty: v.boolean(),
+  /** When a topology without the part was deployed, or null if the last one has it. */
+  retiredAtMs: v.nullable(v.number()),
+});
+
+const routeSchema = v.object({
+  /** The user's topic at which the route begins. */
+  root: text,
+  /** The repartition topics on the way, each with its generation. */
+  keyBys: v.array(text),
+  /** Describes when the operators on the way make a result final. */
+  timing: v.array(text),
+  /** A sink's topic, or the topic of a part. */
+  target: text,
+  /** The revision that removed the route, or null if the last topology has it. */
+  removedIn: v.nullable(natural),
+});
+
+export const manifestSchema = v.object({
+  /** The user's topics that any topology has read. */
+  inputs: v.array(inputSchema),
+  /** The stores and `keyBy`s, including the retired ones. */
+  parts: v.array(partSchema),
+  /** The ways by which records have ever reached a part or a sink. */
+  routes: v.array(routeSchema),
+});
+
+export type Manifest = v.InferOutput<typeof manifestSchema>;
+export type RecordedPart = v.InferOutput<typeof partSchema>;
+export type Route = v.InferOutput<typeof routeSchema>;
 
 /** Any internal topic but the metadata topic. */
 export interface InternalTopic {
   readonly name: string;
   readonly kind: "changelog" | "repartition" | "status";
   readonly partitions: number;
+  /** The name of its store or `keyBy`. */
+  readonly part?: string;
 }
 
-/** The differences between two manifests, with one sentence for each. */
-export interface ManifestChanges {
-  /** The changes after which the stored data would be lost or misread. */
-  readonly conflicts: readonly string[];
-  /** The changes that are safe once no instance runs the recorded topology. */
-  readonly additions: readonly string[];
-}
-
-/** Builds a manifest that does not depend on the order in which the topology was defined. */
-export function manifestOf(
-  plan: Plan,
-  partitionCounts: ReadonlyMap<Subtopology, number>,
-): Manifest {
-  const sources: SourceManifest[] = [];
-  const stores: StoreManifest[] = [];
-  for (const subtopology of plan.subtopologies) {
-    const partitions = partitionCounts.get(subtopology) as number;
-    for (const { topicName, isRepartition } of subtopology.sources) {
-      sources.push({ topic: topicName, role: isRepartition ? "repartition" : "input", partitions });
-    }
-    for (const { name, changelogTopic, layout } of subtopology.stores) {
-      const feeding = sourcesOfStore(subtopology, name);
-      stores.push({ name, changelogTopic, layout, partitions, sources: feeding });
-    }
-  }
-  return {
-    sources: sources.sort((a, b) => (a.topic < b.topic ? -1 : 1)),
-    stores: stores.sort((a, b) => (a.name < b.name ? -1 : 1)),
-  };
-}
-
-function sourcesOfStore({ nodes, time }: Subtopology, store: string): string[] {
-  for (const [topic, timed] of time?.repartitions ?? []) if (timed.store === store) return [topic];
-  const upstream = new Set<PlanNode>(
-    nodes.filter((node) => node.kind === "operator" && node.store === store),
-  );
-  // The iteration also visits the nodes that it adds.
-  for (const node of upstream) for (const input of node.inputs) upstream.add(input);
-  return [...upstream].flatMap((node) => (node.kind === "source" ? [node.topicName] : [])).sort();
-}
-
-export function internalTopicsOf(app: string, manifest: Manifest | null): InternalTopic[] {
+/** Returns the status topic and the topics of all parts, including the retired ones. */
+export function internalTopicsOf(
+  app: string,
+  manifest: Pick<Manifest, "parts"> | null,
+): InternalTopic[] {
   if (manifest === null) return [];
-  const changelogs = manifest.stores.map(({ changelogTopic, partitions }): InternalTopic => {
-    return { name: changelogTopic, kind: "changelog", partitions };
-  });
-  const repartitions = repartitionsOf(manifest).map(({ topic, partitions }): InternalTopic => {
-    return { name: topic, kind: "repartition", partitions };
+  const topics = manifest.parts.map(({ kind, name: part, topic, partitions }): InternalTopic => {
+    return { name: topic, kind: kind === "store" ? "changelog" : "repartition", partitions, part };
   });
   return [
-    ...changelogs,
-    ...repartitions,
+    ...topics,
     { name: statusTopicOf(app), kind: "status", partitions: Object.keys(statusPartitions).length },
   ];
 }
 
-/** Returns the names of the user's topics that the app reads. */
-export function inputsOf({ sources }: Manifest): string[] {
-  return sources.filter(({ role }) => role === "input").map(({ topic }) => topic);
+export function isLive({ retiredAtMs }: RecordedPart): boolean {
+  return retiredAtMs === null;
 }
 
-function repartitionsOf({ sources }: Manifest): SourceManifest[] {
-  return sources.filter(({ role }) => role === "repartition");
+export function findPart(
+  manifest: Pick<Manifest, "parts"> | null,
+  topic: string,
+): RecordedPart | undefined {
+  return manifest?.parts.find((part) => part.topic === topic);
 }
 
-/** Lists the changes that affect stored data. Stateless changes are in neither list. */
-export function compareManifests(recorded: Manifest, wanted: Manifest): ManifestChanges {
-  const stores = compareStores(recorded.stores, wanted.stores);
-  const topics = compareRepartitions(repartitionsOf(recorded), repartitionsOf(wanted));
+export function livesOf({ parts }: Manifest): PartLives {
+  return new Map(
+    parts.map(({ topic, generation, startsEmpty }) => [topic, { generation, startsEmpty }]),
+  );
+}
+
+/**
+ * Returns the parts that a reset of `names` deletes. A name is that of a store, or else of a
+ * `keyBy`, or of the topic of either. Throws INVALID_OPTION for an unknown name, and for a `keyBy`
+ * that would leave a store without its input.
+ */
+export function partsToReset({ parts }: Manifest, names: readonly string[]): RecordedPart[] {
+  const named = names.map((name) => {
+    const matches = parts.filter((part) => part.name === name || part.topic === name);
+    const part = matches.find(({ kind }) => kind === "store") ?? matches[0];
+    if (part !== undefined) return part;
+    const known = listed(parts.map((each) => each.name)) || "none";
+    throw new StreamsError(
+      "INVALID_OPTION",
+      `The app has no store or keyBy "${name}", or it has already been reset. It has ${known}.`,
+    );
+  });
+  // The records that wait for a join come from the stream, so they outlive a rebuilt table.
+  const goesWith = (part: RecordedPart, owner: RecordedPart) =>
+    part.owner === owner.topic &&
+    (!isLive(part) || owner.kind === "keyBy" || part.sources.join() === owner.sources.join());
+  const deleted = parts.filter((part) =>
+    named.some((each) => each === part || goesWith(part, each)),
+  );
+  const readers = parts.filter(
+    (part) =>
+      part.kind === "store" &&
+      !deleted.includes(part) &&
+      part.sources.every((source) => deleted.some(({ topic }) => topic === source)),
+  );
+  if (readers.length === 0) return deleted;
+  throw new StreamsError(
+    "INVALID_OPTION",
+    "A keyBy can only be reset together with the stores that it feeds. Also name " +
+      `${listed(readers.map(({ name }) => name))}.`,
+  );
+}
+
+/** Returns the manifest after a reset of some parts. It must be recorded as a new revision. */
+export function withoutParts(manifest: Manifest, deleted: readonly RecordedPart[]): Manifest {
+  const topics = new Set(deleted.map(({ topic }) => topic));
   return {
-    conflicts: [...stores.conflicts, ...topics.conflicts],
-    additions: [...stores.additions, ...topics.additions],
+    inputs: manifest.inputs,
+    parts: manifest.parts.filter(({ topic }) => !topics.has(topic)),
+    routes: manifest.routes.filter(({ target }) => !topics.has(target)),
   };
 }
 
-function compareStores(
-  recorded: readonly StoreManifest[],
-  wanted: readonly StoreManifest[],
-): ManifestChanges {
-  const conflicts = recorded.flatMap((before) => {
-    const after = wanted.find(({ name }) => name === before.name);
-    if (after === undefined) return [`Store "${before.name}" was removed or renamed.`];
-    return storeConflicts(before, after);
-  });
-  const additions = wanted.flatMap((after) => {
-    const before = recorded.find(({ name }) => name === after.name);
-    if (before === undefined) return [`Store "${after.name}" is new.`];
-    const added = after.sources.filter((topic) => !before.sources.includes(topic));
-    return added.length === 0 ? [] : [`Store "${after.name}" now also reads ${listed(added)}.`];
-  });
-  return { conflicts, additions };
-}
-
-function storeConflicts(before: StoreManifest, after: StoreManifest): string[] {
-  const store = `Store "${before.name}"`;
-  const conflicts: string[] = [];
-  if (before.layout !== after.layout) {
-    conflicts.push(`${store} has changed from "${before.layout}" to "${after.layout}".`);
-  }
-  if (before.partitions !== after.partitions) {
-    conflicts.push(
-      `${store} has ${counted(before.partitions, "partition")}, but its input now has ` +
-        `${after.partitions}, so its keys would be in the wrong partitions.`,
-    );
-  }
-  // If all sources have changed, as after a new `keyBy`, the stored keys have another meaning.
-  if (!before.sources.some((topic) => after.sources.includes(topic))) {
-    conflicts.push(
-      `${store} was computed from ${listed(before.sources)}, but now reads ` +
-        `${listed(after.sources)}.`,
-    );
-  }
-  return conflicts;
-}
-
-function compareRepartitions(
-  recorded: readonly SourceManifest[],
-  wanted: readonly SourceManifest[],
-): ManifestChanges {
-  const conflicts = recorded.flatMap(({ topic, partitions }) => {
-    const after = wanted.find((each) => each.topic === topic);
-    if (after === undefined) {
-      return [`The keyBy that writes to "${topic}" was removed or renamed.`];
-    }
-    if (after.partitions === partitions) return [];
-    return [
-      `Topic "${topic}" has ${counted(partitions, "partition")}, but the topics that are read ` +
-        `with it now have ${after.partitions}.`,
-    ];
-  });
-  const additions = wanted
-    .filter(({ topic }) => !recorded.some((each) => each.topic === topic))
-    .map(({ topic }) => `The keyBy that writes to "${topic}" is new.`);
-  return { conflicts, additions };
+export function resetCommand(app: string, stores: readonly string[]): string {
+  return `\`sordini streams reset ${app}${stores.map((name) => ` --store ${name}`).join("")}\``;
 }

@@ -4,9 +4,10 @@
 
 import { type EntryTopicIds, streamsEntryFormat } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
+import * as v from "valibot";
 import type { KeyClaim } from "../contracts/task.ts";
 import { StreamsError } from "../errors.ts";
-import type { Manifest } from "./manifest.ts";
+import { findPart, type Manifest, manifestSchema } from "./manifest.ts";
 import type { SourceStart } from "./start-offsets.ts";
 
 export type MetadataEntry =
@@ -49,13 +50,13 @@ export interface AppMetadata {
   readonly keyClaims: readonly KeyClaim[];
 }
 
-const formatVersion = 1;
+const formatVersion = 2;
 
 export function encodeEntry(entry: MetadataEntry): string {
   return JSON.stringify({ format: streamsEntryFormat, version: formatVersion, ...entry });
 }
 
-/** Returns null unless the text is a valid entry of `app`. Throws for a newer format. */
+/** Returns null unless the text is a valid entry of `app`. Throws for another format. */
 export function decodeEntry(app: string, text: string): MetadataEntry | null {
   const entry = parseJson(text);
   if (!isObject(entry) || entry.format !== streamsEntryFormat) return null;
@@ -64,6 +65,13 @@ export function decodeEntry(app: string, text: string): MetadataEntry | null {
       "INVALID_INTERNAL_TOPIC",
       `A newer version of @sordini/streams wrote the metadata of app "${app}". ` +
         "Upgrade the package.",
+    );
+  }
+  if (isCount(entry.version) && entry.version < formatVersion) {
+    throw new StreamsError(
+      "INVALID_INTERNAL_TOPIC",
+      `A development version of @sordini/streams wrote the metadata of app "${app}". ` +
+        "Reset the app with that version, or give it a new name.",
     );
   }
   return entry.version === formatVersion && isEntry(app, entry) ? entry : null;
@@ -91,19 +99,29 @@ export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMeta
     case "claim":
       return { ...metadata, claimed: new Set([...metadata.claimed, ...entry.topics]) };
     case "manifest":
-      if (entry.revision !== metadata.revision + 1) return metadata;
-      return {
-        ...metadata,
-        revision: entry.revision,
-        manifest: entry.manifest,
-        topicIds: new Map([...metadata.topicIds, ...Object.entries(entry.topicIds)]),
-        sourceStarts: [...metadata.sourceStarts, ...entry.sourceStarts],
-      };
+      return entry.revision === metadata.revision + 1 ? applyManifest(metadata, entry) : metadata;
     case "keys":
       return { ...metadata, keyClaims: [...metadata.keyClaims, ...entry.claims] };
     case "started":
       return { ...metadata, started: new Set([...metadata.started, ...entry.partitions]) };
   }
+}
+
+/** A part that the manifest no longer has was reset, so everything about its topic is forgotten. */
+function applyManifest(metadata: AppMetadata, entry: ManifestEntry): AppMetadata {
+  const { revision, manifest } = entry;
+  const isKept = (topic: string) =>
+    findPart(manifest, topic) !== undefined || findPart(metadata.manifest, topic) === undefined;
+  const topicIds = [...metadata.topicIds].filter(([topic]) => isKept(topic));
+  return {
+    ...metadata,
+    revision,
+    manifest,
+    claimed: new Set([...metadata.claimed].filter(isKept)),
+    topicIds: new Map([...topicIds, ...Object.entries(entry.topicIds)]),
+    sourceStarts: [...metadata.sourceStarts, ...entry.sourceStarts],
+    started: new Set([...metadata.started].filter((name) => isKept(name.replace(/-\d+$/, "")))),
+  };
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -132,21 +150,9 @@ function isEntry(app: string, entry: Fields): entry is Fields & MetadataEntry {
 }
 
 function isManifest(app: string, manifest: unknown): boolean {
-  const isSource = (source: unknown) =>
-    isObject(source) &&
-    isCount(source.partitions) &&
-    (source.role === "input"
-      ? isText(source.topic)
-      : source.role === "repartition" && isInternalName(app, source.topic));
-  const isStore = (store: unknown) =>
-    isObject(store) &&
-    isText(store.name) &&
-    isInternalName(app, store.changelogTopic) &&
-    typeof store.layout === "string" &&
-    isCount(store.partitions) &&
-    isListOf(store.sources, isText);
   return (
-    isObject(manifest) && isListOf(manifest.sources, isSource) && isListOf(manifest.stores, isStore)
+    v.is(manifestSchema, manifest) &&
+    manifest.parts.every(({ topic }) => isInternalName(app, topic))
   );
 }
 

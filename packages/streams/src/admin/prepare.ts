@@ -7,26 +7,25 @@
 //    record before that.
 // 5. Publish the description for tools.
 
-import { counted } from "@sordini/base";
+import { type Clock, counted } from "@sordini/base";
 import { type ClientApi, type ClientLogger, SordiniError, type Topic } from "@sordini/client";
+import type { PartLives } from "../contracts/parts.ts";
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
 import { topicNameOf } from "../topics.ts";
-import { resolvePartitionCounts } from "../topology/partition-counts.ts";
-import {
-  checkCompatible,
-  checkInternalTopics,
-  checkTopicSettings,
-  checkUserTopics,
-} from "./checks.ts";
+import type { DeploymentPlan } from "../types/deployment.ts";
+import { checkInternalTopics, checkTopicSettings, checkUserTopics } from "./checks.ts";
 import { countMembers, createTopics, findTopicIds, findTopics, listTopics } from "./cluster.ts";
-import { descriptionOf } from "./description.ts";
+import { checkAccepted, type Deployment } from "./deployment.ts";
+import { descriptionOf, retiredPartsOf } from "./description.ts";
+import { readDeployment } from "./facts.ts";
 import {
-  inputsOf,
+  findPart,
   type InternalTopic,
   internalTopicsOf,
+  isLive,
+  livesOf,
   type Manifest,
-  manifestOf,
 } from "./manifest.ts";
 import type { AppMetadata } from "./metadata-entries.ts";
 import {
@@ -37,6 +36,7 @@ import {
   readMetadata,
   rereadMetadata,
 } from "./metadata-topic.ts";
+import { inputsOf, recordedCountOf } from "./proposal.ts";
 import { lookUpStarts, type SourceStart, withoutRecreated } from "./start-offsets.ts";
 import { writeDescription } from "./status-topic.ts";
 import { settingsOf } from "./topic-settings.ts";
@@ -45,10 +45,12 @@ export interface PrepareOptions {
   /** The replication factor of new internal topics. Default: the brokers' default. */
   readonly replicationFactor?: number | undefined;
   readonly deadLetter?: Topic | undefined;
-  /** Where to start in the sources that are new to the app. Default: "earliest". */
+  /** Where sources and stores start if they are new to the app. Default: "earliest". */
   readonly from?: "earliest" | "latest" | undefined;
   /** Returns a random secret. It is called only if the app has no secret yet. */
   readonly newSecret: () => string;
+  /** Gives the time at which parts are retired. */
+  readonly clock: Pick<Clock, "wallMs">;
   readonly logger?: ClientLogger | undefined;
 }
 
@@ -59,6 +61,7 @@ export interface PreparedApp {
   readonly secret: string;
   /** The ids with which the internal topics were created. */
   readonly topicIds: ReadonlyMap<string, string>;
+  readonly lives: PartLives;
 }
 
 export interface StartableApp extends PreparedApp {
@@ -79,33 +82,77 @@ export async function prepareApp(
   options: PrepareOptions,
 ): Promise<StartableApp> {
   const app = plan.name;
-  const userTopics = await checkUserTopics(client, plan, options.deadLetter);
-  const resolved = resolvePartitionCounts(plan, (topic) => userTopics.get(topic) as number);
+  const { from = "earliest", clock, logger } = options;
+  await checkUserTopics(client, plan, options.deadLetter);
   let metadata = await openMetadata(client, app, options);
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    const recorded = metadata.manifest;
-    const partitionCounts = keepRecordedCounts(resolved, recorded);
-    const wanted = manifestOf(plan, partitionCounts);
-    const additions = checkCompatible(app, { recorded, wanted });
-    await checkInternalTopics(client, app, internalTopicsOf(app, recorded));
+    const deployment = await readDeployment(client, plan, {
+      metadata,
+      from,
+      nowMs: clock.wallMs(),
+    });
+    const { manifest, partitionCounts, report } = deployment;
+    checkAccepted(report);
+    await checkInternalTopics(client, app, keptTopicsOf(metadata, manifest));
     if (attempt === 0) await prepareSinkSchemas(client, plan);
-    if (JSON.stringify(wanted) === JSON.stringify(recorded)) {
-      await checkTopicSettings(client, app, internalTopicsOf(app, recorded));
-      const { secret, topicIds } = metadata;
-      const inputs = inputsOf(wanted);
-      const starts = metadata.sourceStarts.filter(({ topic }) => inputs.includes(topic));
-      const sourceStarts = await withoutRecreated(client, starts);
-      const deadLetterTopic =
-        options.deadLetter === undefined ? null : topicNameOf(options.deadLetter);
-      await writeDescription(client, app, descriptionOf(plan, deadLetterTopic));
-      return { partitionCounts, secret, topicIds, sourceStarts };
-    }
-    metadata = await recordManifest(client, { metadata, wanted, additions }, options);
+    const isFirst = metadata.manifest === null;
+    const isRecorded = () => JSON.stringify(metadata.manifest) === JSON.stringify(manifest);
+    if (!isRecorded()) metadata = await recordManifest(client, { metadata, deployment }, options);
+    if (!isRecorded()) continue;
+    await checkTopicSettings(client, app, keptTopicsOf(metadata, manifest));
+    if (!isFirst) logSteps(report, logger);
+    const { secret, topicIds } = metadata;
+    const inputs = inputsOf(plan);
+    const starts = metadata.sourceStarts.filter(({ topic }) => inputs.includes(topic));
+    const sourceStarts = await withoutRecreated(client, starts);
+    const deadLetterTopic =
+      options.deadLetter === undefined ? null : topicNameOf(options.deadLetter);
+    const description = descriptionOf(plan, deadLetterTopic);
+    await writeDescription(client, app, { ...description, retired: retiredPartsOf(manifest) });
+    return { partitionCounts, secret, topicIds, sourceStarts, lives: livesOf(manifest) };
   }
   throw new StreamsError(
     "TOPOLOGY_CHANGED",
     `Instances of app "${app}" keep starting with different topologies. Deploy one version.`,
   );
+}
+
+/** Implements `Topology.plan`. It makes the checks of `prepareApp`, and changes nothing. */
+export async function planApp(
+  client: ClientApi,
+  plan: Plan,
+  { from = "earliest", clock }: Pick<PrepareOptions, "from" | "clock">,
+): Promise<DeploymentPlan> {
+  await checkUserTopics(client, plan, undefined);
+  const metadata = await findMetadata(client, plan.name);
+  const request = { metadata, from, nowMs: clock.wallMs() };
+  const { manifest, report } = await readDeployment(client, plan, request);
+  if (metadata !== null && !report.isRefused) {
+    await checkInternalTopics(client, plan.name, keptTopicsOf(metadata, manifest));
+  }
+  return report;
+}
+
+async function findMetadata(client: ClientApi, app: string): Promise<AppMetadata | null> {
+  const topics = await findTopics(client, [metadataTopicOf(app)]);
+  return topics.size === 0 ? null : readMetadata(client, app);
+}
+
+/** Returns the recorded topics that the next manifest uses. A retired part may have lost its. */
+function keptTopicsOf({ app, manifest }: AppMetadata, next: Manifest): InternalTopic[] {
+  const parts = next.parts.filter((part) => isLive(part) && findPart(manifest, part.topic));
+  return internalTopicsOf(app, manifest && { parts });
+}
+
+function logSteps({ app, steps }: DeploymentPlan, logger: ClientLogger | undefined): void {
+  for (const { kind, name, action, notes } of steps) {
+    const fields = { app, [kind]: name, action };
+    if (notes.length > 0) {
+      logger?.warn({ ...fields, notes }, "A deployment affects the results of a streams app");
+    } else if (action !== "keep") {
+      logger?.info(fields, "A deployment changes the state of a streams app");
+    }
+  }
 }
 
 /**
@@ -114,8 +161,7 @@ export async function prepareApp(
  */
 export async function describeApp(client: ClientApi, plan: Plan): Promise<PreparedApp> {
   const app = plan.name;
-  const topics = await findTopics(client, [metadataTopicOf(app)]);
-  const metadata = topics.size === 0 ? null : await readMetadata(client, app);
+  const metadata = await findMetadata(client, app);
   if (metadata === null || metadata.manifest === null) {
     throw new StreamsError(
       "MISSING_TOPIC",
@@ -126,12 +172,11 @@ export async function describeApp(client: ClientApi, plan: Plan): Promise<Prepar
   const partitionCounts = new Map(
     plan.subtopologies.map((each) => [each, recordedCountOf(each, manifest) ?? 0]),
   );
-  const wanted = manifestOf(plan, partitionCounts);
-  const differing = wanted.stores.filter(
-    ({ name, layout }) =>
-      !manifest.stores.some((store) => store.name === name && store.layout === layout),
-  );
-  if (differing.length === 0) return { partitionCounts, secret, topicIds };
+  const differing = plan.subtopologies
+    .flatMap(({ stores }) => stores)
+    .filter(({ changelogTopic, layout }) => findPart(manifest, changelogTopic)?.layout !== layout);
+  if (differing.length === 0)
+    return { partitionCounts, secret, topicIds, lives: livesOf(manifest) };
   const sentences = differing.map(
     ({ name, layout }) => `App "${app}" has no store "${name}" with the layout "${layout}".`,
   );
@@ -163,54 +208,27 @@ async function prepareSinkSchemas(client: ClientApi, plan: Plan): Promise<void> 
   }
 }
 
-function recordedCountOf(subtopology: Subtopology, manifest: Manifest): number | undefined {
-  const store = manifest.stores.find((each) =>
-    subtopology.stores.some(({ name }) => name === each.name),
-  );
-  const source = manifest.sources.find((each) =>
-    subtopology.sources.some(({ topicName }) => topicName === each.topic),
-  );
-  return (store ?? source)?.partitions;
-}
-
-/**
- * A subtopology that reads only repartition topics works with any number of partitions. It keeps
- * the number that it has, so partitions can be added to the topics before a `keyBy`.
- */
-function keepRecordedCounts(
-  resolved: ReadonlyMap<Subtopology, number>,
-  recorded: Manifest | null,
-): Map<Subtopology, number> {
-  const counts = new Map(resolved);
-  if (recorded === null) return counts;
-  for (const [subtopology, count] of resolved) {
-    if (!subtopology.sources.every(({ isRepartition }) => isRepartition)) continue;
-    counts.set(subtopology, recordedCountOf(subtopology, recorded) ?? count);
-  }
-  return counts;
-}
-
 interface ManifestUpdate {
   readonly metadata: AppMetadata;
-  readonly wanted: Manifest;
-  readonly additions: readonly string[];
+  readonly deployment: Deployment;
 }
 
 /** Tries to record the next manifest, and resolves to the metadata afterwards. */
 async function recordManifest(
   client: ClientApi,
-  { metadata, wanted, additions }: ManifestUpdate,
-  { replicationFactor, from = "earliest", logger }: PrepareOptions,
+  { metadata, deployment }: ManifestUpdate,
+  { replicationFactor, from = "earliest" }: PrepareOptions,
 ): Promise<AppMetadata> {
   const { app, revision } = metadata;
-  const memberCount = additions.length > 0 ? await countMembers(client, app) : 0;
+  const { manifest: wanted, report } = deployment;
+  const memberCount = report.needsStop ? await countMembers(client, app) : 0;
   const existing = await listTopics(client);
   // Another instance writes to the metadata before it creates a topic or joins the group. This read
   // follows the two calls above, so it includes the entries for every topic and member that they
   // have found.
   const current = await rereadMetadata(client, app);
   if (current.revision !== revision) return current;
-  if (memberCount > 0) throw oldInstancesError(app, { memberCount, additions });
+  if (memberCount > 0) throw oldInstancesError(app, memberCount);
 
   const created = new Set(internalTopicsOf(app, current.manifest).map(({ name }) => name));
   const topics = internalTopicsOf(app, wanted).filter(({ name }) => !created.has(name));
@@ -224,21 +242,14 @@ async function recordManifest(
   const names = topics.map(({ name }) => name);
   const topicIds = Object.fromEntries(await findTopicIds(client, names));
   const known = new Set(current.sourceStarts.map(({ topic }) => topic));
-  const newSources = inputsOf(wanted).filter((topic) => !known.has(topic));
-  const updated = await appendEntry(client, app, {
+  const newSources = wanted.inputs.map(({ topic }) => topic).filter((topic) => !known.has(topic));
+  return appendEntry(client, app, {
     kind: "manifest",
     revision: revision + 1,
     manifest: wanted,
     topicIds,
     sourceStarts: await lookUpStarts(client, newSources, from),
   });
-  if (additions.length > 0 && JSON.stringify(updated.manifest) === JSON.stringify(wanted)) {
-    logger?.warn(
-      { app, additions },
-      "New parts of the topology will not see the records that were already processed",
-    );
-  }
-  return updated;
 }
 
 /** Records that `topics` belong to the app. Rejects if one of them belongs to anything else. */
@@ -269,15 +280,12 @@ async function claimTopics(
   );
 }
 
-function oldInstancesError(
-  app: string,
-  { memberCount, additions }: { memberCount: number; additions: readonly string[] },
-): StreamsError {
+function oldInstancesError(app: string, memberCount: number): StreamsError {
   return new StreamsError(
     "APP_RUNNING",
     `App "${app}" still has ${counted(memberCount, "instance")} with the previous topology, ` +
-      `which would commit records without these additions: ${additions.join(" ")} Stop all ` +
-      "instances, and then start the new version. A killed instance counts until its session " +
-      "expires.",
+      "in which records take another route to the same sink or store, so they could arrive " +
+      "twice. Stop all instances, and then start the new version. A killed instance counts until " +
+      "its session expires.",
   );
 }

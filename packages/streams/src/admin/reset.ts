@@ -1,6 +1,7 @@
 import { counted } from "@sordini/base";
 import { type ClientApi, SordiniError } from "@sordini/client";
 import { listed, StreamsError } from "../errors.ts";
+import { checkResetOptions } from "../runtime/options.ts";
 import {
   countMembers,
   findTopics,
@@ -8,21 +9,39 @@ import {
   listTopics,
   recoverFrom,
 } from "./cluster.ts";
-import { internalTopicsOf } from "./manifest.ts";
+import { retiredPartsOf } from "./description.ts";
+import {
+  findPart,
+  internalTopicsOf,
+  type Manifest,
+  partsToReset,
+  withoutParts,
+} from "./manifest.ts";
 import type { AppMetadata } from "./metadata-entries.ts";
-import { findConflictingClaims, metadataTopicOf, readMetadata } from "./metadata-topic.ts";
+import {
+  appendEntry,
+  findConflictingClaims,
+  metadataTopicOf,
+  readMetadata,
+} from "./metadata-topic.ts";
+import { readDescription, writeDescription } from "./status-topic.ts";
 
 /** The options of `resetApp`. */
 export interface ResetOptions {
   /** Reports what would be deleted, without deleting it. Default: false. */
   readonly dryRun?: boolean;
+  /**
+   * Deletes only these stores or `keyBy`s, whether in use or retired, with their helper stores. The
+   * next start rebuilds those that its topology has. Default: the whole app.
+   */
+  readonly stores?: readonly string[];
 }
 
 /** What `resetApp` has deleted. */
 export interface ResetSummary {
   /** The internal topics, with the metadata topic last. Empty if there is no such app. */
   readonly topics: readonly string[];
-  /** The number of partitions that had a committed offset. */
+  /** The number of partitions whose committed offset was deleted. */
   readonly offsetCount: number;
 }
 
@@ -31,15 +50,20 @@ export interface ResetSummary {
  * sources again with empty state. Sources, sinks and the dead-letter topic are not changed. State
  * directories need no cleaning, because an instance notices that a changelog has been recreated.
  *
- * If a permission is missing, it deletes nothing. After any other failure, call it again: the app
- * is either intact or refuses to run until then. Rejects with `APP_RUNNING` while the app has
- * instances, and with `INVALID_INTERNAL_TOPIC` if `<name>-metadata` is not a Streams app's topic.
+ * With `stores`, the other stores and the offsets in the sources are kept.
+ *
+ * If a permission is missing or the cluster refuses to delete topics, it deletes nothing. After any
+ * other failure, call it again: the app is either intact or refuses to run until then. Rejects with
+ * `APP_RUNNING` while the app has instances, with `INVALID_OPTION` for an unknown store, and with
+ * `INVALID_INTERNAL_TOPIC` if `<name>-metadata` is not a Streams app's topic.
  */
 export async function resetApp(
   client: ClientApi,
   name: string,
-  { dryRun = false }: ResetOptions = {},
+  options: ResetOptions = {},
 ): Promise<ResetSummary> {
+  checkResetOptions(options);
+  const { dryRun = false, stores } = options;
   const admin = client.admin();
   const metadataTopic = metadataTopicOf(name);
   // Without the metadata topic, a group of this name belongs to ordinary consumers.
@@ -53,20 +77,78 @@ export async function resetApp(
         "Stop all instances first. A killed instance counts until its session expires.",
     );
   }
+  if (stores !== undefined) {
+    if (metadata === null || metadata.manifest === null) return { topics: [], offsetCount: 0 };
+    return resetStores(client, metadata, { dryRun, stores });
+  }
   const topics = metadata === null ? [] : await findOwnTopics(client, metadata);
   const offsets = await admin.listGroupOffsets(name);
   if (!dryRun) {
     await checkMayDelete(client, name, [...topics, metadataTopic]);
-    const deleteGroup = () => admin.deleteGroups([name]).catch(recoverFrom("GROUP_ID_NOT_FOUND"));
-    // The group is deleted first, because its permission has not been checked. Until the metadata
-    // topic is deleted, an instance then stops with MISSING_OFFSETS or MISSING_TOPIC.
-    await deleteGroup();
+    await admin.deleteGroupOffsets(name, []).catch(ignoreMissingGroup);
+    // The topics are first, because the cluster may refuse to delete them, for example while it
+    // cannot back them up. Until the last step, an instance then stops with MISSING_TOPIC.
     if (topics.length > 0) await admin.deleteTopics(topics).catch(ignoreMissingTopic);
-    // An instance that has started meanwhile may have committed in partitions that were new to it.
-    await deleteGroup();
-    await admin.deleteTopics([metadataTopic]).catch(ignoreMissingTopic);
+    await finish(name, async () => {
+      await admin.deleteGroups([name]).catch(ignoreMissingGroup);
+      await admin.deleteTopics([metadataTopic]).catch(ignoreMissingTopic);
+    });
   }
   return { topics: [...topics, metadataTopic], offsetCount: offsets.length };
+}
+
+const ignoreMissingGroup = recoverFrom("GROUP_ID_NOT_FOUND");
+
+/** The manifest names the parts until their topics are gone, so no start can reuse their data. */
+async function resetStores(
+  client: ClientApi,
+  metadata: AppMetadata,
+  { dryRun, stores }: Required<ResetOptions>,
+): Promise<ResetSummary> {
+  const { app, revision } = metadata;
+  const admin = client.admin();
+  const parts = partsToReset(metadata.manifest as Manifest, stores);
+  const topics = parts.map(({ topic }) => topic);
+  const offsets = (await admin.listGroupOffsets(app)).filter(({ topic }) => topics.includes(topic));
+  const summary = { topics, offsetCount: offsets.length };
+  if (dryRun) return summary;
+
+  await checkMayDelete(client, app, [...(await findTopics(client, topics)).keys()]);
+  // These writes change nothing, but need the same permissions as those after the deletion.
+  await appendEntry(client, app, { kind: "claim", topics: [] });
+  const description = await readDescription(client, app);
+  if (description !== null) await writeDescription(client, app, description);
+  // The brokers also delete the group's offsets in these topics.
+  await admin.deleteTopics(topics).catch(ignoreMissingTopic);
+  await finish(app, async () => {
+    const manifest = withoutParts(metadata.manifest as Manifest, parts);
+    const retired = retiredPartsOf(manifest);
+    if (description !== null) await writeDescription(client, app, { ...description, retired });
+    const entry = { revision: revision + 1, manifest, topicIds: {}, sourceStarts: [] };
+    const updated = await appendEntry(client, app, { kind: "manifest", ...entry });
+    const remains = parts.some(
+      ({ topic, generation }) => findPart(updated.manifest, topic)?.generation === generation,
+    );
+    if (!remains) return;
+    throw new StreamsError(
+      "APP_RUNNING",
+      `App "${app}" was changed during its reset. Stop all instances, and repeat the reset.`,
+    );
+  });
+  return summary;
+}
+
+/** Runs the steps that follow the first deletion. */
+async function finish(app: string, steps: () => Promise<void>): Promise<void> {
+  await steps().catch((cause: unknown) => {
+    if (!(cause instanceof SordiniError)) throw cause;
+    throw new SordiniError(
+      cause.code,
+      `The reset of app "${app}" has deleted state, but is not complete. Repeat it. Its last ` +
+        `step failed: ${cause.message}`,
+      { cause },
+    );
+  });
 }
 
 /** Rejects unless the client may delete the topics. DeleteRecords needs the same permission. */

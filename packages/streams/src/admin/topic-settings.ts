@@ -78,6 +78,12 @@ export function checkSettings(
   return problems;
 }
 
+/** Returns how long a compacted topic keeps its tombstones, or null if it is not compacted. */
+export function tombstoneMsIn(entries: readonly ConfigEntry[]): number | null {
+  if (!valueOf(entries, "cleanup.policy").includes("compact")) return null;
+  return Number(valueOf(entries, "delete.retention.ms"));
+}
+
 function valueOf(entries: readonly ConfigEntry[], key: string): string {
   return entries.find((entry) => entry.key === key)?.value ?? "";
 }

@@ -50,6 +50,10 @@ export interface StoreDefinition {
   readonly layout: string;
   /** Absent if the store has no values by key, like the buffer of a join. */
   readonly format?: StoreFormat;
+  /** For a store that the planner has added, the topic of the table or `keyBy` that it serves. */
+  readonly owner?: string;
+  /** Set if the store has the last record of each key in one of the user's topics. */
+  readonly isSourceTable?: true;
   /** Set if no `keyBy` precedes the store, so that a query cannot compute a key's partition. */
   readonly isPartitionedByProducers?: true;
   /** Set if the store is a table that a stream is joined with as of each record's time. */

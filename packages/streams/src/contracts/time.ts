@@ -167,6 +167,8 @@ export interface TimeUse {
   readonly spanMs?: number;
   /** How far behind the watermark the node accepts records, and may emit their results. */
   readonly graceMs?: number;
+  /** How long after the time that identifies a result the node emits it as final. */
+  readonly finalAfterMs?: number | undefined;
   /** Whether the results depend on the order of records from different partitions. */
   readonly needsOrder?: boolean;
   /** Whether the node reads the tables in its `reads` as of the time of each record. */

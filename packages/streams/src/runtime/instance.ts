@@ -130,7 +130,12 @@ class Instance implements App<unknown> {
     const { instanceId } = options.stores;
     const parts = { partitionCounts, topicIds, sourceStarts, state, address, instanceId };
     const onAssigned = () => void this.#reporter.reportRunning();
-    this.#worker = new Worker(this.#context, { ...options, ...parts, onAssigned });
+    this.#worker = new Worker(this.#context, {
+      ...options,
+      ...parts,
+      lives: prepared.lives,
+      onAssigned,
+    });
     await this.#worker.start();
     if (signal.aborted) return;
     await within({ timers: options.timers }, this.#reporter.reportRunning(), stateWaitMs);

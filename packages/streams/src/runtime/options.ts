@@ -51,6 +51,13 @@ const viewSchema = object<keyof ViewOptions>({
   signal: v.instance(AbortSignal, "an AbortSignal"),
 });
 
+const planSchema = object({ from: oneOf(["earliest", "latest"]) });
+
+const resetSchema = object({
+  dryRun: v.boolean("one of true, false"),
+  stores: whole(v.pipe(v.array(text), v.nonEmpty()), "an array of at least one name"),
+});
+
 const closeSchema = object({ timeoutMs: integer(0) });
 
 /** Throws INVALID_OPTION for an option that is missing, unknown or invalid. */
@@ -73,6 +80,18 @@ export function checkViewArguments(client: unknown, options: ViewOptions): void 
   if (!isObject(options))
     throw invalidOption(`The options must be an object, got ${formatValue(options)}`);
   checkFields(options, viewSchema);
+}
+
+export function checkPlanArguments(client: unknown, options: object): void {
+  if (!isObject(client) || typeof client.consumer !== "function") {
+    throw invalidOption("plan takes a Client first. Example: plan(client)");
+  }
+  checkFields(options, planSchema);
+}
+
+/** A misspelled or empty `stores` must not reset the whole app. */
+export function checkResetOptions(options: object): void {
+  checkFields(options, resetSchema);
 }
 
 export function checkCloseOptions(options: unknown): void {

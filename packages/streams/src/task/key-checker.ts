@@ -32,7 +32,8 @@ export class KeyChecker implements KeyCheck {
       if (expected === partition) return;
       throw wrongPartition(group, record, `the partitioner option chooses partition ${expected}`);
     }
-    const subject = this.#subjectOf(group);
+    // The keys that were pinned before a topic gained partitions no longer apply.
+    const subject = this.#subjectOf(group) - partitionCount;
     const explains = (name: string) => partitioners[name]?.(key, partitionCount) === partition;
     const rule = group.hasRepartition ? "murmur2" : this.conventions.ruleOf(subject);
     if (rule !== null) {
@@ -90,7 +91,7 @@ function wrongPartition({ topics }: KeyGroup, record: InputRecord, reason: strin
       `its key in ${listed(topics)}, because ${reason}. If producers partition differently ` +
       "(librdkafka uses CRC-32, whereas Java, the SDK and keyBy use murmur2), or a partition " +
       "count has changed, call keyBy before the first stateful operator. If the app has already " +
-      "run, that usually needs `sordini streams reset`. If all producers use one custom " +
+      "run, give that operator a new name. If all producers use one custom " +
       "partitioner, pass it as the partitioner option of the source.",
   );
 }

@@ -88,8 +88,9 @@ export class Graph {
     return last;
   }
 
-  addStore(name: string, layout: string): StoreDefinition {
-    const store = { name, changelogTopic: this.addInternalTopic(name, "changelog"), layout };
+  addStore(name: string, layout: string, owner?: string): StoreDefinition {
+    const changelogTopic = this.addInternalTopic(name, "changelog");
+    const store = { name, changelogTopic, layout, ...(owner && { owner }) };
     this.stores.set(name, store);
     return store;
   }

@@ -78,6 +78,7 @@ export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outl
     time: {
       spanMs: join.beforeMs + join.afterMs + join.graceMs,
       graceMs: join.graceMs,
+      finalAfterMs: join.isLeftJoin ? join.afterMs + join.graceMs : undefined,
       holdBack: join.isLeftJoin ? (timeMs) => timeMs - join.afterMs - join.graceMs : undefined,
     },
     create: (context) => new StreamJoinOperator(context, join),

@@ -14,6 +14,7 @@ import { checkedValueCodec } from "./validation.ts";
 
 interface Ordering {
   readonly name: string;
+  readonly table: KeyedStore;
   readonly keys: KeyCodec;
   readonly delayMs: number;
   readonly holdBack?: TimeUse["holdBack"];
@@ -39,14 +40,27 @@ export function orderTableJoins(graph: Graph): void {
       const name = `${store.definition.name}-updates`;
       const delayMs = disorderMsOf(graph, owner);
       const holdBack = (watermarkMs: number) => watermarkMs - delayMs;
-      orderBefore(graph, owner, { name, keys: store.keys, delayMs, holdBack, awaited: [] });
+      orderBefore(graph, owner, {
+        name,
+        table: store,
+        keys: store.keys,
+        delayMs,
+        holdBack,
+        awaited: [],
+      });
     }
     const table = stores[0].definition.name;
     const number = (joinCounts.get(table) ?? 0) + 1;
     joinCounts.set(table, number);
     // A record must also see the updates of its own millisecond, so it waits for the next one.
     const awaited = stores.map((store) => ownerOf(graph, store));
-    orderBefore(graph, node, { name: `${table}-join-${number}`, keys, delayMs: 1, awaited });
+    orderBefore(graph, node, {
+      name: `${table}-join-${number}`,
+      table: stores[0],
+      keys,
+      delayMs: 1,
+      awaited,
+    });
     Object.assign(node, { time: { joinsTable: true, hasOrderedInput: true } });
   }
 }
@@ -115,14 +129,24 @@ function orderBefore(graph: Graph, node: PlanNode, ordering: Ordering): void {
   const { name, keys, delayMs, holdBack, awaited } = ordering;
   const label = `order "${name}"`;
   const values = checkedValueCodec(undefined, label);
-  graph.addStore(name, `records that wait for a watermark, with ${keys.description}`);
+  graph.addStore(
+    name,
+    `records that wait for a watermark, with ${keys.description}`,
+    ordering.table.definition.changelogTopic,
+  );
   const order: OperatorNode = {
     kind: "operator",
     label,
     inputs: [...node.inputs, ...awaited],
     store: name,
     reads: [],
-    time: { spanMs: 0, needsOrder: true, holdBack, awaitsTables: awaited.length > 0 },
+    time: {
+      spanMs: 0,
+      finalAfterMs: delayMs,
+      needsOrder: true,
+      holdBack,
+      awaitsTables: awaited.length > 0,
+    },
     create: orderInput({ store: name, keys, values, delayMs }),
   };
   graph.nodes.splice(graph.nodes.indexOf(node), 0, order);

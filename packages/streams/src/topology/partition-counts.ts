@@ -1,6 +1,12 @@
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
 
+/** The way forward for a topic whose partition count does not fit. */
+export const repartitionAdvice =
+  "Call keyBy on the topic whose count differs, and give the stores that read it new names. For " +
+  "a table, use stream(topic, { tombstones: true }).keyBy(name, (_, key) => key).toTable(name), " +
+  'and join it with { version: "latest" }. The other stores are kept.';
+
 /**
  * Returns the number of tasks of each subtopology, which is also the partition count of its
  * changelogs and of the repartition topics that it reads. That is the count of the user's topics
@@ -36,7 +42,7 @@ function commonCountOf(part: Subtopology, countOf: (sourceTopic: string) => numb
   throw new StreamsError(
     "PARTITION_COUNT_MISMATCH",
     `Topics that are joined or merged need the same number of partitions, but ${found}. ` +
-      "Call keyBy on a stream before it meets the others, or use topics with equal counts.",
+      repartitionAdvice,
   );
 }
 

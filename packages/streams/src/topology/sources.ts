@@ -174,6 +174,7 @@ export class SourceBuilder {
     const existing = source.tables.get(name);
     if (existing !== undefined && existing.serde === serde) return existing.table;
     const table = addLatestTable(source.outlet, { operator: "table", name, serde });
+    Object.assign(table.lookup.stores[0].definition, { isSourceTable: true });
     source.tables.set(name, { serde, table });
     source.readsTombstones = true;
     return table;

@@ -36,7 +36,7 @@ export function planTime(graph: Graph, parts: readonly Subtopology[]): readonly 
     const store = source.topicName.slice(graph.name.length + 1).replace(/repartition$/, "time");
     repartitions.set(source.topicName, { store, isSorted });
     const layout = isSorted ? "watermarks and records to sort" : "watermarks";
-    return graph.addStore(store, layout);
+    return graph.addStore(store, layout, source.topicName);
   };
   return parts.map((part) => {
     const sources = part.sources.filter((source) => timed.has(source));

@@ -106,7 +106,8 @@ export class WindowedStreamBuilder {
       createReader = (access) => sessionReader(store, access);
     }
     const { label, definition } = store;
-    const time = { spanMs: spanOf(windows), graceMs: windows.graceMs };
+    const finalAfterMs = windows.kind === "time" ? windows.graceMs : spanOf(windows);
+    const time = { spanMs: spanOf(windows), finalAfterMs, graceMs: windows.graceMs };
     const outlet = addOperator([this.#input], { label, store: definition, time, create });
     addLateSinks(outlet, [this.#late]);
     // Further aggregations of these windows drop the same records, which are written only once.

@@ -1,5 +1,6 @@
 import type { ClientApi, ConsumedRecord, ReceivedKey, ReceivedValue, Topic } from "@sordini/client";
 import type { App, StartOptions, View, ViewOptions } from "./app.ts";
+import type { DeploymentPlan, PlanOptions } from "./deployment.ts";
 import type { ReaderOf } from "./queries.ts";
 import type { StoredAs } from "./state.ts";
 import type { Stream, Table, WindowedTable } from "./stream.ts";
@@ -102,6 +103,11 @@ export interface TopologyDefinition<Tables> {
 
 /** A stream processing application. It is only a definition, and can be started many times. */
 export interface Topology<Tables> extends TopologyDefinition<Tables> {
+  /**
+   * Resolves to what `start` would do with each store and `keyBy`, and changes nothing. The app may
+   * be running. Rejects as `start` does if topics are missing or their partition counts differ.
+   */
+  plan(client: ClientApi, options?: PlanOptions): Promise<DeploymentPlan>;
   /** Creates the internal topics, starts an instance and resolves once it has joined the group. */
   start(client: ClientApi, options: StartOptions): Promise<App<Tables>>;
   /**

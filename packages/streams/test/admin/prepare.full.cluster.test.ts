@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { type Admin, Client, type ClientApi, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { describeApp, type PrepareOptions, prepareApp } from "../../src/admin/prepare.ts";
 import type { Plan } from "../../src/contracts/plan.ts";
 import { resetApp, type Sources, topology } from "../../src/index.ts";
@@ -40,7 +40,11 @@ function counting(app: string, stores = ["counts"], source: string = lines.name)
 }
 
 function prepare(plan: Plan, options: Partial<PrepareOptions> = {}, through: ClientApi = client) {
-  return prepareApp(through, plan, { newSecret: randomUUID, ...options });
+  return prepareApp(through, plan, {
+    newSecret: randomUUID,
+    clock: { wallMs: Date.now },
+    ...options,
+  });
 }
 
 function failure(code: string, text: string) {
@@ -107,7 +111,10 @@ describe.concurrent("prepareApp", () => {
   });
 
   test("only one of two conflicting topologies wins, and a reset removes both", async () => {
-    const plans = [counting("duel", ["x"]), counting("duel", ["y"])];
+    const plans = [
+      counting("duel", ["x"]),
+      planFor("duel", ({ stream }) => stream(lines).toTable("x")),
+    ];
     const results = await Promise.allSettled(plans.map((plan) => prepare(plan)));
     expect(results.filter(({ status }) => status === "rejected")).toMatchObject([
       { reason: { code: "TOPOLOGY_CHANGED" } },
@@ -146,25 +153,24 @@ describe.concurrent("prepareApp", () => {
     );
   });
 
-  test("accepts an addition only after the old instances have stopped", async () => {
+  test("adds and retires a store beside old instances, but does not change a route", async () => {
     const [before, after] = [counting("grow"), counting("grow", ["counts", "more"])];
-    // Vitest clears the calls of all mocks whenever a concurrent test starts.
-    const warnings: unknown[] = [];
-    const warn = (...args: unknown[]) => void warnings.push(args);
-    const logger = { debug: vi.fn(), info: vi.fn(), warn };
+    const rerouted = planFor("grow", ({ stream }) =>
+      stream(lines).keyBy("first", String).keyBy("by-line", String).count("counts"),
+    );
     const { secret } = await prepare(before);
     {
       await using _ = await join("grow");
+      expect(await prepare(after)).toMatchObject({ secret });
       await prepare(before);
-      await expect(prepare(after)).rejects.toMatchObject(failure("APP_RUNNING", '"more" is new'));
+      await expect(prepare(rerouted)).rejects.toMatchObject(
+        failure("APP_RUNNING", "another route"),
+      );
     }
-    expect(await prepare(after, { logger })).toMatchObject({ secret });
-    expect(warnings).toEqual([
-      [{ app: "grow", additions: ['Store "more" is new.'] }, expect.any(String)],
-    ]);
-    await expect(prepare(before)).rejects.toMatchObject(
-      failure("TOPOLOGY_CHANGED", 'Store "more" was removed or renamed. Undo the change'),
-    );
+    await prepare(rerouted);
+    expect(await topicsOf("grow")).toContain("grow-more-changelog");
+    await resetApp(client, "grow");
+    expect(await topicsOf("grow")).toEqual([]);
   });
 
   test("a source may gain partitions before a keyBy, but not before a store", async () => {
@@ -175,7 +181,7 @@ describe.concurrent("prepareApp", () => {
     await admin.createPartitions([{ name: "widened", count: 3 }]);
     expect([...(await prepare(indirect)).partitionCounts.values()]).toEqual([3, 2]);
     await expect(prepare(direct)).rejects.toMatchObject(
-      failure("TOPOLOGY_CHANGED", "has 2 partitions, but its input now has 3"),
+      failure("TOPOLOGY_CHANGED", "has 2 partitions, but a topic that is read with it now has 3"),
     );
   });
 
@@ -199,7 +205,7 @@ describe.concurrent("prepareApp", () => {
     );
     await admin.deleteTopics(["harm-counts-changelog"]);
     await expect(prepare(plan)).rejects.toMatchObject(
-      failure("MISSING_TOPIC", "sordini streams reset harm"),
+      failure("MISSING_TOPIC", "sordini streams reset harm --store counts"),
     );
   });
 
@@ -254,8 +260,32 @@ describe.concurrent("resetApp", () => {
     expect((await prepare(counting("shop", ["renamed"]))).secret).not.toBe(secret);
   });
 
-  // Before change 2, only the offsets are gone, which an instance reports as MISSING_OFFSETS.
-  test.each([3, 4])(
+  test.each([1, 2, 3, 4, 5])(
+    "of a store is repeatable after a crash at change %i",
+    async (step) => {
+      const plan = counting(`one${step}`, ["x", "y"]);
+      const [x, y] = [`${plan.name}-x-changelog`, `${plan.name}-y-changelog`];
+      const before = await prepare(plan);
+      const options = { stores: ["x"] };
+      await expect(resetApp(crashingAt(step), plan.name, options)).rejects.toThrow("crashed");
+      const outcome = await prepare(plan).catch((error: unknown) => error);
+      expect(outcome).toMatchObject(step <= 3 ? before : failure("MISSING_TOPIC", "--store x"));
+      expect(await resetApp(client, plan.name, options)).toEqual({ topics: [x], offsetCount: 0 });
+      const { topicIds, lives } = await prepare(plan);
+      expect(topicIds.get(y)).toBe(before.topicIds.get(y));
+      expect([x, y].map((topic) => lives.get(topic)?.generation)).toEqual([2, 0]);
+    },
+  );
+
+  test.each([{ stores: [] }, { store: "x" }, { stores: "x" }, ["x"]].map((each) => [each]))(
+    "does not take %j for a reset of the whole app",
+    async (options) => {
+      const reset = resetApp(client, "typo", options as object);
+      await expect(reset).rejects.toMatchObject({ code: "INVALID_OPTION" });
+    },
+  );
+
+  test.each([2, 3])(
     "after a crash before change %i, blocks the app until it runs again",
     async (step) => {
       const plan = counting(`partial${step}`);

@@ -29,7 +29,12 @@ function withOldOrders(partitions: number, body: (f: GroupFixture) => Promise<vo
 
 /** Does what an instance does that crashes before it has started any task. */
 async function prepare(f: GroupFixture, { plan, from } = copier()): Promise<void> {
-  await prepareApp(f.sdk, plan, { from, replicationFactor: 3, newSecret: () => "secret" });
+  await prepareApp(f.sdk, plan, {
+    from,
+    replicationFactor: 3,
+    newSecret: () => "secret",
+    clock: { wallMs: () => 0 },
+  });
 }
 
 /** Resolves to the sorted values of the sink, once the instances have had time to copy all. */

@@ -91,7 +91,7 @@ test.each([
 );
 
 test(
-  "an app stops after a reset that has deleted only its offsets, until the reset is repeated",
+  "a reset changes nothing if its topics cannot be deleted",
   withCluster(1, async (f) => {
     await f.create(counts.name);
     await f.send(10);
@@ -101,9 +101,10 @@ test(
     const deleteTopics = () => Promise.reject(new Error("crashed"));
     client.admin = () => Object.assign(newAdmin(), { deleteTopics });
     await expect(resetApp(client, "counter")).rejects.toThrow("crashed");
-    expect(await failureOf(f)).toMatchObject({ code: "MISSING_OFFSETS" });
+    await f.send(5);
+    await run(f, 10);
     await resetApp(f.sdk, "counter");
-    await run(f, 20);
+    await run(f, 30);
   }),
 );
 

@@ -1,0 +1,270 @@
+// The table that decides what a deployment does with one store or `keyBy`. Each row returns null,
+// or its reason with the way forward (docs/design/streams-deployments.md).
+
+import { counted } from "@sordini/base";
+import type { Replay } from "../contracts/parts.ts";
+import type { Plan } from "../contracts/plan.ts";
+import { listed } from "../errors.ts";
+import { repartitionAdvice } from "../topology/partition-counts.ts";
+import type { DeploymentStep } from "../types/deployment.ts";
+import { findPart, isLive, type RecordedPart, resetCommand } from "./manifest.ts";
+import { commitOf, type Facts, type OffsetRange, type Proposal } from "./proposal.ts";
+import { passesThrough } from "./routes.ts";
+
+export interface Subject {
+  readonly plan: Plan;
+  readonly facts: Facts;
+  readonly proposal: Proposal;
+  /** The part in the next manifest. */
+  readonly part: RecordedPart;
+  /** The part in the recorded manifest, unless it is new or was reset. */
+  readonly before: RecordedPart | undefined;
+  /** What the tasks would replay for it. */
+  readonly replays: readonly Replay[];
+  readonly ranges: readonly NeededRange[];
+}
+
+export interface NeededRange extends OffsetRange, Pick<Replay, "scratch"> {
+  /** Whether the results are wrong if records of the range have been deleted. */
+  readonly needsAll: boolean;
+}
+
+type Action = Exclude<DeploymentStep["action"], "refuse">;
+type Row = (subject: Subject) => string | null;
+
+const misfits = [changedPartitions, changedLayout, changedSources, lostOffsets, lateSource];
+const replayRefusals = [repeatedResults, replayObstacle, missingRecords, misplacedKeys];
+const replayWarnings = [partialHistory, repeatedCalls];
+
+const table: Readonly<Record<Action, { refusals: readonly Row[]; warnings: readonly Row[] }>> = {
+  keep: { refusals: misfits, warnings: [] },
+  fill: { refusals: [...misfits, ...replayRefusals, shortKeyBy], warnings: replayWarnings },
+  "catch up": { refusals: [...misfits, ...replayRefusals], warnings: replayWarnings },
+  "start empty": { refusals: misfits, warnings: [] },
+  retire: { refusals: [strandedRecords], warnings: [waitingRecords] },
+};
+
+export function decide(subject: Subject): DeploymentStep {
+  const { kind, name } = subject.part;
+  const action = actionOf(subject);
+  const notesOf = (rows: readonly Row[]) => rows.flatMap((row) => row(subject) ?? []);
+  const reasons = notesOf(table[action].refusals);
+  if (reasons.length > 0) return { kind, name, action: "refuse", notes: reasons };
+  return { kind, name, action, notes: notesOf(table[action].warnings) };
+}
+
+function actionOf({ part, before, replays, facts }: Subject): Action {
+  if (!isLive(part)) return "retire";
+  if (before?.generation !== part.generation) {
+    return part.startsEmpty || facts.from === "latest" ? "start empty" : "fill";
+  }
+  return isLive(before) && replays.length === 0 ? "keep" : "catch up";
+}
+
+function changedPartitions({ part, before }: Subject): string | null {
+  if (before === undefined || before.partitions === part.partitions) return null;
+  return (
+    `It has ${counted(before.partitions, "partition")}, but a topic that is read with it now has ` +
+    `${part.partitions}, so equal keys would no longer meet. ${repartitionAdvice}`
+  );
+}
+
+function changedLayout(subject: Subject): string | null {
+  const { part, before } = subject;
+  if (before === undefined || before.layout === part.layout) return null;
+  return `It has changed from "${before.layout}" to "${part.layout}". ${rebuildAdvice(subject)}`;
+}
+
+/** If all sources have changed, as after a new `keyBy`, the stored keys have another meaning. */
+function changedSources(subject: Subject): string | null {
+  const { part, before } = subject;
+  const sources = sourcesNow(subject);
+  if (before === undefined || part.kind === "keyBy") return null;
+  if (before.sources.some((topic) => sources.includes(topic))) return null;
+  return (
+    `It was computed from ${listed(before.sources)}, but now reads ${listed(sources)}. ` +
+    rebuildAdvice(subject)
+  );
+}
+
+/** A group forgets its offsets in a topic that it has not read for `offsets.retention.minutes`. */
+function lostOffsets({ plan, part, before, facts }: Subject): string | null {
+  if (before === undefined || isLive(before) || part.kind === "store") return null;
+  if (!facts.commitsOf(part.topic).includes("lost")) return null;
+  return (
+    "The app's offsets in its topic have expired while it was retired. Give it and the stores " +
+    `behind it new names, or rebuild them with ${resetCommand(plan.name, [part.name])}.`
+  );
+}
+
+function lateSource(subject: Subject): string | null {
+  const { part, before, facts, proposal } = subject;
+  if (before === undefined || !part.holdsRecords || facts.from === "latest") return null;
+  const known = facts.recorded?.routes.filter(({ target }) => target === part.topic) ?? [];
+  const added = proposal.paths
+    .filter(({ root, target }) => target === part.topic && !known.some((old) => old.root === root))
+    .map(({ root }) => root)
+    .filter((root) => facts.logsOf(root).some(({ start, end }) => start < end));
+  if (added.length === 0) return null;
+  return (
+    `It now also reads ${listed(new Set(added))}, whose earlier records would be late. To leave ` +
+    `them out, start with from: "latest". ${rebuildAdvice(subject)}`
+  );
+}
+
+function repeatedResults(subject: Subject): string | null {
+  const targets = repeatedTargetsOf(subject);
+  if (targets.length === 0) return null;
+  const { plan, part, before } = subject;
+  const reset = before === undefined ? "" : ` after ${resetCommand(plan.name, [part.name])}`;
+  return (
+    `Its history would reach ${targets}, which has had the results of those records through ` +
+    "another keyBy or with other time limits, so results could be repeated or missing. Use a new " +
+    `sink topic or name there, or start empty with from: "latest"${reset}.`
+  );
+}
+
+/** Lists the sinks and parts that a replay for this part would reach by a new route. */
+function repeatedTargetsOf({ part, proposal }: Subject): string {
+  const targets = proposal.replacements
+    .filter(({ path }) => path.parts.includes(part.topic))
+    .map(({ path }) => findPart(proposal.manifest, path.target)?.name ?? path.target);
+  return listed(new Set(targets));
+}
+
+function replayObstacle({ replays }: Subject): string | null {
+  return replays.find(({ obstacle }) => obstacle !== null)?.obstacle ?? null;
+}
+
+function missingRecords(subject: Subject): string | null {
+  const { plan, part, before, facts, ranges } = subject;
+  const range = ranges.find(
+    (each) => each.needsAll && (hasExpired(each, facts) || isCompacted(each, subject)),
+  );
+  if (range === undefined) return null;
+  const cause = hasExpired(range, facts)
+    ? "have been deleted"
+    : "may have been compacted (assumed for any gap without DescribeConfigs on the topic)";
+  const records = `records of ${range.topic}-${range.partition} from offset ${range.from}`;
+  if (range.scratch.length === 0) {
+    return `It has missed the ${records}, and some ${cause}. ${rebuildAdvice(subject)}`;
+  }
+  const stores = before === undefined ? range.scratch : [...range.scratch, part.name];
+  return (
+    `It needs the earlier results of ${listed(range.scratch)}, but ${records} ${cause}. Start it ` +
+    `empty with from: "latest"${before === undefined ? "" : " and a new name"}, or rebuild all ` +
+    `of them from the remaining records with ${resetCommand(plan.name, stores)}.`
+  );
+}
+
+function misplacedKeys({ part, ranges, proposal, facts }: Subject): string | null {
+  const range = ranges.find(({ topic, partition, from, scratch }) => {
+    const input = proposal.manifest.inputs.find((each) => each.topic === topic);
+    const first = Math.max(from, facts.logsOf(topic)[partition]?.start ?? 0);
+    const needsKeys = part.kind === "store" || scratch.length > 0;
+    return needsKeys && first < (input?.grownAt[partition] ?? 0);
+  });
+  if (range === undefined) return null;
+  return (
+    `Topic "${range.topic}" has gained partitions, so the older records of a key are in another ` +
+    `partition than the newer ones. ${repartitionAdvice}`
+  );
+}
+
+/** A new app would get more history than an existing `keyBy` can give. */
+function shortKeyBy(subject: Subject): string | null {
+  const { facts, proposal } = subject;
+  const isComplete = (topic: string) => facts.logsOf(topic).every(({ start }) => start === 0);
+  const keyBy = incompleteSourcesOf(subject)
+    .flatMap((topic) => findPart(proposal.manifest, topic) ?? [])
+    .find(({ topic }) => proposal.paths.every((p) => p.target !== topic || isComplete(p.root)));
+  if (keyBy === undefined) return null;
+  return (
+    `The keyBy "${keyBy.name}" before it lacks records that its source still has. Give it a ` +
+    'keyBy of its own, or start it empty with from: "latest".'
+  );
+}
+
+function strandedRecords(subject: Subject): string | null {
+  const { plan, part, proposal } = subject;
+  const bypass = proposal.replacements.find(({ replaced }) => passesThrough(replaced, part.topic));
+  if (bypass === undefined || !hasBacklog(subject)) return null;
+  return (
+    `Records that wait in its topic would never reach "${bypass.path.target}". Run the previous ` +
+    "version until it has no lag, or discard them with " +
+    `${resetCommand(plan.name, [part.name])}.`
+  );
+}
+
+function waitingRecords(subject: Subject): string | null {
+  const { part, before } = subject;
+  if (before === undefined || !isLive(before)) return null;
+  if (part.holdsRecords) {
+    return "Its open windows, timers and waiting records give no results unless it comes back.";
+  }
+  if (!hasBacklog(subject)) return null;
+  return "Records still wait in its topic. They are processed only if it comes back.";
+}
+
+function partialHistory(subject: Subject): string | null {
+  const topics = incompleteSourcesOf(subject);
+  if (topics.length === 0) return null;
+  return `It will lack the oldest records, which are no longer in ${listed(topics)}.`;
+}
+
+function repeatedCalls({ replays }: Subject): string | null {
+  const nodes = replays.flatMap(({ subtopology }) => subtopology.nodes);
+  if (!nodes.some(({ kind }) => kind === "async")) return null;
+  return "The mapAsync before it is called again for each replayed record.";
+}
+
+function incompleteSourcesOf(subject: Subject): string[] {
+  const { part, before, ranges, facts, proposal } = subject;
+  // The watermarks of a keyBy need no history.
+  if (part.owner !== null && part.sources.includes(part.owner)) return [];
+  const lacking = ranges.filter((range) => hasExpired(range, facts)).map(({ topic }) => topic);
+  const beganLater = sourcesNow(subject).filter(
+    (topic) => before === undefined && findPart(proposal.manifest, topic)?.startsEmpty,
+  );
+  return [...new Set([...lacking, ...beganLater])];
+}
+
+function hasExpired({ topic, partition, from }: OffsetRange, facts: Facts): boolean {
+  return from < (facts.logsOf(topic)[partition]?.start ?? 0);
+}
+
+/** A copy of a topic needs only the last record of each key, but it must not miss a tombstone. */
+function isCompacted(range: NeededRange, { plan, part, before, facts }: Subject): boolean {
+  const tombstoneMs = facts.tombstoneMsOf(range.topic);
+  if (tombstoneMs === null) return false;
+  const stores = plan.subtopologies.flatMap((each) => each.stores);
+  const isCopy = stores.some((each) => each.changelogTopic === part.topic && each.isSourceTable);
+  if (isCopy && facts.nowMs - (before?.retiredAtMs ?? facts.nowMs) < tombstoneMs) return false;
+  return facts.hasGaps(range);
+}
+
+function hasBacklog({ part: { kind, topic }, facts }: Subject): boolean {
+  if (kind !== "keyBy") return false;
+  return facts.logsOf(topic).some(({ start, end }, partition) => {
+    const from = commitOf(facts, topic, partition)?.offset ?? start;
+    return from < end && facts.hasRecords({ topic, partition, from, to: end });
+  });
+}
+
+function sourcesNow({ part, proposal }: Subject): readonly string[] {
+  return proposal.defined.find(({ topic }) => topic === part.topic)?.sources ?? [];
+}
+
+function rebuildAdvice(subject: Subject): string {
+  const { plan, part, proposal } = subject;
+  const owner = findPart(proposal.manifest, part.owner ?? "");
+  const renamed = owner ?? part;
+  const name = owner === undefined ? "it" : `the ${owner.kind} "${owner.name}"`;
+  const names = renamed.kind === "keyBy" ? "and the stores behind it new names" : "a new name";
+  const targets = repeatedTargetsOf(subject);
+  return (
+    `To rebuild it from the records that remain, give ${name} ${names}, which allows a ` +
+    `rollback, or run ${resetCommand(plan.name, [part.name])}. The other stores are kept.` +
+    (targets === "" ? "" : ` Also replace ${targets}, which has had the earlier results.`)
+  );
+}

@@ -1,0 +1,112 @@
+// `start`, `plan` and the test driver all decide with `planDeployment`, which is pure (I134).
+
+import type { Replay } from "../contracts/parts.ts";
+import type { Plan, Subtopology } from "../contracts/plan.ts";
+import { StreamsError } from "../errors.ts";
+import { replaysOf } from "../task/replay/replay-plan.ts";
+import type { DeploymentPlan, DeploymentStep } from "../types/deployment.ts";
+import { decide, type NeededRange } from "./decisions.ts";
+import { findPart, isLive, livesOf, type RecordedPart } from "./manifest.ts";
+import { type Commit, commitOf, type Facts, type Proposal, propose, wasLive } from "./proposal.ts";
+
+export interface Deployment extends Pick<Proposal, "manifest" | "partitionCounts"> {
+  readonly report: DeploymentPlan;
+}
+
+interface TaskReplay extends Replay {
+  readonly partition: number;
+}
+
+/** Decides what starting a topology does to each part. Throws PARTITION_COUNT_MISMATCH. */
+export function planDeployment(plan: Plan, facts: Facts): Deployment {
+  const proposal = propose(plan, facts);
+  const { manifest, partitionCounts, replacements } = proposal;
+  const allReplays = plan.subtopologies.flatMap((each) => taskReplaysOf(each, proposal, facts));
+  const steps = manifest.parts.map((part) => {
+    const before = findPart(facts.recorded, part.topic);
+    const replays = allReplays.filter(({ targets }) =>
+      targets.some(({ topic }) => topic === part.topic),
+    );
+    const ranges = [...replays.flatMap(rangesOf), ...unreadRangesOf(part, facts)];
+    return decide({ plan, facts, proposal, part, before, replays, ranges });
+  });
+  // An old instance would keep using the old route, and the new one would then catch up as well.
+  const needsStop = replacements.some(
+    ({ path, replaced, isRerouted }) =>
+      replaced.removedIn === facts.revision + 1 &&
+      (isRerouted || path.parts.some((topic) => !wasLive(facts.recorded, topic))),
+  );
+  const isRefused = steps.some(({ action }) => action === "refuse");
+  const report: DeploymentPlan = { app: plan.name, isRefused, needsStop, steps };
+  Object.defineProperty(report, "toString", { value: () => formatPlan(report) });
+  return { manifest, partitionCounts, report };
+}
+
+/** Throws TOPOLOGY_CHANGED, with every reason and way forward, if the plan is refused. */
+export function checkAccepted({ app, steps }: DeploymentPlan): void {
+  const refused = steps.filter(({ action }) => action === "refuse");
+  if (refused.length === 0) return;
+  const lines = refused.map((step) => `\n- ${labelOf(step)}: ${step.notes.join(" ")}`);
+  throw new StreamsError(
+    "TOPOLOGY_CHANGED",
+    `App "${app}" cannot start with this topology. Its state is unchanged.${lines.join("")}`,
+  );
+}
+
+function taskReplaysOf(subtopology: Subtopology, proposal: Proposal, facts: Facts): TaskReplay[] {
+  const lives = livesOf(proposal.manifest);
+  const length = proposal.partitionCounts.get(subtopology) as number;
+  return Array.from({ length }).flatMap((_, partition) => {
+    const commits = subtopology.sources.map(({ topicName: topic }) => {
+      const commit: Commit = commitOf(facts, topic, partition) ?? { offset: 0 };
+      return [topic, commit] as const;
+    });
+    const replays = replaysOf({
+      subtopology,
+      lives,
+      offsets: new Map(commits.map(([topic, { offset }]) => [topic, offset])),
+      times: new Map(commits.flatMap(([topic, { time }]) => (time ? [[topic, time]] : []))),
+      parts: new Map(commits.map(([topic, { parts }]) => [topic, parts])),
+    });
+    // A replay without targets prepares the next one, whose parts therefore depend on it.
+    return replays.map((replay, index) => {
+      const { targets } = replay.targets.length > 0 ? replay : (replays[index + 1] ?? replay);
+      return { ...replay, targets, partition };
+    });
+  });
+}
+
+function rangesOf({ ranges, partition, scratch }: TaskReplay): NeededRange[] {
+  return [...ranges].flatMap(([topic, { from, to, needsAll }]) =>
+    to === null || from.offset < 0 || from.offset >= to.offset
+      ? []
+      : [{ topic, partition, from: from.offset, to: to.offset, needsAll, scratch }],
+  );
+}
+
+/** A returning part also needs the records that the app has not read at all in the meantime. */
+function unreadRangesOf(part: RecordedPart, facts: Facts): NeededRange[] {
+  const before = findPart(facts.recorded, part.topic);
+  if (before?.generation !== part.generation || isLive(before) || !isLive(part)) return [];
+  return part.sources.flatMap((topic) =>
+    facts.logsOf(topic).flatMap(({ end }, partition) => {
+      const commit = commitOf(facts, topic, partition);
+      if (commit === null || commit.offset >= end) return [];
+      return [{ topic, partition, from: commit.offset, to: end, needsAll: true, scratch: [] }];
+    }),
+  );
+}
+
+function formatPlan({ app, isRefused, needsStop, steps }: DeploymentPlan): string {
+  const lines = steps.flatMap((step) => [
+    `  ${step.action.padEnd(11)} ${labelOf(step)}`,
+    ...step.notes.map((note) => `${" ".repeat(16)}${note}`),
+  ]);
+  const how = needsStop ? "after all of its instances have stopped" : "one instance at a time";
+  const verdict = isRefused ? "would refuse to start" : `can be deployed ${how}`;
+  return [`App "${app}" ${verdict}.`, ...lines].join("\n");
+}
+
+function labelOf({ kind, name }: DeploymentStep): string {
+  return `${kind} "${name}"`;
+}

@@ -1,0 +1,118 @@
+// Reads what `planDeployment` must know from a cluster, and changes nothing there.
+
+import type { ClientApi } from "@sordini/client";
+import { ownMetadataOf } from "../contracts/commit-metadata.ts";
+import type { Plan } from "../contracts/plan.ts";
+import { timeOfCommit } from "../contracts/time.ts";
+import { parseWatermark } from "../task/time/format.ts";
+import { describeSettings, findTopics, recoverFrom } from "./cluster.ts";
+import { type Deployment, planDeployment } from "./deployment.ts";
+import type { AppMetadata } from "./metadata-entries.ts";
+import {
+  type Facts,
+  inputsOf,
+  type LastCommit,
+  type LogBounds,
+  type OffsetRange,
+} from "./proposal.ts";
+import { tombstoneMsIn } from "./topic-settings.ts";
+
+const scan = { stopAtEnd: true, outOfRange: "earliest" } as const;
+
+interface Request extends Pick<Facts, "from" | "nowMs"> {
+  readonly metadata: AppMetadata | null;
+}
+
+/**
+ * Plans a deployment against a cluster. Most starts need few facts, so each is read only once a
+ * decision has needed it, and the decisions are then made again. The number of facts is finite.
+ */
+export async function readDeployment(
+  client: ClientApi,
+  plan: Plan,
+  { metadata, from, nowMs }: Request,
+): Promise<Deployment> {
+  const { manifest: recorded = null, revision = 0 } = metadata ?? {};
+  const partitions = await readCommits(client, plan, metadata);
+  const known = new Map<string, unknown>();
+  const needed = new Map<string, () => Promise<unknown>>();
+  const lazily = <T>(key: string, read: () => Promise<T>): T | undefined => {
+    if (!known.has(key)) needed.set(key, read);
+    return known.get(key) as T | undefined;
+  };
+  const keyOf = (range: OffsetRange) => [range.topic, range.partition, range.from, range.to].join();
+  const facts: Facts = {
+    recorded,
+    revision,
+    from,
+    nowMs,
+    commitsOf: (topic) => partitions.get(topic) ?? [],
+    logsOf: (topic) =>
+      (partitions.has(topic) && lazily(`logs ${topic}`, () => readLogs(client, topic))) || [],
+    tombstoneMsOf: (topic) => lazily(topic, () => readTombstoneMs(client, topic)) ?? null,
+    hasGaps: (range) => lazily(`gaps ${keyOf(range)}`, () => hasGaps(client, range)) ?? false,
+    hasRecords: (range) => lazily(keyOf(range), () => hasRecords(client, range)) ?? false,
+  };
+  for (;;) {
+    const deployment = planDeployment(plan, facts);
+    if (needed.size === 0) return deployment;
+    for (const [key, read] of needed) known.set(key, await read());
+    needed.clear();
+  }
+}
+
+async function readCommits(client: ClientApi, plan: Plan, metadata: AppMetadata | null) {
+  const keyBys = metadata?.manifest?.parts.filter(({ kind }) => kind === "keyBy") ?? [];
+  const counts = await findTopics(client, [...inputsOf(plan), ...keyBys.map(({ topic }) => topic)]);
+  const offsets = metadata?.manifest ? await client.admin().listGroupOffsets(plan.name) : [];
+  const byName = new Map(offsets.map((each) => [`${each.topic}-${each.partition}`, each]));
+  const commitOf = (name: string): LastCommit => {
+    const committed = byName.get(name);
+    if (committed === undefined) return metadata?.started.has(name) ? "lost" : null;
+    // If a tool has set the offset, the task finds the positions and checks them when it starts.
+    const own = ownMetadataOf(committed);
+    const { offset } = committed;
+    return own === null ? { offset } : { offset, time: timeOfCommit(own), parts: own.parts };
+  };
+  return new Map(
+    Array.from(counts, ([topic, length]) => [
+      topic,
+      Array.from({ length }, (_, partition) => commitOf(`${topic}-${partition}`)),
+    ]),
+  );
+}
+
+async function readLogs(client: ClientApi, topic: string): Promise<LogBounds[]> {
+  const list = async (at: "earliest" | "latest") => {
+    const found = await client.admin().listOffsets([topic], at, { isolation: "read_uncommitted" });
+    return found.sort((a, b) => a.partition - b.partition).map(({ offset }) => offset as number);
+  };
+  const [starts, ends] = [await list("earliest"), await list("latest")];
+  return starts.map((start, partition) => ({ start, end: ends[partition] as number }));
+}
+
+/** Without the DescribeConfigs permission, a source may be compacted with Kafka's defaults. */
+async function readTombstoneMs(client: ClientApi, topic: string): Promise<number | null> {
+  const entries = await describeSettings(client, topic).catch(
+    recoverFrom("TOPIC_AUTHORIZATION_FAILED"),
+  );
+  return entries === undefined ? 24 * 3_600_000 : tombstoneMsIn(entries);
+}
+
+/** A consumer cannot distinguish a transaction's marker from a removed record, so both count. */
+async function hasGaps(client: ClientApi, { topic, partition, from, to }: OffsetRange) {
+  await using consumer = client.consumer({ ...scan, isolation: "read_uncommitted" });
+  let next = from;
+  for await (const { offset } of consumer.subscribe({ topic, partition, from })) {
+    if (offset !== next || ++next === to) break;
+  }
+  return next < to;
+}
+
+async function hasRecords(client: ClientApi, { topic, partition, from }: OffsetRange) {
+  await using consumer = client.consumer({ ...scan, isolation: "read_committed" });
+  for await (const record of consumer.subscribe({ topic, partition, from })) {
+    if (parseWatermark(record) === null) return true;
+  }
+  return false;
+}

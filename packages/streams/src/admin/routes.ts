@@ -1,0 +1,120 @@
+// A replay mutes a sink up to its position in the task's inputs. That is enough only while records
+// reach the sink by the same route. For example, after `keyBy("a")` is renamed to "b", the task
+// behind it sees only offsets that are new, although the sink has had the results of those records.
+// Routes reveal that before anything runs.
+
+import type { Plan, PlanNode, SourceNode } from "../contracts/plan.ts";
+import { reachable, timeUseOf, writesTo } from "../topology/traversal.ts";
+import type { Route } from "./manifest.ts";
+
+/** A route in the topology that is being deployed. Its `keyBys` have no generation yet. */
+export interface Path extends Omit<Route, "removedIn"> {
+  /** The topics of the stores and `keyBy`s on the way, without the target. */
+  readonly parts: readonly string[];
+}
+
+/** A path that takes over from another route between the same two topics. */
+export interface Replacement {
+  readonly path: Path;
+  readonly replaced: Route;
+  /** Whether the `keyBy`s differ, and not only the timing. */
+  readonly isRerouted: boolean;
+}
+
+type Prefix = Omit<Path, "target">;
+
+/** Returns the paths to each part, and to each sink for which a repeated record matters. */
+export function pathsOf({ subtopologies }: Plan): Path[] {
+  const nodes = subtopologies.flatMap((each) => each.nodes);
+  const stores = subtopologies.flatMap((each) => each.stores);
+  const topicOf = (node: PlanNode) => {
+    if (node.kind === "sink") return node.keepsLastOnly ? undefined : node.topicName;
+    return stores.find(({ name }) => node.kind === "operator" && name === node.store)
+      ?.changelogTopic;
+  };
+  const known = new Map<PlanNode, Prefix[]>();
+  const prefixesOf = (node: PlanNode): Prefix[] => {
+    if (node.kind === "source" && !node.isRepartition) {
+      return [{ root: node.topicName, keyBys: [], timing: [], parts: [] }];
+    }
+    const inputs =
+      node.kind === "source" ? nodes.filter((sink) => writesTo(sink, node)) : feedersOf(node);
+    const through = (input: PlanNode) =>
+      prefixesOf(input).map((prefix) => extended(prefix, input, topicOf(input)));
+    const prefixes = known.get(node) ?? distinct(inputs.flatMap(through));
+    known.set(node, prefixes);
+    return prefixes;
+  };
+  return nodes.flatMap((node) => {
+    const target = topicOf(node);
+    return target === undefined ? [] : prefixesOf(node).map((prefix) => ({ ...prefix, target }));
+  });
+}
+
+function extended(prefix: Prefix, node: PlanNode, topic: string | undefined): Prefix {
+  if (topic === undefined) return prefix;
+  const parts = [...prefix.parts, topic];
+  if (node.kind === "sink") return { ...prefix, parts, keyBys: [...prefix.keyBys, topic] };
+  const { finalAfterMs } = timeUseOf(node);
+  if (finalAfterMs === undefined) return { ...prefix, parts };
+  const timing = `${finalAfterMs} ms behind ${sourcesOf(node).join()}`;
+  return { ...prefix, parts, timing: [...prefix.timing, timing] };
+}
+
+/** Returns the topics whose records reach a node without passing through another topic. */
+export function sourcesOf(node: PlanNode): string[] {
+  return reachable([node], feedersOf)
+    .filter((each): each is SourceNode => each.kind === "source")
+    .map(({ topicName }) => topicName)
+    .sort();
+}
+
+/** Returns the inputs that pass records to a node, and not only their watermark. */
+function feedersOf(node: PlanNode): readonly PlanNode[] {
+  return timeUseOf(node).awaitsTables ? node.inputs.slice(0, 1) : node.inputs;
+}
+
+interface RouteHistory {
+  readonly recorded: readonly Route[];
+  readonly revision: number;
+  readonly generationOf: (repartitionTopic: string) => number;
+}
+
+/** Returns the routes of the next manifest, and the paths that replace recorded routes. */
+export function compareRoutes(
+  paths: readonly Path[],
+  { recorded, revision, generationOf }: RouteHistory,
+): { routes: Route[]; replacements: Replacement[] } {
+  const routeOf = ({ root, keyBys, timing, target }: Path): Route => {
+    const lives = keyBys.map((topic) => `${topic}#${generationOf(topic)}`);
+    return { root, keyBys: lives, timing, target, removedIn: null };
+  };
+  const wanted = new Map(paths.map(routeOf).map((route) => [keyOf(route), route]));
+  const usedUntil = new Map(recorded.map((route) => [keyOf(route), route.removedIn ?? Infinity]));
+  const removed = recorded
+    .filter((route) => !wanted.has(keyOf(route)))
+    .map((route) => ({ ...route, removedIn: route.removedIn ?? revision + 1 }));
+  const replacements = paths.flatMap((path) => {
+    const route = routeOf(path);
+    return removed
+      .filter(({ root, target }) => root === path.root && target === path.target)
+      .filter(({ removedIn }) => removedIn > (usedUntil.get(keyOf(route)) ?? 0))
+      .map((replaced) => {
+        return { path, replaced, isRerouted: replaced.keyBys.join() !== route.keyBys.join() };
+      });
+  });
+  const routes = [...wanted.values(), ...removed].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  return { routes, replacements };
+}
+
+export function passesThrough({ keyBys }: Route, repartitionTopic: string): boolean {
+  return keyBys.some((life) => life.startsWith(`${repartitionTopic}#`));
+}
+
+function keyOf({ root, keyBys, timing, target }: Route): string {
+  return JSON.stringify([target, root, keyBys, timing]);
+}
+
+function distinct<T>(items: readonly T[]): T[] {
+  return [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
+}
