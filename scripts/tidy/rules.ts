@@ -274,6 +274,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   ],
   streams: [
     ["runtime", "driver"],
+    ["chains"],
     ["admin", "restore", "queries", "stores", "memory"],
     ["topology"],
     ["task"],

@@ -118,6 +118,7 @@ export class FakeClient implements ClientApi {
         lastStableOffset: 100,
         leaderEpoch: 0,
         timestampType: "createTime" as const,
+        transactionalProducerId: null,
         sizeBytes: 100,
         uncompressedBytes: 100,
       });

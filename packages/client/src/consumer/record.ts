@@ -69,6 +69,11 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
     return this.#source.header.timestampType;
   }
 
+  get transactionalProducerId(): number | null {
+    const { isTransactional, producerId } = this.#source.header;
+    return isTransactional ? producerId : null;
+  }
+
   get sizeBytes(): number {
     return this.#source.header.sizeBytes;
   }

@@ -111,6 +111,8 @@ export interface ConsumedBatch<R = ConsumedRecord> extends TopicPartition, Itera
   readonly lastStableOffset: number;
   /** Whether the producer or the leader chose the timestamps. See `message.timestamp.type`. */
   readonly timestampType: "createTime" | "logAppendTime";
+  /** The id of the producer if it wrote the batch in a transaction, and otherwise null. */
+  readonly transactionalProducerId: number | null;
   /** The stored size of the batch, after compression. */
   readonly sizeBytes: number;
   /** The size of the records after decompression, which is what the batch holds in memory. */

@@ -11,6 +11,7 @@ import {
   type TopicPartition,
 } from "@sordini/client";
 import { appsAmong, isNamedAfterApp, statusTopicOf } from "@sordini/model/internal-topics";
+import { awaitedPrefix } from "../contracts/chains.ts";
 import { ownMetadataOf } from "../contracts/commit-metadata.ts";
 import { smallestWatermarkOf, timeOfCommit } from "../contracts/time.ts";
 import { listed, StreamsError } from "../errors.ts";
@@ -58,6 +59,8 @@ export interface AppReport extends AppDescription, DetailedProgress {
   readonly nodeCounts: readonly (NodeCounts | null)[];
   readonly instances: readonly InstanceReport[];
   readonly tasks: readonly TaskReport[];
+  /** The sources that wait for other apps, because those are stopped or behind. */
+  readonly waitsFor: readonly { readonly topic: string; readonly apps: readonly string[] }[];
   /** Sentences about offsets that were changed from outside the app, or whose lag is unknown. */
   readonly warnings: readonly string[];
 }
@@ -132,6 +135,7 @@ export async function inspectApp(
   const tasks = description.subtopologies.flatMap((topics) =>
     tasksOf(topics, { partitions, offsets }, holderOf),
   );
+  const waitsFor = group?.members.length ? awaitedIn(offsets) : [];
   const instances = (group?.members ?? []).map(({ memberId, clientId, host }) => {
     const owned = tasks.filter((task) => task.memberId === memberId);
     const address = owned[0]?.address ?? null;
@@ -149,7 +153,8 @@ export async function inspectApp(
     instances,
     tasks,
     ...description,
-    warnings: warningsOf(description, group, offsets),
+    waitsFor,
+    warnings: [...warningsOf(description, group, offsets), ...waitsFor.map(describeWait)],
   };
 }
 
@@ -284,6 +289,24 @@ function holderFinder(
 
 function nameOf({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
+}
+
+function awaitedIn(offsets: readonly GroupOffset[]): AppReport["waitsFor"] {
+  return [...Map.groupBy(offsets, ({ topic }) => topic)].flatMap(([topic, own]) => {
+    const apps = own
+      .flatMap((each) => Object.keys(ownMetadataOf(each)?.fields ?? {}))
+      .filter((field) => field.startsWith(awaitedPrefix))
+      .map((field) => field.slice(awaitedPrefix.length));
+    return apps.length === 0 ? [] : [{ topic, apps: [...new Set(apps)] }];
+  });
+}
+
+function describeWait({ topic, apps }: AppReport["waitsFor"][number]): string {
+  return (
+    `The results from topic "${topic}" wait for app ${listed(apps)}, which feeds that topic. ` +
+    "It is stopped, is behind, or needs idleMs to close the windows of an idle partition. " +
+    "To go on without it, start this app with waitForApps: false."
+  );
 }
 
 function warningsOf(

@@ -91,6 +91,8 @@ export interface SourceNode extends NodeBase {
   readonly isRepartition: boolean;
   /** Set if the records reach a store or a join. */
   readonly keyGroup?: KeyGroup;
+  /** Whether event times come from the `time` option instead of the timestamps. */
+  readonly hasTimeFunction?: boolean;
   /** The `partitioner` option of the source. */
   readonly partitioner?: SourcePartitioner;
   /** The `maxFutureMs` option of the source. */

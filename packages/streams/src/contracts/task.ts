@@ -1,6 +1,7 @@
 import type { Bytes, HeadersInput } from "@sordini/client";
 import type { CountsByNode } from "../task/node-counts.ts";
 import type { RecordCounts } from "../types/app.ts";
+import type { ChainFields, WriterState } from "./chains.ts";
 import type { Keyed } from "./operator.ts";
 import type {
   InputRecord,
@@ -26,6 +27,10 @@ export interface TaskOptions {
   readonly times: ReadonlyMap<string, SourceTime>;
   /** In a replay, the watermarks never pass these, and rise to them when an input has ended. */
   readonly endTimes?: ReadonlyMap<string, SourceTime> | undefined;
+  /** The notes that were committed with those offsets. Default: none. */
+  readonly notes?: ReadonlyMap<string, ChainFields> | undefined;
+  /** Says whether apps write a source topic. Default: none does. */
+  readonly writerStateOf?: ((topic: string) => WriterState) | undefined;
   /** Returns the partition count of a repartition topic. */
   readonly partitionCountOf: (topic: string) => number;
   /** Whether a record that fails becomes a dead letter. Otherwise `run` throws. */
@@ -110,6 +115,8 @@ export interface Checkpoint {
   readonly watermarks: readonly WatermarkRecord[];
   /** The time of each source topic on whose watermark an operator depends. */
   readonly times: ReadonlyMap<string, SourceTime>;
+  /** What the readers of the task's sinks must know, by source topic. */
+  readonly notes: ReadonlyMap<string, ChainFields>;
   readonly deadLetters: readonly DeadLetter[];
   readonly counts: RecordCounts;
   readonly nodeCounts: CountsByNode;

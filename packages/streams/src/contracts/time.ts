@@ -1,5 +1,6 @@
 // The types of watermarks (docs/adr/0098). All times are event times, and -1 means "none yet".
 
+import type { Upstream } from "./chains.ts";
 import type { CommitMetadata } from "./commit-metadata.ts";
 
 /** How far a record may be ahead of the app's wall clock and still advance a watermark. */
@@ -89,6 +90,8 @@ export interface TimeAdvice {
   earlierEndOffset?: number;
   /** The time of the slowest partition that this one must not run far ahead of. */
   slowestMs?: number;
+  /** Set if apps write the partition. */
+  upstream?: Upstream | undefined;
 }
 
 /** The source topics whose records meet in an operator that uses time. */

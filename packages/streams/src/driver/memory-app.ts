@@ -1,3 +1,5 @@
+import { Chains } from "../chains/chains.ts";
+import type { ChainSnapshot } from "../chains/follower.ts";
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import type { LocalStore, StateAccess, StorePartition } from "../contracts/store.ts";
 import type { Checkpoint, DeadLetter, WriteLimits } from "../contracts/task.ts";
@@ -24,6 +26,8 @@ export interface MemoryAppOptions {
   readonly scenario: Scenario;
   /** Whether `settle` lets the partitions become idle. Default: true. */
   readonly idlePartitions?: boolean;
+  /** The apps that lead to this one. It shares their topics, and follows their progress. */
+  readonly writers?: () => readonly MemoryApp[];
 }
 
 /** If one input causes this many task runs, the topology is assumed to loop forever. */
@@ -42,6 +46,7 @@ export class MemoryApp implements StateAccess {
   readonly #tasksByStore = new Map<string, readonly MemoryTask[]>();
   readonly #tasksByTopic = new Map<string, readonly MemoryTask[]>();
   readonly #advisor: TimeAdvisor | null;
+  readonly #chains: Chains;
   #counts = noCounts;
 
   constructor(plan: Plan, options: MemoryAppOptions) {
@@ -50,6 +55,7 @@ export class MemoryApp implements StateAccess {
     this.#name = plan.name;
     this.#limits = limitsOf(plan, deadLetterTopic, options.configs);
     this.#advisor = TimeAdvisor.of(plan.subtopologies);
+    this.#chains = new Chains(plan.name, plan.subtopologies);
     const partitionCounts = resolvePartitionCounts(plan, partitionCountOf);
     for (const subtopology of plan.subtopologies) {
       this.#addTasks(subtopology, partitionCounts.get(subtopology) as number);
@@ -68,6 +74,7 @@ export class MemoryApp implements StateAccess {
 
   /** Runs tasks until all records are processed and committed. An error closes all tasks. */
   async settle({ idlePartitions = this.#options.idlePartitions ?? true } = {}): Promise<void> {
+    this.#chains.setApps(new Map(this.#writers.map((app) => [app.#name, app.#chains.description])));
     try {
       for (let runs = 0; runs < taskRunsMax; ) {
         if (!this.#tasks.some(this.#isReady)) this.#advise(idlePartitions, 0);
@@ -108,25 +115,65 @@ export class MemoryApp implements StateAccess {
     this.#storeAt(target)?.scan(range) ?? [];
 
   /** A "latest" join waits until the updates of its table have passed their `keyBy`. */
-  readonly #isReady = ({ hasWork, awaitedTopics }: MemoryTask): boolean =>
+  readonly #isReady = ({ hasWork, awaitedTopics, tableTopics }: MemoryTask): boolean =>
     hasWork &&
+    this.#areWritten([...tableTopics, ...awaitedTopics]) &&
     awaitedTopics
       .flatMap((topic) => this.#tasksByTopic.get(topic) ?? [])
       .every(({ progress }) => progress.every(({ offset, endOffset }) => offset >= endOffset));
 
   #advise(idlePartitions: boolean, runOnMs: number): void {
+    const idlePartitionMs = idlePartitions ? 0 : Infinity;
+    const states = this.#tasks.flatMap(({ progress }) => progress);
     const advised = this.#advisor?.advise(
-      this.#tasks.flatMap(({ progress }) => progress),
+      this.#chains.apply(states, {
+        ...this.#snapshot,
+        requestedMs: 0,
+        monotonicMs: 0,
+        idlePartitionMs,
+      }),
       {
         monotonicMs: 0,
         wallMs: driverWallMs(),
-        idlePartitionMs: idlePartitions ? 0 : Infinity,
+        idlePartitionMs,
         runOnMs: () => runOnMs,
       },
     );
     for (const { topic, partition, advice } of advised ?? []) {
       this.#tasksByTopic.get(topic)?.[partition]?.advise(topic, advice);
     }
+  }
+
+  get #writers(): readonly MemoryApp[] {
+    return this.#options.writers?.() ?? [];
+  }
+
+  get #snapshot(): Pick<ChainSnapshot, "commitsOf" | "endsOf"> {
+    const apps = [this, ...this.#writers];
+    return {
+      commitsOf: (name, topic) =>
+        apps
+          .flatMap((app) => (app.#name === name ? (app.#tasksByTopic.get(topic) ?? []) : []))
+          .map((task) => task.commitIn(topic)),
+      endsOf(name) {
+        const [topic] = apps.flatMap((app) => app.topics.get(name) ?? []);
+        if (topic === undefined) return [];
+        return Array.from(
+          { length: topic.partitionCount },
+          (_, i) => topic.partitionAt(i).endOffset,
+        );
+      },
+    };
+  }
+
+  /** Whether the writers of some topics have processed all of their input. */
+  #areWritten(topics: readonly string[]): boolean {
+    return this.#chains.before(topics).every(({ app, inputs }) =>
+      inputs.every((topic) => {
+        const commits = this.#snapshot.commitsOf(app, topic);
+        return this.#snapshot.endsOf(topic).every((end, i) => (commits[i]?.offset ?? 0) >= end);
+      }),
+    );
   }
 
   #storeAt({ store, partition }: StorePartition): LocalStore | undefined {
@@ -143,6 +190,7 @@ export class MemoryApp implements StateAccess {
         hasDeadLetterTopic: this.#options.deadLetterTopic !== null,
         limits: this.#limits,
         keyCheck: this.#keyCheck,
+        writerStateOf: (topic) => (this.#chains.follows(topic) ? "apps" : "none"),
         scenario: this.#options.scenario,
         partitionCountOf: (topic) => this.#topic(topic).partitionCount,
         logOf: (topic) => this.#topic(topic).partitionAt(partition),
@@ -155,7 +203,8 @@ export class MemoryApp implements StateAccess {
   }
 
   #addTopic(name: string, partitionCount: number): void {
-    if (!this.topics.has(name)) this.topics.set(name, new MemoryTopic(name, partitionCount));
+    const [known] = [this, ...this.#writers].flatMap((app) => app.topics.get(name) ?? []);
+    this.topics.set(name, known ?? new MemoryTopic(name, partitionCount));
   }
 
   #topic(name: string): MemoryTopic {

@@ -1,3 +1,4 @@
+import type { ChainCommit } from "../chains/follower.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { LocalStore, StoreChanges } from "../contracts/store.ts";
 import type { Checkpoint, RunResult, TaskOptions } from "../contracts/task.ts";
@@ -11,7 +12,8 @@ import { consumedRecord } from "../task/stored-records.ts";
 import type { MemoryPartition } from "./memory-topic.ts";
 import type { Scenario } from "./scenario.ts";
 
-export interface MemoryTaskOptions extends Pick<TaskOptions, "limits" | "keyCheck"> {
+export interface MemoryTaskOptions
+  extends Pick<TaskOptions, "limits" | "keyCheck" | "writerStateOf"> {
   readonly subtopology: Subtopology;
   readonly partition: number;
   readonly partitionCount: number;
@@ -39,6 +41,7 @@ export class MemoryTask {
   #committedOffsets: ReadonlyMap<string, number>;
   #committedTimes: ReadonlyMap<string, SourceTime> = new Map();
   #committedParts: ReadonlyMap<string, string> = new Map();
+  #committedNotes: Checkpoint["notes"] = new Map();
   /** The next offset to fetch. It is ahead of the committed one while records wait in the task. */
   #positions: Map<string, number>;
   readonly #advice = new Map<string, TimeAdvice>();
@@ -73,6 +76,10 @@ export class MemoryTask {
     return this.#options.subtopology.tableLoads?.flatMap(({ upstream }) => upstream) ?? [];
   }
 
+  get tableTopics(): string[] {
+    return this.#options.subtopology.tableLoads?.flatMap(({ table }) => table) ?? [];
+  }
+
   /** What the task has committed for each of its sources. */
   get progress(): PartitionState[] {
     const { partition, logOf, lives } = this.#options;
@@ -88,6 +95,11 @@ export class MemoryTask {
         endOffset: logOf(topic).endOffset,
       };
     });
+  }
+
+  commitIn(topic: string): ChainCommit | undefined {
+    const fields = this.#committedNotes.get(topic);
+    return fields && { offset: this.#committedOffsets.get(topic) as number, fields };
   }
 
   /** Passes advice to the next `run`. */
@@ -125,6 +137,8 @@ export class MemoryTask {
       times: this.#committedTimes,
       parts: this.#committedParts,
       lives: this.#options.lives,
+      notes: this.#committedNotes,
+      writerStateOf: this.#options.writerStateOf,
       partitionCountOf: this.#options.partitionCountOf,
       wallMs: driverWallMs,
       scanLimit: scenario.scanLimit,
@@ -234,6 +248,7 @@ export class MemoryTask {
     this.#committedOffsets = checkpoint.offsets;
     this.#committedTimes = checkpoint.times;
     this.#committedParts = checkpoint.parts;
+    this.#committedNotes = checkpoint.notes;
     yield;
     for (const [name, changes] of checkpoint.changes) {
       const store = this.#stores.get(name) as LocalStore;

@@ -7,6 +7,7 @@ import {
   SordiniError,
   type TopicPartition,
 } from "@sordini/client";
+import { awaitedPrefix } from "../contracts/chains.ts";
 import { type CommitMetadata, encodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import type { InputRecord, Subtopology } from "../contracts/plan.ts";
 import type { ChangelogEnd, LocalStore } from "../contracts/store.ts";
@@ -39,6 +40,8 @@ interface Input extends TopicPartition {
   resumeAtBytes: number | null;
   /** It is committed, so that a truncation can be located. */
   lastEpoch: EpochStart | undefined;
+  /** The app for which the partition waits. It is committed, so that tools can show it. */
+  awaitedApp?: string | null;
 }
 
 /**
@@ -183,6 +186,15 @@ export class ActiveTask {
     this.#task.advise(topic, advice);
   }
 
+  /** Notes for which app a source waits, and returns true if that has changed. */
+  setAwaited(topic: string, app: string | null): boolean {
+    const input = this.#inputs.get(topic) as Input;
+    if ((input.awaitedApp ?? null) === app) return false;
+    input.awaitedApp = app;
+    this.#hasCheckpoint = false;
+    return true;
+  }
+
   checkpoint(): PositionedCheckpoint {
     this.#hasCheckpoint = true;
     return this.#task.checkpoint();
@@ -206,11 +218,13 @@ export class ActiveTask {
     const totals = totalsAfter([...this.lastCommits.values()], checkpoint, wallMs);
     return Array.from(checkpoint.offsets, ([topic, offset], index) => {
       const time = fieldsOfTime(checkpoint.times.get(topic));
-      const { lastEpoch } = this.#inputs.get(topic) as Input;
+      const { lastEpoch, awaitedApp } = this.#inputs.get(topic) as Input;
       const fields = {
         ...instance.fields,
         offset,
         ...time,
+        ...checkpoint.notes.get(topic),
+        ...(awaitedApp && { [awaitedPrefix + awaitedApp]: 1 }),
         ...(index === 0 && totals.fields),
       };
       const nodes = index === 0 ? totals.nodes : undefined;

@@ -15,12 +15,14 @@ import { consumerError, lostRecordsError } from "./failures.ts";
 import { partitionQueueBytes, queuedBytesMax, queueWaitMsMax } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { TaskManager } from "./task-manager.ts";
+import type { WriterWatcher } from "./writer-watcher.ts";
 
 export interface InputLoopOptions {
   readonly sources: readonly SourceNode[];
   readonly consumer: Consumer;
   readonly tasks: TaskManager;
   readonly scheduler: Scheduler;
+  readonly writers: WriterWatcher;
 }
 
 /** Keeps the instance in its group, and passes what its consumer reads to the tasks. */
@@ -113,6 +115,7 @@ export class InputLoop {
     for await (const batch of consumer.batches(topics, { signal, onProgress })) {
       const task = tasks.find(batch);
       if (task === undefined) continue;
+      this.#options.writers.onBatch(batch);
       task.append(batch);
       scheduler.wake(task);
       if (this.#isFull(task, batch.topic)) await this.#holdBack(task, batch.topic);

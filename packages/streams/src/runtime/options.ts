@@ -24,6 +24,7 @@ const startSchema = object<keyof StartOptions>({
   ...sharedFields,
   from: oneOf(["earliest", "latest"]),
   commitIntervalMs: integer(1),
+  waitForApps: v.boolean("one of true, false"),
   standby: v.boolean("one of true, false"),
   replicationFactor: integer(1, 32_767),
   idlePartitionMs: integer(0),

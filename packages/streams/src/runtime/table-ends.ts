@@ -1,35 +1,92 @@
 import { retry, sleep } from "@sordini/base";
-import type { Admin, TopicPartition } from "@sordini/client";
+import { type Admin, SordiniError, type TopicPartition } from "@sordini/client";
+import { behindMsMin } from "../chains/follower.ts";
+import { sinkFieldOf } from "../contracts/chains.ts";
+import { decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import type { TaskOptions } from "../contracts/task.ts";
 import { type InstanceContext, throwIfFatal } from "./context.ts";
 import { retryDelays, timePollMs } from "./limits.ts";
+import type { WriterWatcher } from "./writer-watcher.ts";
+
+interface Parts {
+  readonly admin: Admin;
+  readonly writers: WriterWatcher;
+}
+
+interface AwaitedInput {
+  readonly topics: readonly string[];
+  /** If it is set, a commit counts only if its results for this topic have been written. */
+  readonly sink?: string;
+  readonly keepWaiting?: () => boolean;
+}
 
 /** Implements `TaskOptions.readEnds` for the tasks of one partition number. */
 export function endsReaderOf(
   context: InstanceContext,
-  admin: Admin,
+  { admin, writers }: Parts,
   partition: number,
 ): TaskOptions["readEnds"] {
   const own = (topics: readonly string[]) => topics.map((topic) => ({ topic, partition }));
   const onError = (error: unknown) => throwIfFatal(context, error);
+  let requestCount = 0;
   return (load, signal) =>
     retry({ ...context, ...retryDelays, signal, onError }, async () => {
       const streams = await listEnds(admin, own(load.stream));
-      await awaitProcessed({ ...context, signal }, admin, load.upstream);
+      // The second request is for the first new record. The table's writer may have just started.
+      if (++requestCount === 2) await writers.refresh();
+      for (const table of own([...load.table, ...load.upstream])) {
+        await awaitWriters({ ...context, signal }, { admin, writers }, table);
+      }
+      await awaitProcessed({ ...context, signal }, admin, { topics: load.upstream });
       const tables = await listEnds(admin, own(load.table));
       return new Map([...streams, ...tables].map(({ topic, offset }) => [topic, offset as number]));
     });
+}
+
+/** Resolves once the apps that lead to a table have passed on the input that they have now. */
+async function awaitWriters(
+  context: InstanceContext,
+  { admin, writers }: Parts,
+  table: TopicPartition,
+): Promise<void> {
+  const { clock, timers, signal } = context;
+  const chain = () => writers.chains.before([table.topic]);
+  const startMs = clock.monotonicMs();
+  for (const { app, topic, inputs } of chain()) {
+    const keepWaiting = () => {
+      if (clock.monotonicMs() - startMs > behindMsMin) writers.report(table, app);
+      return !signal.aborted && chain().some((each) => each.app === app && each.topic === topic);
+    };
+    while (keepWaiting()) {
+      try {
+        await awaitProcessed({ ...context, app }, admin, {
+          topics: inputs,
+          sink: topic,
+          keepWaiting,
+        });
+        break;
+      } catch (error) {
+        if (!(error instanceof SordiniError)) throw error;
+        writers.reportUnreadable(error);
+        await sleep(timers, retryDelays.maxMs, signal);
+      }
+    }
+  }
+  if (clock.monotonicMs() - startMs > behindMsMin) writers.report(table, null);
 }
 
 /** Resolves once the app has committed the records that the topics have now. */
 async function awaitProcessed(
   { app, timers, signal }: InstanceContext,
   admin: Admin,
-  topics: readonly string[],
+  { topics, sink, keepWaiting = () => true }: AwaitedInput,
 ): Promise<void> {
   let ends = await listEnds(admin, topics);
-  while (ends.length > 0 && !signal.aborted) {
-    const offsets = await admin.listGroupOffsets(app);
+  while (ends.length > 0 && !signal.aborted && keepWaiting()) {
+    const offsets = (await admin.listGroupOffsets(app)).filter(
+      ({ metadata }) =>
+        sink === undefined || sinkFieldOf(sink) in decodeCommitMetadata(metadata).fields,
+    );
     const committed = new Map(offsets.map((each) => [idOf(each), each.offset]));
     ends = ends.filter((end) => (committed.get(idOf(end)) ?? 0) < (end.offset as number));
     if (ends.length > 0) await sleep(timers, timePollMs.min, signal);

@@ -19,6 +19,7 @@ import { endsReaderOf } from "./table-ends.ts";
 import type { TopicWatcher } from "./topic-watcher.ts";
 import type { PartLives } from "../contracts/parts.ts";
 import { replayOptionsOf, type ReplaySupport } from "./replays.ts";
+import type { WriterWatcher } from "./writer-watcher.ts";
 
 export interface TaskManagerOptions {
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
@@ -30,6 +31,7 @@ export interface TaskManagerOptions {
   readonly admin: Admin;
   readonly stores: TaskStores;
   readonly topics: TopicWatcher;
+  readonly writers: WriterWatcher;
   readonly started: StartedPartitions;
   readonly copies: CommitCopies;
   readonly scheduler: Scheduler;
@@ -254,11 +256,13 @@ export class TaskManager {
       times: new Map(
         Array.from(assignment.lastCommits, ([topic, last]) => [topic, timeOfCommit(last)]),
       ),
+      notes: new Map(Array.from(assignment.lastCommits, ([topic, { fields }]) => [topic, fields])),
+      writerStateOf: this.#options.writers.stateOf,
       partitionCountOf: (topic) =>
         partitionCounts.get(this.#subtopologyByTopic.get(topic) as Subtopology) as number,
       limits: this.#options.limits,
       keyCheck: this.#options.keyCheck,
-      readEnds: endsReaderOf(this.#context, this.#options.admin, partition),
+      readEnds: endsReaderOf(this.#context, this.#options, partition),
       lives: this.#options.lives,
       ...replayOptionsOf(this.#context, this.#options.replays, partition),
       onError: this.#context.fail,

@@ -1,6 +1,8 @@
 import { sleep } from "@sordini/base";
-import { type Admin, SordiniError } from "@sordini/client";
-import { decodeCommitMetadata } from "../contracts/commit-metadata.ts";
+import { type Admin, type GroupOffset, SordiniError } from "@sordini/client";
+import type { ChainCommit, ChainSnapshot } from "../chains/follower.ts";
+import type { Writer } from "../chains/writers.ts";
+import { type CommitMetadata, decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import { timeOfCommit } from "../contracts/time.ts";
 import type { PartitionState, TimeAdvisor } from "../task/time/advisor.ts";
 import type { InstanceContext } from "./context.ts";
@@ -9,6 +11,7 @@ import type { Scheduler } from "./scheduler.ts";
 import type { TaskManager } from "./task-manager.ts";
 import type { Part, PartLives } from "../contracts/parts.ts";
 import { holdsBackOthers } from "../task/replay/positions.ts";
+import type { WriterWatcher } from "./writer-watcher.ts";
 
 export interface TimeWatcherOptions {
   readonly advisor: TimeAdvisor;
@@ -17,6 +20,7 @@ export interface TimeWatcherOptions {
   readonly admin: Admin;
   readonly tasks: TaskManager;
   readonly scheduler: Scheduler;
+  readonly writers: WriterWatcher;
   readonly idlePartitionMs: number | undefined;
   readonly idleMs: number | undefined;
 }
@@ -27,8 +31,9 @@ export async function watchTime(
   options: TimeWatcherOptions,
 ): Promise<void> {
   const { app, clock, timers, logger, signal } = context;
-  const { advisor, tasks, scheduler, idleMs = Infinity } = options;
-  if (!advisor.isNeeded && idleMs === Infinity) return;
+  const { advisor, tasks, scheduler, writers, idleMs = Infinity } = options;
+  const { chains } = writers;
+  let isNeeded = advisor.isNeeded || idleMs < Infinity;
   const idlePartitionMs = Math.min(options.idlePartitionMs ?? idlePartitionMsDefault, idleMs);
   const intervalMs = Math.max(timePollMs.min, Math.min(idlePartitionMs, timePollMs.max));
   const runOnMs = (quietMs: number) => quietMs - idleMs;
@@ -36,10 +41,15 @@ export async function watchTime(
   for (;;) {
     await sleep(timers, advisor.mayPause(snapshot ?? []) ? timePollMs.min : intervalMs, signal);
     if (signal.aborted) return;
-    if (tasks.inputCount === 0) continue;
+    const chain = chains.before(advisor.topics);
+    isNeeded ||= chain.length > 0;
+    if (!isNeeded || tasks.inputCount === 0) continue;
     const requestedMs = clock.monotonicMs();
     try {
-      snapshot = await readSnapshot(app, options);
+      const read = await readSnapshot(app, chain, options);
+      if (read.error !== undefined) writers.reportUnreadable(read.error);
+      const times = { requestedMs, monotonicMs: clock.monotonicMs(), idlePartitionMs };
+      snapshot = chains.apply(read.states, { ...read, ...times });
     } catch (error) {
       if (signal.aborted || !(error instanceof SordiniError)) throw error;
       if (snapshot !== null) {
@@ -53,25 +63,59 @@ export async function watchTime(
       const task = tasks.find(advised);
       if (task === undefined) continue;
       task.advise(advised.topic, advised.advice);
+      const awaitedApp = advised.upstream?.awaitedApp ?? null;
+      writers.report(advised, awaitedApp);
       scheduler.wake(task);
     }
   }
 }
 
+interface Snapshot extends Pick<ChainSnapshot, "commitsOf" | "endsOf"> {
+  readonly states: readonly PartitionState[];
+  /** Why the progress of another app is missing. Only the topics behind that app then wait. */
+  readonly error: SordiniError | undefined;
+}
+
 async function readSnapshot(
   app: string,
+  chain: readonly Writer[],
   { admin, advisor, parts, lives }: TimeWatcherOptions,
-): Promise<PartitionState[]> {
-  const offsets = await admin.listGroupOffsets(app);
-  // The ends are read second, so they include all records that were written before those times.
-  const ends = await admin.listOffsets(advisor.topics, "latest", { isolation: "read_uncommitted" });
-  const committed = new Map(offsets.map((each) => [`${each.topic}/${each.partition}`, each]));
-  return ends.map(({ topic, partition, offset: endOffset }) => {
-    const { offset = -1, metadata = "" } = committed.get(`${topic}/${partition}`) ?? {};
-    const note = decodeCommitMetadata(metadata);
-    const time = timeOfCommit(note);
+): Promise<Snapshot> {
+  const errors: SordiniError[] = [];
+  const orNone = (error: unknown): never[] => {
+    if (!(error instanceof SordiniError)) throw error;
+    errors.push(error);
+    return [];
+  };
+  const commits = new Map<string, (ChainCommit & CommitMetadata)[]>();
+  const readCommits = async (group: string) => {
+    const reading = admin.listGroupOffsets(group);
+    const offsets: readonly GroupOffset[] = await (group === app ? reading : reading.catch(orNone));
+    for (const { topic, partition, offset, metadata } of offsets) {
+      const byPartition = commits.get(`${group}/${topic}`) ?? [];
+      byPartition[partition] = { offset, ...decodeCommitMetadata(metadata) };
+      commits.set(`${group}/${topic}`, byPartition);
+    }
+  };
+  await Promise.all(Array.from(new Set([app, ...chain.map((each) => each.app)]), readCommits));
+  // The ends are read second, so they include all records that were written before those commits.
+  const listEnds = (topics: readonly string[]) =>
+    admin.listOffsets(topics, "latest", { isolation: "read_uncommitted" });
+  const inputs = [...new Set(chain.flatMap((each) => each.inputs))];
+  const [own, others] = await Promise.all([
+    listEnds(advisor.topics),
+    inputs.length === 0 ? [] : listEnds(inputs).catch(orNone),
+  ]);
+  const ends = new Map<string, number[]>();
+  for (const { topic, partition, offset } of [...others, ...own]) {
+    ends.set(topic, Object.assign(ends.get(topic) ?? [], { [partition]: offset }));
+  }
+  const commitsOf = (group: string, topic: string) => commits.get(`${group}/${topic}`) ?? [];
+  const states = own.map(({ topic, partition, offset: endOffset }) => {
+    const { offset = -1, fields = {}, parts: text } = commitsOf(app, topic)[partition] ?? {};
+    const time = timeOfCommit({ address: "", fields });
     // A partition whose history has yet to reach a new keyBy is not idle, whatever its offset.
-    const isBehind = holdsBackOthers({ topic, text: note.parts }, parts, lives);
+    const isBehind = holdsBackOthers({ topic, text }, parts, lives);
     return {
       topic,
       partition,
@@ -80,4 +124,5 @@ async function readSnapshot(
       endOffset: endOffset as number,
     };
   });
+  return { states, commitsOf, endsOf: (topic) => ends.get(topic) ?? [], error: errors[0] };
 }

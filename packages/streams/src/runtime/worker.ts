@@ -26,8 +26,15 @@ import { Transactions } from "./transactions.ts";
 import type { PartLives } from "../contracts/parts.ts";
 import type { ReplaySupport } from "./replays.ts";
 import { partsOf } from "../task/replay/parts.ts";
+import { WriterWatcher } from "./writer-watcher.ts";
 
-type Settings = "deadLetter" | "idleMs" | "idlePartitionMs" | "commitIntervalMs" | "producer";
+type Settings =
+  | "deadLetter"
+  | "idleMs"
+  | "idlePartitionMs"
+  | "commitIntervalMs"
+  | "producer"
+  | "waitForApps";
 
 export interface WorkerOptions extends Pick<StartOptions, Settings>, ReplaySupport {
   readonly lives?: PartLives | undefined;
@@ -68,6 +75,7 @@ export class Worker {
   readonly #started: StartedPartitions;
   readonly #trimmer: RepartitionTrimmer;
   readonly #input: InputLoop;
+  readonly #writers: WriterWatcher;
 
   constructor(context: InstanceContext, options: WorkerOptions) {
     const { client, partitionCounts, topicIds, sourceStarts, deadLetter } = options;
@@ -109,7 +117,10 @@ export class Worker {
     });
     const scheduler = new Scheduler(context, this.#committer);
     this.#scheduler = scheduler;
+    const writers = this.#newWriterWatcher(subtopologies);
+    this.#writers = writers;
     this.tasks = new TaskManager(context, {
+      writers,
       partitionCounts,
       startOffsets: new Map(sourceStarts.map(({ topic, offsets }) => [topic, offsets])),
       consumer,
@@ -126,7 +137,13 @@ export class Worker {
       limits: this.#limitWatcher.limits,
       keyCheck: this.#agreement.checker,
     });
-    this.#input = new InputLoop(context, { sources, consumer, tasks: this.tasks, scheduler });
+    this.#input = new InputLoop(context, {
+      sources,
+      consumer,
+      tasks: this.tasks,
+      scheduler,
+      writers,
+    });
     context.signal.addEventListener("abort", () => {
       this.tasks.drain();
       this.tasks.closeAll();
@@ -144,6 +161,7 @@ export class Worker {
       startStep(this.#context, () => this.#topics.start()),
       startStep(this.#context, () => this.#copies.start()),
       this.#limitWatcher.start(),
+      this.#writers.start(),
       startStep(this.#context, () => this.#agreement.load()),
     ]);
     this.#trimmer.start();
@@ -155,9 +173,8 @@ export class Worker {
         parts: [...partitionCounts.keys()].flatMap(partsOf),
         lives: this.#options.lives,
       };
-      watchTime(this.#context, { ...parts, ...planned, idleMs, idlePartitionMs }).catch(
-        this.#context.fail,
-      );
+      const options = { ...parts, ...planned, writers: this.#writers, idleMs, idlePartitionMs };
+      watchTime(this.#context, options).catch(this.#context.fail);
     }
     await this.#input.start();
   }
@@ -193,6 +210,16 @@ export class Worker {
       deadLetterTopic: this.#deadLetterTopic,
       isCompressed: (this.#options.producer?.compression ?? "none") !== "none",
       onFirstExpiredResult: this.#options.onFirstExpiredResult,
+    });
+  }
+
+  #newWriterWatcher(subtopologies: readonly Subtopology[]): WriterWatcher {
+    const { client, waitForApps = true } = this.#options;
+    return new WriterWatcher(this.#context, {
+      client,
+      subtopologies: waitForApps ? subtopologies : [],
+      tasks: () => this.tasks,
+      scheduler: this.#scheduler,
     });
   }
 

@@ -58,6 +58,11 @@ export class DueEntries {
     return this.#candidates.length;
   }
 
+  /** Whether the store certainly has no scheduled key. Call it only between steps. */
+  get isEmpty(): boolean {
+    return this.#scanFrom === end && this.peek(Number.MAX_SAFE_INTEGER) === null;
+  }
+
   /**
    * Returns the first due entry, which the caller must delete, or null if none is due. Returns
    * "scanning" if that will be known only after `onReady`. Call it only between steps.
@@ -80,7 +85,8 @@ export class DueEntries {
       if (value !== undefined) return { key: first.key, atMs: first.atMs, id: first.id, value };
       this.#removeFirst();
     }
-    if (this.#scanFrom.atMs > dueUntilMs) return null;
+    // The first scan is not put off, so that `isEmpty` is known in a store without a time.
+    if (this.#scanFrom !== start && this.#scanFrom.atMs > dueUntilMs) return null;
     this.#scan().then(this.#options.onReady, this.#options.onError);
     return "scanning";
   }

@@ -30,6 +30,8 @@ export class Job {
   sourceTime: RecordsTime | null = null;
   /** The time by which the task has ordered the record among its inputs. */
   sortMs = -1;
+  /** The event time of the job's record, or -1 if it has none. */
+  timeMs = -1;
   /** Whether the record's time is refused, so that windows, joins and timers treat it as late. */
   isRefused = false;
 

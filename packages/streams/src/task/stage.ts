@@ -170,6 +170,7 @@ export function runHead(
   { message, failure }: Head,
   { input, receiver, executor }: { input: Input; receiver: Receiver; executor: Executor },
 ): Job {
+  job.timeMs = message?.meta.timeMs ?? -1;
   if (message?.isRefused) job.isRefused = true;
   if (message !== null) executor.run(job, receiver, message);
   else if (failure !== null) job.failure = { label: input.source.label, error: failure.error };

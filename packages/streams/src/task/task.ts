@@ -5,6 +5,7 @@ import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../co
 import type { TimeAdvice } from "../contracts/time.ts";
 import { TaskTime } from "./time/task-time.ts";
 import { BufferedStore, type Write } from "./buffered-store.ts";
+import { ChainNotes } from "./chain-notes.ts";
 import { DueEntries } from "./due-entries.ts";
 import { Executor } from "./executor.ts";
 import { buildGraph, type Graph, type NodeSchedule } from "./graph.ts";
@@ -41,6 +42,8 @@ class StagedTask implements Task {
   readonly #stages: Stage[] = [];
   /** The queue with the oldest jobs comes first. */
   readonly #queues: JobQueue[] = [];
+  readonly #notes: ChainNotes;
+  readonly #entries = new Map<BufferedStore, DueEntries>();
   #time: TaskTime | null = null;
   readonly #counters: NodeCounters;
   #results: Results;
@@ -59,6 +62,7 @@ class StagedTask implements Task {
     const { subtopology } = options;
     this.#executor = new Executor(options);
     this.#options = options;
+    this.#notes = new ChainNotes(options);
     this.#counters = new NodeCounters(subtopology.nodes);
     this.#results = new Results(this.#counters);
     for (const source of subtopology.sources) {
@@ -121,9 +125,12 @@ class StagedTask implements Task {
   checkpoint(): Checkpoint {
     assert(this.#isReleased, "the previous checkpoint has not been released");
     const inFlight = [...this.#held, ...this.#queues.flatMap((queue) => [...queue.jobs])];
+    const isEmpty = (store: string) =>
+      inFlight.length === 0 && this.#entries.get(required(this.#stores, store))?.isEmpty === true;
     const checkpoint = {
       ...this.#results.take(),
       ...(this.#time?.checkpoint() ?? { times: new Map(), watermarks: [] }),
+      notes: this.#notes.checkpoint(this.#time, isEmpty),
       offsets: offsetsBefore(inFlight, this.#inputs),
       changes: takeChangesBefore(inFlight, this.#stores),
       release: () => {
@@ -149,11 +156,14 @@ class StagedTask implements Task {
     return false;
   }
 
-  /** Whether a scan, a `mapAsync` call or the loading of a table has yet to finish. */
+  /** Whether a scan, a `mapAsync` call, a table's load or a search for writers is unfinished. */
   #isWaiting(): boolean {
     return (
       this.#tablesFirst?.isLoading === true ||
       this.#time?.feed.isScanning === true ||
+      [...this.#inputs.keys()].some(
+        (topic) => this.#options.writerStateOf?.(topic) === "unknown",
+      ) ||
       this.#stages.some((stage) => stage.isScanning) ||
       this.#queues.some((queue) => queue.jobs.length > 0)
     );
@@ -175,6 +185,7 @@ class StagedTask implements Task {
       return;
     }
     this.#addHeld();
+    this.#notes.onFinished(job);
     this.#results.add(job);
   }
 
@@ -260,12 +271,18 @@ class StagedTask implements Task {
   }
 
   #entriesOf(store: BufferedStore, delayMs: number): DueEntries {
-    return new DueEntries(store, {
+    const entries: DueEntries = new DueEntries(store, {
       delayMs,
       scanLimit: this.#options.scanLimit ?? defaultScanLimit,
-      onReady: this.#onReady,
+      onReady: () => {
+        // The readers of the sinks must learn that the store holds nothing back.
+        this.#hasWorked ||= entries.size === 0;
+        this.#onReady();
+      },
       onError: this.#onError,
     });
+    this.#entries.set(store, entries);
+    return entries;
   }
 }
 

@@ -63,6 +63,7 @@ class SharedSource {
       topicName: name,
       topic: value === undefined ? { name, key } : { name, key, value },
       isRepartition: false,
+      hasTimeFunction: decoding.time !== undefined,
       maxFutureMs: decoding.maxFutureMs,
       keys: this.#keys,
       read: (record) => this.#read(record),

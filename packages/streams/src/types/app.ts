@@ -26,6 +26,11 @@ export interface StartOptions extends ProcessingOptions {
    * written before the first `start` with that topic resolved. Default: "earliest".
    */
   readonly from?: "earliest" | "latest";
+  /**
+   * Whether windows, timers and joins wait for the Streams apps that write their sources. With
+   * false, the backlog of such an app can be dropped as late. Default: true.
+   */
+  readonly waitForApps?: boolean;
   /** The longest time between commits while records keep arriving. Default: 100 ms. */
   readonly commitIntervalMs?: number;
   /** Also keeps copies of other instances' stores, for a fast takeover. Default: false. */

@@ -4,6 +4,7 @@ import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../..
 import type { TimeAdvice } from "../../contracts/time.ts";
 import { listed, StreamsError } from "../../errors.ts";
 import { reachable } from "../../topology/traversal.ts";
+import { withoutSinks } from "../chain-notes.ts";
 import { noCounts } from "../results.ts";
 import { createTask } from "../task.ts";
 import { BoundedTask } from "./bounded-task.ts";
@@ -197,6 +198,7 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
       offsets: positions.offsets,
       times: new Map(positions.times),
       parts: positions.encode(),
+      notes: withoutSinks(this.#options.notes),
       deadLetters,
       counts: { ...noCounts, deadLettered: deadLetters.length },
       nodeCounts: new Map(),

@@ -1,3 +1,4 @@
+import type { Upstream } from "../../contracts/chains.ts";
 import type { Subtopology } from "../../contracts/plan.ts";
 import {
   clockSkewMsMax,
@@ -18,6 +19,8 @@ export interface PartitionState {
   readonly time: SourceTime;
   /** The high watermark, which includes open transactions. It must be read after the rest. */
   readonly endOffset: number;
+  /** Set if apps write the partition. */
+  readonly upstream?: Upstream | undefined;
 }
 
 export interface AdviceOptions {
@@ -142,7 +145,7 @@ export class TimeAdvisor {
 
   #observe(state: PartitionState, options: AdviceOptions): Observed {
     const nowMs = options.monotonicMs;
-    const { topic, partition, offset, endOffset, time } = state;
+    const { topic, partition, offset, endOffset, time, upstream } = state;
     const id = `${topic}/${partition}`;
     const last = this.#quiet.get(id);
     const { untimedFrom } = time;
@@ -151,7 +154,8 @@ export class TimeAdvisor {
     const isUntimed = untimedFrom >= 0 && untimedFrom === last?.time.untimedFrom;
     const isUnchanged =
       last !== undefined && (last.endOffset === endOffset || isUntimed || time.timeMs === 0);
-    const sinceMs = isUnchanged ? last.sinceMs : nowMs;
+    const hasBusyWriter = upstream?.isIdle === false;
+    const sinceMs = isUnchanged && !hasBusyWriter ? last.sinceMs : nowMs;
     this.#quiet.set(id, { ...state, sinceMs });
     const ends = this.#endOffsets.get(id) ?? [];
     this.#endOffsets.set(id, ends);
@@ -159,11 +163,12 @@ export class TimeAdvisor {
     const isAtEnd = offset >= endOffset;
     // The committed offset of a busy partition is always a little behind its end.
     const keepsUp = isUntimed && offset > last.offset && offset >= earlierEndOffset;
-    const quietMs = isAtEnd || keepsUp ? provenMsSince(sinceMs, options) : -1;
+    const quietMs = (isAtEnd || keepsUp) && !hasBusyWriter ? provenMsSince(sinceMs, options) : -1;
     const advice = {
       endOffset,
       earlierEndOffset,
       previousEndOffset: last?.endOffset ?? -1,
+      upstream,
       untimedFrom,
       isIdle: quietMs >= options.idlePartitionMs,
     };
@@ -179,8 +184,9 @@ export class TimeAdvisor {
       group: { scope },
     } = subgroup;
     const neededMs = neededMsOf(subgroup);
-    const targetMs = this.#targetMsOf(subgroup, options);
+    const groupMs = this.#targetMsOf(subgroup, options);
     for (const member of members) {
+      const targetMs = Math.min(groupMs, member.upstream?.heldMs ?? Infinity);
       const isIdle = member.quietMs >= options.idlePartitionMs;
       const watermarkMs = member.time.watermarks[scope] ?? -1;
       if (isIdle && targetMs > watermarkMs) {
@@ -218,7 +224,7 @@ export class TimeAdvisor {
    */
   #align(members: readonly Observed[], { idlePartitionMs }: AdviceOptions): void {
     const waiting = this.#sorting.flatMap(({ own }) => own);
-    const active = members.filter(({ quietMs }) => quietMs < idlePartitionMs);
+    const active = members.filter((each) => mayHoldOthers(each, idlePartitionMs));
     const fastestMs = Math.max(...members.map(({ time }) => reachedMs(time)));
     for (const [own, partitions] of Map.groupBy(members, ({ topic }) => topic)) {
       const peers = active.filter(({ topic }) => topic === own || !waiting.includes(topic));
@@ -233,7 +239,7 @@ export class TimeAdvisor {
     stream: readonly Observed[],
     { idlePartitionMs }: AdviceOptions,
   ): void {
-    const active = stream.filter(({ quietMs }) => quietMs < idlePartitionMs);
+    const active = stream.filter((each) => mayHoldOthers(each, idlePartitionMs));
     const streamMs = Math.min(
       Number.MAX_SAFE_INTEGER,
       ...active.map(({ time }) => reachedMs(time)),
@@ -267,6 +273,11 @@ function delayed(history: History, value: number, options: AdviceOptions): numbe
   // Dropping the newest entry can only delay a watermark.
   if (history.length > historyLengthMax) history.pop();
   return earlier;
+}
+
+/** No partition pauses for one that apps write, because it may be an input of those writers. */
+function mayHoldOthers({ quietMs, upstream }: Observed, idlePartitionMs: number): boolean {
+  return quietMs < idlePartitionMs && upstream === undefined;
 }
 
 function subgroupIdOf({ scope, topics, spansPartitions }: IdleGroup, partition: number): string {

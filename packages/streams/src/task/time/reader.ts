@@ -12,6 +12,8 @@ export interface TimedReader {
   readonly nextOffset: number;
   /** Whether the next record must wait for slower partitions. */
   readonly isPaused?: boolean;
+  /** Whether the watermark comes from the apps that write the input. */
+  readonly isFollowing?: boolean;
   /** Returns the input's watermark in a scope, as of the last `peek`. */
   watermarkIn(scope: string): number;
   /**

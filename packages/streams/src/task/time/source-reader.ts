@@ -67,9 +67,12 @@ export class SourceReader implements TimedReader {
     return this.input.position;
   }
 
-  /** The time that the partition's own records have reached. */
-  get recordsTimeMs(): number {
-    return this.#timeMs;
+  /**
+   * Returns the time up to which a table that has been read to its end has all updates. It is not
+   * the watermark, which may have followed an unrelated topic while the table was idle.
+   */
+  completeUntilMs(hasWaited: boolean): number {
+    return hasWaited ? Infinity : this.#timeMs;
   }
 
   get isPaused(): boolean {
@@ -80,7 +83,11 @@ export class SourceReader implements TimedReader {
   }
 
   watermarkIn(scope: string): number {
-    return Math.max(this.#timeMs, this.#raised.get(scope) as number);
+    return Math.max(this.#timeMs, this.raisedIn(scope));
+  }
+
+  protected raisedIn(scope: string): number {
+    return this.#raised.get(scope) as number;
   }
 
   peek(): number | null {

@@ -1,4 +1,4 @@
-import type { PlanNode } from "../../contracts/plan.ts";
+import type { OperatorNode, PlanNode } from "../../contracts/plan.ts";
 import type { Checkpoint, Output, TaskOptions } from "../../contracts/task.ts";
 import {
   noTime,
@@ -13,11 +13,11 @@ import {
 import type { BufferedStore } from "../buffered-store.ts";
 import type { DueEntries } from "../due-entries.ts";
 import type { Job } from "../job.ts";
+import { FollowingReader } from "./following-reader.ts";
 import { formatWatermark, type SortKey, withSortKey } from "./format.ts";
 import type { ReaderOptions, TimedReader } from "./reader.ts";
 import { RepartitionReader, UpstreamWatermarks } from "./repartition-reader.ts";
 import { SortingReader } from "./sorting-reader.ts";
-import { SourceReader } from "./source-reader.ts";
 import { WatermarkFeed } from "./watermark-feed.ts";
 
 /** Computes the watermark of a node from those of the task's sources. */
@@ -147,6 +147,31 @@ export class TaskTime {
     return { times, watermarks };
   }
 
+  /** Returns the smallest time that can still reach some sinks from the task's stores. */
+  heldBefore(sinks: readonly PlanNode[], isEmpty: (store: string) => boolean): number {
+    let heldMs = Infinity;
+    const nodes = new Set(sinks);
+    // The iteration also visits the nodes that it adds.
+    for (const node of nodes) {
+      const time = node.kind === "operator" ? node.time : undefined;
+      for (const input of time?.awaitsTables ? node.inputs.slice(0, 1) : node.inputs)
+        nodes.add(input);
+      if (node.kind === "source") {
+        const timed = this.#plan.repartitions.get(node.topicName);
+        if (!timed?.isSorted || isEmpty(timed.store)) continue;
+        const smallest = this.#smallest[this.#topics.indexOf(node.topicName)] as WatermarkOf;
+        heldMs = Math.min(heldMs, smallest(this.#watermarks));
+      } else if (time?.needsOrder || time?.holdBack) {
+        // The results of `closed` wait in the store of the window before it.
+        const owner = (time.spanMs === undefined ? node.inputs[0] : node) as OperatorNode;
+        if (isEmpty(owner.store as string)) continue;
+        const timeMs = this.#timeOf(owner)(this.#watermarks);
+        heldMs = Math.min(heldMs, time.holdBack?.(timeMs) ?? timeMs);
+      }
+    }
+    return heldMs;
+  }
+
   #keyed(output: Output, job: Job): Output {
     if (!this.#plan.repartitions.get(output.sink.topicName)?.isSorted) return output;
     const text = output.record.value as string;
@@ -199,7 +224,7 @@ export class TaskTime {
   }
 
   #createReader(options: ReaderOptions, { storeOf, entriesOf }: TaskParts): TimedReader {
-    const { subtopology, partition, times, wallMs } = this.#options;
+    const { subtopology, partition, times, wallMs, notes, writerStateOf } = this.#options;
     const { groups, repartitions, joins } = this.#plan;
     const { topicName, isRepartition } = options.input.source;
     if (!isRepartition) {
@@ -209,7 +234,14 @@ export class TaskTime {
       const recordsAheadMax = isAligned ? this.#plan.recordsAheadMax : Infinity;
       const committed = times.get(topicName) ?? noTime;
       const scopes = this.#scopesOf(topicName);
-      return new SourceReader({ ...options, committed, scopes, recordsAheadMax, wallMs });
+      const source = { ...options, committed, scopes, recordsAheadMax, wallMs };
+      const feeds = (side: "stream" | "table") => joins.some((j) => j[side].includes(topicName));
+      return new FollowingReader(source, {
+        writerState: () => writerStateOf?.(topicName) ?? "none",
+        wasFollowing: notes?.get(topicName)?.follows === 1,
+        isReplay: this.#options.endTimes !== undefined,
+        isTable: feeds("table") && !feeds("stream"),
+      });
     }
     const timed = repartitions.get(topicName);
     if (timed?.isSorted) {

@@ -1,3 +1,4 @@
+import type { SourceNode } from "../../contracts/plan.ts";
 import {
   type JoinedTopics,
   type ScopedTimes,
@@ -69,6 +70,11 @@ export class WatermarkFeed implements Feed {
     );
   }
 
+  /** Whether a source's watermark comes from the apps that write it. */
+  follows(source: SourceNode): boolean {
+    return this.#readers.some(({ input, isFollowing }) => input.source === source && isFollowing);
+  }
+
   advise(topic: string, advice: TimeAdvice): void {
     for (const reader of this.#readers) {
       if (reader.input.source.topicName === topic) reader.advice = advice;
@@ -128,10 +134,8 @@ export class WatermarkFeed implements Feed {
     let untilMs = Infinity;
     for (const position of this.#tables[index] as readonly number[]) {
       const table = this.#readers[position] as SourceReader;
-      if (this.#nextMs[position] === Infinity && !hasWaitedFor(reader, table)) {
-        // The table's watermark may have followed an unrelated topic while the table was idle.
-        untilMs = Math.min(untilMs, table.recordsTimeMs);
-      }
+      if (this.#nextMs[position] !== Infinity) continue;
+      untilMs = Math.min(untilMs, table.completeUntilMs(hasWaitedFor(reader, table)));
     }
     return untilMs;
   }

@@ -1,0 +1,228 @@
+// One rule carries a watermark across every topic between the producers and the reader: if the
+// topic's writers had committed watermark W before a partition ended at offset E, then a task that
+// has committed E has watermark W (docs/design/streams-chains.md).
+
+import { type ChainFields, nothingHeld, sinkFieldOf, type Upstream } from "../contracts/chains.ts";
+import { type Writer, type Writers, writersBefore } from "./writers.ts";
+
+export interface ChainCommit {
+  readonly offset: number;
+  readonly fields: ChainFields;
+}
+
+/** The progress of the apps in a chain. All commits must have been read before any end offset. */
+export interface ChainSnapshot {
+  /** Returns an app's commits in a topic, by partition. */
+  commitsOf(app: string, topic: string): readonly (ChainCommit | undefined)[];
+  /** Returns the high watermarks of a topic, by partition, or none if they are unknown. */
+  endsOf(topic: string): readonly number[];
+  /** The monotonic times before and after the snapshot was read. */
+  readonly requestedMs: number;
+  readonly monotonicMs: number;
+  readonly idlePartitionMs: number;
+}
+
+/** How far the records at one point of a chain have come. */
+interface Progress extends Omit<Upstream, "endOffset"> {
+  /** All that the producers had written at this monotonic time has passed the point. */
+  readonly completeAtMs: number;
+}
+
+/** A value that becomes valid once an offset or a time has reached `at`. */
+interface Mark<T> {
+  readonly at: number;
+  readonly value: T;
+}
+
+/** What is remembered about one app's progress in one topic. */
+interface Reading {
+  readonly partitions: { readonly marks: Mark<Progress>[]; changedAtMs: number }[];
+  /** The largest event times so far, each with the watermark from which it is valid. */
+  readonly ownTimes: Mark<number>[];
+}
+
+const marksMax = 1_000;
+/** An app that is further behind its input than this is reported. */
+export const behindMsMin = 2_000;
+
+const noProgress: Progress = {
+  watermarkMs: -1,
+  heldMs: Infinity,
+  isIdle: false,
+  awaitedApp: null,
+  completeAtMs: -Infinity,
+};
+
+/** Computes the watermarks of one source topic from snapshots of the apps that lead to it. */
+export class Follower {
+  /** The writers that a snapshot must cover, with their inputs. */
+  readonly chain: readonly Writer[];
+  readonly #app: string;
+  readonly #topic: string;
+  readonly #writers: Writers;
+  readonly #readings = new Map<string, Reading>();
+  /** The largest event times in the topics that no app writes, by monotonic time. */
+  readonly #fastest: Mark<number>[] = [];
+  /** The time to which the idle partitions of those topics rise. */
+  #idleTargetMs = -1;
+  #startMs = Infinity;
+  /** The progress of each topic's writers in the current snapshot. */
+  readonly #written = new Map<string, Progress>();
+
+  constructor({ app, topic }: { readonly app: string; readonly topic: string }, writers: Writers) {
+    this.#app = app;
+    this.#topic = topic;
+    this.#writers = writers;
+    this.chain = writersBefore(writers, [topic]);
+  }
+
+  /** Returns what holds at the reader's committed offset in each partition. */
+  follow(snapshot: ChainSnapshot): Upstream[] {
+    const { monotonicMs, requestedMs, idlePartitionMs } = snapshot;
+    const origins = this.chain.flatMap(({ app, inputs }) =>
+      inputs.flatMap((topic) => (this.#writers.has(topic) ? [] : snapshot.commitsOf(app, topic))),
+    );
+    const fastest = { at: monotonicMs, value: Math.max(-1, ...origins.map(timeOf)) };
+    this.#idleTargetMs = advance(this.#fastest, fastest, requestedMs - idlePartitionMs) ?? -1;
+    this.#startMs = Math.min(this.#startMs, monotonicMs);
+    this.#written.clear();
+    const commits = snapshot.commitsOf(this.#app, this.#topic);
+    return this.#read(this.#app, this.#topic, snapshot).map(
+      ({ watermarkMs, heldMs, isIdle, awaitedApp }, index) => ({
+        watermarkMs,
+        heldMs,
+        isIdle,
+        awaitedApp,
+        endOffset: commits[index]?.offset ?? 0,
+      }),
+    );
+  }
+
+  /** Returns an app's progress in each partition of a topic that it reads. */
+  #read(app: string, topic: string, snapshot: ChainSnapshot): Progress[] {
+    const { monotonicMs, requestedMs, idlePartitionMs } = snapshot;
+    const reading = this.#readings.get(`${app}/${topic}`) ?? { partitions: [], ownTimes: [] };
+    this.#readings.set(`${app}/${topic}`, reading);
+    const commits = snapshot.commitsOf(app, topic);
+    const [writer] = this.#writers.get(topic) ?? [];
+    const written = writer && inOwnTime(this.#write(topic, snapshot), commits, reading.ownTimes);
+    return snapshot.endsOf(topic).map((end, partition) => {
+      reading.partitions[partition] ??= { marks: [], changedAtMs: monotonicMs };
+      const state = reading.partitions[partition];
+      const ownMs = timeOf(commits[partition]);
+      // Reference data with the time 0 never advances a watermark, however much of it arrives.
+      if (state.marks.at(-1)?.at !== end && ownMs !== 0) state.changedAtMs = monotonicMs;
+      const isQuiet = Math.max(0, requestedMs - state.changedAtMs) >= idlePartitionMs;
+      let atEnd: Progress;
+      if (written === undefined) {
+        const watermarkMs = isQuiet ? this.#idleTargetMs : -1;
+        atEnd = { ...noProgress, watermarkMs, isIdle: isQuiet, completeAtMs: monotonicMs };
+      } else if (written.isIdle && !writer?.isRepartition) {
+        // A plain producer may write the topic too. Its records count while the apps are idle.
+        const watermarkMs = Math.max(written.watermarkMs, Math.min(ownMs, written.heldMs));
+        atEnd = { ...written, watermarkMs, isIdle: isQuiet };
+      } else {
+        atEnd = written;
+      }
+      const offset = commits[partition]?.offset ?? 0;
+      const reached = advance(state.marks, { at: end, value: atEnd }, offset) ?? noProgress;
+      const isDrained = offset >= end || reached.completeAtMs > requestedMs - idlePartitionMs;
+      return {
+        ...reached,
+        watermarkMs: Math.max(reached.watermarkMs, written === undefined ? ownMs : -1),
+        isIdle: isDrained && reached.isIdle && atEnd.isIdle,
+        awaitedApp: atEnd.awaitedApp,
+      };
+    });
+  }
+
+  /** Returns the progress of the slowest task that writes a topic. */
+  #write(topic: string, snapshot: ChainSnapshot): Progress {
+    if (!this.#written.has(topic)) {
+      // This ends the recursion if a malformed description has a cycle of repartition topics.
+      this.#written.set(topic, noProgress);
+      const writers = this.#writers.get(topic) ?? [];
+      this.#written.set(topic, slowestOf(writers.map((each) => this.#writeBy(each, snapshot))));
+    }
+    return this.#written.get(topic) as Progress;
+  }
+
+  #writeBy({ app, topic, inputs }: Writer, snapshot: ChainSnapshot): Progress {
+    const field = sinkFieldOf(topic);
+    const tasks = inputs.flatMap((input) => {
+      const commits = snapshot.commitsOf(app, input);
+      const ends = snapshot.endsOf(input);
+      if (ends.length === 0) return [noProgress];
+      return this.#read(app, input, snapshot).map((progress, partition) => {
+        const commit = commits[partition];
+        // A task that has never run has nothing to write while its partition is empty.
+        if (commit === undefined && ends[partition] === 0) return progress;
+        const held = commit?.fields[field];
+        if (held === undefined) return noProgress;
+        if (held === nothingHeld) return progress;
+        const watermarkMs = Math.min(progress.watermarkMs, held);
+        return { ...progress, watermarkMs, heldMs: Math.min(progress.heldMs, held) };
+      });
+    });
+    const slowest = slowestOf(tasks);
+    const behindMs = snapshot.requestedMs - Math.max(this.#startMs, slowest.completeAtMs);
+    // Without a keyBy, the last window of an idle partition stays open while the others move on.
+    const isStuck =
+      tasks.some(({ isIdle, heldMs }) => isIdle && heldMs === slowest.watermarkMs) &&
+      tasks.some(({ heldMs }) => heldMs > slowest.heldMs && heldMs < Infinity);
+    const isAwaited = behindMs > behindMsMin || isStuck;
+    return { ...slowest, awaitedApp: slowest.awaitedApp ?? (isAwaited ? app : null) };
+  }
+}
+
+/**
+ * The writers' watermark is about record timestamps. If a `time` function yields other times, the
+ * largest of them counts once that watermark has passed the timestamps of all records so far.
+ */
+function inOwnTime(
+  written: Progress,
+  commits: readonly (ChainCommit | undefined)[],
+  marks: Mark<number>[],
+): Progress {
+  const fields = commits.flatMap((commit) => (commit === undefined ? [] : [commit.fields]));
+  if (fields.length > 0 && fields.every(({ stamp }) => stamp === undefined)) return written;
+  const stampMs = Math.max(-1, ...fields.map(({ stamp = -1 }) => stamp));
+  if (stampMs >= 0 && fields.every(({ stamp, seen }) => stamp === seen)) return written;
+  const seenMs = Math.max(-1, ...fields.map(({ seen = -1 }) => seen));
+  const passedMs = written.isIdle ? written.heldMs : written.watermarkMs;
+  const watermarkMs = advance(marks, { at: stampMs + 1, value: seenMs }, passedMs) ?? -1;
+  // Only records advance this time. A busy writer whose filter passes none must not stop it.
+  const keepsUp = written.awaitedApp === null && written.completeAtMs > -Infinity;
+  return {
+    ...written,
+    watermarkMs,
+    heldMs: written.heldMs === Infinity ? Infinity : watermarkMs,
+    isIdle: written.isIdle || (keepsUp && watermarkMs === seenMs),
+  };
+}
+
+/** Adds a mark, and returns the value of the last one that `position` has reached. */
+function advance<T>(marks: Mark<T>[], mark: Mark<T>, position: number): T | undefined {
+  // Dropping a mark can only delay a watermark.
+  while (marks.length >= marksMax || (marks.at(-1)?.at ?? -Infinity) >= mark.at) marks.pop();
+  marks.push(mark);
+  const index = marks.findLastIndex(({ at }) => at <= position);
+  const reached = marks[index];
+  marks.splice(0, index);
+  return reached?.value;
+}
+
+function slowestOf(all: readonly Progress[]): Progress {
+  if (all.length === 0) return noProgress;
+  return all.reduce((a, b) => ({
+    watermarkMs: Math.min(a.watermarkMs, b.watermarkMs),
+    heldMs: Math.min(a.heldMs, b.heldMs),
+    isIdle: a.isIdle && b.isIdle,
+    awaitedApp: a.awaitedApp ?? b.awaitedApp,
+    completeAtMs: Math.min(a.completeAtMs, b.completeAtMs),
+  }));
+}
+
+function timeOf(commit: ChainCommit | undefined): number {
+  return commit?.fields.seen ?? -1;
+}

@@ -1,0 +1,77 @@
+import {
+  type ChainFields,
+  followedSinksMax,
+  nothingHeld,
+  sinkFieldOf,
+} from "../contracts/chains.ts";
+import type { SinkNode, SourceNode } from "../contracts/plan.ts";
+import type { TaskOptions } from "../contracts/task.ts";
+import { clockSkewMsMax } from "../contracts/time.ts";
+import type { Job } from "./job.ts";
+import type { TaskTime } from "./time/task-time.ts";
+
+interface SourceNotes {
+  readonly source: SourceNode;
+  seenMs: number;
+  stampMs: number;
+  /** The smallest time of the last records, if they were all ahead of the wall clock. */
+  aheadMs: number;
+}
+
+/** Returns the notes for the commits of a replay, which may still write results of any age. */
+export function withoutSinks(notes: TaskOptions["notes"]): Map<string, ChainFields> {
+  const isKept = ([name]: [string, unknown]) => ["seen", "stamp", "follows"].includes(name);
+  const keep = (fields: ChainFields) => Object.fromEntries(Object.entries(fields).filter(isKept));
+  return new Map(Array.from(notes ?? [], ([topic, fields]) => [topic, keep(fields)]));
+}
+
+/** Collects the `ChainFields` of a task. They reflect only the jobs that have finished. */
+export class ChainNotes {
+  readonly #wallMs: () => number;
+  readonly #sources = new Map<string, SourceNotes>();
+  readonly #sinks: readonly (readonly [field: string, nodes: readonly SinkNode[]])[];
+  #presentMs = -1;
+
+  constructor({ subtopology, notes, wallMs }: TaskOptions) {
+    this.#wallMs = wallMs;
+    for (const source of subtopology.sources) {
+      const { seen: seenMs = -1, stamp: stampMs = -1 } = notes?.get(source.topicName) ?? {};
+      const own = { source, seenMs, stampMs, aheadMs: Infinity };
+      this.#sources.set(source.topicName, own);
+    }
+    const sinks = subtopology.nodes.filter((node) => node.kind === "sink");
+    this.#sinks = [...Map.groupBy(sinks, ({ topicName }) => topicName)]
+      .filter(([, nodes]) => nodes.every(({ lateInput }) => lateInput === undefined))
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .slice(0, followedSinksMax)
+      .map(([topic, nodes]) => [sinkFieldOf(topic), nodes]);
+  }
+
+  onFinished({ origin, timeMs, isRefused }: Job): void {
+    if (timeMs < 0 || isRefused || origin.kind !== "record") return;
+    const own = this.#sources.get(origin.record.topic) as SourceNotes;
+    if (timeMs > this.#presentMs) this.#presentMs = this.#wallMs() + clockSkewMsMax;
+    // As for a watermark, a time in the future counts only once the wall clock has reached it.
+    own.aheadMs = timeMs > this.#presentMs ? Math.min(own.aheadMs, timeMs) : timeMs;
+    if (own.aheadMs > this.#presentMs) return;
+    own.seenMs = Math.max(own.seenMs, own.aheadMs);
+    own.aheadMs = Infinity;
+    if (!own.source.hasTimeFunction) return;
+    own.stampMs = Math.max(own.stampMs, Math.min(origin.record.timestampMs, this.#presentMs));
+  }
+
+  /** `isEmpty` says whether a store certainly has no window, timer or waiting record. */
+  checkpoint(time: TaskTime | null, isEmpty: (store: string) => boolean): Map<string, ChainFields> {
+    const held = this.#sinks.map(([field, nodes]) => {
+      const heldMs = time?.heldBefore(nodes, isEmpty) ?? Infinity;
+      return [field, heldMs === Infinity ? nothingHeld : Math.max(-1, heldMs)] as const;
+    });
+    const fieldsOf = ({ source, seenMs, stampMs }: SourceNotes): ChainFields => ({
+      ...Object.fromEntries(held),
+      seen: seenMs,
+      ...(source.hasTimeFunction && { stamp: stampMs }),
+      ...(time?.feed.follows(source) && { follows: 1 }),
+    });
+    return new Map(Array.from(this.#sources, ([topic, own]) => [topic, fieldsOf(own)]));
+  }
+}
