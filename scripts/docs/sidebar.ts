@@ -108,6 +108,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "The SDK's producer": "design/sdk-producer",
     "The cut of a backup": "design/backup-cut",
     "Reconciling the object store": "design/reconciliation",
+    "Event time in Streams": "design/streams-time",
     "Full disks": "design/full-disks",
     "Uploads and tiering": "design/uploads",
     "The NestJS transport": "design/nestjs-transport",

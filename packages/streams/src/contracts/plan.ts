@@ -10,6 +10,16 @@ export interface Plan {
   readonly subtopologies: readonly Subtopology[];
   /** The tables that can be queried, by their names in the object that the topology returns. */
   readonly tables: ReadonlyMap<string, QueryableTable>;
+  readonly fixedOptions?: readonly FixedOption[];
+}
+
+/** An option that no deployment may change, because rebuilding a store would not help. */
+export interface FixedOption {
+  /** Identifies the option, such as `The event time of "orders"`. */
+  readonly subject: string;
+  readonly value: string;
+  /** Says why it cannot change, and what to do instead. */
+  readonly advice: string;
 }
 
 /**
@@ -95,6 +105,8 @@ export interface SourceNode extends NodeBase {
   readonly hasTimeFunction?: boolean;
   /** The `partitioner` option of the source. */
   readonly partitioner?: SourcePartitioner;
+  /** For a repartition topic, the format of its records, like the `layout` of a store. */
+  readonly layout?: string;
   /** The `maxFutureMs` option of the source. */
   readonly maxFutureMs?: number | undefined;
   /** `comparingSerde` is set if a join or a query finds the keys by the bytes of that serde. */

@@ -99,8 +99,6 @@ export interface TimeGroup {
   readonly topics: readonly string[];
   /** Whether they pass a `keyBy`. Otherwise only partitions with the same number meet. */
   readonly spansPartitions: boolean;
-  /** Whether a processor with timers holds their records until the watermark has reached them. */
-  readonly hasTimers: boolean;
 }
 
 /** Source topics whose idle partitions follow each other in one scope. */
@@ -180,6 +178,8 @@ export interface TimeUse {
   readonly hasOrderedInput?: boolean;
   /** Whether the inputs after the first are tables, for whose watermark the first one waits. */
   readonly awaitsTables?: boolean;
+  /** Set if the node selects the final results or the updates of windows. */
+  readonly selects?: "closed()" | "changes()";
   /** Returns the smallest time that the node may still emit from its state at a watermark. */
   readonly holdBack?: ((watermarkMs: number) => number) | undefined;
 }

@@ -18,6 +18,11 @@ export interface StoreJournal {
   reportStoreError(error: unknown): void;
 }
 
+/**
+ * Holds the store's time minus its operator's grace period: the time up to which windows have
+ * closed. If the time is 120 and a deployment raises the grace period from 10 to 50, the store's
+ * time becomes 160, so the windows that end by 110 stay closed.
+ */
 const timeKey = "!time";
 /** An estimate of the memory that a map needs for an entry, besides the characters. */
 const entryOverheadBytes = 80;
@@ -39,14 +44,17 @@ export class BufferedStore implements Store {
   #checkpointed: StoreChanges | null = null;
   /** The keys that were put and then deleted since the last checkpoint. */
   readonly #shortLivedKeys = new Set<string>();
+  readonly #graceMs: number;
   #writtenBytes = 0;
   #timeMs: number;
   #checkpointedTimeMs: number;
 
-  constructor(committed: CommittedStore, journal: StoreJournal) {
+  constructor(committed: CommittedStore, journal: StoreJournal, graceMs = 0) {
     this.#committed = committed;
     this.#journal = journal;
-    this.#timeMs = Number(committed.get(timeKey) ?? -1);
+    this.#graceMs = graceMs;
+    const closedMs = committed.get(timeKey);
+    this.#timeMs = closedMs === undefined ? -1 : Math.max(-1, Number(closedMs) + graceMs);
     this.#checkpointedTimeMs = this.#timeMs;
   }
 
@@ -126,7 +134,7 @@ export class BufferedStore implements Store {
       if (taken.get(key) === null && this.#committed.get(key) === undefined) taken.delete(key);
     }
     const timeMs = inFlight[0]?.previousTimeMs ?? this.#timeMs;
-    if (timeMs !== this.#checkpointedTimeMs) taken.set(timeKey, String(timeMs));
+    if (timeMs !== this.#checkpointedTimeMs) taken.set(timeKey, String(timeMs - this.#graceMs));
     this.#checkpointedTimeMs = timeMs;
     this.#checkpointed = taken;
     this.#shortLivedKeys.clear();

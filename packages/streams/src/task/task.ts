@@ -73,7 +73,8 @@ class StagedTask implements Task {
       this.#inputs.set(source.topicName, new Input(source, { offset, isRaw, skipsWatermarks }));
     }
     for (const { name, changelogTopic } of subtopology.stores) {
-      const store = new BufferedStore(required(options.stores, name), this.#executor);
+      const graceMs = graceMsOf(subtopology, name);
+      const store = new BufferedStore(required(options.stores, name), this.#executor, graceMs);
       const check = this.#executor.checkerOf(changelogTopic);
       store.checkWrite = (key, value) => check({ key, value }, { kind: "entry", store: name, key });
       this.#stores.set(name, store);
@@ -292,6 +293,11 @@ class StagedTask implements Task {
  */
 function queueLengthOf({ nodes }: Subtopology): number {
   return Math.max(256, ...nodes.map((node) => (node.kind === "async" ? 4 * node.concurrency : 0)));
+}
+
+function graceMsOf({ nodes }: Subtopology, store: string): number {
+  const operators = nodes.filter((node) => node.kind === "operator");
+  return operators.find((node) => node.store === store)?.time?.graceMs ?? 0;
 }
 
 /** Returns the offset of each topic's first record that has not finished. */

@@ -7,6 +7,7 @@ import type { Sources } from "../types/topology.ts";
 import { Graph } from "./graph.ts";
 import { requireOneEncoding } from "./key-sources.ts";
 import { planTableLoads, takeLatestJoins } from "./latest-joins.ts";
+import { addInputsToLayouts, fixedOptionsOf } from "./option-changes.ts";
 import { orderTableJoins } from "./ordered-joins.ts";
 import { type AnySourceOptions, SourceBuilder } from "./sources.ts";
 import { splitIntoSubtopologies } from "./subtopologies.ts";
@@ -41,11 +42,12 @@ export function buildPlan(
   if (!usesStreamTime) orderTableJoins(graph);
   const parts = planTableLoads(graph, splitIntoSubtopologies(graph, tableSources), latestJoins);
   const subtopologies = usesStreamTime ? parts : planTime(graph, parts);
+  addInputsToLayouts(graph);
   graph.seal();
   const tables = queryableTablesOf(graph, result);
   checkTopics(graph);
   for (const subtopology of subtopologies) checkStages(subtopology);
-  return { name, subtopologies, tables };
+  return { name, subtopologies, tables, fixedOptions: fixedOptionsOf(graph, subtopologies) };
 }
 
 function queryableTablesOf(graph: Graph, result: unknown): Map<string, QueryableTable> {

@@ -7,7 +7,7 @@ import { crc32c, utf8Encode } from "@sordini/base";
 import type { PlanNode, SourceNode } from "../contracts/plan.ts";
 import { type IdleGroup, sharedScope, type TimeGroup, type TimePlan } from "../contracts/time.ts";
 import type { Graph } from "./graph.ts";
-import { inputsOf, needsOrder, reachable, timeUseOf, upstreamNodesOf } from "./traversal.ts";
+import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./traversal.ts";
 
 /**
  * Returns the idle groups of all scopes, and sets the scope of each operator that needs its own.
@@ -46,10 +46,7 @@ export function planIdleGroups(
 }
 
 /** Groups the non-repartition topics of each list of sources, and merges groups that overlap. */
-export function groupTopics(
-  meetings: readonly (readonly SourceNode[])[],
-  withTimers: readonly SourceNode[],
-): Map<string, TimeGroup> {
+export function groupTopics(meetings: readonly (readonly SourceNode[])[]): Map<string, TimeGroup> {
   const groups = new Map<string, TimeGroup>();
   for (const sources of meetings) {
     const own = sources.filter((each) => !each.isRepartition).map(({ topicName }) => topicName);
@@ -57,7 +54,6 @@ export function groupTopics(
     const topics = [...new Set([...own, ...merged.flatMap((each) => each.topics)])];
     const group = {
       topics,
-      hasTimers: withTimers.some(({ topicName }) => topics.includes(topicName)),
       spansPartitions: own.length < sources.length || merged.some((each) => each.spansPartitions),
     };
     for (const topic of group.topics) groups.set(topic, group);
@@ -71,7 +67,7 @@ export function groupTopics(
  */
 function sharedGroupsOf(graph: Graph, meetings: readonly (readonly PlanNode[])[]): IdleGroup[] {
   const sources = meetings.map((nodes) => recordSourcesOf(graph, nodes));
-  const groups = groupTopics(sources, recordSourcesOf(graph, nodesWithTimersOf(graph)));
+  const groups = groupTopics(sources);
   return [...new Set(groups.values())].map((group) => {
     const isMember = (topic: string) => group.topics.includes(topic);
     const joined = waitingNodesOf(graph).filter((node) =>
@@ -96,12 +92,11 @@ function ownGroupOf(graph: Graph, node: PlanNode, dependents: readonly PlanNode[
   const streams = topicsOf(graph, joined)
     .filter((topic) => !inputs.includes(topic))
     .sort();
-  const hasTimers = nodesWithTimersOf(graph).some((each) => dependents.includes(each));
   // The scope's name is committed with the offsets, so it must keep its meaning when other parts of
   // the topology change.
-  const hash = crc32c(utf8Encode(JSON.stringify([topics, streams, spansPartitions, hasTimers])));
+  const hash = crc32c(utf8Encode(JSON.stringify([topics, streams, spansPartitions])));
   const scope = `${sharedScope}-${hash.toString(16)}`;
-  return { scope, topics, streams, spansPartitions, hasTimers };
+  return { scope, topics, streams, spansPartitions };
 }
 
 /** Whether the shared watermark of some topics would behave differently from that of `allowed`. */
@@ -118,7 +113,6 @@ function needsOwnScope(
   return reachable(groupsOf(topics), ({ streams }) => groupsOf(streams)).some(
     (group) =>
       (group.spansPartitions && !allowed.spansPartitions) ||
-      (group.hasTimers && !allowed.hasTimers) ||
       group.topics.some((topic) => !allowed.topics.includes(topic)),
   );
 }
@@ -139,10 +133,6 @@ function feedersOf(graph: Graph, nodes: readonly PlanNode[]): PlanNode[] {
   const recordInputsOf = (node: PlanNode) =>
     timeUseOf(node).awaitsTables ? node.inputs.slice(0, 1) : inputsOf(graph, node);
   return reachable(nodes, recordInputsOf);
-}
-
-function nodesWithTimersOf(graph: Graph): PlanNode[] {
-  return graph.nodes.filter((node) => timeUseOf(node).spanMs !== undefined).filter(needsOrder);
 }
 
 function waitingNodesOf(graph: Graph): PlanNode[] {

@@ -119,6 +119,7 @@ export function addRepartitionTopic(input: Outlet, spec: RepartitionSpec): Outle
     topicName,
     topic: { name: topicName, key: withoutSchemaId(keySource.serde), value: string },
     isRepartition: true,
+    layout: `records with ${keys.description} and ${values.description}`,
     keys: keySource,
     read(record) {
       const text = withoutSortKey(String(record.value));

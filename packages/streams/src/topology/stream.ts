@@ -25,7 +25,7 @@ import {
   type StoreSpec,
 } from "./graph.ts";
 import { type AnyJoinOptions, addStreamJoin, addTableJoin, type JoinSpec } from "./joins.ts";
-import { checkedLateOptions } from "./late-sinks.ts";
+import { addLateSinks, checkedLateOptions } from "./late-sinks.ts";
 import { addRepartition, addSink, type RepartitionOptions } from "./sinks.ts";
 import { TableBuilder } from "./table.ts";
 import { checkedInteger, checkedValueCodec, checkFunction, invalidTopology } from "./validation.ts";
@@ -39,7 +39,7 @@ import {
 import { checkedWindows } from "./windows.ts";
 
 type StateOptions = Pick<StoreSpec, "serde">;
-type ProcessOptions = StateOptions & { readonly inputSerde?: unknown };
+type ProcessOptions = StateOptions & { readonly inputSerde?: unknown; readonly late?: Topic };
 
 const concurrencyDefault = 16;
 
@@ -126,7 +126,8 @@ export class StreamBuilder {
 
   process(name: string, processor: AnyProcessor, options?: ProcessOptions): StreamBuilder {
     const input = options?.inputSerde === undefined ? "" : " whose input has a serde";
-    const contents = `the state and timers of a processor${input}`;
+    const timers = processor?.onTimer === undefined ? "" : " and timers";
+    const contents = `the state${timers} of a processor${input}`;
     const spec = { operator: "process", name, contents, serde: options?.serde };
     const store = addKeyedStore(this.#outlet, spec, { entries: "state" });
     const { label, definition } = store;
@@ -135,7 +136,9 @@ export class StreamBuilder {
     if (onTimer !== undefined) checkFunction(onTimer, `The onTimer of ${label}`);
     const time = onTimer === undefined ? undefined : { spanMs: 0, needsOrder: true };
     const create = runProcessor(store, processor, checkedValueCodec(options?.inputSerde, label));
-    return this.#pipe({ label, store: definition, time, create });
+    const outlet = addOperator([this.#outlet], { label, store: definition, time, create });
+    addLateSinks(outlet, [options?.late]);
+    return toStream(outlet);
   }
 
   to(topic: Topic): void {

@@ -25,7 +25,7 @@ export function planTime(graph: Graph, parts: readonly Subtopology[]): readonly 
   const meetingNodes = [...[...clocked, ...joins].map((node) => [node]), ...parts.map(sortedOf)];
   const meetings = meetingNodes.map((nodes) => sourcesOf(graph, nodes));
   const timed = new Set(meetings.flat());
-  const groups = groupTopics(meetings, sourcesOf(graph, clocked.filter(needsOrder)));
+  const groups = groupTopics(meetings);
   const { idleGroups, ownScopes } = planIdleGroups(graph, meetingNodes);
   const joined = joins
     .filter((join) => !timeUseOf(join).hasOrderedInput)

@@ -140,12 +140,16 @@ export class WindowedTableBuilder {
 
   changes(): object {
     const create = filterMessages((message) => !(message as WindowMessage).isFinal);
-    return this.#toStream(addOperator([this.outlet], { label: "changes", create }));
+    const time = { selects: "changes()" } as const;
+    return this.#toStream(addOperator([this.outlet], { label: "changes", time, create }));
   }
 
   closed(): object {
     const create = filterMessages((message) => (message as WindowMessage).isFinal);
-    const time = { holdBack: (timeMs: number) => oldestOpenMs(this.#windows, timeMs) };
+    const time = {
+      selects: "closed()" as const,
+      holdBack: (timeMs: number) => oldestOpenMs(this.#windows, timeMs),
+    };
     return this.#toStream(addOperator([this.outlet], { label: "closed", time, create }));
   }
 }

@@ -159,12 +159,16 @@ export interface Stream<K, V, M extends Meta = Meta> {
    * cannot be inferred from the callbacks' bodies, so write `process<State, Out>(...)`.
    *
    * With `onTimer`, a record that is ahead of the watermark is stored until its time has come.
-   * `inputSerde` encodes its value, and is needed if that is an instance of a class.
+   * `inputSerde` encodes its value, and is needed if that is an instance of a class. `late` is
+   * an existing topic for the records that such a processor drops because their time is refused.
    */
   process<State, Out>(
     name: string,
     processor: Processor<NonNullable<K>, V, State, Out>,
-    ...options: StoredAs<State, { readonly inputSerde?: Serde<NonNullable<V>> }>
+    ...options: StoredAs<
+      State,
+      { readonly inputSerde?: Serde<NonNullable<V>>; readonly late?: Topic }
+    >
   ): Stream<NonNullable<K>, Out>;
   /** Writes each record to an existing topic. Its event time becomes the record's timestamp. */
   to<const T extends Topic>(topic: T & NoInfer<SinkFor<T, K, V>>): void;

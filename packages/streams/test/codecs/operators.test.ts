@@ -3,7 +3,6 @@ import { avro } from "@sordini/client/avro";
 import { protobuf } from "@sordini/client/protobuf";
 import { describe, expect, test } from "vitest";
 import {
-  type Sources,
   type Stream,
   session,
   type Table,

@@ -46,7 +46,7 @@ const correct: Readonly<Record<string, Records>> = {
     ["@0000000000000100m", "10 1"],
     ["@0000000000000100m", null],
     ["@0000000000000200m", "120 1"],
-    ["!time", "120"],
+    ["!time", "100"],
   ],
   [changelogOf("totals")]: [
     ["ka", '10 {"count":1,"sum":10}'],
@@ -87,7 +87,7 @@ describe("the results of a Streams app", () => {
 
   test.each([
     [1, "entry @0000000000000100m of meters-counts-changelog-0 is 10 1, but must be absent"],
-    [3, "entry !time of meters-counts-changelog-0 is missing, but must be 120"],
+    [3, "entry !time of meters-counts-changelog-0 is missing, but must be 100"],
   ])("violate I68 if a changelog lacks record %i", (index, text) => {
     const topic = changelogOf("counts");
     const read = readerOf({ [topic]: correct[topic]?.toSpliced(index, 1) ?? [] });

@@ -104,9 +104,10 @@ export class TimeAdvisor {
     this.topics = [...new Set([...plan.groups.keys(), ...sortingTopics, ...joinedTopics])];
     this.isNeeded =
       plan.joins.length > 0 ||
-      [...plan.groups.values()].some(
-        (one) => one.spansPartitions || one.hasTimers || one.topics.length > 1,
-      );
+      parts.some(({ nodes }) =>
+        nodes.some((node) => node.kind === "operator" && node.time?.needsOrder),
+      ) ||
+      [...plan.groups.values()].some((one) => one.spansPartitions || one.topics.length > 1);
   }
 
   advise(snapshot: readonly PartitionState[], options: AdviceOptions): AdvisedPartition[] {

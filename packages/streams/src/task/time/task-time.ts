@@ -1,4 +1,4 @@
-import type { OperatorNode, PlanNode } from "../../contracts/plan.ts";
+import type { OperatorNode, PlanNode, StoreDefinition } from "../../contracts/plan.ts";
 import type { Checkpoint, Output, TaskOptions } from "../../contracts/task.ts";
 import {
   noTime,
@@ -55,6 +55,8 @@ export class TaskTime {
   readonly #sourceTimes: RecordsTime[];
   #watermarks: Watermarks;
   #isPending: boolean;
+  #isSettled = false;
+  #hasWithheldWatermarks = false;
 
   constructor(options: TaskOptions, plan: TimePlan, parts: TaskParts) {
     const { sources, nodes } = options.subtopology;
@@ -88,6 +90,17 @@ export class TaskTime {
     const ends = this.#topics.map((topic) => options.endTimes?.get(topic)?.watermarks);
     const committedTimes = { slots, watermarks: this.#watermarks, ends };
     this.feed = new WatermarkFeed(readers, committedTimes, plan.joins);
+    const isBehind = ({ name }: StoreDefinition) =>
+      (this.clockOf(name)?.(this.#watermarks) ?? -1) > parts.storeOf(name).timeMs;
+    if (options.subtopology.stores.some(isBehind)) this.feed.repeatWatermarks();
+  }
+
+  /**
+   * Whether every result that is due at the task's watermarks has been emitted. After a deployment
+   * with a shorter grace period, that takes some steps, and no watermark may overtake the results.
+   */
+  get isSettled(): boolean {
+    return this.#isSettled;
   }
 
   /**
@@ -105,16 +118,21 @@ export class TaskTime {
 
   /** Notes whether the stages still have work, and returns true if that needs a commit. */
   onRunEnded({ hasWork }: { readonly hasWork: boolean }): boolean {
-    if (!this.#topics.some((topic) => this.#plan.repartitions.has(topic))) return false;
+    this.#isSettled ||= !hasWork && !this.feed.isRepeating;
+    const mustSend = this.#isSettled && this.#hasWithheldWatermarks;
+    if (!this.#topics.some((topic) => this.#plan.repartitions.has(topic))) return mustSend;
     const wasPending = this.#isPending;
     this.#isPending = hasWork || !this.feed.isDrained;
-    return this.#isPending !== wasPending;
+    return mustSend || this.#isPending !== wasPending;
   }
 
   /** Records the times of a job that has finished, and adds sort keys to its outputs. */
   onFinished(job: Job): void {
     const { origin, watermarks, sourceTime, effects } = job;
-    if (watermarks !== null) this.#watermarks = watermarks;
+    if (watermarks !== null) {
+      this.#watermarks = watermarks;
+      this.#isSettled = true;
+    }
     if (sourceTime !== null && origin.kind === "record") {
       this.#sourceTimes[this.#topics.indexOf(origin.record.topic)] = sourceTime;
     }
@@ -125,7 +143,8 @@ export class TaskTime {
   checkpoint(): Pick<Checkpoint, "times" | "watermarks"> {
     const { partition, partitionCount, partitionCountOf } = this.#options;
     const watermarks: WatermarkRecord[] = [];
-    for (const sink of this.#sinks) {
+    this.#hasWithheldWatermarks = !this.#isSettled && this.#sinks.length > 0;
+    for (const sink of this.#isSettled ? this.#sinks : []) {
       const watermarkMs = sink.watermarkOf(this.#watermarks);
       if (watermarkMs <= sink.sentMs) continue;
       sink.sentMs = watermarkMs;

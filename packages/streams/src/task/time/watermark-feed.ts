@@ -37,6 +37,7 @@ export class WatermarkFeed implements Feed {
   readonly #ends: CommittedTimes["ends"];
   #watermarks: Watermarks;
   #isEmpty = false;
+  #isRepeating = false;
 
   constructor(
     readers: readonly TimedReader[],
@@ -81,7 +82,17 @@ export class WatermarkFeed implements Feed {
     }
   }
 
+  get isRepeating(): boolean {
+    return this.#isRepeating;
+  }
+
+  /** Makes the next job carry the current watermarks, for a store whose time is behind them. */
+  repeatWatermarks(): void {
+    this.#isRepeating = true;
+  }
+
   runNext(): Job | null {
+    if (this.#isRepeating) return this.#jobWith(this.#watermarks);
     let index = -1;
     let sortMs = Infinity;
     let isBlocked = false;
@@ -178,7 +189,11 @@ export class WatermarkFeed implements Feed {
       watermarks ??= [...this.#watermarks];
       watermarks[i] = newMs;
     }
-    if (watermarks === null) return null;
+    return watermarks === null ? null : this.#jobWith(watermarks);
+  }
+
+  #jobWith(watermarks: Watermarks): Job {
+    this.#isRepeating = false;
     this.#watermarks = watermarks;
     const job = timeJob();
     job.watermarks = watermarks;

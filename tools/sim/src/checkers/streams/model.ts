@@ -143,5 +143,7 @@ function keyInCallbacks(key: string): string {
 }
 
 function withTime(entries: readonly (readonly [string, string])[], timeMs: number): Entries {
-  return new Map(timeMs < 0 ? entries : [...entries, [timeKey, `${timeMs}`]]);
+  return new Map(
+    timeMs < 0 ? entries : [...entries, [timeKey, `${timeMs - windowSettings.graceMs}`]],
+  );
 }

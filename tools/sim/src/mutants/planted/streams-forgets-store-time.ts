@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/streams/src/task/buffered-store.ts",
-      fragment: "taken.set(timeKey, String(timeMs));",
+      fragment: "taken.set(timeKey, String(timeMs - this.#graceMs));",
       replacement: "{}",
     },
   ],
