@@ -9,6 +9,7 @@ import { lateRecordsAdvice } from "./runtime/late-records.ts";
 import { failureCloseTimeoutMs } from "./runtime/limits.ts";
 import { checkStartArguments, guardedLogger } from "./runtime/options.ts";
 import { StateReporter } from "./runtime/state-reporter.ts";
+import { lostHistoryAdvice } from "./runtime/table-history-check.ts";
 import { openStateDirectory } from "./stores/state-directory.ts";
 import type { App, StartOptions } from "./types/app.ts";
 
@@ -41,6 +42,7 @@ export async function startApp(
     startQueries: (source) => startQueryService({ ...source, client, plan, listener }),
     onFirstExpiredResult:
       logger === undefined ? (topic) => warnOfExpiry({ app, topic }) : undefined,
+    onLostHistory: logger === undefined ? (topic) => warnOfLostHistory({ app, topic }) : undefined,
     onFirstLateRecord: logger === undefined ? () => warnOfLateRecords(plan.name) : undefined,
   });
 }
@@ -57,6 +59,14 @@ function warnOfExpiry({ app, topic }: { readonly app: string; readonly topic: st
   process.emitWarning(
     `App "${app}" has written a result that is already older than the retention of topic ` +
       `"${topic}", so it may be deleted at once. ${expiredResultsAdvice}`,
+    "SordiniWarning",
+  );
+}
+
+function warnOfLostHistory({ app, topic }: { readonly app: string; readonly topic: string }): void {
+  process.emitWarning(
+    `App "${app}" joins a table as of each record's time, but compaction or retention may have ` +
+      `removed earlier versions from topic "${topic}". ${lostHistoryAdvice}`,
     "SordiniWarning",
   );
 }

@@ -66,7 +66,10 @@ export async function openView(
     await close();
     throw error;
   }
-  return Object.assign(table.createReader(access), { close, [Symbol.asyncDispose]: close });
+  return Object.assign(table.createReader(access, client.schemaRegistry()), {
+    close,
+    [Symbol.asyncDispose]: close,
+  });
 }
 
 /** Reads the local copies until the view fails or is closed. */

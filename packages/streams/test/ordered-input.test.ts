@@ -36,7 +36,7 @@ describe("a join with a table", () => {
       "at 9: null, at 10: 1, at 20: null, at 30: 3, at 95: 3, at 100: 4",
     );
     const entries = await harness.stores.get("prices")?.scan({ from: "@", to: "z", limit: 10 });
-    expect(entries).toEqual([["kk", '100 "4"']]);
+    expect(entries).toEqual([["kk", "100 'prices'4"]]);
   });
 
   test.each([

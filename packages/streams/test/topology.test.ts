@@ -69,13 +69,16 @@ describe("a plan", () => {
 
   test("describes in each layout what the stored entries depend on", () => {
     const plan = buildPlan("app", ({ stream, table }) => {
-      table({ name: "t", key: json<number>(), value: string }, { serde: string });
+      table({ name: "t", key: json<number>(), value: string })
+        .changes()
+        .toTable("u", { serde: string });
       const input = stream(a);
       input.window(hopping({ sizeMs: 10, advanceMs: 5, graceMs: 77 })).count("h");
       input.window(session({ gapMs: 3, graceMs: 77 })).count("s");
       input.leftJoin(input, same, { name: "j", withinMs: { before: 1, after: 2 }, graceMs: 77 });
     });
     expect(plan.subtopologies.flatMap((part) => part.stores.map((s) => s.layout))).toEqual([
+      "a table, with keys from a serde and JSON values",
       "a table, with keys from a serde and values from a serde",
       "a count in hopping windows of 10 ms that advance by 5 ms, with text keys and JSON values",
       "a count in sessions with a gap of 3 ms, with text keys and JSON values",
@@ -91,7 +94,11 @@ describe("a plan", () => {
     });
     const [source, sink] = plan.subtopologies[0]!.nodes;
     if (source?.kind !== "source" || sink?.kind !== "sink") throw new Error("unexpected nodes");
-    expect(source.topic).toEqual({ name: "in", key: losslessText, value });
+    expect(source.topic).toMatchObject({
+      name: "in",
+      key: losslessText,
+      value: { preparation: {} },
+    });
     const record = sink.write({
       key: "k",
       keyBytes: null,
@@ -193,7 +200,7 @@ describe("an invalid topology is refused", () => {
     ["graceMs of a window", () => tumbling({ sizeMs: 1 } as never)],
     ["must not exceed its sizeMs", () => hopping({ sizeMs: 1, advanceMs: 2, graceMs: 0 })],
     ["Increase advanceMs", () => hopping({ sizeMs: 86_400_000, advanceMs: 1, graceMs: 0 })],
-    ["serialize and deserialize", (s) => s.table(a, { serde: wrong })],
+    ["serialize and deserialize", (s) => s.stream(a).toTable("t", { serde: wrong })],
     ["cannot match", (s) => s.stream(a).join(s.table(numbered), same)],
     ["cannot match", (s) => s.stream(a).merge(s.stream(numbered)).count("n")],
   ])("%#: %s", (message, define) => {

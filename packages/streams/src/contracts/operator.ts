@@ -1,4 +1,4 @@
-import type { Bytes } from "@sordini/client";
+import type { Bytes, ConsumedRecord } from "@sordini/client";
 import type { DropReason } from "../types/app.ts";
 import type { Meta } from "../types/stream.ts";
 
@@ -12,9 +12,14 @@ export interface Keyed {
   readonly keyBytes: Bytes | null;
 }
 
+/** The source record that has the bytes of a value, or the text in which a store has them. */
+export type Original = ConsumedRecord<unknown, unknown> | string;
+
 /** A decoded record, as the operators of a task pass it to each other. */
 export interface Message extends Keyed {
   readonly value: unknown;
+  /** Set while the value is that of a source record. An operator that changes it omits this. */
+  readonly original?: Original | undefined;
   /** Callbacks receive this object. After a windowed aggregation, it is a `WindowMeta`. */
   readonly meta: Meta;
 }

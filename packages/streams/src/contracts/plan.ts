@@ -1,6 +1,7 @@
-import type { Bytes, ConsumedRecord, Serde, Topic } from "@sordini/client";
+import type { Bytes, ConsumedRecord, SchemaRegistry, Serde, Topic } from "@sordini/client";
 import type { SourcePartitioner } from "../types/topology.ts";
 import type { Message, Operator, OperatorContext, SourceMessage } from "./operator.ts";
+import type { WriterSchemas } from "./schemas.ts";
 import type { StateAccess } from "./store.ts";
 import type { TimePlan, TimeUse } from "./time.ts";
 
@@ -37,6 +38,8 @@ export interface Subtopology {
   readonly stores: readonly StoreDefinition[];
   /** Absent if the subtopology needs no watermarks, or the topology uses stream time. */
   readonly time?: TimePlan;
+  /** Set if the values of any source of the topology use the schema registry. */
+  readonly schemas?: WriterSchemas;
   /** One for each "latest" join, in the order in which the tables must be loaded. */
   readonly tableLoads?: readonly TableLoad[];
 }
@@ -176,5 +179,5 @@ export interface QueryableTable {
   /** The stores that the table is computed from. */
   readonly stores: readonly StoreDefinition[];
   /** Returns a `TableReader` or a `WindowReader`. */
-  createReader(access: StateAccess): object;
+  createReader(access: StateAccess, registry?: SchemaRegistry): object;
 }

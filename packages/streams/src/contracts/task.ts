@@ -12,6 +12,7 @@ import type {
   Subtopology,
   TableLoad,
 } from "./plan.ts";
+import type { RegistryAccess } from "./schemas.ts";
 import type { CommittedStore, StoreChanges } from "./store.ts";
 import type { SourceTime, TimeAdvice, WatermarkRecord } from "./time.ts";
 
@@ -47,6 +48,8 @@ export interface TaskOptions {
   readonly readEnds?:
     | ((load: TableLoad, signal: AbortSignal) => Promise<ReadonlyMap<string, number>>)
     | undefined;
+  /** Default: none, and the values of records have no schema ids. */
+  readonly registryAccess?: RegistryAccess | undefined;
   /** Called when a scan or a `mapAsync` call has settled, so that `run` can continue. */
   readonly onReady: () => void;
   /** Returns the wall-clock time. A record that is ahead of it does not advance a watermark. */

@@ -3,6 +3,7 @@
 
 import { quoted, utf8Encode } from "@sordini/base";
 import type { Bytes, Serde } from "@sordini/client";
+import type { Message, Original } from "../contracts/operator.ts";
 import { parseExtended, stringifyExtended } from "./extended-json.ts";
 
 export type AnySerde = Serde<unknown>;
@@ -11,9 +12,12 @@ export interface Codec {
   /** Names the encoding in a store's layout. */
   readonly description: string;
   /** Throws if `decode` would not return an equal value. */
-  encode(value: unknown): string;
+  encode(value: unknown, original?: Original): string;
   decode(text: string): unknown;
 }
+
+/** Begins the text of an original value. Neither JSON nor Base64 can begin with it. */
+export const originalMarker = "'";
 
 export const jsonValues: Codec = {
   description: "JSON values",
@@ -73,6 +77,7 @@ export function serializeWith(serde: AnySerde | undefined, value: unknown): Byte
 export interface Timed {
   readonly timeMs: number;
   readonly value: unknown;
+  readonly original?: string | undefined;
 }
 
 /** Returns the time and the value, separated by a space, or only the time if the value is null. */
@@ -80,10 +85,17 @@ export function encodeTimed(codec: Codec, timeMs: number, value: unknown): strin
   return value === null ? String(timeMs) : `${timeMs} ${codec.encode(value)}`;
 }
 
+/** Like `encodeTimed`, but keeps the bytes of a value that is unchanged since its source. */
+export function encodeMessage(codec: Codec, { value, original, meta }: Message): string {
+  return value === null ? String(meta.timeMs) : `${meta.timeMs} ${codec.encode(value, original)}`;
+}
+
 export function decodeTimed(codec: Codec, text: string): Timed {
   const space = text.indexOf(" ");
   if (space === -1) return { timeMs: Number(text), value: null };
-  return { timeMs: Number(text.slice(0, space)), value: codec.decode(text.slice(space + 1)) };
+  const encoded = text.slice(space + 1);
+  const original = encoded.startsWith(originalMarker) ? encoded : undefined;
+  return { timeMs: Number(text.slice(0, space)), value: codec.decode(encoded), original };
 }
 
 /** The range that contains every result of `stateKey`. */

@@ -23,17 +23,13 @@ export function orderInput({ store: name, keys, values, delayMs }: OrderedInput)
     return {
       schedule: {
         delayMs,
-        onDue(entry) {
-          const message = waiting.read(entry) as Message;
-          const [value, window] = message.value as [unknown, object];
-          context.emit({ ...message, value, meta: { ...message.meta, ...window } });
-        },
+        onDue: (entry) => context.emit(waiting.read(entry) as Message),
       },
       process(message, input) {
         if (input > 0) return;
-        const { timeMs, headers: _headers, ...window } = message.meta;
+        const { timeMs } = message.meta;
         if (message.key === null || timeMs + delayMs <= store.timeMs) context.emit(message);
-        else waiting.add({ ...message, value: [message.value, window] });
+        else waiting.add(message);
       },
     };
   };

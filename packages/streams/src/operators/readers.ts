@@ -1,13 +1,14 @@
 // Readers decode the raw entries of stores. An app, a view and the test driver differ only in the
 // `StateAccess` that they pass.
 
-import { partitionOfKey } from "@sordini/client";
+import { partitionOfKey, type SchemaRegistry } from "@sordini/client";
 import {
   type Keyed,
   parseScheduledKey,
   scheduledKey,
   scheduledKeys,
 } from "../contracts/operator.ts";
+import type { WriterSchemas } from "../contracts/schemas.ts";
 import {
   compareKeys,
   type KeyRange,
@@ -33,12 +34,16 @@ const seenKeysMax = 1 << 20;
 export function tableReader(
   table: TableLookup,
   access: StateAccess,
+  { schemas, registry }: { schemas: WriterSchemas; registry: SchemaRegistry | undefined },
 ): TableReader<unknown, unknown> {
   const [first, ...others] = table.stores;
   const valueFrom = async (key: Keyed, firstEntry: string | undefined): Promise<unknown> => {
     if (firstEntry === undefined) return undefined;
     const entries = new Map<KeyedStore, string | undefined>([[first, firstEntry]]);
     for (const store of others) entries.set(store, await readState(access, store, key));
+    const needed = [...entries.values()].flatMap((entry) => schemas.schemaIn(entry ?? "") ?? []);
+    if (registry !== undefined) await schemas.load(registry, needed);
+    schemas.select(registry);
     return table.get(key, (store) => entries.get(store))?.value;
   };
   const finder = new KeyFinder(access, first, "state");

@@ -52,10 +52,10 @@ export const forwardAll: OperatorFactory = (context) => ({
 
 export function selectKey(keyOf: AnyCallback): OperatorFactory {
   return (context) => ({
-    process({ key, value, meta }) {
+    process({ key, value, original, meta }) {
       const newKey = checkSynchronous(keyOf(value, key, meta), "keyBy");
       if (newKey === null || newKey === undefined) context.drop("nullKey");
-      else context.emit({ key: newKey, keyBytes: null, value, meta });
+      else context.emit({ key: newKey, keyBytes: null, value, original, meta });
     },
   });
 }

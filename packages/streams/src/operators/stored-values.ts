@@ -4,6 +4,7 @@ import type { StoreFormat } from "../contracts/plan.ts";
 import type { WindowBounds } from "../types/stream.ts";
 import { type Codec, decodeTimed, jsonValues } from "./codecs.ts";
 import { withoutMarker } from "./extended-json.ts";
+import { parseOriginal } from "./original-values.ts";
 import { parseSessions } from "./sessions.ts";
 
 export interface StoredValue {
@@ -37,6 +38,8 @@ export function storedValuesIn(
 }
 
 function bytesOf(text: string, format: StoreFormat): Pick<StoredValue, "bytes" | "schemaIdHeader"> {
+  const original = parseOriginal(text);
+  if (original !== null) return { bytes: original.bytes, schemaIdHeader: original.schemaIdHeader };
   const bytes = format.hasJsonValues
     ? Buffer.from(withoutMarker(text))
     : Buffer.from(text, "base64");

@@ -8,7 +8,7 @@ import {
   scheduledKey,
 } from "../contracts/operator.ts";
 import { dropsNullKey, dropsNullValue } from "./checks.ts";
-import { type Codec, decodeTimed, encodeTimed } from "./codecs.ts";
+import { type Codec, decodeTimed, encodeMessage } from "./codecs.ts";
 import { asBytes, decodeHeaders, encodeHeaders } from "./headers.ts";
 import { JoinBuffer, listOf, type StoredRecord, withoutPartner } from "./join-buffer.ts";
 import type { KeyCodec } from "./keys.ts";
@@ -108,10 +108,10 @@ export class StreamJoinOperator implements Operator {
   #add(
     list: string,
     { values, needsPartner }: { readonly values: Codec; readonly needsPartner: boolean },
-    { value, meta: { timeMs } }: Message,
+    { value, original, meta: { timeMs } }: Message,
   ): string | null {
     if (timeMs >= this.#oldestMs) {
-      return this.#buffer.add(list, { timeMs, text: values.encode(value) }, needsPartner);
+      return this.#buffer.add(list, { timeMs, text: values.encode(value, original) }, needsPartner);
     }
     this.#context.drop("late");
     return null;
@@ -156,7 +156,7 @@ export class StreamJoinOperator implements Operator {
   #encodeUnmatched(message: Message): string {
     const { keys, leftValues } = this.#join;
     const { value, meta } = message;
-    const timed = encodeTimed(leftValues, meta.timeMs, value);
+    const timed = encodeMessage(leftValues, message);
     if (meta.headers.size === 0) return timed;
     const bytes = { key: keys.serialize(message), value: asBytes(value) };
     return `${timed}\n${encodeHeaders(meta.headers, bytes)}`;

@@ -1,10 +1,18 @@
 // Only `toTable` and aggregations store a table. The tables that `map`, `filter` and joins return
 // are computed from those stores whenever a key is looked up.
 
+import { SerializationError } from "@sordini/client";
 import type { Keyed, Message, OperatorContext, Store } from "../contracts/operator.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
 import { checkedResult, dropsNull, dropsNullKey, dropsNullValue } from "./checks.ts";
-import { type Codec, decodeTimed, encodeTimed, stateKey, type Timed } from "./codecs.ts";
+import {
+  type Codec,
+  decodeTimed,
+  encodeMessage,
+  encodeTimed,
+  stateKey,
+  type Timed,
+} from "./codecs.ts";
 import type { KeyCodec } from "./keys.ts";
 import type { OperatorFactory } from "./stateless.ts";
 import { TableHistory } from "./table-history.ts";
@@ -14,8 +22,6 @@ export interface KeyedStore {
   readonly definition: StoreDefinition;
   readonly keys: KeyCodec;
   readonly values: Codec;
-  /** Whether `table(topic)` has created the store. */
-  readonly isSourceTable?: boolean;
 }
 
 /** Computes the value of a key from the entries of one or more stores. */
@@ -63,13 +69,14 @@ export function storeLatest({ definition, keys, values }: KeyedStore): OperatorF
       schedule: history?.schedule,
       process(message) {
         if (dropsNullKey(context, message)) return;
-        const { key, keyBytes, value, meta } = message;
+        const { key, keyBytes, value, original, meta } = message;
         const entryKey = stateKey(keys.encode(message));
         const entry = store.get(entryKey);
         history?.add(entryKey, { untilMs: meta.timeMs, entry });
         if (value === null) store.delete(entryKey);
-        else put(entryKey, encodeTimed(values, meta.timeMs, value));
-        emitChange(context, { key, keyBytes, value, meta, oldValue: () => valueIn(values, entry) });
+        else put(entryKey, encodeMessage(values, message));
+        const oldValue = () => valueIn(values, entry);
+        emitChange(context, { key, keyBytes, value, original, meta, oldValue });
       },
     };
   };
@@ -110,7 +117,9 @@ export function storedLookup(store: KeyedStore): TableLookup {
     stores: [store],
     get(keyed, read) {
       const entry = read(store, keyed);
-      return entry === undefined ? undefined : decodeTimed(store.values, entry);
+      const found = entry === undefined ? undefined : decodeTimed(store.values, entry);
+      // A serde that was deployed after the row was stored may decode it as null.
+      return found?.value === null ? undefined : found;
     },
   };
 }
@@ -127,8 +136,9 @@ export function transformChanges(transform: Transform, kind: "map" | "filter"): 
       const resultOf = (input: unknown) => (input === null ? null : transform(input, key));
       const value = resultOf(change.value);
       const oldValue = () => resultOf(change.oldValue());
-      if (kind === "filter" && value === null && oldValue() === null) return;
-      emitChange(context, { key, keyBytes, value, meta, oldValue });
+      if (kind === "filter" && value === null && wasAbsent(oldValue)) return;
+      const original = kind === "filter" ? change.original : undefined;
+      emitChange(context, { key, keyBytes, value, original, meta, oldValue });
     },
   });
 }
@@ -156,7 +166,7 @@ export function joinChanges({ left, right, joiner, isLeftJoin }: TableJoin): Ope
         const other = (isLeft ? right : left).get(message, read);
         if (other === undefined) {
           if (!(isLeft && isLeftJoin)) return;
-          if (value === null && oldValue() === null) return;
+          if (value === null && wasAbsent(oldValue)) return;
         }
         const otherValue = other === undefined ? null : other.value;
         const resultOf = (own: unknown): unknown => {
@@ -233,6 +243,16 @@ export function joinWithTable({
       },
     };
   };
+}
+
+/** A row that the current serde rejects counts as present, so that an update can replace it. */
+function wasAbsent(oldValue: Change["oldValue"]): boolean {
+  try {
+    return oldValue() === null;
+  } catch (error) {
+    if (error instanceof SerializationError) return false;
+    throw error;
+  }
 }
 
 function emitChange(context: OperatorContext, change: Change): void {

@@ -7,7 +7,7 @@ import {
   type Store,
   scheduledKey,
 } from "../contracts/operator.ts";
-import { type Codec, decodeTimed, encodeTimed } from "./codecs.ts";
+import { type Codec, decodeTimed, encodeMessage } from "./codecs.ts";
 import { asBytes, decodeHeaders, encodeHeaders } from "./headers.ts";
 import type { KeyCodec } from "./keys.ts";
 
@@ -33,9 +33,11 @@ export class WaitingRecords {
     const number = Number(this.#store.get(countKey) ?? 0);
     const id = idPrefix + String(number).padStart(numberDigits, "0") + this.#keys.encode(message);
     const bytes = { key: this.#keys.serialize(message), value: asBytes(value) };
-    const headers = meta.headers.size === 0 ? "" : `\n${encodeHeaders(meta.headers, bytes)}`;
-    const timed = encodeTimed(this.#values, meta.timeMs, value);
-    this.#store.put(scheduledKey(meta.timeMs, id), timed + headers);
+    const { timeMs, headers, ...window } = meta;
+    const lines = [encodeMessage(this.#values, message)];
+    if (headers.size > 0) lines[1] = encodeHeaders(headers, bytes);
+    if ("endMs" in window) lines[2] = JSON.stringify(window);
+    this.#store.put(scheduledKey(timeMs, id), lines.join("\n"));
     this.#store.put(countKey, String(number + 1));
   }
 
@@ -43,9 +45,10 @@ export class WaitingRecords {
   read(entry: ScheduledEntry): Message | null {
     if (!entry.id.startsWith(idPrefix)) return null;
     const keyed = this.#keys.decode(entry.id.slice(idPrefix.length + numberDigits));
-    const [timed = "", headers = ""] = entry.value.split("\n");
-    const { timeMs, value } = decodeTimed(this.#values, timed);
+    const [timed = "", headers = "", window = "{}"] = entry.value.split("\n");
+    const { timeMs, value, original } = decodeTimed(this.#values, timed);
     const bytes = { key: this.#keys.serialize(keyed), value: asBytes(value) };
-    return { ...keyed, value, meta: { timeMs, headers: decodeHeaders(headers, bytes) } };
+    const meta = { timeMs, headers: decodeHeaders(headers, bytes), ...JSON.parse(window) };
+    return { ...keyed, value, original, meta };
   }
 }

@@ -31,6 +31,8 @@ export interface InstanceOptions extends Omit<StartOptions, "stateDir" | "cacheB
   readonly repartitionHistoryMs?: number | undefined;
   /** Called once for each topic that gets a result which is older than its retention. */
   readonly onFirstExpiredResult?: ((topic: string) => void) | undefined;
+  /** Called at the start for each topic that may lack versions which an "as-of" join needs. */
+  readonly onLostHistory?: ((topic: string) => void) | undefined;
   /** Called once, after the first commit that has dropped a late record. */
   readonly onFirstLateRecord?: (() => void) | undefined;
 }
@@ -124,7 +126,11 @@ class Instance implements App<unknown> {
     await state.start();
     const local = (target: StorePartition) => this.#worker?.tasks.storeOf(target);
     const { address, access } = await this.#startQueries({ ...prepared, local });
-    const readers = Array.from(plan.tables, ([name, table]) => [name, table.createReader(access)]);
+    const registry = options.client.schemaRegistry();
+    const readers = Array.from(plan.tables, ([name, table]) => [
+      name,
+      table.createReader(access, registry),
+    ]);
     this.tables = Object.fromEntries(readers);
     if (signal.aborted) return;
     const { instanceId } = options.stores;

@@ -1,5 +1,5 @@
 import { retry } from "@sordini/base";
-import type { Admin, Consumer, TopicPartition } from "@sordini/client";
+import type { Admin, Consumer, SchemaRegistry, TopicPartition } from "@sordini/client";
 import type { CommitMetadata } from "../contracts/commit-metadata.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
@@ -29,6 +29,7 @@ export interface TaskManagerOptions {
   readonly replays: ReplaySupport;
   readonly consumer: Consumer;
   readonly admin: Admin;
+  readonly registry: SchemaRegistry;
   readonly stores: TaskStores;
   readonly topics: TopicWatcher;
   readonly writers: WriterWatcher;
@@ -262,6 +263,7 @@ export class TaskManager {
         partitionCounts.get(this.#subtopologyByTopic.get(topic) as Subtopology) as number,
       limits: this.#options.limits,
       keyCheck: this.#options.keyCheck,
+      registryAccess: { registry: this.#options.registry, retry: this.#retry.bind(this) },
       readEnds: endsReaderOf(this.#context, this.#options, partition),
       lives: this.#options.lives,
       ...replayOptionsOf(this.#context, this.#options.replays, partition),

@@ -10,7 +10,7 @@ import { topicNameOf } from "../topics.ts";
 import type { RecordCounts, StartOptions } from "../types/app.ts";
 import { CommitCopies } from "./commit-copies.ts";
 import { Committer } from "./committer.ts";
-import { type InstanceContext, startStep } from "./context.ts";
+import { type InstanceContext, startStep, throwIfFatal } from "./context.ts";
 import { InputLoop } from "./input-loop.ts";
 import { LateRecordReporter } from "./late-records.ts";
 import { LimitWatcher } from "./limit-watcher.ts";
@@ -19,6 +19,7 @@ import { KeyAgreement } from "./key-agreement.ts";
 import { RepartitionTrimmer } from "./repartition-trimmer.ts";
 import { Scheduler } from "./scheduler.ts";
 import { StartedPartitions } from "./started-partitions.ts";
+import { findLostHistories, lostHistoryAdvice } from "./table-history-check.ts";
 import { TaskManager } from "./task-manager.ts";
 import { watchTime } from "./time-watcher.ts";
 import { TopicWatcher } from "./topic-watcher.ts";
@@ -49,6 +50,7 @@ export interface WorkerOptions extends Pick<StartOptions, Settings>, ReplaySuppo
   readonly address: string;
   readonly onAssigned: () => void;
   readonly onFirstExpiredResult?: ((topic: string) => void) | undefined;
+  readonly onLostHistory?: ((topic: string) => void) | undefined;
   readonly onFirstLateRecord?: (() => void) | undefined;
 }
 
@@ -127,6 +129,7 @@ export class Worker {
       admin: this.#admin,
       lives: options.lives,
       replays: options,
+      registry: client.schemaRegistry(),
       stores: options.state,
       topics: this.#topics,
       started: this.#started,
@@ -156,6 +159,7 @@ export class Worker {
 
   /** Resolves once the member has joined its group, or the instance has failed. */
   async start(): Promise<void> {
+    this.#warnOfLostHistories().catch(this.#context.fail);
     await Promise.all([
       this.#transactions.fencePredecessor(),
       startStep(this.#context, () => this.#topics.start()),
@@ -201,6 +205,21 @@ export class Worker {
   get #deadLetterTopic(): string | null {
     const { deadLetter } = this.#options;
     return deadLetter === undefined ? null : topicNameOf(deadLetter);
+  }
+
+  /** The start does not wait for this, because a partition of a table may be unavailable. */
+  async #warnOfLostHistories(): Promise<void> {
+    const { app, logger, signal } = this.#context;
+    const parts = [...this.#options.partitionCounts.keys()];
+    const topics = await findLostHistories(this.#admin, app, parts).catch((error: unknown) => {
+      if (!signal.aborted) throwIfFatal(this.#context, error);
+      return [];
+    });
+    for (const topic of topics) {
+      const fields = { app, topic, advice: lostHistoryAdvice };
+      logger?.warn(fields, "The table of an as-of join may have lost part of its history");
+      this.#options.onLostHistory?.(topic);
+    }
   }
 
   #newLimitWatcher(subtopologies: readonly Subtopology[]): LimitWatcher {

@@ -16,6 +16,7 @@ import { stoppingError } from "./record-failed.ts";
 import { Results, sizeOfJob } from "./results.ts";
 import { JobQueue, type Destination, RecordFeed, type ScheduledStore, Stage } from "./stage.ts";
 import { assignStages, outputStage } from "./stages.ts";
+import { StoreSchemas } from "./store-schemas.ts";
 import { type LoadingFeed, TablesFirstFeed } from "./tables-first.ts";
 
 /** Creates a task that continues from its committed offsets and its restored stores. */
@@ -44,6 +45,7 @@ class StagedTask implements Task {
   readonly #queues: JobQueue[] = [];
   readonly #notes: ChainNotes;
   readonly #entries = new Map<BufferedStore, DueEntries>();
+  readonly #schemas: StoreSchemas;
   #time: TaskTime | null = null;
   readonly #counters: NodeCounters;
   #results: Results;
@@ -81,6 +83,8 @@ class StagedTask implements Task {
     }
     this.#checkpointedPositions = this.#positions();
     this.#buildStages(subtopology);
+    this.#schemas = new StoreSchemas(options);
+    this.#schemas.load(this.#closing.signal)?.then(this.#onReady, this.#onError);
   }
 
   append(topic: string, batch: InputBatch): void {
@@ -97,6 +101,7 @@ class StagedTask implements Task {
 
   run(stepsMax: number): RunResult {
     this.#executor.checkStores();
+    if (!this.#schemas.select()) return "waiting";
     let steps = 0;
     while (steps < stepsMax && this.#step()) steps++;
     const hasWork = steps === stepsMax || this.#isWaiting();
@@ -133,7 +138,7 @@ class StagedTask implements Task {
       ...(this.#time?.checkpoint() ?? { times: new Map(), watermarks: [] }),
       notes: this.#notes.checkpoint(this.#time, isEmpty),
       offsets: offsetsBefore(inFlight, this.#inputs),
-      changes: takeChangesBefore(inFlight, this.#stores),
+      changes: this.#schemas.addTo(takeChangesBefore(inFlight, this.#stores)),
       release: () => {
         for (const store of this.#stores.values()) store.release();
         this.#isReleased = true;

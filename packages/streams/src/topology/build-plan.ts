@@ -43,6 +43,9 @@ export function buildPlan(
   const parts = planTableLoads(graph, splitIntoSubtopologies(graph, tableSources), latestJoins);
   const subtopologies = usesStreamTime ? parts : planTime(graph, parts);
   addInputsToLayouts(graph);
+  if (graph.originals.usesRegistry) {
+    for (const part of subtopologies) Object.assign(part, { schemas: graph.originals });
+  }
   graph.seal();
   const tables = queryableTablesOf(graph, result);
   checkTopics(graph);

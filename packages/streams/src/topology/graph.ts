@@ -1,13 +1,15 @@
 import type { OperatorNode, PlanNode, StoreDefinition, StoreEntries } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";
-import { jsonValues } from "../operators/codecs.ts";
+import { type Codec, jsonValues } from "../operators/codecs.ts";
 import { type KeyCodec, textKeys } from "../operators/keys.ts";
+import { OriginalValues } from "../operators/original-values.ts";
 import type { OperatorFactory } from "../operators/stateless.ts";
 import type { KeyedStore } from "../operators/tables.ts";
 import type { TableJoinOptions } from "../types/stream.ts";
 import { checkedKeyCodec, type KeySource } from "./key-sources.ts";
+import { upstreamNodesOf } from "./traversal.ts";
 import {
-  checkedValueCodec,
+  checkedSerde,
   checkInternalTopicLength,
   checkName,
   invalidTopology,
@@ -53,6 +55,7 @@ export class Graph {
   /** The nodes in the order of their creation, so each comes after its inputs. */
   readonly nodes: PlanNode[] = [];
   readonly stores = new Map<string, StoreDefinition>();
+  readonly originals = new OriginalValues();
   readonly tableJoins: TableJoinNode[] = [];
   /** Maps the normalized name of each internal topic to the name of its store or `keyBy`. */
   readonly #internalTopics = new Map<string, string>();
@@ -156,12 +159,22 @@ export function addKeyedStore(
 ): KeyedStore & { readonly label: string } {
   const label = labelOf(operator, name);
   const keys = checkedKeyCodec(input.keySources, label);
-  const values = checkedValueCodec(serde, label);
+  const values = valueCodecAfter(input, serde, label);
   const layout = `${contents}, with ${keys.description} and ${values.description}`;
   const hasJsonValues = values.description === jsonValues.description;
   const format = { ...entries, hasTextKeys: keys === textKeys, hasJsonValues };
   const definition = Object.assign(input.graph.addStore(name, layout), { format });
   return { label, definition, keys, values };
+}
+
+/** Returns the codec with which the operator `label` stores values, given its `serde` option. */
+export function valueCodecAfter(
+  { graph, node }: Pick<Outlet, "graph" | "node">,
+  serde: unknown,
+  label: string,
+): Codec {
+  const isMerged = upstreamNodesOf(graph, [node]).some(({ inputs }) => inputs.length > 1);
+  return graph.originals.codecOf(checkedSerde(serde, `The serde of ${label}`), { isMerged });
 }
 
 /** Validates an operator's name, and returns a label such as `count "words"`. */

@@ -2,12 +2,12 @@ import { formatValue } from "../operators/checks.ts";
 import { StreamJoinOperator } from "../operators/stream-join.ts";
 import { type Joiner, joinWithTable } from "../operators/tables.ts";
 import type { JoinOptions, TableJoinOptions } from "../types/stream.ts";
-import { addOperator, checkSameGraph, labelOf, type Outlet } from "./graph.ts";
+import { addOperator, checkSameGraph, labelOf, type Outlet, valueCodecAfter } from "./graph.ts";
 import { addLateSinks, checkedLateOptions } from "./late-sinks.ts";
 import { checkedKeyCodec } from "./key-sources.ts";
 import type { TableBuilder } from "./table.ts";
 import { timeUseOf } from "./traversal.ts";
-import { checkedInteger, checkedValueCodec, invalidTopology } from "./validation.ts";
+import { checkedInteger, invalidTopology } from "./validation.ts";
 
 export type AnyJoinOptions = JoinOptions<unknown, unknown> & { readonly late?: unknown };
 
@@ -61,8 +61,8 @@ export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outl
   const join = {
     store: options.name,
     keys: checkedKeyCodec([...left.keySources, ...right.keySources], label),
-    leftValues: checkedValueCodec(options.leftSerde, label),
-    rightValues: checkedValueCodec(options.rightSerde, label),
+    leftValues: valueCodecAfter(left, options.leftSerde, label),
+    rightValues: valueCodecAfter(right, options.rightSerde, label),
     ...checkedBounds(options.withinMs, label),
     graceMs: checkedInteger(options.graceMs, 0, `The graceMs of ${label}`),
     joiner,

@@ -13,7 +13,9 @@ import { invalidTopology } from "./validation.ts";
 export function takeLatestJoins(graph: Graph): TableJoinNode[] {
   const { tableJoins } = graph;
   const wantsLatest = ({ version, stores }: TableJoinNode) =>
-    version === undefined ? stores.every((each) => each.isSourceTable) : version === "latest";
+    version === undefined
+      ? stores.every((each) => each.definition.isSourceTable)
+      : version === "latest";
   const canLoadFirst = (join: TableJoinNode) => {
     const streams = sourcesOf(tableJoins.map(({ node }) => node));
     return !sourcesOf(tablesOf(graph, join)).some((source) => streams.includes(source));

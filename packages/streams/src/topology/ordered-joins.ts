@@ -8,9 +8,8 @@ import type { TimeUse } from "../contracts/time.ts";
 import type { KeyCodec } from "../operators/keys.ts";
 import { orderInput } from "../operators/ordered-input.ts";
 import type { KeyedStore } from "../operators/tables.ts";
-import type { Graph } from "./graph.ts";
+import { type Graph, valueCodecAfter } from "./graph.ts";
 import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./traversal.ts";
-import { checkedValueCodec } from "./validation.ts";
 
 interface Ordering {
   readonly name: string;
@@ -128,10 +127,10 @@ function disorderMsOf(graph: Graph, node: PlanNode): number {
 function orderBefore(graph: Graph, node: PlanNode, ordering: Ordering): void {
   const { name, keys, delayMs, holdBack, awaited } = ordering;
   const label = `order "${name}"`;
-  const values = checkedValueCodec(undefined, label);
+  const values = valueCodecAfter({ graph, node }, undefined, label);
   graph.addStore(
     name,
-    `records that wait for a watermark, with ${keys.description}`,
+    `messages that wait for a watermark, with ${keys.description}`,
     ordering.table.definition.changelogTopic,
   );
   const order: OperatorNode = {

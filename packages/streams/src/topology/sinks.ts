@@ -1,4 +1,4 @@
-import { type Bytes, string, type Topic } from "@sordini/client";
+import { type Bytes, type Topic } from "@sordini/client";
 import type { Keyed } from "../contracts/operator.ts";
 import type { SinkNode, SourceNode } from "../contracts/plan.ts";
 import { checkedTime } from "../operators/checks.ts";
@@ -8,16 +8,16 @@ import {
   type Codec,
   copied,
   decodeTimed,
-  encodeTimed,
+  encodeMessage,
   haveSameBytes,
   serializeWith,
 } from "../operators/codecs.ts";
 import { asBytes, HeaderList, receivedHeaders } from "../operators/headers.ts";
 import { keyCodecOf, losslessText } from "../operators/keys.ts";
 import { refusedPrefix, withoutSortKey } from "../task/time/format.ts";
-import { labelOf, type Outlet } from "./graph.ts";
+import { labelOf, type Outlet, valueCodecAfter } from "./graph.ts";
 import { KeySource } from "./key-sources.ts";
-import { checkedSerde, checkedTopic, checkedValueCodec } from "./validation.ts";
+import { checkedSerde, checkedTopic } from "./validation.ts";
 
 export interface RepartitionOptions {
   readonly keySerde?: unknown;
@@ -76,7 +76,7 @@ function keyWriter({ keySources }: Outlet, serde: AnySerde): (keyed: Keyed) => B
 export function addRepartition(input: Outlet, name: string, options?: RepartitionOptions): Outlet {
   const label = labelOf("keyBy", name);
   const keySerde = checkedSerde(options?.keySerde, `The keySerde of ${label}`) ?? losslessText;
-  const values = checkedValueCodec(options?.serde, label);
+  const values = valueCodecAfter(input, options?.serde, label);
   return addRepartitionTopic(input, { name, label, keySource: new KeySource(keySerde), values });
 }
 
@@ -106,7 +106,7 @@ export function addRepartitionTopic(input: Outlet, spec: RepartitionSpec): Outle
       const key = message.key === null ? null : copied(keys.serialize(message));
       return {
         key,
-        value: encodeTimed(values, meta.timeMs, value),
+        value: encodeMessage(values, message),
         headers: HeaderList.forOutput(meta.headers, { key, value: asBytes(value) }),
         timestampMs: undefined,
       };
@@ -117,17 +117,22 @@ export function addRepartitionTopic(input: Outlet, spec: RepartitionSpec): Outle
     label: `source "${topicName}"`,
     inputs: [],
     topicName,
-    topic: { name: topicName, key: withoutSchemaId(keySource.serde), value: string },
+    topic: {
+      name: topicName,
+      key: withoutSchemaId(keySource.serde),
+      value: graph.originals.repartitionSerde(),
+    },
     isRepartition: true,
     layout: `records with ${keys.description} and ${values.description}`,
     keys: keySource,
     read(record) {
       const text = withoutSortKey(String(record.value));
-      const { timeMs, value } = decodeTimed(values, text);
+      const { timeMs, value, original } = decodeTimed(values, text);
       checkedTime(timeMs, "The event time in a repartition record");
       const meta = { timeMs, headers: receivedHeaders(record, asBytes(value)) };
       const isRefused = text.startsWith(refusedPrefix);
-      return { key: record.key, keyBytes: keySource.bytesOf(record), value, meta, isRefused };
+      const keyBytes = keySource.bytesOf(record);
+      return { key: record.key, keyBytes, value, original, meta, isRefused };
     },
   });
   return { graph, node, keySources: [keySource] };

@@ -3,7 +3,7 @@ import type { SourceMessage } from "../contracts/operator.ts";
 import type { InputRecord, PlanNode, SourceNode } from "../contracts/plan.ts";
 import { clockSkewMsMax } from "../contracts/time.ts";
 import { checkedTime, checkSynchronous, formatValue } from "../operators/checks.ts";
-import { type AnySerde, valueCodecOf } from "../operators/codecs.ts";
+import type { AnySerde } from "../operators/codecs.ts";
 import { receivedHeaders } from "../operators/headers.ts";
 import { losslessText } from "../operators/keys.ts";
 import { filterMessages } from "../operators/stateless.ts";
@@ -25,7 +25,6 @@ export interface AnySourceOptions {
   readonly partitioner?: SourcePartitioner;
   readonly tombstones?: boolean;
   readonly name?: string;
-  readonly serde?: unknown;
 }
 
 /** How a topic is read. All streams and tables of one topic must agree on it. */
@@ -44,18 +43,16 @@ class SharedSource {
   readonly outlet: Outlet;
   readonly topicName: string;
   readonly decoding: Decoding;
-  readonly tables = new Map<string, { readonly serde: unknown; readonly table: TableBuilder }>();
+  readonly tables = new Map<string, TableBuilder>();
   /** The nodes that hide tombstones from the streams that have not asked for them. */
   readonly tombstoneFilters: PlanNode[] = [];
   readsTombstones = false;
   readonly #keys: KeySource;
-  /** Whether messages have undecoded values, because they only go to a repartition topic. */
-  #emitsRawValues = false;
 
   constructor(graph: Graph, name: string, decoding: Decoding) {
     this.#keys = new KeySource(decoding.key);
     const key = consumedKeySerde(this.#keys);
-    const { value } = decoding;
+    const value = graph.originals.addSource(name, decoding.value);
     const node = graph.add<SourceNode>({
       kind: "source",
       label: `source "${name}"`,
@@ -92,16 +89,9 @@ class SharedSource {
    */
   removeSchemaIds(): PlanNode {
     const { graph, node } = this.outlet;
-    const { key, value } = this.decoding;
+    const { key } = this.decoding;
     if (key.preparation === undefined || !this.#keys.reachesState) return node;
-    let values = valueCodecOf(undefined);
-    if (value !== undefined && value.preparation === undefined) {
-      this.#emitsRawValues = true;
-      values = valueCodecOf({
-        serialize: (bytes) => bytes as Uint8Array,
-        deserialize: (bytes) => value.deserialize(bytes),
-      });
-    }
+    const values = graph.originals.codecOf(undefined);
     const name = `${this.topicName}-keys`;
     const spec = { name, label: `repartition "${name}"`, keySource: this.#keys, values };
     const source = graph.insertAfter(node, () => addRepartitionTopic(this.outlet, spec).node);
@@ -121,7 +111,8 @@ class SharedSource {
     return {
       key: record.key,
       keyBytes: hasSchemaId ? null : this.#keys.bytesOf(record),
-      value: this.#emitsRawValues ? record.rawValue : value,
+      value,
+      original: record,
       meta: { timeMs, headers: receivedHeaders(record) },
       isRefused: validTime !== undefined && !checkedVerdict(validTime(timeMs, record)),
     };
@@ -171,12 +162,11 @@ export class SourceBuilder {
   table(topic: Topic, options?: AnySourceOptions): TableBuilder {
     const source = this.#sourceOf(topic, options, "table");
     const name = options?.name ?? source.topicName;
-    const serde = options?.serde;
     const existing = source.tables.get(name);
-    if (existing !== undefined && existing.serde === serde) return existing.table;
-    const table = addLatestTable(source.outlet, { operator: "table", name, serde });
+    if (existing !== undefined) return existing;
+    const table = addLatestTable(source.outlet, { operator: "table", name, serde: undefined });
+    source.tables.set(name, table);
     Object.assign(table.lookup.stores[0].definition, { isSourceTable: true });
-    source.tables.set(name, { serde, table });
     source.readsTombstones = true;
     return table;
   }

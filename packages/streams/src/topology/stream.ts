@@ -23,12 +23,13 @@ import {
   type OperatorSpec,
   type Outlet,
   type StoreSpec,
+  valueCodecAfter,
 } from "./graph.ts";
 import { type AnyJoinOptions, addStreamJoin, addTableJoin, type JoinSpec } from "./joins.ts";
 import { addLateSinks, checkedLateOptions } from "./late-sinks.ts";
 import { addRepartition, addSink, type RepartitionOptions } from "./sinks.ts";
 import { TableBuilder } from "./table.ts";
-import { checkedInteger, checkedValueCodec, checkFunction, invalidTopology } from "./validation.ts";
+import { checkedInteger, checkFunction, invalidTopology } from "./validation.ts";
 import {
   type AggregateArguments,
   type AggregationSpec,
@@ -135,7 +136,8 @@ export class StreamBuilder {
     checkFunction(onRecord, `The onRecord of ${label}`);
     if (onTimer !== undefined) checkFunction(onTimer, `The onTimer of ${label}`);
     const time = onTimer === undefined ? undefined : { spanMs: 0, needsOrder: true };
-    const create = runProcessor(store, processor, checkedValueCodec(options?.inputSerde, label));
+    const inputValues = valueCodecAfter(this.#outlet, options?.inputSerde, label);
+    const create = runProcessor(store, processor, inputValues);
     const outlet = addOperator([this.#outlet], { label, store: definition, time, create });
     addLateSinks(outlet, [options?.late]);
     return toStream(outlet);
@@ -177,8 +179,7 @@ export function addLatestTable(input: Outlet, spec: Omit<StoreSpec, "contents">)
   const store = addKeyedStore(input, { ...spec, contents: "a table" });
   const { label, definition } = store;
   const outlet = addOperator([input], { label, store: definition, create: storeLatest(store) });
-  const lookup = storedLookup({ ...store, isSourceTable: spec.operator === "table" });
-  return new TableBuilder(outlet, lookup, toStream);
+  return new TableBuilder(outlet, storedLookup(store), toStream);
 }
 
 function toStream(outlet: Outlet): StreamBuilder {

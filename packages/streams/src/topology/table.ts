@@ -35,7 +35,8 @@ export class TableBuilder {
   get queryable(): QueryableTable {
     return {
       stores: this.lookup.stores.map((store) => store.definition),
-      createReader: (access) => tableReader(this.lookup, access),
+      createReader: (access, registry) =>
+        tableReader(this.lookup, access, { schemas: this.outlet.graph.originals, registry }),
     };
   }
 

@@ -1,6 +1,7 @@
 import type { PlanNode, SourceNode } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";
-import type { Graph } from "./graph.ts";
+
+type Graph = { readonly nodes: readonly PlanNode[] };
 
 /** Returns the nodes and every node upstream of them, also across repartition topics. */
 export function upstreamNodesOf(graph: Graph, nodes: readonly PlanNode[]): PlanNode[] {

@@ -2,7 +2,7 @@ import { quoted } from "@sordini/base";
 import type { Topic } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
 import { formatValue } from "../operators/checks.ts";
-import { type AnySerde, type Codec, valueCodecOf } from "../operators/codecs.ts";
+import type { AnySerde } from "../operators/codecs.ts";
 
 /** A topic in one form, whether the user has given a name or a definition. */
 export interface CheckedTopic {
@@ -89,9 +89,4 @@ export function checkedSerde(serde: unknown, subject: string): AnySerde | undefi
     `${subject} must have the methods serialize and deserialize, like string or json(), ` +
       `got ${formatValue(serde)}.`,
   );
-}
-
-/** Returns the codec for the values that the operator `label` stores or repartitions. */
-export function checkedValueCodec(option: unknown, label: string): Codec {
-  return valueCodecOf(checkedSerde(option, `The serde of ${label}`));
 }

@@ -2,7 +2,6 @@ import type { ClientApi, ConsumedRecord, ReceivedKey, ReceivedValue, Topic } fro
 import type { App, StartOptions, View, ViewOptions } from "./app.ts";
 import type { DeploymentPlan, PlanOptions } from "./deployment.ts";
 import type { ReaderOf } from "./queries.ts";
-import type { StoredAs } from "./state.ts";
 import type { Stream, Table, WindowedTable } from "./stream.ts";
 
 /**
@@ -69,12 +68,13 @@ export interface Sources {
   ): Stream<KeyOf<T> | null, ReceivedValue<T> | null>;
   /**
    * Reads a topic as a table. The record with the highest offset sets a key's value, and a null
-   * value deletes the key. Records without a key are dropped and counted.
+   * value deletes the key. Records without a key are dropped and counted. The table stores the
+   * bytes of each record, and the topic's serde decodes them on each read.
    */
   table<const T extends Topic>(
     this: void,
     topic: T,
-    ...options: StoredAs<NonNullable<ReceivedValue<T>>, TableOptions<T>>
+    options?: TableOptions<T>,
   ): Table<KeyOf<T>, NonNullable<ReceivedValue<T>>>;
 }
 
@@ -112,7 +112,8 @@ export interface Topology<Tables> extends TopologyDefinition<Tables> {
   start(client: ClientApi, options: StartOptions): Promise<App<Tables>>;
   /**
    * Resolves to a local copy of one table once the copy has caught up. It joins no group, and needs
-   * only Read on the table's changelogs. Rejects with MISSING_TOPIC if the app has never run.
+   * only Read on the table's changelogs, and access to the registered schemas of its rows. Rejects
+   * with MISSING_TOPIC if the app has never run.
    *
    * Two more permissions are optional. With Read on `<app>-metadata`, which also allows queries of
    * all tables, it rejects with TOPOLOGY_CHANGED if the app's stores differ from this topology's.

@@ -48,7 +48,7 @@ test("joins a rekeyed stream with a Debezium table whose key schema has changed"
   const orders = { name: "orders", value: order } as const;
   const named = { name: "named", key: customers.key, value: string } as const;
   const shop = topology("shop", ({ stream, table }) => {
-    const names = table(customers, { serde: envelope }).map(({ after }) => after?.name ?? null);
+    const names = table(customers).map(({ after }) => after?.name ?? null);
     stream(orders)
       .keyBy("by-customer", ({ customer }) => ({ id: customer }), {
         keySerde: customers.key,

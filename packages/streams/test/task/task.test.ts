@@ -23,7 +23,7 @@ describe("inputs", () => {
   test("the record with the smallest event time comes first, and a table wins a tie", async () => {
     const harness = new TaskHarness(({ stream, table }) => {
       stream(a)
-        .leftJoin(table(b), (value, other) => `${value}${other}`)
+        .leftJoin(table(b), (value, other) => `${value}${other}`, { version: "as-of" })
         .to(out);
     });
     harness.append("a", [

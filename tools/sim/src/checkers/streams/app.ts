@@ -16,6 +16,8 @@ export const appTopics = {
   titles: "meters-titles",
   /** Its event time is far ahead of the visits, which it meets only in a table. */
   promotions: "meters-promotions",
+  /** A table of the pages, which a visit must find updated however late it is fetched. */
+  revisions: "meters-revisions",
   reports: "meters-reports",
   pages: "meters-pages-repartition",
   sites: "meters-sites-repartition",
@@ -38,6 +40,7 @@ const visitStores = [
   "latest-join-1",
   "views",
   "titles",
+  "revisions",
   "edits",
   "edited",
   "edited-updates",
@@ -105,6 +108,8 @@ export interface Visit {
   /** The first letter of a page names its site. */
   readonly page: string;
   readonly isPurchase: boolean;
+  /** A revision of the page that was acknowledged before the visit was sent. */
+  readonly revision?: number;
 }
 
 /** The value of an update of a page's title. The updates of a partition are in time order. */

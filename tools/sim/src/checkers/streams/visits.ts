@@ -43,6 +43,9 @@ export function checkReports(read: ReadCommitted): string | undefined {
     ...periodsOf(visits),
   ];
   for (const { key, value } of readAll(appTopics.reports)) {
+    if (value?.startsWith("revision")) {
+      throw new InvariantViolation("I135", `a join with the latest row of ${key} found ${value}`);
+    }
     const index = missing.findIndex((report) => report.key === key && report.value === value);
     if (index < 0) {
       const what = `the report "${value}" for ${key}`;

@@ -75,6 +75,7 @@ export class AppLogs {
       appTopics.visits,
       appTopics.titles,
       appTopics.promotions,
+      appTopics.revisions,
       ...repartitionTopics,
     ]) {
       const backlog = this.backlogOf(topic);

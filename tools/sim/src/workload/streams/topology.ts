@@ -65,7 +65,7 @@ export function planApp(wait: () => Promise<void>): Plan {
       )
       .changes()
       .to(jsonTopic<Total>(appTopics.totals));
-    addReports(
+    const byPage = addReports(
       stream(jsonTopic<Visit>(appTopics.visits), {
         time: ({ timeMs }) => timeMs,
         validTime: (timeMs) => timeMs !== futureMs,
@@ -76,6 +76,7 @@ export function planApp(wait: () => Promise<void>): Plan {
       }),
       stream(jsonTopic<Title>(appTopics.promotions), { time: ({ timeMs }) => timeMs }),
     );
+    reportStaleRows(byPage, table(jsonTopic<number>(appTopics.revisions), { name: "revisions" }));
   });
   return planOf(app);
 }
@@ -113,7 +114,7 @@ function addReports(
   visits: Stream<string | null, Visit>,
   titles: Table<string, Title>,
   promotions: Stream<string | null, Title>,
-): void {
+): Stream<string, Visit> {
   const { sizeMs, graceMs, withinMs, periodMs } = visitSettings;
   const reports = { name: appTopics.reports, key: string, value: string };
   const byPage = visits.keyBy("pages", ({ page }) => page);
@@ -171,4 +172,14 @@ function addReports(
       },
     })
     .to(reports);
+  return byPage;
+}
+
+/** Writes a report only if a join misses an update that was written before the visit (I135). */
+function reportStaleRows(visits: Stream<string, Visit>, revisions: Table<string, number>): void {
+  visits
+    .leftJoin(revisions, ({ revision = 0 }, found) => ({ revision, found: found ?? 0 }))
+    .filter(({ revision, found }) => found < revision)
+    .map(({ revision, found }) => `revision ${found} instead of ${revision}`)
+    .to({ name: appTopics.reports, key: string, value: string });
 }

@@ -38,6 +38,8 @@ export class VisitFeeder extends LoadLoop {
   readonly #hasPromotions: boolean;
   /** The partitions that receive records at the moment. */
   #partitions: readonly number[] = appPartitions;
+  /** The revision of all pages that was last acknowledged. */
+  #revision = 0;
   #nextId = 0;
   #eventTimeMs = firstTimeMs;
   #isSending = false;
@@ -103,6 +105,8 @@ export class VisitFeeder extends LoadLoop {
       this.#partitions = chance.isHit(0.5) ? appPartitions : [chance.pick(appPartitions)];
     }
     this.#eventTimeMs += chance.between(0, visitSettings.sizeMs);
+    if (chance.isHit(0.4)) await this.#awaitSends([this.#revise()]);
+    if (this.isStopped) return;
     const isClockWrong = chance.isHit(0.08);
     const sends = Array.from({ length: chance.between(1, 5) }, () =>
       this.#sendVisit(chance.pick(pages), isClockWrong),
@@ -112,6 +116,12 @@ export class VisitFeeder extends LoadLoop {
       sends.push(this.#sendTitle(appTopics.promotions, this.#eventTimeMs + promotionLeadMs));
     }
     await this.#awaitSends(sends);
+  }
+
+  async #revise(): Promise<void> {
+    const value = String(this.#revision + 1);
+    await Promise.all(pages.map((key) => this.#send(appTopics.revisions, { key, value })));
+    if (!this.isStopped) this.#revision++;
   }
 
   async #awaitSends(sends: readonly Promise<void>[]): Promise<void> {
@@ -129,6 +139,7 @@ export class VisitFeeder extends LoadLoop {
       id,
       timeMs: isClockWrong ? beyondWallClockMs + id : ownMs,
       page,
+      revision: this.#revision,
       isPurchase: chance.isHit(0.3),
     };
     const record = { value: JSON.stringify(visit), partition: chance.pick(this.#partitions) };
