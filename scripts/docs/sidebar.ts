@@ -110,6 +110,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Reconciling the object store": "design/reconciliation",
     "Event time in Streams": "design/streams-time",
     "Full disks": "design/full-disks",
+    "Streams: tables": "design/streams-tables",
     "Uploads and tiering": "design/uploads",
     "The NestJS transport": "design/nestjs-transport",
     "Dispatch in the SDK": "design/sdk-dispatch",
