@@ -8,7 +8,10 @@ import { progressColumns, timeCell } from "../output/streams.ts";
 import { type Column, formatTable } from "../output/table.ts";
 import { withStreamsTools } from "../streams-apps.ts";
 
-type Store = AppReport["stores"][number] & { readonly changelogBytes: number | null };
+type Store = AppReport["stores"][number] & {
+  readonly changelogBytes: number | null;
+  readonly isCatchingUp: boolean;
+};
 
 const appColumns: readonly Column<AppReport>[] = [
   { title: "APP", value: ({ app }) => app },
@@ -59,6 +62,7 @@ const storeColumns: readonly Column<Store>[] = [
   { title: "STORE", value: ({ name }) => name },
   { title: "CHANGELOG", value: ({ changelogTopic }) => changelogTopic },
   { title: "SIZE", value: ({ changelogBytes }) => sizeCell(changelogBytes), align: "right" },
+  { title: "STATE", value: ({ isCatchingUp }) => (isCatchingUp ? "catching-up" : "current") },
   { title: "CONTENTS", value: ({ layout }) => layout },
 ];
 
@@ -88,7 +92,8 @@ export function streamsDescribe(context: Context): Command {
         const { topics } = await admin.summarizeTopics();
         const stores = report.stores.map((store) => {
           const changelog = topics.find(({ name }) => name === store.changelogTopic);
-          return { ...store, changelogBytes: changelog?.sizeBytes ?? null };
+          const isCatchingUp = report.catchingUp.includes(store.name);
+          return { ...store, isCatchingUp, changelogBytes: changelog?.sizeBytes ?? null };
         });
         const text = () =>
           [

@@ -26,7 +26,11 @@ const flightStats = topology(groups.app, ({ stream, table }) => {
 /** Counts the arrivals at each airport, and publishes the sum of their delays for each minute. */
 export function computeFlightStats(stateDir: string): Application {
   return async (client, signal) => {
-    const app = await flightStats.start(client, { stateDir, deadLetter: deadLettersTopic.name });
+    const app = await flightStats.start(client, {
+      stateDir,
+      deadLetter: deadLettersTopic.name,
+      commitIntervalMs: 1_000,
+    });
     try {
       await abortable(app.stopped, signal);
     } finally {

@@ -165,4 +165,58 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
     expect((await admin.listTopics()).filter(({ name }) => name.startsWith("shop"))).toEqual([]);
     expect(await admin.listGroupOffsets("shop")).toEqual([]);
   });
+
+  test("a deployment shows which stores are retired, and which are catching up", async () => {
+    await fixture.client.admin().createTopics([{ name: "clicks", partitions: 1 }]);
+    await using directory = await mkdtempDisposable(join(tmpdir(), "sordini-console-"));
+    await using producer = fixture.client.producer();
+    await producer.send("clicks", { key: "ada", value: "1" });
+    const deploy = (store: string, ready: Promise<number>) =>
+      topology("site", ({ stream }) => {
+        stream("clicks").count("kept");
+        stream("clicks")
+          .mapAsync(() => ready)
+          .count(store);
+      }).start(fixture.client, { stateDir: directory.path });
+    await using first = await deploy("old", Promise.resolve(1));
+    await expect.poll(() => first.counts.processed, patient).toBe(1);
+    await first.close();
+    const ready = Promise.withResolvers<number>();
+    await using _second = await deploy("new", ready.promise);
+
+    const page = await fixture.open("/ui/apps/site?store=old&key=ada");
+    await page.getByText('Store "old" is retired').waitFor();
+    await visit(page, "/ui/apps/site?store=new&key=ada");
+    await page.getByText('Store "new" is still catching up').waitFor();
+    await page.keyboard.press("Escape");
+    const badges = page.getByRole("table", { name: "Stores" }).locator(".badge");
+    await expect.poll(() => badges.allInnerTexts(), patient).toEqual(["Catching up", "Retired"]);
+    await screenshot(page, "app-deployment");
+    ready.resolve(1);
+    await expect.poll(() => badges.allInnerTexts(), patient).toEqual(["Retired"]);
+  });
+
+  test("an app links to the stopped app that it waits for", async () => {
+    await fixture.client.admin().createTopics([{ name: "visits" }, { name: "clean-visits" }]);
+    await using directory = await mkdtempDisposable(join(tmpdir(), "sordini-console-"));
+    const options = { stateDir: directory.path, idlePartitionMs: 100 };
+    await using producer = fixture.client.producer();
+    await producer.send("visits", { key: "ada", value: "1" });
+    const cleaner = topology("cleaner", ({ stream }) => stream("visits").to("clean-visits"));
+    await using writer = await cleaner.start(fixture.client, options);
+    await expect.poll(() => writer.counts.processed, patient).toBe(1);
+    await writer.close();
+    await producer.send("visits", { key: "ada", value: "2" });
+    await using _reader = await topology("report", ({ stream }) => {
+      stream("clean-visits")
+        .window(tumbling({ sizeMs: 1_000, graceMs: 0 }))
+        .count("visits");
+    }).start(fixture.client, options);
+
+    const page = await fixture.open("/ui/apps/report");
+    await page.getByText('wait for app "cleaner"').waitFor();
+    await screenshot(page, "app-waiting");
+    await page.getByRole("link", { name: "cleaner" }).click();
+    await page.getByText("No instance is running").waitFor();
+  });
 });

@@ -47,6 +47,13 @@ const schema = v.object({
       isPartitionedByProducers: v.optional(v.boolean()),
     }),
   ),
+  /** The stores and `keyBy`s, as the commits of their sources identify them. */
+  parts: v.optional(
+    v.array(
+      v.object({ id: v.string(), generation: v.number(), topic: v.string(), sources: texts }),
+    ),
+    [],
+  ),
   /** The stores and `keyBy`s of earlier topologies whose topics still exist. */
   retired: v.optional(
     v.array(
@@ -67,6 +74,7 @@ const encoded = v.pipe(
   v.maxLength(lengthMax),
   v.parseJson(),
   schema,
+  v.check(({ parts }) => parts.flatMap(({ sources }) => sources).length <= nodesAndInputsMax),
   v.check(
     ({ nodes }) =>
       nodes.reduce((sum, { inputs }) => sum + 1 + inputs.length, 0) <= nodesAndInputsMax,
@@ -103,6 +111,7 @@ export function descriptionOf(
         return { name, layout, changelogTopic, format, isPartitionedByProducers };
       }),
     ),
+    parts: [],
     retired: [],
     deadLetterTopic,
     lateTopics: [...new Set(lateTopics)],

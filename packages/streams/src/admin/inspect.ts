@@ -18,6 +18,7 @@ import { listed, StreamsError } from "../errors.ts";
 import { addNodeCounts, committedNodeCounts, type NodeCounts } from "../task/node-counts.ts";
 import { committedCounts } from "../task/results.ts";
 import type { RecordCounts } from "../types/app.ts";
+import { storesCatchingUp } from "./catching-up.ts";
 import { ignoreMissingTopic, recoverFrom } from "./cluster.ts";
 import { type AppDescription, internalTopicsIn, topicsBefore } from "./description.ts";
 import type { AppError } from "./last-error.ts";
@@ -59,6 +60,8 @@ export interface AppReport extends AppDescription, DetailedProgress {
   readonly nodeCounts: readonly (NodeCounts | null)[];
   readonly instances: readonly InstanceReport[];
   readonly tasks: readonly TaskReport[];
+  /** The stores that lack records which the app has processed, for example after a deployment. */
+  readonly catchingUp: readonly string[];
   /** The sources that wait for other apps, because those are stopped or behind. */
   readonly waitsFor: readonly { readonly topic: string; readonly apps: readonly string[] }[];
   /** Sentences about offsets that were changed from outside the app, or whose lag is unknown. */
@@ -153,6 +156,7 @@ export async function inspectApp(
     instances,
     tasks,
     ...description,
+    catchingUp: storesCatchingUp(description, offsets),
     waitsFor,
     warnings: [...warningsOf(description, group, offsets), ...waitsFor.map(describeWait)],
   };

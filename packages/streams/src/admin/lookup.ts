@@ -48,10 +48,18 @@ const windowsMax = 1 << 18;
 
 /**
  * Finds the committed state of one key. The client needs Read on the changelog, and the permissions
- * of `inspectApp`. Rejects with INVALID_OPTION if the app has no such store with values by key.
+ * of `inspectApp`. Rejects with INVALID_OPTION if the app has no such store with values by key,
+ * and with QUERY_FAILED if the store is retired.
  */
 export async function lookUpKey(client: ClientApi, lookup: KeyLookup): Promise<LookupResult> {
-  const { stores } = await inspectApp(client, lookup.app);
+  const { stores, retired, catchingUp } = await inspectApp(client, lookup.app);
+  if (retired.some(({ kind, name }) => kind === "store" && name === lookup.store)) {
+    throw new StreamsError(
+      "QUERY_FAILED",
+      `Store "${lookup.store}" is retired, so its values are out of date. ` +
+        "It catches up when a topology that has it is deployed again.",
+    );
+  }
   const store = stores.find(({ name }) => name === lookup.store);
   if (store?.format === undefined) {
     const names = stores.filter(({ format }) => format !== undefined).map(({ name }) => name);
@@ -64,7 +72,9 @@ export async function lookUpKey(client: ClientApi, lookup: KeyLookup): Promise<L
     );
   }
   const { changelogTopic: topic, format } = store;
-  const warnings: string[] = [];
+  const warnings = catchingUp.includes(store.name)
+    ? [`Store "${store.name}" is still catching up, so this result may lack records.`]
+    : [];
   const { length } = await client.admin().listOffsets([topic], "earliest");
   const usual = partitionOfKey(lookup.key, length);
   // Producers may have used any partitioner, but a key is in only one partition.

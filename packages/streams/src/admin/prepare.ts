@@ -17,6 +17,7 @@ import type { DeploymentPlan } from "../types/deployment.ts";
 import { checkInternalTopics, checkTopicSettings, checkUserTopics } from "./checks.ts";
 import { countMembers, createTopics, findTopicIds, findTopics, listTopics } from "./cluster.ts";
 import { checkAccepted, type Deployment } from "./deployment.ts";
+import { describeParts } from "./catching-up.ts";
 import { descriptionOf, retiredPartsOf } from "./description.ts";
 import { readDeployment } from "./facts.ts";
 import {
@@ -108,7 +109,11 @@ export async function prepareApp(
     const deadLetterTopic =
       options.deadLetter === undefined ? null : topicNameOf(options.deadLetter);
     const description = descriptionOf(plan, deadLetterTopic);
-    await writeDescription(client, app, { ...description, retired: retiredPartsOf(manifest) });
+    await writeDescription(client, app, {
+      ...description,
+      parts: describeParts(plan, livesOf(manifest)),
+      retired: retiredPartsOf(manifest),
+    });
     return { partitionCounts, secret, topicIds, sourceStarts, lives: livesOf(manifest) };
   }
   throw new StreamsError(

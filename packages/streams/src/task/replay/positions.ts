@@ -122,6 +122,12 @@ export function hasStoppedParts(text: string): boolean {
   return text.includes(";");
 }
 
+/** Returns the generation of each part that is at the committed offset of a source, by its id. */
+export function currentGenerationsIn(text: string): Map<string, number> {
+  const current = [...decodeEntries(text).entries].filter(([, { position }]) => position === null);
+  return new Map(current.map(([id, { generation }]) => [id, generation]));
+}
+
 /** Whether records or watermarks lie between two positions. */
 export function isBefore(a: Position, b: Position): boolean {
   if (a.offset !== b.offset) return a.offset < b.offset;

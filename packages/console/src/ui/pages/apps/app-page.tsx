@@ -3,6 +3,7 @@ import { useLastHour } from "../../client/history.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
   actionsColumn,
+  Badge,
   Button,
   Card,
   type Column,
@@ -122,10 +123,16 @@ function LastError({ app: { state, lastError } }: { app: App }) {
 
 function Summary({ app }: { app: App }) {
   const { counts, watermarkMs, heldBy, lateTopics, deadLetterTopic } = app;
+  const awaited = [...new Set(app.waitsFor.flatMap(({ apps }) => apps))];
   const watermarkDetail = (
     <>
       <div>{watermarkMs === null ? "None" : formatDateTime(watermarkMs).split(" ")[0]}</div>
       {heldBy !== null && <div>Held back by {heldBy}</div>}
+      {awaited.map((other) => (
+        <div key={other}>
+          Waits for <a href={link("app", { app: other })}>{other}</a>
+        </div>
+      ))}
     </>
   );
   return (
@@ -178,13 +185,19 @@ function Instances({ app }: { app: App }) {
 
 function Stores({ app }: { app: App }) {
   const topics = useQuery("topics.summaries", {}, { refreshMs: 30_000 }).data?.topics;
-  const columns: readonly Column<App["stores"][number]>[] = [
+  const retired = app.retired.map(({ kind, name, topic, retiredAtMs }) => {
+    const layout = `This ${kind} has been unused since ${formatDateTime(retiredAtMs)}`;
+    return { name, layout, changelogTopic: topic, isRetired: true };
+  });
+  const columns: readonly Column<App["stores"][number] & { isRetired?: boolean }>[] = [
     {
       id: "name",
       header: "Name",
-      cell: ({ name, layout, changelogTopic }) => (
+      cell: ({ name, layout, changelogTopic, isRetired }) => (
         <>
-          <a href={link("topicPartitions", { topic: changelogTopic })}>{name}</a>
+          <a href={link("topicPartitions", { topic: changelogTopic })}>{name}</a>{" "}
+          {isRetired && <Badge>Retired</Badge>}
+          {!isRetired && app.catchingUp.includes(name) && <Badge tone="info">Catching up</Badge>}
           <div class="muted small apps-layout">{layout}</div>
         </>
       ),
@@ -208,9 +221,9 @@ function Stores({ app }: { app: App }) {
       <Table
         label="Stores"
         urlPrefix="stores-"
-        rows={app.stores}
+        rows={[...app.stores, ...retired]}
         columns={columns}
-        rowKey={({ name }) => name}
+        rowKey={({ changelogTopic }) => changelogTopic}
         empty={<EmptyState title="The app has no state" />}
         wrap
       />
