@@ -405,3 +405,40 @@ tests:
             exp_annotations:
               summary: The backup of cluster sordini has been overdue for four hours.
               runbook: docs/operations/monitoring.md#sordinibackupmissing
+
+  - name: an app that restarts once does not fire, but a dead one and a crash loop do
+    interval: 1m
+    input_series:
+      - series: sordini_streams_app_crashed{job="sordini",streams_app="dead"}
+        values: "1x20"
+      - series: sordini_streams_app_recent_error{job="sordini",streams_app="dead"}
+        values: "0x20"
+      - series: sordini_streams_app_crashed{job="sordini",streams_app="looping"}
+        values: "0x20"
+      - series: sordini_streams_app_recent_error{job="sordini",streams_app="looping"}
+        values: "1x20"
+      - series: sordini_streams_app_crashed{job="sordini",streams_app="restarted"}
+        values: "1 0x19"
+      - series: sordini_streams_app_recent_error{job="sordini",streams_app="restarted"}
+        values: "1x10 0x9"
+      - series: sordini_streams_app_dropping{job="sordini",streams_app="restarted"}
+        values: "1x10 0x9"
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: SordiniAppFailing
+        exp_alerts:
+          - exp_labels: { severity: critical, job: sordini, streams_app: dead }
+            exp_annotations:
+              summary: Streams app dead has crashed or keeps failing.
+              runbook: docs/operations/monitoring.md#sordiniappfailing
+          - exp_labels: { severity: critical, job: sordini, streams_app: looping }
+            exp_annotations:
+              summary: Streams app looping has crashed or keeps failing.
+              runbook: docs/operations/monitoring.md#sordiniappfailing
+      - eval_time: 5m
+        alertname: SordiniAppDroppingRecords
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, streams_app: restarted }
+            exp_annotations:
+              summary: Streams app restarted has dropped late records.
+              runbook: docs/operations/monitoring.md#sordiniappdroppingrecords

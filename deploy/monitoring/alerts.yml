@@ -191,3 +191,25 @@ groups:
         annotations:
           summary: The backup of cluster {{ $labels.job }} has been overdue for four hours.
           runbook: docs/operations/monitoring.md#sordinibackupmissing
+
+      # One error counts as recent for ten minutes, so only an app that stays down or keeps failing
+      # fires. The maximum bridges the moments in which a restarted instance runs.
+      - alert: SordiniAppFailing
+        expr: |
+          max by (job, streams_app) (
+            max_over_time(sordini_streams_app_crashed{job=~"sordini.*"}[2m])
+            + sordini_streams_app_recent_error{job=~"sordini.*"}
+          ) > 0
+        for: 15m
+        labels: { severity: critical }
+        annotations:
+          summary: Streams app {{ $labels.streams_app }} has crashed or keeps failing.
+          runbook: docs/operations/monitoring.md#sordiniappfailing
+
+      - alert: SordiniAppDroppingRecords
+        expr: max by (job, streams_app) (sordini_streams_app_dropping{job=~"sordini.*"}) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: Streams app {{ $labels.streams_app }} has dropped late records.
+          runbook: docs/operations/monitoring.md#sordiniappdroppingrecords

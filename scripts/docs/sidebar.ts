@@ -102,6 +102,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "A replica's lifecycle": "design/replica-lifecycle",
     "Slow and dead nodes": "design/slow-and-dead-nodes",
     "Restoring a backup": "design/restore",
+    "Status of Streams apps": "design/streams-status",
     "Commit metadata": "design/commit-metadata",
     "Groups in the SDK": "design/sdk-groups",
     "Timeouts in the SDK": "design/sdk-timeouts",

@@ -251,7 +251,7 @@ export const directoryCyclesAllowed: readonly string[] = ["chaos"];
 export const directoryLayers: Readonly<Record<string, readonly (readonly string[])[]>> = {
   storage: [["directory"], ["recovery", "repair"], ["log"], ["cleaning"], ["journal"], ["ports"]],
   broker: [
-    ["features", "partition"],
+    ["apps", "features", "partition"],
     ["requests", "maintenance", "statistics"],
     ["share", "scheduler", "health"],
     ["produce", "fetch", "replicate", "groups", "transactions", "schemas"],

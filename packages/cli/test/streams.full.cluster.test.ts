@@ -12,7 +12,11 @@ let cluster: Cluster;
 let client: Client;
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, settings: { "offsets.topic.num.partitions": "1" } });
+  cluster = await startCluster({
+    brokers: 1,
+    http: true,
+    settings: { "offsets.topic.num.partitions": "1" },
+  });
   client = new Client({ bootstrap: cluster.bootstrap });
   await client.admin().createTopics([{ name: "orders" }, { name: "photo-metadata" }]);
 });
@@ -76,7 +80,7 @@ test("the commands describe a stopped app, hide its topics and protect its offse
 
   expect((await run("streams list")).stdout).toMatch(/^site +stopped +0 +1 +1 +0 +0 /m);
   const { stdout } = await run("streams describe site");
-  expect(stdout).toMatch(/1 +0 +operator +count "counts"/);
+  expect(stdout).toMatch(/1 +0 +operator +count "counts" +1 +1 +0 +0/);
   expect(stdout).toMatch(/^counts +site-counts-changelog +\d/m);
   expect((await run("streams describe photo")).stderr).toContain('app "photo" not found');
   expect((await run("topic list --names")).stdout.match(/^site.*/gm)).toEqual([
@@ -114,4 +118,33 @@ test("topic alter names the apps that more partitions would stop, and needs --ye
   expect(await run("topic alter planes -p 5 --dry-run")).toMatchObject({ exitCode: 0, stderr });
   expect(await run("topic alter planes -p 5 --yes")).toMatchObject({ exitCode: 0, stderr });
   expect(await run("topic alter trips -p 5")).toMatchObject({ exitCode: 0, stderr: "" });
+});
+
+test("a crashed app shows in the commands, in health and in the metrics", async () => {
+  await client.admin().createTopics([{ name: "bills" }]);
+  const billing = topology("billing", ({ stream }) => {
+    stream({ name: "bills", value: string })
+      .map((value) => JSON.parse(value))
+      .count("paid");
+  });
+  await using directory = await mkdtempDisposable(join(tmpdir(), "sordini-cli-"));
+  await using producer = client.producer();
+  await producer.send("bills", { key: "a", value: "1" });
+  const app = await billing.start(client, { stateDir: directory.path });
+  await expect.poll(() => app.counts.processed, { timeout: 60_000 }).toBe(1);
+  await Promise.all([
+    expect(app.stopped).rejects.toThrow("secret"),
+    producer.send("bills", { key: "a", value: "secret" }),
+  ]);
+
+  expect((await run("streams list")).stdout).toMatch(/^billing +crashed/m);
+  const { stdout } = await run("streams describe billing");
+  expect(stdout).toMatch(/Last error, at .* RECORD_FAILED: .* offset 1 of bills-0 failed in map/);
+  expect(stdout).not.toContain("secret");
+  expect((await run("cluster health")).stdout).toMatch(/have crashed.*"billing"/s);
+  const metrics = async () => (await fetch(`${cluster.nodes[0]?.httpUrl}/metrics`)).text();
+  await expect
+    .poll(metrics, { timeout: 30_000 })
+    .toContain('sordini_streams_app_crashed{streams_app="billing"} 1');
+  expect(await metrics()).toContain('_records{streams_app="billing",kind="processed"} 1');
 });

@@ -1,4 +1,5 @@
 import type { FeatureFactory } from "@sordini/broker";
+import { createAppMonitor } from "@sordini/broker/apps";
 import { objectStorage } from "@sordini/object-storage/feature";
 import { createQueues } from "@sordini/queues";
 import type { ServerConfig } from "./config/server-config.ts";
@@ -7,5 +8,5 @@ import { openObjectStore } from "./object-store/open.ts";
 /** Lists the features that a server adds to its broker (docs/design/broker-features.md). */
 export function featuresOf({ objectStoreUrl }: ServerConfig): FeatureFactory[] {
   const store = objectStoreUrl === null ? undefined : openObjectStore(objectStoreUrl);
-  return [createQueues, objectStorage({ store })];
+  return [createQueues, createAppMonitor, objectStorage({ store })];
 }

@@ -1,6 +1,7 @@
 // "@sordini/streams/internal" is the entry point for the tests of other packages and for the
 // simulator, which runs instances with its own clock and stores. It is not published.
 
+export { decodeDescription } from "./admin/description.ts";
 export { prepareApp } from "./admin/prepare.ts";
 export type { LocalStateOptions } from "./contracts/local-state.ts";
 export type { Plan, Subtopology } from "./contracts/plan.ts";
@@ -16,5 +17,6 @@ export { MemoryStoreProvider } from "./memory/memory-provider.ts";
 export { MemoryStore } from "./memory/memory-store.ts";
 export { LocalState } from "./restore/local-state.ts";
 export { type InstanceOptions, startInstance } from "./runtime/instance.ts";
+export { committedNodeCounts } from "./task/node-counts.ts";
 export { planOf } from "./topology/plans.ts";
 export { streamTimeTopology } from "./topology.ts";

@@ -10,4 +10,4 @@ export { type ResetSummary, resetApp } from "./admin/reset.ts";
 export { ownMetadataOf } from "./contracts/commit-metadata.ts";
 export { StreamsError } from "./errors.ts";
 export type { StoredValue } from "./operators/stored-values.ts";
-export type { NodeCounts } from "./task/node-counts.ts";
+export type { NodeCounts } from "./contracts/task.ts";

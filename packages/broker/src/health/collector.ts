@@ -70,8 +70,11 @@ export class HealthCollector {
     // Whether a broker can stop does not depend on the features, so that check skips them.
     const sources = request.brokerId === null ? this.#sources : [];
     const inspection = await inspectCluster(this.#options, request, scope);
-    for (const source of sources)
-      Object.assign(inspection, await source.clusterHealthFacts?.(scope));
+    // The sources wait for slow brokers at the same time, but a request has only one time slice.
+    let paused: Promise<void> | undefined;
+    const pause = () => (paused ??= scope.pause()?.finally(() => (paused = undefined)));
+    const facts = sources.map(async (source) => source.clusterHealthFacts?.({ ...scope, pause }));
+    for (const each of await Promise.all(facts)) Object.assign(inspection, each);
     return inspection;
   }
 

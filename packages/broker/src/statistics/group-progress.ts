@@ -118,7 +118,7 @@ function costOf(groupId: string, topics: readonly TopicImage[]): number {
   return (costPerGroup + partitionCount) * Math.ceil((groupId.length + 1) / usualIdLengthMax);
 }
 
-function memberCountOf(state: CoordinatorState, groupId: string): number {
+export function memberCountOf(state: CoordinatorState, groupId: string): number {
   return (consumerGroupOf(state.image, groupId) ?? membershipOf(state, groupId)).members.size;
 }
 

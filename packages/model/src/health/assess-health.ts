@@ -1,6 +1,7 @@
 import type { HealthCheck, HealthOptions, SkippedHealthChecks } from "./types.ts";
 import type { BrokerFacts, ClusterFacts, MetadataSource } from "./facts.ts";
 import { type Finding, severities } from "./findings.ts";
+import { checkApps, skippedApps } from "./app-rules.ts";
 import { checkClocks } from "./clock-rules.ts";
 import { checkConfigs, checkRefusals } from "./config-rules.ts";
 import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
@@ -51,12 +52,13 @@ export function assessHealth(
     ...checkBackups(reports),
     ...checkSchedules(reports),
     ...checkQueues(facts.queues ?? []),
+    ...checkApps(facts),
   ].sort((a, b) => findingOrder.indexOf(a.code) - findingOrder.indexOf(b.code));
   const skipped = [...skippedForSource(source), ...skippedOnBrokers(brokers)];
-  // Skipped queues leave the status as it is, because an application's new queue must not fail the
+  // Skipped queues and apps leave the status as it is, because a new one must not fail the
   // check of an operator who may describe only the cluster.
   const isKnown = skipped.length === 0;
-  skipped.push(...skippedQueues(facts.queues ?? [], reports));
+  skipped.push(...skippedQueues(facts.queues ?? [], reports), ...skippedApps(facts));
   if (findings.some(({ severity }) => severity !== "info")) {
     return { status: "unhealthy", findings, skipped };
   }

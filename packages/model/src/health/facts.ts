@@ -22,6 +22,9 @@ export interface FeatureFacts {
   readonly restoring?: Sample | undefined;
   /** The share groups that the caller may describe. */
   readonly queues?: readonly QueueFacts[];
+  /** The Streams apps that could be checked and that the caller may describe, of `appCount`. */
+  readonly apps?: readonly AppFacts[];
+  readonly appCount?: number;
 }
 
 /** Where the metadata in the facts came from, and so how far it can be trusted. */
@@ -188,4 +191,17 @@ export interface QueueFacts {
       readonly messageBytesMax: number;
     } | null;
   } | null;
+}
+
+/** A Streams app. */
+export interface AppFacts {
+  readonly app: string;
+  /** True if it has no instance, and the last one did not close. */
+  readonly hasCrashed: boolean;
+  /** True if an error has recently stopped an instance, or refused its start. */
+  readonly hasFailed: boolean;
+  /** True if it has recently dropped late records that no topic keeps. */
+  readonly hasDropped: boolean;
+  /** True if it has recently written to a late topic or to its dead-letter topic. */
+  readonly hasDiverted: boolean;
 }

@@ -22,7 +22,8 @@ export type HealthCheck =
   | "disks"
   | "logs"
   | "transactions"
-  | "queues";
+  | "queues"
+  | "apps";
 
 /** A reason not to stop a node now. */
 export interface StopObstacle {

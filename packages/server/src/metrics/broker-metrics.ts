@@ -6,9 +6,11 @@ import {
   readBacklogs,
   readGroups,
 } from "@sordini/broker";
+import { inspectedAppsOf } from "@sordini/broker/apps";
 import { emptyImage, type Image } from "@sordini/metadata";
 import { objectStorageOf } from "@sordini/object-storage/feature";
 import { queuesOf } from "@sordini/queues";
+import { appLines } from "./app-lines.ts";
 import { budgetLines } from "./budget-lines.ts";
 import { OffsetExchange } from "./exchange.ts";
 import type { Brokers, Scope } from "./exchange-round.ts";
@@ -16,7 +18,7 @@ import { groupLines } from "./group-lines.ts";
 import { HealthMetrics } from "./health-metrics.ts";
 import { HistorySampler } from "./history-sampler.ts";
 import { KnownOffsets } from "./known-offsets.ts";
-import { peerTimeoutMs } from "./limits.ts";
+import { peerTimeoutMs, collectedAgeMsMax } from "./limits.ts";
 import { objectStoreLines } from "./object-store-lines.ts";
 import {
   clusterLines,
@@ -77,6 +79,7 @@ export class BrokerMetrics {
     const image = statistics.image ?? emptyImage;
     const known = this.#knownOffsets(image, "node");
     yield* this.#health.lines();
+    yield* appLines(inspectedAppsOf(broker, collectedAgeMsMax));
     yield* single("sordini_broker_fenced", isFenced);
     yield* single("sordini_broker_controller_connected", statistics.hasControllerSession);
     yield* single("kafka_log_logmanager_offlinelogdirectorycount", offlineDirectories.length);

@@ -102,6 +102,25 @@ const queues = {
   ),
 };
 
+const apps = {
+  sordini_streams_app_crashed: gauge(
+    "1 if the app has no instance, and the last one failed or was killed.",
+    ["streams_app"],
+  ),
+  sordini_streams_app_recent_error: gauge(
+    "1 if an error has stopped an instance, or refused its start, within ten minutes.",
+    ["streams_app"],
+  ),
+  sordini_streams_app_dropping: gauge(
+    "1 if the app has recently dropped late records that no late topic keeps.",
+    ["streams_app"],
+  ),
+  sordini_streams_app_records: gauge(
+    "The app's counts since its last reset. `kind` is a field of `app.counts`, such as `late`.",
+    ["streams_app", "kind"],
+  ),
+};
+
 const schedules = {
   sordini_scheduled_jobs: gauge("The scheduled records that have not been delivered.", ["topic"]),
   sordini_scheduled_jobs_late_seconds: gauge(
@@ -351,6 +370,12 @@ export const metricSections: readonly MetricSection[] = [
     metrics: schedules,
   },
   {
+    title: "Streams apps",
+    reportedBy: "The first three brokers each report all apps, even those that are not running.",
+    isClusterWide: false,
+    metrics: apps,
+  },
+  {
     title: "Missing values",
     reportedBy: "Every broker reports these.",
     isClusterWide: true,
@@ -405,6 +430,7 @@ export const metrics = {
   ...groups,
   ...queues,
   ...schedules,
+  ...apps,
   ...freshness,
   ...replication,
   ...traffic,

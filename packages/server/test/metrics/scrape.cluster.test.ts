@@ -137,6 +137,11 @@ test("every metric in the table is reported with its labels, and no other", asyn
   const backupAges = async () =>
     (await scrape(cluster.node(1), "/metrics")).values("sordini_backup_age_seconds");
   await expect.poll(backupAges, { interval: 250 }).toHaveLength(1);
+  // A group with a status topic is a Streams app.
+  await admin.createTopics([{ name: "shop-streams-status", partitions: 4 }]);
+  await admin.resetGroupOffsets("shop", { offsets: [{ topic, partition: 0, offset: 0 }] });
+  const appCounts = async () => (await scrapeAll()).values("sordini_streams_app_records");
+  await expect.poll(appCounts, patiently).not.toEqual([]);
   await admin.alterQuotas([{ entity: { user: null }, limits: { producerByteRate: 1_000 } }]);
   await using producer = client.producer();
   await admin.createTopics([{ name: "throttled" }]);
@@ -145,6 +150,8 @@ test("every metric in the table is reported with its labels, and no other", asyn
   await expect(scrape(cluster.node(1), "/metrics", "wrong")).rejects.toThrow("401");
 
   const samples = await scrapeAll();
+  await admin.deleteGroups(["shop"]);
+  await admin.deleteTopics(["shop-streams-status"]);
   const reported = samples.all.map(({ name, labels }) => {
     const metric = name in metrics ? name : name.replace(/_(bucket|sum|count)$/, "");
     return [metric, Object.keys(labels).filter((label) => label !== "le")];

@@ -13,9 +13,10 @@ import {
 import { appsAmong, isNamedAfterApp, statusTopicOf } from "@sordini/model/internal-topics";
 import { awaitedPrefix } from "../contracts/chains.ts";
 import { ownMetadataOf } from "../contracts/commit-metadata.ts";
+import type { NodeCounts } from "../contracts/task.ts";
 import { smallestWatermarkOf, timeOfCommit } from "../contracts/time.ts";
 import { listed, StreamsError } from "../errors.ts";
-import { addNodeCounts, committedNodeCounts, type NodeCounts } from "../task/node-counts.ts";
+import { addNodeCounts, committedNodeCounts } from "../task/node-counts.ts";
 import { committedCounts } from "../task/results.ts";
 import type { RecordCounts } from "../types/app.ts";
 import { storesCatchingUp } from "./catching-up.ts";

@@ -36,6 +36,8 @@ const statusSettings: Settings = {
   "segment.bytes": `${4 * mebibyte}`,
   // The age of an error must not depend on the clock of the instance that has failed.
   "message.timestamp.type": "LogAppendTime",
+  // A health check does not decompress anything.
+  "compression.type": "producer",
 };
 
 /**

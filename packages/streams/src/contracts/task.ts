@@ -1,5 +1,4 @@
 import type { Bytes, HeadersInput } from "@sordini/client";
-import type { CountsByNode } from "../task/node-counts.ts";
 import type { RecordCounts } from "../types/app.ts";
 import type { ChainFields, WriterState } from "./chains.ts";
 import type { Keyed } from "./operator.ts";
@@ -126,6 +125,18 @@ export interface Checkpoint {
   /** Tells the task that the stores contain the changes, so that it can forget them. */
   release(): void;
 }
+
+/** For a topic, `in` is what the app has sent to it, and `out` what the app has read from it. */
+export interface NodeCounts {
+  readonly in: number;
+  readonly out: number;
+  /** The records of a stream for which a join found no partner. A left join still emits them. */
+  readonly unmatched: number;
+  readonly late: number;
+}
+
+/** Counts by the ids from `nodeIdsOf`. */
+export type CountsByNode = ReadonlyMap<string, NodeCounts>;
 
 export interface KeyCheck {
   /** Throws WRONG_PARTITION if other records with this key could be in another partition. */

@@ -3,18 +3,7 @@
 
 import { stringHash } from "@sordini/base";
 import type { PlanNode } from "../contracts/plan.ts";
-
-/** For a topic, `in` is what the app has sent to it, and `out` what the app has read from it. */
-export interface NodeCounts {
-  readonly in: number;
-  readonly out: number;
-  /** The records of a stream for which a join found no partner. A left join still emits them. */
-  readonly unmatched: number;
-  readonly late: number;
-}
-
-/** Counts by the ids from `nodeIdsOf`. */
-export type CountsByNode = ReadonlyMap<string, NodeCounts>;
+import type { CountsByNode, NodeCounts } from "../contracts/task.ts";
 
 const kinds = ["in", "out", "unmatched", "late"] as const;
 const noNodeCounts: NodeCounts = { in: 0, out: 0, unmatched: 0, late: 0 };

@@ -4,7 +4,7 @@ import { decodeDescription } from "../../src/admin/description.ts";
 function encode({ nodeCount = 1, inputCount = 1, labelLength = 1 }): string {
   const inputs = Array.from({ length: inputCount }, () => 0);
   const label = "x".repeat(labelLength);
-  const node = { kind: "repartition", label, inputs, store: null, reads: [] };
+  const node = { kind: "repartition", label, inputs, store: null, reads: [], ids: [] };
   const nodes = Array.from({ length: nodeCount }, () => node);
   return JSON.stringify({
     nodes,

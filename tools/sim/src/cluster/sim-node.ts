@@ -34,6 +34,7 @@ import {
   newestMetadataVersion,
 } from "@sordini/metadata";
 import { objectStorage } from "@sordini/object-storage/feature";
+import { createAppMonitor } from "@sordini/broker/apps";
 import { createQueues } from "@sordini/queues";
 import {
   type LogDirectory,
@@ -350,6 +351,7 @@ export class SimNode implements NodeView {
       matchTopics,
       features: [
         createQueues,
+        createAppMonitor,
         objectStorage({ store: objectStore?.connect(process), limits: remoteLimitsOf(shape) }),
       ],
       applyEntries: this.#host.applyEntries,

@@ -18,6 +18,7 @@ const brokers = { label: "Show brokers", href: link("brokers") };
 const quorum = { label: "Show quorum", href: link("quorum") };
 const topics = { label: "Show topics", href: link("topics") };
 const queues = { label: "Show queues", href: link("queues") };
+const apps = { label: "Show apps", href: link("apps") };
 const backups = { label: "Show backups", href: link("backups") };
 const moves = { label: "Show moves", href: link("moves") };
 
@@ -60,6 +61,10 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "backup-overdue": backups,
   "backup-incomplete": backups,
   "dead-letters-blocked": queues,
+  "apps-crashed": apps,
+  "apps-dropping-records": apps,
+  "apps-failing": apps,
+  "apps-skipping-records": apps,
   "jobs-lost": queues,
   "jobs-expiring": queues,
   "jobs-expired": queues,

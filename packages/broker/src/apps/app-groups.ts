@@ -1,0 +1,72 @@
+import type { Millis, Steps } from "@sordini/base";
+import type { CoordinatorState } from "@sordini/coordinators";
+import { appProblemRecentMs, decodeCommitNote, type DropTimes } from "@sordini/model";
+import * as v from "valibot";
+import { peerMethod, quantity } from "../peer-calls.ts";
+import { memberCountOf } from "../statistics/group-progress.ts";
+
+/** The counts of a commit note that the metrics export. */
+const appCountNames = [
+  "processed",
+  "late",
+  "unmatched",
+  "deadLettered",
+  "nullKey",
+  "nullValue",
+] as const;
+
+const appGroup = v.object({
+  app: v.string(),
+  instances: quantity,
+  hasDropped: v.boolean(),
+  hasDiverted: v.boolean(),
+  counts: v.record(v.string(), v.number()),
+});
+
+/** What the coordinator of an app's group knows. */
+export type AppGroup = v.InferOutput<typeof appGroup>;
+
+/** Describes those of the named apps whose group the broker coordinates. */
+export const readAppGroups = peerMethod<readonly string[], AppGroup[]>({
+  name: "readAppGroups",
+  route: "direct",
+  request: v.array(v.string()),
+  response: v.array(appGroup),
+});
+
+export function* describeAppGroups(
+  states: Iterable<CoordinatorState>,
+  { apps, wallMs }: { readonly apps: readonly string[]; readonly wallMs: Millis },
+): Steps<AppGroup[]> {
+  const groups: AppGroup[] = [];
+  for (const state of states) {
+    for (const app of apps) {
+      yield;
+      const exists = state.image.offsets.has(app) || state.image.groups.has(app);
+      if (exists) groups.push(yield* describe(state, app, wallMs));
+    }
+  }
+  return groups;
+}
+
+function* describe(state: CoordinatorState, app: string, wallMs: Millis): Steps<AppGroup> {
+  const counts: Record<string, number> = {};
+  let hasDropped = false;
+  let hasDiverted = false;
+  for (const commits of state.image.offsets.get(app)?.values() ?? []) {
+    for (const { metadata, committedAt } of commits.values()) {
+      yield;
+      const fields = decodeCommitNote(metadata)?.streams?.fields ?? {};
+      for (const name of appCountNames) {
+        const count = fields[name] ?? 0;
+        // An infinite count would make the response invalid for all apps.
+        if (Number.isSafeInteger(count)) counts[name] = (counts[name] ?? 0) + count;
+      }
+      if (wallMs - committedAt >= appProblemRecentMs) continue;
+      const { droppedAt, divertedAt }: DropTimes = fields;
+      hasDropped ||= droppedAt !== undefined;
+      hasDiverted ||= divertedAt !== undefined;
+    }
+  }
+  return { app, instances: memberCountOf(state, app), hasDropped, hasDiverted, counts };
+}

@@ -1,0 +1,147 @@
+// This is "@sordini/broker/apps": the feature that reads what Streams apps publish, for health and
+// the metrics (docs/design/streams-status.md). The core does not import it.
+
+import { isFailure, type Millis, within } from "@sordini/base";
+import { type PartitionRef, topicByName } from "@sordini/metadata";
+import { appProblemRecentMs, expectsInstance, statusPartitions } from "@sordini/model";
+import type { AppFacts } from "@sordini/model/health";
+import { appsAmong, statusTopicOf } from "@sordini/model/internal-topics";
+import type { FeatureFactory } from "../broker.ts";
+import type { Components } from "../components.ts";
+import type { BrokerFeature } from "../feature.ts";
+import type { ClusterHealthSource } from "../health-source.ts";
+import { serving } from "../peer-calls.ts";
+import { coordinatorsOf } from "../statistics/group-progress.ts";
+import { runInSlices } from "../statistics/run-in-slices.ts";
+import { type AppGroup, describeAppGroups, readAppGroups } from "./app-groups.ts";
+import { type LastRecord, LastRecords, readLastRecords } from "./last-records.ts";
+
+export interface InspectedApp {
+  readonly facts: AppFacts;
+  /** The totals since the app's last reset, by their names in `app.counts`. */
+  readonly counts: AppGroup["counts"];
+}
+
+/** How long a broker may take to respond. The apps of a slower one count as not checked. */
+const responseMs = 750;
+const appsMax = 1_000;
+
+export const createAppMonitor: FeatureFactory = (_options, core) => new AppMonitor(core);
+
+/** Returns the apps as of the broker's last health check, unless that is older than `ageMsMax`. */
+export function inspectedAppsOf(
+  { features }: { readonly features: readonly BrokerFeature[] },
+  ageMsMax: Millis,
+): readonly InspectedApp[] {
+  return features.find((each) => each instanceof AppMonitor)?.latest(ageMsMax) ?? [];
+}
+
+class AppMonitor implements BrokerFeature {
+  readonly peerCalls = [
+    serving(readAppGroups, (apps) => {
+      const { groups, clock, timers } = this.#core;
+      const steps = describeAppGroups(groups.committedStates(), { apps, wallMs: clock.wallMs() });
+      return runInSlices(steps, timers);
+    }),
+    serving(readLastRecords, (refs, timeoutMs) => this.#readOwnRecords(refs, timeoutMs / 2)),
+  ];
+  readonly #core: Components;
+  readonly #lastRecords: LastRecords;
+  #latest: { readonly apps: readonly InspectedApp[]; readonly atMs: Millis } | null = null;
+
+  constructor(core: Components) {
+    this.#core = core;
+    this.#lastRecords = new LastRecords(core);
+  }
+
+  latest(ageMsMax: Millis): readonly InspectedApp[] {
+    const { apps = [], atMs = 0 } = this.#latest ?? {};
+    return this.#core.clock.monotonicMs() - atMs <= ageMsMax ? apps : [];
+  }
+
+  readonly clusterHealthFacts: ClusterHealthSource = async ({ mayName, mayNameGroup }) => {
+    const { view, clock } = this.#core;
+    const names = appsAmong([...view.topics()]).filter((app) => this.#partitionOf(app, "error"));
+    const apps = await this.#inspect(names.slice(0, appsMax));
+    this.#latest = { apps, atMs: clock.monotonicMs() };
+    const isVisible = ({ app }: AppFacts) => mayNameGroup(app) && mayName(statusTopicOf(app));
+    return { apps: apps.map(({ facts }) => facts).filter(isVisible), appCount: names.length };
+  };
+
+  /**
+   * An instance reports "running" after it has joined, and "closed" before it leaves. So an app has
+   * crashed only if its group is empty both before and after its state is read.
+   */
+  async #inspect(apps: readonly string[]): Promise<InspectedApp[]> {
+    const { groups, isComplete } = await this.#readGroups(apps);
+    const [states, errors] = await Promise.all([
+      this.#readRecords(apps, "state"),
+      this.#readRecords(apps, "error"),
+    ]);
+    const suspects = apps.filter(
+      (app) => groups.get(app)?.instances === 0 && expectsInstance(states.get(app)?.key ?? null),
+    );
+    const later = await this.#readGroups(suspects);
+    const wallMs = this.#core.clock.wallMs();
+    return apps.flatMap((app) => {
+      const group = groups.get(app);
+      const error = errors.get(app);
+      if (!states.has(app) || error === undefined || (group === undefined && !isComplete))
+        return [];
+      const { hasDropped = false, hasDiverted = false, counts = {} } = group ?? {};
+      const hasCrashed = later.groups.get(app)?.instances === 0;
+      const hasFailed =
+        error.key === "error" && Math.abs(wallMs - error.timeMs) < appProblemRecentMs;
+      return { facts: { app, hasCrashed, hasFailed, hasDropped, hasDiverted }, counts };
+    });
+  }
+
+  async #readGroups(apps: readonly string[]) {
+    const { view, callPeer } = this.#core;
+    const nodeIds = apps.length === 0 ? [] : [...coordinatorsOf(view.image)];
+    const responses = await Promise.all(
+      nodeIds.map((nodeId) => callPeer(readAppGroups, apps, { nodeId, timeoutMs: responseMs })),
+    );
+    const groups = responses.flatMap((each) => (isFailure(each) ? [] : each));
+    return {
+      groups: new Map(groups.map((group) => [group.app, group])),
+      isComplete: !responses.some((each) => isFailure(each)),
+    };
+  }
+
+  /** Returns the last record of one status partition, for each app whose leader responds. */
+  async #readRecords(apps: readonly string[], kind: "state" | "error") {
+    const located = apps.flatMap((app) => {
+      const state = this.#partitionOf(app, kind);
+      return state === undefined || state.leader < 0 ? [] : { ...state, app };
+    });
+    const records = new Map<string, LastRecord>();
+    const byLeader = Map.groupBy(located, ({ leader }) => leader);
+    const calls = Array.from(byLeader, async ([nodeId, items]) => {
+      const refs = items.map(({ topicId, partition }) => ({ topicId, partition }));
+      const target = { nodeId, timeoutMs: responseMs };
+      const results = await this.#core.callPeer(readLastRecords, refs, target);
+      if (isFailure(results)) return;
+      for (const [index, { app }] of items.entries()) {
+        if (results[index]) records.set(app, results[index]);
+      }
+    });
+    await Promise.all(calls);
+    return records;
+  }
+
+  /** Reads one batch at a time. What it misses within `withinMs`, the next check continues. */
+  async #readOwnRecords(refs: readonly PartitionRef[], withinMs: Millis) {
+    const results: (LastRecord | null)[] = [];
+    const read = async () => {
+      for (const ref of refs) results.push(await this.#lastRecords.of(ref));
+    };
+    await within(this.#core, read(), Math.floor(withinMs));
+    return refs.map((_, index) => results[index] ?? null);
+  }
+
+  #partitionOf(app: string, kind: "state" | "error") {
+    const topic = topicByName(this.#core.view.image, statusTopicOf(app));
+    return topic?.partitions.get(statusPartitions[kind]);
+  }
+}
