@@ -8,7 +8,7 @@ import { listed } from "../errors.ts";
 import { repartitionAdvice } from "../topology/partition-counts.ts";
 import type { DeploymentStep } from "../types/deployment.ts";
 import { findPart, isLive, type RecordedPart, resetCommand } from "./manifest.ts";
-import { commitOf, type Facts, type OffsetRange, type Proposal } from "./proposal.ts";
+import { commitOf, type Facts, inputsOf, type OffsetRange, type Proposal } from "./proposal.ts";
 import { passesThrough } from "./routes.ts";
 
 export interface Subject {
@@ -32,9 +32,9 @@ export interface NeededRange extends OffsetRange, Pick<Replay, "scratch"> {
 type Action = Exclude<DeploymentStep["action"], "refuse">;
 type Row = (subject: Subject) => string | null;
 
-const misfits = [changedPartitions, changedLayout, changedSources, lostOffsets, lateSource];
+const misfits = [changedPartitions, changedLayout, changedSources, replacedTopic, lostOffsets, lateSource];
 const replayRefusals = [repeatedResults, replayObstacle, missingRecords, misplacedKeys];
-const replayWarnings = [partialHistory, repeatedCalls];
+const replayWarnings = [partialHistory, repeatedCalls, mixedOrder];
 
 const table: Readonly<Record<Action, { refusals: readonly Row[]; warnings: readonly Row[] }>> = {
   keep: { refusals: misfits, warnings: [] },
@@ -87,13 +87,27 @@ function changedSources(subject: Subject): string | null {
   );
 }
 
+/** A repartition topic, and the tables behind it, can hold bytes that need their source's serde. */
+function replacedTopic(subject: Subject): string | null {
+  const { plan, part, facts } = subject;
+  const routes = facts.recorded?.routes.filter(({ target }) => target === part.topic) ?? [];
+  const roots = new Set(routes.map(({ root }) => root));
+  if (part.kind !== "keyBy" || roots.size === 0) return null;
+  if (inputsOf(plan).some((topic) => roots.has(topic))) return null;
+  return (
+    `It has records of ${listed(roots)}, which the topology can no longer decode. To keep the ` +
+    `state, merge the new source with the old one. ${rebuildAdvice(subject)}`
+  );
+}
+
 /** A group forgets its offsets in a topic that it has not read for `offsets.retention.minutes`. */
-function lostOffsets({ plan, part, before, facts }: Subject): string | null {
+function lostOffsets(subject: Subject): string | null {
+const { part, before, facts } = subject;
   if (before === undefined || isLive(before) || part.kind === "store") return null;
   if (!facts.commitsOf(part.topic).includes("lost")) return null;
   return (
     "The app's offsets in its topic have expired while it was retired. Give it and the stores " +
-    `behind it new names, or rebuild them with ${resetCommand(plan.name, [part.name])}.`
+    `behind it new names, or rebuild them with ${resetOf(subject)}.`
   );
 }
 
@@ -115,8 +129,7 @@ function lateSource(subject: Subject): string | null {
 function repeatedResults(subject: Subject): string | null {
   const targets = repeatedTargetsOf(subject);
   if (targets.length === 0) return null;
-  const { plan, part, before } = subject;
-  const reset = before === undefined ? "" : ` after ${resetCommand(plan.name, [part.name])}`;
+  const reset = subject.before === undefined ? "" : ` after ${resetOf(subject)}`;
   return (
     `Its history would reach ${targets}, which has had the results of those records through ` +
     "another keyBy or with other time limits, so results could be repeated or missing. Use a new " +
@@ -157,13 +170,10 @@ function missingRecords(subject: Subject): string | null {
   );
 }
 
-function misplacedKeys({ part, ranges, proposal, facts }: Subject): string | null {
-  const range = ranges.find(({ topic, partition, from, scratch }) => {
-    const input = proposal.manifest.inputs.find((each) => each.topic === topic);
-    const first = Math.max(from, facts.logsOf(topic)[partition]?.start ?? 0);
-    const needsKeys = part.kind === "store" || scratch.length > 0;
-    return needsKeys && first < (input?.grownAt[partition] ?? 0);
-  });
+function misplacedKeys(subject: Subject): string | null {
+  const range = rangesBeforeGrowth(subject).find(
+    ({ scratch }) => subject.part.kind === "store" || scratch.length > 0,
+  );
   if (range === undefined) return null;
   return (
     `Topic "${range.topic}" has gained partitions, so the older records of a key are in another ` +
@@ -186,13 +196,13 @@ function shortKeyBy(subject: Subject): string | null {
 }
 
 function strandedRecords(subject: Subject): string | null {
-  const { plan, part, proposal } = subject;
+  const { part, proposal } = subject;
   const bypass = proposal.replacements.find(({ replaced }) => passesThrough(replaced, part.topic));
   if (bypass === undefined || !hasBacklog(subject)) return null;
   return (
     `Records that wait in its topic would never reach "${bypass.path.target}". Run the previous ` +
     "version until it has no lag, or discard them with " +
-    `${resetCommand(plan.name, [part.name])}.`
+    `${resetOf(subject)}.`
   );
 }
 
@@ -216,6 +226,26 @@ function repeatedCalls({ replays }: Subject): string | null {
   const nodes = replays.flatMap(({ subtopology }) => subtopology.nodes);
   if (!nodes.some(({ kind }) => kind === "async")) return null;
   return "The mapAsync before it is called again for each replayed record.";
+}
+
+function mixedOrder(subject: Subject): string | null {
+  const { plan, part } = subject;
+  const [range] = rangesBeforeGrowth(subject);
+  const isSorted = plan.subtopologies.some(({ time }) => time?.repartitions.get(part.topic)?.isSorted);
+  if (range === undefined || isSorted) return null;
+  return (
+    `Topic "${range.topic}" has gained partitions, so a key's older records may follow its newer ` +
+    "ones. If their order matters, pass { repartition: true } to the source."
+  );
+}
+
+/** Returns the ranges that have records from before their topic gained partitions. */
+function rangesBeforeGrowth({ ranges, proposal, facts }: Subject): NeededRange[] {
+  return ranges.filter(({ topic, partition, from }) => {
+    const input = proposal.manifest.inputs.find((each) => each.topic === topic);
+    const first = Math.max(from, facts.logsOf(topic)[partition]?.start ?? 0);
+    return first < (input?.grownAt[partition] ?? 0);
+  });
 }
 
 function incompleteSourcesOf(subject: Subject): string[] {
@@ -255,8 +285,20 @@ function sourcesNow({ part, proposal }: Subject): readonly string[] {
   return proposal.defined.find(({ topic }) => topic === part.topic)?.sources ?? [];
 }
 
+/** Returns the command that resets the part. That of a `keyBy` includes the stores behind it. */
+function resetOf({ plan, part, facts }: Subject): string {
+  const parts = facts.recorded?.parts ?? [];
+  const readers = parts.filter(
+    ({ kind, owner, sources }) =>
+      kind === "store" && owner !== part.topic && sources.every((topic) => topic === part.topic),
+  );
+  const isAmbiguous = parts.some(({ name, kind }) => name === part.name && kind !== part.kind);
+  const names = [isAmbiguous ? part.topic : part.name, ...readers.map(({ name }) => name)];
+  return resetCommand(plan.name, names);
+}
+
 function rebuildAdvice(subject: Subject): string {
-  const { plan, part, proposal } = subject;
+  const { part, proposal } = subject;
   const owner = findPart(proposal.manifest, part.owner ?? "");
   const renamed = owner ?? part;
   const name = owner === undefined ? "it" : `the ${owner.kind} "${owner.name}"`;
@@ -264,7 +306,7 @@ function rebuildAdvice(subject: Subject): string {
   const targets = repeatedTargetsOf(subject);
   return (
     `To rebuild it from the records that remain, give ${name} ${names}, which allows a ` +
-    `rollback, or run ${resetCommand(plan.name, [part.name])}. The other stores are kept.` +
+    `rollback, or run ${resetOf(subject)}. The other stores are kept.` +
     (targets === "" ? "" : ` Also replace ${targets}, which has had the earlier results.`)
   );
 }

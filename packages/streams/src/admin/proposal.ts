@@ -185,7 +185,8 @@ export function recordedCountOf(
     ...sources.map(({ topicName }) => topicName),
     ...stores.map(({ changelogTopic }) => changelogTopic),
   ];
-  return topics.flatMap((topic) => findPart(manifest, topic) ?? [])[0]?.partitions;
+  const known = manifest === null ? [] : [...manifest.parts, ...manifest.inputs];
+  return topics.flatMap((topic) => known.filter((each) => each.topic === topic))[0]?.partitions;
 }
 
 function recordedInputsOf(plan: Plan, facts: Facts): Manifest["inputs"] {

@@ -3,9 +3,9 @@ import { StreamsError } from "../errors.ts";
 
 /** The way forward for a topic whose partition count does not fit. */
 export const repartitionAdvice =
-  "Call keyBy on the topic whose count differs, and give the stores that read it new names. For " +
-  "a table, use stream(topic, { tombstones: true }).keyBy(name, (_, key) => key).toTable(name), " +
-  'and join it with { version: "latest" }. The other stores are kept.';
+  "Repartition each topic whose count differs or has changed: pass { repartition: true } to a " +
+  "table, or call keyBy on a stream. If the app has run, also give new names to the stores that " +
+  'read it, as in table(topic, { name: "rows-2", repartition: true }). The other stores are kept.';
 
 /**
  * Returns the number of tasks of each subtopology, which is also the partition count of its

@@ -23,6 +23,7 @@ export interface AnySourceOptions {
   readonly validTime?: TimeValidator;
   readonly maxFutureMs?: number;
   readonly partitioner?: SourcePartitioner;
+  readonly repartition?: boolean;
   readonly tombstones?: boolean;
   readonly name?: string;
 }
@@ -47,6 +48,7 @@ class SharedSource {
   /** The nodes that hide tombstones from the streams that have not asked for them. */
   readonly tombstoneFilters: PlanNode[] = [];
   readsTombstones = false;
+  isRepartitioned = false;
   readonly #keys: KeySource;
 
   constructor(graph: Graph, name: string, decoding: Decoding) {
@@ -85,17 +87,20 @@ class SharedSource {
   /**
    * Repartitions keys that have a schema id if they reach state, and returns the source that the
    * operators then read. The id differs between subjects and versions, and producers hash it with
-   * the key, so equal keys are in different partitions until it is removed.
+   * the key, so equal keys are in different partitions until it is removed. The `repartition`
+   * option does the same for any keys.
    */
-  removeSchemaIds(): PlanNode {
+  repartitionKeys(): PlanNode {
     const { graph, node } = this.outlet;
     const { key } = this.decoding;
-    if (key.preparation === undefined || !this.#keys.reachesState) return node;
+    const hasSchemaIds = key.preparation !== undefined && this.#keys.reachesState;
+    if (!hasSchemaIds && !this.isRepartitioned) return node;
     const values = graph.originals.codecOf(undefined);
     const name = `${this.topicName}-keys`;
     const spec = { name, label: `repartition "${name}"`, keySource: this.#keys, values };
     const source = graph.insertAfter(node, () => addRepartitionTopic(this.outlet, spec).node);
-    // After a change of the id, a key's older records come from another partition than its newer.
+    // After a change of the id or of the partition count, a key's older records come from another
+    // partition than its newer.
     return Object.assign(source, { needsOrder: true });
   }
 
@@ -175,7 +180,7 @@ export class SourceBuilder {
   finish(): Set<PlanNode> {
     const tableSources = new Set<PlanNode>();
     for (const source of this.#sources.values()) {
-      const node = source.removeSchemaIds();
+      const node = source.repartitionKeys();
       if (source.tables.size > 0) tableSources.add(node);
       if (source.readsTombstones) continue;
       for (const filter of source.tombstoneFilters) this.#graph.bypass(filter);
@@ -208,6 +213,7 @@ export class SourceBuilder {
           "A record has one event time, so pass the same function or value in both places.",
       );
     }
+    if (options?.repartition === true) source.isRepartitioned = true;
     if (options?.partitioner !== undefined) source.setPartitioner(options.partitioner);
     return source;
   }

@@ -72,16 +72,16 @@ function findSortedSources(parts: readonly Subtopology[]): Set<SourceNode> {
   const upstreamOf = (start: readonly Subtopology[]) =>
     reachable(start, (part) => part.sources.flatMap(writersOf));
   const isOrdered = ({ nodes }: Subtopology) =>
-    nodes.some(needsOrder) ||
+    nodes.some((node) => node.kind !== "source" && needsOrder(node)) ||
     nodes
       .filter((node) => timeUseOf(node).joinsTable)
       .some((join) => tableSourcesOf(nodes, join).some(({ isRepartition }) => isRepartition));
   const ordered = upstreamOf(parts.filter(isOrdered));
   const sortable = (part: Subtopology) =>
-    part.sources.filter(
-      (each) => each.isRepartition && !upstreamOf(writersOf(each)).includes(part),
-    );
-  return new Set(ordered.flatMap(sortable));
+    part.sources
+      .filter((each) => ordered.includes(part) || needsOrder(each))
+      .filter((each) => each.isRepartition && !upstreamOf(writersOf(each)).includes(part));
+  return new Set(parts.flatMap(sortable));
 }
 
 function joinedTopicsOf(graph: Graph, join: PlanNode): JoinedTopics {

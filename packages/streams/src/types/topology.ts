@@ -37,6 +37,12 @@ export interface SourceOptions<T extends Topic, V = ReceivedValue<T>> {
    * `WRONG_PARTITION`.
    */
   readonly partitioner?: SourcePartitioner;
+  /**
+   * Reads the topic through an internal one, with the same keys and in event-time order. Use it for
+   * a table whose topic has gained partitions, or has another count than the stream that joins it.
+   * It applies to all streams and tables of the topic. Default: false.
+   */
+  readonly repartition?: boolean;
 }
 
 /** Returns the partition of a serialized key. A `Partitioner` of the SDK is such a function. */

@@ -1,0 +1,126 @@
+// These tests follow the advice of each refusal on a real cluster.
+
+import { Client, string } from "@sordini/client";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { resetApp, type Topology, topology } from "../../src/index.ts";
+import { inspectApp } from "../../src/tools.ts";
+import { createTopics, read, readAtLeast, stateDirectory, until } from "../runtime/support.ts";
+
+let cluster: TestCluster;
+let client: Client;
+
+beforeAll(async () => {
+  const settings = { "offsets.topic.num.partitions": "1", "transaction.state.log.num.partitions": "1" };
+  cluster = await startCluster({ brokers: 1, settings });
+  client = new Client({ bootstrap: cluster.bootstrap });
+});
+afterAll(async () => {
+  await client?.close({ timeoutMs: 0 });
+  await cluster?.close();
+});
+
+const keys = Array.from({ length: 12 }, (_, index) => `k${index}`);
+const named = (name: string) => ({ name, key: string, value: string });
+
+/** Sends one record for each key. A new client knows of added partitions at once. */
+async function send(topic: string, value: string): Promise<void> {
+  await using fresh = new Client({ bootstrap: cluster.bootstrap });
+  await fresh.producer().sendMany(named(topic), keys.map((key) => ({ key, value })));
+}
+
+function start<Tables>(version: Topology<Tables>) {
+  return version.start(client, { stateDir: stateDirectory(), idlePartitionMs: 100 });
+}
+
+async function untilAll(table: { get(key: string): Promise<unknown> }, count: number) {
+  const counts = () => Promise.all(keys.map((key) => table.get(key)));
+  await until(async () => (await counts()).every((each) => Number(each) >= count));
+  expect(await counts()).toEqual(keys.map(() => count));
+}
+
+test("a rollback keeps the other stores, and a reset rebuilds a keyBy and its store", async () => {
+  await createTopics(client, 1, ["orders"]);
+  const first = topology("shop", ({ stream }) => ({ all: stream(named("orders")).count("all") }));
+  const second = topology("shop", ({ stream }) => ({
+    all: stream(named("orders")).count("all"),
+    more: stream(named("orders")).keyBy("again", (_, key) => key).count("more"),
+  }));
+  expect((await first.plan(client)).steps).toMatchObject([{ name: "all", action: "fill" }]);
+  expect(await client.admin().listTopics()).not.toContainEqual(expect.objectContaining({ name: "shop-metadata" }));
+  await send("orders", "");
+  {
+    await using app = await start(second);
+    await untilAll(app.tables.more, 1);
+  }
+  await send("orders", "");
+  await send("orders", "");
+  {
+    await using app = await start(first);
+    await untilAll(app.tables.all, 3);
+  }
+  expect((await inspectApp(client, "shop")).retired).toMatchObject([{ name: "again" }, { name: "more" }]);
+  await client.admin().deleteRecords([{ topic: "orders", partition: 0, beforeOffset: 24 }]);
+  expect((await second.plan(client)).isRefused).toBe(true);
+  await expect(start(second)).rejects.toThrow("reset shop --store again --store more`");
+  await resetApp(client, "shop", { stores: ["again", "more"] });
+  expect((await inspectApp(client, "shop")).retired).toEqual([]);
+  await send("orders", "");
+  await using app = await start(second);
+  await untilAll(app.tables.all, 4);
+  await untilAll(app.tables.more, 2);
+});
+
+test("a count whose source has gained partitions is rebuilt behind a keyBy", async () => {
+  await createTopics(client, 2, ["clicks"]);
+  const first = topology("site", ({ stream }) => ({ n: stream(named("clicks")).count("n") }));
+  const second = topology("site", ({ stream }) => ({
+    n: stream(named("clicks")).keyBy("by-key", (_, key) => key).count("n2"),
+  }));
+  await send("clicks", "");
+  {
+    await using app = await start(first);
+    await untilAll(app.tables.n, 1);
+  }
+  await client.admin().createPartitions([{ name: "clicks", count: 3 }]);
+  await send("clicks", "");
+  await expect(start(first)).rejects.toThrow("call keyBy");
+  await resetApp(client, "site", { stores: ["n"] });
+  await expect(start(first)).rejects.toThrow("has gained partitions");
+  await using app = await start(second);
+  await untilAll(app.tables.n, 2);
+});
+
+test.each(["direct", "keyed", "both"])("a joined table may gain partitions: %s", async (name) => {
+  const [flights, planes, out] = [`flights-${name}`, `planes-${name}`, `out-${name}`];
+  await createTopics(client, 2, [flights, planes, out]);
+  const version = (isAdvised: boolean) =>
+    topology(name, ({ stream, table }) => {
+      const input = stream(named(flights));
+      const isKeyed = name === "keyed" || (name === "both" && isAdvised);
+      const rows = table(named(planes), isAdvised ? { name: "planes-2", repartition: true } : {});
+      const keyed = isKeyed ? input.keyBy("by-plane", (_, key) => key) : input;
+      const joined = keyed.join(rows, (_, plane) => plane);
+      joined.to(named(out));
+      return { n: joined.keyBy("again", (_, key) => key).count("n") };
+    });
+  await send(planes, "old");
+  await send(flights, "");
+  {
+    await using app = await start(version(false));
+    await untilAll(app.tables.n, 1);
+  }
+  const admin = client.admin();
+  const ends = await admin.listOffsets([flights], "latest");
+  await admin.deleteRecords(ends.map(({ topic, partition, offset }) => ({ topic, partition, beforeOffset: offset as number })));
+  const grown = name === "both" ? [planes, flights] : [planes];
+  await admin.createPartitions(grown.map((topic) => ({ name: topic, count: 5 })));
+  await send(planes, "new");
+  await send(flights, "");
+  await expect(start(version(false))).rejects.toThrow("repartition: true");
+  await using app = await start(version(true));
+  await untilAll(app.tables.n, 2);
+  await readAtLeast(client, out, 24);
+  const values = (await read(client, named(out))).map(({ value }) => String(value)).sort();
+  expect(values).toEqual([...keys.map(() => "new"), ...keys.map(() => "old")]);
+});
