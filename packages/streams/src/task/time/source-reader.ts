@@ -77,8 +77,9 @@ export class SourceReader implements TimedReader {
 
   get isPaused(): boolean {
     const slowestMs = this.advice?.slowestMs ?? -1;
-    while ((this.#samples.first ?? Infinity) <= slowestMs) this.#samples.shift();
-    const { length } = this.#samples;
+    const samples = this.#samples;
+    while (samples.first !== undefined && samples.first <= slowestMs) samples.shift();
+    const { length } = samples;
     return length > 0 && length * this.#recordsPerSample >= this.#options.recordsAheadMax;
   }
 
