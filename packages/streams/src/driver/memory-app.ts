@@ -1,5 +1,7 @@
 import { Chains } from "../chains/chains.ts";
 import type { ChainSnapshot } from "../chains/follower.ts";
+import { livesOf } from "../admin/manifest.ts";
+import type { PartLives } from "../contracts/parts.ts";
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import type { LocalStore, StateAccess, StorePartition } from "../contracts/store.ts";
 import type { Checkpoint, DeadLetter, WriteLimits } from "../contracts/task.ts";
@@ -10,12 +12,13 @@ import { recordFailed } from "../task/record-failed.ts";
 import { addCounts, noCounts } from "../task/results.ts";
 import { copyOf } from "../task/stored-records.ts";
 import { TimeAdvisor } from "../task/time/advisor.ts";
-import { resolvePartitionCounts } from "../topology/partition-counts.ts";
 import type { RecordCounts } from "../types/app.ts";
-import type { TestDriverOptions } from "../types/driver.ts";
+import type { DeploymentPlan } from "../types/deployment.ts";
+import type { TestDeployOptions, TestDriverOptions } from "../types/driver.ts";
 import { limitsOf } from "./limits.ts";
+import { MemoryState } from "./memory-state.ts";
 import { driverWallMs, MemoryTask } from "./memory-task.ts";
-import { MemoryTopic } from "./memory-topic.ts";
+import type { MemoryTopic } from "./memory-topic.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface MemoryAppOptions {
@@ -24,6 +27,8 @@ export interface MemoryAppOptions {
   readonly deadLetterTopic: string | null;
   readonly configs?: TestDriverOptions["configs"];
   readonly scenario: Scenario;
+  /** The topics that exist already. The app adds its others to this map. */
+  readonly topics?: Map<string, MemoryTopic>;
   /** Whether `settle` lets the partitions become idle. Default: true. */
   readonly idlePartitions?: boolean;
   /** The apps that lead to this one. It shares their topics, and follows their progress. */
@@ -35,51 +40,86 @@ const taskRunsMax = 100_000;
 
 /** All tasks of a plan, with their topics in memory. One task runs at a time. */
 export class MemoryApp implements StateAccess {
-  readonly topics = new Map<string, MemoryTopic>();
+  readonly topics: Map<string, MemoryTopic>;
+  /** The readers of the tables that the deployed version has returned. */
+  tables: Readonly<Record<string, object>> = {};
   readonly deadLetters: RecordFailedError[] = [];
   readonly #options: MemoryAppOptions;
   readonly #name: string;
-  readonly #limits: WriteLimits;
+  readonly #state: MemoryState;
+  #limits!: WriteLimits;
   readonly #keyCheck = new KeyChecker();
   readonly #tasks: MemoryTask[] = [];
   /** The tasks that hold each store, by partition. */
   readonly #tasksByStore = new Map<string, readonly MemoryTask[]>();
   readonly #tasksByTopic = new Map<string, readonly MemoryTask[]>();
-  readonly #advisor: TimeAdvisor | null;
-  readonly #chains: Chains;
+  #advisor: TimeAdvisor | null = null;
+  #chains!: Chains;
   #counts = noCounts;
 
   constructor(plan: Plan, options: MemoryAppOptions) {
-    const { partitionCountOf, deadLetterTopic } = options;
     this.#options = options;
+    this.topics = options.topics ?? new Map(this.#writers.flatMap(({ topics }) => [...topics]));
     this.#name = plan.name;
-    this.#limits = limitsOf(plan, deadLetterTopic, options.configs);
+    this.#state = new MemoryState(this.topics, options.partitionCountOf);
+    this.deploy(plan);
+  }
+
+  /** The stores and `keyBy`s, including the retired ones. */
+  get parts(): MemoryState["parts"] {
+    return this.#state.parts;
+  }
+
+  get hasWork(): boolean {
+    return this.#tasks.some(({ hasWork }) => hasWork);
+  }
+
+  /**
+   * Replaces all tasks by those of a version, and discards their uncommitted work. Throws what
+   * `start` would, and the previous version then continues.
+   */
+  deploy(plan: Plan, options: TestDeployOptions = {}): DeploymentPlan {
+    const { deadLetterTopic, configs } = this.#options;
+    const { manifest, partitionCounts, report } = this.#state.deploy(plan, options);
+    for (const task of this.#tasks.splice(0)) task.close();
+    this.#tasksByStore.clear();
+    this.#tasksByTopic.clear();
+    this.#limits = limitsOf(plan, deadLetterTopic, configs);
     this.#advisor = TimeAdvisor.of(plan.subtopologies);
     this.#chains = new Chains(plan.name, plan.subtopologies);
-    const partitionCounts = resolvePartitionCounts(plan, partitionCountOf);
-    for (const subtopology of plan.subtopologies) {
-      this.#addTasks(subtopology, partitionCounts.get(subtopology) as number);
+    for (const [subtopology, count] of partitionCounts) {
+      this.#addTasks(subtopology, count, livesOf(manifest));
     }
     for (const node of plan.subtopologies.flatMap(({ nodes }) => nodes)) {
-      if (node.kind === "sink") this.#addTopic(node.topicName, partitionCountOf(node.topicName));
+      if (node.kind === "sink") this.#state.topicNamed(node.topicName);
     }
-    if (deadLetterTopic !== null) {
-      this.#addTopic(deadLetterTopic, partitionCountOf(deadLetterTopic));
-    }
+    if (deadLetterTopic !== null) this.#state.topicNamed(deadLetterTopic);
+    const readers = Array.from(
+      plan.tables,
+      ([name, table]) => [name, table.createReader(this)] as const,
+    );
+    this.tables = Object.fromEntries(readers);
+    return report;
   }
 
   get counts(): RecordCounts {
     return this.#counts;
   }
 
-  /** Runs tasks until all records are processed and committed. An error closes all tasks. */
-  async settle({ idlePartitions = this.#options.idlePartitions ?? true } = {}): Promise<void> {
+  /**
+   * Runs tasks until all records are processed and committed, or until a task has been chosen
+   * `choicesMax` times. An error closes all tasks.
+   */
+  async settle({
+    idlePartitions = this.#options.idlePartitions ?? true,
+    choicesMax = Infinity,
+  } = {}): Promise<void> {
     this.#chains.setApps(new Map(this.#writers.map((app) => [app.#name, app.#chains.description])));
     try {
-      for (let runs = 0; runs < taskRunsMax; ) {
+      for (let runs = 0, choices = 0; runs < taskRunsMax; choices++) {
         if (!this.#tasks.some(this.#isReady)) this.#advise(idlePartitions, 0);
         const ready = this.#tasks.filter(this.#isReady);
-        if (ready.length === 0) return;
+        if (ready.length === 0 || choices === choicesMax) return;
         const task = ready[this.#options.scenario.chooseTask?.(ready.length) ?? 0] as MemoryTask;
         if ((await task.run()) === "drained") runs++;
       }
@@ -180,14 +220,18 @@ export class MemoryApp implements StateAccess {
     return this.#tasksByStore.get(store)?.[partition]?.storeNamed(store);
   }
 
-  #addTasks(subtopology: Subtopology, partitionCount: number): void {
-    for (const { topicName } of subtopology.sources) this.#addTopic(topicName, partitionCount);
+  #addTasks(subtopology: Subtopology, partitionCount: number, lives: PartLives): void {
+    for (const { topicName } of subtopology.sources) {
+      this.#state.topicNamed(topicName, partitionCount);
+    }
     const createAt = (partition: number) =>
       new MemoryTask({
         subtopology,
         partition,
         partitionCount,
         hasDeadLetterTopic: this.#options.deadLetterTopic !== null,
+        lives,
+        state: this.#state,
         limits: this.#limits,
         keyCheck: this.#keyCheck,
         writerStateOf: (topic) => (this.#chains.follows(topic) ? "apps" : "none"),
@@ -200,11 +244,6 @@ export class MemoryApp implements StateAccess {
     this.#tasks.push(...tasks);
     for (const { topicName } of subtopology.sources) this.#tasksByTopic.set(topicName, tasks);
     for (const { name } of subtopology.stores) this.#tasksByStore.set(name, tasks);
-  }
-
-  #addTopic(name: string, partitionCount: number): void {
-    const [known] = [this, ...this.#writers].flatMap((app) => app.topics.get(name) ?? []);
-    this.topics.set(name, known ?? new MemoryTopic(name, partitionCount));
   }
 
   #topic(name: string): MemoryTopic {

@@ -2,13 +2,14 @@ import type { ChainCommit } from "../chains/follower.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { LocalStore, StoreChanges } from "../contracts/store.ts";
 import type { Checkpoint, RunResult, TaskOptions } from "../contracts/task.ts";
-import { noTime, type SourceTime, type TimeAdvice } from "../contracts/time.ts";
+import { noTime, type TimeAdvice } from "../contracts/time.ts";
 import type { Part, PartLives } from "../contracts/parts.ts";
 import { partsOf } from "../task/replay/parts.ts";
 import { holdsBackOthers } from "../task/replay/positions.ts";
 import { openTask, type ReplayingTask } from "../task/replay/replaying-task.ts";
 import type { PartitionState } from "../task/time/advisor.ts";
 import { consumedRecord } from "../task/stored-records.ts";
+import type { MemoryCommit, MemoryState } from "./memory-state.ts";
 import type { MemoryPartition } from "./memory-topic.ts";
 import type { Scenario } from "./scenario.ts";
 
@@ -20,7 +21,8 @@ export interface MemoryTaskOptions
   readonly hasDeadLetterTopic: boolean;
   readonly partitionCountOf: (topic: string) => number;
   readonly scenario: Scenario;
-  readonly lives?: PartLives | undefined;
+  readonly lives: PartLives;
+  readonly state: MemoryState;
   /** Returns the task's partition of a source topic. */
   readonly logOf: (topic: string) => MemoryPartition;
   /** Writes the outputs and the dead letters of a checkpoint that is being committed. */
@@ -38,14 +40,11 @@ export function driverWallMs(): number {
 export class MemoryTask {
   readonly #options: MemoryTaskOptions;
   readonly #parts: readonly Part[];
-  #committedOffsets: ReadonlyMap<string, number>;
-  #committedTimes: ReadonlyMap<string, SourceTime> = new Map();
-  #committedParts: ReadonlyMap<string, string> = new Map();
-  #committedNotes: Checkpoint["notes"] = new Map();
   /** The next offset to fetch. It is ahead of the committed one while records wait in the task. */
   #positions: Map<string, number>;
   readonly #advice = new Map<string, TimeAdvice>();
-  #hasNewAdvice = false;
+  /** Set by new advice and by a start, which may have to replay. */
+  #mustRun = true;
   /** The changes of each commit, by store. The offset of a commit is its index. */
   readonly #changelogs: ReadonlyMap<string, StoreChanges[]>;
   readonly #stores = new Map<string, LocalStore>();
@@ -55,16 +54,20 @@ export class MemoryTask {
   #ready = Promise.withResolvers<void>();
 
   constructor(options: MemoryTaskOptions) {
-    const { sources, stores } = options.subtopology;
+    const { subtopology, state, partition } = options;
     this.#options = options;
     this.#parts = partsOf(options.subtopology);
-    this.#committedOffsets = new Map(sources.map(({ topicName }) => [topicName, 0]));
-    this.#positions = new Map(this.#committedOffsets);
-    this.#changelogs = new Map(stores.map(({ name }) => [name, []]));
+    this.#positions = this.#committedOffsets;
+    this.#changelogs = new Map(
+      subtopology.stores.map((store) => [
+        store.name,
+        state.changelogOf(store.changelogTopic, partition),
+      ]),
+    );
   }
 
   get hasWork(): boolean {
-    if (this.#draining !== null || this.#hasNewAdvice) return true;
+    if (this.#draining !== null || this.#mustRun) return true;
     for (const [topic, offset] of this.#positions) {
       if (offset < this.#options.logOf(topic).endOffset) return true;
     }
@@ -84,8 +87,7 @@ export class MemoryTask {
   get progress(): PartitionState[] {
     const { partition, logOf, lives } = this.#options;
     return Array.from(this.#committedOffsets, ([topic, offset]) => {
-      const time = this.#committedTimes.get(topic) ?? noTime;
-      const text = this.#committedParts.get(topic);
+      const { time = noTime, parts: text } = this.#commitIn(topic) ?? {};
       const isBehind = holdsBackOthers({ topic, text }, this.#parts, lives);
       return {
         topic,
@@ -98,13 +100,13 @@ export class MemoryTask {
   }
 
   commitIn(topic: string): ChainCommit | undefined {
-    const fields = this.#committedNotes.get(topic);
+    const fields = this.#commitIn(topic)?.notes;
     return fields && { offset: this.#committedOffsets.get(topic) as number, fields };
   }
 
   /** Passes advice to the next `run`. */
   advise(topic: string, advice: TimeAdvice): void {
-    this.#hasNewAdvice ||= JSON.stringify(advice) !== JSON.stringify(this.#advice.get(topic));
+    this.#mustRun ||= JSON.stringify(advice) !== JSON.stringify(this.#advice.get(topic));
     this.#advice.set(topic, advice);
   }
 
@@ -114,7 +116,32 @@ export class MemoryTask {
   }
 
   /** Discards the running task, and starts another one from what has been committed. */
-  async restart(): Promise<ReplayingTask> {
+  async restart(): Promise<void> {
+    this.#draining = null;
+    this.#mustRun = true;
+    await this.#open();
+  }
+
+  get #committedOffsets(): Map<string, number> {
+    const { subtopology, logOf } = this.#options;
+    const offsetIn = (topic: string) => this.#commitIn(topic)?.offset ?? logOf(topic).startOffset;
+    return new Map(subtopology.sources.map(({ topicName }) => [topicName, offsetIn(topicName)]));
+  }
+
+  /** Returns one field of the last commit, for each source that has it. */
+  #committed<F extends keyof MemoryCommit>(field: F): Map<string, NonNullable<MemoryCommit[F]>> {
+    const entries = this.#options.subtopology.sources.flatMap(({ topicName }) => {
+      const value = this.#commitIn(topicName)?.[field];
+      return value === undefined ? [] : [[topicName, value] as const];
+    });
+    return new Map(entries);
+  }
+
+  #commitIn(topic: string): MemoryCommit | undefined {
+    return this.#options.state.commitsOf(topic)[this.#options.partition];
+  }
+
+  async #open(): Promise<ReplayingTask> {
     const { subtopology, partition, partitionCount, hasDeadLetterTopic, scenario } = this.#options;
     this.close();
     for (const [name, changelog] of this.#changelogs) {
@@ -124,7 +151,7 @@ export class MemoryTask {
       }
       this.#stores.set(name, store);
     }
-    this.#positions = new Map(this.#committedOffsets);
+    this.#positions = this.#committedOffsets;
     this.#task = openTask({
       subtopology,
       partition,
@@ -134,10 +161,10 @@ export class MemoryTask {
       keyCheck: this.#options.keyCheck,
       stores: this.#stores,
       offsets: this.#committedOffsets,
-      times: this.#committedTimes,
-      parts: this.#committedParts,
+      times: this.#committed("time"),
+      parts: this.#committed("parts"),
       lives: this.#options.lives,
-      notes: this.#committedNotes,
+      notes: this.#committed("notes"),
       writerStateOf: this.#options.writerStateOf,
       partitionCountOf: this.#options.partitionCountOf,
       wallMs: driverWallMs,
@@ -169,12 +196,12 @@ export class MemoryTask {
     for (const topic of this.#committedOffsets.keys()) {
       endOffsets.set(topic, this.#options.logOf(topic).endOffset);
     }
-    let task = this.#task ?? (await this.restart());
+    let task = this.#task ?? (await this.#open());
     for (;;) {
       for (const [topic, advice] of this.#advice) task.advise(topic, advice);
-      this.#hasNewAdvice = false;
+      this.#mustRun = false;
       if ((yield* this.#runScenario(task, endOffsets)) === "drained") return;
-      task = await this.restart();
+      task = await this.#open();
     }
   }
 
@@ -245,10 +272,14 @@ export class MemoryTask {
     yield;
     this.#options.publish(checkpoint);
     for (const [name, changes] of checkpoint.changes) this.#changelogs.get(name)?.push(changes);
-    this.#committedOffsets = checkpoint.offsets;
-    this.#committedTimes = checkpoint.times;
-    this.#committedParts = checkpoint.parts;
-    this.#committedNotes = checkpoint.notes;
+    for (const [topic, offset] of checkpoint.offsets) {
+      this.#options.state.commitsOf(topic)[this.#options.partition] = {
+        offset,
+        time: checkpoint.times.get(topic),
+        parts: checkpoint.parts.get(topic),
+        notes: checkpoint.notes.get(topic),
+      };
+    }
     yield;
     for (const [name, changes] of checkpoint.changes) {
       const store = this.#stores.get(name) as LocalStore;

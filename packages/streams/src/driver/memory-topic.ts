@@ -51,6 +51,7 @@ export class MemoryPartition {
 /** The committed records of a topic. */
 export class MemoryTopic {
   readonly name: string;
+  isCompacted = false;
   readonly #partitions: MemoryPartition[] = [];
   readonly #records: StoredRecord[] = [];
 
@@ -74,6 +75,11 @@ export class MemoryTopic {
 
   partitionAt(partition: number): MemoryPartition {
     return this.#partitions[partition] as MemoryPartition;
+  }
+
+  compact(): void {
+    this.isCompacted = true;
+    for (const partition of this.#partitions) partition.compact();
   }
 
   growTo(partitionCount: number): void {

@@ -1,7 +1,8 @@
 import type { Plan } from "../contracts/plan.ts";
 import { invalidOption, listed } from "../errors.ts";
 import { topicNameOf } from "../topics.ts";
-import type { TestDriverOptions } from "../types/driver.ts";
+import type { TestDeployOptions, TestDriverOptions } from "../types/driver.ts";
+import { checkConfigs } from "./limits.ts";
 import type { MemoryAppOptions } from "./memory-app.ts";
 import { noFaults, randomScenario, type Scenario } from "./scenario.ts";
 
@@ -27,16 +28,34 @@ export function parseOptions(plan: Plan, options: TestDriverOptions): MemoryAppO
   if (deadLetter !== undefined && (typeof deadLetterTopic !== "string" || deadLetterTopic === "")) {
     throw invalidOption("deadLetter must be the name or the definition of a topic.");
   }
-  if (deadLetterTopic !== null && topicsOf(plan, ["source"]).includes(deadLetterTopic)) {
-    throw invalidOption(
-      `The dead-letter topic "${deadLetterTopic}" is a source of the topology, so a failed ` +
-        "record would fail forever. Choose another topic.",
-    );
-  }
+  checkDeadLetterTopic(plan, deadLetterTopic);
+  checkConfigs(plan, deadLetterTopic, configs);
   const known = topicsOf(plan, ["source", "sink"]);
   if (deadLetterTopic !== null) known.push(deadLetterTopic);
   const partitionCountOf = parsePartitions(partitions, known);
   return { partitionCountOf, deadLetterTopic, idlePartitions, configs, scenario: scenarioOf(seed) };
+}
+
+/** Throws INVALID_OPTION if the plan reads the topic. */
+export function checkDeadLetterTopic(plan: Plan, topic: string | null): void {
+  if (topic === null || !topicsOf(plan, ["source"]).includes(topic)) return;
+  throw invalidOption(
+    `The dead-letter topic "${topic}" is a source of the topology, so a failed ` +
+      "record would fail forever. Choose another topic.",
+  );
+}
+
+/** Throws INVALID_OPTION for a bad option of `deploy`. */
+export function checkDeployOptions(options: TestDeployOptions): void {
+  const { from = "earliest", resetStores = [], ...others } = options;
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) {
+    throw invalidOption(`deploy has no option "${unknown}". It has from and resetStores.`);
+  }
+  if (!["earliest", "latest"].includes(from)) {
+    throw invalidOption(`from must be "earliest" or "latest", got "${from}".`);
+  }
+  if (!Array.isArray(resetStores)) throw invalidOption("resetStores must be an array of names.");
 }
 
 /** Returns the names of the topics that a plan reads or writes, without its repartition topics. */

@@ -11,12 +11,17 @@ import { consumedRecord } from "../task/stored-records.ts";
 import { topicNameOf } from "../topics.ts";
 import { planOf } from "../topology/plans.ts";
 import type { RecordCounts } from "../types/app.ts";
-import type { TestDriver, TestDriverOptions, TestRecord } from "../types/driver.ts";
+import type {
+  TestDeployOptions,
+  TestDriver,
+  TestDriverOptions,
+  TestRecord,
+} from "../types/driver.ts";
 import type { Readers } from "../types/queries.ts";
 import type { KeyOf, TopologyDefinition } from "../types/topology.ts";
 import { MemoryApp } from "./memory-app.ts";
 import type { MemoryTopic } from "./memory-topic.ts";
-import { parseOptions, topicsOf } from "./options.ts";
+import { checkDeadLetterTopic, checkDeployOptions, parseOptions, topicsOf } from "./options.ts";
 import { encodeRecord } from "./records.ts";
 
 /**
@@ -39,9 +44,11 @@ export function testDriver<Tables>(
 }
 
 class Driver<Tables> implements TestDriver<Tables> {
-  readonly tables: Readers<Tables>;
+  readonly #name: string;
+  readonly #deadLetterTopic: string | null;
   readonly #app: MemoryApp;
-  readonly #sourceTopics: readonly string[];
+  /** The sources of all versions so far, since producers continue after a rollback. */
+  #sourceTopics: readonly string[];
   /** How many records of each topic `read` has returned. */
   readonly #readCounts = new Map<MemoryTopic, number>();
   #timestampMs = 0;
@@ -50,11 +57,15 @@ class Driver<Tables> implements TestDriver<Tables> {
   #work = Promise.resolve();
 
   constructor(plan: Plan, options: TestDriverOptions) {
-    const app = new MemoryApp(plan, parseOptions(plan, options));
-    const readers = Array.from(plan.tables, ([name, table]) => [name, table.createReader(app)]);
-    this.tables = Object.fromEntries(readers) as Readers<Tables>;
-    this.#app = app;
+    const parsed = parseOptions(plan, options);
+    this.#name = plan.name;
+    this.#deadLetterTopic = parsed.deadLetterTopic;
+    this.#app = new MemoryApp(plan, parsed);
     this.#sourceTopics = topicsOf(plan, ["source"]);
+  }
+
+  get tables(): Readers<Tables> {
+    return this.#app.tables as Readers<Tables>;
   }
 
   get counts(): RecordCounts {
@@ -119,6 +130,29 @@ class Driver<Tables> implements TestDriver<Tables> {
 
   crash(): Promise<void> {
     return this.#enqueue(() => this.#app.restart());
+  }
+
+  async deploy<Next>(
+    topology: TopologyDefinition<Next>,
+    options: TestDeployOptions = {},
+  ): Promise<TestDriver<Next>> {
+    const plan = planOf(topology);
+    if (plan.name !== this.#name) {
+      throw invalidOption(`deploy takes a version of the app "${this.#name}", got "${plan.name}".`);
+    }
+    checkDeployOptions(options);
+    checkDeadLetterTopic(plan, this.#deadLetterTopic);
+    const isPaused = this.#isPaused;
+    const accepted = this.#work.then(() => this.#app.deploy(plan, options));
+    const finished = this.#enqueue(async () => {
+      // A refusal rejects only this call, because the previous version continues.
+      const [{ status }] = await Promise.allSettled([accepted]);
+      if (status === "rejected") return;
+      this.#sourceTopics = [...new Set([...this.#sourceTopics, ...topicsOf(plan, ["source"])])];
+      await (isPaused ? this.#app.restart() : this.#app.settle());
+    });
+    await Promise.all([accepted, finished]);
+    return this as unknown as TestDriver<Next>;
   }
 
   #enqueue(action: () => Promise<void>): Promise<void> {

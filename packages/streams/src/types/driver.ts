@@ -2,7 +2,7 @@ import type { ReceivedValue, RecordFor, RecordHeaders, Topic } from "@sordini/cl
 import type { RecordFailedError } from "../errors.ts";
 import type { ProcessingOptions, RecordCounts } from "./app.ts";
 import type { Readers } from "./queries.ts";
-import type { KeyOf } from "./topology.ts";
+import type { KeyOf, TopologyDefinition } from "./topology.ts";
 
 /** The options of `testDriver`. It has no clock, so `advanceTime` takes the place of `idleMs`. */
 export interface TestDriverOptions extends Pick<ProcessingOptions, "deadLetter"> {
@@ -24,6 +24,14 @@ export interface TestDriverOptions extends Pick<ProcessingOptions, "deadLetter">
    * gives the same run. Default: each task in turn processes all of its input, and none crashes.
    */
   readonly seed?: number;
+}
+
+/** The options of `TestDriver.deploy`. */
+export interface TestDeployOptions {
+  /** As for `start`: with "latest", new stores start empty. Default: "earliest". */
+  readonly from?: "earliest" | "latest";
+  /** The stores and `keyBy`s to reset first, as the option `stores` of `resetApp` does. */
+  readonly resetStores?: readonly string[];
 }
 
 /**
@@ -55,6 +63,16 @@ export interface TestDriver<Tables> {
   advanceTime(byMs: number): Promise<void>;
   /** Discards all tasks and local stores, and restores them from the changelogs. */
   crash(): Promise<void>;
+  /**
+   * Replaces the topology by another version of the same app, whose stores are kept, filled or
+   * retired as on a cluster. Resolves to this driver, with the types of the new tables. If `start`
+   * would refuse, it rejects with the same error, and the previous version continues. While the
+   * driver is paused, stores are not filled yet.
+   */
+  deploy<Next>(
+    topology: TopologyDefinition<Next>,
+    options?: TestDeployOptions,
+  ): Promise<TestDriver<Next>>;
   readonly tables: Readers<Tables>;
   readonly counts: RecordCounts;
   /** The failures that were written to the `deadLetter` topic, oldest first. */

@@ -4,7 +4,7 @@ import type { SourceTime } from "../../contracts/time.ts";
 import { createTask } from "../task.ts";
 
 /** All records of a replay are old, so no input waits for a table or for other partitions. */
-const neverWait = { endOffset: 0, earlierEndOffset: Infinity, slowestMs: Infinity };
+const neverWait = { endOffset: 0, earlierEndOffset: Infinity, slowestMs: Number.MAX_VALUE };
 
 interface OpenRange {
   nextOffset: number;
