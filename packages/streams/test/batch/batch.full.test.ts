@@ -1,18 +1,22 @@
 import * as fc from "fast-check";
-import { describe, test } from "vitest";
+import { describe, inject, test } from "vitest";
 import { anyChain, namedChains } from "./chains.ts";
 import { casesOf, expectBatchResults } from "./property.ts";
+
+const runsFactor = inject("runsFactor");
 
 describe("I82: the results equal a batch computation", () => {
   test.each(namedChains.map((chain) => [chain.join(", "), chain] as const))(
     "%s",
     async (_, chain) => {
       const cases = casesOf(fc.constant(chain));
-      await fc.assert(fc.asyncProperty(cases, expectBatchResults), { numRuns: 30 });
+      await fc.assert(fc.asyncProperty(cases, expectBatchResults), { numRuns: 30 * runsFactor });
     },
   );
 
   test("any chain of operators", async () => {
-    await fc.assert(fc.asyncProperty(casesOf(anyChain), expectBatchResults), { numRuns: 600 });
+    await fc.assert(fc.asyncProperty(casesOf(anyChain), expectBatchResults), {
+      numRuns: 600 * runsFactor,
+    });
   });
 });

@@ -11,6 +11,7 @@ const timedSteps: readonly StepName[] = [
   "leftJoin",
   "leftJoinRekeyed",
   "fixedTable",
+  "latestTable",
   "changingTable",
   "rekeyedTable",
   "windowTable",
@@ -46,7 +47,7 @@ export const namedChains: readonly (readonly StepName[])[] = [
   ["keyBy", "merge", "silence"],
 ];
 
-const anyStep = fc.oneof(
+export const anyStep = fc.oneof(
   { arbitrary: fc.constant("keyBy"), weight: 1 },
   { arbitrary: fc.constantFrom(...(Object.keys(steps) as StepName[])), weight: 3 },
 );

@@ -10,6 +10,7 @@ import {
   type Events,
   futureMs,
   keys,
+  lineOf,
   type StepName,
   steps,
   topicNamed,
@@ -36,7 +37,7 @@ export interface Case {
 }
 
 /** The choices for one record. They stay valid when fast-check shrinks the rest of the case. */
-interface Draw {
+export interface Draw {
   readonly source: number;
   readonly key: string;
   readonly advanceMs: number | "pause";
@@ -51,7 +52,7 @@ interface Input extends Event, Pick<Draw, "next"> {
 
 const out = topicNamed("out");
 
-const anyDraw: fc.Arbitrary<Draw> = fc.record({
+export const anyDraw: fc.Arbitrary<Draw> = fc.record({
   source: fc.nat(5),
   key: fc.constantFrom(...keys),
   advanceMs: fc.constantFrom(0, 1, 1, 2, 3, 5, "pause" as const),
@@ -151,6 +152,7 @@ function inputsOf(subject: Case): Input[] {
     const isFuture = reads === "stream" && futureIndexes.includes(index);
     const timeMs = isFuture ? futureMs : nowMs - Math.min(delayMs, disorderMs);
     if (reads === "fixed table") rows.push({ ...record, timeMs: 0 });
+    else if (reads === "latest table") rows.push({ ...record, timeMs });
     else events.push({ ...record, timeMs });
   }
   return [...rows, ...inOrderOfArrival(events, subject)];
@@ -173,10 +175,6 @@ function linesOf(events: readonly Event[]): string[] {
     .filter(({ timeMs }) => timeMs < futureMs)
     .map(lineOf)
     .sort();
-}
-
-function lineOf({ key, value, timeMs }: Event): string {
-  return `${key} = ${value} at ${timeMs}`;
 }
 
 function nameAt(index: number): string {

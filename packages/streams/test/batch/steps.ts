@@ -16,29 +16,43 @@ export interface BuildContext extends Sources {
   /** Names the step's store, and the topic that is its second input. */
   readonly name: string;
   readonly graceMs: number;
+  /** Is added to the grace period of windows and joins, which must not change their results. */
+  readonly extraGraceMs?: number;
+  /** How many keys a `keyBy` produces. Default: 4. */
+  readonly keyCount?: number;
 }
 
-export interface BatchContext {
-  readonly name: string;
-  readonly graceMs: number;
+export interface BatchContext extends Pick<BuildContext, "name" | "graceMs" | "keyCount"> {
   /** The records of the step's second input. */
   readonly others: readonly Event[];
 }
 
 export interface Step {
-  /** What the step reads besides the previous step. All records of a fixed table have time 0. */
-  readonly reads?: "stream" | "fixed table" | "changing table";
+  /**
+   * What the step reads besides the previous step. A fixed and a latest table are written first. The
+   * rows of a fixed table have time 0, and those of a latest table have any time.
+   */
+  readonly reads?: "stream" | "fixed table" | "latest table" | "changing table";
   /** True if the step has no grace period, so that its input must be in order. */
   readonly needsOrder?: boolean;
   build(input: Events, context: BuildContext): Events;
   batch(input: readonly Event[], context: BatchContext): Event[];
 }
 
-export const topicNamed = (name: string) => ({ name, key: string, value: string }) as const;
+export const topicNamed = (name: string) =>
+  ({ name: originalOf(name), key: string, value: string }) as const;
+
+/** A renamed step keeps its topic and its results. */
+const originalOf = (name: string) => name.replace("_renamed", "");
+
+export function lineOf({ key, value, timeMs }: Event): string {
+  return `${key} = ${value} at ${timeMs}`;
+}
 
 export const keys = ["a", "b", "c", "d", "e", "f"];
 /** This time is in the year 2286. */
 export const futureMs = 10_000_000_000_000;
+export const keyAt = (index: number) => keys[index] ?? `${keys[index % keys.length]}${index}`;
 const sizeMs = 10;
 const gapMs = 4;
 const withinMs = { before: 3, after: 6 };
@@ -56,8 +70,8 @@ const mapAsync: Step = {
 };
 
 const keyBy: Step = {
-  build: (input, { name }) => input.keyBy(`${name}-keys`, (value) => newKey(name + value)),
-  batch: (input, { name }) => input.map((each) => ({ ...each, key: newKey(name + each.value) })),
+  build: (input, context) => input.keyBy(`${context.name}-keys`, (value) => newKey(value, context)),
+  batch: (input, context) => input.map((each) => ({ ...each, key: newKey(each.value, context) })),
 };
 
 const merge: Step = {
@@ -68,17 +82,17 @@ const merge: Step = {
 };
 
 const sessions: Step = {
-  build: (input, { name, graceMs }) =>
+  build: (input, { name, graceMs, extraGraceMs = 0 }) =>
     input
-      .window(session({ gapMs, graceMs }))
+      .window(session({ gapMs, graceMs: graceMs + extraGraceMs }))
       .aggregate(name, noValues, withValue, { merge: (earlier, later) => [...earlier, ...later] })
       .closed()
       .map((values, _key, { startMs }) => listOf(startMs, values)),
   batch(input) {
+    const eventsOf = byKey(input);
     const startOf = (event: Event): number => {
-      const earlier = input.find(
-        ({ key, timeMs }) =>
-          key === event.key && timeMs < event.timeMs && timeMs >= event.timeMs - gapMs,
+      const earlier = eventsOf(event.key).find(
+        ({ timeMs }) => timeMs < event.timeMs && timeMs >= event.timeMs - gapMs,
       );
       return earlier === undefined ? event.timeMs : startOf(earlier);
     };
@@ -131,6 +145,16 @@ const silence: Step = {
     }),
 };
 
+/** Joins with a table that does not change, and whose rows may be newer than the records. */
+const latestTable: Step = {
+  reads: "latest table",
+  build: (input, { name, table }) => input.leftJoin(table(topicNamed(name)), pairOf),
+  batch(input, context) {
+    const others = context.others.map((row) => ({ ...row, timeMs: 0 }));
+    return tableJoin("fixed table").batch(input, { ...context, others });
+  },
+};
+
 /** Joins with a table whose updates for one key come from several partitions. */
 const rekeyedTable: Step = {
   reads: "changing table",
@@ -156,9 +180,9 @@ function countedTable(source: Step): Step {
       return input.leftJoin(counts, pairOf);
     },
     batch(input, context) {
-      const updates = source.batch(context.others, context);
+      const updatesOf = byKey(source.batch(context.others, context));
       return input.map(({ key, value, timeMs }) => {
-        const { length } = updates.filter((each) => each.key === key && each.timeMs <= timeMs);
+        const { length } = updatesOf(key).filter((each) => each.timeMs <= timeMs);
         return { key, value: pairOf(value, length === 0 ? null : String(length)), timeMs };
       });
     },
@@ -197,6 +221,7 @@ export const steps = {
   leftJoin: streamJoin({ isLeft: true, rekeysRight: false }),
   leftJoinRekeyed: streamJoin({ isLeft: true, rekeysRight: true }),
   fixedTable: tableJoin("fixed table"),
+  latestTable,
   changingTable: tableJoin("changing table"),
   rekeyedTable,
   windowTable: countedTable(timeWindows(4)),
@@ -216,9 +241,9 @@ function timeWindows(advanceMs: number): Step {
   const windowsOf = (graceMs: number) =>
     advanceMs === sizeMs ? tumbling({ sizeMs, graceMs }) : hopping({ sizeMs, advanceMs, graceMs });
   return {
-    build: (input, { name, graceMs }) =>
+    build: (input, { name, graceMs, extraGraceMs = 0 }) =>
       input
-        .window(windowsOf(graceMs))
+        .window(windowsOf(graceMs + extraGraceMs))
         .aggregate(name, noValues, withValue)
         .closed()
         .map((values, _key, { startMs }) => listOf(startMs, values)),
@@ -230,17 +255,17 @@ function streamJoin({ isLeft, rekeysRight }: { isLeft: boolean; rekeysRight: boo
   return {
     reads: "stream",
     build(input, context) {
-      const { name, graceMs, stream } = context;
+      const { name, graceMs, extraGraceMs = 0, stream } = context;
       const source = stream(topicNamed(name), { maxFutureMs: futureMs });
       const right = rekeysRight ? keyBy.build(source, context) : source;
-      const options = { name, withinMs, graceMs };
+      const options = { name, withinMs, graceMs: graceMs + extraGraceMs };
       return isLeft ? input.leftJoin(right, pairOf, options) : input.join(right, pairOf, options);
     },
     batch(input, context) {
-      const right = rekeysRight ? keyBy.batch(context.others, context) : context.others;
+      const rightOf = byKey(rekeysRight ? keyBy.batch(context.others, context) : context.others);
       return input.flatMap(({ key, value, timeMs }) => {
-        const partners = right
-          .filter((other) => other.key === key && other.timeMs >= timeMs - withinMs.before)
+        const partners = rightOf(key)
+          .filter((other) => other.timeMs >= timeMs - withinMs.before)
           .filter((other) => other.timeMs <= timeMs + withinMs.after);
         if (isLeft && partners.length === 0) return [{ key, value: pairOf(value, null), timeMs }];
         return partners.map((other) => ({
@@ -260,12 +285,19 @@ function tableJoin(reads: "fixed table" | "changing table"): Step {
     needsOrder: reads === "changing table",
     build: (input, { name, table }) =>
       input.leftJoin(table(topicNamed(name)), pairOf, { version: "as-of" }),
-    batch: (input, { others }) =>
-      input.map(({ key, value, timeMs }) => {
-        const row = others.findLast((other) => other.key === key && other.timeMs <= timeMs);
+    batch(input, { others }) {
+      const rowsOf = byKey(others);
+      return input.map(({ key, value, timeMs }) => {
+        const row = rowsOf(key).findLast((other) => other.timeMs <= timeMs);
         return { key, value: pairOf(value, row?.value ?? null), timeMs };
-      }),
+      });
+    },
   };
+}
+
+function byKey(events: readonly Event[]): (key: string) => readonly Event[] {
+  const groups = Map.groupBy(events, ({ key }) => key);
+  return (key) => groups.get(key) ?? [];
 }
 
 /** Returns one result for each key and group, with the largest time of its records. */
@@ -294,8 +326,8 @@ function deadlineOf(timeMs: number, graceMs: number): number {
   return timeMs - (timeMs % sizeMs) + sizeMs + graceMs;
 }
 
-function newKey(text: string): string {
-  return keys[hashOf(text) % 4] as string;
+function newKey(value: string, { name, keyCount = 4 }: BuildContext | BatchContext): string {
+  return keyAt(hashOf(originalOf(name) + value) % keyCount);
 }
 
 function hashOf(text: string): number {

@@ -1,0 +1,306 @@
+// I139: each step of a history of deployments is refused, or keeps the results equal to a batch
+// computation over the retained input. No final result is emitted twice.
+
+import { utf8Decode } from "@sordini/base";
+import { expect } from "vitest";
+import { isLive } from "../../src/admin/manifest.ts";
+import { MemoryApp } from "../../src/driver/memory-app.ts";
+import { randomScenario, type Scenario } from "../../src/driver/scenario.ts";
+import { type DeploymentPlan, StreamsError, type TableReader } from "../../src/index.ts";
+import { planOf } from "../../src/topology/plans.ts";
+import { collect } from "../runtime/support.ts";
+import type { Episode, History } from "./histories.ts";
+import { HistoryInput } from "./history-input.ts";
+import { lineOf } from "./steps.ts";
+import {
+  appOf,
+  batchOf,
+  type BranchVersion,
+  followerOf,
+  named,
+  type NamedStep,
+  type Outlet,
+  outletsOf,
+  parseProfile,
+  profileTopics,
+  type Version,
+} from "./versions.ts";
+
+/** After this much event time without input, all results are final. */
+const closingMs = 10_000;
+
+/** Runs and checks a history. Returns what happened in it, such as "roll back: catch up". */
+export async function expectHistoryResults(
+  history: History,
+  scenario?: Scenario,
+): Promise<string[]> {
+  const run = new HistoryRun(history, scenario ?? randomScenario(history.seed));
+  try {
+    await run.run();
+  } catch (cause) {
+    throw new Error(`The history was:\n${run.story.join("\n")}`, { cause });
+  }
+  return run.story;
+}
+
+class HistoryRun {
+  readonly story: string[] = [];
+  readonly #history: History;
+  readonly #scenario: Scenario;
+  readonly #input: HistoryInput;
+  readonly #app: MemoryApp;
+  #follower: MemoryApp | null = null;
+  /** The accepted versions, newest first. */
+  readonly #versions: [Version, ...Version[]];
+  #sinkNumbers: readonly number[];
+  /** For each table of results, the event time at which its input began when it was built. */
+  readonly #sinceMs = new Map<string, number>();
+  /** Every branch that was ever deployed, by its sink. */
+  readonly #written = new Map<string, Outlet>();
+
+  constructor(history: History, scenario: Scenario) {
+    const branches = history.branches.map((_, index) => {
+      return { isPresent: index < history.firstBranches, isRenamed: false, isAltered: false };
+    });
+    this.#history = history;
+    this.#scenario = scenario;
+    this.#input = new HistoryInput(history);
+    this.#versions = [{ hasNewField: false, extraGraceMs: 0, branches }];
+    this.#sinkNumbers = branches.map(() => 0);
+    this.#app = this.#start(appOf(history, this.#versions[0], this.#outlets), []);
+    this.#noteOutlets();
+  }
+
+  get #outlets(): Outlet[] {
+    return outletsOf(this.#history, this.#versions[0], this.#sinkNumbers);
+  }
+
+  async run(): Promise<void> {
+    for (const episode of this.#history.episodes) {
+      this.#input.send(episode.draws);
+      for (const app of [this.#app, this.#follower]) {
+        await app?.settle(episode.runs === "all" ? {} : { choicesMax: episode.runs });
+      }
+      const isAccepted = await this.#change(episode);
+      // A partition cannot be removed again, so no version can continue.
+      if (!isAccepted && episode.change === "add a partition") return this.#checkSinks();
+    }
+    await this.#closeAndCheck();
+  }
+
+  #start(definition: object, writers: MemoryApp[]): MemoryApp {
+    return new MemoryApp(planOf(definition), {
+      topics: this.#input.topics,
+      partitionCountOf: () => this.#history.partitions,
+      deadLetterTopic: null,
+      scenario: this.#scenario,
+      writers: () => writers,
+    });
+  }
+
+  async #change(episode: Episode): Promise<boolean> {
+    const { change, choice } = episode;
+    const [current] = this.#versions;
+    const index = choice % current.branches.length;
+    const toggled = (flag: keyof BranchVersion): Version => {
+      const branch = current.branches[index] as BranchVersion;
+      const branches = current.branches.with(index, { ...branch, [flag]: !branch[flag] });
+      return { ...current, branches };
+    };
+    switch (change) {
+      case "add or remove":
+        return this.#deploy(episode, toggled("isPresent"));
+      case "rename":
+        return this.#deploy(episode, toggled("isRenamed"));
+      case "change an option":
+        return this.#deploy(episode, toggled("isAltered"));
+      case "change the grace period":
+        return this.#deploy(episode, { ...current, extraGraceMs: 40 - current.extraGraceMs });
+      case "change the schema":
+        return this.#deploy(episode, { ...current, hasNewField: !current.hasNewField });
+      case "roll back":
+        return this.#deploy(episode, this.#versions[1 + (choice % 2)] ?? current);
+      case "rebuild a store":
+        return this.#rebuildStore(choice);
+      case "rebuild a branch":
+        return this.#attempt(change, current, { branch: index });
+      case "add a partition": {
+        const topic = this.#input.topicNamed("in");
+        topic.growTo(topic.partitionCount + 1);
+        return this.#attempt(change, current);
+      }
+      case "compact":
+        return this.#input.compact() && this.#attempt(change, current, { branch: index });
+      case "expire":
+        return this.#expire();
+      case "split":
+        this.#follower ??= this.#start(followerOf(this.#history), [this.#app]);
+        break;
+      case "crash":
+        await this.#app.restart();
+    }
+    this.story.push(change);
+    return true;
+  }
+
+  #deploy({ change, choice, insists }: Episode, version: Version): boolean {
+    if (this.#attempt(change, version)) return true;
+    if (!insists) return false;
+    const branch = choice % version.branches.length;
+    return (
+      this.#attempt("insist with a reset", version, { branch }) ||
+      this.#attempt("insist with a new sink", version, { branch, hasNewSink: true })
+    );
+  }
+
+  /** Rebuilds any one store, which must change no result while the history is complete. */
+  #rebuildStore(choice: number): boolean {
+    if (this.#input.expiredMs > 0) return false;
+    const stores = this.#app.parts.filter(({ kind }) => kind === "store");
+    const store = stores[choice % stores.length]?.name as string;
+    this.story.push(`chose ${store}`);
+    return this.#attempt("rebuild a store", this.#versions[0], { store });
+  }
+
+  /** Resets a branch or a store and deploys a version. Returns false if that is refused. */
+  #attempt(
+    what: string,
+    version: Version,
+    reset: { branch?: number; store?: string; hasNewSink?: boolean } = {},
+  ): boolean {
+    const isReset = (name: string) =>
+      name === reset.store || name.startsWith(`branch${reset.branch}-`);
+    const sinkNumbers = this.#sinkNumbers.map((number, index) =>
+      reset.hasNewSink && index === reset.branch ? number + 1 : number,
+    );
+    const next = appOf(this.#history, version, outletsOf(this.#history, version, sinkNumbers));
+    const resetStores = this.#app.parts.map(({ name }) => name).filter(isReset);
+    const isInFlight = this.#app.hasWork;
+    let plan: DeploymentPlan;
+    try {
+      plan = this.#app.deploy(planOf(next), { resetStores });
+    } catch (error) {
+      if (!(error instanceof StreamsError)) throw error;
+      if (!["TOPOLOGY_CHANGED", "PARTITION_COUNT_MISMATCH"].includes(error.code)) throw error;
+      this.story.push(`${what}: refused`, error.message);
+      return false;
+    }
+    const actions = [...new Set(plan.steps.map(({ action }) => action))];
+    this.story.push(...["accepted", ...actions].map((action) => `${what}: ${action}`));
+    if (isInFlight) this.story.push("deployed with work in flight");
+    if (this.#input.expiredMs > 0 && actions.includes("fill"))
+      this.story.push("filled after expiry");
+    for (const name of resetStores) this.#sinceMs.delete(name);
+    this.#versions.unshift(version);
+    this.#sinkNumbers = sinkNumbers;
+    this.#noteOutlets();
+    return true;
+  }
+
+  #noteOutlets(): void {
+    for (const outlet of this.#outlets) {
+      this.#written.set(outlet.sink, outlet);
+      if (!this.#sinceMs.has(outlet.table)) this.#sinceMs.set(outlet.table, this.#input.expiredMs);
+    }
+  }
+
+  /** All windows close first, so the results of the retained input are a part of all results. */
+  async #expire(): Promise<boolean> {
+    const steps = this.#history.branches.flatMap(({ chain }) => chain);
+    // These steps count their whole input, so that their later results depend on expired records.
+    if (steps.includes("mergedTable") || steps.includes("loopedTable")) return false;
+    await this.#closeAndCheck();
+    const keyBys = this.#app.parts.filter((part) => part.kind === "keyBy" && isLive(part));
+    this.#input.expire(keyBys.map(({ topic }) => topic));
+    this.story.push("expire");
+    return true;
+  }
+
+  async #closeAndCheck(): Promise<void> {
+    for (const app of [this.#app, this.#follower]) {
+      await app?.advanceTime(closingMs);
+      this.#input.nowMs += closingMs;
+    }
+    this.#checkSinks();
+    await this.#checkProfiles();
+    if (this.#history.hasLateRecords) return;
+    const trunk = named("trunk", this.#history.trunk);
+    expectEqual("the trunk's sink", this.#linesIn("out"), this.#batchLines(trunk));
+    if (this.#follower !== null) {
+      const chain = [...trunk, ...named("follower", this.#history.follower)];
+      expectEqual("the second app's sink", this.#linesIn("followed"), this.#batchLines(chain));
+    }
+    for (const { trunk, own, table, sink } of this.#outlets) {
+      const expected = this.#batchLines([...trunk, ...own], this.#sinceMs.get(table));
+      const rows = await this.#rowsOf<string[]>(table);
+      expectEqual(table, [...rows.values()].flat().sort(), expected);
+      expectEqual(`missing in ${sink}`, without(expected, this.#valuesIn(sink)), []);
+    }
+    expectEqual("late records", this.#app.counts.late, 0);
+  }
+
+  /** Checks that no sink has a wrong or a repeated result, even if its branch is gone. */
+  #checkSinks(): void {
+    for (const [sink, { trunk, own }] of this.#written) {
+      const chain = [...trunk, ...own];
+      const lines = this.#valuesIn(sink);
+      if (!this.#history.hasLateRecords) {
+        expectEqual(`wrong or twice in ${sink}`, without(lines, this.#batchLines(chain)), []);
+      } else if (["tumbling", "hopping"].includes(chain.at(-1)?.step ?? "")) {
+        const windows = lines.map((line) => line.slice(0, line.indexOf("[")));
+        expectEqual(`closed twice in ${sink}`, without(windows, [...new Set(windows)]), []);
+        if (this.#app.counts.late > 0) this.story.push("windows checked after late records");
+      }
+    }
+  }
+
+  async #checkProfiles(): Promise<void> {
+    const expected = Array.from(
+      this.#input.profiles,
+      ([key, text]) => [key, parseProfile(text, this.#versions[0])] as const,
+    );
+    for (const table of profileTopics) {
+      expectEqual(table, await this.#rowsOf(table), new Map(expected));
+    }
+  }
+
+  async #rowsOf<V>(table: string): Promise<Map<string, V>> {
+    const entries = await collect((this.#app.tables[table] as TableReader<string, V>).entries());
+    return new Map(entries.map(({ key, value }) => [key, value]));
+  }
+
+  #batchLines(chain: readonly NamedStep[], sinceMs = 0): string[] {
+    const results = batchOf(this.#history, chain, this.#input.sent);
+    return results
+      .filter(({ timeMs }) => timeMs >= sinceMs)
+      .map(lineOf)
+      .sort();
+  }
+
+  #valuesIn(topic: string): string[] {
+    return this.#input.topicNamed(topic).records.map(({ value }) => textOf(value));
+  }
+
+  #linesIn(topic: string): string[] {
+    const lines = this.#input
+      .topicNamed(topic)
+      .records.map(({ key, value, timestampMs }) =>
+        lineOf({ key: textOf(key), value: textOf(value), timeMs: timestampMs }),
+      );
+    return lines.sort();
+  }
+}
+
+function expectEqual<T>(subject: string, actual: T, expected: T): void {
+  expect(actual, `Checking ${subject}`).toEqual(expected);
+}
+
+function textOf(bytes: Uint8Array | null): string {
+  return bytes === null ? "null" : utf8Decode(bytes);
+}
+
+/** Removes one occurrence of each of `others`. */
+function without(lines: readonly string[], others: readonly string[]): string[] {
+  const unused = Map.groupBy(others, (line) => line);
+  return lines.filter((line) => unused.get(line)?.pop() === undefined);
+}
