@@ -8,7 +8,14 @@ import { listed } from "../errors.ts";
 import { repartitionAdvice } from "../topology/partition-counts.ts";
 import type { DeploymentStep } from "../types/deployment.ts";
 import { findPart, isLive, type RecordedPart, resetCommand } from "./manifest.ts";
-import { commitOf, type Facts, inputsOf, type OffsetRange, type Proposal } from "./proposal.ts";
+import {
+  commitOf,
+  type Facts,
+  inputsOf,
+  type OffsetRange,
+  type Proposal,
+  wasLive,
+} from "./proposal.ts";
 import { passesThrough } from "./routes.ts";
 
 export interface Subject {
@@ -32,7 +39,14 @@ export interface NeededRange extends OffsetRange, Pick<Replay, "scratch"> {
 type Action = Exclude<DeploymentStep["action"], "refuse">;
 type Row = (subject: Subject) => string | null;
 
-const misfits = [changedPartitions, changedLayout, changedSources, replacedTopic, lostOffsets, lateSource];
+const misfits = [
+  changedPartitions,
+  changedLayout,
+  changedSources,
+  replacedTopic,
+  lostOffsets,
+  lateSource,
+];
 const replayRefusals = [repeatedResults, replayObstacle, missingRecords, misplacedKeys];
 const replayWarnings = [partialHistory, repeatedCalls, mixedOrder];
 
@@ -41,7 +55,7 @@ const table: Readonly<Record<Action, { refusals: readonly Row[]; warnings: reado
   fill: { refusals: [...misfits, ...replayRefusals, shortKeyBy], warnings: replayWarnings },
   "catch up": { refusals: [...misfits, ...replayRefusals], warnings: replayWarnings },
   "start empty": { refusals: misfits, warnings: [] },
-  retire: { refusals: [strandedRecords], warnings: [waitingRecords] },
+  retire: { refusals: [strandedRecords, strandedBuffer], warnings: [waitingRecords] },
 };
 
 export function decide(subject: Subject): DeploymentStep {
@@ -72,6 +86,12 @@ function changedPartitions({ part, before }: Subject): string | null {
 function changedLayout(subject: Subject): string | null {
   const { part, before } = subject;
   if (before === undefined || before.layout === part.layout) return null;
+  if (part.sources.includes(part.owner ?? "")) {
+    return part.holdsRecords
+      ? "Its keyBy would now be sorted, for timers or an as-of join. Give those their own keyBy."
+      : "Its keyBy would no longer be sorted. Run the previous version until its sources are " +
+          `idle, so that no record waits in it, and then run ${resetOf(subject)}.`;
+  }
   return `It has changed from "${before.layout}" to "${part.layout}". ${rebuildAdvice(subject)}`;
 }
 
@@ -102,7 +122,7 @@ function replacedTopic(subject: Subject): string | null {
 
 /** A group forgets its offsets in a topic that it has not read for `offsets.retention.minutes`. */
 function lostOffsets(subject: Subject): string | null {
-const { part, before, facts } = subject;
+  const { part, before, facts } = subject;
   if (before === undefined || isLive(before) || part.kind === "store") return null;
   if (!facts.commitsOf(part.topic).includes("lost")) return null;
   return (
@@ -206,10 +226,35 @@ function strandedRecords(subject: Subject): string | null {
   );
 }
 
+function strandedBuffer(subject: Subject): string | null {
+  if (!switchesBuffer(subject) || !subject.facts.hasWaiting(subject.part.topic)) return null;
+  return (
+    "Records that wait in it for a watermark would never reach the operators behind it. Run the " +
+    `previous version until its sources are idle, or discard them with ${resetOf(subject)}.`
+  );
+}
+
+/** Whether a helper that holds records is added or removed in front of operators that continue. */
+export function switchesBuffer(subject: Pick<Subject, "part" | "facts" | "proposal">): boolean {
+  const { part, facts, proposal } = subject;
+  const { manifest, replacements } = proposal;
+  const owner = findPart(manifest, part.owner ?? "");
+  if (owner === undefined || !part.holdsRecords) return false;
+  if (isLive(part) === wasLive(facts.recorded, part.topic)) return false;
+  if (owner.kind === "keyBy") {
+    if (isLive(owner)) return wasLive(facts.recorded, owner.topic);
+    return replacements.some(({ replaced }) => passesThrough(replaced, owner.topic));
+  }
+  const roots = manifest.routes
+    .filter(({ target }) => target === part.topic)
+    .map(({ root }) => root);
+  return replacements.some(({ path }) => roots.includes(path.root));
+}
+
 function waitingRecords(subject: Subject): string | null {
   const { part, before } = subject;
   if (before === undefined || !isLive(before)) return null;
-  if (part.holdsRecords) {
+  if (part.holdsRecords && !switchesBuffer(subject)) {
     return "Its open windows, timers and waiting records give no results unless it comes back.";
   }
   if (!hasBacklog(subject)) return null;
@@ -231,7 +276,9 @@ function repeatedCalls({ replays }: Subject): string | null {
 function mixedOrder(subject: Subject): string | null {
   const { plan, part } = subject;
   const [range] = rangesBeforeGrowth(subject);
-  const isSorted = plan.subtopologies.some(({ time }) => time?.repartitions.get(part.topic)?.isSorted);
+  const isSorted = plan.subtopologies.some(
+    ({ time }) => time?.repartitions.get(part.topic)?.isSorted,
+  );
   if (range === undefined || isSorted) return null;
   return (
     `Topic "${range.topic}" has gained partitions, so a key's older records may follow its newer ` +

@@ -5,7 +5,7 @@ import type { Plan, Subtopology } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
 import { replaysOf } from "../task/replay/replay-plan.ts";
 import type { DeploymentPlan, DeploymentStep } from "../types/deployment.ts";
-import { decide, type NeededRange } from "./decisions.ts";
+import { decide, type NeededRange, switchesBuffer } from "./decisions.ts";
 import { findPart, isLive, livesOf, type RecordedPart } from "./manifest.ts";
 import { type Commit, commitOf, type Facts, type Proposal, propose, wasLive } from "./proposal.ts";
 
@@ -31,11 +31,13 @@ export function planDeployment(plan: Plan, facts: Facts): Deployment {
     return decide({ plan, facts, proposal, part, before, replays, ranges });
   });
   // An old instance would keep using the old route, and the new one would then catch up as well.
-  const needsStop = replacements.some(
+  const changesRoute = replacements.some(
     ({ path, replaced, isRerouted }) =>
       replaced.removedIn === facts.revision + 1 &&
       (isRerouted || path.parts.some((topic) => !wasLive(facts.recorded, topic))),
   );
+  const needsStop =
+    changesRoute || manifest.parts.some((part) => switchesBuffer({ part, facts, proposal }));
   const isRefused = steps.some(({ action }) => action === "refuse");
   const report: DeploymentPlan = { app: plan.name, isRefused, needsStop, steps };
   Object.defineProperty(report, "toString", { value: () => formatPlan(report) });

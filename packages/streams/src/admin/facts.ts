@@ -1,7 +1,8 @@
 // Reads what `planDeployment` must know from a cluster, and changes nothing there.
 
-import type { ClientApi } from "@sordini/client";
+import { type ClientApi, string } from "@sordini/client";
 import { ownMetadataOf } from "../contracts/commit-metadata.ts";
+import { scheduledKeys } from "../contracts/operator.ts";
 import type { Plan } from "../contracts/plan.ts";
 import { timeOfCommit } from "../contracts/time.ts";
 import { parseWatermark } from "../task/time/format.ts";
@@ -52,6 +53,7 @@ export async function readDeployment(
     tombstoneMsOf: (topic) => lazily(topic, () => readTombstoneMs(client, topic)) ?? null,
     hasGaps: (range) => lazily(`gaps ${keyOf(range)}`, () => hasGaps(client, range)) ?? false,
     hasRecords: (range) => lazily(keyOf(range), () => hasRecords(client, range)) ?? false,
+    hasWaiting: (topic) => lazily(topic, () => hasWaiting(client, topic)) ?? false,
   };
   for (;;) {
     const deployment = planDeployment(plan, facts);
@@ -115,4 +117,19 @@ async function hasRecords(client: ClientApi, { topic, partition, from }: OffsetR
     if (parseWatermark(record) === null) return true;
   }
   return false;
+}
+
+async function hasWaiting(client: ClientApi, name: string): Promise<boolean> {
+  await using consumer = client.consumer({
+    ...scan,
+    from: "earliest",
+    isolation: "read_committed",
+  });
+  const waiting = new Set<string>();
+  for await (const { partition, key, value } of consumer.subscribe({ name, key: string })) {
+    if (!key?.startsWith(scheduledKeys.from)) continue;
+    if (value === null) waiting.delete(`${partition} ${key}`);
+    else waiting.add(`${partition} ${key}`);
+  }
+  return waiting.size > 0;
 }

@@ -87,18 +87,17 @@ export async function prepareApp(
   await checkUserTopics(client, plan, options.deadLetter);
   let metadata = await openMetadata(client, app, options);
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    const deployment = await readDeployment(client, plan, {
-      metadata,
-      from,
-      nowMs: clock.wallMs(),
-    });
+    const request = { metadata, from, nowMs: clock.wallMs() };
+    const read = () => readDeployment(client, plan, request);
+    const deployment = await read();
     const { manifest, partitionCounts, report } = deployment;
     checkAccepted(report);
     await checkInternalTopics(client, app, keptTopicsOf(metadata, manifest));
     if (attempt === 0) await prepareSinkSchemas(client, plan);
     const isFirst = metadata.manifest === null;
     const isRecorded = () => JSON.stringify(metadata.manifest) === JSON.stringify(manifest);
-    if (!isRecorded()) metadata = await recordManifest(client, { metadata, deployment }, options);
+    if (!isRecorded())
+      metadata = await recordManifest(client, { metadata, deployment, read }, options);
     if (!isRecorded()) continue;
     await checkTopicSettings(client, app, keptTopicsOf(metadata, manifest));
     if (!isFirst) logSteps(report, logger);
@@ -216,12 +215,14 @@ async function prepareSinkSchemas(client: ClientApi, plan: Plan): Promise<void> 
 interface ManifestUpdate {
   readonly metadata: AppMetadata;
   readonly deployment: Deployment;
+  /** Plans the deployment again, with new facts. */
+  readonly read: () => Promise<Deployment>;
 }
 
 /** Tries to record the next manifest, and resolves to the metadata afterwards. */
 async function recordManifest(
   client: ClientApi,
-  { metadata, deployment }: ManifestUpdate,
+  { metadata, deployment, read }: ManifestUpdate,
   { replicationFactor, from = "earliest" }: PrepareOptions,
 ): Promise<AppMetadata> {
   const { app, revision } = metadata;
@@ -234,6 +235,8 @@ async function recordManifest(
   const current = await rereadMetadata(client, app);
   if (current.revision !== revision) return current;
   if (memberCount > 0) throw oldInstancesError(app, memberCount);
+  // The last old instance may have left records on the old route while it stopped.
+  if (report.needsStop) checkAccepted((await read()).report);
 
   const created = new Set(internalTopicsOf(app, current.manifest).map(({ name }) => name));
   const topics = internalTopicsOf(app, wanted).filter(({ name }) => !created.has(name));
@@ -289,8 +292,8 @@ function oldInstancesError(app: string, memberCount: number): StreamsError {
   return new StreamsError(
     "APP_RUNNING",
     `App "${app}" still has ${counted(memberCount, "instance")} with the previous topology, ` +
-      "in which records take another route to the same sink or store, so they could arrive " +
-      "twice. Stop all instances, and then start the new version. A killed instance counts until " +
-      "its session expires.",
+      "in which records take another route to the same sink or store, so they could be lost " +
+      "or repeated. Stop all instances, and then start the new version. A killed instance " +
+      "counts until its session expires.",
   );
 }

@@ -23,6 +23,8 @@ export interface Facts {
   hasGaps(range: OffsetRange): boolean;
   /** Whether a range of a repartition topic has a committed record other than a watermark. */
   hasRecords(range: OffsetRange): boolean;
+  /** Whether any partition of a store has an entry that waits for a watermark. */
+  hasWaiting(changelogTopic: string): boolean;
 }
 
 export interface LogBounds {

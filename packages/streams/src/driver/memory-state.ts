@@ -1,6 +1,7 @@
 import { checkAccepted, type Deployment, planDeployment } from "../admin/deployment.ts";
 import { type Manifest, partsToReset, withoutParts } from "../admin/manifest.ts";
 import { type Commit, type Facts, inputsOf, type OffsetRange } from "../admin/proposal.ts";
+import { scheduledKeys } from "../contracts/operator.ts";
 import type { Plan } from "../contracts/plan.ts";
 import { deleteRetentionMsMin, type StoreChanges } from "../contracts/store.ts";
 import { consumedRecord } from "../task/stored-records.ts";
@@ -91,6 +92,12 @@ export class MemoryState {
         partitionsOf(topic).map((log) => ({ start: log.startOffset, end: log.endOffset })),
       tombstoneMsOf: (topic) =>
         this.#topics.get(topic)?.isCompacted ? deleteRetentionMsMin : null,
+      hasWaiting: (topic) =>
+        listIn(this.#changelogs, topic).some((commits) =>
+          [...new Map(commits.flatMap((changes) => [...changes]))].some(
+            ([key, value]) => key.startsWith(scheduledKeys.from) && value !== null,
+          ),
+        ),
       hasGaps: (range) => read(range).length < range.to - range.from,
       hasRecords: (range) =>
         read(range).some((record) => parseWatermark(consumedRecord(range.topic, record)) === null),

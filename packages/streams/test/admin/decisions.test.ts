@@ -1,13 +1,13 @@
 import { string } from "@sordini/client";
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import { checkAccepted, planDeployment } from "../../src/admin/deployment.ts";
 import { livesOf, type Manifest, partsToReset, withoutParts } from "../../src/admin/manifest.ts";
 import type { Commit, Facts } from "../../src/admin/proposal.ts";
-import { type Sources, type Stream, topology, tumbling } from "../../src/index.ts";
+import { type Sources, type Stream, testDriver, topology, tumbling } from "../../src/index.ts";
 import { Positions } from "../../src/task/replay/positions.ts";
 import { planOf } from "../../src/topology/plans.ts";
 
-type Version = (input: Stream<string, string>, sources: Sources) => unknown;
+type Version = (input: Stream<string | null, string>, sources: Sources) => unknown;
 
 const named = (name: string) => ({ name, key: string, value: string });
 
@@ -33,6 +33,7 @@ class App {
       tombstoneMsOf: () => null,
       hasGaps: () => false,
       hasRecords: () => false,
+      hasWaiting: () => false,
       ...facts,
     });
   }
@@ -48,7 +49,9 @@ class App {
     checkAccepted(report);
     this.#record(manifest);
     for (const subtopology of partitionCounts.keys()) {
-      const last = subtopology.sources.map(({ topicName: t }) => [t, this.#commits.get(t)] as const);
+      const last = subtopology.sources.map(
+        ({ topicName: t }) => [t, this.#commits.get(t)] as const,
+      );
       const offsets = new Map(last.map(([topic, commit]) => [topic, commit?.offset ?? 0]));
       const parts = new Map(last.map(([topic, commit]) => [topic, commit?.parts]));
       const lives = livesOf(manifest);
@@ -60,7 +63,7 @@ class App {
         this.#commits.set(topic, { offset: (offsets.get(topic) ?? 0) + 10, parts: text });
       }
     }
-    expect(JSON.stringify(this.plan(version).manifest)).toBe(JSON.stringify(manifest));
+    assert.equal(JSON.stringify(this.plan(version).manifest), JSON.stringify(manifest));
   }
 
   reset(...names: string[]): string[] {
@@ -86,7 +89,13 @@ const keyed: Version = (input) => input.keyBy("k", String).count("x");
 
 function windowed({ name = "w", keyBy = "k", sizeMs = 10, graceMs = 0, sink = "out" }): Version {
   return (input) =>
-    input.keyBy(keyBy, String).window(tumbling({ sizeMs, graceMs })).count(name).closed().map(String).to(named(sink));
+    input
+      .keyBy(keyBy, String)
+      .window(tumbling({ sizeMs, graceMs }))
+      .count(name)
+      .closed()
+      .map(String)
+      .to(named(sink));
 }
 
 test("a store is filled, retired and caught up while the others are kept (I134)", () => {
@@ -154,7 +163,10 @@ test("a keyBy is reset with its helper and its stores, and its sink is not refil
 });
 
 test("a keyBy that replaces another takes over at the committed offsets, also in a rollback", () => {
-  const via = (name: string): Version => (input) => input.keyBy(name, String).to(named("out"));
+  const via =
+    (name: string): Version =>
+    (input) =>
+      input.keyBy(name, String).to(named("out"));
   const app = new App(via("k"));
   expect(app.steps(via("l"))).toEqual({ k: "retire", l: "start empty" });
   expect(app.plan(via("l")).report.needsStop).toBe(true);
@@ -196,3 +208,23 @@ test("the plan says that mapAsync is called again", () => {
   const calling: Version = (input) => input.mapAsync(async (value) => value).count("y");
   expect(new App(one).steps(calling).y).toMatch(/^fill: The mapAsync/);
 });
+
+test.each([false, true])(
+  "a count loses nothing when a sort ends (windows: %s)",
+  async (isTimed) => {
+    const version = (hasTimers: boolean) =>
+      topology("a", ({ stream }) => {
+        const all = stream(named("in")).keyBy("k", () => "all");
+        if (hasTimers) all.process("p", { onRecord() {}, onTimer() {} });
+        if (isTimed) all.window(tumbling({ sizeMs: 10, graceMs: 0 })).count("w");
+        return { n: all.count("n") };
+      });
+    const driver = testDriver(version(true), { partitions: 2, idlePartitions: false });
+    await driver.send(named("in"), { key: "a", value: "", timestampMs: 5 });
+    await expect(driver.deploy(version(false))).rejects.toThrow("until its sources are idle");
+    await driver.advanceTime(0);
+    const next = await driver.deploy(version(false), isTimed ? { resetStores: ["k-time"] } : {});
+    await next.send(named("in"), { key: "a", value: "", timestampMs: 6 });
+    expect(await next.tables.n.get("all")).toBe(2);
+  },
+);

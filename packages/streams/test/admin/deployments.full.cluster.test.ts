@@ -11,7 +11,10 @@ let cluster: TestCluster;
 let client: Client;
 
 beforeAll(async () => {
-  const settings = { "offsets.topic.num.partitions": "1", "transaction.state.log.num.partitions": "1" };
+  const settings = {
+    "offsets.topic.num.partitions": "1",
+    "transaction.state.log.num.partitions": "1",
+  };
   cluster = await startCluster({ brokers: 1, settings });
   client = new Client({ bootstrap: cluster.bootstrap });
 });
@@ -26,7 +29,10 @@ const named = (name: string) => ({ name, key: string, value: string });
 /** Sends one record for each key. A new client knows of added partitions at once. */
 async function send(topic: string, value: string): Promise<void> {
   await using fresh = new Client({ bootstrap: cluster.bootstrap });
-  await fresh.producer().sendMany(named(topic), keys.map((key) => ({ key, value })));
+  await fresh.producer().sendMany(
+    named(topic),
+    keys.map((key) => ({ key, value })),
+  );
 }
 
 function start<Tables>(version: Topology<Tables>) {
@@ -44,10 +50,14 @@ test("a rollback keeps the other stores, and a reset rebuilds a keyBy and its st
   const first = topology("shop", ({ stream }) => ({ all: stream(named("orders")).count("all") }));
   const second = topology("shop", ({ stream }) => ({
     all: stream(named("orders")).count("all"),
-    more: stream(named("orders")).keyBy("again", (_, key) => key).count("more"),
+    more: stream(named("orders"))
+      .keyBy("again", (_, key) => key)
+      .count("more"),
   }));
   expect((await first.plan(client)).steps).toMatchObject([{ name: "all", action: "fill" }]);
-  expect(await client.admin().listTopics()).not.toContainEqual(expect.objectContaining({ name: "shop-metadata" }));
+  expect(await client.admin().listTopics()).not.toContainEqual(
+    expect.objectContaining({ name: "shop-metadata" }),
+  );
   await send("orders", "");
   {
     await using app = await start(second);
@@ -59,7 +69,10 @@ test("a rollback keeps the other stores, and a reset rebuilds a keyBy and its st
     await using app = await start(first);
     await untilAll(app.tables.all, 3);
   }
-  expect((await inspectApp(client, "shop")).retired).toMatchObject([{ name: "again" }, { name: "more" }]);
+  expect((await inspectApp(client, "shop")).retired).toMatchObject([
+    { name: "again" },
+    { name: "more" },
+  ]);
   await client.admin().deleteRecords([{ topic: "orders", partition: 0, beforeOffset: 24 }]);
   expect((await second.plan(client)).isRefused).toBe(true);
   await expect(start(second)).rejects.toThrow("reset shop --store again --store more`");
@@ -75,7 +88,9 @@ test("a count whose source has gained partitions is rebuilt behind a keyBy", asy
   await createTopics(client, 2, ["clicks"]);
   const first = topology("site", ({ stream }) => ({ n: stream(named("clicks")).count("n") }));
   const second = topology("site", ({ stream }) => ({
-    n: stream(named("clicks")).keyBy("by-key", (_, key) => key).count("n2"),
+    n: stream(named("clicks"))
+      .keyBy("by-key", (_, key) => key)
+      .count("n2"),
   }));
   await send("clicks", "");
   {
@@ -112,7 +127,13 @@ test.each(["direct", "keyed", "both"])("a joined table may gain partitions: %s",
   }
   const admin = client.admin();
   const ends = await admin.listOffsets([flights], "latest");
-  await admin.deleteRecords(ends.map(({ topic, partition, offset }) => ({ topic, partition, beforeOffset: offset as number })));
+  await admin.deleteRecords(
+    ends.map(({ topic, partition, offset }) => ({
+      topic,
+      partition,
+      beforeOffset: offset as number,
+    })),
+  );
   const grown = name === "both" ? [planes, flights] : [planes];
   await admin.createPartitions(grown.map((topic) => ({ name: topic, count: 5 })));
   await send(planes, "new");
@@ -123,4 +144,24 @@ test.each(["direct", "keyed", "both"])("a joined table may gain partitions: %s",
   await readAtLeast(client, out, 24);
   const values = (await read(client, named(out))).map(({ value }) => String(value)).sort();
   expect(values).toEqual([...keys.map(() => "new"), ...keys.map(() => "old")]);
+});
+
+test("the plan finds the records that wait in a buffer which would be removed", async () => {
+  await createTopics(client, 2, ["events"]);
+  const version = (hasTimers: boolean) =>
+    topology("sorter", ({ stream }) => {
+      const all = stream(named("events")).keyBy("k", (_, key) => key);
+      if (hasTimers) all.process("p", { onRecord() {}, onTimer() {} });
+      return { n: all.count("n") };
+    });
+  await send("events", "");
+  {
+    const options = { stateDir: stateDirectory(), idlePartitionMs: 600_000 };
+    await using _ = await version(true).start(client, options);
+    await until(async () => (await version(false).plan(client)).isRefused);
+  }
+  await using app = await start(version(true));
+  await untilAll(app.tables.n, 1);
+  await until(async () => !(await version(false).plan(client)).isRefused);
+  await expect(start(version(false))).rejects.toMatchObject({ code: "APP_RUNNING" });
 });

@@ -127,13 +127,20 @@ test("instances with minimal ACLs query each other, and others need the secret",
   const before = await state();
   for (const [index, resource] of [group, repartition, readsMetadata].entries()) {
     const denial = { ...resource, operation: "delete", permission: "deny" } as const;
-    const operator = await connectAs(`partial${index}`, [...resetAcls, denial]);
-    await expect(resetApp(operator, shop.name)).rejects.toMatchObject({
+    const partial = await connectAs(`partial${index}`, [...resetAcls, denial]);
+    await expect(resetApp(partial, shop.name)).rejects.toMatchObject({
       code: expect.stringContaining("AUTHORIZATION_FAILED"),
     });
     expect(await state()).toEqual(before);
   }
-  await resetApp(await connectAs("operator", resetAcls), shop.name);
+  const { steps } = await shop.plan(client);
+  const stores = steps.filter(({ kind }) => kind === "store").map(({ name }) => name);
+  const operator = await connectAs("operator", resetAcls);
+  await expect(resetApp(operator, shop.name, { stores })).rejects.toMatchObject({
+    code: expect.stringContaining("AUTHORIZATION_FAILED"),
+  });
+  expect(await state()).toEqual(before);
+  await resetApp(operator, shop.name);
   const names = (await root.admin().listTopics()).map(({ name }) => name);
   expect(names.filter((name) => name.startsWith("shop-"))).toEqual([]);
   expect(await root.admin().listGroupOffsets(shop.name)).toEqual([]);
