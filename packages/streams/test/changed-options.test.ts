@@ -1,7 +1,15 @@
 // An option that changes between deployments gives right results, or is refused.
 
+import { json, string } from "@sordini/client";
 import { describe, expect, test } from "vitest";
-import { type Sources, type Stream, session, tumbling } from "../src/index.ts";
+import {
+  type Sources,
+  type Stream,
+  session,
+  testDriver,
+  topology,
+  tumbling,
+} from "../src/index.ts";
 import { type Row, TaskHarness, text, valuesOf } from "./task/harness.ts";
 
 const input = text("in");
@@ -66,4 +74,94 @@ describe.each(Object.entries(finals))("I136: the grace period of a %s", (_, fina
     expect(valuesOf(checkpoint)).toEqual(["1 1"]);
     expect(checkpoint.watermarks).toHaveLength(1);
   });
+});
+
+const totals = { name: "totals", key: string, value: json<number>() } as const;
+const windowsOf = (events: Stream<string | null, string>, { sizeMs = 10, graceMs = 0 } = {}) =>
+  events.window(tumbling({ sizeMs, graceMs }));
+const at = (timestampMs: number) => ({ key: "k", value: "v", timestampMs });
+const within = (withinMs: number) => ({ name: "s", withinMs, graceMs: 0 });
+
+const refused: Record<string, (sources: Sources, isNew: boolean) => unknown> = {
+  sizeMs: ({ stream }, isNew) => windowsOf(stream(input), { sizeMs: isNew ? 20 : 10 }).count("s"),
+  gapMs: ({ stream }, isNew) =>
+    stream(input)
+      .window(session({ gapMs: isNew ? 2 : 1, graceMs: 0 }))
+      .count("s"),
+  withinMs: ({ stream }, isNew) => stream(input).join(stream(input), String, within(isNew ? 2 : 1)),
+  "the kind of a join": ({ stream }, isNew) =>
+    isNew
+      ? stream(input).leftJoin(stream(input), String, within(1))
+      : stream(input).join(stream(input), String, within(1)),
+  "closed before a store": ({ stream }, isNew) => {
+    const counts = windowsOf(stream(input)).count("s");
+    (isNew ? counts.changes() : counts.closed()).count("next");
+  },
+  "closed before a sink": ({ stream }, isNew) => {
+    const counts = windowsOf(stream(input)).count("s");
+    (isNew ? counts.changes() : counts.closed()).map(String).to("out");
+  },
+  onTimer: ({ stream }, isNew) =>
+    stream(input).process("s", { onRecord() {}, ...(isNew && { onTimer() {} }) }),
+  "time, even with a new store": ({ stream }, isNew) =>
+    windowsOf(stream(input, isNew ? { time: () => 5 } : {})).count(isNew ? "new" : "old"),
+  "the serde of a store": ({ stream }, isNew) =>
+    stream(input).aggregate(
+      "s",
+      () => "",
+      (all, one) => all + one,
+      isNew ? { serde: string } : {},
+    ),
+  "the serde of a keyBy": ({ stream }, isNew) =>
+    stream(input)
+      .keyBy("k", (value) => value, isNew ? { serde: string } : {})
+      .to("out"),
+  partitioner: ({ stream }, isNew) =>
+    stream(input, { partitioner: ({ partitionCount }) => (isNew ? partitionCount - 1 : 0) }).count(
+      "s",
+    ),
+};
+
+test.each(Object.entries(refused))("a change of %s is refused both ways", async (_, define) => {
+  const version = (isNew: boolean) => topology("app", (sources) => void define(sources, isNew));
+  for (const isNew of [false, true]) {
+    const driver = testDriver(version(isNew));
+    await driver.send(input, at(1));
+    await expect(driver.deploy(version(!isNew))).rejects.toThrow("has changed from");
+    await driver.deploy(version(isNew));
+  }
+});
+
+test("a rebuild waits until it cannot reopen what a shorter grace period has closed", async () => {
+  const version = (store: string, graceMs: number) =>
+    topology("app", ({ stream }) => {
+      windowsOf(stream(input), { graceMs }).count(store).closed().to(totals);
+    });
+  const driver = testDriver(version("old", 0));
+  await driver.sendMany(input, [at(1), at(50)]);
+  await driver.deploy(version("old", 100));
+  await expect(driver.deploy(version("new", 100))).rejects.toThrow("final results again");
+  await driver.send(input, at(150));
+  await driver.deploy(version("new", 100));
+  await driver.advanceTime(200);
+  expect(driver.read(totals).map(({ timestampMs }) => timestampMs)).toEqual([1, 50, 150]);
+});
+
+test.each([1, 2, 3])("no change of a grace period makes results late (seed %i)", async (seed) => {
+  const version = (graceMs: number) =>
+    topology("app", ({ stream }) => {
+      const closed = windowsOf(stream(input), { graceMs }).count("s").closed().map(String);
+      windowsOf(closed.keyBy("again", () => "all"))
+        .count("next")
+        .closed()
+        .to(totals);
+    });
+  const driver = testDriver(version(100), { seed, partitions: 2 });
+  for (const [step, graceMs] of [0, 70, 5, 100].entries()) {
+    await driver.sendMany(input, [at(40 * step), at(40 * step + 20)]);
+    await driver.deploy(version(graceMs));
+  }
+  await driver.advanceTime(200);
+  expect(driver.read(totals)).toHaveLength(8);
+  expect(driver.counts.late).toBe(0);
 });

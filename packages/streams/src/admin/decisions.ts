@@ -16,6 +16,7 @@ import {
   type Proposal,
   wasLive,
 } from "./proposal.ts";
+import { hasClosedEarly } from "./recorded-options.ts";
 import { passesThrough } from "./routes.ts";
 
 export interface Subject {
@@ -47,7 +48,13 @@ const misfits = [
   lostOffsets,
   lateSource,
 ];
-const replayRefusals = [repeatedResults, replayObstacle, missingRecords, misplacedKeys];
+const replayRefusals = [
+  repeatedResults,
+  reopenedWindows,
+  replayObstacle,
+  missingRecords,
+  misplacedKeys,
+];
 const replayWarnings = [partialHistory, repeatedCalls, mixedOrder];
 
 const table: Readonly<Record<Action, { refusals: readonly Row[]; warnings: readonly Row[] }>> = {
@@ -163,6 +170,21 @@ function repeatedTargetsOf({ part, proposal }: Subject): string {
     .filter(({ path }) => path.parts.includes(part.topic))
     .map(({ path }) => findPart(proposal.manifest, path.target)?.name ?? path.target);
   return listed(new Set(targets));
+}
+
+/** Only the old store knows which windows have closed under the shorter grace period. */
+function reopenedWindows({ part, before, facts, proposal }: Subject): string | null {
+  if (before !== undefined || !part.graceMs) return null;
+  if (!part.sources.some((topic) => hasClosedEarly(topic, facts))) return null;
+  const used = proposal.paths
+    .filter(({ parts }) => parts.includes(part.topic))
+    .find(({ target }) => facts.recorded?.routes.some((route) => route.target === target));
+  if (used === undefined) return null;
+  return (
+    `A grace period was raised so recently that "${used.target}" could get final results again. ` +
+    "Use a new sink topic or name there, or keep the previous store until event time has " +
+    "advanced by the added grace period."
+  );
 }
 
 function replayObstacle({ replays }: Subject): string | null {

@@ -8,6 +8,7 @@ import type { DeploymentPlan, DeploymentStep } from "../types/deployment.ts";
 import { decide, type NeededRange, switchesBuffer } from "./decisions.ts";
 import { findPart, isLive, livesOf, type RecordedPart } from "./manifest.ts";
 import { type Commit, commitOf, type Facts, type Proposal, propose, wasLive } from "./proposal.ts";
+import { changedOptionsOf } from "./recorded-options.ts";
 
 export interface Deployment extends Pick<Proposal, "manifest" | "partitionCounts"> {
   readonly report: DeploymentPlan;
@@ -30,6 +31,7 @@ export function planDeployment(plan: Plan, facts: Facts): Deployment {
     const ranges = [...replays.flatMap(rangesOf), ...unreadRangesOf(part, facts)];
     return decide({ plan, facts, proposal, part, before, replays, ranges });
   });
+  steps.push(...changedOptionsOf(plan, facts));
   // An old instance would keep using the old route, and the new one would then catch up as well.
   const changesRoute = replacements.some(
     ({ path, replaced, isRerouted }) =>

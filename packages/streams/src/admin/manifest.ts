@@ -31,6 +31,7 @@ const partSchema = v.object({
   owner: v.nullable(text),
   /** Whether it holds results or records back until a watermark has passed them. */
   holdsRecords: v.boolean(),
+  graceMs: v.optional(natural),
   /** It changes whenever the part's positions in the commits must be ignored. */
   generation: natural,
   /** Whether this generation began at the committed offsets, instead of being filled. */
@@ -59,6 +60,10 @@ export const manifestSchema = v.object({
   parts: v.array(partSchema),
   /** The ways by which records have ever reached a part or a sink. */
   routes: v.array(routeSchema),
+  /** The value of each fixed option that any topology has had, by its subject. */
+  fixedOptions: v.record(text, text),
+  /** By topic and partition, the watermark from which a raised grace period is in full effect. */
+  graceEndsMs: v.record(text, v.array(v.number())),
 });
 
 export type Manifest = v.InferOutput<typeof manifestSchema>;
@@ -147,7 +152,7 @@ export function partsToReset({ parts }: Manifest, names: readonly string[]): Rec
 export function withoutParts(manifest: Manifest, deleted: readonly RecordedPart[]): Manifest {
   const topics = new Set(deleted.map(({ topic }) => topic));
   return {
-    inputs: manifest.inputs,
+    ...manifest,
     parts: manifest.parts.filter(({ topic }) => !topics.has(topic)),
     routes: manifest.routes.filter(({ target }) => !topics.has(target)),
   };

@@ -5,6 +5,7 @@ import type { SourceTime } from "../contracts/time.ts";
 import { resolvePartitionCounts } from "../topology/partition-counts.ts";
 import { timeUseOf, writesTo } from "../topology/traversal.ts";
 import { findPart, isLive, type Manifest, type RecordedPart } from "./manifest.ts";
+import { recordOptions } from "./recorded-options.ts";
 import { compareRoutes, type Path, pathsOf, type Replacement, sourcesOf } from "./routes.ts";
 
 /** What a deployment must know about the cluster. */
@@ -86,7 +87,12 @@ export function propose(plan: Plan, facts: Facts): Proposal {
     .map((part) => ({ ...part, retiredAtMs: part.retiredAtMs ?? facts.nowMs }));
   const { routes, replacements } = routesWith(live);
   const parts = [...live, ...retired].sort(byTopic);
-  const manifest = { inputs: recordedInputsOf(plan, facts), parts, routes };
+  const manifest = {
+    inputs: recordedInputsOf(plan, facts),
+    parts,
+    routes,
+    ...recordOptions(plan, parts, facts),
+  };
   return { manifest, partitionCounts, defined, paths, replacements };
 }
 
@@ -143,7 +149,13 @@ function definedPartsOf(plan: Plan, subtopology: Subtopology, partitions: number
     const common = { kind: "store", name, topic: changelogTopic, layout, partitions } as const;
     if (node !== undefined) {
       const holdsRecords = timeUseOf(node).spanMs !== undefined;
-      return { ...common, sources: sourcesOf(node), owner, holdsRecords };
+      return {
+        ...common,
+        sources: sourcesOf(node),
+        owner,
+        holdsRecords,
+        graceMs: timeUseOf(node).graceMs ?? 0,
+      };
     }
     // A store without an operator has the watermarks of a repartition topic.
     const holdsRecords = subtopology.time?.repartitions.get(owner as string)?.isSorted === true;
@@ -156,7 +168,7 @@ function definedPartsOf(plan: Plan, subtopology: Subtopology, partitions: number
       kind: "keyBy",
       name: source.topicName.slice(plan.name.length + 1, -"-repartition".length),
       topic: source.topicName,
-      layout: "",
+      layout: source.layout as string,
       partitions,
       sources: sourcesOf(nodes.find((node) => writesTo(node, source)) as PlanNode),
       owner: null,

@@ -16,6 +16,8 @@ export interface Plan {
 
 /** An option that no deployment may change, because rebuilding a store would not help. */
 export interface FixedOption {
+  /** The source or the sink. */
+  readonly topic: string;
   /** Identifies the option, such as `The event time of "orders"`. */
   readonly subject: string;
   readonly value: string;

@@ -47,6 +47,7 @@ function timeOptionsOf(graph: Graph, parts: readonly Subtopology[]): FixedOption
     .filter((source) => !source.isRepartition)
     .filter((source) => repartitioned.includes(source) || hasWatermark(source.topicName))
     .map(({ topicName, hasTimeFunction }) => ({
+      topic: topicName,
       subject: `The event time of "${topicName}"`,
       value: hasTimeFunction ? "the time option" : "the record's timestamp",
       advice:
@@ -62,6 +63,7 @@ function selectorOptionsOf(graph: Graph): FixedOption[] {
   const storeOf = ({ inputs }: PlanNode) => (inputs[0] as OperatorNode).store;
   return [...Map.groupBy(sinks, ({ topicName }) => topicName)].flatMap(([topic, writers]) =>
     Array.from(Map.groupBy(selectorsOf(graph, writers), storeOf), ([store, selectors]) => ({
+      topic,
       subject: `What "${topic}" receives from the windows "${store}"`,
       value: describeSelectors(selectors),
       advice:

@@ -20,8 +20,8 @@ export interface DeploymentPlan {
 
 /** What a deployment does with one store or `keyBy`. */
 export interface DeploymentStep {
-  /** Whether the step concerns a store or the repartition topic of a `keyBy`. */
-  readonly kind: "store" | "keyBy";
+  /** Whether the step concerns a store, a `keyBy`, or a refused option of a source or sink. */
+  readonly kind: "store" | "keyBy" | "topic";
   /** The name in the topology, which `resetApp` also accepts. */
   readonly name: string;
   /**

@@ -22,7 +22,13 @@ const byUser: RecordedPart = {
   retiredAtMs: null,
 };
 const totals: RecordedPart = { ...byUser, kind: "store", topic: "a-totals-changelog" };
-const recorded: Manifest = { inputs: [], parts: [totals, byUser], routes: [] };
+const recorded: Manifest = {
+  inputs: [],
+  parts: [totals, byUser],
+  routes: [],
+  fixedOptions: {},
+  graceEndsMs: {},
+};
 
 describe("metadata entries", () => {
   const topicIds = { [byUser.topic]: "id" };

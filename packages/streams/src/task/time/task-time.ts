@@ -55,6 +55,10 @@ export class TaskTime {
   readonly #sourceTimes: RecordsTime[];
   #watermarks: Watermarks;
   #isPending: boolean;
+  /**
+   * Whether every result that is due at the task's watermarks has been emitted. After a deployment
+   * with a shorter grace period, that takes some steps, and no watermark may overtake the results.
+   */
   #isSettled = false;
   #hasWithheldWatermarks = false;
 
@@ -93,14 +97,6 @@ export class TaskTime {
     const isBehind = ({ name }: StoreDefinition) =>
       (this.clockOf(name)?.(this.#watermarks) ?? -1) > parts.storeOf(name).timeMs;
     if (options.subtopology.stores.some(isBehind)) this.feed.repeatWatermarks();
-  }
-
-  /**
-   * Whether every result that is due at the task's watermarks has been emitted. After a deployment
-   * with a shorter grace period, that takes some steps, and no watermark may overtake the results.
-   */
-  get isSettled(): boolean {
-    return this.#isSettled;
   }
 
   /**
@@ -143,7 +139,7 @@ export class TaskTime {
   checkpoint(): Pick<Checkpoint, "times" | "watermarks"> {
     const { partition, partitionCount, partitionCountOf } = this.#options;
     const watermarks: WatermarkRecord[] = [];
-    this.#hasWithheldWatermarks = !this.#isSettled && this.#sinks.length > 0;
+    this.#hasWithheldWatermarks = !this.#isSettled;
     for (const sink of this.#isSettled ? this.#sinks : []) {
       const watermarkMs = sink.watermarkOf(this.#watermarks);
       if (watermarkMs <= sink.sentMs) continue;
@@ -168,6 +164,7 @@ export class TaskTime {
 
   /** Returns the smallest time that can still reach some sinks from the task's stores. */
   heldBefore(sinks: readonly PlanNode[], isEmpty: (store: string) => boolean): number {
+    if (!this.#isSettled) return -1;
     let heldMs = Infinity;
     const nodes = new Set(sinks);
     // The iteration also visits the nodes that it adds.
