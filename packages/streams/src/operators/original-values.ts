@@ -6,6 +6,7 @@
 
 import {
   type Decoder,
+  json,
   type SchemaId,
   type SchemaRegistry,
   type SerdePreparation,
@@ -47,6 +48,8 @@ export function parseOriginal(text: string): OriginalValue | null {
 /** Encodes and decodes the original values of one topology, with the serdes of its sources. */
 export class OriginalValues implements WriterSchemas {
   readonly #serdes = new Map<string, AnySerde | undefined>();
+  /** How the values of each source begin whose serde is `json()` without a schema. */
+  readonly #jsonHeads: string[] = [];
   /** A topology can run on several clusters, where the same id names different schemas. */
   readonly #byRegistry = new WeakMap<SchemaRegistry, Map<string, Decoder<unknown>>>();
   /** The decoders of the selected registry. Null in the test driver, whose records have no ids. */
@@ -59,6 +62,9 @@ export class OriginalValues implements WriterSchemas {
   /** Registers a source, and returns a serde through which the consumer shares its decoders. */
   addSource(topic: string, serde: AnySerde | undefined): AnySerde | undefined {
     this.#serdes.set(topic, serde);
+    if (serde?.deserialize === json().deserialize && serde.preparation === undefined) {
+      this.#jsonHeads.push(`'${topic}'`);
+    }
     const own = serde?.preparation;
     if (serde === undefined || own === undefined) return serde;
     return withPreparation(serde, {
@@ -103,8 +109,8 @@ export class OriginalValues implements WriterSchemas {
         return isMerged ? withFallback(text, changed.encode(value)) : text;
       },
       decode: (text) => {
-        const original = parseOriginal(text);
-        return original === null ? changed.decode(text) : this.#decode(original, changed);
+        if (!text.startsWith(originalMarker)) return changed.decode(text);
+        return this.#parseJson(text) ?? this.#decode(parseOriginal(text) as OriginalValue, changed);
       },
     };
   }
@@ -149,6 +155,20 @@ export class OriginalValues implements WriterSchemas {
     const text = bytes.toString();
     const isLine = !text.includes("\n") && !text.includes("\ufffd");
     return isLine ? `${head}'${text}` : `${head}#${bytes.toString("base64")}`;
+  }
+
+  /**
+   * Parses plain JSON without converting it to bytes and back, which takes twice as long. Returns
+   * null if the serde has to decide, as it does for invalid text and numbers that may be rounded.
+   */
+  #parseJson(text: string): unknown {
+    const head = this.#jsonHeads.find((each) => text.startsWith(each));
+    if (head === undefined || /\d{16}/.test(text)) return null;
+    try {
+      return JSON.parse(text.slice(head.length));
+    } catch {
+      return null;
+    }
   }
 
   #decode({ topic, bytes, id, schemaIdHeader, fallback }: OriginalValue, changed: Codec): unknown {

@@ -2,15 +2,15 @@ import type { Mutant } from "../mutant.ts";
 import { streamsFocus } from "../streams-focus.ts";
 
 export default {
-  name: "streams-loads-table-once",
-  what: "A task loads a table only when it starts, so a later record can overtake an update.",
+  name: "streams-skips-table-load",
+  what: "A record is joined before its table has been read up to the requested end offset.",
   focus: streamsFocus,
   breaks: ["I135"],
   edits: [
     {
       file: "packages/streams/src/task/tables-first.ts",
-      fragment: " || gate.streams.some(isAtLimit)",
-      replacement: "",
+      fragment: "input.position >= end",
+      replacement: "true",
     },
   ],
 } satisfies Mutant;
