@@ -1,4 +1,4 @@
-import type { ClientApi } from "@sordini/client";
+import { type ClientApi, isFatal } from "@sordini/client";
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import { findTopics, recoverFrom } from "./admin/cluster.ts";
 import { describeApp } from "./admin/prepare.ts";
@@ -11,12 +11,16 @@ import { startStep } from "./runtime/context.ts";
 import { checkViewArguments, guardedLogger } from "./runtime/options.ts";
 import { openStateDirectory } from "./stores/state-directory.ts";
 import type { View, ViewOptions } from "./types/app.ts";
+import { sleep } from "@sordini/base";
+import { upToDateCheckOf } from "./queries/up-to-date.ts";
 
 /**
  * How long a changelog may be missing before the view fails. It is shorter than an instance's
  * timeout, because a view serves stale reads in the meantime.
  */
 const topicTimeoutMs = 1_000;
+/** How often a view checks that the app still keeps its table up to date. */
+const checkIntervalMs = 1_000;
 
 /** Implements `Topology.view`. */
 export async function openView(
@@ -29,7 +33,12 @@ export async function openView(
   const logger = options.logger && guardedLogger(options.logger);
   const table = tableOf(plan, name);
   const context = { app: plan.name, clock: systemClock, timers: systemTimers, logger, signal };
+  const isUpToDate = await startStep(context, () => checkOf(plan, client, table));
   const counts = await startStep(context, () => findPartitionCounts(plan, client, table));
+  while ((await startStep(context, async () => isUpToDate?.())) === false) {
+    await sleep(systemTimers, checkIntervalMs, signal);
+    signal.throwIfAborted();
+  }
   // No app has an "@" in its name, so a view can share its stateDir with instances and other views.
   const app = `${plan.name}@${encodeURIComponent(name)}`;
   const stores =
@@ -66,6 +75,7 @@ export async function openView(
     await close();
     throw error;
   }
+  if (isUpToDate !== null) access.watch(isUpToDate).catch((error) => access.fail(error));
   return Object.assign(table.createReader(access, client.schemaRegistry()), {
     close,
     [Symbol.asyncDispose]: close,
@@ -76,7 +86,8 @@ export async function openView(
 class ViewAccess implements StateAccess {
   readonly #counts: ReadonlyMap<string, number>;
   readonly #stores = new Map<string, CommittedStore[]>();
-  #failure: { readonly error: unknown } | null = null;
+  readonly #failed = new AbortController();
+  #isUpToDate = true;
 
   constructor(counts: ReadonlyMap<string, number>) {
     this.#counts = counts;
@@ -92,8 +103,22 @@ class ViewAccess implements StateAccess {
     await Promise.all(loading);
   }
 
+  async watch(isUpToDate: () => Promise<boolean>): Promise<void> {
+    const { signal } = this.#failed;
+    for (;;) {
+      await sleep(systemTimers, checkIntervalMs, signal);
+      if (signal.aborted) return;
+      try {
+        this.#isUpToDate = await isUpToDate();
+      } catch (error) {
+        // A view keeps serving reads while the brokers are unavailable.
+        if (isFatal(error)) throw error;
+      }
+    }
+  }
+
   fail(error: unknown): void {
-    this.#failure ??= { error };
+    this.#failed.abort(error);
   }
 
   partitionCountOf(store: string): number {
@@ -105,7 +130,14 @@ class ViewAccess implements StateAccess {
   readonly scan: StateAccess["scan"] = async (target, range) => this.#storeOf(target).scan(range);
 
   #storeOf({ store, partition }: StorePartition): CommittedStore {
-    if (this.#failure !== null) throw this.#failure.error;
+    this.#failed.signal.throwIfAborted();
+    if (!this.#isUpToDate) {
+      throw new StreamsError(
+        "QUERY_FAILED",
+        `Store "${store}" is not up to date, because a version of the app without it has run. ` +
+          "The view works again once a version with that store has caught up.",
+      );
+    }
     return this.#stores.get(store)?.[partition] as CommittedStore;
   }
 }
@@ -120,15 +152,24 @@ function tableOf({ name, tables }: Plan, table: string): QueryableTable {
   throw new StreamsError("INVALID_OPTION", `App "${name}" has no table "${table}". ${advice}`);
 }
 
+/** Returns a check of the app's commits, or null if the view may not describe the app's group. */
+async function checkOf(plan: Plan, client: ClientApi, table: QueryableTable) {
+  // This compares the layouts with the app's. The metadata topic also holds the secret that allows
+  // queries of all tables, so a view must work without access to it.
+  const app = await describeApp(client, plan).catch(recoverFrom("TOPIC_AUTHORIZATION_FAILED"));
+  const isUpToDate = upToDateCheckOf(plan, table, app?.lives);
+  const admin = client.admin();
+  const check = async () => isUpToDate(await admin.listGroupOffsets(plan.name));
+  const first = await check().catch(recoverFrom("GROUP_AUTHORIZATION_FAILED"));
+  return first === undefined ? null : check;
+}
+
 /** Returns the partition count of each of the table's stores. */
 async function findPartitionCounts(
   plan: Plan,
   client: ClientApi,
   { stores }: QueryableTable,
 ): Promise<Map<string, number>> {
-  // This compares the layouts with the app's. The metadata topic also holds the secret that allows
-  // queries of all tables, so a view must work without access to it.
-  await describeApp(client, plan).catch(recoverFrom("TOPIC_AUTHORIZATION_FAILED"));
   const changelogs = stores.map(({ changelogTopic }) => changelogTopic);
   const counts = await findTopics(client, changelogs);
   return new Map(

@@ -6,6 +6,7 @@ import type {
   InputRecord,
   KeyGroup,
   OutputRecord,
+  PlanNode,
   SinkNode,
   SourceNode,
   Subtopology,
@@ -181,8 +182,8 @@ export interface Output {
 
 export interface DeadLetter {
   readonly origin: Origin;
-  /** The label of the node that failed. */
-  readonly label: string;
+  /** The node that failed. */
+  readonly node: Pick<PlanNode, "label">;
   /** The error that the callback or the serde threw. */
   readonly error: unknown;
 }

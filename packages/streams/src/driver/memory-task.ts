@@ -12,6 +12,7 @@ import { consumedRecord } from "../task/stored-records.ts";
 import type { MemoryCommit, MemoryState } from "./memory-state.ts";
 import type { MemoryPartition } from "./memory-topic.ts";
 import type { Scenario } from "./scenario.ts";
+import { openInMemory } from "../memory/memory-store.ts";
 
 export interface MemoryTaskOptions
   extends Pick<TaskOptions, "limits" | "keyCheck" | "writerStateOf"> {
@@ -168,6 +169,7 @@ export class MemoryTask {
       writerStateOf: this.#options.writerStateOf,
       partitionCountOf: this.#options.partitionCountOf,
       wallMs: driverWallMs,
+      openTemporary: openInMemory,
       scanLimit: scenario.scanLimit,
       onReady: () => this.#ready.resolve(),
     });

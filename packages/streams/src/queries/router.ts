@@ -142,7 +142,8 @@ export class QueryRouter implements StateAccess {
     const address = formatEndpoint(owner);
     const moving =
       `Its last owner, ${address}, does not run its task, which is probably being moved or ` +
-      `restored.${loopbackAdvice(owner)}`;
+      "restored. During a deployment, the store may also be catching up, or that instance's " +
+      `version may lack it.${loopbackAdvice(owner)}`;
     if (isSameEndpoint(owner, self)) return moving;
 
     const response = await client.send(owner, query, signal).catch((error: Error) => error);

@@ -34,7 +34,7 @@ export class CallQueue {
         const result = await this.#node.call(message, signal);
         deliverOutcome = () => emit(result);
       } catch (error) {
-        deliverOutcome = () => executor.fail(this.#node.label, error);
+        deliverOutcome = () => executor.fail(this.#node, error);
       }
       job.pendingCalls--;
       if (job.pendingCalls === 0) onReady();

@@ -57,7 +57,8 @@ export function deadLetterRecordOf(letter: DeadLetter, target: DeadLetterTarget)
 }
 
 /** A store entry has no source topic, so its headers name the store instead. */
-function partsOf({ origin, label: node, error }: DeadLetter, group: string) {
+function partsOf({ origin, node: failed, error }: DeadLetter, group: string) {
+  const node = failed.label;
   if (origin.kind === "entry") {
     const { name, message, stack } = describeError(error, inspect);
     const fields = { store: origin.store, group, error: name, message, stack, node };

@@ -1,6 +1,7 @@
 import type { CheckedRecord, OriginId, TaskOptions } from "../contracts/task.ts";
 import type { StoreJournal, Write } from "./buffered-store.ts";
 import type { Job } from "./job.ts";
+import type { PlanNode } from "../contracts/plan.ts";
 
 /** Runs the steps of a task atomically. A step is what one job does in one stage. */
 export class Executor implements StoreJournal {
@@ -38,8 +39,8 @@ export class Executor implements StoreJournal {
   }
 
   /** Fails the running step and rethrows. The first node that reports an error is blamed. */
-  fail(label: string, error: unknown): never {
-    this.job.failure ??= { label, error };
+  fail(node: Pick<PlanNode, "label">, error: unknown): never {
+    this.job.failure ??= { node, error };
     throw error;
   }
 

@@ -61,12 +61,12 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
     );
     const { schedule } = operator;
     if (node.kind === "operator" && node.store !== null && schedule !== undefined) {
-      const onDue = guardSchedule(schedule, node.label, executor);
+      const onDue = guardSchedule(schedule, node, executor);
       const { delayMs, take } = schedule;
       schedules.unshift({ store: node.store, stage, delayMs, take, onDue });
     }
     for (const [position, input] of [...node.inputs.entries()].reverse()) {
-      const receiver = guardInput(operator, { label: node.label, position }, executor);
+      const receiver = guardInput(operator, { node, position }, executor);
       const stageCount = stage - outputStage(input, stages);
       const checked = checkPartition && usesState(node) ? [checkPartition, receiver] : [receiver];
       downstream.get(input)?.unshift(delayed(fanOut(checked), stageCount, executor));
@@ -99,7 +99,7 @@ function partitionCheckOf(
     try {
       keyCheck.checkPartition(source.keyGroup, origin.record, partitionCount);
     } catch (error) {
-      executor.fail(source.label, error);
+      executor.fail(source, error);
     }
     verified = origin.record;
   };
@@ -109,7 +109,7 @@ function withKeyCheck(source: SourceNode, emit: Receiver, options: GraphOptions)
   const { keyCheck, executor } = options;
   if (keyCheck === undefined || source.keys.comparingSerde === null) return emit;
   const process = (message: Message) => keyCheck.checkPropertyOrder(source, message);
-  return fanOut([guardInput({ process }, { label: source.label, position: 0 }, executor), emit]);
+  return fanOut([guardInput({ process }, { node: source, position: 0 }, executor), emit]);
 }
 
 function isLateSink(node: PlanNode): node is SinkNode & { readonly lateInput: number } {
@@ -127,7 +127,7 @@ function withLateSinks(
   if (sinks.length === 0) return operator;
   const receiverOf = (sink: SinkNode) =>
     counted(
-      guardInput(createSink(sink, executor), { label: sink.label, position: 0 }, executor),
+      guardInput(createSink(sink, executor), { node: sink, position: 0 }, executor),
       counterOf(nodes.indexOf(sink), "in"),
       executor,
     );
@@ -185,24 +185,24 @@ function createSink(sink: SinkNode, executor: Executor): Operator {
 /** Returns a receiver for one input of an operator, which reports errors under the node's label. */
 function guardInput(
   operator: Operator,
-  { label, position }: { readonly label: string; readonly position: number },
+  { node, position }: { readonly node: PlanNode; readonly position: number },
   executor: Executor,
 ): Receiver {
   return (message) => {
     try {
       operator.process(message, position);
     } catch (error) {
-      executor.fail(label, error);
+      executor.fail(node, error);
     }
   };
 }
 
-function guardSchedule(schedule: Schedule, label: string, executor: Executor) {
+function guardSchedule(schedule: Schedule, node: PlanNode, executor: Executor) {
   return (entry: ScheduledEntry): void => {
     try {
       schedule.onDue(entry);
     } catch (error) {
-      executor.fail(label, error);
+      executor.fail(node, error);
     }
   };
 }

@@ -3,6 +3,7 @@ import type { Origin, Output } from "../contracts/task.ts";
 import type { RecordsTime, Watermarks } from "../contracts/time.ts";
 import type { DropReason } from "../types/app.ts";
 import type { Write } from "./buffered-store.ts";
+import type { PlanNode } from "../contracts/plan.ts";
 
 export type Receiver = (message: Message) => void;
 
@@ -73,7 +74,7 @@ export interface Handoff {
 }
 
 export interface Failure {
-  /** The label of the node whose callback or serde has thrown. */
-  readonly label: string;
+  /** The node whose callback or serde has thrown. */
+  readonly node: Pick<PlanNode, "label">;
   readonly error: unknown;
 }

@@ -15,10 +15,10 @@ export function stoppingError(failure: DeadLetter, partition: number): StreamsEr
 
 /** Returns the error that names a failed record, or a failed entry, of a task's partition. */
 export function recordFailed(failure: DeadLetter, partition: number): RecordFailedError {
-  const { origin, label, error } = failure;
+  const { origin, node, error } = failure;
   const { topic = null, offset = null } = origin.kind === "record" ? origin.record : {};
   return new RecordFailedError(
-    `${describeOrigin(origin, partition)} failed in ${label}: ${messageOf(error)}. ` +
+    `${describeOrigin(origin, partition)} failed in ${node.label}: ${messageOf(error)}. ` +
       "Fix the cause, or set the deadLetter option to continue past such failures.",
     { topic, partition, offset, cause: error },
   );

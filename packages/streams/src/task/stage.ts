@@ -173,7 +173,7 @@ export function runHead(
   job.timeMs = message?.meta.timeMs ?? -1;
   if (message?.isRefused) job.isRefused = true;
   if (message !== null) executor.run(job, receiver, message);
-  else if (failure !== null) job.failure = { label: input.source.label, error: failure.error };
+  else if (failure !== null) job.failure = { node: input.source, error: failure.error };
   else job.addEffect("nullValue");
   return job;
 }

@@ -1,5 +1,8 @@
 import type { PlanNode, SourceNode } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";
+import { reachable } from "../reachable.ts";
+
+export { reachable };
 
 type Graph = { readonly nodes: readonly PlanNode[] };
 
@@ -11,14 +14,6 @@ export function upstreamNodesOf(graph: Graph, nodes: readonly PlanNode[]): PlanN
 /** Returns the inputs of a node. Those of a repartition source are the sinks that write to it. */
 export function inputsOf(graph: Graph, node: PlanNode): readonly PlanNode[] {
   return node.kind === "source" ? graph.nodes.filter((sink) => writesTo(sink, node)) : node.inputs;
-}
-
-/** Returns the start items and all items that can be reached from them. */
-export function reachable<T>(start: readonly T[], neighborsOf: (item: T) => readonly T[]): T[] {
-  const found = new Set(start);
-  // The iteration also visits the items that it adds.
-  for (const item of found) for (const neighbor of neighborsOf(item)) found.add(neighbor);
-  return [...found];
 }
 
 export function writesTo(node: PlanNode, source: SourceNode): boolean {

@@ -92,7 +92,7 @@ class Subject {
         if (value === null) this.store.delete(key);
         else this.store.put(key, value);
       }
-      if (fails) this.executor.fail("test", new Error("failed"));
+      if (fails) this.executor.fail({ label: "test" }, new Error("failed"));
     };
     this.executor.run(job, action, null);
   }

@@ -115,7 +115,7 @@ test("a failed step makes no call, and a rejected call keeps the earlier work", 
   await harness.run();
   const checkpoint = await harness.commit();
   expect(valuesOf(checkpoint)).toEqual(["x"]);
-  expect(checkpoint.deadLetters.map(({ label }) => label)).toEqual(["mapAsync", "map"]);
+  expect(checkpoint.deadLetters.map(({ node: { label } }) => label)).toEqual(["mapAsync", "map"]);
 });
 
 test("closing a task aborts its running calls, and starts no waiting one", async () => {

@@ -120,11 +120,17 @@ describe("checkpoints", () => {
     expect(times).toEqual(["5", undefined, "6"]);
   });
 
-  test("a checkpoint may contain only some of the due windows, even after a mapAsync", async () => {
+  test.for([
+    { name: "leaves out due windows until their watermark is complete", length: 1, count: 0 },
+    { name: "contains only some of the due windows if they are large", length: 2 ** 20, count: 16 },
+  ])("a checkpoint $name, even after a mapAsync", async ({ length, count }) => {
     const harness = new TaskHarness((sources) => {
       const stream = sources.stream(a).mapAsync(async (value) => value);
       const windows = stream.window(tumbling({ sizeMs: 10, graceMs: 0 })).count("windows");
-      windows.closed().map(String).to(out);
+      windows
+        .closed()
+        .map(() => "x".repeat(length))
+        .to(out);
     });
     harness.append(
       "a",
@@ -139,7 +145,9 @@ describe("checkpoints", () => {
     // Two steps carry the watermark to the store, and the others each close a window.
     expect(harness.task.run(32)).toBe("busy");
     const { outputs, offsets } = await harness.commit();
-    expect([outputs.length, offsets.get("a")]).toEqual([30, 100]);
+    expect([outputs.length, offsets.get("a")]).toEqual([count, 100]);
+    await harness.run();
+    expect((await harness.commit()).outputs).toHaveLength(100 - count);
   });
 });
 

@@ -1,6 +1,6 @@
 import type { Part } from "../../contracts/parts.ts";
 import type { PlanNode, Subtopology } from "../../contracts/plan.ts";
-import { reachable } from "../../topology/traversal.ts";
+import { reachable } from "../../reachable.ts";
 import { hashOf } from "../key-checker.ts";
 
 /** Lists the parts of a subtopology. All sinks that write the same topic are one part. */

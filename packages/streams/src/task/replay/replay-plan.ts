@@ -4,7 +4,7 @@ import type { Part, Position, Replay, ReplayRange, TaskProgress } from "../../co
 import type { PlanNode, Subtopology } from "../../contracts/plan.ts";
 import type { JoinedTopics, SourceTime } from "../../contracts/time.ts";
 import { listed } from "../../errors.ts";
-import { reachable } from "../../topology/traversal.ts";
+import { reachable } from "../../reachable.ts";
 import { sourcesOf, storeOf } from "./parts.ts";
 import { isBefore, isSame, Positions } from "./positions.ts";
 

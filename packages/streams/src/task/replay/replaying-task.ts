@@ -3,8 +3,8 @@ import type { CommittedStore } from "../../contracts/store.ts";
 import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../../contracts/task.ts";
 import type { TimeAdvice } from "../../contracts/time.ts";
 import { listed, StreamsError } from "../../errors.ts";
-import { reachable } from "../../topology/traversal.ts";
 import { withoutSinks } from "../chain-notes.ts";
+import { reachable } from "../../reachable.ts";
 import { noCounts } from "../results.ts";
 import { createTask } from "../task.ts";
 import { BoundedTask } from "./bounded-task.ts";
@@ -12,8 +12,8 @@ import { holdsRecords, ReplayPlanner } from "./replay-plan.ts";
 import { BorrowedStore, ScratchStore, type TemporaryStore } from "./scratch-store.ts";
 
 export interface ReplayingTaskOptions extends TaskOptions, TaskProgress {
-  /** Opens an empty store for a scratch copy. Default: one in memory. */
-  readonly openTemporary?: (() => Promise<TemporaryStore>) | undefined;
+  /** Opens an empty store for a scratch copy. */
+  readonly openTemporary: () => Promise<TemporaryStore>;
   /** Called after each commit of a replay. */
   readonly onReplayed?: ((step: ReplayStep) => void) | undefined;
 }
@@ -184,9 +184,9 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
     const { replay, isDone } = task;
     const checkpoint = task.checkpoint();
     const { offsets, times, changes } = checkpoint;
-    const repeated = this.#repeatedLabels(replay);
-    const deadLetters = checkpoint.deadLetters.filter(({ label }) => !repeated.has(label));
-    const skipped = checkpoint.deadLetters.filter(({ label }) => repeated.has(label));
+    const repeated = this.#sharedNodes(replay);
+    const deadLetters = checkpoint.deadLetters.filter(({ node }) => !repeated.has(node));
+    const skipped = checkpoint.deadLetters.filter(({ node }) => repeated.has(node));
     if (isDone) this.#planner.finish(replay, times);
     for (const [topic, offset] of isDone ? [] : offsets) {
       this.#planner.advance(replay, topic, { offset, time: times.get(topic) });
@@ -217,13 +217,13 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
     };
   }
 
-  /** Returns the labels of the nodes that also run for other parts, and report failures there. */
-  #repeatedLabels({ targets }: Replay): Set<string> {
+  /** Returns the nodes that also run for other parts, and report failures there. */
+  #sharedNodes({ targets }: Replay): Set<object> {
     const others = this.#planner.positions.parts.filter(
       (part) => !targets.some(({ id }) => id === part.id),
     );
     const nodes = [...this.#options.subtopology.sources, ...others.flatMap((part) => part.nodes)];
-    return new Set(reachable(nodes, ({ inputs }) => inputs).map(({ label }) => label));
+    return new Set(reachable(nodes, ({ inputs }) => inputs));
   }
 
   #dropScratch(kept: readonly string[]): void {

@@ -5,7 +5,6 @@ import type {
   StoreCopy,
   StoreEntry,
 } from "../../contracts/store.ts";
-import { MemoryStore } from "../../memory/memory-store.ts";
 
 /** A store without a changelog. Closing it deletes it, and never rejects. */
 export interface TemporaryStore extends Pick<StoreCopy, "get" | "scan" | "close"> {
@@ -18,7 +17,7 @@ export class ScratchStore implements CommittedStore {
   #store: TemporaryStore | null = null;
   #writing: Promise<unknown> = Promise.resolve();
 
-  constructor(open = openInMemory) {
+  constructor(open: () => Promise<TemporaryStore>) {
     this.#open = open;
   }
 
@@ -50,7 +49,7 @@ export class ScratchStore implements CommittedStore {
 export class BorrowedStore extends ScratchStore {
   readonly #live: CommittedStore;
 
-  constructor(live: CommittedStore, open?: () => Promise<TemporaryStore>) {
+  constructor(live: CommittedStore, open: () => Promise<TemporaryStore>) {
     super(open);
     this.#live = live;
   }
@@ -70,10 +69,4 @@ export class BorrowedStore extends ScratchStore {
     const marked = (value: string | null) => (value === null ? "-" : `+${value}`);
     return super.write(new Map(Array.from(changes, ([key, value]) => [key, marked(value)])));
   }
-}
-
-async function openInMemory(): Promise<TemporaryStore> {
-  const store = new MemoryStore();
-  const write = (changes: StoreChanges) => store.apply(changes, 0);
-  return Object.assign(store, { write, close: async () => {} });
 }

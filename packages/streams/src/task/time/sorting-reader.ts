@@ -93,7 +93,7 @@ export class SortingReader implements TimedReader {
     try {
       store.put(key, `${envelope}\n${value}`);
     } catch (error) {
-      executor.fail(input.source.label, error);
+      executor.fail(input.source, error);
     }
   };
 

@@ -1,0 +1,176 @@
+import { portableMetadataOf } from "@sordini/model";
+import { describe, expect, test } from "vitest";
+import { decodeCommitMetadata, encodeCommitMetadata } from "../../src/contracts/commit-metadata.ts";
+import { type Sources, type Stream, tumbling } from "../../src/index.ts";
+import { DeployedTask, type Version } from "./deployed-task.ts";
+import { text } from "./harness.ts";
+
+const [a, b, out] = [text("a"), text("b"), text("out")];
+
+const list = (stream: Stream<string | null, string>, name: string) =>
+  void stream.aggregate(
+    name,
+    () => "",
+    (all, value) => `${all}${value};`,
+  );
+
+const lists =
+  (...names: string[]): Version =>
+  ({ stream }) => {
+    const all = stream(a);
+    for (const name of names) list(all, name);
+  };
+
+const closed = ({ stream }: Sources, name: string) =>
+  stream(a)
+    .window(tumbling({ sizeMs: 10, graceMs: 0 }))
+    .count(name)
+    .closed()
+    .map(String);
+
+const windows =
+  (name: string): Version =>
+  (sources) =>
+    closed(sources, name).to(out);
+
+/** Repeats a history, in which `interrupt` kills a version after one more commit each time. */
+async function atEveryCommit(
+  history: (task: DeployedTask, interrupt: (version: Version) => Promise<void>) => Promise<void>,
+) {
+  for (let commitsMax = 0; ; commitsMax++) {
+let hasEnded = false;
+    expect(commitsMax).toBeLessThan(200);
+    const task = new DeployedTask();
+    await history(task, async (version) => {
+      hasEnded = await task.run(version, { commitsMax });
+    });
+if (hasEnded) return;
+  }
+}
+
+describe("after a crash and a rollback at any commit", () => {
+  test("new and returning stores have each record once (I132)", () =>
+    atEveryCommit(async (task, interrupt) => {
+      task.send("a", 1, 2);
+      await task.run(lists("kept", "back"));
+      task.send("a", 3, 4);
+      await task.run(lists("kept"));
+      task.send("a", 5);
+      await interrupt(lists("kept", "back", "new"));
+      await task.run(lists("kept"));
+      await task.run(lists("kept", "back", "new"));
+      for (const name of ["kept", "back", "new"]) expect(task.valueOf(name)).toBe("1;2;3;4;5;");
+    }));
+
+  test("a renamed window emits each result once, also one that closed while idle (I133)", () =>
+    atEveryCommit(async (task, interrupt) => {
+      task.send("a", 1, 11, 12);
+      await task.run(windows("old"), { idleMs: 20 });
+      task.send("a", 21, 22, 23, 31);
+      await interrupt(windows("new"));
+      await task.run(windows("old"));
+      await task.run(windows("new"), { idleMs: 40 });
+      await task.run(windows("old"));
+      expect(task.outputs).toEqual(["1", "2", "3", "1"]);
+    }));
+
+  test("a sink that returns behind another store gets only what it has missed (I133)", () =>
+    atEveryCommit(async (task, interrupt) => {
+      task.send("a", 1, 11, 12);
+      await task.run(windows("old"));
+      task.send("a", 21, 22, 23, 31);
+      await task.run(lists("kept"));
+      await interrupt(windows("new"));
+      await task.run(lists("kept"));
+      await task.run(windows("old"));
+      expect(task.outputs).toEqual(["1", "2", "3"]);
+    }));
+
+  test("a store behind a live window is filled from a scratch copy", () =>
+    atEveryCommit(async (task, interrupt) => {
+      const extended: Version = (sources) => {
+        const results = closed(sources, "old");
+        results.to(out);
+        list(results, "new");
+      };
+      task.send("a", 1, 11, 12, 21);
+      await task.run(windows("old"));
+      task.send("a", 22, 23, 31);
+      await interrupt(extended);
+      await task.run(windows("old"));
+      await task.run(extended);
+      expect([task.valueOf("new"), task.outputs]).toEqual(["1;2;3;", ["1", "2", "3"]]);
+    }));
+
+  test.for([
+    ["latest", "3;3;3;"],
+    ["as-of", "1;3;3;"],
+  ] as const)("history is joined with the %s version of a new table", ([version, expected]) =>
+    atEveryCommit(async (task, interrupt) => {
+      const joined: Version = ({ stream, table }) =>
+        list(
+          stream(a).join(table(b), (_, row) => row, { version }),
+          "new",
+        );
+      task.send("b", 1, 3);
+      task.send("a", 2, 4);
+      await task.run(lists("kept"));
+      await interrupt(joined);
+      task.send("a", 5);
+      await task.run(lists("kept"));
+      await task.run(joined);
+      expect(task.valueOf("new")).toBe(expected);
+    }),
+  );
+});
+
+test("expired records shorten a fill, but stop a store that returns", async () => {
+  const task = new DeployedTask();
+  await task.run(lists("kept", "back"));
+  task.send("a", 1, 2);
+  await task.run(lists("kept"));
+  task.logStartOffset = 1;
+  await task.run(lists("kept", "new"));
+  expect(task.valueOf("new")).toBe("2;");
+  await expect(task.run(lists("back"))).rejects.toThrow('Cannot bring "back" up to date');
+  task.send("a", 3);
+  const lives = new Map([["test-back-changelog", { generation: 1, startsEmpty: true }]]);
+  await task.run(lists("back"), { lives });
+  expect(task.valueOf("back")).toBe("3;");
+});
+
+test("a replay writes dead letters only for the failures of new operators", async () => {
+  const failAt = (failing: string) => (value: string) => {
+    if (value === failing) throw new Error(value);
+    return value;
+  };
+  const version =
+    (isNew: boolean): Version =>
+    ({ stream }) => {
+      const checked = stream(a).map(failAt("1"));
+      list(checked, "kept");
+      if (isNew) list(checked.map(failAt("2")), "new");
+    };
+  const task = new DeployedTask();
+  task.send("a", 1, 2, 3);
+  await task.run(version(false));
+  await task.run(version(true));
+  expect([task.deadLetters, task.valueOf("new")]).toEqual([["1", "2"], "3;"]);
+});
+
+test("the oldest of very many positions are forgotten, and their stores are refused", async () => {
+  const task = new DeployedTask();
+  for (let number = 0; number < 40; number++) {
+    task.send("a", 1);
+    await task.run(windows(`w${number}`));
+  }
+  expect(task.parts.get("a")?.length).toBeLessThanOrEqual(2_500);
+  await expect(task.run(windows("w0"))).rejects.toThrow("is no longer valid");
+  expect(await task.run(windows("w30"))).toBe(true);
+});
+
+test("positions survive the restore of a backup", () => {
+  const parts = "0|a1|c3;offset=50";
+  const metadata = encodeCommitMetadata({ address: "host:1", fields: { offset: 70 }, parts });
+  expect(decodeCommitMetadata(portableMetadataOf(metadata)).parts).toBe(parts);
+});
