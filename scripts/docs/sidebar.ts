@@ -111,6 +111,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Reconciling the object store": "design/reconciliation",
     "Event time in Streams": "design/streams-time",
     "Full disks": "design/full-disks",
+    "Streams: deployments": "design/streams-deployments",
     "Streams: tables": "design/streams-tables",
     "Uploads and tiering": "design/uploads",
     "The NestJS transport": "design/nestjs-transport",
