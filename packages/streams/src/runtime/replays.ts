@@ -38,7 +38,7 @@ export function replayOptionsOf(
     for (const store of parts)
       onRestore?.({ store, partition, ...offsets, restoredRecords, isDone });
   };
-  return { onReplayed, openTemporary: () => openTemporary(context, stores, partition) };
+  return { onReplayed, openTemporary: () => openTemporary(context, stores) };
 }
 
 /** Sums the offsets of the replayed sources. */
@@ -57,9 +57,9 @@ function offsetsOf({ replay, offsets }: ReplayStep) {
 async function openTemporary(
   { rng, fail }: InstanceContext,
   stores: StoreProvider,
-  partition: number,
 ): Promise<TemporaryStore> {
-  const target = { store: `scratch-${rng.uint32()}-${rng.uint32()}`, partition };
+  // No store has an "@" in its name. The copies share that name, and thus their parent directory.
+  const target = { store: "@scratch", partition: rng.uint32() };
   const stamp = { topicId: "", layout: "scratch", nextOffset: 0, currentAtMs: 0 };
   const copy = await stores.open(target);
   const discard = async (): Promise<void> => {

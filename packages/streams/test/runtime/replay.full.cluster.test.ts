@@ -97,7 +97,7 @@ test("two versions pass tasks back and forth, and the new one's state is exact",
     const results = await readAtLeast(client, out, 12);
     expect(results.map(({ value }) => value)).toEqual(Array(12).fill("500"));
     const files = () => readdirSync(stateDir, { recursive: true, encoding: "utf8" });
-    await until(() => !files().some((file) => file.includes("scratch")));
+    await until(() => !files().some((file) => /scratch./.test(file)));
   }
 });
 
