@@ -91,7 +91,7 @@ export class DeployedTask {
   }
 
   async #commit(task: ReplayingTask): Promise<void> {
-const checkpoint = task.checkpoint();
+    const checkpoint = task.checkpoint();
     const { offsets, times, parts, changes, outputs, deadLetters } = checkpoint;
     for (const [topic, offset] of offsets) {
       this.#commits.set(topic, { offset, time: times.get(topic) });

@@ -38,13 +38,13 @@ async function atEveryCommit(
   history: (task: DeployedTask, interrupt: (version: Version) => Promise<void>) => Promise<void>,
 ) {
   for (let commitsMax = 0; ; commitsMax++) {
-let hasEnded = false;
+    let hasEnded = false;
     expect(commitsMax).toBeLessThan(200);
     const task = new DeployedTask();
     await history(task, async (version) => {
       hasEnded = await task.run(version, { commitsMax });
     });
-if (hasEnded) return;
+    if (hasEnded) return;
   }
 }
 
@@ -156,6 +156,27 @@ test("a replay writes dead letters only for the failures of new operators", asyn
   await task.run(version(false));
   await task.run(version(true));
   expect([task.deadLetters, task.valueOf("new")]).toEqual([["1", "2"], "3;"]);
+});
+
+test("a sink does not get rows from a scratch copy that lacks one of its sources", async () => {
+  const version =
+    (name: string, other: string): Version =>
+    ({ stream }) => {
+      const first = stream(a);
+      const both = first.merge(stream(b)).count(other);
+      first
+        .count(name)
+        .join(both, (own, all) => `${own}/${all}`)
+        .to(out);
+    };
+  const task = new DeployedTask();
+  task.send("a", 1);
+  task.send("b", 2);
+  await task.run(version("old", "both"));
+  await expect(task.run(version("new", "both"))).rejects.toThrow('Rebuild "both" too');
+  task.outputs.length = 0;
+  await task.run(version("new", "rebuilt"));
+  expect(task.outputs.at(-1)).toBe("1/2");
 });
 
 test("the oldest of very many positions are forgotten, and their stores are refused", async () => {

@@ -144,6 +144,9 @@ export class ReplayPlanner {
     const borrowed = others.filter(
       (part) => !scratch.includes(part) && !(reloads && tables.includes(part)),
     );
+    const partial = scratch.find(({ sources }) =>
+      sources.some((topic) => !isReplayed(topic) && !isLookedUp(topic)),
+    );
     const rangeOf = (topic: string): ReplayRange => {
       const committed = positions.committed(topic);
       if (isLookedUp(topic)) {
@@ -166,7 +169,7 @@ export class ReplayPlanner {
       ranges,
       scratch: scratch.map(({ name }) => name),
       borrowed: borrowed.map(({ name }) => name),
-      obstacle: obstacleOf({ targets, subtopology, ranges }),
+      obstacle: obstacleOf({ targets, subtopology, ranges }, partial),
     };
   }
 }
@@ -222,9 +225,19 @@ function precedes(a: Vector, b: Vector): boolean {
   return [...a].some(([topic, position]) => isBefore(position, b.get(topic) as Position));
 }
 
-function obstacleOf(replay: Pick<Replay, "targets" | "subtopology" | "ranges">): string | null {
+/** `partial` is a store whose scratch copy would lack the records of one of its sources. */
+function obstacleOf(
+  replay: Pick<Replay, "targets" | "subtopology" | "ranges">,
+  partial: Part | undefined,
+): string | null {
   const names = replay.targets.filter(holdsRecords).map(({ name }) => name);
   if (names.length === 0) return null;
+  if (partial !== undefined) {
+    return (
+      `The results of ${listed(names)} meet those of "${partial.name}" in a sink, but that store ` +
+      `also reads other topics. Rebuild "${partial.name}" too, or start empty with from: "latest".`
+    );
+  }
   for (const [topic, { from, to }] of replay.ranges) {
     if (from !== to && replay.subtopology.time?.repartitions.get(topic)?.isSorted) {
       return (
