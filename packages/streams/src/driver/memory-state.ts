@@ -1,6 +1,7 @@
 import { checkAccepted, type Deployment, planDeployment } from "../admin/deployment.ts";
 import { type Manifest, partsToReset, withoutParts } from "../admin/manifest.ts";
 import { type Commit, type Facts, inputsOf, type OffsetRange } from "../admin/proposal.ts";
+import type { ChainFields } from "../contracts/chains.ts";
 import { scheduledKeys } from "../contracts/operator.ts";
 import type { Plan } from "../contracts/plan.ts";
 import { deleteRetentionMsMin, type StoreChanges } from "../contracts/store.ts";
@@ -10,7 +11,7 @@ import type { TestDeployOptions } from "../types/driver.ts";
 import { MemoryTopic } from "./memory-topic.ts";
 
 export interface MemoryCommit extends Commit {
-  readonly notes?: Readonly<Record<string, number>> | undefined;
+  readonly notes?: ChainFields | undefined;
 }
 
 /** What a cluster keeps of an app between its deployments. */
