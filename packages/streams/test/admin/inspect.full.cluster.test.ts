@@ -56,7 +56,7 @@ test("an app's status survives restarts, and a rewound app refuses to run", asyn
   await client.admin().resetGroupOffsets("site", { to: "earliest" });
   const stopped = start().then((app) => app.stopped);
   await expect(stopped).rejects.toMatchObject({ code: "OFFSETS_REWOUND" });
-  await expectStatus({ state: "stopped" });
+  await expectStatus({ state: "crashed", lastError: { code: "OFFSETS_REWOUND" } });
   await resetApp(client, "site");
   await until(async () => (await listApps(client)).apps.length === 0);
 });

@@ -265,7 +265,7 @@ test(
       after: (delayMs, callback) => f.process.after(delayMs === 30_000 ? 500 : delayMs, callback),
       soon: (callback) => f.process.soon(callback),
     };
-    const { app } = await start(f, "a", { client, timers });
+    const { app } = await start(f, "a", { client, timers, repartitionHistoryMs: 0 });
     await f.until(() => delayed.length === 1);
     await app.close();
     await resetApp(f.sdk, "counter");
