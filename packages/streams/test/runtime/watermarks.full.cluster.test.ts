@@ -34,26 +34,31 @@ async function createSink(name: string): Promise<void> {
 
 test("windows after keyBy count a backlog, also one that follows an idle period", async () => {
   const [views, minutes] = [numbers("views"), numbers("minutes")];
+  const late = numbers("late");
+  // The validator refuses the first of these seconds, and the clock the second.
+  const wrong = [1_000_000, 9_000_000_001];
   const pages = topology("pages", ({ stream }) => {
-    stream(views, { time })
+    stream(views, { time, validTime: (_, { value }) => value !== wrong[0] })
       .keyBy("by-page", (second) => `page-${second % 5}`)
-      .window(tumbling({ sizeMs: 60_000, graceMs: 0 }))
+      .window(tumbling({ sizeMs: 60_000, graceMs: 0 }), { late })
       .count("counts")
       .closed()
       .to(minutes);
   });
   await createTopics(client, 4, [views]);
   await createSink(minutes.name);
-  const farFuture = 1_000_000;
-  const backlogs = [[...range(0, 1_801), farFuture], range(1_801, 3_601)];
+  await createSink(late.name);
+  const backlogs = [[...range(0, 1_801), ...wrong], range(1_801, 3_601)];
   for (const [index, backlog] of backlogs.entries()) {
     await sendSeconds(views, backlog);
     await using app = await pages.start(client, start());
     const expected = range(0, 150 * (index + 1)).map(() => 12);
     const results = await readAtLeast(client, minutes, expected.length);
     expect(results.map(({ value }) => value)).toEqual(expected);
-    expect(app.counts.late).toBe(0);
+    await expect.poll(() => app.counts.late).toBe(index === 0 ? wrong.length : 0);
   }
+  const refused = await readAtLeast(client, late, wrong.length);
+  expect(new Set(refused.map(({ value }) => value))).toEqual(new Set(wrong));
 });
 
 test("a backlog after keyBy joins the table as of each record's time", async () => {
