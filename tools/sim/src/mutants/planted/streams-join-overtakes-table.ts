@@ -9,8 +9,8 @@ export default {
   edits: [
     {
       file: "packages/streams/src/topology/ordered-joins.ts",
-      fragment: "keys, delayMs: 1, awaited",
-      replacement: "keys, delayMs: -1_000, awaited",
+      fragment: "delayMs: 1,",
+      replacement: "delayMs: -1_000,",
     },
   ],
 } satisfies Mutant;
