@@ -32,6 +32,8 @@ const schema = v.object({
       store: v.nullable(v.string()),
       /** The stores of other nodes that it reads. */
       reads: texts,
+      /** Set if the inputs after the first are tables that the node only waits for. */
+      awaitsTables: v.optional(v.boolean()),
       /** The ids of its counts. A topic has one for its source, and one for each of its sinks. */
       ids: texts,
     }),
@@ -127,7 +129,13 @@ export function retiredPartsOf({ parts }: Manifest): AppDescription["retired"] {
 function describeNode(node: PlanNode): Omit<DescribedNode, "inputs" | "ids"> {
   const { label } = node;
   if (node.kind === "operator") {
-    return { kind: "operator", label, store: node.store, reads: [...node.reads] };
+    return {
+      kind: "operator",
+      label,
+      store: node.store,
+      reads: [...node.reads],
+      ...(node.time?.awaitsTables && { awaitsTables: true }),
+    };
   }
   if (node.kind === "async") return { kind: "operator", label, store: null, reads: [] };
   const kind = node.isRepartition ? "repartition" : "topic";

@@ -105,7 +105,9 @@ export class Follower {
     this.#readings.set(`${app}/${topic}`, reading);
     const commits = snapshot.commitsOf(app, topic);
     const [writer] = this.#writers.get(topic) ?? [];
-    const written = writer && inOwnTime(this.#write(topic, snapshot), commits, reading.ownTimes);
+    const written =
+      writer &&
+      inOwnTime(this.#write(topic, snapshot), commits, { marks: reading.ownTimes, monotonicMs });
     return snapshot.endsOf(topic).map((end, partition) => {
       reading.partitions[partition] ??= { marks: [], changedAtMs: monotonicMs };
       const state = reading.partitions[partition];
@@ -177,20 +179,23 @@ export class Follower {
 
 /**
  * The writers' watermark is about record timestamps. If a `time` function yields other times, the
- * largest of them counts once that watermark has passed the timestamps of all records so far.
+ * largest of them counts once that watermark has passed the timestamps of all records so far. With
+ * LogAppendTime, it counts once the writers have processed all input that they have now.
  */
 function inOwnTime(
   written: Progress,
   commits: readonly (ChainCommit | undefined)[],
-  marks: Mark<number>[],
+  { marks, monotonicMs }: { readonly marks: Mark<number>[]; readonly monotonicMs: number },
 ): Progress {
   const fields = commits.flatMap((commit) => (commit === undefined ? [] : [commit.fields]));
-  if (fields.length > 0 && fields.every(({ stamp }) => stamp === undefined)) return written;
+  const isRestamped = fields.some(({ restamped }) => restamped === 1);
+  if (!isRestamped && usesTimestamps(fields)) return written;
   const stampMs = Math.max(-1, ...fields.map(({ stamp = -1 }) => stamp));
-  if (stampMs >= 0 && fields.every(({ stamp, seen }) => stamp === seen)) return written;
   const seenMs = Math.max(-1, ...fields.map(({ seen = -1 }) => seen));
-  const passedMs = written.isIdle ? written.heldMs : written.watermarkMs;
-  const watermarkMs = advance(marks, { at: stampMs + 1, value: seenMs }, passedMs) ?? -1;
+  const [at, position] = isRestamped
+    ? [monotonicMs, written.completeAtMs]
+    : [stampMs + 1, written.isIdle ? written.heldMs : written.watermarkMs];
+  const watermarkMs = advance(marks, { at, value: seenMs }, position) ?? -1;
   // Only records advance this time. A busy writer whose filter passes none must not stop it.
   const keepsUp = written.awaitedApp === null && written.completeAtMs > -Infinity;
   return {
@@ -199,6 +204,12 @@ function inOwnTime(
     heldMs: written.heldMs === Infinity ? Infinity : watermarkMs,
     isIdle: written.isIdle || (keepsUp && watermarkMs === seenMs),
   };
+}
+
+/** Whether a source has no `time` function, or its records show that it yields the timestamps. */
+function usesTimestamps(fields: readonly ChainFields[]): boolean {
+  const isKnown = fields.some(({ stamp }) => stamp !== -1);
+  return isKnown && fields.every(({ stamp, seen }) => stamp === undefined || stamp === seen);
 }
 
 /** Adds a mark, and returns the value of the last one that `position` has reached. */

@@ -41,7 +41,8 @@ export function writersBefore(writers: Writers, topics: readonly string[]): Writ
 }
 
 function writersOf(app: string, { nodes, subtopologies, lateTopics }: AppDescription): Writer[] {
-  const inputsOf = ({ inputs }: DescribedNode) => inputs.flatMap((index) => nodes[index] ?? []);
+  const inputsOf = ({ inputs, awaitsTables }: DescribedNode) =>
+    (awaitsTables ? inputs.slice(0, 1) : inputs).flatMap((index) => nodes[index] ?? []);
   const isTopic = ({ kind }: DescribedNode) => kind !== "operator";
   const sinks = nodes
     .filter((node) => isTopic(node) && !lateTopics.includes(node.label))

@@ -10,6 +10,8 @@ export type ChainFields = CommitMetadata["fields"] & {
   readonly seen?: number;
   /** The largest record timestamp. It is present only if the source has a `time` function. */
   readonly stamp?: number;
+  /** 1 if the leader has replaced the timestamps, because the topic has LogAppendTime. */
+  readonly restamped?: number;
   /** 1 while the partition's watermark comes from its writers instead of its records. */
   readonly follows?: number;
 };

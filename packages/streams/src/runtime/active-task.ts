@@ -42,6 +42,8 @@ interface Input extends TopicPartition {
   lastEpoch: EpochStart | undefined;
   /** The app for which the partition waits. It is committed, so that tools can show it. */
   awaitedApp?: string | null;
+  /** Whether the last batch had LogAppendTime, if the task has received any. */
+  isRestamped?: boolean;
 }
 
 /**
@@ -138,6 +140,7 @@ export class ActiveTask {
     if (!this.isReplaying && batch.leaderEpoch !== input.lastEpoch?.epoch) {
       input.lastEpoch = { epoch: batch.leaderEpoch, start: batch.firstOffset };
     }
+    input.isRestamped = batch.timestampType === "logAppendTime";
     this.#task.append(batch.topic, batch);
   }
 
@@ -218,12 +221,13 @@ export class ActiveTask {
     const totals = totalsAfter([...this.lastCommits.values()], checkpoint, wallMs);
     return Array.from(checkpoint.offsets, ([topic, offset], index) => {
       const time = fieldsOfTime(checkpoint.times.get(topic));
-      const { lastEpoch, awaitedApp } = this.#inputs.get(topic) as Input;
+      const { lastEpoch, awaitedApp, isRestamped } = this.#inputs.get(topic) as Input;
       const fields = {
         ...instance.fields,
         offset,
         ...time,
         ...checkpoint.notes.get(topic),
+        ...((isRestamped ?? this.lastCommits.get(topic)?.fields.restamped) && { restamped: 1 }),
         ...(awaitedApp && { [awaitedPrefix + awaitedApp]: 1 }),
         ...(index === 0 && totals.fields),
       };

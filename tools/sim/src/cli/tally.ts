@@ -113,6 +113,7 @@ const activities: Readonly<Record<string, string>> = {
   "remote runs checked to the end": "remote runs checked to the end",
   "Streams aggregates checked": "Streams totals checked",
   "Streams results compared with a batch": "Streams reports checked",
+  "Streams results of a second app checked": "Streams digests checked",
   "Streams windows checked": "Streams windows checked",
   "Streams late records checked": "Streams late records checked",
   "Streams dead letters checked": "Streams dead letters checked",

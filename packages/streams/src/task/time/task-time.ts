@@ -185,7 +185,9 @@ export class TaskTime {
         heldMs = Math.min(heldMs, time.holdBack?.(timeMs) ?? timeMs);
       }
     }
-    return heldMs;
+    if (heldMs === Infinity || this.#isSettled) return heldMs;
+    this.#hasWithheldWatermarks = true;
+    return -1;
   }
 
   #keyed(output: Output, job: Job): Output {

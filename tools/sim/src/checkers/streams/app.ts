@@ -19,6 +19,8 @@ export const appTopics = {
   /** A table of the pages, which a visit must find updated however late it is fetched. */
   revisions: "meters-revisions",
   reports: "meters-reports",
+  /** A second app counts the reports, and writes this topic. */
+  digests: "meters-digests",
   pages: "meters-pages-repartition",
   sites: "meters-sites-repartition",
 } as const;

@@ -11,6 +11,7 @@ import {
 
 export interface StoredRecord extends TextRecord {
   readonly offset: Offset;
+  readonly timestampMs?: number;
 }
 
 /** Returns what a `read_committed` consumer would read from a partition that deletes nothing. */

@@ -105,6 +105,7 @@ function storedRecordOf(record: NumberedRecord): StoredRecord {
   const trace = record.headers.find((header) => header.key === "trace")?.value;
   return {
     offset,
+    timestampMs: record.timestamp,
     key: isUtf8(key) ? utf8Decode(key) : binaryKeyMarker + hexEncode(key),
     value: value && utf8Decode(value),
     trace: trace ? utf8Decode(trace) : undefined,

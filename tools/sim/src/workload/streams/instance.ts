@@ -174,12 +174,12 @@ function acceleratedTimers(process: SimProcess): Timers {
 /**
  * A start may fail while brokers are unavailable. An instance that has started must wait for them.
  */
-function isUnavailable(error: unknown): boolean {
+export function isUnavailable(error: unknown): boolean {
   if (!(error instanceof SordiniError)) return false;
   return error.retriable || error.code === "INVALID_REPLICATION_FACTOR";
 }
 
-function describeError(error: unknown): string {
+export function describeError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const code = "code" in error ? `${String(error.code)}: ` : "";
   const cause = error.cause === undefined ? "" : `\ncaused by ${describeError(error.cause)}`;

@@ -27,6 +27,7 @@ import {
   type LocalEntries,
   type TimedOffset,
 } from "../../checkers/streams/results.ts";
+import { checkDigests } from "../../checkers/streams/digests.ts";
 import { checkStatus } from "../../checkers/streams/status.ts";
 import { checkReports } from "../../checkers/streams/visits.ts";
 import { anyTimestampConfigs } from "../../cluster/shape.ts";
@@ -34,6 +35,7 @@ import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import type { PartitionTruth } from "../groups/sdk-group.ts";
 import { AppLogs } from "./app-logs.ts";
+import { DigestApp } from "./digest-app.ts";
 import { Feeder } from "./feeder.ts";
 import { Host } from "./host.ts";
 import { VisitFeeder } from "./visit-feeder.ts";
@@ -70,6 +72,8 @@ export class StreamsLoad {
   readonly #visitFeeder: VisitFeeder;
   readonly #hosts: readonly Host[];
   readonly #logs: AppLogs;
+  /** Half of the runs have a second app, which reads results of the first. */
+  readonly #digest: DigestApp | null;
   readonly #writes: LocalEntries[] = [];
   readonly #deletions: TimedOffset[] = [];
   #phase: "churning" | "catching up" | "closing" = "churning";
@@ -80,6 +84,8 @@ export class StreamsLoad {
     const { cluster, replication } = options;
     this.#options = options;
     this.#client = new ClusterClient(cluster);
+    const { chance } = this.#client;
+    this.#digest = chance.isHit(0.5) ? new DigestApp(cluster, chance) : null;
     this.#feeder = new Feeder(cluster);
     this.#logs = new AppLogs(cluster, { appended: cluster.appended, replication });
     this.#visitFeeder = new VisitFeeder(cluster, this.#logs);
@@ -108,6 +114,7 @@ export class StreamsLoad {
   async prepare(): Promise<void> {
     const { chance, process } = this.#client;
     await this.#createUserTopics();
+    if (chance.isHit(0.5)) this.#digest?.start();
     await this.#visitFeeder.sendBacklog();
     this.#visitFeeder.start();
     this.#feeder.start();
@@ -162,12 +169,15 @@ export class StreamsLoad {
     this.#visitFeeder.stop();
     if (!isAvailable()) {
       for (const { instance } of this.#hosts) instance?.kill();
+      this.#digest?.kill();
       return;
     }
     this.#check();
     this.outstanding = "an instance does not close";
     for (const { instance } of this.#hosts) instance?.close(closeMs);
-    while (this.#hosts.some(({ isRunning }) => isRunning)) await process.sleep(pollMs);
+    this.#digest?.close(closeMs);
+    while ([...this.#hosts, this.#digest].some((each) => each?.isRunning))
+      await process.sleep(pollMs);
   }
 
   #isCaughtUp(): boolean {
@@ -175,7 +185,11 @@ export class StreamsLoad {
     const unowned = stale && `no task has the current state of ${stale.store}/${stale.partition}`;
     const sending = this.#feeder.isDone && this.#visitFeeder.isDone ? undefined : "a send hangs";
     const unfinished = this.#logs.backlog ?? unowned ?? sending;
-    const reason = unfinished ?? checkReports(this.#logs.read) ?? "";
+    const reason =
+      unfinished ??
+      checkReports(this.#logs.read) ??
+      (this.#digest && checkDigests(this.#logs.read)) ??
+      "";
     if (reason !== this.outstanding) this.#options.cluster.world.note(`STREAMS ${reason}`);
     this.outstanding = reason;
     return reason === "";
@@ -206,6 +220,7 @@ export class StreamsLoad {
       counts.add("Streams windows checked", read(appTopics.windows, partition).length);
       counts.add("Streams late records checked", read(appTopics.late, partition).length);
       counts.add("Streams reports checked", read(appTopics.reports, partition).length);
+      counts.add("Streams digests checked", read(appTopics.digests, partition).length);
       counts.add("Streams dead letters checked", read(appTopics.deadLetters, partition).length);
     }
     counts.add("repartition topics trimmed", this.#deletions.length);
@@ -230,6 +245,8 @@ export class StreamsLoad {
       for (const host of this.#hosts) {
         if (!host.isRunning && (!isChurning || chance.isHit(0.6))) host.start();
       }
+      if (isChurning && chance.isHit(0.05)) this.#digest?.kill();
+      else this.#digest?.start();
       await process.sleep(chance.within(20, 500));
     }
   }
@@ -242,10 +259,12 @@ export class StreamsLoad {
       assignments: [],
     };
     const alarmConfigs = { ...userTopicConfigs, "max.message.bytes": `${alarmBytesMax}` };
+    const ownConfigs: Record<string, Record<string, string>> = {
+      [appTopics.alarms]: alarmConfigs,
+      [appTopics.reports]: { ...userTopicConfigs, "message.timestamp.type": "CreateTime" },
+    };
     const configsOf = (name: string) =>
-      Object.entries(name === appTopics.alarms ? alarmConfigs : userTopicConfigs).map(
-        ([key, value]) => ({ key, value }),
-      );
+      Object.entries(ownConfigs[name] ?? userTopicConfigs).map(([key, value]) => ({ key, value }));
     const names = Object.values(appTopics).filter((name) => !repartitionTopics.includes(name));
     const missing = () => names.filter((name) => !cluster.image.topicIds.has(name));
     while (missing().length > 0) {

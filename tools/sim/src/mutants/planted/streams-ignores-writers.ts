@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+import { streamsFocus } from "../streams-focus.ts";
+
+export default {
+  name: "streams-ignores-writers",
+  what: "An app takes its watermark from the records that another app has written.",
+  focus: streamsFocus,
+  breaks: ["I137", "L15"],
+  edits: [
+    {
+      file: "packages/streams/src/task/time/following-reader.ts",
+      fragment: "if (!this.isFollowing) return super.watermarkIn(scope);",
+      replacement: "return super.watermarkIn(scope);",
+    },
+  ],
+} satisfies Mutant;
