@@ -116,6 +116,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Uploads and tiering": "design/uploads",
     "The NestJS transport": "design/nestjs-transport",
     "Dispatch in the SDK": "design/sdk-dispatch",
+    "Apps that feed each other": "design/streams-chains",
     "Paused work": "design/pauses",
     "The quarantine": "design/quarantine",
     "Who owns an object store": "design/store-ownership",

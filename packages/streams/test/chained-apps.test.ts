@@ -60,7 +60,7 @@ class Apps {
       await app.settle().finally(() => done.add(index));
     });
     await Promise.all(running);
-    expect(this.all.filter(({ counts }) => counts.late > 0)).toHaveLength(0);
+    if (this.all.some(({ counts }) => counts.late > 0)) throw new Error("A record was late");
     const text = (bytes: Uint8Array | null) => Buffer.from(bytes ?? []).toString();
     const results = this.#topic("out")?.records ?? [];
     return results.map((r) => `${text(r.key)} ${r.timestampMs} ${text(r.value)}`).sort();

@@ -31,6 +31,7 @@ interface Source {
   readonly searchedEnds: number[];
   /** The number of the search that must end before tasks read on. */
   awaitedSearch: number;
+  isLogged?: boolean;
 }
 
 const producerIdsMax = 1_000;
@@ -152,6 +153,12 @@ export class WriterWatcher {
       this.#sources.get(topic)?.producerIds.clear();
       const writers = [...new Set(this.chains.before([topic]).map((each) => each.app))];
       logger?.info({ app, topic, writers }, "Found the apps that lead to a source of an app");
+    }
+    for (const [topic, source] of this.#sources) {
+      if (source.awaitedSearch !== number || source.isLogged || this.chains.follows(topic))
+        continue;
+      source.isLogged = true;
+      logger?.info({ app, topic }, "Found no app for a source that is written in transactions");
     }
     this.#endedSearch = number;
     for (const task of this.#options.tasks().running) this.#options.scheduler.wake(task);

@@ -11,9 +11,11 @@ import { runs, start } from "./instance-fixture.ts";
 const sales = { name: "sales", key: string, value: json<number>() };
 const tens = tumbling({ sizeMs: 10, graceMs: 0 });
 const planned = (name: string, define: (sources: Sources) => void) => ({
-  plan: planOf(topology(name, (sources) => {
- define(sources);
-})),
+  plan: planOf(
+    topology(name, (sources) => {
+      define(sources);
+    }),
+  ),
 });
 const times = ({ stream }: Sources) =>
   stream(orders, { time: Number })
