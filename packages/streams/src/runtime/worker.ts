@@ -105,18 +105,7 @@ export class Worker {
     this.#agreement = this.#newAgreement(hasState);
     this.#copies = new CommitCopies(context, { client, topics: this.#topics, hasState });
     this.#transactions = this.#newTransactions();
-    const lateRecords = new LateRecordReporter(context, options.onFirstLateRecord);
-    this.#committer = new Committer(context, {
-      transactions: this.#transactions,
-      commitIntervalMs: options.commitIntervalMs ?? commitIntervalMsDefault,
-      onTaken: () => this.#scheduler.resume(),
-      onCommitted: (task, { outputs }) => {
-        this.#limitWatcher.expiredResults.report(outputs);
-        this.#trimmer.onCommitted(task);
-        lateRecords.report(this.counts.late);
-        if (task.hasDiverged) this.#input.rejoin();
-      },
-    });
+    this.#committer = this.#newCommitter();
     const scheduler = new Scheduler(context, this.#committer);
     this.#scheduler = scheduler;
     const writers = this.#newWriterWatcher(subtopologies);
@@ -239,6 +228,21 @@ export class Worker {
       subtopologies: waitForApps ? subtopologies : [],
       tasks: () => this.tasks,
       scheduler: this.#scheduler,
+    });
+  }
+
+  #newCommitter(): Committer {
+    const lateRecords = new LateRecordReporter(this.#context, this.#options.onFirstLateRecord);
+    return new Committer(this.#context, {
+      transactions: this.#transactions,
+      commitIntervalMs: this.#options.commitIntervalMs ?? commitIntervalMsDefault,
+      onTaken: () => this.#scheduler.resume(),
+      onCommitted: (task, { outputs }) => {
+        this.#limitWatcher.expiredResults.report(outputs);
+        this.#trimmer.onCommitted(task);
+        lateRecords.report(this.counts.late);
+        if (task.hasDiverged) this.#input.rejoin();
+      },
     });
   }
 
