@@ -31,8 +31,10 @@ export function replayOptionsOf(
     restoredRecords += step.recordCount;
     const { skipped, isDone } = step;
     if (skipped.length > 0) {
-      const failures = { ...fields, count: skipped.length, err: skipped[0] };
-      logger?.warn(failures, "A replay has skipped records that fail");
+      logger?.warn(
+        { ...fields, count: skipped.length, err: skipped[0] },
+        "A replay has skipped records that fail",
+      );
     }
     if (isDone) logger?.info(fields, "Finished a replay");
     for (const store of parts)

@@ -101,7 +101,7 @@ test("two versions pass tasks back and forth, and the new one's state is exact",
   }
 });
 
-test("queries and views never show a store that is behind, even after a tool's commit", async () => {
+test("queries and views never show a store that is behind, even after a group reset", async () => {
   const { source, send } = await createSource("viewed", 1);
   const out = text("viewed-out");
   await createTopics(client, 1, [out]);

@@ -93,8 +93,9 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
     throw new StreamsError(
       "TOPOLOGY_CHANGED",
       `Cannot bring ${names} up to date, because ${topic}-${this.#options.partition} no longer ` +
-        "has all the records for that. Deploy the previous version, or run `sordini streams " +
-        'reset APP --store NAME` and start again, with from: "latest" if it should start empty.',
+        "has all the records for that. Deploy the previous version, or run " +
+        "`sordini streams reset APP --store NAME` and start again, " +
+        'with from: "latest" if it should start empty.',
     );
   }
 
