@@ -80,6 +80,7 @@ export function streamsPage(): string {
     Windows: ["./topology/windows.ts"],
     "State and processors": ["./types/state.ts"],
     "Running an app": ["./types/app.ts"],
+    "Planning a deployment": ["./types/deployment.ts"],
     Queries: ["./types/queries.ts"],
     Testing: ["./driver/test-driver.ts", "./types/driver.ts"],
     "Resetting an app": ["./admin/reset.ts"],
