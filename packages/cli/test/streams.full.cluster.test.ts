@@ -61,6 +61,21 @@ test("streams reset deletes an app's topics and offsets only with --yes", async 
   });
 });
 
+test("streams describe lists retired stores, and streams reset --store deletes them", async () => {
+  for (const stores of [["a", "b", "c"], ["a"]]) {
+    const till = topology("till", ({ stream }) => {
+      for (const store of stores) stream("orders").count(store);
+    });
+    await prepareApp(client, planOf(till), { newSecret: () => "s", clock: { wallMs: () => 0 } });
+  }
+  expect((await run("streams describe till")).stdout).toMatch(/^b +store +till-b-changelog/m);
+  expect((await run("streams reset till --store d --yes")).stderr).toContain('has "a", "b", "c"');
+  expect((await run("streams reset till --store b")).exitCode).toBe(1);
+  const { stdout } = await run("streams reset till --store b --store c --yes -o json");
+  expect(JSON.parse(stdout).topics).toEqual(["till-b-changelog", "till-c-changelog"]);
+  expect((await run("streams describe till")).stdout).not.toContain("RETIRED");
+});
+
 test("streams reset explains why it refuses a topic that belongs to no app", async () => {
   const { exitCode, stderr } = await run("streams reset photo --yes");
   expect(exitCode).toBe(1);
