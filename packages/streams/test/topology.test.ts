@@ -134,10 +134,10 @@ describe("partition counts", () => {
     expect(countsOf(define, { a: 2, b: 5 })).toEqual([2, 5, 5, 5]);
   });
 
-  test("a mismatch names the topics and advises keyBy", () => {
+  test("a mismatch names the topics and advises a repartition", () => {
     const define: Define = ({ stream, table }) => void stream(a).join(table(b), same);
     expect(() => countsOf(define, { a: 8, b: 3 })).toThrow(
-      failure("PARTITION_COUNT_MISMATCH", '"b" has 3, "a" has 8. Call keyBy'),
+      failure("PARTITION_COUNT_MISMATCH", '"b" has 3, "a" has 8. Repartition'),
     );
   });
 });

@@ -422,8 +422,8 @@ export interface Admin
   ): Promise<ResetOffset[]>;
   /**
    * Deletes committed offsets, and returns the partitions that had one. Rejects with
-   * `GROUP_SUBSCRIBED_TO_TOPIC` while a member subscribes to the topic (KIP-496). With no topics, it
-   * only checks that the group exists and that the client has the Delete permission on it.
+   * `GROUP_SUBSCRIBED_TO_TOPIC` while a member subscribes to the topic (KIP-496). With no topics,
+   * it only checks that the group exists and that the client has the Delete permission on it.
    */
   deleteGroupOffsets(
     group: string,

@@ -162,7 +162,7 @@ test("a keyBy is reset with its helper and its stores, and its sink is not refil
   expect(app.steps(windowed({})).k).toMatch(/^refuse/);
 });
 
-test("a keyBy that replaces another takes over at the committed offsets, also in a rollback", () => {
+test("a keyBy that replaces another begins at the committed offsets, also in a rollback", () => {
   const via =
     (name: string): Version =>
     (input) =>

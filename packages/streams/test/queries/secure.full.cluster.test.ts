@@ -121,7 +121,11 @@ test("instances with minimal ACLs query each other, and others need the secret",
   await second.close();
   expect(logger.warn).not.toHaveBeenCalled();
 
-  // A reset that lacks any one permission deletes nothing.
+  await expectSafeResets(client);
+});
+
+/** A reset that lacks any one permission deletes nothing. */
+async function expectSafeResets(client: Client): Promise<void> {
   const state = () =>
     Promise.all([root.admin().listTopics(), root.admin().listGroupOffsets(shop.name)]);
   const before = await state();
@@ -144,4 +148,4 @@ test("instances with minimal ACLs query each other, and others need the secret",
   const names = (await root.admin().listTopics()).map(({ name }) => name);
   expect(names.filter((name) => name.startsWith("shop-"))).toEqual([]);
   expect(await root.admin().listGroupOffsets(shop.name)).toEqual([]);
-});
+}
