@@ -3,6 +3,7 @@ import { expect, test, vi } from "vitest";
 import { decodeError, encodeError } from "../src/admin/last-error.ts";
 import { decodeCommitMetadata, encodeCommitMetadata } from "../src/contracts/commit-metadata.ts";
 import { scheduledKey } from "../src/contracts/operator.ts";
+import type { PlanNode } from "../src/contracts/plan.ts";
 import { type Sources, testDriver, topology } from "../src/index.ts";
 import { ExpiredResultReporter } from "../src/runtime/expired-results.ts";
 import { totalsAfter } from "../src/runtime/task-totals.ts";
@@ -122,7 +123,8 @@ test.each([
     key: scheduledKey(5, "secret"),
     value: "",
   } as const;
-  const encoded = encodeError(recordFailed({ origin, label: "map", error: new Error(thrown) }, 0));
+  const node = { label: "map" } as PlanNode;
+  const encoded = encodeError(recordFailed({ origin, node, error: new Error(thrown) }, 0));
   expect(encoded).not.toMatch(/secret|u001b/);
   expect(decodeError(encoded, 0)?.message).toContain(kept);
   expect(decodeError(encoded, 0)?.message).toContain('store "sums" failed in map');
