@@ -111,6 +111,7 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
     const page = await fixture.open("/ui/");
     const apps = page.getByRole("table", { name: "Apps" });
     await apps.getByText("Crashed").waitFor();
+    await page.getByText("Streams apps have crashed").first().waitFor();
     await screenshot(page, "app-overview");
     await apps.getByRole("link", { name: "shop" }).click();
     await page.getByText("The app has crashed").waitFor();
