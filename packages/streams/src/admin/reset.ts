@@ -1,7 +1,7 @@
 import { counted } from "@sordini/base";
 import { type ClientApi, SordiniError } from "@sordini/client";
-import { listed, StreamsError } from "../errors.ts";
-import { checkResetOptions } from "../runtime/options.ts";
+import * as v from "valibot";
+import { invalidOption, listed, StreamsError } from "../errors.ts";
 import {
   countMembers,
   findTopics,
@@ -95,6 +95,20 @@ export async function resetApp(
     });
   }
   return { topics: [...topics, metadataTopic], offsetCount: offsets.length };
+}
+
+const optionsSchema = v.strictObject({
+  dryRun: v.optional(v.boolean()),
+  stores: v.optional(v.pipe(v.array(v.string()), v.nonEmpty())),
+});
+
+/** A misspelled or empty `stores` must not reset the whole app. */
+function checkResetOptions(options: unknown): void {
+  if (v.is(optionsSchema, options)) return;
+  throw invalidOption(
+    "resetApp takes the options dryRun, a boolean, and stores, an array of at least one name, " +
+      `got ${JSON.stringify(options)}`,
+  );
 }
 
 const ignoreMissingGroup = recoverFrom("GROUP_ID_NOT_FOUND");

@@ -54,11 +54,6 @@ const viewSchema = object<keyof ViewOptions>({
 
 const planSchema = object({ from: oneOf(["earliest", "latest"]) });
 
-const resetSchema = object({
-  dryRun: v.boolean("one of true, false"),
-  stores: whole(v.pipe(v.array(text), v.nonEmpty()), "an array of at least one name"),
-});
-
 const closeSchema = object({ timeoutMs: integer(0) });
 
 /** Throws INVALID_OPTION for an option that is missing, unknown or invalid. */
@@ -88,11 +83,6 @@ export function checkPlanArguments(client: unknown, options: object): void {
     throw invalidOption("plan takes a Client first. Example: plan(client)");
   }
   checkFields(options, planSchema);
-}
-
-/** A misspelled or empty `stores` must not reset the whole app. */
-export function checkResetOptions(options: object): void {
-  checkFields(options, resetSchema);
 }
 
 export function checkCloseOptions(options: unknown): void {
