@@ -12,15 +12,18 @@ import { readDescription } from "../admin/status-topic.ts";
 import { Chains } from "../chains/chains.ts";
 import type { WriterState } from "../contracts/chains.ts";
 import type { Subtopology } from "../contracts/plan.ts";
+import type { ActiveTask } from "./active-task.ts";
 import type { InstanceContext } from "./context.ts";
 import { lateWarningIntervalMs, retryDelays, topicCheckIntervalMs } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
-import type { TaskManager } from "./task-manager.ts";
 
 export interface WriterWatcherOptions {
   readonly client: ClientApi;
   readonly subtopologies: readonly Subtopology[];
-  readonly tasks: () => TaskManager;
+  readonly tasks: () => {
+    readonly running: Iterable<ActiveTask>;
+    find(partition: TopicPartition): ActiveTask | undefined;
+  };
   readonly scheduler: Scheduler;
 }
 
