@@ -131,6 +131,8 @@ export interface Shape extends MoveShape, StoreShape {
   readonly streamsHosts: number;
   /** The faults that hit those instances. Only a focus leaves out some kinds. */
   readonly instanceFaults: readonly InstanceFault[];
+  /** Whether the instances run different versions of the app. Default: in half of the runs. */
+  readonly deploysStreams?: boolean;
   /** Broker settings that a test puts in place of the simulator's. */
   readonly configs?: Readonly<Record<string, string>>;
 }

@@ -11,8 +11,15 @@ export const streamsFocus = {
     thinkMs: 300,
     partitions: 1,
     streamsHosts: 3,
+    deploysStreams: false,
     delayedCallShare: 0.15,
   },
   faults: ["reset", "slow links", "late messages"],
   intervalMs: 500,
+} satisfies Focus;
+
+/** The instances also run different versions of the app. */
+export const deploymentsFocus = {
+  ...streamsFocus,
+  shape: { ...streamsFocus.shape, brokers: 1, deploysStreams: true },
 } satisfies Focus;

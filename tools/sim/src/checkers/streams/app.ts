@@ -23,6 +23,9 @@ export const appTopics = {
   digests: "meters-digests",
   pages: "meters-pages-repartition",
   sites: "meters-sites-repartition",
+  tallies: "meters-tallies",
+  bills: "meters-bills",
+  recounts: "meters-recounts",
 } as const;
 
 export const repartitionTopics: readonly string[] = [
@@ -53,6 +56,14 @@ const visitStores = [
   "periods",
 ];
 export const storeNames = [...modeledStores, ...visitStores];
+
+/**
+ * The stores that only some versions have: an aggregate before a `keyBy`, and an aggregate and
+ * windows behind one. Each writes to the topic of its name.
+ */
+export const optionalStores = ["tallies", "bills", "recounts"] as const;
+/** A version of the app is the list of its optional stores. */
+export type Version = readonly (typeof optionalStores)[number][];
 
 export const statusTopic = `${appName}-streams-status`;
 

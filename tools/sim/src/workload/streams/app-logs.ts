@@ -14,6 +14,7 @@ import {
   appTopics,
   binaryKeyMarker,
   changelogOf,
+  optionalStores,
   repartitionTopics,
   statusTopic,
   storeNames,
@@ -21,7 +22,11 @@ import {
 import type { ReadCommitted, StoredRecord, TimedOffset } from "../../checkers/streams/results.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 
-const followedTopics = [...Object.values(appTopics), ...storeNames.map(changelogOf), statusTopic];
+const followedTopics = [
+  ...Object.values(appTopics),
+  ...[...storeNames, ...optionalStores].map(changelogOf),
+  statusTopic,
+];
 
 type Commit = TimedOffset & { readonly metadata: string };
 

@@ -1,5 +1,6 @@
 import type { RecordDeletion } from "@sordini/client";
 import type { Chance } from "../../chance.ts";
+import { optionalStores, type Version } from "../../checkers/streams/app.ts";
 import type { LocalEntries } from "../../checkers/streams/results.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { AppInstance } from "./instance.ts";
@@ -8,6 +9,8 @@ import { StateDirectory } from "./state-directory.ts";
 export interface HostOptions {
   readonly cluster: SimCluster;
   readonly chance: Chance;
+  /** Whether each start chooses a version of the app. */
+  readonly deploys: boolean;
   readonly onWrite: (write: LocalEntries) => void;
   readonly onDeletion: (deletion: RecordDeletion) => void;
 }
@@ -23,6 +26,7 @@ export class Host {
   #directory: StateDirectory;
   #isChurning = true;
   #hasShortTimeout = false;
+  #version: Version | null = null;
   /** True if the instance is hit by a fault during its next transaction. */
   #isArmed = false;
 
@@ -38,14 +42,18 @@ export class Host {
   start(): void {
     const { cluster, chance, onDeletion } = this.#options;
     this.#hasShortTimeout = this.#isChurning && chance.isHit(0.5);
+    if (this.#options.deploys) {
+      this.#version = optionalStores.filter(() => !this.#isChurning || chance.isHit(0.5));
+    }
     this.instance = new AppInstance({
       cluster,
       directory: this.#directory,
+      version: this.#version,
       transactionTimeoutMs: this.#hasShortTimeout ? chance.pick([30, 100, 300]) : null,
       onTransaction: () => this.#onTransaction(),
       onDeletion,
     });
-    cluster.world.note(`instance ${this.instance.process.nodeId}: start`);
+    cluster.world.note(`instance ${this.instance.process.nodeId}: start`, this.#version?.join());
   }
 
   /**
@@ -59,11 +67,12 @@ export class Host {
 
   /**
    * Stops the faults. It also kills an instance with a short transaction timeout, which might never
-   * commit on a slow cluster.
+   * commit on a slow cluster, and replaces one that lacks an optional store.
    */
   stopChurn(): void {
     this.#isChurning = false;
-    if (this.#hasShortTimeout) this.instance?.kill();
+    const isOutdated = this.#version !== null && this.#version.length < optionalStores.length;
+    if (this.#hasShortTimeout || isOutdated) this.instance?.kill();
     this.#hasShortTimeout = false;
   }
 

@@ -15,7 +15,7 @@ import {
 } from "@sordini/streams/internal";
 import { Chance } from "../../chance.ts";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
-import { appTopics } from "../../checkers/streams/app.ts";
+import { appTopics, type Version } from "../../checkers/streams/app.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import type { SimProcess } from "../../world/sim-process.ts";
 import { createSdk } from "../sdk-client.ts";
@@ -25,6 +25,8 @@ import { planApp, withRecordsAheadMax } from "./topology.ts";
 export interface AppInstanceOptions {
   readonly cluster: SimCluster;
   readonly directory: StateDirectory;
+  /** Null in a run without deployments. */
+  readonly version: Version | null;
   /** Replaces the transaction timeout, so that a short delay aborts a transaction. */
   readonly transactionTimeoutMs: number | null;
   /** Called whenever the instance has begun a transaction. */
@@ -82,7 +84,10 @@ export class AppInstance {
     const { world, counts } = this.#options.cluster;
     const callMsMax = this.#chance.pick([1, 20, 150]);
     const plan = withRecordsAheadMax(
-      planApp(() => this.process.sleep(this.#chance.within(0, callMsMax))),
+      planApp(
+        () => this.process.sleep(this.#chance.within(0, callMsMax)),
+        this.#options.version ?? [],
+      ),
       this.#chance.pick([10, 1_000, 1_000]),
     );
     try {
@@ -114,7 +119,8 @@ export class AppInstance {
         return { address: `client:${process.nodeId}`, access: noAccess, close: async () => {} };
       },
       deadLetter: appTopics.deadLetters,
-      repartitionHistoryMs: 0,
+      // A store that is added behind a `keyBy` needs the records that trimming would delete.
+      ...(this.#options.version === null && { repartitionHistoryMs: 0 }),
       standby: chance.isHit(0.3),
       commitIntervalMs: chance.pick([20, 100, 300]),
       idlePartitionMs: chance.pick([250, 500]),

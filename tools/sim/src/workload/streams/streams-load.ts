@@ -8,6 +8,7 @@ import {
   topicsOf,
 } from "@sordini/metadata";
 import type { StorePartition } from "@sordini/streams/internal";
+import { Chance } from "../../chance.ts";
 import type { ReplicationChecker } from "../../checkers/replication/replication-checker.ts";
 import {
   alarmBytesMax,
@@ -15,9 +16,11 @@ import {
   appTopics,
   changelogOf,
   isAppTopic,
+  optionalStores,
   repartitionTopics,
   storeNames,
 } from "../../checkers/streams/app.ts";
+import { checkOptionalStores } from "../../checkers/streams/deployments.ts";
 import {
   checkCopy,
   checkDeletion,
@@ -74,6 +77,7 @@ export class StreamsLoad {
   readonly #logs: AppLogs;
   /** Half of the runs have a second app, which reads results of the first. */
   readonly #digest: DigestApp | null;
+  readonly #deploys: boolean;
   readonly #writes: LocalEntries[] = [];
   readonly #deletions: TimedOffset[] = [];
   #phase: "churning" | "catching up" | "closing" = "churning";
@@ -89,7 +93,10 @@ export class StreamsLoad {
     this.#feeder = new Feeder(cluster);
     this.#logs = new AppLogs(cluster, { appended: cluster.appended, replication });
     this.#visitFeeder = new VisitFeeder(cluster, this.#logs);
+    this.#deploys =
+      cluster.shape.deploysStreams ?? new Chance(cluster.world.stream("deployments")).isHit(0.5);
     const hostOptions = {
+      deploys: this.#deploys,
       cluster,
       chance: this.#client.chance,
       onWrite: (write: LocalEntries) => void this.#writes.push(write),
@@ -187,12 +194,17 @@ export class StreamsLoad {
     const unfinished = this.#logs.backlog ?? unowned ?? sending;
     const reason =
       unfinished ??
-      checkReports(this.#logs.read) ??
+      this.#missingResult() ??
       (this.#digest && checkDigests(this.#logs.read)) ??
       "";
     if (reason !== this.outstanding) this.#options.cluster.world.note(`STREAMS ${reason}`);
     this.outstanding = reason;
     return reason === "";
+  }
+
+  #missingResult(): string | undefined {
+    const { read } = this.#logs;
+    return checkReports(read) ?? (this.#deploys ? checkOptionalStores(read) : undefined);
   }
 
   #hasCurrentTask(target: StorePartition): boolean {
@@ -221,6 +233,8 @@ export class StreamsLoad {
       counts.add("Streams late records checked", read(appTopics.late, partition).length);
       counts.add("Streams reports checked", read(appTopics.reports, partition).length);
       counts.add("Streams digests checked", read(appTopics.digests, partition).length);
+      const optional = optionalStores.flatMap((store) => read(appTopics[store], partition));
+      counts.add("Streams results of optional stores checked", optional.length);
       counts.add("Streams dead letters checked", read(appTopics.deadLetters, partition).length);
     }
     counts.add("repartition topics trimmed", this.#deletions.length);

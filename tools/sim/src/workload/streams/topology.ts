@@ -11,6 +11,7 @@ import {
   type Reading,
   type Title,
   type Total,
+  type Version,
   type Visit,
   visitSettings,
   windowSettings,
@@ -20,12 +21,13 @@ import {
  * Builds the app that `checkers/streams/model.ts` describes. Its results depend only on the order
  * of records within partitions. `wait` simulates a call to another service.
  */
-export function planApp(wait: () => Promise<void>): Plan {
+export function planApp(wait: () => Promise<void>, version: Version): Plan {
   const jsonTopic = <T>(name: string) => ({ name, value: json<T>() });
   const app = topology(appName, ({ stream, table }) => {
-    const chained = stream(jsonTopic<Reading>(appTopics.readings), {
+    const source = stream(jsonTopic<Reading>(appTopics.readings), {
       time: ({ timeMs }) => timeMs,
-    }).process<Chain, ChainedReading>("chains", {
+    });
+    const chained = source.process<Chain, ChainedReading>("chains", {
       onRecord(reading, context) {
         const previous = context.get() ?? null;
         context.set({ length: (previous?.length ?? 0) + 1, lastId: reading.id });
@@ -55,9 +57,8 @@ export function planApp(wait: () => Promise<void>): Plan {
       .closed()
       .map((count, _meter, { endMs }) => ({ endMs, count }))
       .to(jsonTopic<object>(appTopics.windows));
-    readings
-      .map(itemize)
-      .keyBy("accounts", ({ account }) => account)
+    const byAccount = readings.map(itemize).keyBy("accounts", ({ account }) => account);
+    byAccount
       .aggregate<Total>(
         "totals",
         () => ({ count: 0, sum: 0 }),
@@ -77,8 +78,38 @@ export function planApp(wait: () => Promise<void>): Plan {
       stream(jsonTopic<Title>(appTopics.promotions), { time: ({ timeMs }) => timeMs }),
     );
     reportStaleRows(byPage, table(jsonTopic<number>(appTopics.revisions), { name: "revisions" }));
+    addOptionalStores(version, { source, byAccount, byPage });
   });
   return planOf(app);
+}
+
+interface Branches {
+  readonly source: Stream<string | null, Reading>;
+  readonly byAccount: Stream<string, Reading>;
+  readonly byPage: Stream<string, Visit>;
+}
+
+/** Adds what `checkers/streams/deployments.ts` describes. */
+function addOptionalStores(version: Version, { source, byAccount, byPage }: Branches): void {
+  const addChains = (name: "tallies" | "bills", readings: Stream<string | null, Reading>) =>
+    readings
+      .filter(({ failsIn }) => failsIn === null)
+      .aggregate<Chain>(
+        name,
+        () => ({ length: 0, lastId: -1 }),
+        ({ length }, { id }) => ({ length: length + 1, lastId: id }),
+      )
+      .changes()
+      .to({ name: appTopics[name], value: json<Chain>() });
+  if (version.includes("tallies")) addChains("tallies", source);
+  if (version.includes("bills")) addChains("bills", byAccount);
+  if (!version.includes("recounts")) return;
+  byPage
+    .window(tumbling({ sizeMs: visitSettings.sizeMs, graceMs: visitSettings.graceMs }))
+    .count("recounts")
+    .closed()
+    .map((count, _page, { endMs }) => `${count} views until ${endMs}`)
+    .to({ name: appTopics.recounts, key: string, value: string });
 }
 
 /** Returns a plan whose source partitions pause when they are this far ahead of the slowest one. */
@@ -108,7 +139,7 @@ function amountOf({ items, amount }: ItemizedReading): number {
 /**
  * Adds what `checkers/streams/visits.ts` describes: a window and a join after one repartition, and
  * timers after a second one. The closed windows and the results of the left join are emitted after
- * their own times, and go to operators that depend on order.
+ * their own times, and go to operators that depend on order. Returns the visits by page.
  */
 function addReports(
   visits: Stream<string | null, Visit>,
