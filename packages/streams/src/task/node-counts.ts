@@ -8,7 +8,7 @@ import type { CountsByNode, NodeCounts } from "../contracts/task.ts";
 const kinds = ["in", "out", "unmatched", "late"] as const;
 const noNodeCounts: NodeCounts = { in: 0, out: 0, unmatched: 0, late: 0 };
 /** A node takes about 20 bytes of a commit note, which brokers limit to 4,096. */
-const countedNodesMax = 100;
+export const countedNodesMax = 100;
 const radix = 36;
 
 /** Returns the effect with which a job counts a message at the node with this index. */

@@ -39,7 +39,7 @@ const weights = {
   expire: 2,
   compact: 2,
   "add a partition": 1,
-  split: 1,
+  split: 2,
   crash: 1,
 };
 
@@ -71,7 +71,19 @@ export const anyHistory: fc.Arbitrary<History> = fc.record({
   graceMs: fc.constantFrom(0, 3, 12),
   partitions: fc.integer({ min: 1, max: 3 }),
   seed: fc.noShrink(fc.nat()),
-  firstBranches: fc.nat(2),
+  firstBranches: fc.constantFrom(0, 1, 1, 2),
   hasLateRecords: fc.constantFrom(false, false, false, true, false),
-  episodes: fc.array(anyEpisode, { minLength: 1, maxLength: 10, size: "max" }),
+  episodes: fc.array(anyEpisode, { minLength: 3, maxLength: 10, size: "max" }),
 });
+
+/** Fixes the app and its changes, and leaves the input and the schedule to chance. */
+export function historiesOf(fixed: Partial<History>, script: readonly Change[]): fc.Arbitrary<History> {
+  const draws = fc.array(anyDraw, { minLength: 4, maxLength: 12 });
+  const episodes = [...script, "crash" as const].map((change) =>
+    fc.tuple(anyEpisode, draws).map(([{ runs }, drawn]) => ({ draws: drawn, runs, change, choice: 0, insists: true })),
+  );
+  const plain = { trunk: [], follower: [], firstBranches: 1, hasLateRecords: false };
+  return fc
+    .tuple(anyHistory, fc.tuple(...episodes))
+    .map(([history, drawn]) => ({ ...history, ...plain, ...fixed, episodes: drawn }));
+}

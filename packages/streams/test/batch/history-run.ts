@@ -65,7 +65,8 @@ class HistoryRun {
     this.#history = history;
     this.#scenario = scenario;
     this.#input = new HistoryInput(history);
-    this.#versions = [{ hasNewField: false, extraGraceMs: 0, branches }];
+    const hasProfiles = history.episodes.some(({ change }) => change === "change the schema");
+    this.#versions = [{ schema: hasProfiles ? "old" : null, extraGraceMs: 0, branches }];
     this.#sinkNumbers = branches.map(() => 0);
     this.#app = this.#start(appOf(history, this.#versions[0], this.#outlets), []);
     this.#noteOutlets();
@@ -117,7 +118,7 @@ class HistoryRun {
       case "change the grace period":
         return this.#deploy(episode, { ...current, extraGraceMs: 40 - current.extraGraceMs });
       case "change the schema":
-        return this.#deploy(episode, { ...current, hasNewField: !current.hasNewField });
+        return this.#deploy(episode, { ...current, schema: current.schema === "old" ? "new" : "old" });
       case "roll back":
         return this.#deploy(episode, this.#versions[1 + (choice % 2)] ?? current);
       case "rebuild a store":
@@ -157,7 +158,8 @@ class HistoryRun {
   #rebuildStore(choice: number): boolean {
     if (this.#input.expiredMs > 0) return false;
     const stores = this.#app.parts.filter(({ kind }) => kind === "store");
-    const store = stores[choice % stores.length]?.name as string;
+    const store = stores[choice % stores.length]?.name;
+    if (store === undefined) return false;
     this.story.push(`chose ${store}`);
     return this.#attempt("rebuild a store", this.#versions[0], { store });
   }
@@ -222,7 +224,7 @@ class HistoryRun {
       this.#input.nowMs += closingMs;
     }
     this.#checkSinks();
-    await this.#checkProfiles();
+    if (this.#versions[0].schema !== null) await this.#checkProfiles();
     if (this.#history.hasLateRecords) return;
     const trunk = named("trunk", this.#history.trunk);
     expectEqual("the trunk's sink", this.#linesIn("out"), this.#batchLines(trunk));

@@ -21,7 +21,8 @@ export interface Branch {
 }
 
 export interface Version {
-  readonly hasNewField: boolean;
+  /** The schema of the profiles, or null in a history that does not read them. */
+  readonly schema: "old" | "new" | null;
   readonly extraGraceMs: number;
   /** It is parallel to the branches of the design. */
   readonly branches: readonly BranchVersion[];
@@ -113,7 +114,7 @@ export function appOf(design: Design, version: Version, outlets: readonly Outlet
         .to(topicNamed(outlet.sink));
       return [outlet.table, results] as const;
     });
-    return { ...Object.fromEntries(tables), ...profilesOf(sources, version) };
+    return { ...Object.fromEntries(tables), ...(version.schema && profilesOf(sources, version)) };
   });
 }
 
@@ -142,9 +143,9 @@ export function batchOf(
 }
 
 /** Like Avro and Zod, this schema drops the fields that it does not know, and fills in defaults. */
-export function parseProfile(text: string, { hasNewField }: Version): object {
+export function parseProfile(text: string, { schema }: Version): object {
   const { id, discount = 0 } = JSON.parse(text) as { id: number; discount?: number };
-  return hasNewField ? { id, discount } : { id };
+  return schema === "new" ? { id, discount } : { id };
 }
 
 function profilesOf({ stream, table }: Sources, version: Version) {

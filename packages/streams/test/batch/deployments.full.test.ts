@@ -1,0 +1,102 @@
+import * as fc from "fast-check";
+import { describe, expect, inject, test } from "vitest";
+import { anyHistory, type Change, historiesOf, type History } from "./histories.ts";
+import { expectHistoryResults } from "./history-run.ts";
+import type { StepName } from "./steps.ts";
+
+const runsFactor = inject("runsFactor");
+
+const app = (trunk: StepName[], chain: StepName[]) => ({
+  trunk,
+  branches: [{ depth: trunk.length, chain }],
+});
+
+interface Script {
+  readonly fixed: Partial<History>;
+  readonly changes: readonly Change[];
+  /** These must happen with every input, so that refusing everything would fail. */
+  readonly outcomes: readonly string[];
+}
+
+const addedAndRolledBack = (trunk: StepName[], chain: StepName[]): Script => ({
+  fixed: { ...app(trunk, chain), firstBranches: 0 },
+  changes: ["add or remove", "roll back", "roll back"],
+  outcomes: ["add or remove: fill", "roll back: retire", "roll back: catch up"],
+});
+
+const scripts: Record<string, Script> = {
+  "windows are added and rolled back": addedAndRolledBack([], ["tumbling"]),
+  "the same behind a keyBy": addedAndRolledBack(["keyBy"], ["hopping"]),
+  "the same with a keyBy of their own": addedAndRolledBack([], ["keyBy", "sessions"]),
+  "the same behind other windows": addedAndRolledBack(["hopping"], ["tumbling"]),
+  "the same for timers behind mapAsync": addedAndRolledBack(["mapAsync"], ["timers"]),
+  "the same for a join with a new stream": addedAndRolledBack([], ["leftJoin"]),
+  "the same for a join with a new table": addedAndRolledBack([], ["changingTable"]),
+  "a schema gains a field": {
+    fixed: app([], []),
+    changes: ["change the schema", "roll back", "roll back"],
+    outcomes: ["change the schema: keep", "roll back: keep"],
+  },
+  "windows get another size": {
+    fixed: app(["keyBy"], ["tumbling"]),
+    changes: ["change an option", "roll back"],
+    outcomes: ["change an option: refused", "insist with a reset: fill"],
+  },
+  "windows are renamed and rebuilt": {
+    fixed: app(["keyBy"], ["tumbling"]),
+    changes: ["rename", "roll back", "rebuild a store", "rebuild a branch"],
+    outcomes: ["rename: fill", "roll back: catch up", "rebuild a branch: fill"],
+  },
+  "the grace period changes while records are late": {
+    fixed: { ...app(["keyBy"], ["tumbling"]), hasLateRecords: true },
+    changes: ["change the grace period", "rebuild a branch", "roll back", "change the grace period", "rename"],
+    outcomes: ["change the grace period: keep"],
+  },
+  "the records that a store has missed expire": {
+    fixed: app(["keyBy"], ["tumbling"]),
+    changes: ["expire", "add or remove", "expire", "roll back"],
+    outcomes: ["roll back: refused", "filled after expiry"],
+  },
+  "a source gains partitions before a keyBy": {
+    fixed: app(["keyBy"], ["tumbling"]),
+    changes: ["add a partition", "rebuild a branch", "add a partition"],
+    outcomes: ["add a partition: keep", "rebuild a branch: fill"],
+  },
+  "a source gains partitions before a store": {
+    fixed: app([], ["tumbling"]),
+    changes: ["add a partition"],
+    outcomes: ["add a partition: refused"],
+  },
+  "a join is replayed after compaction": {
+    fixed: app(["latestTable"], ["latestTable", "tumbling"]),
+    changes: ["compact", "compact"],
+    outcomes: ["compact: fill"],
+  },
+  "windows move to a second app": {
+    fixed: { ...app(["keyBy"], ["tumbling"]), follower: ["tumbling"] },
+    changes: ["add or remove", "split", "roll back"],
+    outcomes: ["add or remove: retire", "split"],
+  },
+};
+
+describe("I139: the results equal a batch computation across deployments", () => {
+  test.each(Object.entries(scripts))("%s", async (_, { fixed, changes, outcomes }) => {
+    const property = fc.asyncProperty(historiesOf(fixed, changes), async (history) => {
+      expect(await expectHistoryResults(history)).toEqual(expect.arrayContaining([...outcomes]));
+    });
+    await fc.assert(property, { numRuns: 8 * runsFactor });
+  });
+
+  test("any history", async () => {
+    const story: string[] = [];
+    const property = fc.asyncProperty(anyHistory, async (history) => {
+      story.push(...(await expectHistoryResults(history)));
+    });
+    const numRuns = 200 * runsFactor;
+    await fc.assert(property, { numRuns });
+    const countOf = (ending: string) => story.filter((line) => line.endsWith(ending)).length;
+    const endings = [": fill", ": catch up", ": retire", ": refused", "in flight", "after expiry"];
+    expect(endings.filter((ending) => countOf(ending) < numRuns / 40)).toEqual([]);
+    expect(countOf(": accepted")).toBeGreaterThan(3 * countOf(": refused"));
+  });
+});
