@@ -52,6 +52,8 @@ class HistoryRun {
   #follower: MemoryApp | null = null;
   /** The accepted versions, newest first. */
   readonly #versions: [Version, ...Version[]];
+  /** Set if the plan has warned that records expired while the filling of a store was interrupted. */
+  #isPartlyFilled = false;
   #sinkNumbers: readonly number[];
   /** For each table of results, the event time at which its input began when it was built. */
   readonly #sinceMs = new Map<string, number>();
@@ -83,6 +85,7 @@ class HistoryRun {
         await app?.settle(episode.runs === "all" ? {} : { choicesMax: episode.runs });
       }
       const isAccepted = await this.#change(episode);
+      if (this.#isPartlyFilled) return this.#checkSinks();
       // A partition cannot be removed again, so no version can continue.
       if (!isAccepted && episode.change === "add a partition") return this.#checkSinks();
     }
@@ -196,6 +199,11 @@ class HistoryRun {
     this.#versions.unshift(version);
     this.#sinkNumbers = sinkNumbers;
     this.#noteOutlets();
+    const isWarned = plan.steps.some(
+      ({ action, notes }) => action === "catch up" && notes.join().includes("lack the oldest"),
+    );
+    const isOlder = ({ table }: Outlet) => this.#sinceMs.get(table) !== this.#input.expiredMs;
+    this.#isPartlyFilled = isWarned && this.#outlets.some(isOlder);
     return true;
   }
 

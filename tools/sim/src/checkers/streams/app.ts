@@ -58,8 +58,8 @@ const visitStores = [
 export const storeNames = [...modeledStores, ...visitStores];
 
 /**
- * The stores that only some versions have: an aggregate before a `keyBy`, and an aggregate and
- * windows behind one. Each writes to the topic of its name.
+ * The stores that only some versions have: an aggregate before a `keyBy`, one behind it, and
+ * windows with a `keyBy` of their own. Each writes to the topic of its name.
  */
 export const optionalStores = ["tallies", "bills", "recounts"] as const;
 /** A version of the app is the list of its optional stores. */

@@ -24,7 +24,7 @@ import type { SimCluster } from "../../cluster/sim-cluster.ts";
 
 const followedTopics = [
   ...Object.values(appTopics),
-  ...[...storeNames, ...optionalStores].map(changelogOf),
+  ...[...storeNames, ...optionalStores, "recounted-time"].map(changelogOf),
   statusTopic,
 ];
 

@@ -66,11 +66,12 @@ export function planApp(wait: () => Promise<void>, version: Version): Plan {
       )
       .changes()
       .to(jsonTopic<Total>(appTopics.totals));
-    const byPage = addReports(
-      stream(jsonTopic<Visit>(appTopics.visits), {
+    const visits = stream(jsonTopic<Visit>(appTopics.visits), {
         time: ({ timeMs }) => timeMs,
         validTime: (timeMs) => timeMs !== futureMs,
-      }),
+      });
+    const byPage = addReports(
+      visits,
       table(jsonTopic<Title>(appTopics.titles), {
         name: "titles",
         time: (title) => title?.timeMs ?? 0,
@@ -78,7 +79,7 @@ export function planApp(wait: () => Promise<void>, version: Version): Plan {
       stream(jsonTopic<Title>(appTopics.promotions), { time: ({ timeMs }) => timeMs }),
     );
     reportStaleRows(byPage, table(jsonTopic<number>(appTopics.revisions), { name: "revisions" }));
-    addOptionalStores(version, { source, byAccount, byPage });
+    addOptionalStores(version, { source, byAccount, visits });
   });
   return planOf(app);
 }
@@ -86,11 +87,11 @@ export function planApp(wait: () => Promise<void>, version: Version): Plan {
 interface Branches {
   readonly source: Stream<string | null, Reading>;
   readonly byAccount: Stream<string, Reading>;
-  readonly byPage: Stream<string, Visit>;
+  readonly visits: Stream<string | null, Visit>;
 }
 
 /** Adds what `checkers/streams/deployments.ts` describes. */
-function addOptionalStores(version: Version, { source, byAccount, byPage }: Branches): void {
+function addOptionalStores(version: Version, { source, byAccount, visits }: Branches): void {
   const addChains = (name: "tallies" | "bills", readings: Stream<string | null, Reading>) =>
     readings
       .filter(({ failsIn }) => failsIn === null)
@@ -104,7 +105,8 @@ function addOptionalStores(version: Version, { source, byAccount, byPage }: Bran
   if (version.includes("tallies")) addChains("tallies", source);
   if (version.includes("bills")) addChains("bills", byAccount);
   if (!version.includes("recounts")) return;
-  byPage
+  visits
+    .keyBy("recounted", ({ page }) => page)
     .window(tumbling({ sizeMs: visitSettings.sizeMs, graceMs: visitSettings.graceMs }))
     .count("recounts")
     .closed()
