@@ -47,6 +47,11 @@ const scripts: Record<string, Script> = {
     changes: ["rename", "roll back", "rebuild a store", "rebuild a branch"],
     outcomes: ["rename: fill", "roll back: catch up", "rebuild a branch: fill"],
   },
+  "a join is rebuilt together with the keyBy of its table": {
+    fixed: app([], ["rekeyedTable"]),
+    changes: ["rebuild a branch", "rename"],
+    outcomes: ["rebuild a branch: refused", "insist with a new sink: fill"],
+  },
   "the grace period changes while records are late": {
     fixed: { ...app(["keyBy"], ["tumbling"]), hasLateRecords: true },
     changes: ["change the grace period", "rebuild a branch", "roll back", "change the grace period", "rename"],
