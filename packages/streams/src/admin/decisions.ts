@@ -4,6 +4,7 @@
 import { counted } from "@sordini/base";
 import type { Replay } from "../contracts/parts.ts";
 import type { Plan } from "../contracts/plan.ts";
+import type { SourceTime } from "../contracts/time.ts";
 import { listed } from "../errors.ts";
 import { repartitionAdvice } from "../topology/partition-counts.ts";
 import type { DeploymentStep } from "../types/deployment.ts";
@@ -28,8 +29,12 @@ export interface Subject {
   /** The part in the recorded manifest, unless it is new or was reset. */
   readonly before: RecordedPart | undefined;
   /** What the tasks would replay for it. */
-  readonly replays: readonly Replay[];
+  readonly replays: readonly TaskReplay[];
   readonly ranges: readonly NeededRange[];
+}
+
+export interface TaskReplay extends Replay {
+  readonly partition: number;
 }
 
 export interface NeededRange extends OffsetRange, Pick<Replay, "scratch"> {
@@ -51,6 +56,7 @@ const misfits = [
 const replayRefusals = [
   repeatedResults,
   reopenedWindows,
+  shiftedWindows,
   replayObstacle,
   missingRecords,
   misplacedKeys,
@@ -181,9 +187,36 @@ function reopenedWindows({ part, before, facts, proposal }: Subject): string | n
     .find(({ target }) => facts.recorded?.routes.some((route) => route.target === target));
   if (used === undefined) return null;
   return (
-    `A grace period was raised so recently that "${used.target}" could get final results again. ` +
+    `A grace period has changed so recently that "${used.target}" could get final results again. ` +
     "Use a new sink topic or name there, or keep the previous store until event time has " +
     "advanced by the added grace period."
+  );
+}
+
+/**
+ * Windows that are computed again have today's grace period throughout. Wherever a store or a sink
+ * has stopped, the same ones must have closed as back then, or it would miss or repeat results.
+ */
+function shiftedWindows({ part, before, facts, proposal, replays }: Subject): string | null {
+  const { parts, graceEndsMs } = proposal.manifest;
+  // A replay that is under way continues from a position that it has reached itself.
+  const isUnderWay = before !== undefined && isLive(before);
+  const shifted = replays.flatMap(({ ranges, partition, scratch }) =>
+    [...ranges].flatMap(([topic, { from }]) => {
+      const endMs = graceEndsMs[topic]?.[partition] ?? -1;
+      const isEarly = (time: SourceTime | undefined) =>
+        Object.values(time?.watermarks ?? {}).some((ms) => ms >= 0 && ms < endMs);
+      if (!isUnderWay && isEarly(from.time)) return before ? scratch : [...scratch, part.name];
+      return isEarly(commitOf(facts, topic, partition)?.time) ? scratch : [];
+    }),
+  );
+  const windows = parts.filter(({ name, holdsRecords }) => holdsRecords && shifted.includes(name));
+  if (windows.length === 0) return null;
+  return (
+    `The results of ${listed(windows.map(({ name }) => name))} would be computed again after a ` +
+    "change of a grace period, so some could be missing or repeated. Deploy that change alone, " +
+    "and wait until event time has advanced by the difference. Stores and sinks that were " +
+    "retired meanwhile need new names."
   );
 }
 

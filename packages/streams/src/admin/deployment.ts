@@ -1,6 +1,5 @@
 // `start`, `plan` and the test driver all decide with `planDeployment`, which is pure (I134).
 
-import type { Replay } from "../contracts/parts.ts";
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
 import { replaysOf } from "../task/replay/replay-plan.ts";
@@ -12,10 +11,6 @@ import { changedOptionsOf } from "./recorded-options.ts";
 
 export interface Deployment extends Pick<Proposal, "manifest" | "partitionCounts"> {
   readonly report: DeploymentPlan;
-}
-
-interface TaskReplay extends Replay {
-  readonly partition: number;
 }
 
 /** Decides what starting a topology does to each part. Throws PARTITION_COUNT_MISMATCH. */

@@ -62,7 +62,7 @@ export const manifestSchema = v.object({
   routes: v.array(routeSchema),
   /** The value of each fixed option that any topology has had, by its subject. */
   fixedOptions: v.record(text, text),
-  /** By topic and partition, the watermark from which a raised grace period is in full effect. */
+  /** By topic and partition, the watermark from which a changed grace period is in full effect. */
   graceEndsMs: v.record(text, v.array(v.number())),
 });
 

@@ -22,11 +22,12 @@ export function recordOptions(
   const graceEndsMs = new Map(Object.entries(recorded?.graceEndsMs ?? {}));
   for (const { topic, sources, graceMs = 0 } of parts) {
     const raisedByMs = graceMs - (findPart(recorded, topic)?.graceMs ?? graceMs);
-    for (const source of raisedByMs > 0 ? sources : []) {
+    for (const source of raisedByMs === 0 ? [] : sources) {
       const earlier = graceEndsMs.get(source);
       const ends = watermarksOf(source, history).map((times, partition) => {
         const fromMs = Math.max(earlier?.[partition] ?? -1, ...times);
-        return fromMs < 0 ? -1 : fromMs + raisedByMs;
+        // A lowered grace period has taken effect once the task has moved on at all.
+        return fromMs < 0 ? -1 : fromMs + Math.max(raisedByMs, 1);
       });
       graceEndsMs.set(source, ends);
     }
@@ -44,7 +45,7 @@ export function changedOptionsOf(plan: Plan, { recorded }: History): DeploymentS
   });
 }
 
-/** Whether windows over a topic have closed that would still be open with today's grace period. */
+/** Whether windows over a topic may have closed otherwise than with today's grace period. */
 export function hasClosedEarly(topic: string, history: History): boolean {
   const ends = history.recorded?.graceEndsMs[topic];
   return watermarksOf(topic, history).some((times, partition) =>

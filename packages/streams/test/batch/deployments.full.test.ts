@@ -52,6 +52,11 @@ const scripts: Record<string, Script> = {
     changes: ["rebuild a branch", "rename"],
     outcomes: ["rebuild a branch: refused", "insist with a new sink: fill"],
   },
+  "a store comes and goes behind windows whose grace period changes": {
+    fixed: { ...app(["tumbling"], []), firstBranches: 0 },
+    changes: ["change the grace period", "add or remove", "add or remove", "change the grace period", "add or remove"],
+    outcomes: ["change the grace period: keep"],
+  },
   "the grace period changes while records are late": {
     fixed: { ...app(["keyBy"], ["tumbling"]), hasLateRecords: true },
     changes: ["change the grace period", "rebuild a branch", "roll back", "change the grace period", "rename"],
