@@ -4,7 +4,7 @@ import type { Plan, Subtopology } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
 import { replaysOf } from "../task/replay/replay-plan.ts";
 import type { DeploymentPlan, DeploymentStep } from "../types/deployment.ts";
-import { decide, type NeededRange, switchesBuffer } from "./decisions.ts";
+import { decide, type NeededRange, switchesBuffer, type TaskReplay } from "./decisions.ts";
 import { findPart, isLive, livesOf, type RecordedPart } from "./manifest.ts";
 import { type Commit, commitOf, type Facts, type Proposal, propose, wasLive } from "./proposal.ts";
 import { changedOptionsOf } from "./recorded-options.ts";

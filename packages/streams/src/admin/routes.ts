@@ -56,7 +56,8 @@ function extended(prefix: Prefix, node: PlanNode, topic: string | undefined): Pr
   const parts = [...prefix.parts, topic];
   if (node.kind === "sink") return { ...prefix, parts, keyBys: [...prefix.keyBys, topic] };
   const { finalAfterMs, awaitsTables } = timeUseOf(node);
-  const own = finalAfterMs === undefined ? [] : [`${finalAfterMs} ms behind ${sourcesOf(node).join()}`];
+  const own =
+    finalAfterMs === undefined ? [] : [`${finalAfterMs} ms behind ${sourcesOf(node).join()}`];
   // A join's records wait for its table. If that comes from a new topic, they would still be waiting
   // when the replay ends, and would then reach the sink again.
   const awaited = awaitsTables ? node.inputs.slice(1).flatMap(sourcesOf) : [];
@@ -88,9 +89,16 @@ export function compareRoutes(
   { recorded, revision, generationOf }: RouteHistory,
 ): { routes: Route[]; replacements: Replacement[] } {
   const repartitions = new Set(paths.flatMap(({ keyBys }) => keyBys));
-  const lifeOf = (name: string) => (repartitions.has(name) ? `${name}#${generationOf(name)}` : name);
+  const lifeOf = (name: string) =>
+    repartitions.has(name) ? `${name}#${generationOf(name)}` : name;
   const routeOf = ({ root, keyBys, timing, target }: Path): Route => {
-    return { root, keyBys: keyBys.map(lifeOf), timing: timing.map(lifeOf), target, removedIn: null };
+    return {
+      root,
+      keyBys: keyBys.map(lifeOf),
+      timing: timing.map(lifeOf),
+      target,
+      removedIn: null,
+    };
   };
   const wanted = new Map(paths.map(routeOf).map((route) => [keyOf(route), route]));
   const usedUntil = new Map(recorded.map((route) => [keyOf(route), route.removedIn ?? Infinity]));

@@ -25,13 +25,17 @@ const rng = new Prng(seed);
 const keyCount = 1_000;
 const pick = <T>(...choices: T[]) => choices[randomBelow(rng, choices.length)] as T;
 
-function episode(length: number, change: Change, drawAt = (_: number): Partial<Draw> => ({})): Episode {
+function episode(
+  length: number,
+  change: Change,
+  drawAt?: (index: number) => Partial<Draw>,
+): Episode {
   const draws = Array.from({ length }, (_, index) => ({
     source: 0,
     key: keyAt(randomBelow(rng, keyCount)),
     advanceMs: Number(randomBelow(rng, 300) === 0),
     delayMs: pick(0, 1, 12),
-    ...drawAt(index),
+    ...drawAt?.(index),
   }));
   return { draws, change, runs: "all", choice: 0, insists: true };
 }
@@ -121,7 +125,10 @@ test.each(Object.entries(cases))("I139 holds if %s", async (_, { reaches, ...own
   if (history.firstBranches > followedSinksMax) reached.add("followedSinksMax");
   if (5 * history.firstBranches > countedNodesMax) reached.add("countedNodesMax");
   const story = await expectHistoryResults(history, scenarioOf(reached));
-  expect(story.filter((line) => line.endsWith(": fill")), `The history was ${story.join("\n")}`).not.toEqual([]);
+  expect(
+    story.filter((line) => line.endsWith(": fill")),
+    `The history was ${story.join("\n")}`,
+  ).not.toEqual([]);
   expect(reaches.filter((bound) => !reached.has(bound))).toEqual([]);
 });
 
@@ -164,7 +171,8 @@ class WatchedStore extends MemoryStore {
     // Windows that end at the same time close in one commit, unless they exceed the bound.
     const [closed] = [...changes].find(([key, value]) => key[0] === "@" && value === null) ?? [];
     const closedAt = closed?.match(/\d+/)?.[0];
-    if (closedAt !== undefined && closedAt === this.#lastClosedAt) this.#reached.add("heldBytesMax");
+    if (closedAt !== undefined && closedAt === this.#lastClosedAt)
+      this.#reached.add("heldBytesMax");
     this.#lastClosedAt = closedAt ?? this.#lastClosedAt;
     return super.apply(changes, nextOffset);
   }
@@ -180,6 +188,7 @@ function watchTasks(reached: Set<Bound>): void {
     reached.add(isTied ? "pinsMax" : "leadMin");
   });
   watch(ReplayingTask.prototype, "checkpoint", ({ parts }: PositionedCheckpoint) => {
-    if ([...parts.values()].some((text) => text.includes("offset=-1"))) reached.add("textLengthMax");
+    if ([...parts.values()].some((text) => text.includes("offset=-1")))
+      reached.add("textLengthMax");
   });
 }

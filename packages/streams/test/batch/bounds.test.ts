@@ -6,7 +6,7 @@ import { otherBounds, reachedBounds } from "./bounds.ts";
 test("bounds.ts lists every bound, with a nightly case or with the reason that it has none", () => {
   const cwd = join(import.meta.dirname, "../../src");
   const constant = /(?<=^(?:export )?const )\w+(?:Max|Min|Limit|PerPage)(?= = )/gm;
-  const found = globSync("{chains,operators,task,topology}/**/*.ts", { cwd }).flatMap(
+  const found = globSync("{chains,contracts,operators,task,topology}/**/*.ts", { cwd }).flatMap(
     (file) => readFileSync(join(cwd, file), "utf8").match(constant) ?? [],
   );
   expect(found.sort()).toEqual([...reachedBounds, ...Object.values(otherBounds).flat()].sort());

@@ -54,12 +54,24 @@ const scripts: Record<string, Script> = {
   },
   "a store comes and goes behind windows whose grace period changes": {
     fixed: { ...app(["tumbling"], []), firstBranches: 0 },
-    changes: ["change the grace period", "add or remove", "add or remove", "change the grace period", "add or remove"],
+    changes: [
+      "change the grace period",
+      "add or remove",
+      "add or remove",
+      "change the grace period",
+      "add or remove",
+    ],
     outcomes: ["change the grace period: keep"],
   },
   "the grace period changes while records are late": {
     fixed: { ...app(["keyBy"], ["tumbling"]), hasLateRecords: true },
-    changes: ["change the grace period", "rebuild a branch", "roll back", "change the grace period", "rename"],
+    changes: [
+      "change the grace period",
+      "rebuild a branch",
+      "roll back",
+      "change the grace period",
+      "rename",
+    ],
     outcomes: ["change the grace period: keep"],
   },
   "the records that a store has missed expire": {

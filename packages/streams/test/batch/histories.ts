@@ -77,10 +77,15 @@ export const anyHistory: fc.Arbitrary<History> = fc.record({
 });
 
 /** Fixes the app and its changes, and leaves the input and the schedule to chance. */
-export function historiesOf(fixed: Partial<History>, script: readonly Change[]): fc.Arbitrary<History> {
+export function historiesOf(
+  fixed: Partial<History>,
+  script: readonly Change[],
+): fc.Arbitrary<History> {
   const draws = fc.array(anyDraw, { minLength: 4, maxLength: 12 });
   const episodes = [...script, "crash" as const].map((change) =>
-    fc.tuple(anyEpisode, draws).map(([{ runs }, drawn]) => ({ draws: drawn, runs, change, choice: 0, insists: true })),
+    fc
+      .tuple(anyEpisode, draws)
+      .map(([{ runs }, drawn]) => ({ draws: drawn, runs, change, choice: 0, insists: true })),
   );
   const plain = { trunk: [], follower: [], firstBranches: 1, hasLateRecords: false };
   return fc

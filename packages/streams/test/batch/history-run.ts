@@ -121,7 +121,10 @@ class HistoryRun {
       case "change the grace period":
         return this.#deploy(episode, { ...current, extraGraceMs: 40 - current.extraGraceMs });
       case "change the schema":
-        return this.#deploy(episode, { ...current, schema: current.schema === "old" ? "new" : "old" });
+        return this.#deploy(episode, {
+          ...current,
+          schema: current.schema === "old" ? "new" : "old",
+        });
       case "roll back":
         return this.#deploy(episode, this.#versions[1 + (choice % 2)] ?? current);
       case "rebuild a store":

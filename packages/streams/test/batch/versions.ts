@@ -2,7 +2,7 @@
 // Branches of further steps come and go, and each ends in a table and a sink with all its results.
 
 import { json, string } from "@sordini/client";
-import { type Sources, topology } from "../../src/index.ts";
+import { type Sources, type Table, topology } from "../../src/index.ts";
 import { type Event, type Events, lineOf, type StepName, steps, topicNamed } from "./steps.ts";
 
 export interface Design {
@@ -114,7 +114,7 @@ export function appOf(design: Design, version: Version, outlets: readonly Outlet
         .to(topicNamed(outlet.sink));
       return [outlet.table, results] as const;
     });
-    return { ...Object.fromEntries(tables), ...(version.schema && profilesOf(sources, version)) };
+    return { ...Object.fromEntries(tables), ...profilesOf(sources, version) };
   });
 }
 
@@ -148,7 +148,11 @@ export function parseProfile(text: string, { schema }: Version): object {
   return schema === "new" ? { id, discount } : { id };
 }
 
-function profilesOf({ stream, table }: Sources, version: Version) {
+function profilesOf(
+  { stream, table }: Sources,
+  version: Version,
+): Record<string, Table<string, object>> {
+  if (version.schema === null) return {};
   const value = {
     serialize: (profile: object) => json<object>().serialize(profile),
     deserialize: (bytes: Uint8Array) => parseProfile(string.deserialize(bytes), version),

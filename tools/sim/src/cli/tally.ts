@@ -112,6 +112,7 @@ const activities: Readonly<Record<string, string>> = {
   "remote calls completed after their timeout": "remote calls completed after their timeout",
   "remote runs checked to the end": "remote runs checked to the end",
   "Streams aggregates checked": "Streams totals checked",
+  "Streams replays": "Finished a replay",
   "Streams results checked across deployments": "Streams results of optional stores checked",
   "Streams results compared with a batch": "Streams reports checked",
   "Streams results of a second app checked": "Streams digests checked",

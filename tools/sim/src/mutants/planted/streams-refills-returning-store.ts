@@ -10,7 +10,9 @@ export default {
     {
       file: "packages/streams/src/task/replay/positions.ts",
       fragment: "entries.set(id, { ...entry, position: committed });",
-      replacement: "if (this.parts.some((part) => part.id === id))\n" + "entries.set(id, { ...entry, position: committed });",
+      replacement:
+        "if (this.parts.some((part) => part.id === id))\n" +
+        "entries.set(id, { ...entry, position: committed });",
     },
   ],
 } satisfies Mutant;

@@ -39,11 +39,13 @@ export class Host {
     return this.instance?.hasEnded === false;
   }
 
-  start(): void {
+  /** Starts an instance. One of a planned release has the normal transaction timeout. */
+  start(release?: Version): void {
     const { cluster, chance, onDeletion } = this.#options;
-    this.#hasShortTimeout = this.#isChurning && chance.isHit(0.5);
+    this.#hasShortTimeout = release === undefined && this.#isChurning && chance.isHit(0.5);
     if (this.#options.deploys) {
-      this.#version = optionalStores.filter(() => !this.#isChurning || chance.isHit(0.5));
+      this.#version =
+        release ?? optionalStores.filter(() => !this.#isChurning || chance.isHit(0.5));
     }
     this.instance = new AppInstance({
       cluster,

@@ -125,6 +125,7 @@ export class StreamsLoad {
     await this.#visitFeeder.sendBacklog();
     this.#visitFeeder.start();
     this.#feeder.start();
+    if (this.#deploys) return this.#releaseAndRollBack();
     const [first] = this.#hosts;
     if (first === undefined || chance.isHit(0.2)) return;
     const isActive = (target: StorePartition) => first.instance?.isActive(target);
@@ -187,16 +188,45 @@ export class StreamsLoad {
       await process.sleep(pollMs);
   }
 
+  /**
+   * Tasks rarely commit under faults, so a version, its opposite and the first one again run before
+   * those begin. Each starts beside the previous one. The faults may interrupt the last replay.
+   */
+  async #releaseAndRollBack(): Promise<void> {
+    const { chance, process } = this.#client;
+    const first = optionalStores.filter(() => chance.isHit(0.5));
+    const second = optionalStores.filter((store) => !first.includes(store));
+    for (const [index, version] of [first, second, first].entries()) {
+      const host = this.#hosts[index % this.#hosts.length] as Host;
+      host.instance?.kill();
+      host.start(version);
+      await process.sleep(chance.within(0, 1_000));
+      for (const other of this.#hosts) {
+        if (other !== host && other.isRunning) other.instance?.close(closeMs);
+      }
+      if (index === 2 && chance.isHit(0.5)) return;
+      const isActive = (target: StorePartition) => host.instance?.isActive(target);
+      await this.#waitBriefly(() => storePartitions.every(isActive));
+      await process.sleep(warmUpMs);
+      await this.#waitBriefly(() => this.#logs.backlogOf(appTopics.readings) === undefined);
+      checkOptionalStores(this.#logs.read);
+    }
+  }
+
+  /** The wait is bounded, because the limit on producer state may keep the app from starting. */
+  async #waitBriefly(isDone: () => boolean): Promise<void> {
+    for (let waitedMs = 0; waitedMs < 2_000 && !isDone(); waitedMs += pollMs) {
+      await this.#client.process.sleep(pollMs);
+    }
+  }
+
   #isCaughtUp(): boolean {
     const stale = storePartitions.find((target) => !this.#hasCurrentTask(target));
     const unowned = stale && `no task has the current state of ${stale.store}/${stale.partition}`;
     const sending = this.#feeder.isDone && this.#visitFeeder.isDone ? undefined : "a send hangs";
     const unfinished = this.#logs.backlog ?? unowned ?? sending;
     const reason =
-      unfinished ??
-      this.#missingResult() ??
-      (this.#digest && checkDigests(this.#logs.read)) ??
-      "";
+      unfinished ?? this.#missingResult() ?? (this.#digest && checkDigests(this.#logs.read)) ?? "";
     if (reason !== this.outstanding) this.#options.cluster.world.note(`STREAMS ${reason}`);
     this.outstanding = reason;
     return reason === "";

@@ -67,9 +67,9 @@ export function planApp(wait: () => Promise<void>, version: Version): Plan {
       .changes()
       .to(jsonTopic<Total>(appTopics.totals));
     const visits = stream(jsonTopic<Visit>(appTopics.visits), {
-        time: ({ timeMs }) => timeMs,
-        validTime: (timeMs) => timeMs !== futureMs,
-      });
+      time: ({ timeMs }) => timeMs,
+      validTime: (timeMs) => timeMs !== futureMs,
+    });
     const byPage = addReports(
       visits,
       table(jsonTopic<Title>(appTopics.titles), {
