@@ -39,11 +39,18 @@ export function pathsOf({ subtopologies }: Plan): Path[] {
     }
     const inputs =
       node.kind === "source" ? nodes.filter((sink) => writesTo(sink, node)) : feedersOf(node);
-    const through = (input: PlanNode) =>
-      prefixesOf(input).map((prefix) => extended(prefix, input, topicOf(input)));
     const prefixes = known.get(node) ?? distinct(inputs.flatMap(through));
     known.set(node, prefixes);
     return prefixes;
+  };
+  const through = (node: PlanNode): Prefix[] => {
+    // A join's records wait for its table, so the table's routes decide when they are final. Behind
+    // a new `keyBy`, they would still wait when a replay ends, and then reach their sink again.
+    const tables = timeUseOf(node).awaitsTables ? node.inputs.slice(1).flatMap(through) : [];
+    const awaited = new Set(tables.flatMap((each) => [each.root, ...each.keyBys, ...each.timing]));
+    return prefixesOf(node).map((prefix) =>
+      extended({ ...prefix, timing: [...prefix.timing, ...awaited] }, node, topicOf(node)),
+    );
   };
   return nodes.flatMap((node) => {
     const target = topicOf(node);
@@ -55,13 +62,10 @@ function extended(prefix: Prefix, node: PlanNode, topic: string | undefined): Pr
   if (topic === undefined) return prefix;
   const parts = [...prefix.parts, topic];
   if (node.kind === "sink") return { ...prefix, parts, keyBys: [...prefix.keyBys, topic] };
-  const { finalAfterMs, awaitsTables } = timeUseOf(node);
-  const own =
-    finalAfterMs === undefined ? [] : [`${finalAfterMs} ms behind ${sourcesOf(node).join()}`];
-  // A join's records wait for its table. If that comes from a new topic, they would still be waiting
-  // when the replay ends, and would then reach the sink again.
-  const awaited = awaitsTables ? node.inputs.slice(1).flatMap(sourcesOf) : [];
-  return { ...prefix, parts, timing: [...prefix.timing, ...own, ...awaited] };
+  const { finalAfterMs } = timeUseOf(node);
+  if (finalAfterMs === undefined) return { ...prefix, parts };
+  const timing = `${finalAfterMs} ms behind ${sourcesOf(node).join()}`;
+  return { ...prefix, parts, timing: [...prefix.timing, timing] };
 }
 
 /** Returns the topics whose records reach a node without passing through another topic. */

@@ -63,6 +63,11 @@ const scripts: Record<string, Script> = {
     ],
     outcomes: ["change the grace period: keep"],
   },
+  "a join comes back after its table has got another grace period": {
+    fixed: app([], ["sessionTable"]),
+    changes: ["add or remove", "change the grace period", "add or remove"],
+    outcomes: ["add or remove: refused", "insist with a new sink: fill"],
+  },
   "the grace period changes while records are late": {
     fixed: { ...app(["keyBy"], ["tumbling"]), hasLateRecords: true },
     changes: [

@@ -58,10 +58,11 @@ export class HistoryInput {
     for (const topic of profileTopics) this.#append(topic, { key, value, timeMs: this.nowMs });
   }
 
-  /** Deletes all records of the streams and of the given repartition topics. */
+  /** Deletes all records of the first app's streams and of the given repartition topics. */
   expire(repartitionTopics: readonly string[]): void {
     const streams = this.#thatRead("stream").map(({ topic }) => topic);
     for (const topic of [...streams, ...repartitionTopics]) {
+      if (topic.startsWith("follower")) continue;
       for (const log of this.topicNamed(topic).partitions) log.deleteBefore(log.endOffset);
     }
     this.expiredMs = this.nowMs;
