@@ -3,13 +3,10 @@ import type { ClientApi } from "@sordini/client";
 import { systemClock, systemRng, systemTimers } from "@sordini/platform/system";
 import type { Plan } from "./contracts/plan.ts";
 import { startQueryService } from "./queries/service.ts";
-import { expiredResultsAdvice } from "./runtime/expired-results.ts";
 import { startInstance } from "./runtime/instance.ts";
-import { lateRecordsAdvice } from "./runtime/late-records.ts";
 import { failureCloseTimeoutMs } from "./runtime/limits.ts";
 import { checkStartArguments, guardedLogger } from "./runtime/options.ts";
 import { StateReporter } from "./runtime/state-reporter.ts";
-import { lostHistoryAdvice } from "./runtime/table-history-check.ts";
 import { openStateDirectory } from "./stores/state-directory.ts";
 import type { App, StartOptions } from "./types/app.ts";
 
@@ -40,33 +37,10 @@ export async function startApp(
     stores,
     newSecret: () => randomBytes(32).toString("base64url"),
     startQueries: (source) => startQueryService({ ...source, client, plan, listener }),
-    onFirstExpiredResult:
-      logger === undefined ? (topic) => warnOfExpiry({ app, topic }) : undefined,
-    onLostHistory: logger === undefined ? (topic) => warnOfLostHistory({ app, topic }) : undefined,
-    onFirstLateRecord: logger === undefined ? () => warnOfLateRecords(plan.name) : undefined,
+    warnWithoutLogger: logger === undefined ? emitWarning : undefined,
   });
 }
 
-function warnOfLateRecords(app: string): void {
-  process.emitWarning(
-    `App "${app}" has dropped late records, so its results lack them. ${lateRecordsAdvice} ` +
-      "For further warnings, pass a logger to start.",
-    "SordiniWarning",
-  );
-}
-
-function warnOfExpiry({ app, topic }: { readonly app: string; readonly topic: string }): void {
-  process.emitWarning(
-    `App "${app}" has written a result that is already older than the retention of topic ` +
-      `"${topic}", so it may be deleted at once. ${expiredResultsAdvice}`,
-    "SordiniWarning",
-  );
-}
-
-function warnOfLostHistory({ app, topic }: { readonly app: string; readonly topic: string }): void {
-  process.emitWarning(
-    `App "${app}" joins a table as of each record's time, but compaction or retention may have ` +
-      `removed earlier versions from topic "${topic}". ${lostHistoryAdvice}`,
-    "SordiniWarning",
-  );
+function emitWarning(message: string): void {
+  process.emitWarning(`${message} For further warnings, pass a logger to start.`, "SordiniWarning");
 }

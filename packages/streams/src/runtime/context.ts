@@ -19,6 +19,8 @@ export interface InstanceContext {
   readonly timers: Timers;
   readonly rng: Rng;
   readonly logger: ClientLogger | undefined;
+  /** Set if there is no logger. It gets the first warning of each kind about missing results. */
+  readonly warnWithoutLogger?: ((message: string) => void) | undefined;
   /** Aborted when the instance stops committing. */
   readonly signal: AbortSignal;
   /** Stops the instance, and closes its tasks before it returns. The first error is reported. */

@@ -3,22 +3,19 @@ import type { TopicSettings } from "../task/topic-limits.ts";
 import type { InstanceContext } from "./context.ts";
 import { expiredWarningIntervalMs } from "./limits.ts";
 
-export const expiredResultsAdvice =
+const expiredResultsAdvice =
   "Raise the topic's retention.ms, or set its message.timestamp.type to LogAppendTime.";
 
-type Context = Pick<InstanceContext, "app" | "clock" | "logger">;
+type Context = Pick<InstanceContext, "app" | "clock" | "logger" | "warnWithoutLogger">;
 
 /** Warns about results whose event time is so old that retention may delete them at once. */
 export class ExpiredResultReporter {
   readonly #context: Context;
-  readonly #onFirst: ((topic: string) => void) | undefined;
   readonly #retentionsMs = new Map<string, number>();
   readonly #quietUntilMs = new Map<string, number>();
 
-  /** `onFirst` is called once for each topic. */
-  constructor(context: Context, onFirst?: (topic: string) => void) {
+  constructor(context: Context) {
     this.#context = context;
-    this.#onFirst = onFirst;
   }
 
   configure(topic: string, settings: TopicSettings): void {
@@ -39,7 +36,12 @@ export class ExpiredResultReporter {
       const ageMs = wallMs - record.timestampMs;
       const retentionMs = this.#retentionsMs.get(topic) ?? Infinity;
       if (ageMs <= retentionMs || nowMs < (this.#quietUntilMs.get(topic) ?? nowMs)) continue;
-      if (!this.#quietUntilMs.has(topic)) this.#onFirst?.(topic);
+      if (!this.#quietUntilMs.has(topic)) {
+        this.#context.warnWithoutLogger?.(
+          `App "${app}" has written a result that is already older than the retention of topic ` +
+            `"${topic}", so it may be deleted at once. ${expiredResultsAdvice}`,
+        );
+      }
       this.#quietUntilMs.set(topic, nowMs + expiredWarningIntervalMs);
       logger?.warn(
         { app, topic, ageMs, retentionMs, advice: expiredResultsAdvice },

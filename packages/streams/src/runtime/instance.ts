@@ -29,12 +29,7 @@ export interface InstanceOptions extends Omit<StartOptions, "stateDir" | "cacheB
   readonly startQueries: (source: QuerySource) => Promise<QueryService>;
   /** Replaces `repartitionHistoryMsMax`, which no simulated run would reach. */
   readonly repartitionHistoryMs?: number | undefined;
-  /** Called once for each topic that gets a result which is older than its retention. */
-  readonly onFirstExpiredResult?: ((topic: string) => void) | undefined;
-  /** Called at the start for each topic that may lack versions which an "as-of" join needs. */
-  readonly onLostHistory?: ((topic: string) => void) | undefined;
-  /** Called once, after the first commit that has dropped a late record. */
-  readonly onFirstLateRecord?: (() => void) | undefined;
+  readonly warnWithoutLogger?: InstanceContext["warnWithoutLogger"];
 }
 
 export interface QuerySource extends PreparedApp {
@@ -77,6 +72,7 @@ class Instance implements App<unknown> {
       timers,
       rng,
       logger,
+      warnWithoutLogger: options.warnWithoutLogger,
       signal: this.#stopping.signal,
       fail: (error) => this.#fail(error),
     };
@@ -120,7 +116,7 @@ class Instance implements App<unknown> {
     const prepared = await startStep(this.#context, () =>
       prepareApp(options.client, plan, { ...options, logger }),
     );
-    const { partitionCounts, topicIds, sourceStarts } = prepared;
+    const { partitionCounts } = prepared;
     const state = new LocalState({ ...options, logger, partitionCounts, onError: fail });
     this.#state = state;
     await state.start();
@@ -134,12 +130,13 @@ class Instance implements App<unknown> {
     this.tables = Object.fromEntries(readers);
     if (signal.aborted) return;
     const { instanceId } = options.stores;
-    const parts = { partitionCounts, topicIds, sourceStarts, state, address, instanceId };
     const onAssigned = () => void this.#reporter.reportRunning();
     this.#worker = new Worker(this.#context, {
       ...options,
-      ...parts,
-      lives: prepared.lives,
+      ...prepared,
+      state,
+      address,
+      instanceId,
       onAssigned,
     });
     await this.#worker.start();

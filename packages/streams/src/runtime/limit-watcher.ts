@@ -13,7 +13,6 @@ export interface LimitWatcherOptions {
   readonly deadLetterTopic: string | null;
   /** Whether the producer compresses its batches. */
   readonly isCompressed: boolean;
-  readonly onFirstExpiredResult?: ((topic: string) => void) | undefined;
 }
 
 /** Keeps the limits of the topics that an instance writes up to date with their settings. */
@@ -35,7 +34,7 @@ export class LimitWatcher {
     // A store entry must fit without compression. Many records contribute to it, so a refusal
     // would not show which of them has made it too large.
     for (const topic of outputs) this.limits.of(topic).isCompressed = options.isCompressed;
-    this.expiredResults = new ExpiredResultReporter(context, options.onFirstExpiredResult);
+    this.expiredResults = new ExpiredResultReporter(context);
     this.#context = context;
     this.#admin = options.admin;
     this.#topics = [...new Set(outputs), ...stores.map((store) => store.changelogTopic)];

@@ -2,10 +2,34 @@ import type { Admin } from "@sordini/client";
 import { recoverFrom } from "../admin/cluster.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import { upstreamNodesOf } from "../topology/traversal.ts";
+import { type InstanceContext, throwIfFatal } from "./context.ts";
 
-export const lostHistoryAdvice =
+const lostHistoryAdvice =
   'Older records may find no row, and are counted as unmatched. Pass { version: "latest" } to ' +
   "the join, or keep the topic's whole history.";
+
+/** Warns about each topic that `findLostHistories` returns. */
+export async function warnOfLostHistories(
+  context: InstanceContext,
+  admin: Admin,
+  parts: readonly Subtopology[],
+): Promise<void> {
+  const { app, logger, signal } = context;
+  const topics = await findLostHistories(admin, app, parts).catch((error: unknown) => {
+    if (!signal.aborted) throwIfFatal(context, error);
+    return [];
+  });
+  for (const topic of topics) {
+    logger?.warn(
+      { app, topic, advice: lostHistoryAdvice },
+      "The table of an as-of join may have lost part of its history",
+    );
+    context.warnWithoutLogger?.(
+      `App "${app}" joins a table as of each record's time, but compaction or retention may have ` +
+        `removed earlier versions from topic "${topic}". ${lostHistoryAdvice}`,
+    );
+  }
+}
 
 /**
  * Returns the topics that feed the table of an "as-of" join, and in which compaction or retention

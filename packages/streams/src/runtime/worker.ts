@@ -10,7 +10,7 @@ import { topicNameOf } from "../topics.ts";
 import type { RecordCounts, StartOptions } from "../types/app.ts";
 import { CommitCopies } from "./commit-copies.ts";
 import { Committer } from "./committer.ts";
-import { type InstanceContext, startStep, throwIfFatal } from "./context.ts";
+import { type InstanceContext, startStep } from "./context.ts";
 import { InputLoop } from "./input-loop.ts";
 import { LateRecordReporter } from "./late-records.ts";
 import { LimitWatcher } from "./limit-watcher.ts";
@@ -19,7 +19,7 @@ import { KeyAgreement } from "./key-agreement.ts";
 import { RepartitionTrimmer } from "./repartition-trimmer.ts";
 import { Scheduler } from "./scheduler.ts";
 import { StartedPartitions } from "./started-partitions.ts";
-import { findLostHistories, lostHistoryAdvice } from "./table-history-check.ts";
+import { warnOfLostHistories } from "./table-history-check.ts";
 import { TaskManager } from "./task-manager.ts";
 import { watchTime } from "./time-watcher.ts";
 import { TopicWatcher } from "./topic-watcher.ts";
@@ -49,9 +49,6 @@ export interface WorkerOptions extends Pick<StartOptions, Settings>, ReplaySuppo
   /** The address at which the instance serves queries. */
   readonly address: string;
   readonly onAssigned: () => void;
-  readonly onFirstExpiredResult?: ((topic: string) => void) | undefined;
-  readonly onLostHistory?: ((topic: string) => void) | undefined;
-  readonly onFirstLateRecord?: (() => void) | undefined;
 }
 
 /**
@@ -148,7 +145,10 @@ export class Worker {
 
   /** Resolves once the member has joined its group, or the instance has failed. */
   async start(): Promise<void> {
-    this.#warnOfLostHistories().catch(this.#context.fail);
+    const { idleMs, idlePartitionMs, partitionCounts, lives } = this.#options;
+    const subtopologies = [...partitionCounts.keys()];
+    // The start does not wait for this, because a partition of a table may be unavailable.
+    warnOfLostHistories(this.#context, this.#admin, subtopologies).catch(this.#context.fail);
     await Promise.all([
       this.#transactions.fencePredecessor(),
       startStep(this.#context, () => this.#topics.start()),
@@ -158,16 +158,19 @@ export class Worker {
       startStep(this.#context, () => this.#agreement.load()),
     ]);
     this.#trimmer.start();
-    const { idleMs, idlePartitionMs, partitionCounts } = this.#options;
-    const advisor = TimeAdvisor.of([...partitionCounts.keys()]);
+    const advisor = TimeAdvisor.of(subtopologies);
     if (advisor !== null) {
-      const parts = { advisor, admin: this.#admin, tasks: this.tasks, scheduler: this.#scheduler };
-      const planned = {
-        parts: [...partitionCounts.keys()].flatMap(partsOf),
-        lives: this.#options.lives,
-      };
-      const options = { ...parts, ...planned, writers: this.#writers, idleMs, idlePartitionMs };
-      watchTime(this.#context, options).catch(this.#context.fail);
+      watchTime(this.#context, {
+        advisor,
+        admin: this.#admin,
+        tasks: this.tasks,
+        scheduler: this.#scheduler,
+        writers: this.#writers,
+        parts: subtopologies.flatMap(partsOf),
+        lives,
+        idleMs,
+        idlePartitionMs,
+      }).catch(this.#context.fail);
     }
     await this.#input.start();
   }
@@ -196,28 +199,12 @@ export class Worker {
     return deadLetter === undefined ? null : topicNameOf(deadLetter);
   }
 
-  /** The start does not wait for this, because a partition of a table may be unavailable. */
-  async #warnOfLostHistories(): Promise<void> {
-    const { app, logger, signal } = this.#context;
-    const parts = [...this.#options.partitionCounts.keys()];
-    const topics = await findLostHistories(this.#admin, app, parts).catch((error: unknown) => {
-      if (!signal.aborted) throwIfFatal(this.#context, error);
-      return [];
-    });
-    for (const topic of topics) {
-      const fields = { app, topic, advice: lostHistoryAdvice };
-      logger?.warn(fields, "The table of an as-of join may have lost part of its history");
-      this.#options.onLostHistory?.(topic);
-    }
-  }
-
   #newLimitWatcher(subtopologies: readonly Subtopology[]): LimitWatcher {
     return new LimitWatcher(this.#context, {
       admin: this.#admin,
       subtopologies,
       deadLetterTopic: this.#deadLetterTopic,
       isCompressed: (this.#options.producer?.compression ?? "none") !== "none",
-      onFirstExpiredResult: this.#options.onFirstExpiredResult,
     });
   }
 
@@ -232,7 +219,7 @@ export class Worker {
   }
 
   #newCommitter(): Committer {
-    const lateRecords = new LateRecordReporter(this.#context, this.#options.onFirstLateRecord);
+    const lateRecords = new LateRecordReporter(this.#context);
     return new Committer(this.#context, {
       transactions: this.#transactions,
       commitIntervalMs: this.#options.commitIntervalMs ?? commitIntervalMsDefault,
