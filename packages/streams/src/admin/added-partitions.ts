@@ -2,7 +2,7 @@ import { abortable } from "@sordini/base";
 import { type ClientApi, SordiniError } from "@sordini/client";
 import { appsAmong } from "@sordini/model/internal-topics";
 import { listed } from "../errors.ts";
-import { reachable } from "../topology/traversal.ts";
+import { reachable } from "../reachable.ts";
 import type { AppDescription } from "./description.ts";
 import { readDescription } from "./status-topic.ts";
 

@@ -4,7 +4,7 @@ import type { GroupOffset } from "@sordini/client";
 import { decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import type { PartLives } from "../contracts/parts.ts";
 import type { Plan } from "../contracts/plan.ts";
-import { reachable } from "../topology/traversal.ts";
+import { reachable } from "../reachable.ts";
 import { partsOf } from "../task/replay/parts.ts";
 import { currentGenerationsIn } from "../task/replay/positions.ts";
 import type { AppDescription } from "./description.ts";

@@ -3,6 +3,7 @@
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import * as v from "valibot";
 import type { Plan, PlanNode } from "../contracts/plan.ts";
+import { reachable } from "../reachable.ts";
 import { nodeIdsOf } from "../task/node-counts.ts";
 import type { Manifest } from "./manifest.ts";
 import { metadataTopicOf } from "./metadata-topic.ts";
@@ -163,11 +164,9 @@ export function internalTopicsIn(
 
 /** Returns the user's topics whose records reach a repartition topic. */
 export function topicsBefore({ nodes }: AppDescription, repartition: string): string[] {
-  const upstream = new Set(nodes.filter(({ label }) => label === repartition));
-  // The iteration also visits the nodes that it adds.
-  for (const { kind, inputs } of upstream) {
-    if (kind === "topic") continue;
-    for (const input of inputs.flatMap((index) => nodes[index] ?? [])) upstream.add(input);
-  }
-  return [...upstream].filter(({ kind }) => kind === "topic").map(({ label }) => label);
+  const upstream = reachable(
+    nodes.filter(({ label }) => label === repartition),
+    ({ kind, inputs }) => (kind === "topic" ? [] : inputs.flatMap((index) => nodes[index] ?? [])),
+  );
+  return upstream.filter(({ kind }) => kind === "topic").map(({ label }) => label);
 }

@@ -4,7 +4,8 @@
 // Routes reveal that before anything runs.
 
 import type { Plan, PlanNode, SourceNode } from "../contracts/plan.ts";
-import { reachable, timeUseOf, writesTo } from "../topology/traversal.ts";
+import { reachable } from "../reachable.ts";
+import { timeUseOf, writesTo } from "../topology/traversal.ts";
 import type { Route } from "./manifest.ts";
 
 /** A route in the topology that is being deployed. Its `keyBys` have no generation yet. */

@@ -1,6 +1,6 @@
 import type { AppDescription, DescribedNode } from "../admin/description.ts";
 import { followedSinksMax } from "../contracts/chains.ts";
-import { reachable } from "../topology/traversal.ts";
+import { reachable } from "../reachable.ts";
 
 /** A subtopology that writes a topic. */
 export interface Writer {

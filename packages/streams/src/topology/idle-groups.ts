@@ -7,7 +7,8 @@ import { crc32c, utf8Encode } from "@sordini/base";
 import type { PlanNode, SourceNode } from "../contracts/plan.ts";
 import { type IdleGroup, sharedScope, type TimeGroup, type TimePlan } from "../contracts/time.ts";
 import type { Graph } from "./graph.ts";
-import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./traversal.ts";
+import { reachable } from "../reachable.ts";
+import { inputsOf, timeUseOf, upstreamNodesOf } from "./traversal.ts";
 
 /**
  * Returns the idle groups of all scopes, and sets the scope of each operator that needs its own.

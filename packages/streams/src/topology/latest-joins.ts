@@ -3,7 +3,7 @@
 
 import type { PlanNode, SourceNode, Subtopology, TableLoad } from "../contracts/plan.ts";
 import type { Graph, TableJoinNode } from "./graph.ts";
-import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./traversal.ts";
+import { inputsOf, localSourcesOf, timeUseOf, upstreamNodesOf } from "./traversal.ts";
 import { invalidTopology } from "./validation.ts";
 
 /**
@@ -17,8 +17,8 @@ export function takeLatestJoins(graph: Graph): TableJoinNode[] {
       ? stores.every((each) => each.definition.isSourceTable)
       : version === "latest";
   const canLoadFirst = (join: TableJoinNode) => {
-    const streams = sourcesOf(tableJoins.map(({ node }) => node));
-    return !sourcesOf(tablesOf(graph, join)).some((source) => streams.includes(source));
+    const streams = localSourcesOf(tableJoins.map(({ node }) => node));
+    return !localSourcesOf(tablesOf(graph, join)).some((source) => streams.includes(source));
   };
   const latest: TableJoinNode[] = [];
   for (;;) {
@@ -50,12 +50,12 @@ export function planTableLoads(
     if (upstreamNodesOf(graph, tables).some((node) => timeUseOf(node).spanMs !== undefined)) {
       throw cannotLoad(join, 'its updates wait for a window, a timer or an "as-of" join');
     }
-    const table = sourcesOf(tables);
-    const upstream = sourcesOf(table.flatMap((source) => inputsOf(graph, source)));
+    const table = localSourcesOf(tables);
+    const upstream = localSourcesOf(table.flatMap((source) => inputsOf(graph, source)));
     if (!upstream.every((source) => neverWaiting.includes(source))) {
       throw cannotLoad(join, "the input of its keyBy waits for another keyBy or for a table");
     }
-    const stream = sourcesOf([join.node]);
+    const stream = localSourcesOf([join.node]);
     return { stream: namesOf(stream), table: namesOf(table), upstream: namesOf(upstream) };
   };
   return parts.map((part) => {
@@ -75,11 +75,6 @@ function tablesOf({ nodes }: Graph, { stores }: TableJoinNode): PlanNode[] {
   return nodes.filter(
     (node) => node.kind === "operator" && stores.some((one) => one.definition.name === node.store),
   );
-}
-
-/** Returns the sources that feed the nodes within their subtopologies. */
-function sourcesOf(nodes: readonly PlanNode[]): SourceNode[] {
-  return reachable(nodes, ({ inputs }) => inputs).filter((node) => node.kind === "source");
 }
 
 function namesOf(sources: readonly SourceNode[]): string[] {

@@ -12,7 +12,7 @@ import type {
 } from "../contracts/plan.ts";
 import type { SourcePartitioner } from "../types/topology.ts";
 import type { Graph } from "./graph.ts";
-import { reachable, timeUseOf, upstreamNodesOf } from "./traversal.ts";
+import { localSourcesOf, timeUseOf, upstreamNodesOf } from "./traversal.ts";
 
 /** Adds to each layout which results of windows feed the store, and which partitioner. */
 export function addInputsToLayouts(graph: Graph): void {
@@ -22,9 +22,7 @@ export function addInputsToLayouts(graph: Graph): void {
     const clauses = [store.layout];
     const selectors = selectorsOf(graph, [node]);
     if (selectors.length > 0) clauses.push(`after ${describeSelectors(selectors)}`);
-    const source = reachable<PlanNode>([node], ({ inputs }) => inputs).find(
-      (each) => each.kind === "source",
-    );
+    const [source] = localSourcesOf([node]);
     const partitioner = source?.keyGroup?.partitioner;
     if (partitioner !== undefined) clauses.push(`by the partitioner ${fingerprintOf(partitioner)}`);
     Object.assign(store, { layout: clauses.join(", ") });

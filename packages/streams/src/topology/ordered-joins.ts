@@ -9,7 +9,8 @@ import type { KeyCodec } from "../operators/keys.ts";
 import { orderInput } from "../operators/ordered-input.ts";
 import type { KeyedStore } from "../operators/tables.ts";
 import { type Graph, valueCodecAfter } from "./graph.ts";
-import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./traversal.ts";
+import { reachable } from "../reachable.ts";
+import { inputsOf, timeUseOf, upstreamNodesOf } from "./traversal.ts";
 
 interface Ordering {
   readonly name: string;

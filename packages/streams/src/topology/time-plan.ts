@@ -2,7 +2,8 @@ import type { PlanNode, SourceNode, StoreDefinition, Subtopology } from "../cont
 import type { JoinedTopics, TimedRepartition } from "../contracts/time.ts";
 import type { Graph } from "./graph.ts";
 import { groupTopics, planIdleGroups } from "./idle-groups.ts";
-import { needsOrder, reachable, timeUseOf, upstreamNodesOf, writesTo } from "./traversal.ts";
+import { reachable } from "../reachable.ts";
+import { localSourcesOf, needsOrder, timeUseOf, upstreamNodesOf, writesTo } from "./traversal.ts";
 
 const historyMsBase = 3_600_000;
 const recordsAheadMax = 50_000;
@@ -100,10 +101,6 @@ function tableSourcesOf(nodes: readonly PlanNode[], join: PlanNode): SourceNode[
   return localSourcesOf(
     nodes.filter((node) => node.kind === "operator" && readsOf(join).includes(node.store ?? "")),
   );
-}
-
-function localSourcesOf(nodes: readonly PlanNode[]): SourceNode[] {
-  return reachable(nodes, ({ inputs }) => inputs).filter((node) => node.kind === "source");
 }
 
 /** Returns the sources whose records reach the nodes, also through repartition topics. */

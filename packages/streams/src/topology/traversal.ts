@@ -2,13 +2,16 @@ import type { PlanNode, SourceNode } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";
 import { reachable } from "../reachable.ts";
 
-export { reachable };
-
 type Graph = { readonly nodes: readonly PlanNode[] };
 
 /** Returns the nodes and every node upstream of them, also across repartition topics. */
 export function upstreamNodesOf(graph: Graph, nodes: readonly PlanNode[]): PlanNode[] {
   return reachable(nodes, (node) => inputsOf(graph, node));
+}
+
+/** Returns the sources that feed the nodes within their subtopologies. */
+export function localSourcesOf(nodes: readonly PlanNode[]): SourceNode[] {
+  return reachable(nodes, ({ inputs }) => inputs).filter((node) => node.kind === "source");
 }
 
 /** Returns the inputs of a node. Those of a repartition source are the sinks that write to it. */

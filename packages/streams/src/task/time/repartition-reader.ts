@@ -11,8 +11,8 @@ import type { ReaderOptions, TimedReader } from "./reader.ts";
 const countKey = "partitions";
 
 /**
- * The watermarks of each upstream partition, by scope. They are kept in a store, because the app
- * deletes the records of a repartition topic after it has consumed them.
+ * The watermarks of each upstream partition, by scope. They are kept in a store, because a task
+ * that restarts does not read the records before its committed offset again.
  */
 export class UpstreamWatermarks {
   readonly #store: Store;

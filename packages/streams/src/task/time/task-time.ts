@@ -10,6 +10,7 @@ import {
   type WatermarkSlot,
   type Watermarks,
 } from "../../contracts/time.ts";
+import { reachable } from "../../reachable.ts";
 import type { BufferedStore } from "../buffered-store.ts";
 import type { DueEntries } from "../due-entries.ts";
 import type { Job } from "../job.ts";
@@ -166,12 +167,8 @@ export class TaskTime {
   heldBefore(sinks: readonly PlanNode[], isEmpty: (store: string) => boolean): number {
     if (!this.#isSettled) return -1;
     let heldMs = Infinity;
-    const nodes = new Set(sinks);
-    // The iteration also visits the nodes that it adds.
-    for (const node of nodes) {
+    for (const node of reachable(sinks, recordInputsOf)) {
       const time = node.kind === "operator" ? node.time : undefined;
-      for (const input of time?.awaitsTables ? node.inputs.slice(0, 1) : node.inputs)
-        nodes.add(input);
       if (node.kind === "source") {
         const timed = this.#plan.repartitions.get(node.topicName);
         if (!timed?.isSorted || isEmpty(timed.store)) continue;
@@ -185,9 +182,7 @@ export class TaskTime {
         heldMs = Math.min(heldMs, time.holdBack?.(timeMs) ?? timeMs);
       }
     }
-    if (heldMs === Infinity || this.#isSettled) return heldMs;
-    this.#hasWithheldWatermarks = true;
-    return -1;
+    return heldMs;
   }
 
   #keyed(output: Output, job: Job): Output {
@@ -233,7 +228,7 @@ export class TaskTime {
     // Downstream of an operator with its own scope, the shared watermark serves only for sorting,
     // which must not wait for an idle topic.
     const isForSorting = scope === sharedScope && scopeOf(node) !== sharedScope;
-    const inputs = awaitsTables && !isForSorting ? node.inputs.slice(0, 1) : node.inputs;
+    const inputs = isForSorting ? node.inputs : recordInputsOf(node);
     const limits = inputs.map((each) => this.#outputOf(each, scope));
     const hasOtherTime = awaitsTables || (spanMs !== undefined && scopeOf(node) !== scope);
     if (hasOtherTime && !isForSorting) limits.push(this.#timeOf(node));
@@ -275,6 +270,13 @@ export class TaskTime {
       );
     return new RepartitionReader({ ...options, upstream, mergesByTime });
   }
+}
+
+/** Returns the inputs whose records a node passes on, and not the tables that it only waits for. */
+function recordInputsOf(node: PlanNode): readonly PlanNode[] {
+  return node.kind === "operator" && node.time?.awaitsTables
+    ? node.inputs.slice(0, 1)
+    : node.inputs;
 }
 
 function scopeOf(node: PlanNode): string {
