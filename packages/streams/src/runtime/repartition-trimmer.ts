@@ -12,12 +12,13 @@ export interface TrimmerOptions {
   readonly repartitionHistoryMs?: number | undefined;
 }
 
-interface TrimmedTopic {
-  /** The committed offsets of the partitions that still have processed records. */
-  readonly committed: Map<number, number>;
-  /** The sum of the sources' end offsets at earlier times, oldest first. */
-  marks: { readonly atMs: number; readonly endSum: number }[];
+/** The sum of the end offsets of a repartition topic's sources at one time. */
+interface Mark {
+  readonly atMs: number;
+  readonly endSum: number;
 }
+
+type TaskState = Pick<ActiveTask, "partition" | "committedOffsets" | "isReplaying">;
 
 /**
  * Deletes the processed records of repartition topics, which have no retention limit. A new store
@@ -30,7 +31,8 @@ export class RepartitionTrimmer {
   readonly #admin: Admin;
   readonly #description: AppDescription;
   readonly #options: TrimmerOptions;
-  readonly #topics = new Map<string, TrimmedTopic>();
+  /** The marks of each repartition topic, oldest first. */
+  readonly #marks = new Map<string, Mark[]>();
 
   constructor(context: InstanceContext, admin: Admin, options: TrimmerOptions) {
     const subtopologies = [...options.partitionCounts.keys()];
@@ -43,36 +45,30 @@ export class RepartitionTrimmer {
     this.#options = options;
   }
 
-  start(): void {
+  /** Trims only the partitions of running tasks, because another owner may be replaying its own. */
+  start(runningTasks: () => readonly TaskState[]): void {
     const { app, logger, signal } = this.#context;
     const warn = (err: unknown): void => {
       if (signal.aborted) return;
       logger?.warn({ app, err }, "Cannot delete the processed records of a repartition topic");
     };
+    const topics = this.#description.nodes.filter(({ kind }) => kind === "repartition");
     repeat(this.#context, trimIntervalMs, () =>
-      Promise.all(Array.from(this.#topics, ([name, topic]) => this.#trim(name, topic).catch(warn))),
+      Promise.all(topics.map(({ label }) => this.#trim(label, runningTasks).catch(warn))),
     );
   }
 
-  onCommitted({ subtopology, partition, committedOffsets, isReplaying }: ActiveTask): void {
-    for (const { topicName, isRepartition } of subtopology.sources) {
-      const offset = committedOffsets.get(topicName) ?? 0;
-      if (!isRepartition || offset === 0) continue;
-      const topic = this.#topics.get(topicName) ?? { committed: new Map(), marks: [] };
-      // A replay still needs the processed records.
-      if (isReplaying) topic.committed.delete(partition);
-      else topic.committed.set(partition, offset);
-      this.#topics.set(topicName, topic);
-    }
-  }
-
-  async #trim(topic: string, state: TrimmedTopic): Promise<void> {
+  async #trim(topic: string, runningTasks: () => readonly TaskState[]): Promise<void> {
     const admin = this.#admin;
-    const { committed } = state;
-    if (committed.size === 0) return;
-    const partitions = Array.from(committed.keys(), (partition) => ({ topic, partition }));
-    const timestampMs = await this.#historyStartMs(topic, state);
-    const processed = new Map(committed);
+    const timestampMs = await this.#historyStartMs(topic);
+    const processed = new Map<number, number>();
+    for (const { partition, committedOffsets, isReplaying } of runningTasks()) {
+      const offset = committedOffsets.get(topic) ?? 0;
+      // A replay still needs the processed records.
+      if (offset > 0 && !isReplaying) processed.set(partition, offset);
+    }
+    if (processed.size === 0) return;
+    const partitions = Array.from(processed.keys(), (partition) => ({ topic, partition }));
     // After a reset, the name refers to a new topic, to which these offsets do not apply.
     const topicId = this.#options.topicIds.get(topic) as string;
     const deletions: RecordDeletion[] = [];
@@ -82,13 +78,10 @@ export class RepartitionTrimmer {
     }
     if (deletions.length === 0) return;
     for (const { error } of await admin.deleteRecords(deletions)) if (error !== null) throw error;
-    for (const { partition, beforeOffset } of deletions) {
-      if (committed.get(partition) === beforeOffset) committed.delete(partition);
-    }
   }
 
   /** Returns the time at which the oldest record to keep was written. */
-  async #historyStartMs(topic: string, state: TrimmedTopic): Promise<number> {
+  async #historyStartMs(topic: string): Promise<number> {
     const historyMs = this.#options.repartitionHistoryMs ?? repartitionHistoryMsMax;
     const sources = topicsBefore(this.#description, topic);
     const sumAt = async (position: "earliest" | "latest") => {
@@ -97,10 +90,13 @@ export class RepartitionTrimmer {
     };
     const atMs = Math.floor(this.#context.clock.wallMs());
     const [startSum, endSum] = await Promise.all([sumAt("earliest"), sumAt("latest")]);
-    state.marks.push({ atMs, endSum });
-    const expired = state.marks.findLast((mark) => mark.endSum <= startSum);
+    const marks = [...(this.#marks.get(topic) ?? []), { atMs, endSum }];
+    const expired = marks.findLast((mark) => mark.endSum <= startSum);
     const startMs = Math.max(expired?.atMs ?? 0, atMs - historyMs);
-    state.marks = state.marks.filter((mark) => mark.atMs >= startMs);
+    this.#marks.set(
+      topic,
+      marks.filter((mark) => mark.atMs >= startMs),
+    );
     return startMs;
   }
 }

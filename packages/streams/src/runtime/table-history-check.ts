@@ -35,7 +35,7 @@ export async function warnOfLostHistories(
  * Returns the topics that feed the table of an "as-of" join, and in which compaction or retention
  * may have removed records that the app has not read. The join cannot tell that from a missing key.
  */
-export async function findLostHistories(
+async function findLostHistories(
   admin: Admin,
   app: string,
   parts: readonly Subtopology[],

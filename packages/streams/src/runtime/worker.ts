@@ -72,7 +72,6 @@ export class Worker {
   readonly #agreement: KeyAgreement;
   readonly #copies: CommitCopies;
   readonly #started: StartedPartitions;
-  readonly #trimmer: RepartitionTrimmer;
   readonly #input: InputLoop;
   readonly #writers: WriterWatcher;
 
@@ -96,7 +95,6 @@ export class Worker {
     const knownIds = new Map([...topicIds, ...sourceIds]);
     this.#topics = new TopicWatcher(context, { admin: this.#admin, names, topicIds: knownIds });
     this.#started = new StartedPartitions(context, client, consumer);
-    this.#trimmer = new RepartitionTrimmer(context, this.#admin, options);
     this.#limitWatcher = this.#newLimitWatcher(subtopologies);
     const hasState = stores.length > 0;
     this.#agreement = this.#newAgreement(hasState);
@@ -157,7 +155,8 @@ export class Worker {
       this.#writers.start(),
       startStep(this.#context, () => this.#agreement.load()),
     ]);
-    this.#trimmer.start();
+    const trimmer = new RepartitionTrimmer(this.#context, this.#admin, this.#options);
+    trimmer.start(() => this.tasks.running);
     const advisor = TimeAdvisor.of(subtopologies);
     if (advisor !== null) {
       watchTime(this.#context, {
@@ -226,7 +225,6 @@ export class Worker {
       onTaken: () => this.#scheduler.resume(),
       onCommitted: (task, { outputs }) => {
         this.#limitWatcher.expiredResults.report(outputs);
-        this.#trimmer.onCommitted(task);
         lateRecords.report(this.counts.late);
         if (task.hasDiverged) this.#input.rejoin();
       },

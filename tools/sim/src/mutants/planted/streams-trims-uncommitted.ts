@@ -11,9 +11,14 @@ export default {
       file: "packages/streams/src/runtime/committer.ts",
       fragment: "    onTaken();",
       replacement: `    for (const { task, checkpoint } of pending) {
-      onCommitted({ ...task, committedOffsets: checkpoint.offsets });
+      task.takenOffsets = checkpoint.offsets;
     }
     onTaken();`,
+    },
+    {
+      file: "packages/streams/src/runtime/repartition-trimmer.ts",
+      fragment: "{ partition, committedOffsets, isReplaying }",
+      replacement: "{ partition, takenOffsets: committedOffsets = new Map(), isReplaying }",
     },
   ],
 } satisfies Mutant;
