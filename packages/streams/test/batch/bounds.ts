@@ -1,6 +1,6 @@
 // The bounds in the code that the test driver runs. `bounds.test.ts` keeps the lists complete.
 
-/** Each of these changes how records are processed. `bounds.nightly.test.ts` reaches all of them. */
+/** Each of these changes how records are processed. `bounds.nightly.test.ts` reaches them. */
 export const reachedBounds = [
   "countedNodesMax",
   "defaultScanLimit",

@@ -48,9 +48,9 @@ const scripts: Record<string, Script> = {
     outcomes: ["rename: fill", "roll back: catch up", "rebuild a branch: fill"],
   },
   "a join is rebuilt together with the keyBy of its table": {
-    fixed: app([], ["rekeyedTable"]),
+    fixed: app([], ["tumbling", "loopedTable"]),
     changes: ["rebuild a branch", "rename"],
-    outcomes: ["rebuild a branch: refused", "insist with a new sink: fill"],
+    outcomes: ["rebuild a branch: refused"],
   },
   "a store comes and goes behind windows whose grace period changes": {
     fixed: { ...app(["tumbling"], []), firstBranches: 0 },

@@ -52,7 +52,7 @@ class HistoryRun {
   #follower: MemoryApp | null = null;
   /** The accepted versions, newest first. */
   readonly #versions: [Version, ...Version[]];
-  /** Set if the plan has warned that records expired while the filling of a store was interrupted. */
+  /** Set if the plan has warned that records expired before a store was completely filled. */
   #isPartlyFilled = false;
   #sinkNumbers: readonly number[];
   /** For each table of results, the event time at which its input began when it was built. */

@@ -29,8 +29,8 @@ export interface BatchContext extends Pick<BuildContext, "name" | "graceMs" | "k
 
 export interface Step {
   /**
-   * What the step reads besides the previous step. A fixed and a latest table are written first. The
-   * rows of a fixed table have time 0, and those of a latest table have any time.
+   * What the step reads besides the previous step. A fixed and a latest table are written first.
+   * The rows of a fixed table have time 0, and those of a latest table have any time.
    */
   readonly reads?: "stream" | "fixed table" | "latest table" | "changing table";
   /** True if the step has no grace period, so that its input must be in order. */

@@ -54,6 +54,18 @@ export class ReplayPlanner {
     const targets = [...moving, ...sinks];
     const nodes = targets.flatMap((part) => part.nodes);
     const replay = this.#replayOf(nodes, { targets, members, from, to });
+    const lost = positions.parts.find(
+      (part) =>
+        part.kind === "sink" &&
+        part.sources.some((topic) => positions.of(part, topic).offset < 0) &&
+        part.nodes.some((node) => !isTableSink(node) && follows(node, moving)),
+    );
+    if (lost !== undefined && replay.obstacle === null) {
+      const obstacle =
+        `It is no longer known which results "${lost.topic}" has had, because too many other ` +
+        'parts were retired since. Use a new sink topic, or start empty with from: "latest".';
+      return [{ ...replay, obstacle }];
+    }
     const copied = positions.parts
       .filter(({ kind, name }) => kind === "store" && replay.scratch.includes(name))
       .flatMap((part) => part.nodes);
