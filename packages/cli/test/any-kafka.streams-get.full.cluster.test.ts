@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client, json, partitionOfKey, string } from "@sordini/client";
 import { avro } from "@sordini/client/avro";
+import { startCluster, startRegistry, type TestCluster } from "@sordini/compat/test-cluster";
 import { session, topology, tumbling } from "@sordini/streams";
 import { type KeyLookup, lookUpKey } from "@sordini/streams/tools";
-import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { runInProcess } from "./support/console.ts";
 
@@ -36,12 +36,14 @@ const site = topology("site", ({ stream, table }) => {
   timed.window(session({ gapMs: 50, graceMs: 500 })).count("sessions");
 });
 
-let cluster: Cluster;
+let cluster: TestCluster;
+let registry: Awaited<ReturnType<typeof startRegistry>>;
 let client: Client;
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1, settings: { "offsets.topic.num.partitions": "1" } });
-  client = new Client(cluster.clientOptions);
+  registry = await startRegistry();
+  client = new Client({ ...cluster.clientOptions, ...registry.clientOptions });
   await client.admin().createTopics([{ ...users, partitions: 2 }, items, clicks]);
   await using directory = await mkdtempDisposable(join(tmpdir(), "sordini-cli-"));
   await using producer = client.producer();
@@ -66,11 +68,14 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await client?.close();
+  await registry?.close();
   await cluster?.close();
 });
 
 function get(line: string) {
   const words = `streams get site ${line}`.split(" ");
+  const { schemaRegistry } = registry.clientOptions;
+  if (schemaRegistry) words.push("--registry-url", schemaRegistry.url);
   return runInProcess(words, { bootstrap: cluster.bootstrap, stdin: "" });
 }
 
