@@ -140,7 +140,7 @@ test("a rebuild waits until it cannot reopen what a shorter grace period has clo
   const driver = testDriver(version("old", 0));
   await driver.sendMany(input, [at(1), at(50)]);
   await driver.deploy(version("old", 100));
-  await expect(driver.deploy(version("new", 100))).rejects.toThrow("final results again");
+  await expect(driver.deploy(version("new", 100))).rejects.toThrow("repeated or missing");
   await driver.send(input, at(150));
   await driver.deploy(version("new", 100));
   await driver.advanceTime(200);

@@ -46,6 +46,23 @@ test("a dead letter takes a form that its topic accepts", async () => {
   ]);
 });
 
+test("the dead letter of a replay names no topic for a redrive", async () => {
+  const counter = topology("app", ({ stream }) => void stream(input).count("counts"));
+  const driver = testDriver(counter, { deadLetter: failed });
+  await driver.send(input, { key: "k", value: "-1" });
+  await driver.deploy(
+    topology("app", ({ stream }) => {
+      stream(input).count("counts");
+      stream(input)
+        .map((length) => "é".repeat(Number(length)))
+        .toTable("texts");
+    }),
+  );
+  const [letter] = driver.read(failed);
+  expect(letter?.headers?.get("sordini.dead-letter.replayed-topic")).toBe("in");
+  expect(letter?.headers?.has("sordini.dead-letter.topic")).toBe(false);
+});
+
 test("a callback may throw any value", async () => {
   const revoked = Proxy.revocable({}, {});
   revoked.revoke();

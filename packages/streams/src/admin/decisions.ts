@@ -4,8 +4,8 @@
 import { counted } from "@sordini/base";
 import type { Replay } from "../contracts/parts.ts";
 import type { Plan } from "../contracts/plan.ts";
-import type { SourceTime } from "../contracts/time.ts";
 import { listed } from "../errors.ts";
+import { hasStoreAhead } from "../task/replay/closings.ts";
 import { repartitionAdvice } from "../topology/partition-counts.ts";
 import type { DeploymentStep } from "../types/deployment.ts";
 import { findPart, isLive, type RecordedPart, resetCommand } from "./manifest.ts";
@@ -17,8 +17,7 @@ import {
   type Proposal,
   wasLive,
 } from "./proposal.ts";
-import { hasClosedEarly } from "./recorded-options.ts";
-import { passesThrough } from "./routes.ts";
+import { hasClosedWindows, passesThrough } from "./routes.ts";
 
 export interface Subject {
   readonly plan: Plan;
@@ -29,12 +28,10 @@ export interface Subject {
   /** The part in the recorded manifest, unless it is new or was reset. */
   readonly before: RecordedPart | undefined;
   /** What the tasks would replay for it. */
-  readonly replays: readonly TaskReplay[];
+  readonly replays: readonly Replay[];
   readonly ranges: readonly NeededRange[];
-}
-
-export interface TaskReplay extends Replay {
-  readonly partition: number;
+  /** Why a task would repeat or omit final results with this part, if one would. */
+  readonly conflict: string | null;
 }
 
 export interface NeededRange extends OffsetRange, Pick<Replay, "scratch"> {
@@ -53,21 +50,14 @@ const misfits = [
   lostOffsets,
   lateSource,
 ];
-const replayRefusals = [
-  repeatedResults,
-  reopenedWindows,
-  shiftedWindows,
-  replayObstacle,
-  missingRecords,
-  misplacedKeys,
-];
-const replayWarnings = [partialHistory, repeatedCalls, mixedOrder];
+const replayRefusals = [repeatedResults, replayObstacle, missingRecords, misplacedKeys];
+const replayWarnings = [partialHistory, mutedHistory, repeatedCalls, mixedOrder];
 
 const table: Readonly<Record<Action, { refusals: readonly Row[]; warnings: readonly Row[] }>> = {
   keep: { refusals: misfits, warnings: [] },
   fill: { refusals: [...misfits, ...replayRefusals, shortKeyBy], warnings: replayWarnings },
   "catch up": { refusals: [...misfits, ...replayRefusals], warnings: replayWarnings },
-  "start empty": { refusals: misfits, warnings: [] },
+  "start empty": { refusals: [...misfits, reopenedWindows], warnings: [partialWindows] },
   retire: { refusals: [strandedRecords, strandedBuffer], warnings: [waitingRecords] },
 };
 
@@ -76,8 +66,9 @@ export function decide(subject: Subject): DeploymentStep {
   const action = actionOf(subject);
   const notesOf = (rows: readonly Row[]) => rows.flatMap((row) => row(subject) ?? []);
   const reasons = notesOf(table[action].refusals);
+  if (reasons.length === 0 && subject.conflict !== null) reasons.push(subject.conflict);
   if (reasons.length > 0) return { kind, name, action: "refuse", notes: reasons };
-  return { kind, name, action, notes: notesOf(table[action].warnings) };
+  return { kind, name, action, notes: notesOf([...table[action].warnings, noWayBack]) };
 }
 
 function actionOf({ part, before, replays, facts }: Subject): Action {
@@ -163,60 +154,36 @@ function repeatedResults(subject: Subject): string | null {
   const targets = repeatedTargetsOf(subject);
   if (targets.length === 0) return null;
   const reset = subject.before === undefined ? "" : ` after ${resetOf(subject)}`;
+  const empty = `, or start empty with from: "latest"${reset}`;
   return (
     `Its history would reach ${targets}, which has had the results of those records through ` +
     "another keyBy or with other time limits, so results could be repeated or missing. Use a new " +
-    `sink topic or name there, or start empty with from: "latest"${reset}.`
+    `sink topic or name there${reopenedTargetsOf(subject) === "" ? empty : ""}.`
   );
 }
 
 /** Lists the sinks and parts that a replay for this part would reach by a new route. */
-function repeatedTargetsOf({ part, proposal }: Subject): string {
-  const targets = proposal.replacements
+function repeatedTargetsOf({ part, proposal }: Subject, among = proposal.replacements): string {
+  const targets = among
     .filter(({ path }) => path.parts.includes(part.topic))
     .map(({ path }) => findPart(proposal.manifest, path.target)?.name ?? path.target);
   return listed(new Set(targets));
 }
 
-/** Only the old store knows which windows have closed under the shorter grace period. */
-function reopenedWindows({ part, before, facts, proposal }: Subject): string | null {
-  if (before !== undefined || !part.graceMs) return null;
-  if (!part.sources.some((topic) => hasClosedEarly(topic, facts))) return null;
-  const used = proposal.paths
-    .filter(({ parts }) => parts.includes(part.topic))
-    .find(({ target }) => facts.recorded?.routes.some((route) => route.target === target));
-  if (used === undefined) return null;
-  return (
-    `A grace period has changed so recently that "${used.target}" could get final results again. ` +
-    "Use a new sink topic or name there, or keep the previous store until event time has " +
-    "advanced by the added grace period."
-  );
+function reopenedTargetsOf(subject: Subject): string {
+  const { replacements } = subject.proposal;
+  const closed = replacements.filter(({ replaced }) => hasClosedWindows(replaced));
+  return repeatedTargetsOf(subject, closed);
 }
 
-/**
- * Windows that are computed again have today's grace period throughout. Wherever a store or a sink
- * has stopped, the same ones must have closed as back then, or it would miss or repeat results.
- */
-function shiftedWindows({ part, before, facts, proposal, replays }: Subject): string | null {
-  const { parts, graceEndsMs } = proposal.manifest;
-  // A replay that is under way continues from a position that it has reached itself.
-  const isUnderWay = before !== undefined && isLive(before);
-  const shifted = replays.flatMap(({ ranges, partition, scratch }) =>
-    [...ranges].flatMap(([topic, { from }]) => {
-      const endMs = graceEndsMs[topic]?.[partition] ?? -1;
-      const isEarly = (time: SourceTime | undefined) =>
-        Object.values(time?.watermarks ?? {}).some((ms) => ms >= 0 && ms < endMs);
-      if (!isUnderWay && isEarly(from.time)) return before ? scratch : [...scratch, part.name];
-      return isEarly(commitOf(facts, topic, partition)?.time) ? scratch : [];
-    }),
-  );
-  const windows = parts.filter(({ name, holdsRecords }) => holdsRecords && shifted.includes(name));
-  if (windows.length === 0) return null;
+/** Windows on a new route do not know which ones have been closed on the old route. */
+function reopenedWindows(subject: Subject): string | null {
+  const { holdsRecords, owner } = subject.part;
+  const targets = holdsRecords && owner === null ? reopenedTargetsOf(subject) : "";
+  if (targets === "") return null;
   return (
-    `The results of ${listed(windows.map(({ name }) => name))} would be computed again after a ` +
-    "change of a grace period, so some could be missing or repeated. Deploy that change alone, " +
-    "and wait until event time has advanced by the difference. Stores and sinks that were " +
-    "retired meanwhile need new names."
+    `Its results could repeat or overlap the closed windows that ${targets} has had through ` +
+    "another keyBy or with other time limits. Use a new sink topic or name there."
   );
 }
 
@@ -314,6 +281,69 @@ function waitingRecords(subject: Subject): string | null {
   }
   if (!hasBacklog(subject)) return null;
   return "Records still wait in its topic. They are processed only if it comes back.";
+}
+
+/**
+ * In a rolling deployment, a task can move back to the other version. So a part that only one of
+ * them has must be able to catch up, or else the versions must not run side by side.
+ */
+export function noWayBack(subject: Pick<Subject, "part" | "facts" | "proposal">): string | null {
+  const { part, facts, proposal } = subject;
+  if (isLive(part) === wasLive(facts.recorded, part.topic)) return null;
+  const continues = (topic: string) =>
+    wasLive(facts.recorded, topic) && wasLive(proposal.manifest, topic);
+  const isShort = (topic: string) =>
+    part.sources.includes(topic) &&
+    (facts.logsOf(topic).some(({ start }) => start > 0) || facts.tombstoneMsOf(topic) !== null);
+  const isAhead = (topic: string) =>
+    facts
+      .commitsOf(topic)
+      .some((commit) => commit !== "lost" && hasStoreAhead(commit?.parts ?? ""));
+  const [cause] = proposal.manifest.parts
+    .filter(({ topic }) => part.upstream.includes(topic))
+    .flatMap(({ name, topic, owner, sources, holdsRecords, graceMs }) => {
+      if (owner !== null && sources.includes(owner)) {
+        return holdsRecords && continues(owner) ? "the keyBy before it is sorted" : [];
+      }
+      if (!continues(topic)) return [];
+      const isSame = graceMs === findPart(facts.recorded, topic)?.graceMs;
+      if (!isSame || (graceMs && sources.some(isAhead))) {
+        return `a changed grace period has yet to take full effect in "${name}"`;
+      }
+      return sources.some(isShort) ? `"${name}" before it may lack the history for a replay` : [];
+    });
+  if (cause === undefined) return null;
+  return (
+    `It could not catch up on records that it misses, because ${cause}. Once retired, it comes ` +
+    `back only empty, with from: "latest" and a reset or a new name, also in a rollback.`
+  );
+}
+
+function partialWindows({ part, facts }: Subject): string | null {
+  if (facts.recorded === null || !part.holdsRecords || part.owner !== null) return null;
+  return "Its first results lack the records from before the deployment, even if they are final.";
+}
+
+/** A target has one position for all branches of a task that lead to it. */
+function mutedHistory({ part, before, facts, proposal }: Subject): string | null {
+  if (before !== undefined && isLive(before)) return null;
+  const used = facts.recorded?.routes.filter(({ removedIn }) => removedIn === null) ?? [];
+  const targets = proposal.paths
+    .filter(({ parts }) => parts.includes(part.topic))
+    .filter(({ root, target, keyBys }) =>
+      used.some(
+        (route) =>
+          route.root === root &&
+          route.target === target &&
+          keyBys.every((topic) => passesThrough(route, topic)),
+      ),
+    )
+    .map(({ target }) => findPart(proposal.manifest, target)?.name ?? target);
+  if (targets.length === 0) return null;
+  return (
+    "Its results for the records that the previous version processes will not reach " +
+    `${listed(new Set(targets))}. To get those too, use a new sink topic or name there.`
+  );
 }
 
 function partialHistory(subject: Subject): string | null {

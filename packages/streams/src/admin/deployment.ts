@@ -1,10 +1,13 @@
 // `start`, `plan` and the test driver all decide with `planDeployment`, which is pure (I134).
 
+import type { Replay, TaskProgress } from "../contracts/parts.ts";
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
+import { Closings } from "../task/replay/closings.ts";
+import { Positions } from "../task/replay/positions.ts";
 import { replaysOf } from "../task/replay/replay-plan.ts";
 import type { DeploymentPlan, DeploymentStep } from "../types/deployment.ts";
-import { decide, type NeededRange, switchesBuffer, type TaskReplay } from "./decisions.ts";
+import { decide, type NeededRange, noWayBack, switchesBuffer } from "./decisions.ts";
 import { findPart, isLive, livesOf, type RecordedPart } from "./manifest.ts";
 import { type Commit, commitOf, type Facts, type Proposal, propose, wasLive } from "./proposal.ts";
 import { changedOptionsOf } from "./recorded-options.ts";
@@ -13,18 +16,25 @@ export interface Deployment extends Pick<Proposal, "manifest" | "partitionCounts
   readonly report: DeploymentPlan;
 }
 
+interface TaskReplay extends Replay {
+  readonly partition: number;
+}
+
 /** Decides what starting a topology does to each part. Throws PARTITION_COUNT_MISMATCH. */
 export function planDeployment(plan: Plan, facts: Facts): Deployment {
   const proposal = propose(plan, facts);
   const { manifest, partitionCounts, replacements } = proposal;
-  const allReplays = plan.subtopologies.flatMap((each) => taskReplaysOf(each, proposal, facts));
+  const tasks = plan.subtopologies.map((each) => tasksOf(each, proposal, facts));
+  const allReplays = tasks.flatMap((each) => each.flatMap(taskReplaysOf));
+  const conflicts = tasks.flat().flatMap((task) => new Closings(new Positions(task)).conflicts());
   const steps = manifest.parts.map((part) => {
     const before = findPart(facts.recorded, part.topic);
     const replays = allReplays.filter(({ targets }) =>
       targets.some(({ topic }) => topic === part.topic),
     );
     const ranges = [...replays.flatMap(rangesOf), ...unreadRangesOf(part, facts)];
-    return decide({ plan, facts, proposal, part, before, replays, ranges });
+    const conflict = conflicts.find((each) => each.part.topic === part.topic)?.reason ?? null;
+    return decide({ plan, facts, proposal, part, before, replays, ranges, conflict });
   });
   steps.push(...changedOptionsOf(plan, facts));
   // An old instance would keep using the old route, and the new one would then catch up as well.
@@ -34,7 +44,10 @@ export function planDeployment(plan: Plan, facts: Facts): Deployment {
       (isRerouted || path.parts.some((topic) => !wasLive(facts.recorded, topic))),
   );
   const needsStop =
-    changesRoute || manifest.parts.some((part) => switchesBuffer({ part, facts, proposal }));
+    changesRoute ||
+    manifest.parts
+      .map((part) => ({ part, facts, proposal }))
+      .some((subject) => switchesBuffer(subject) || noWayBack(subject) !== null);
   const isRefused = steps.some(({ action }) => action === "refuse");
   const report: DeploymentPlan = { app: plan.name, isRefused, needsStop, steps };
   Object.defineProperty(report, "toString", { value: () => formatPlan(report) });
@@ -52,26 +65,30 @@ export function checkAccepted({ app, steps }: DeploymentPlan): void {
   );
 }
 
-function taskReplaysOf(subtopology: Subtopology, proposal: Proposal, facts: Facts): TaskReplay[] {
+function tasksOf(subtopology: Subtopology, proposal: Proposal, facts: Facts): TaskProgress[] {
   const lives = livesOf(proposal.manifest);
   const length = proposal.partitionCounts.get(subtopology) as number;
-  return Array.from({ length }).flatMap((_, partition) => {
+  return Array.from({ length }, (_, partition) => {
     const commits = subtopology.sources.map(({ topicName: topic }) => {
       const commit: Commit = commitOf(facts, topic, partition) ?? { offset: 0 };
       return [topic, commit] as const;
     });
-    const replays = replaysOf({
+    return {
       subtopology,
       lives,
       offsets: new Map(commits.map(([topic, { offset }]) => [topic, offset])),
       times: new Map(commits.flatMap(([topic, { time }]) => (time ? [[topic, time]] : []))),
       parts: new Map(commits.map(([topic, { parts }]) => [topic, parts])),
-    });
-    // A replay without targets prepares the next one, whose parts therefore depend on it.
-    return replays.map((replay, index) => {
-      const { targets } = replay.targets.length > 0 ? replay : (replays[index + 1] ?? replay);
-      return { ...replay, targets, partition };
-    });
+    };
+  });
+}
+
+function taskReplaysOf(task: TaskProgress, partition: number): TaskReplay[] {
+  const replays = replaysOf(task);
+  // A replay without targets prepares the next one, whose parts therefore depend on it.
+  return replays.map((replay, index) => {
+    const { targets } = replay.targets.length > 0 ? replay : (replays[index + 1] ?? replay);
+    return { ...replay, targets, partition };
   });
 }
 

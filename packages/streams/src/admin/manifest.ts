@@ -27,6 +27,8 @@ const partSchema = v.object({
   partitions: positive,
   /** The topics whose records have reached the part without passing through another topic. */
   sources: v.array(text),
+  /** The topics of the stores in its task that a replay for it would need. */
+  upstream: v.array(text),
   /** For a store that the planner has added, the topic of the part that it serves. */
   owner: v.nullable(text),
   /** Whether it holds results or records back until a watermark has passed them. */
@@ -62,8 +64,6 @@ export const manifestSchema = v.object({
   routes: v.array(routeSchema),
   /** The value of each fixed option that any topology has had, by its subject. */
   fixedOptions: v.record(text, text),
-  /** By topic and partition, the watermark from which a changed grace period is in full effect. */
-  graceEndsMs: v.record(text, v.array(v.number())),
 });
 
 export type Manifest = v.InferOutput<typeof manifestSchema>;

@@ -1,7 +1,8 @@
 // Derives the next manifest from a topology. `decisions.ts` then says whether it may be recorded.
 
-import type { Plan, PlanNode, Subtopology } from "../contracts/plan.ts";
+import type { Plan, PlanNode, SourceNode, Subtopology } from "../contracts/plan.ts";
 import type { SourceTime } from "../contracts/time.ts";
+import { ancestryOf } from "../task/replay/replay-plan.ts";
 import { resolvePartitionCounts } from "../topology/partition-counts.ts";
 import { timeUseOf, writesTo } from "../topology/traversal.ts";
 import { findPart, isLive, type Manifest, type RecordedPart } from "./manifest.ts";
@@ -91,7 +92,7 @@ export function propose(plan: Plan, facts: Facts): Proposal {
     inputs: recordedInputsOf(plan, facts),
     parts,
     routes,
-    ...recordOptions(plan, parts, facts),
+    fixedOptions: recordOptions(plan, facts),
   };
   return { manifest, partitionCounts, defined, paths, replacements };
 }
@@ -152,6 +153,7 @@ function definedPartsOf(plan: Plan, subtopology: Subtopology, partitions: number
       return {
         ...common,
         sources: sourcesOf(node),
+        upstream: upstreamOf(plan, node).filter((topic) => topic !== changelogTopic),
         owner,
         holdsRecords,
         graceMs: timeUseOf(node).graceMs ?? 0,
@@ -159,9 +161,10 @@ function definedPartsOf(plan: Plan, subtopology: Subtopology, partitions: number
     }
     // A store without an operator has the watermarks of a repartition topic.
     const holdsRecords = subtopology.time?.repartitions.get(owner as string)?.isSorted === true;
-    return { ...common, sources: [owner as string], owner, holdsRecords };
+    return { ...common, sources: [owner as string], upstream: [], owner, holdsRecords };
   });
   const nodes = plan.subtopologies.flatMap((each) => each.nodes);
+  const writerOf = (source: SourceNode) => nodes.find((node) => writesTo(node, source)) as PlanNode;
   const repartitions = subtopology.sources.filter(({ isRepartition }) => isRepartition);
   const keyBys = repartitions.map(
     (source): DefinedPart => ({
@@ -170,12 +173,19 @@ function definedPartsOf(plan: Plan, subtopology: Subtopology, partitions: number
       topic: source.topicName,
       layout: source.layout as string,
       partitions,
-      sources: sourcesOf(nodes.find((node) => writesTo(node, source)) as PlanNode),
+      sources: sourcesOf(writerOf(source)),
+      upstream: upstreamOf(plan, writerOf(source)),
       owner: null,
       holdsRecords: false,
     }),
   );
   return [...stores, ...keyBys];
+}
+
+function upstreamOf({ subtopologies }: Plan, node: PlanNode): string[] {
+  const whole = subtopologies.find(({ nodes }) => nodes.includes(node)) as Subtopology;
+  const { stores } = ancestryOf(whole, [node]);
+  return stores.map(({ changelogTopic }) => changelogTopic).sort();
 }
 
 /**

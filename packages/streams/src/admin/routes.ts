@@ -4,6 +4,7 @@
 // Routes reveal that before anything runs.
 
 import type { Plan, PlanNode, SourceNode } from "../contracts/plan.ts";
+import { closingRuleOf } from "../contracts/time.ts";
 import { reachable } from "../reachable.ts";
 import { timeUseOf, writesTo } from "../topology/traversal.ts";
 import type { Route } from "./manifest.ts";
@@ -60,6 +61,10 @@ export function pathsOf({ subtopologies }: Plan): Path[] {
 }
 
 function extended(prefix: Prefix, node: PlanNode, topic: string | undefined): Prefix {
+  if (timeUseOf(node).selects === "closed()") {
+    const rule = closingRuleOf(timeUseOf(node.inputs[0] as PlanNode));
+    return { ...prefix, timing: [...prefix.timing, `closed() ${rule}`] };
+  }
   if (topic === undefined) return prefix;
   const parts = [...prefix.parts, topic];
   if (node.kind === "sink") return { ...prefix, parts, keyBys: [...prefix.keyBys, topic] };
@@ -121,6 +126,10 @@ export function compareRoutes(
   });
   const routes = [...wanted.values(), ...removed].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   return { routes, replacements };
+}
+
+export function hasClosedWindows({ timing }: Route): boolean {
+  return timing.some((each) => each.startsWith("closed() "));
 }
 
 export function passesThrough({ keyBys }: Route, repartitionTopic: string): boolean {

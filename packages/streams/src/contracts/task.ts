@@ -118,6 +118,8 @@ export interface Checkpoint {
   readonly watermarks: readonly WatermarkRecord[];
   /** The time of each source topic on whose watermark an operator depends. */
   readonly times: ReadonlyMap<string, SourceTime>;
+  /** The state of each store that has a clock, by its name. */
+  readonly closings: ReadonlyMap<string, ClosingState>;
   /** What the readers of the task's sinks must know, by source topic. */
   readonly notes: ReadonlyMap<string, ChainFields>;
   readonly deadLetters: readonly DeadLetter[];
@@ -126,6 +128,12 @@ export interface Checkpoint {
   /** Tells the task that the stores contain the changes, so that it can forget them. */
   release(): void;
 }
+
+/**
+ * What a store has closed, compared with what the committed watermarks make due. It is "ahead" after
+ * a raised grace period, and while the results of one watermark take several commits.
+ */
+export type ClosingState = "unused" | "behind" | "level" | "ahead";
 
 /** For a topic, `in` is what the app has sent to it, and `out` what the app has read from it. */
 export interface NodeCounts {
@@ -186,6 +194,8 @@ export interface DeadLetter {
   readonly node: Pick<PlanNode, "label">;
   /** The error that the callback or the serde threw. */
   readonly error: unknown;
+  /** Whether it has failed in a replay, so that the rest of the app has already processed it. */
+  readonly isReplayed?: boolean;
 }
 
 /**

@@ -168,6 +168,8 @@ export interface TimeUse {
   readonly spanMs?: number;
   /** How far behind the watermark the node accepts records, and may emit their results. */
   readonly graceMs?: number;
+  /** The distance between the starts of time windows. */
+  readonly advanceMs?: number | undefined;
   /** How long after the time that identifies a result the node emits it as final. */
   readonly finalAfterMs?: number | undefined;
   /** Whether the results depend on the order of records from different partitions. */
@@ -182,4 +184,9 @@ export interface TimeUse {
   readonly selects?: "closed()" | "changes()";
   /** Returns the smallest time that the node may still emit from its state at a watermark. */
   readonly holdBack?: ((watermarkMs: number) => number) | undefined;
+}
+
+/** Describes the options that decide which of an operator's results are final at a watermark. */
+export function closingRuleOf({ spanMs, advanceMs, graceMs, finalAfterMs }: TimeUse): string {
+  return [spanMs, advanceMs, graceMs, finalAfterMs].join("/");
 }

@@ -62,6 +62,10 @@ export class BufferedStore implements Store {
     return this.#timeMs;
   }
 
+  get checkpointedTimeMs(): number {
+    return this.#checkpointedTimeMs;
+  }
+
   /** The approximate memory by which the changes have grown since the last checkpoint. */
   get uncommittedBytes(): number {
     return Math.max(0, this.#writtenBytes);

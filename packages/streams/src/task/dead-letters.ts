@@ -57,7 +57,7 @@ export function deadLetterRecordOf(letter: DeadLetter, target: DeadLetterTarget)
 }
 
 /** A store entry has no source topic, so its headers name the store instead. */
-function partsOf({ origin, node: failed, error }: DeadLetter, group: string) {
+function partsOf({ origin, node: failed, error, isReplayed }: DeadLetter, group: string) {
   const node = failed.label;
   if (origin.kind === "entry") {
     const { name, message, stack } = describeError(error, inspect);
@@ -66,7 +66,12 @@ function partsOf({ origin, node: failed, error }: DeadLetter, group: string) {
   }
   const { key, value, headers } = deadLetterOf(origin.record, { group, error }) as DeadLetterRecord;
   const own = headers.filter(([name]) => !name.startsWith(deadLetterPrefix));
-  return { key, value, own, added: [...headers.slice(own.length), ...deadLetterHeaders({ node })] };
+  // A redrive would give the record to the other stores again. It skips a letter without a topic.
+  const added = headers.slice(own.length).map(([name, text]) => {
+    const isHidden = isReplayed && name === `${deadLetterPrefix}topic`;
+    return [isHidden ? `${deadLetterPrefix}replayed-topic` : name, text] as const;
+  });
+  return { key, value, own, added: [...added, ...deadLetterHeaders({ node })] };
 }
 
 function shortened(text: Bytes | null, length: number): Bytes | null {

@@ -1,9 +1,16 @@
 import { assert } from "@sordini/base";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { StoreChanges } from "../contracts/store.ts";
-import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../contracts/task.ts";
+import type {
+  Checkpoint,
+  ClosingState,
+  InputBatch,
+  RunResult,
+  Task,
+  TaskOptions,
+} from "../contracts/task.ts";
 import type { TimeAdvice } from "../contracts/time.ts";
-import { TaskTime } from "./time/task-time.ts";
+import { TaskTime, type WatermarkOf } from "./time/task-time.ts";
 import { BufferedStore, type Write } from "./buffered-store.ts";
 import { ChainNotes } from "./chain-notes.ts";
 import { DueEntries } from "./due-entries.ts";
@@ -56,6 +63,9 @@ class StagedTask implements Task {
    */
   #held: Job[] = [];
   #heldBytes = 0;
+  /** Whether held jobs were too large to wait for the rest of their watermark. */
+  #isInMidStep = false;
+  readonly #clocks = new Map<string, WatermarkOf>();
   #hasWorked = false;
   #checkpointedPositions: readonly number[];
   #isReleased = true;
@@ -139,6 +149,7 @@ class StagedTask implements Task {
       notes: this.#notes.checkpoint(this.#time, isEmpty),
       offsets: offsetsBefore(inFlight, this.#inputs),
       changes: this.#schemas.addTo(takeChangesBefore(inFlight, this.#stores)),
+      closings: this.#closings(),
       release: () => {
         for (const store of this.#stores.values()) store.release();
         this.#isReleased = true;
@@ -187,7 +198,7 @@ class StagedTask implements Task {
     if (this.#time !== null && job.origin.kind === "entry" && job.watermarks === null) {
       this.#held.push(job);
       this.#heldBytes += sizeOfJob(job);
-      if (this.#heldBytes > heldBytesMax) this.#addHeld();
+      if (this.#heldBytes > heldBytesMax) this.#addHeld(true);
       return;
     }
     this.#addHeld();
@@ -195,7 +206,25 @@ class StagedTask implements Task {
     this.#results.add(job);
   }
 
-  #addHeld(): void {
+  /** Call it after the stores have made their checkpoints. */
+  #closings(): Map<string, ClosingState> {
+    const stateOf = (timeMs: number, clockMs: number): ClosingState => {
+      if (timeMs < 0) return "unused";
+      if (this.#isInMidStep || timeMs > clockMs) return "ahead";
+      return timeMs < clockMs ? "behind" : "level";
+    };
+    const watermarks = this.#time?.watermarks ?? [];
+    return new Map(
+      Array.from(this.#clocks, ([name, clock]) => [
+        name,
+        stateOf(required(this.#stores, name).checkpointedTimeMs, clock(watermarks)),
+      ]),
+    );
+  }
+
+  #addHeld(isInMidStep = false): void {
+    this.#hasWorked ||= this.#isInMidStep;
+    this.#isInMidStep = isInMidStep;
     if (this.#held.length === 0) return;
     for (const job of this.#held) this.#results.add(job);
     this.#held = [];
@@ -260,6 +289,7 @@ class StagedTask implements Task {
   #schedule({ store: name, delayMs, take, onDue }: NodeSchedule): ScheduledStore {
     const store = required(this.#stores, name);
     const clock = this.#time?.clockOf(name) ?? null;
+    if (clock !== null) this.#clocks.set(name, clock);
     store.followsWatermark = this.#time !== null;
     return { name, store, entries: this.#entriesOf(store, delayMs), delayMs, clock, take, onDue };
   }

@@ -107,7 +107,8 @@ export class WindowedStreamBuilder {
     }
     const { label, definition } = store;
     const finalAfterMs = windows.kind === "time" ? windows.graceMs : spanOf(windows);
-    const time = { spanMs: spanOf(windows), finalAfterMs, graceMs: windows.graceMs };
+    const advanceMs = windows.kind === "time" ? windows.advanceMs : undefined;
+    const time = { spanMs: spanOf(windows), advanceMs, finalAfterMs, graceMs: windows.graceMs };
     const outlet = addOperator([this.#input], { label, store: definition, time, create });
     addLateSinks(outlet, [this.#late]);
     // Further aggregations of these windows drop the same records, which are written only once.

@@ -139,9 +139,9 @@ test("a store behind another needs complete history, or a rebuild of both", () =
 test("a changed layout or input needs a new name or a reset", () => {
   const app = new App(windowed({}));
   expect(app.steps(windowed({ sizeMs: 20 })).w).toMatch(/^refuse.*a new name.*--store w/);
-  expect(app.steps(windowed({ sizeMs: 20, name: "w2" })).w2).toMatch(/^fill/);
+  expect(app.steps(windowed({ sizeMs: 20, name: "w2", sink: "new" })).w2).toMatch(/^fill/);
   app.reset("w");
-  expect(app.steps(windowed({ sizeMs: 20 })).w).toMatch(/^fill/);
+  expect(app.steps(windowed({ sizeMs: 20, sink: "new" })).w).toMatch(/^fill/);
   expect(new App(one).steps(keyed).x).toMatch(/^refuse: It was computed from "in"/);
 });
 
@@ -149,7 +149,7 @@ test.each([{ keyBy: "k2" }, { graceMs: 5 }])("no rebuild with %j repeats results
   const app = new App(windowed({}));
   const next = { ...change, name: "w2" };
   expect(app.steps(windowed(next)).w2).toMatch(/^refuse: Its history would reach "out"/);
-  expect(app.steps(windowed(next), { from: "latest" }).w2).toBe("start empty");
+  expect(app.steps(windowed(next), { from: "latest" }).w2).toMatch(/^refuse/);
   app.run(windowed({ ...next, sink: "new" }));
   expect(app.steps(windowed({})).w).toBe("catch up");
 });
@@ -202,6 +202,39 @@ test("the only source of a keyBy cannot be replaced", () => {
   const app = new App((_, sources) => keyed(sources.stream(named("old")), sources));
   expect(app.steps(keyed).k).toMatch(/^refuse: It has records of "old"/);
   app.run((input, sources) => keyed(input.merge(sources.stream(named("old"))), sources));
+});
+
+test("the plan says what an existing sink will not get", () => {
+  const counts =
+    (...names: string[]): Version =>
+    (input) =>
+      names.map((name) => input.count(name).changes().map(String).to(named("out")));
+  expect(new App(counts("x")).steps(counts("x", "y")).y).toMatch(/^fill.*not reach "out"/);
+  const { w2 } = new App(windowed({})).steps(windowed({ name: "w2" }), { from: "latest" });
+  expect(w2).toMatch(/^start empty: Its first results/);
+});
+
+test("a store that could not catch up is added and removed with all instances stopped", () => {
+  const sorted =
+    (version: Version): Version =>
+    (input, sources) => {
+      const all = input.keyBy("k", String);
+      all.process("p", { onRecord() {}, onTimer() {} });
+      version(all, sources);
+    };
+  const chained: Version = (input) => input.count("x").changes().count("y");
+  for (const [small, large] of [
+    [sorted(one), sorted(two)],
+    [one, chained],
+  ] as const) {
+    const removal = new App(large).plan(small, expired(1)).report;
+    expect(String(removal)).toMatch(/have stopped.*"y"\s+It could not catch up/s);
+    const addition = new App(small).plan(large, { ...expired(1), from: "latest" }).report;
+    expect(addition).toMatchObject({ isRefused: false, needsStop: true });
+    expect(new App(large, small).plan(small, expired(1)).report.needsStop).toBe(false);
+  }
+  expect(new App(chained).plan(one).report.needsStop).toBe(false);
+  expect(new App(two).plan(one, expired(1)).report.needsStop).toBe(false);
 });
 
 test("the plan says that mapAsync is called again", () => {

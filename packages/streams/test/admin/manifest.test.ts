@@ -17,6 +17,7 @@ const byUser: RecordedPart = {
   sources: ["orders"],
   owner: null,
   holdsRecords: false,
+  upstream: [],
   generation: 0,
   startsEmpty: false,
   retiredAtMs: null,
@@ -27,7 +28,6 @@ const recorded: Manifest = {
   parts: [totals, byUser],
   routes: [],
   fixedOptions: {},
-  graceEndsMs: {},
 };
 
 describe("metadata entries", () => {

@@ -21,17 +21,17 @@ const lists =
     for (const name of names) list(all, name);
   };
 
-const closed = ({ stream }: Sources, name: string) =>
+const closed = ({ stream }: Sources, name: string, graceMs = 0) =>
   stream(a)
-    .window(tumbling({ sizeMs: 10, graceMs: 0 }))
+    .window(tumbling({ sizeMs: 10, graceMs }))
     .count(name)
     .closed()
     .map(String);
 
 const windows =
-  (name: string): Version =>
+  (name: string, graceMs = 0): Version =>
   (sources) =>
-    closed(sources, name).to(out);
+    closed(sources, name, graceMs).to(out);
 
 /** Repeats a history, in which `interrupt` kills a version after one more commit each time. */
 async function atEveryCommit(
@@ -123,6 +123,77 @@ describe("after a crash and a rollback at any commit", () => {
     }),
   );
 });
+
+describe("if the results of one watermark take several commits (I133)", () => {
+  const padding = "x".repeat(17 * 1024 * 1024);
+  const large =
+    (name: string, hasList = false): Version =>
+    (sources) => {
+      const results = closed(sources, name, 100);
+      results.map(() => padding).to(out);
+      if (hasList) list(results, "list");
+    };
+
+  test.for([
+    ["a renamed window", large("new"), null],
+    ["a store behind the window", large("old", true), "1;2;"],
+  ] as const)("%s is refused until the last of them", async ([, next, listed]) => {
+    let refusals = 0;
+    await atEveryCommit(async (task, interrupt) => {
+      task.send("a", 1, 11, 12, 500);
+      await interrupt(large("old"));
+      await task.run(next).catch(async (error: Error) => {
+        if (!error.message.includes("repeated or missing")) throw error;
+        refusals++;
+        await task.run(large("old"));
+        await task.run(next);
+      });
+      expect([task.outputs.length, task.valueOf("list")]).toEqual([2, listed]);
+    });
+    expect(refusals).toBeGreaterThan(0);
+  });
+
+  test("a window that is being filled continues after a crash", () =>
+    atEveryCommit(async (task, interrupt) => {
+      task.send("a", 1, 11, 12, 500);
+      await task.run(lists("kept"));
+      await interrupt(large("new", true));
+      await task.run(large("new", true));
+      expect([task.outputs.length, task.valueOf("list")]).toEqual([2, "1;2;"]);
+    }));
+});
+
+test("a task that has never run with a raised grace period refuses a rebuild (I133)", async () => {
+  const task = new DeployedTask();
+  task.send("a", 1, 50);
+  await task.run(windows("old"));
+  task.send("a", 200);
+  await expect(task.run(windows("new", 100))).rejects.toThrow("repeated or missing");
+  await task.run(windows("old", 100));
+  await task.run(windows("new", 100), { idleMs: 400 });
+  expect(task.outputs).toEqual(["1", "1", "1"]);
+});
+
+test("a renamed or reset store writes no second dead letter", () =>
+  atEveryCommit(async (task, interrupt) => {
+    const fail = (value: string): string => {
+      throw new Error(value);
+    };
+    const version =
+      (name: string): Version =>
+      ({ stream }) =>
+        list(stream(a).map(fail), name);
+    task.send("a", 1, 2);
+    await task.run(version("old"));
+    await interrupt(version("new"));
+    task.send("a", 3);
+    await task.run(version("new"));
+    for (const generation of [1, 2]) {
+      const lives = new Map([["test-new-changelog", { generation, startsEmpty: false }]]);
+      await task.run(version("new"), { lives, ...(generation === 1 && { commitsMax: 1 }) });
+    }
+    expect(task.deadLetters).toEqual(["1", "2", "3"]);
+  }));
 
 test("expired records shorten a fill, but stop a store that returns", async () => {
   const task = new DeployedTask();

@@ -4,6 +4,7 @@
 //
 // The app began at offset 0. The parts a1 and b2, which has generation 3, are at the committed
 // offset. The part c3 has stopped at offset 50. The positions that were recorded last come last.
+// Further fields after a generation are the marks of `closings.ts`.
 
 import type { Part, PartLives, Position, TaskProgress } from "../../contracts/parts.ts";
 import { fieldsOfTime, type SourceTime, timeOfCommit } from "../../contracts/time.ts";
@@ -16,6 +17,8 @@ interface Entry {
   readonly generation: number;
   /** Null if the part is at the committed offset. */
   readonly position: Position | null;
+  /** The part's own mark, which may be empty, and then those of the stores before it. */
+  readonly marks: readonly string[];
 }
 
 interface SourceEntries {
@@ -59,9 +62,26 @@ export class Positions {
 
   move({ id }: Part, topic: string, to: Position): void {
     const { entries } = this.#source(topic);
-    const { generation } = entries.get(id) as Entry;
+    const entry = entries.get(id) as Entry;
     entries.delete(id);
-    entries.set(id, { generation, position: isSame(to, this.committed(topic)) ? null : to });
+    entries.set(id, { ...entry, position: isSame(to, this.committed(topic)) ? null : to });
+  }
+
+  marksOf({ id }: Part, topic: string): readonly string[] {
+    return this.#source(topic).entries.get(id)?.marks ?? [];
+  }
+
+  setMarks({ id }: Part, topic: string, marks: readonly string[]): void {
+    const { entries } = this.#source(topic);
+    entries.set(id, { ...(entries.get(id) as Entry), marks });
+  }
+
+  /** Returns the offset up to which parts that are now retired or reset have read a source. */
+  formerOffset(topic: string): number {
+    const offsets = [...this.#source(topic).entries]
+      .filter(([id]) => !this.parts.some((part) => part.id === id))
+      .map(([, { position }]) => position?.offset ?? 0);
+    return Math.max(0, ...offsets);
   }
 
   /** Returns the text to commit with each source's offset. */
@@ -90,7 +110,9 @@ export class Positions {
       const known = entries.get(part.id);
       const start =
         text === undefined || startsEmpty ? committed : { ...this.first(topic), isFilling: true };
-      entries.set(part.id, { generation, position: null });
+      if (known?.position && known.generation !== generation) noteReset(entries, known.position);
+      const marks = known?.generation === generation ? known.marks : [];
+      entries.set(part.id, { generation, position: null, marks });
       this.move(part, topic, (known?.generation === generation && known.position) || start);
     }
   }
@@ -140,6 +162,13 @@ export function isSame(a: Position, b: Position): boolean {
   return !isBefore(a, b) && !isBefore(b, a);
 }
 
+/** One entry remembers how far the parts that were reset had come. */
+function noteReset(entries: Map<string, Entry>, reached: Position): void {
+  const offset = Math.max(reached.offset, entries.get("reset")?.position?.offset ?? 0);
+  entries.delete("reset");
+  entries.set("reset", { generation: 0, position: { offset }, marks: [] });
+}
+
 function hasWatermarks({ watermarks }: SourceTime): boolean {
   return Object.keys(watermarks).length > 0;
 }
@@ -150,7 +179,9 @@ function encodeEntries({ firstOffset, entries }: SourceEntries): string {
       position === null ? "" : encodePosition(index < forgotten ? { offset: -1 } : position),
     );
     const texts = Array.from(groups, ([position, members]) => {
-      const ids = members.map(([id, { generation }]) => (generation ? `${id}.${generation}` : id));
+      const ids = members.map(([id, { generation, marks }]) =>
+        [id, generation || "", ...marks].join(".").replace(/\.+$/, ""),
+      );
       return ids.join(" ") + position;
     });
     const text = [firstOffset, ...texts].join("|");
@@ -170,8 +201,10 @@ function decodeEntries(text: string): SourceEntries {
   for (const group of groups) {
     const [ids = "", ...pairs] = group.split(";");
     const position = pairs.length === 0 ? null : decodePosition(pairs);
-    for (const [id = "", generation = 0] of ids.split(" ").map((each) => each.split("."))) {
-      entries.set(id, { generation: Number(generation), position });
+    for (const [id = "", generation = 0, ...marks] of ids
+      .split(" ")
+      .map((each) => each.split("."))) {
+      entries.set(id, { generation: Number(generation), position, marks });
     }
   }
   return { firstOffset: Number(firstOffset), entries };

@@ -200,7 +200,7 @@ export function holdsRecords({ kind }: Part): boolean {
 }
 
 /** Returns the part of a subtopology that is needed to run some of its nodes. */
-function ancestryOf(whole: Subtopology, targets: readonly PlanNode[]): Subtopology {
+export function ancestryOf(whole: Subtopology, targets: readonly PlanNode[]): Subtopology {
   const ownersOf = (stores: readonly (string | null)[]) =>
     whole.nodes.filter((node) => stores.includes(storeOf(whole, node)));
   const needed = reachable(targets, (node) =>

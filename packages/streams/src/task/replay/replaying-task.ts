@@ -1,6 +1,13 @@
 import type { Replay, TaskProgress } from "../../contracts/parts.ts";
 import type { CommittedStore } from "../../contracts/store.ts";
-import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../../contracts/task.ts";
+import type {
+  Checkpoint,
+  DeadLetter,
+  InputBatch,
+  RunResult,
+  Task,
+  TaskOptions,
+} from "../../contracts/task.ts";
 import type { TimeAdvice } from "../../contracts/time.ts";
 import { listed, StreamsError } from "../../errors.ts";
 import { withoutSinks } from "../chain-notes.ts";
@@ -8,6 +15,7 @@ import { reachable } from "../../reachable.ts";
 import { noCounts } from "../results.ts";
 import { createTask } from "../task.ts";
 import { BoundedTask } from "./bounded-task.ts";
+import { Closings } from "./closings.ts";
 import { holdsRecords, ReplayPlanner } from "./replay-plan.ts";
 import { BorrowedStore, ScratchStore, type TemporaryStore } from "./scratch-store.ts";
 
@@ -28,7 +36,7 @@ export interface ReplayStep {
   readonly skipped: readonly unknown[];
 }
 
-export interface PositionedCheckpoint extends Omit<Checkpoint, "release"> {
+export interface PositionedCheckpoint extends Omit<Checkpoint, "closings" | "release"> {
   /** The encoded positions of the parts, to be committed with each source's offset. */
   readonly parts: ReadonlyMap<string, string>;
   /** Like `Checkpoint.release`. The next checkpoint must wait for the result. */
@@ -47,12 +55,12 @@ export function openTask(options: ReplayingTaskOptions): ReplayingTask {
 export class ReplayingTask implements Omit<Task, "checkpoint"> {
   readonly #options: ReplayingTaskOptions;
   readonly #planner: ReplayPlanner;
+  readonly #closings: Closings;
   readonly #scratch = new Map<string, ScratchStore>();
   #task: Task;
   /** The replays that are planned to follow the running one. */
   #planned: Replay[] = [];
   #seeks = new Map<string, number | null>();
-  #parts: ReadonlyMap<string, string> = new Map();
   /** The names of the parts that were behind when the running replay began. */
   #behind: readonly string[] = [];
   #hasNewPositions = false;
@@ -61,6 +69,9 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
   constructor(options: ReplayingTaskOptions) {
     this.#options = options;
     this.#planner = new ReplayPlanner(options);
+    this.#closings = new Closings(this.#planner.positions);
+    const [conflict] = this.#closings.conflicts();
+    if (conflict !== undefined) throw new StreamsError("TOPOLOGY_CHANGED", conflict.reason);
     this.#task = this.#startNext();
   }
 
@@ -132,7 +143,9 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
     const task = this.#task;
     this.#hasNewPositions = false;
     if (task instanceof BoundedTask) return this.#checkpointReplay(task);
-    return { ...task.checkpoint(), parts: this.#parts };
+    const checkpoint = task.checkpoint();
+    this.#closings.record(checkpoint);
+    return { ...checkpoint, parts: this.#planner.positions.encode() };
   }
 
   close(): void {
@@ -154,8 +167,7 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
     for (const part of positions.parts) {
       for (const topic of part.sources) positions.move(part, topic, positions.committed(topic));
     }
-    this.#parts = positions.encode();
-    this.#hasNewPositions = [...this.#parts].some(
+    this.#hasNewPositions = [...positions.encode()].some(
       ([topic, text]) => text !== this.#options.parts?.get(topic),
     );
     this.#seeks = new Map(positions.offsets);
@@ -185,9 +197,8 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
     const { replay, isDone } = task;
     const checkpoint = task.checkpoint();
     const { offsets, times, changes } = checkpoint;
-    const repeated = this.#sharedNodes(replay);
-    const deadLetters = checkpoint.deadLetters.filter(({ node }) => !repeated.has(node));
-    const skipped = checkpoint.deadLetters.filter(({ node }) => repeated.has(node));
+    const { deadLetters, skipped } = this.#splitFailures(replay, checkpoint.deadLetters);
+    this.#closings.record(checkpoint, replay);
     if (isDone) this.#planner.finish(replay, times);
     for (const [topic, offset] of isDone ? [] : offsets) {
       this.#planner.advance(replay, topic, { offset, time: times.get(topic) });
@@ -215,6 +226,23 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
         const errors = skipped.map(({ error }) => error);
         this.#options.onReplayed?.({ replay, offsets, recordCount, isDone, skipped: errors });
       },
+    };
+  }
+
+  /** A failure is skipped if another part, or a predecessor of the targets, has met it before. */
+  #splitFailures(replay: Replay, failures: readonly DeadLetter[]) {
+    const shared = this.#sharedNodes(replay);
+    const wasRead = (topic: string, offset: number) =>
+      offset < this.#planner.positions.formerOffset(topic);
+    const isRepeated = ({ node, origin }: DeadLetter) =>
+      shared.has(node) ||
+      (origin.kind === "record"
+        ? wasRead(origin.record.topic, origin.record.offset)
+        : [...replay.ranges].some(([topic, { from }]) => wasRead(topic, from.offset)));
+    const first = failures.filter((each) => !isRepeated(each));
+    return {
+      deadLetters: first.map((each) => ({ ...each, isReplayed: true })),
+      skipped: failures.filter(isRepeated),
     };
   }
 

@@ -113,6 +113,11 @@ export class TaskTime {
     return clocked.length === 0 ? null : smallestOf(clocked.map((node) => this.#timeOf(node)));
   }
 
+  /** The watermarks of the jobs that have finished. */
+  get watermarks(): Watermarks {
+    return this.#watermarks;
+  }
+
   /** Notes whether the stages still have work, and returns true if that needs a commit. */
   onRunEnded({ hasWork }: { readonly hasWork: boolean }): boolean {
     this.#isSettled ||= !hasWork && !this.feed.isRepeating;
