@@ -71,7 +71,7 @@ const cases: Record<string, Partial<History> & { readonly reaches: readonly Boun
     branches: [{ depth: 1, chain: [] }],
     episodes: [
       episode(100, "crash", () => ({ source: pick(0, 1) })),
-      episode(105_000, "crash", () => ({ source: 1, advanceMs: 50 })),
+      episode(205_000, "crash", () => ({ source: 1, advanceMs: 50 })),
       episode(1_000, "rebuild a branch", () => ({ source: pick(0, 1) })),
     ],
   },
