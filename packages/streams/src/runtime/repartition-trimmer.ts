@@ -61,18 +61,16 @@ export class RepartitionTrimmer {
   async #trim(topic: string, runningTasks: () => readonly TaskState[]): Promise<void> {
     const admin = this.#admin;
     const timestampMs = await this.#historyStartMs(topic);
-    const processed = new Map<number, number>();
-    for (const { partition, committedOffsets, isReplaying } of runningTasks()) {
-      const offset = committedOffsets.get(topic) ?? 0;
-      // A replay still needs the processed records.
-      if (offset > 0 && !isReplaying) processed.set(partition, offset);
-    }
-    if (processed.size === 0) return;
-    const partitions = Array.from(processed.keys(), (partition) => ({ topic, partition }));
+    const own = processedOffsetsOf(runningTasks(), topic);
+    if (own.size === 0) return;
+    const partitions = Array.from(own.keys(), (partition) => ({ topic, partition }));
+    const firstKept = await admin.listOffsets(partitions, { timestampMs });
+    // A task may have moved during that request.
+    const processed = processedOffsetsOf(runningTasks(), topic);
     // After a reset, the name refers to a new topic, to which these offsets do not apply.
     const topicId = this.#options.topicIds.get(topic) as string;
     const deletions: RecordDeletion[] = [];
-    for (const { partition, offset } of await admin.listOffsets(partitions, { timestampMs })) {
+    for (const { partition, offset } of firstKept) {
       const beforeOffset = Math.min(offset ?? Infinity, processed.get(partition) ?? 0);
       if (beforeOffset > 0) deletions.push({ topic, topicId, partition, beforeOffset });
     }
@@ -99,4 +97,14 @@ export class RepartitionTrimmer {
     );
     return startMs;
   }
+}
+
+/** Returns the committed offsets by partition, except where a replay needs the earlier records. */
+function processedOffsetsOf(tasks: readonly TaskState[], topic: string): Map<number, number> {
+  const offsets = new Map<number, number>();
+  for (const { partition, committedOffsets, isReplaying } of tasks) {
+    const offset = committedOffsets.get(topic) ?? 0;
+    if (offset > 0 && !isReplaying) offsets.set(partition, offset);
+  }
+  return offsets;
 }
