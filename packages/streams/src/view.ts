@@ -7,7 +7,7 @@ import type { CommittedStore, StateAccess, StorePartition } from "./contracts/st
 import { listed, StreamsError } from "./errors.ts";
 import { MemoryStoreProvider } from "./memory/memory-provider.ts";
 import { LocalState } from "./restore/local-state.ts";
-import { startStep } from "./runtime/context.ts";
+import { type StartContext, startStep } from "./runtime/context.ts";
 import { checkViewArguments, guardedLogger } from "./runtime/options.ts";
 import { openStateDirectory } from "./stores/state-directory.ts";
 import type { View, ViewOptions } from "./types/app.ts";
@@ -35,10 +35,7 @@ export async function openView(
   const context = { app: plan.name, clock: systemClock, timers: systemTimers, logger, signal };
   const isUpToDate = await startStep(context, () => checkOf(plan, client, table));
   const counts = await startStep(context, () => findPartitionCounts(plan, client, table));
-  while ((await startStep(context, async () => isUpToDate?.())) === false) {
-    await sleep(systemTimers, checkIntervalMs, signal);
-    signal.throwIfAborted();
-  }
+  if (isUpToDate !== null) await awaitUpToDate(context, name, isUpToDate);
   // No app has an "@" in its name, so a view can share its stateDir with instances and other views.
   const app = `${plan.name}@${encodeURIComponent(name)}`;
   const stores =
@@ -80,6 +77,21 @@ export async function openView(
     close,
     [Symbol.asyncDispose]: close,
   });
+}
+
+/** A retired store may never come back, so the wait is logged. */
+async function awaitUpToDate(
+  context: StartContext,
+  table: string,
+  isUpToDate: () => Promise<boolean>,
+): Promise<void> {
+  const { app, logger, timers, signal } = context;
+  if (await startStep(context, isUpToDate)) return;
+  logger?.warn({ app, table }, "A view waits for a store that is retired or catching up");
+  do {
+    await sleep(timers, checkIntervalMs, signal);
+    signal.throwIfAborted();
+  } while (!(await startStep(context, isUpToDate)));
 }
 
 /** Reads the local copies until the view fails or is closed. */

@@ -28,7 +28,7 @@ export interface InstanceContext {
 }
 
 /** The part of the context that a view has too. */
-type StartContext = Omit<InstanceContext, "rng" | "fail">;
+export type StartContext = Omit<InstanceContext, "rng" | "fail">;
 
 /** Sleeps before retry number `attempt`, counted from 1. The delay grows, and has jitter. */
 export function backOff(context: Waiter & { readonly rng: Rng }, attempt: number): Promise<void> {

@@ -123,6 +123,10 @@ test("queries and views never show a store that is behind, even after a group re
   await readAtLeast(client, out, 8);
   await second.close();
   await until(async () => /not up to date/.test(`${await view.get("a").catch(String)}`));
+  const warned = new AbortController();
+  const warn = (_fields: object, message: string) => warned.abort(new Error(message));
+  const waiting = { signal: warned.signal, logger: { debug() {}, info() {}, warn } };
+  await expect(counting.view(client, "counts", waiting)).rejects.toThrow("A view waits");
   await client.admin().resetGroupOffsets("views", { to: "latest" });
 
   const opened = Promise.withResolvers<void>();
