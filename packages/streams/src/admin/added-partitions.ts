@@ -6,7 +6,7 @@ import { reachable } from "../reachable.ts";
 import type { AppDescription } from "./description.ts";
 import { readDescription } from "./status-topic.ts";
 
-/** What more partitions in a topic would do to Streams apps, in one sentence for each app. */
+/** What more partitions in a topic would do to Streams apps, in one message for each app. */
 export interface AddedPartitionsReport {
   /** The apps that would stop. */
   readonly broken: readonly string[];
@@ -52,7 +52,11 @@ function reasonToStop({ nodes, subtopologies }: AppDescription, topic: string): 
   );
   const stores = [...new Set(inSubtopology.flatMap(({ store }) => store ?? []))];
   if (stores.length > 0) {
-    return `keys would move away from their state. It would have to rebuild ${listed(stores)}.`;
+    return (
+      `keys would move away from their state in ${listed(stores)}. First deploy a version that ` +
+      "repartitions the topic, with keyBy for a stream or { repartition: true } for a table, and " +
+      "that has new names for the stores which read it."
+    );
   }
   const others = sources.filter((each) => each !== topic);
   if (others.length === 0) return null;
