@@ -69,6 +69,29 @@ describe("records that are ahead of the wall clock", () => {
   });
 });
 
+describe("the result of a time function, in a backlog", () => {
+  function start() {
+    return new TaskHarness(({ stream }) => {
+      stream(views, { time: Number })
+        .window(tumbling({ sizeMs: 10, graceMs: 0 }))
+        .count("counts");
+    });
+  }
+  const row = (timeMs: number, sentMs = timeMs): Row => ["k", `${timeMs}`, sentMs];
+
+  test.each([30 * minuteMs, dayMs])("moves no watermark %i ms ahead of its record", async (ms) => {
+    const harness = start();
+    harness.append("views", [row(10), row(ms, 20), row(ms, 21), row(30)]);
+    await harness.run();
+    const { counts, notes } = await harness.commit();
+    expect([counts.late, notes.get("views")?.seen]).toEqual([0, 30]);
+  });
+
+  test.each([0, 1])("counts if all records have the timestamp %i", async (sentMs) => {
+    expect(await watermarkAfter(start(), [row(minuteMs, sentMs), row(dayMs, sentMs)])).toBe(dayMs);
+  });
+});
+
 describe("I136: a refused time", () => {
   const late = text("late");
   const validTime = (timeMs: number) => timeMs !== dayMs;
@@ -108,6 +131,12 @@ describe("I136: a refused time", () => {
     harness.append("views", rowsAt(boundMs, boundMs + 1, 0));
     await harness.run();
     expect((await harness.commit()).counts.late).toBe(1);
+  });
+
+  test("stops a new app if it is the present by the broker's clock", async () => {
+    const harness = new TaskHarness(countViews, { wallMs: () => 0, brokerMs: () => dayMs });
+    expect(await watermarkAfter(harness, rowsAt(1, futureMs))).toBe(1);
+    await expect(watermarkAfter(harness, rowsAt(dayMs))).rejects.toThrow("Correct the clock");
   });
 
   test("stops an instance whose clock is far behind what the app has reached", async () => {

@@ -18,6 +18,7 @@ import {
   wasLive,
 } from "./proposal.ts";
 import { hasClosedWindows, passesThrough } from "./routes.ts";
+import { asOfStreamsOf } from "./stored-inputs.ts";
 
 export interface Subject {
   readonly plan: Plan;
@@ -47,6 +48,7 @@ const misfits = [
   changedLayout,
   changedSources,
   replacedTopic,
+  missingHistory,
   lostOffsets,
   lateSource,
 ];
@@ -111,16 +113,29 @@ function changedSources(subject: Subject): string | null {
   );
 }
 
-/** A repartition topic, and the tables behind it, can hold bytes that need their source's serde. */
+/** A repartition topic, a table or a join can hold bytes that need their source's serde. */
 function replacedTopic(subject: Subject): string | null {
-  const { plan, part, facts } = subject;
-  const routes = facts.recorded?.routes.filter(({ target }) => target === part.topic) ?? [];
-  const roots = new Set(routes.map(({ root }) => root));
-  if (part.kind !== "keyBy" || roots.size === 0) return null;
-  if (inputsOf(plan).some((topic) => roots.has(topic))) return null;
+  const inputs = inputsOf(subject.plan);
+  const missing = subject.before?.decodes?.filter((topic) => !inputs.includes(topic)) ?? [];
+  if (missing.length === 0 || changedSources(subject) !== null) return null;
   return (
-    `It has records of ${listed(roots)}, which the topology can no longer decode. To keep the ` +
-    `state, merge the new source with the old one. ${rebuildAdvice(subject)}`
+    `It has records of ${listed(missing)}, which the topology can no longer decode. To keep the ` +
+    `state, keep a call of stream() for that topic, or merge it. ${rebuildAdvice(subject)}`
+  );
+}
+
+/** The records of a backlog would see rows that are newer than they are. */
+function missingHistory(subject: Subject): string | null {
+  const { plan, part, before, facts } = subject;
+  if (before === undefined || before.keepsHistory || !part.keepsHistory) return null;
+  const isRead = (topic: string) => facts.from === "earliest" || commitOf(facts, topic, 0) !== null;
+  const unread = asOfStreamsOf(plan, part.name).filter(
+    (each) => isRead(each) && hasUnread(facts, each),
+  );
+  if (unread.length === 0) return null;
+  return (
+    `It has kept no history, which an as-of join needs for the backlog of ${listed(unread)}. ` +
+    `Run the previous version until it has no lag, or rebuild the table. ${rebuildAdvice(subject)}`
   );
 }
 
@@ -406,7 +421,10 @@ function isCompacted(range: NeededRange, { plan, part, before, facts }: Subject)
 }
 
 function hasBacklog({ part: { kind, topic }, facts }: Subject): boolean {
-  if (kind !== "keyBy") return false;
+  return kind === "keyBy" && hasUnread(facts, topic);
+}
+
+function hasUnread(facts: Facts, topic: string): boolean {
   return facts.logsOf(topic).some(({ start, end }, partition) => {
     const from = commitOf(facts, topic, partition)?.offset ?? start;
     return from < end && facts.hasRecords({ topic, partition, from, to: end });

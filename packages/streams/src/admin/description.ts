@@ -1,4 +1,4 @@
-// A description is what tools show of a topology. Unlike the manifest, no instance depends on it.
+// A description is what tools show of a topology. Other apps find their writers in it.
 
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import * as v from "valibot";
@@ -77,6 +77,10 @@ const encoded = v.pipe(
   v.maxLength(lengthMax),
   v.parseJson(),
   schema,
+  v.check(
+    ({ subtopologies, nodes }) =>
+      Math.max(subtopologies.length, subtopologies.flat().length) <= nodes.length,
+  ),
   v.check(({ parts }) => parts.flatMap(({ sources }) => sources).length <= nodesAndInputsMax),
   v.check(
     ({ nodes }) =>

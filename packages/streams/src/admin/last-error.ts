@@ -62,12 +62,23 @@ function withoutContents(error: Error): string {
 /** Quotes can be nested or unbalanced, so all that follows the first one is left out. */
 function withoutQuotations(message: string): string {
   // An apostrophe quotes nothing, and V8's "(reading 'price')" names a property.
-  const quotation = /(["`{[\n]|(?<!\w|\(reading )').*/s;
-  return withoutCredentials(message).replace(quotation, "…").slice(0, causeLengthMax);
+  const quotation = /(["`{[=\n]|(?<!\w|\(reading )').*/s;
+  return withoutCredentials(message.slice(0, messageLengthMax))
+    .replace(quotation, "…")
+    .replace(/\b(authorization|bearer|password|secret|token|api.?key)[: ].+/is, "$1 …")
+    .replace(/\S+/g, (word) => (mayBePrivate(word) ? "…" : word))
+    .slice(0, causeLengthMax);
+}
+
+/** Whether a word looks like an email address, an account number or a token. */
+function mayBePrivate(word: string): boolean {
+  return /@|\d{7}/.test(word) || (/\d/.test(word) && /[\w+/]{16}/.test(word));
 }
 
 function withoutCredentials(text: string): string {
-  return text.replace(/:\/\/\S+/g, (url) => url.replace(/\/\/.*@/, "//").replace(/\?.*/, ""));
+  return text.replace(/:\/\/\S+/g, (url) =>
+    url.replace(/\/\/.*@/, "//").replace(/(?<=\/\/[^/?#]*)[/?#].*/, ""),
+  );
 }
 
 /** Control characters could give commands to the terminal that prints the text. */

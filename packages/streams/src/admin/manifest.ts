@@ -34,6 +34,10 @@ const partSchema = v.object({
   /** Whether it holds results or records back until a watermark has passed them. */
   holdsRecords: v.boolean(),
   graceMs: v.optional(natural),
+  /** The user's topics whose serdes it needs, because it may have the bytes of their records. */
+  decodes: v.optional(v.array(text)),
+  /** Whether the last topology that had the table kept its replaced rows, for an as-of join. */
+  keepsHistory: v.optional(v.boolean()),
   /** It changes whenever the part's positions in the commits must be ignored. */
   generation: natural,
   /** Whether this generation began at the committed offsets, instead of being filled. */

@@ -8,6 +8,7 @@ import { timeUseOf, writesTo } from "../topology/traversal.ts";
 import { findPart, isLive, type Manifest, type RecordedPart } from "./manifest.ts";
 import { recordOptions } from "./recorded-options.ts";
 import { compareRoutes, type Path, pathsOf, type Replacement, sourcesOf } from "./routes.ts";
+import { storesInput, unmergedTopicsOf } from "./stored-inputs.ts";
 
 /** What a deployment must know about the cluster. */
 export interface Facts {
@@ -118,6 +119,7 @@ function continuedPart(part: DefinedPart, { recorded, revision, from }: Facts): 
   return {
     ...part,
     sources: [...new Set([...part.sources, ...(before?.sources ?? [])])].sort(),
+    decodes: [...new Set([...(part.decodes ?? []), ...(before?.decodes ?? [])])].sort(),
     generation: before?.generation ?? revision,
     startsEmpty: before?.startsEmpty ?? (recorded !== null && from === "latest"),
     retiredAtMs: null,
@@ -145,7 +147,8 @@ function takesOver(
 }
 
 function definedPartsOf(plan: Plan, subtopology: Subtopology, partitions: number): DefinedPart[] {
-  const stores = subtopology.stores.map(({ name, changelogTopic, layout, owner = null }) => {
+  const stores = subtopology.stores.map((store) => {
+    const { name, changelogTopic, layout, owner = null, keepsHistory = false } = store;
     const node = subtopology.nodes.find((each) => each.kind === "operator" && each.store === name);
     const common = { kind: "store", name, topic: changelogTopic, layout, partitions } as const;
     if (node !== undefined) {
@@ -156,6 +159,8 @@ function definedPartsOf(plan: Plan, subtopology: Subtopology, partitions: number
         upstream: upstreamOf(plan, node).filter((topic) => topic !== changelogTopic),
         owner,
         holdsRecords,
+        keepsHistory,
+        decodes: storesInput(store) ? unmergedTopicsOf(plan, node) : [],
         graceMs: timeUseOf(node).graceMs ?? 0,
       };
     }
@@ -175,6 +180,7 @@ function definedPartsOf(plan: Plan, subtopology: Subtopology, partitions: number
       partitions,
       sources: sourcesOf(writerOf(source)),
       upstream: upstreamOf(plan, writerOf(source)),
+      decodes: unmergedTopicsOf(plan, writerOf(source)),
       owner: null,
       holdsRecords: false,
     }),

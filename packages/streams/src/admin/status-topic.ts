@@ -36,6 +36,16 @@ export async function readDescription(
   return last && decodeDescription(last.value);
 }
 
+/** Resolves to the broker's time at which an instance has last started, or to -Infinity. */
+export async function readStartMs(
+  client: ClientApi,
+  app: string,
+  signal: AbortSignal,
+): Promise<number> {
+  const last = await readLast(client, { app, partition: descriptionPartition }, signal);
+  return last?.timestampMs ?? -Infinity;
+}
+
 /** How the app's instances have ended. */
 export interface AppOutcome {
   /** False if the last instance that reported its state has closed, or if none has reported. */

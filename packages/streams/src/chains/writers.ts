@@ -23,9 +23,11 @@ export function writersIn(descriptions: ReadonlyMap<string, AppDescription>): Wr
   const all = [...descriptions].flatMap(([app, description]) => writersOf(app, description));
   const byTopic = Map.groupBy(all, ({ topic }) => topic);
   const sourcesOf = (topic: string) => byTopic.get(topic)?.flatMap(({ sources }) => sources) ?? [];
-  const acyclic = all.filter(
-    (each) => each.isRepartition || !reachable(each.sources, sourcesOf).includes(each.topic),
-  );
+  // The writers of a subtopology share their sources, so they need one search.
+  const acyclic = [...Map.groupBy(all, ({ sources }) => sources)].flatMap(([sources, writers]) => {
+    const before = new Set(reachable(sources, sourcesOf));
+    return writers.filter((each) => each.isRepartition || !before.has(each.topic));
+  });
   return Map.groupBy(acyclic, ({ topic }) => topic);
 }
 

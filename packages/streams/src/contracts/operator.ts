@@ -83,6 +83,8 @@ export interface Store {
   advanceTime(timeMs: number): void;
   /** Raises the store's time, even beyond the operator's watermark. */
   raiseTime(timeMs: number): void;
+  /** Whether records that are on their way may need all of a table's history. */
+  readonly expectsBacklog?: (() => boolean) | undefined;
   /** Throws if the changelog would refuse an entry. It is null if there are no limits. */
   readonly checkWrite: ((key: string, value: string | null) => void) | null;
 }

@@ -48,6 +48,15 @@ export interface TaskOptions {
   readonly readEnds?:
     | ((load: TableLoad, signal: AbortSignal) => Promise<ReadonlyMap<string, number>>)
     | undefined;
+  /**
+   * Waits a few seconds, and then reads the end offsets of the task's partitions of some topics. An
+   * unclean election can lower an offset that the task waits for. Default: that never happens.
+   */
+  readonly rereadEnds?:
+    | ((topics: readonly string[], signal: AbortSignal) => Promise<ReadonlyMap<string, number>>)
+    | undefined;
+  /** Returns about the time that a broker's clock shows. Default: it is unknown. */
+  readonly brokerMs?: (() => number) | undefined;
   /** Default: none, and the values of records have no schema ids. */
   readonly registryAccess?: RegistryAccess | undefined;
   /** Called when a scan or a `mapAsync` call has settled, so that `run` can continue. */

@@ -190,3 +190,14 @@ export interface TimeUse {
 export function closingRuleOf({ spanMs, advanceMs, graceMs, finalAfterMs }: TimeUse): string {
   return [spanMs, advanceMs, graceMs, finalAfterMs].join("/");
 }
+
+/**
+ * Returns the largest result of a `time` function that may move a watermark, given the record's
+ * timestamp and the time that its partition has reached. An event precedes its record, and unlike
+ * the wall clock, the timestamp still shows that in a backlog. It gives no bound unless it agrees
+ * with the earlier records, because a producer may set it to anything.
+ */
+export function sentBeforeMs(timestampMs: number, reachedMs: number): number {
+  const boundMs = timestampMs + clockSkewMsMax;
+  return timestampMs > 0 && reachedMs >= 0 && reachedMs <= boundMs ? boundMs : Infinity;
+}

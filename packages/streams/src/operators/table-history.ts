@@ -72,7 +72,7 @@ export class TableHistory {
 
   /**
    * Counts a version. Once a period has enough versions and spans enough time, all versions from
-   * before it expire, so the history has at most two periods however slow the stream is.
+   * before it expire, so the history has at most two periods while the stream is silent.
    */
   #bound(untilMs: number): void {
     const period = this.#store.get("#period")?.split(" ").map(Number) ?? [];
@@ -84,7 +84,7 @@ export class TableHistory {
       return;
     }
     this.#store.delete("#period");
-    if (startMs <= this.#store.timeMs) return;
+    if (startMs <= this.#store.timeMs || this.#store.expectsBacklog?.()) return;
     this.#store.put("#truncated", String(startMs));
     this.#store.raiseTime(startMs);
   }

@@ -1,6 +1,7 @@
 import { type Clock, type Rng, type Timers, within } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import { type PreparedApp, prepareApp } from "../admin/prepare.ts";
+import { readStartMs } from "../admin/status-topic.ts";
 import type { Plan } from "../contracts/plan.ts";
 import type { QueryService } from "../contracts/queries.ts";
 import type { CommittedStore, StorePartition, StoreProvider } from "../contracts/store.ts";
@@ -109,6 +110,15 @@ class Instance implements App<unknown> {
     return this.close();
   }
 
+  /** The instance has just written its description, to a topic that has LogAppendTime. */
+  async #readBrokerClock(): Promise<(() => number) | undefined> {
+    if (!this.#plan.subtopologies.some(({ time }) => time !== undefined)) return undefined;
+    const { app, clock, signal } = this.#context;
+    const read = () => readStartMs(this.#options.client, app, signal);
+    const offsetMs = (await startStep(this.#context, read)) - clock.monotonicMs();
+    return () => clock.monotonicMs() + offsetMs;
+  }
+
   async #open(): Promise<void> {
     const options = this.#options;
     const plan = this.#plan;
@@ -117,6 +127,7 @@ class Instance implements App<unknown> {
       prepareApp(options.client, plan, { ...options, logger }),
     );
     const { partitionCounts } = prepared;
+    const brokerMs = await this.#readBrokerClock();
     const state = new LocalState({ ...options, logger, partitionCounts, onError: fail });
     this.#state = state;
     await state.start();
@@ -137,6 +148,7 @@ class Instance implements App<unknown> {
       state,
       address,
       instanceId,
+      brokerMs,
       onAssigned,
     });
     await this.#worker.start();

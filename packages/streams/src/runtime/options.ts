@@ -24,7 +24,7 @@ const startSchema = object<keyof StartOptions>({
   ...sharedFields,
   from: oneOf(["earliest", "latest"]),
   commitIntervalMs: integer(1),
-  waitForApps: v.boolean("one of true, false"),
+  waitForApps: whole(v.union([v.boolean(), v.array(text)]), "true, false or a list of app names"),
   standby: v.boolean("one of true, false"),
   replicationFactor: integer(1, 32_767),
   idlePartitionMs: integer(0),

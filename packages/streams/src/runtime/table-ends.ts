@@ -5,7 +5,7 @@ import { sinkFieldOf } from "../contracts/chains.ts";
 import { decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import type { TaskOptions } from "../contracts/task.ts";
 import { type InstanceContext, throwIfFatal } from "./context.ts";
-import { retryDelays, timePollMs } from "./limits.ts";
+import { retryDelays, timePollMs, topicCheckIntervalMs } from "./limits.ts";
 import type { WriterWatcher } from "./writer-watcher.ts";
 
 interface Parts {
@@ -43,6 +43,26 @@ export function endsReaderOf(
     });
 }
 
+/** Implements `TaskOptions.rereadEnds` for the tasks of one partition number. */
+export function endsRereaderOf(
+  context: InstanceContext,
+  { admin }: Parts,
+  partition: number,
+): TaskOptions["rereadEnds"] {
+  const onError = (error: unknown) => throwIfFatal(context, error);
+  return async (topics, signal) => {
+    await sleep(context.timers, topicCheckIntervalMs, signal);
+    if (signal.aborted) return new Map();
+    const list = () =>
+      listEnds(
+        admin,
+        topics.map((topic) => ({ topic, partition })),
+      );
+    const ends = await retry({ ...context, ...retryDelays, signal, onError }, list);
+    return new Map(ends.map(({ topic, offset }) => [topic, offset as number]));
+  };
+}
+
 /** Resolves once the apps that lead to a table have passed on the input that they have now. */
 async function awaitWriters(
   context: InstanceContext,
@@ -77,12 +97,22 @@ async function awaitWriters(
 
 /** Resolves once the app has committed the records that the topics have now. */
 async function awaitProcessed(
-  { app, timers, signal }: InstanceContext,
+  { app, clock, timers, signal }: InstanceContext,
   admin: Admin,
   { topics, sink, keepWaiting = () => true }: AwaitedInput,
 ): Promise<void> {
   let ends = await listEnds(admin, topics);
+  let listedAtMs = clock.monotonicMs();
   while (ends.length > 0 && !signal.aborted && keepWaiting()) {
+    if (clock.monotonicMs() - listedAtMs >= topicCheckIntervalMs) {
+      // An unclean election may have truncated a partition.
+      const now = new Map((await listEnds(admin, topics)).map((end) => [idOf(end), end.offset]));
+      ends = ends.map((end) => ({
+        ...end,
+        offset: Math.min(end.offset as number, now.get(idOf(end)) ?? Infinity),
+      }));
+      listedAtMs = clock.monotonicMs();
+    }
     const offsets = (await admin.listGroupOffsets(app)).filter(
       ({ metadata }) =>
         sink === undefined || sinkFieldOf(sink) in decodeCommitMetadata(metadata).fields,

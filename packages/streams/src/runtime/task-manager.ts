@@ -15,7 +15,7 @@ import { type InstanceContext, throwIfFatal } from "./context.ts";
 import { retryDelays } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { StartedPartitions } from "./started-partitions.ts";
-import { endsReaderOf } from "./table-ends.ts";
+import { endsReaderOf, endsRereaderOf } from "./table-ends.ts";
 import type { TopicWatcher } from "./topic-watcher.ts";
 import type { PartLives } from "../contracts/parts.ts";
 import { replayOptionsOf, type ReplaySupport } from "./replays.ts";
@@ -26,6 +26,7 @@ export interface TaskManagerOptions {
   /** The recorded start offsets, by topic and partition. Other partitions are read in full. */
   readonly startOffsets: ReadonlyMap<string, readonly number[]>;
   readonly lives: PartLives | undefined;
+  readonly brokerMs: (() => number) | undefined;
   readonly replays: ReplaySupport;
   readonly consumer: Consumer;
   readonly admin: Admin;
@@ -265,6 +266,8 @@ export class TaskManager {
       keyCheck: this.#options.keyCheck,
       registryAccess: { registry: this.#options.registry, retry: this.#retry.bind(this) },
       readEnds: endsReaderOf(this.#context, this.#options, partition),
+      rereadEnds: endsRereaderOf(this.#context, this.#options, partition),
+      brokerMs: this.#options.brokerMs,
       lives: this.#options.lives,
       ...replayOptionsOf(this.#context, this.#options.replays, partition),
       onError: this.#context.fail,

@@ -3,7 +3,7 @@ import { type Admin, type GroupOffset, SordiniError } from "@sordini/client";
 import type { ChainCommit, ChainSnapshot } from "../chains/follower.ts";
 import type { Writer } from "../chains/writers.ts";
 import { type CommitMetadata, decodeCommitMetadata } from "../contracts/commit-metadata.ts";
-import { timeOfCommit } from "../contracts/time.ts";
+import { clockSkewMsMax, timeOfCommit } from "../contracts/time.ts";
 import type { PartitionState, TimeAdvisor } from "../task/time/advisor.ts";
 import type { InstanceContext } from "./context.ts";
 import { idlePartitionMsDefault, timePollMs } from "./limits.ts";
@@ -46,7 +46,7 @@ export async function watchTime(
     if (!isNeeded || tasks.inputCount === 0) continue;
     const requestedMs = clock.monotonicMs();
     try {
-      const read = await readSnapshot(app, chain, options);
+      const read = await readSnapshot(context, chain, options);
       if (read.error !== undefined) writers.reportUnreadable(read.error);
       const times = { requestedMs, monotonicMs: clock.monotonicMs(), idlePartitionMs };
       snapshot = chains.apply(read.states, { ...read, ...times });
@@ -77,10 +77,11 @@ interface Snapshot extends Pick<ChainSnapshot, "commitsOf" | "endsOf"> {
 }
 
 async function readSnapshot(
-  app: string,
+  { app, clock }: InstanceContext,
   chain: readonly Writer[],
   { admin, advisor, parts, lives }: TimeWatcherOptions,
 ): Promise<Snapshot> {
+  const presentMs = clock.wallMs() + clockSkewMsMax;
   const errors: SordiniError[] = [];
   const orNone = (error: unknown): never[] => {
     if (!(error instanceof SordiniError)) throw error;
@@ -93,7 +94,11 @@ async function readSnapshot(
     const offsets: readonly GroupOffset[] = await (group === app ? reading : reading.catch(orNone));
     for (const { topic, partition, offset, metadata } of offsets) {
       const byPartition = commits.get(`${group}/${topic}`) ?? [];
-      byPartition[partition] = { offset, ...decodeCommitMetadata(metadata) };
+      const note = decodeCommitMetadata(metadata);
+      // Another app, whose clock or commit may be wrong, must not close the windows of the future.
+      const isAhead = group !== app && (note.fields.seen ?? -1) > presentMs;
+      const fields = isAhead ? { ...note.fields, seen: presentMs } : note.fields;
+      byPartition[partition] = { offset, ...note, fields };
       commits.set(`${group}/${topic}`, byPartition);
     }
   };

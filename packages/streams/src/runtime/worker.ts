@@ -39,6 +39,7 @@ type Settings =
 
 export interface WorkerOptions extends Pick<StartOptions, Settings>, ReplaySupport {
   readonly lives?: PartLives | undefined;
+  readonly brokerMs?: (() => number) | undefined;
   readonly client: ClientApi;
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
   readonly topicIds: ReadonlyMap<string, string>;
@@ -112,6 +113,7 @@ export class Worker {
       consumer,
       admin: this.#admin,
       lives: options.lives,
+      brokerMs: options.brokerMs,
       replays: options,
       registry: client.schemaRegistry(),
       stores: options.state,
@@ -212,6 +214,7 @@ export class Worker {
     return new WriterWatcher(this.#context, {
       client,
       subtopologies: waitForApps ? subtopologies : [],
+      apps: typeof waitForApps === "boolean" ? null : waitForApps,
       tasks: () => this.tasks,
       scheduler: this.#scheduler,
     });

@@ -20,6 +20,8 @@ import type { Scheduler } from "./scheduler.ts";
 export interface WriterWatcherOptions {
   readonly client: ClientApi;
   readonly subtopologies: readonly Subtopology[];
+  /** The only apps that may be followed, or null for all whose status topics can be read. */
+  readonly apps: readonly string[] | null;
   readonly tasks: () => {
     readonly running: Iterable<ActiveTask>;
     find(partition: TopicPartition): ActiveTask | undefined;
@@ -170,7 +172,7 @@ export class WriterWatcher {
   /** Unless a task waits, it reads only the new apps and those that lead to a source. */
   async #readDescriptions(): Promise<void> {
     const { app, logger, signal } = this.#context;
-    const { client } = this.#options;
+    const { client, apps } = this.#options;
     const kept = new Map(this.#isAwaited ? [] : this.#descriptions);
     for (const writer of this.chains.before(this.chains.topics)) kept.delete(writer.app);
     const descriptions = new Map<string, AppDescription>();
@@ -178,7 +180,7 @@ export class WriterWatcher {
     const listed = appsAmong(await client.admin().listTopics());
     // A broker with old metadata may not list an app that is known already.
     for (const other of new Set([...listed, ...this.#descriptions.keys()])) {
-      if (other === app) continue;
+      if (other === app || apps?.includes(other) === false) continue;
       try {
         const description =
           (listed.includes(other) ? kept.get(other) : undefined) ??

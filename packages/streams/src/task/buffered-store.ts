@@ -38,6 +38,7 @@ export class BufferedStore implements Store {
   checkWrite: ((key: string, value: string | null) => void) | null = null;
   /** Whether only `raiseTime` changes the store's time, and records do not. */
   followsWatermark = false;
+  expectsBacklog: Store["expectsBacklog"];
   readonly #committed: CommittedStore;
   readonly #journal: StoreJournal;
   #changes = new Map<string, string | null>();

@@ -6,7 +6,7 @@ import {
 } from "../contracts/chains.ts";
 import type { SinkNode, SourceNode } from "../contracts/plan.ts";
 import type { TaskOptions } from "../contracts/task.ts";
-import { clockSkewMsMax } from "../contracts/time.ts";
+import { clockSkewMsMax, sentBeforeMs } from "../contracts/time.ts";
 import type { Job } from "./job.ts";
 import type { TaskTime } from "./time/task-time.ts";
 
@@ -28,11 +28,13 @@ export function withoutSinks(notes: TaskOptions["notes"]): Map<string, ChainFiel
 /** Collects the `ChainFields` of a task. They reflect only the jobs that have finished. */
 export class ChainNotes {
   readonly #wallMs: () => number;
+  readonly #writerStateOf: TaskOptions["writerStateOf"];
   readonly #sources = new Map<string, SourceNotes>();
   readonly #sinks: readonly (readonly [field: string, nodes: readonly SinkNode[]])[];
   #presentMs = -1;
 
-  constructor({ subtopology, notes, wallMs }: TaskOptions) {
+  constructor({ subtopology, notes, wallMs, writerStateOf }: TaskOptions) {
+    this.#writerStateOf = writerStateOf;
     this.#wallMs = wallMs;
     for (const source of subtopology.sources) {
       const { seen: seenMs = -1, stamp: stampMs = -1 } = notes?.get(source.topicName) ?? {};
@@ -51,9 +53,13 @@ export class ChainNotes {
     if (timeMs < 0 || isRefused || origin.kind !== "record") return;
     const own = this.#sources.get(origin.record.topic) as SourceNotes;
     if (timeMs > this.#presentMs) this.#presentMs = this.#wallMs() + clockSkewMsMax;
-    // As for a watermark, a time in the future counts only once the wall clock has reached it.
-    own.aheadMs = timeMs > this.#presentMs ? Math.min(own.aheadMs, timeMs) : timeMs;
-    if (own.aheadMs > this.#presentMs) return;
+    const { record } = origin;
+    const isBounded = own.source.hasTimeFunction && this.#writerStateOf?.(record.topic) !== "apps";
+    const sentMs = isBounded ? sentBeforeMs(record.timestampMs, own.seenMs) : Infinity;
+    const boundMs = Math.min(sentMs, this.#presentMs);
+    // As for a watermark, a time in the future counts only once the bound has reached it.
+    own.aheadMs = timeMs > boundMs ? Math.min(own.aheadMs, timeMs) : timeMs;
+    if (own.aheadMs > boundMs) return;
     own.seenMs = Math.max(own.seenMs, own.aheadMs);
     own.aheadMs = Infinity;
     if (!own.source.hasTimeFunction) return;

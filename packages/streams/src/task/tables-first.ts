@@ -8,12 +8,16 @@ import type { Feed } from "./stage.ts";
 export interface LoadingFeed extends Feed {
   /**
    * Runs the next step of an input whatever its event time, or returns null if that must wait.
-   * With `hasReadEnough`, it only processes records that it has stored, and then returns "loaded".
+   * With `hasReadEnough`, it only processes the records that it has stored, up to the sort time
+   * `untilMs`, and then returns "loaded".
    */
-  load(input: Input, hasReadEnough: boolean): Job | "loaded" | null;
+  load(input: Input, hasReadEnough: boolean, untilMs: number): Job | "loaded" | null;
+  /** Returns a sort time that no stored record of an input exceeds, or -1 if it has none. */
+  storedUntilMs?(input: Input): number;
 }
 
-export interface TablesFirstOptions extends Pick<TaskOptions, "subtopology" | "readEnds"> {
+export interface TablesFirstOptions
+  extends Pick<TaskOptions, "subtopology" | "readEnds" | "rereadEnds"> {
   readonly inputOf: (topic: string) => Input;
   readonly signal: AbortSignal;
   readonly onReady: () => void;
@@ -27,7 +31,14 @@ interface Gate {
   readonly streams: readonly { readonly input: Input; limit: number }[];
   state: "new" | "requesting" | "loading" | "open";
   /** The offsets up to which the tables are loaded, by topic. */
-  ends: ReadonlyMap<string, number>;
+  ends: Map<string, number>;
+  /**
+   * If a key's updates come from several partitions, the newer one can arrive first. Such a table
+   * takes two rounds. The first only stores its updates. The second awaits all that were written
+   * before those, and processes them up to this sort time, which is -1 in the first round.
+   */
+  untilMs: number;
+  isRereading: boolean;
 }
 
 /**
@@ -52,6 +63,8 @@ export class TablesFirstFeed implements Feed {
       streams: load.stream.map((topic) => ({ input: inputOf(topic), limit: 0 })),
       state: "new",
       ends: new Map(),
+      untilMs: -1,
+      isRereading: false,
     }));
     const { time } = subtopology;
     for (const topic of loads.flatMap(({ table }) => table)) {
@@ -70,37 +83,65 @@ export class TablesFirstFeed implements Feed {
   runNext(): Job | null {
     for (const gate of this.#gates) {
       while (gate.state !== "open" || gate.streams.some(isAtLimit)) {
-        if (gate.state === "new" || gate.state === "open") this.#requestEnds(gate);
+        if (gate.state === "new" || gate.state === "open") this.#beginLoad(gate);
         const job = gate.state === "loading" ? this.#load(gate) : null;
         if (job !== "loaded") return job;
-        gate.state = "open";
+        this.#endRound(gate);
       }
     }
     return this.#feed.runNext();
   }
 
-  #requestEnds(gate: Gate): void {
-    const { readEnds, signal, onReady, onError } = this.#options;
+  #beginLoad(gate: Gate): void {
     for (const stream of gate.streams) stream.limit = stream.input.receivedOffset;
-    gate.state = readEnds === undefined ? "loading" : "requesting";
+    gate.untilMs = -1;
     // With the end offsets of the streams that lag, one request covers their whole backlog.
     const stream = gate.load.stream.filter((topic) => !this.#options.inputOf(topic).isAtEnd);
+    this.#requestEnds(gate, stream);
+  }
+
+  #endRound(gate: Gate): void {
+    gate.state = "open";
+    if (gate.untilMs >= 0) return;
+    gate.untilMs = Math.max(...gate.tables.map((each) => this.#feed.storedUntilMs?.(each) ?? -1));
+    if (gate.untilMs >= 0) this.#requestEnds(gate, []);
+  }
+
+  #requestEnds(gate: Gate, stream: readonly string[]): void {
+    const { readEnds, signal, onReady, onError } = this.#options;
+    gate.state = readEnds === undefined ? "loading" : "requesting";
     readEnds?.({ ...gate.load, stream }, signal).then((ends) => {
       for (const each of gate.streams) {
         each.limit = Math.max(each.limit, ends.get(each.input.source.topicName) ?? 0);
       }
-      gate.ends = ends;
+      gate.ends = new Map(ends);
       gate.state = "loading";
       onReady();
     }, onError);
   }
 
-  #load({ tables, ends }: Gate): Job | "loaded" | null {
+  /** Lowers the end offsets of the current round, if a table has been truncated meanwhile. */
+  #rereadEnds(gate: Gate): void {
+    const { rereadEnds, signal, onReady, onError } = this.#options;
+    const { ends } = gate;
+    gate.isRereading = true;
+    rereadEnds?.(gate.load.table, signal).then((now) => {
+      for (const [topic, end] of ends) ends.set(topic, Math.min(end, now.get(topic) ?? end));
+      gate.isRereading = false;
+      onReady();
+    }, onError);
+  }
+
+  #load(gate: Gate): Job | "loaded" | null {
+    const { tables, ends } = gate;
     for (const input of tables) {
       // This also moves the input's position past transaction markers.
       const isDrained = input.peek() === null && input.isAtEnd;
       const end = ends.get(input.source.topicName);
-      const job = this.#feed.load(input, end === undefined ? isDrained : input.position >= end);
+      const hasReadEnough = end === undefined ? isDrained : input.position >= end;
+      const untilMs = input.source.needsOrder ? gate.untilMs : Infinity;
+      const job = this.#feed.load(input, hasReadEnough, untilMs);
+      if (job === null && !gate.isRereading) this.#rereadEnds(gate);
       if (job !== "loaded") return job;
     }
     return "loaded";

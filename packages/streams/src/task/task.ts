@@ -291,6 +291,7 @@ class StagedTask implements Task {
     const clock = this.#time?.clockOf(name) ?? null;
     if (clock !== null) this.#clocks.set(name, clock);
     store.followsWatermark = this.#time !== null;
+    store.expectsBacklog = this.#time?.expectsBacklog;
     return { name, store, entries: this.#entriesOf(store, delayMs), delayMs, clock, take, onDue };
   }
 

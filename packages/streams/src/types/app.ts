@@ -28,9 +28,10 @@ export interface StartOptions extends ProcessingOptions {
   readonly from?: "earliest" | "latest";
   /**
    * Whether windows, timers and joins wait for the Streams apps that write their sources. With
-   * false, the backlog of such an app can be dropped as late. Default: true.
+   * false, the backlog of such an app can be dropped as late. With a list of names, only those
+   * apps are trusted, and no other status topic is read. Default: true.
    */
-  readonly waitForApps?: boolean;
+  readonly waitForApps?: boolean | readonly string[];
   /** The longest time between commits while records keep arriving. Default: 100 ms. */
   readonly commitIntervalMs?: number;
   /** Also keeps copies of other instances' stores, for a fast takeover. Default: false. */

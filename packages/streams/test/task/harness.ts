@@ -16,6 +16,7 @@ export type Row = readonly [key: string, value: string | null, timestampMs?: num
 /** One task of a subtopology, by default the first. All of its inputs start at their ends. */
 export class TaskHarness {
   readonly task: Task;
+  readonly options: TaskOptions;
   readonly stores: ReadonlyMap<string, MemoryStore>;
   readyCount = 0;
   readonly #nextOffsets = new Map<string, number>();
@@ -29,7 +30,7 @@ export class TaskHarness {
         ? (buildPlan("test", subject).subtopologies[0] as Subtopology)
         : subject;
     this.stores = new Map(subtopology.stores.map(({ name }) => [name, new MemoryStore()]));
-    this.task = createTask({
+    this.options = {
       subtopology,
       partition: 0,
       partitionCount: 1,
@@ -41,7 +42,8 @@ export class TaskHarness {
       wallMs: Date.now,
       onReady: () => this.readyCount++,
       ...options,
-    });
+    };
+    this.task = createTask(this.options);
     for (const { topicName } of subtopology.sources) this.task.setAtEnd(topicName, true);
   }
 

@@ -184,3 +184,50 @@ test(
     expect(closed).toEqual([10, 10, 10]);
   }),
 );
+
+test(
+  "an app that waitForApps does not name cannot hold the reader back",
+  chained(async (f) => {
+    await stopWithBacklog(f);
+    const records = [1, 11].map((value) => ({ key: "all", value, timestampMs: value }));
+    await f.sdk.producer().sendMany(sales, records);
+    const { closed, options } = revenue();
+    await start(f, "r", { ...options, waitForApps: ["other"] });
+    await f.until(() => closed.length > 0);
+    expect(closed).toEqual([1]);
+  }),
+);
+
+const dayMs = 86_400_000;
+const clockOf = ({ process }: GroupFixture, offsetMs: number) => ({
+  wallMs: () => process.wallMs() + offsetMs,
+  monotonicMs: () => process.monotonicMs(),
+});
+
+test(
+  "a writer's commit cannot move the reader's watermark into the future",
+  chained(async (f) => {
+    const nowMs = Math.floor(f.process.wallMs());
+    const send = (timeMs: number) => f.sdk.producer().send(orders, { value: `${timeMs}` });
+    await send(nowMs + dayMs);
+    await send(nowMs);
+    await start(f, "w", { ...enrich, clock: clockOf(f, 2 * dayMs) });
+    const { closed, options } = revenue();
+    const { app } = await start(f, "r", options);
+    await f.until(() => closed.length === 1);
+    await send(nowMs + 1_800_000);
+    await f.until(() => app.counts.processed === 3);
+    expect(app.counts.late).toBe(1);
+  }),
+);
+
+test(
+  "a new app whose clock is a day behind stops, and drops nothing",
+  chained(async (f) => {
+    const { app } = await start(f, "r", { ...revenue().options, clock: clockOf(f, -dayMs) });
+    const stopped = app.stopped.catch((error: unknown) => error);
+    await f.sdk.producer().send(sales, { key: "all", value: 1 });
+    expect(await stopped).toMatchObject({ code: "WRONG_CLOCK" });
+    expect(app.counts.late).toBe(0);
+  }),
+);

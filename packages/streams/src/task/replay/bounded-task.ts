@@ -1,3 +1,4 @@
+import { SordiniError, type TopicPartition } from "@sordini/client";
 import type { Replay } from "../../contracts/parts.ts";
 import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../../contracts/task.ts";
 import type { SourceTime } from "../../contracts/time.ts";
@@ -42,7 +43,7 @@ export class BoundedTask implements Task {
     this.#task = createTask({ ...options, ...own });
     for (const topic of ranges.keys()) this.#task.advise(topic, neverWait);
     this.#endInputs();
-    this.#findTableEnds().catch((error: unknown) => {
+    this.#watchEnds().catch((error: unknown) => {
       this.#failure = { error };
       options.onReady();
     });
@@ -100,6 +101,26 @@ export class BoundedTask implements Task {
     this.#task.close();
   }
 
+  /** Keeps the replay from waiting for offsets that a truncated partition no longer has. */
+  async #watchEnds(): Promise<void> {
+    const { rereadEnds, partition, onReady } = this.#options;
+    const { signal } = this.#closing;
+    await this.#findTableEnds();
+    if (rereadEnds === undefined) return;
+    while (this.#open.size > 0) {
+      const ends = await rereadEnds([...this.#open.keys()], signal);
+      if (signal.aborted) return;
+      for (const [topic, range] of this.#open) {
+        const end = ends.get(topic) ?? Infinity;
+        if (end >= range.endOffset) continue;
+        if (this.replay.ranges.get(topic)?.to) throw lostRecords({ topic, partition }, end);
+        range.endOffset = end;
+      }
+      this.#endInputs();
+      onReady();
+    }
+  }
+
   async #findTableEnds(): Promise<void> {
     const { readEnds, subtopology, onReady } = this.#options;
     const tables = [...this.#open].filter(([, { endOffset }]) => endOffset === Infinity);
@@ -123,6 +144,17 @@ export class BoundedTask implements Task {
       this.#onInputEnded(topic);
     }
   }
+}
+
+function lostRecords({ topic, partition }: TopicPartition, end: number): SordiniError {
+  return new SordiniError(
+    "OFFSET_OUT_OF_RANGE",
+    `${topic}-${partition} has lost records that the app has read, and ends at offset ${end}, ` +
+      "so a replay cannot finish. To keep their effects, stop all instances and run " +
+      `\`sordini group reset APP --topic ${topic}:${partition} --to ${end}\`. ` +
+      "To compute the results without them, run `sordini streams reset`.",
+    { topic, partition },
+  );
 }
 
 function truncated(batch: InputBatch, endOffset: number): InputBatch {

@@ -16,7 +16,6 @@ export interface FollowingOptions {
  * records then do not move the watermark. The writers' progress does (I137).
  */
 export class FollowingReader extends SourceReader {
-  isFollowing: boolean;
   readonly #options: FollowingOptions;
   #upstreamMs = -1;
 

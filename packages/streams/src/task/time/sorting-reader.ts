@@ -1,6 +1,7 @@
 // Besides the upstream watermarks, the store of a sorted repartition topic has these entries:
 //
 //   @<sort time><upstream partition><offset>  a record that waits for the watermark
+//   #largest                                  the largest sort time, if the source has `needsOrder`
 
 import { utf8Encode } from "@sordini/base";
 import { type Store, scheduledKey } from "../../contracts/operator.ts";
@@ -51,6 +52,15 @@ export class SortingReader implements TimedReader {
     return Number(this.#first.id.slice(partitionDigits));
   }
 
+  /** No waiting record has a later sort time. It is -1 if the last `peek` found none. */
+  get storedUntilMs(): number {
+    return this.#first === null ? -1 : this.#largestMs;
+  }
+
+  get #largestMs(): number {
+    return Number(this.#options.store.get("#largest") ?? -1);
+  }
+
   peek(): number | null {
     // This moves the input's position past transaction markers.
     this.input.peek();
@@ -92,6 +102,9 @@ export class SortingReader implements TimedReader {
     const envelope = JSON.stringify([record.timestampMs, toBase64(record.rawKey), headers]);
     try {
       store.put(key, `${envelope}\n${value}`);
+      if (input.source.needsOrder && sortKey.sortMs > this.#largestMs) {
+        store.put("#largest", String(sortKey.sortMs));
+      }
     } catch (error) {
       executor.fail(input.source, error);
     }

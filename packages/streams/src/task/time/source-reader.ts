@@ -4,6 +4,7 @@ import {
   clockSkewMsMax,
   maxFutureMsDefault,
   type ScopedTimes,
+  sentBeforeMs,
   type SourceTime,
   type TimeAdvice,
 } from "../../contracts/time.ts";
@@ -17,7 +18,7 @@ const samplesMax = 50;
 
 /**
  * What a record's time does (docs/design/streams-time.md). It moves the watermark, or it is ahead
- * of the wall clock and does not, or it is refused.
+ * of the wall clock or of its timestamp and does not, or it is refused.
  */
 type TimeKind = "counted" | "ahead" | "refused";
 
@@ -27,6 +28,7 @@ export interface SourceReaderOptions extends ReaderOptions {
   /** The partition pauses when it is this many records ahead of the slowest one. */
   readonly recordsAheadMax: number;
   readonly wallMs: () => number;
+  readonly brokerMs: (() => number) | undefined;
 }
 
 /**
@@ -36,6 +38,8 @@ export interface SourceReaderOptions extends ReaderOptions {
 export class SourceReader implements TimedReader {
   readonly input: Input;
   advice: TimeAdvice | null = null;
+  /** Whether apps write the partition. Their timestamps are event times, and are not in order. */
+  isFollowing = false;
   readonly #options: SourceReaderOptions;
   /** For each scope, the committed watermark, or the later time it was raised to while idle. */
   readonly #raised: Map<string, number>;
@@ -102,10 +106,12 @@ export class SourceReader implements TimedReader {
       return input.isAtEnd ? Infinity : null;
     }
     if (head.message === null) return -1;
-    this.#nextKind = this.#classify(head.message);
+    const isBounded = input.source.hasTimeFunction && !this.isFollowing;
+    const sentMs = isBounded ? sentBeforeMs(head.record.timestampMs, this.#timeMs) : Infinity;
+    this.#nextKind = this.#classify(head.message, sentMs);
     if (this.#nextKind === "counted") {
       this.#count(head.message.meta.timeMs);
-    } else if (this.#firstAheadMs <= this.#wallMs + clockSkewMsMax) {
+    } else if (this.#firstAheadMs <= Math.min(sentMs, this.#wallMs + clockSkewMsMax)) {
       // If the app's clock is a minute behind, all records are ahead, and count a minute later.
       this.#count(this.#firstAheadMs);
     }
@@ -142,18 +148,29 @@ export class SourceReader implements TimedReader {
     return position > endOffset && this.#untimedFrom >= 0 && this.#untimedFrom === untimedFrom;
   }
 
-  #classify({ isRefused, meta: { timeMs } }: SourceMessage): TimeKind {
+  #classify({ isRefused, meta: { timeMs } }: SourceMessage, sentMs: number): TimeKind {
     if (isRefused) return "refused";
     if (timeMs > this.#wallMs + clockSkewMsMax) this.#wallMs = this.#options.wallMs();
     const aheadByMs = timeMs - this.#wallMs;
-    if (aheadByMs <= clockSkewMsMax) return "counted";
-    if (aheadByMs <= (this.input.source.maxFutureMs ?? maxFutureMsDefault)) return "ahead";
-    this.#checkClock();
+    if (aheadByMs <= clockSkewMsMax) return timeMs <= sentMs ? "counted" : "ahead";
+    const boundMs = this.input.source.maxFutureMs ?? maxFutureMsDefault;
+    if (aheadByMs <= boundMs) return "ahead";
+    this.#checkClock(timeMs, boundMs);
     return "refused";
   }
 
-  /** Stops an instance whose clock is far behind an earlier one, before it refuses all records. */
-  #checkClock(): void {
+  /** Stops an instance whose clock is far behind, before it refuses all records. */
+  #checkClock(refusedMs: number, boundMs: number): void {
+    const brokerMs = this.#options.brokerMs?.() ?? -Infinity;
+    // One wrong clock, whether a broker's or a producer's, must not stop the app.
+    if (brokerMs > this.#wallMs + boundMs && refusedMs <= brokerMs + boundMs) {
+      const [own, other] = [this.#wallMs, brokerMs].map((ms) => new Date(ms).toISOString());
+      throw new StreamsError(
+        "WRONG_CLOCK",
+        `This machine's clock shows ${own}, but a broker's shows ${other}, so the app would ` +
+          `refuse the current records of "${this.input.source.topicName}". Correct the clock.`,
+      );
+    }
     if (this.#timeMs <= this.#wallMs + maxFutureMsDefault) return;
     const [now, reached] = [this.#wallMs, this.#timeMs].map((ms) => new Date(ms).toISOString());
     throw new StreamsError(

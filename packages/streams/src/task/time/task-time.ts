@@ -118,6 +118,19 @@ export class TaskTime {
     return this.#watermarks;
   }
 
+  /**
+   * Whether an as-of join may still get a backlog that is far older than its table. Topics that
+   * apps write are not in time order, so the two sides cannot be read in step.
+   */
+  readonly expectsBacklog = (): boolean => {
+    const isFed = (topic: string) => this.#options.writerStateOf?.(topic) === "apps";
+    return this.#plan.joins.some(
+      ({ stream, table, upstream }) =>
+        [...stream, ...table, ...upstream].some(isFed) &&
+        stream.some((topic) => this.feed.isActive(topic)),
+    );
+  };
+
   /** Notes whether the stages still have work, and returns true if that needs a commit. */
   onRunEnded({ hasWork }: { readonly hasWork: boolean }): boolean {
     this.#isSettled ||= !hasWork && !this.feed.isRepeating;
@@ -242,7 +255,7 @@ export class TaskTime {
   }
 
   #createReader(options: ReaderOptions, { storeOf, entriesOf }: TaskParts): TimedReader {
-    const { subtopology, partition, times, wallMs, notes, writerStateOf } = this.#options;
+    const { subtopology, partition, times, wallMs, brokerMs, notes, writerStateOf } = this.#options;
     const { groups, repartitions, joins } = this.#plan;
     const { topicName, isRepartition } = options.input.source;
     if (!isRepartition) {
@@ -252,7 +265,7 @@ export class TaskTime {
       const recordsAheadMax = isAligned ? this.#plan.recordsAheadMax : Infinity;
       const committed = times.get(topicName) ?? noTime;
       const scopes = this.#scopesOf(topicName);
-      const source = { ...options, committed, scopes, recordsAheadMax, wallMs };
+      const source = { ...options, committed, scopes, recordsAheadMax, wallMs, brokerMs };
       const feeds = (side: "stream" | "table") => joins.some((j) => j[side].includes(topicName));
       return new FollowingReader(source, {
         writerState: () => writerStateOf?.(topicName) ?? "none",

@@ -76,6 +76,13 @@ export class WatermarkFeed implements Feed {
     return this.#readers.some(({ input, isFollowing }) => input.source === source && isFollowing);
   }
 
+  /** Whether the task reads a topic, and its partition is not known to be idle. */
+  isActive(topic: string): boolean {
+    return this.#readers.some(
+      ({ input, advice }) => input.source.topicName === topic && !(advice?.isIdle && input.isAtEnd),
+    );
+  }
+
   advise(topic: string, advice: TimeAdvice): void {
     for (const reader of this.#readers) {
       if (reader.input.source.topicName === topic) reader.advice = advice;
@@ -123,7 +130,7 @@ export class WatermarkFeed implements Feed {
   }
 
   /** Implements `LoadingFeed`. A sorted input is stored first, so that it stays in time order. */
-  load(input: Input, hasReadEnough: boolean): Job | "loaded" | null {
+  load(input: Input, hasReadEnough: boolean, untilMs: number): Job | "loaded" | null {
     const reader = this.#readers.find((each) => each.input === input) as TimedReader;
     if (!hasReadEnough && input.peek() === null) return null;
     if (reader instanceof SortingReader) {
@@ -133,7 +140,12 @@ export class WatermarkFeed implements Feed {
     }
     const sortMs = reader.peek();
     if (sortMs === null) return null;
-    return sortMs === Infinity ? "loaded" : Object.assign(reader.runNext(), { sortMs });
+    if (sortMs === Infinity || (hasReadEnough && sortMs > untilMs)) return "loaded";
+    return Object.assign(reader.runNext(), { sortMs });
+  }
+
+  storedUntilMs(input: Input): number {
+    return this.#sorters.find((each) => each.input === input)?.storedUntilMs ?? -1;
   }
 
   /**

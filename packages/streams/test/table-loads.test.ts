@@ -1,0 +1,64 @@
+// A table's load and a replay must end, with the right rows, whatever happens to their topics.
+
+import { expect, test } from "vitest";
+import type { Replay } from "../src/contracts/parts.ts";
+import type { Subtopology } from "../src/contracts/plan.ts";
+import type { Sources } from "../src/index.ts";
+import { BoundedTask } from "../src/task/replay/bounded-task.ts";
+import { buildPlan } from "../src/topology/build-plan.ts";
+import { TaskHarness, text, valuesOf } from "./task/harness.ts";
+
+function joinOf(repartition: boolean): Subtopology {
+  const define = ({ stream, table }: Sources) =>
+    stream(text("orders"))
+      .join(table(text("rows"), { repartition }), (_order, row) => row)
+      .to(text("out"));
+  return buildPlan("a", define).subtopologies.find((each) => each.tableLoads) as Subtopology;
+}
+
+const truncated = {
+  readEnds: async () => new Map([["rows", 5]]),
+  rereadEnds: async () => new Map([["rows", 0]]),
+};
+
+test("a load ends if its table is truncated", async () => {
+  const harness = new TaskHarness(joinOf(false), truncated);
+  harness.append("rows", [["k", "Ada"]]);
+  harness.append("orders", [["k", "order"]]);
+  await harness.run();
+  expect(valuesOf(await harness.commit())).toEqual(["Ada"]);
+});
+
+async function replayRowsTo(to: { offset: number } | null) {
+  const subtopology = joinOf(false);
+  const from = { offset: 0 };
+  const ranges = new Map(Object.entries({ orders: { from, to: from }, rows: { from, to } }));
+  const { options } = new TaskHarness(subtopology, truncated);
+  const task = new BoundedTask({ subtopology, ranges } as unknown as Replay, options, () => {});
+  await new Promise(setImmediate);
+  return task.run(Infinity);
+}
+
+test("a replay ends if the table that it loads is truncated", async () => {
+  expect(await replayRowsTo(null)).toBe("idle");
+});
+
+test("a replay fails if its source has lost records that the app has processed", async () => {
+  await expect(replayRowsTo({ offset: 5 })).rejects.toThrow("rows-0 has lost records");
+});
+
+test("the newer update wins if it overtakes one from another partition in a load", async () => {
+  const topic = "a-rows-keys-repartition";
+  let end = 0;
+  const harness = new TaskHarness(joinOf(true), {
+    readEnds: async () => new Map([[topic, Math.min(++end, 2)]]),
+  });
+  harness.append(topic, [["k", "s 1 20 20 'rows'new"]]);
+  await harness.run();
+  harness.append(topic, [["k", "s 0 10 10 'rows'old"]]);
+  harness.task.advise(topic, { endOffset: 2, isUpstreamIdle: true });
+  harness.task.advise("orders", { endOffset: 1 });
+  harness.append("orders", [["k", "order"]]);
+  await harness.run();
+  expect(valuesOf(await harness.commit())).toEqual(["new"]);
+});
