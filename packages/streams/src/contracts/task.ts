@@ -139,8 +139,8 @@ export interface Checkpoint {
 }
 
 /**
- * What a store has closed, compared with what the committed watermarks make due. It is "ahead" after
- * a raised grace period, and while the results of one watermark take several commits.
+ * What a store has closed, compared with what the committed watermarks make due. It is "ahead"
+ * after a raised grace period, and while the results of one watermark take several commits.
  */
 export type ClosingState = "unused" | "behind" | "level" | "ahead";
 
