@@ -157,7 +157,9 @@ async function run(subject: Case, scenario: Scenario, pause: () => Promise<void>
     await app.advanceTime(idleMs);
   }
   const topics = Array.from(app.topics.values(), ({ name, records }) => {
-    const lines = name === latest.name ? lastOfEachKey(records) : records.map(lineOf);
+    // Records have an order only within their partition.
+    const ordered = records.toSorted((a, b) => a.partition - b.partition);
+    const lines = name === latest.name ? lastOfEachKey(records) : ordered.map(lineOf);
     return [name, lines] as const;
   });
   return {
