@@ -32,6 +32,7 @@ const scripts: Record<string, Script> = {
   "the same for timers behind mapAsync": addedAndRolledBack(["mapAsync"], ["timers"]),
   "the same for a join with a new stream": addedAndRolledBack([], ["leftJoin"]),
   "the same for a join with a new table": addedAndRolledBack([], ["changingTable"]),
+  "the same for a join of two new keyBys": addedAndRolledBack([], ["keyBy", "rekeyedTable"]),
   "a schema gains a field": {
     fixed: app([], []),
     changes: ["change the schema", "roll back", "roll back"],

@@ -62,3 +62,25 @@ test("another app and bad options are refused", async () => {
   );
   await expect(driver.deploy(second, { resetStores: ["x"] })).rejects.toThrow('"x"');
 });
+
+test("a store whose results meet a sorted keyBy is filled only behind a new keyBy", async () => {
+  const version = (added: "nothing" | "store" | "keyBy and store") =>
+    topology("shop", ({ stream }) => {
+      const all = stream(orders).map(String);
+      const timed = stream({ ...orders, name: "others" })
+        .keyBy("sorted", () => "ann")
+        .process<string, string>("timers", { onRecord() {}, onTimer() {} });
+      const kept = all.count("kept");
+      all.merge(timed).count("both");
+      if (added === "nothing") return { counts: kept };
+      const counts = (added === "store" ? all : all.keyBy("own", () => "ann")).count("counts");
+      counts.changes().map(String).merge(timed).to("out");
+      return { counts };
+    });
+  const driver = testDriver(version("nothing"));
+  await driver.send(orders, { ...order(1), timestampMs: 5 });
+  const countAfter = async (added: Parameters<typeof version>[0]) =>
+    (await driver.deploy(version(added))).tables.counts.get("ann");
+  await expect(countAfter("store")).rejects.toThrow("a new keyBy");
+  expect(await countAfter("keyBy and store")).toBe(1);
+});

@@ -1,8 +1,10 @@
+import { assert } from "@sordini/base";
 import { SordiniError, type TopicPartition } from "@sordini/client";
 import type { Replay } from "../../contracts/parts.ts";
 import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../../contracts/task.ts";
 import type { SourceTime } from "../../contracts/time.ts";
 import { createTask } from "../task.ts";
+import { holdsRecords } from "./replay-plan.ts";
 
 /** All records of a replay are old, so no input waits for a table or for other partitions. */
 const neverWait = { endOffset: 0, earlierEndOffset: Infinity, slowestMs: Number.MAX_VALUE };
@@ -93,7 +95,13 @@ export class BoundedTask implements Task {
   }
 
   checkpoint(): Checkpoint {
-    return this.#task.checkpoint();
+    const checkpoint = this.#task.checkpoint();
+    const { targets, ranges } = this.replay;
+    for (const [topic, { to }] of this.isDone && targets.some(holdsRecords) ? ranges : []) {
+      const isRead = (checkpoint.offsets.get(topic) as number) >= (to?.offset ?? 0);
+      assert(isRead, `a replay has ended while records of "${topic}" were still waiting`);
+    }
+    return checkpoint;
   }
 
   close(): void {

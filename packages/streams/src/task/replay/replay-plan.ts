@@ -251,11 +251,13 @@ function obstacleOf(
     );
   }
   for (const [topic, { from, to }] of replay.ranges) {
-    if (from !== to && replay.subtopology.time?.repartitions.get(topic)?.isSorted) {
+    // A sorted source holds the others back, even if it has nothing to replay itself.
+    if (replay.subtopology.time?.repartitions.get(topic)?.isSorted) {
       return (
         `The history of "${topic}" cannot be replayed for ${listed(names)}, because that keyBy ` +
         "is sorted for timers or an as-of join, and the order of its earlier records is not " +
-        'recorded. Use a new name behind a keyBy of its own, or start empty with from: "latest".'
+        "recorded. Use a new name and put a new keyBy in front of each of its inputs, or start " +
+        'empty with from: "latest".'
       );
     }
     if (from.offset < 0 || (to !== null && from.offset > to.offset)) {
