@@ -277,13 +277,16 @@ export class RecordConsumer implements Consumer, OffsetSource {
   }
 
   #beginLoop(sources: readonly (Source | RegExp)[], options: IterationOptions): Running {
-    checkOptionNames(options, { subject: "an iteration", known: ["signal", "onProgress"] });
+    checkOptionNames(options, {
+      subject: "an iteration",
+      known: ["signal", "onProgress", "onMarker"],
+    });
     this.#throwIfBusy();
     const { group } = this.#context;
-    const { signal, onProgress } = options;
+    const { signal, onProgress, onMarker } = options;
     if (group !== null) {
       const subscription = new Subscription(sources);
-      return this.#join({ group, subscription, signal, onProgress, isLoop: true });
+      return this.#join({ group, subscription, signal, onProgress, onMarker, isLoop: true });
     }
     if (!sources.every(isNamed)) throw needsGroup("a RegExp");
     const provider = new NamedPartitions({ ...this.#context, sources });
@@ -292,6 +295,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
       provider,
       signal,
       onProgress,
+      onMarker,
       onEnd: this.#onEnd,
     });
     this.#running = { iteration, membership: null };
@@ -302,7 +306,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
   #join(
     config: Pick<
       MembershipOptions,
-      "group" | "subscription" | "signal" | "onProgress" | "isLoop" | "transactions"
+      "group" | "subscription" | keyof IterationOptions | "isLoop" | "transactions"
     >,
   ) {
     // A membership that was aborted before joining may end after the next one has started.

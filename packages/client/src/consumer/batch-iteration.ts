@@ -55,6 +55,7 @@ export interface IterationContext {
   readonly provider: PartitionProvider;
   readonly signal: AbortSignal | undefined;
   readonly onProgress?: IterationOptions["onProgress"];
+  readonly onMarker?: IterationOptions["onMarker"];
   readonly onEnd: () => void;
 }
 
@@ -96,8 +97,10 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     this.#ending.abort(this.#context.signal?.reason);
   };
 
-  readonly #onSkipped = (partition: AssignedPartition): void => {
-    this.#context.provider.onSkipped?.(partition);
+  readonly #onSkipped = (assigned: AssignedPartition, isMarker: boolean): void => {
+    const { topic, partition, position } = assigned;
+    this.#context.provider.onSkipped?.(assigned);
+    if (isMarker) this.#context.onMarker?.({ topic, partition, offset: position - 1 });
   };
 
   constructor(context: IterationContext) {
@@ -106,7 +109,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     this.#runtime = { ...runtime, timers: this.#guard.timers(runtime.timers) };
     this.#slice = new TimeSlice(this.#runtime);
     this.#waits = new WaitReporter(this.#runtime, settings.onWaiting);
-    checkTypes(context, { signal: is.signal, onProgress: is.callback });
+    checkTypes(context, { signal: is.signal, onProgress: is.callback, onMarker: is.callback });
     const { timers } = this.#runtime;
     this.#progress = onProgress
       ? new ProgressReporter({ iteration: this, timers, onProgress })

@@ -67,7 +67,7 @@ export class Chunk {
    * Markers and aborted batches are not decoded. `onSkipped` is called after each of them.
    */
   next(
-    onSkipped: (partition: AssignedPartition) => void,
+    onSkipped: (partition: AssignedPartition, isMarker: boolean) => void,
   ): FetchedBatch | Promise<FetchedBatch | null> | null {
     const { bytes, partition } = this.#options;
     partition.readAhead.wasServed = true;
@@ -84,7 +84,7 @@ export class Chunk {
       const hasUserRecords = !isAborted && !header.isControl && header.recordCount > 0;
       if (hasUserRecords) return this.#batch({ position, header, firstOffset });
       partition.position = header.nextOffset;
-      onSkipped(partition);
+      onSkipped(partition, header.isControl);
     }
     return null;
   }

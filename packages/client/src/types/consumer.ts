@@ -204,6 +204,11 @@ export interface IterationOptions {
    * next item, so the loop has received every record below `position`. An exception ends the loop.
    */
   readonly onProgress?: ((progress: PartitionProgress) => void) | undefined;
+  /**
+   * Called for each commit or abort marker that the loop passes. With "read_uncommitted", an offset
+   * that has neither a record nor a marker was removed by compaction. An exception ends the loop.
+   */
+  readonly onMarker?: ((marker: TopicPartition & { readonly offset: number }) => void) | undefined;
 }
 
 /** The argument of `IterationOptions.onProgress`. */

@@ -212,9 +212,7 @@ function missingRecords(subject: Subject): string | null {
     (each) => each.needsAll && (hasExpired(each, facts) || isCompacted(each, subject)),
   );
   if (range === undefined) return null;
-  const cause = hasExpired(range, facts)
-    ? "have been deleted"
-    : "may have been compacted (assumed for any gap without DescribeConfigs on the topic)";
+  const cause = hasExpired(range, facts) ? "have been deleted" : "have been compacted";
   const records = `records of ${range.topic}-${range.partition} from offset ${range.from}`;
   if (range.scratch.length === 0) {
     return `It has missed the ${records}, and some ${cause}. ${rebuildAdvice(subject)}`;

@@ -101,12 +101,15 @@ async function readTombstoneMs(client: ClientApi, topic: string): Promise<number
   return entries === undefined ? 24 * 3_600_000 : tombstoneMsIn(entries);
 }
 
-/** A consumer cannot distinguish a transaction's marker from a removed record, so both count. */
+/** Whether an offset of the range has neither a record nor a transaction's marker. */
 async function hasGaps(client: ClientApi, { topic, partition, from, to }: OffsetRange) {
   await using consumer = client.consumer({ ...scan, isolation: "read_uncommitted" });
   let next = from;
-  for await (const { offset } of consumer.subscribe({ topic, partition, from })) {
-    if (offset !== next || ++next === to) break;
+  const onMarker = ({ offset }: { readonly offset: number }): void => {
+    if (offset === next) next++;
+  };
+  for await (const { offset } of consumer.subscribe({ topic, partition, from }, { onMarker })) {
+    if (offset !== next || ++next >= to) break;
   }
   return next < to;
 }

@@ -1,7 +1,7 @@
 // These tests follow the advice of each refusal on a real cluster.
 
 import { Client, string } from "@sordini/client";
-import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { resetApp, type Topology, topology } from "../../src/index.ts";
 import { inspectApp } from "../../src/tools.ts";
@@ -14,6 +14,8 @@ beforeAll(async () => {
   const settings = {
     "offsets.topic.num.partitions": "1",
     "transaction.state.log.num.partitions": "1",
+    // On Kafka, this setting would start a second cluster.
+    ...(!isKafka && { "log.cleaner.backoff.ms": "200" }),
   };
   cluster = await startCluster({ brokers: 1, settings });
   client = new Client({ bootstrap: cluster.bootstrap });
@@ -164,4 +166,32 @@ test("the plan finds the records that wait in a buffer which would be removed", 
   await untilAll(app.tables.n, 1);
   await until(async () => !(await version(false).plan(client)).isRefused);
   await expect(start(version(false))).rejects.toMatchObject({ code: "APP_RUNNING" });
+});
+
+test("a store catches up across transaction markers, but not across compacted records", async () => {
+  const source = named("ledger");
+  const config = { "cleanup.policy": "compact" };
+  await client.admin().createTopics([{ name: source.name, partitions: 1, config }]);
+  await using producer = client.producer({ transactionalId: "ledger" });
+  const write = async (end: "commit" | "abort") => {
+    const tx = await producer.transaction();
+    await Promise.all(keys.map((key) => tx.send(source, { key, value: end })));
+    await tx[end]();
+  };
+  const version = (store: string) =>
+    topology("bank", ({ stream }) => ({ n: stream(source).count(store) }));
+  for (const [round, store] of ["old", "new", "old"].entries()) {
+    await using app = await start(version(store));
+    for (const end of ["commit", "abort", "commit"] as const) await write(end);
+    await untilAll(app.tables.n, 2 * round + 2);
+  }
+  expect((await version("new").plan(client)).isRefused).toBe(false);
+
+  const resource = { type: "topic", name: source.name } as const;
+  await client.admin().alterConfigs([{ resource, key: "segment.ms", value: "1000" }]);
+  await until(async () => {
+    await write("commit");
+    return (await version("new").plan(client)).isRefused;
+  });
+  await expect(start(version("new"))).rejects.toThrow("some have been compacted");
 });
