@@ -12,7 +12,7 @@ import { checkViewArguments, guardedLogger } from "./runtime/options.ts";
 import { openStateDirectory } from "./stores/state-directory.ts";
 import type { View, ViewOptions } from "./types/app.ts";
 import { sleep } from "@sordini/base";
-import { upToDateCheckOf } from "./queries/up-to-date.ts";
+import { partsLeadingTo, upToDateCheckOf } from "./queries/up-to-date.ts";
 
 /**
  * How long a changelog may be missing before the view fails. It is shorter than an instance's
@@ -169,9 +169,8 @@ async function checkOf(plan: Plan, client: ClientApi, table: QueryableTable) {
   // This compares the layouts with the app's. The metadata topic also holds the secret that allows
   // queries of all tables, so a view must work without access to it.
   const app = await describeApp(client, plan).catch(recoverFrom("TOPIC_AUTHORIZATION_FAILED"));
-  const isUpToDate = upToDateCheckOf(plan, table, app?.lives);
-  const admin = client.admin();
-  const check = async () => isUpToDate(await admin.listGroupOffsets(plan.name));
+  const parts = partsLeadingTo(plan, table.stores);
+  const check = upToDateCheckOf(client.admin(), { name: plan.name, lives: app?.lives }, parts);
   const first = await check().catch(recoverFrom("GROUP_AUTHORIZATION_FAILED"));
   return first === undefined ? null : check;
 }

@@ -15,6 +15,7 @@ import type { KeyRange, StateAccess, StoreEntry, StorePartition } from "../contr
 import { StreamsError } from "../errors.ts";
 import { isLoopback } from "./address.ts";
 import type { QueryClient } from "./client.ts";
+import type { FillingStores } from "./filling-stores.ts";
 import { type LocalStores, queryLocally, remainderOf } from "./local.ts";
 import type { OwnerDirectory } from "./owners.ts";
 import { notOwnerStatus, type Page, pageEntriesMax, parsePage, type Query } from "./protocol.ts";
@@ -25,6 +26,7 @@ export interface RouterOptions {
   readonly self: Endpoint;
   readonly local: LocalStores;
   readonly owners: OwnerDirectory;
+  readonly filling: FillingStores;
   readonly client: QueryClient;
   readonly timeoutMs: number;
 }
@@ -77,12 +79,13 @@ export class QueryRouter implements StateAccess {
 
   async #run(query: Query): Promise<Page> {
     this.#checkOpen();
+    if (this.#options.filling.has(query.store)) return this.#retry(query);
     return (await queryLocally(this.#options.local, query)) ?? this.#retry(query);
   }
 
   async #retry(query: Query): Promise<Page> {
     this.#checkOpen();
-    const { local, owners, timeoutMs } = this.#options;
+    const { local, owners, filling, timeoutMs } = this.#options;
     const controller = new AbortController();
     const { signal } = controller;
     setMaxListeners(0, signal);
@@ -94,6 +97,10 @@ export class QueryRouter implements StateAccess {
     this.#pending.add(controller);
     let reason = "Neither its owner nor the group's coordinator has responded.";
     const attempt = async (): Promise<Page> => {
+      if (filling.has(query.store)) {
+        reason = "A keyBy before it is still being filled, or the app's offsets cannot be read.";
+        throw new UnansweredError();
+      }
       const localPage = isRetry ? await queryLocally(local, query) : null;
       if (localPage !== null) return localPage;
       const sent = this.#queryOwner(query, signal).then((result) => {

@@ -1,11 +1,13 @@
 import { networkInterfaces } from "node:os";
 import { type Endpoint, formatEndpoint } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
+import type { PartLives } from "../contracts/parts.ts";
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import type { QueryService } from "../contracts/queries.ts";
 import type { QueryListenerOptions } from "../types/app.ts";
 import { listenerSettingsOf, reachableEndpoint } from "./address.ts";
 import { QueryClient } from "./client.ts";
+import { FillingStores } from "./filling-stores.ts";
 import type { LocalStores } from "./local.ts";
 import { OwnerDirectory } from "./owners.ts";
 import { deriveKey } from "./protocol.ts";
@@ -18,6 +20,8 @@ export interface QueryServiceOptions {
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
   /** The secret from the app's metadata topic. */
   readonly secret: string;
+  /** Without them, queries do not wait for a keyBy that is being filled. */
+  readonly lives?: PartLives;
   readonly listener?: QueryListenerOptions | undefined;
   /** Returns a store only while its task runs here: not during its restore, or once it is lost. */
   readonly local: LocalStores;
@@ -39,11 +43,22 @@ export async function startQueryService(options: QueryServiceOptions): Promise<Q
   const client = new QueryClient(key);
   const owners = new OwnerDirectory(options.client.admin(), plan.name);
   const { timeoutMs } = settings;
-  const router = new QueryRouter({ partitionCounts, self, local, owners, client, timeoutMs });
+  const filling = new FillingStores();
+  if (options.lives) filling.watch(options.client.admin(), plan, options.lives);
+  const router = new QueryRouter({
+    partitionCounts,
+    self,
+    local,
+    owners,
+    filling,
+    client,
+    timeoutMs,
+  });
   return {
     address: formatEndpoint(self),
     access: router,
     async close() {
+      filling.close();
       router.close();
       client.close();
       await server.close();

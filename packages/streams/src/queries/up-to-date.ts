@@ -1,29 +1,68 @@
-import type { GroupOffset } from "@sordini/client";
+import type { Admin, GroupOffset } from "@sordini/client";
+import { recoverFrom } from "../admin/cluster.ts";
 import { decodeCommitMetadata } from "../contracts/commit-metadata.ts";
-import type { PartLives } from "../contracts/parts.ts";
-import type { Plan, QueryableTable } from "../contracts/plan.ts";
+import type { Part, PartLives } from "../contracts/parts.ts";
+import type { Plan } from "../contracts/plan.ts";
 import { reachable } from "../reachable.ts";
 import { partsOf } from "../task/replay/parts.ts";
 import { areCurrent } from "../task/replay/positions.ts";
 
-/**
- * Returns a function that tells from an app's commits whether a table is up to date with them. It
- * is not while one of its stores, or a keyBy before them, is being filled or is retired.
- */
-export function upToDateCheckOf(
+/** Returns the parts with these changelogs, and every keyBy that leads to them. */
+export function partsLeadingTo(
   plan: Plan,
-  table: QueryableTable,
-  lives: PartLives | undefined,
-): (commits: readonly GroupOffset[]) => boolean {
+  stores: readonly { readonly changelogTopic: string }[],
+): Part[] {
   const all = plan.subtopologies.flatMap(partsOf);
-  const parts = reachable(
-    all.filter(({ topic }) => table.stores.some(({ changelogTopic }) => changelogTopic === topic)),
+  return reachable(
+    all.filter(({ topic }) => stores.some(({ changelogTopic }) => changelogTopic === topic)),
     ({ sources }) => all.filter(({ kind, topic }) => kind === "keyBy" && sources.includes(topic)),
   );
-  return (commits) =>
-    commits.every(({ topic, metadata }) => {
-      const text = decodeCommitMetadata(metadata).parts;
-      const fed = parts.filter(({ sources }) => sources.includes(topic));
-      return text === undefined || areCurrent(text, fed, lives);
-    });
+}
+
+/**
+ * Returns a function that tells from an app's commits whether the parts are up to date. They are
+ * not while one is being filled or is retired, nor until the records that a keyBy has replayed have
+ * been read from its topic. The function keeps state, so its calls must not overlap.
+ */
+export function upToDateCheckOf(
+  admin: Admin,
+  { name, lives }: { readonly name: string; readonly lives: PartLives | undefined },
+  parts: readonly Part[],
+): () => Promise<boolean> {
+  const keyBys = parts.filter(({ kind }) => kind === "keyBy");
+  const topics = keyBys.map(({ topic }) => topic);
+  const listEnds = () =>
+    admin
+      .listOffsets(topics, "latest", { isolation: "read_uncommitted" })
+      .catch(recoverFrom("TOPIC_AUTHORIZATION_FAILED"));
+  // Replayed records may pass through every keyBy in turn, so the ends are awaited once for each.
+  let roundsLeft = 0;
+  let ends: Awaited<ReturnType<typeof listEnds>>;
+  return async () => {
+    const commits = await admin.listGroupOffsets(name);
+    if (!areAllCurrent(commits, keyBys, lives)) {
+      roundsLeft = keyBys.length;
+      ends = undefined;
+      return false;
+    }
+    const offsets = new Map(
+      commits.map((each) => [`${each.topic}/${each.partition}`, each.offset]),
+    );
+    for (; roundsLeft > 0; roundsLeft--) {
+      ends ??= await listEnds();
+      for (const { topic, partition, offset } of ends ?? []) {
+        if ((offsets.get(`${topic}/${partition}`) ?? 0) < (offset as number)) return false;
+      }
+      ends = undefined;
+    }
+    return areAllCurrent(commits, parts, lives);
+  };
+}
+
+function areAllCurrent(commits: readonly GroupOffset[], parts: readonly Part[], lives?: PartLives) {
+  return commits.every(({ topic, metadata }) => {
+    const text = decodeCommitMetadata(metadata).parts;
+    const fed = parts.filter(({ sources }) => sources.includes(topic));
+    return text === undefined || areCurrent(text, fed, lives);
+  });
 }

@@ -143,3 +143,59 @@ test("queries and views never show a store that is behind, even after a group re
   expect(progress.at(-1)).toMatchObject({ startOffset: 4, restoredRecords: 8, isDone: true });
   await reaches(view, 3);
 });
+
+test("queries and views wait until the history has passed through a new keyBy", async () => {
+  const { source, send } = await createSource("rekeyed", 1);
+  const [before, after] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const old = topology("rekey", ({ stream }) => ({ totals: stream(source).count("totals") }));
+  let hasPassed = false;
+  const next = topology("rekey", ({ stream }) => ({
+    totals: stream(source).count("totals"),
+    added: stream(source)
+      .mapAsync((value) => before.promise.then(() => value))
+      .keyBy("by-value", (value) => value)
+      .mapAsync((value) => {
+        hasPassed = true;
+        return after.promise.then(() => value);
+      })
+      .count("added"),
+  }));
+  await send(3);
+  await using first = await old.start(client, options());
+  await reaches(first.tables.totals, 3);
+  await first.close();
+
+  await using app = await next.start(client, { ...options(), queries: { timeoutMs: 1_000 } });
+  const opening = next.view(client, "added");
+  await reaches(app.tables.totals, 3);
+  await expect(app.tables.added.get("a")).rejects.toThrow("still being filled");
+  before.resolve();
+  await until(() => hasPassed);
+  await expect(app.tables.added.get("a")).rejects.toThrow("still being filled");
+  after.resolve();
+  await using view = await opening;
+  expect(await countsOf(view)).toEqual([3, 3, 3, 3]);
+  await reaches(app.tables.added, 3);
+});
+
+test("an app that another one feeds drops none of a backlog", async () => {
+  const { source, send } = await createSource("chained");
+  const [between, out] = [text("chained-between"), text("chained-out")];
+  await createTopics(client, 2, [between, out]);
+  const startMs = Date.now() - 60_000;
+  for (let round = 0; round <= 10; round++) await send(50, startMs + 10 * round);
+  const writer = topology("writer", ({ stream }) => {
+    stream(source)
+      .keyBy("together", () => "all")
+      .to(between);
+  });
+  const reader = topology("reader", ({ stream }) => {
+    const windows = stream(between).window(tumbling({ sizeMs: 10, graceMs: 0 }));
+    windows.count("windows").closed().map(String).to(out);
+  });
+  await using second = await reader.start(client, options());
+  await using _first = await writer.start(client, options());
+  const results = await readAtLeast(client, out, 10);
+  expect(results.map(({ value }) => value)).toEqual(Array(10).fill("200"));
+  expect(second.counts.late).toBe(0);
+});
