@@ -31,6 +31,7 @@ export function endsReaderOf(
   let requestCount = 0;
   return (load, signal) =>
     retry({ ...context, ...retryDelays, signal, onError }, async () => {
+      await writers.untilSearched();
       const streams = await listEnds(admin, own(load.stream));
       // The second request is for the first new record. The table's writer may have just started.
       if (++requestCount === 2) await writers.refresh();

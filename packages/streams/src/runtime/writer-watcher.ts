@@ -86,6 +86,17 @@ export class WriterWatcher {
     await within(this.#context, this.#nextSearch.promise, topicCheckIntervalMs);
   }
 
+  /** Resolves once a search has succeeded. Before that, a table that seems complete may not be. */
+  async untilSearched(): Promise<void> {
+    const { app, logger, signal } = this.#context;
+    const isWaiting = () => this.#endedSearch === 0 && this.#sources.size > 0 && !signal.aborted;
+    while (isWaiting()) {
+      await this.refresh();
+      if (!isWaiting() || !this.#isWarningDue("first search")) continue;
+      logger?.warn({ app }, "Cannot find out which apps write the sources of an app");
+    }
+  }
+
   readonly stateOf = (topic: string): WriterState => {
     if ((this.#sources.get(topic)?.awaitedSearch ?? 0) > this.#endedSearch) return "unknown";
     return this.chains.follows(topic) ? "apps" : "none";

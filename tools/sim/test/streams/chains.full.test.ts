@@ -231,3 +231,25 @@ test(
     expect(app.counts.late).toBe(0);
   }),
 );
+
+test(
+  "I137: a latest join waits for a slow search for the writers of its table",
+  chained(async (f) => {
+    await stopWithBacklog(f);
+    await f.create("clicks", 2);
+    await f.sdk.producer().send("clicks", { key: "all", value: "click" });
+    const client = createSdk(f.small.cluster, f.process);
+    const admin = client.admin();
+    const list = admin.listTopics.bind(admin);
+    admin.listTopics = (options) => f.process.sleep(20_000).then(() => list(options));
+    client.admin = () => admin;
+    const joined: boolean[] = [];
+    const define = ({ stream, table }: Sources) =>
+      stream("clicks").leftJoin(table(sales), (_click, sale) => joined.push(sale !== null));
+    await start(f, "r", { ...planned("joiner", define), client });
+    await f.process.sleep(10_000);
+    await start(f, "w", enrich);
+    await f.until(() => joined.length > 0);
+    expect(joined).toEqual([true]);
+  }),
+);
