@@ -240,8 +240,12 @@ test(
     await f.sdk.producer().send("clicks", { key: "all", value: "click" });
     const client = createSdk(f.small.cluster, f.process);
     const admin = client.admin();
-    const list = admin.listTopics.bind(admin);
-    admin.listTopics = (options) => f.process.sleep(20_000).then(() => list(options));
+    const list = admin.listOffsets.bind(admin);
+    const delay = f.process.sleep(20_000);
+    admin.listOffsets = async (sources, at, options) => {
+      if (JSON.stringify(sources).includes("enrich-streams-status")) await delay;
+      return list(sources, at, options);
+    };
     client.admin = () => admin;
     const joined: boolean[] = [];
     const define = ({ stream, table }: Sources) =>
