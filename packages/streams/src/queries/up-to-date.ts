@@ -1,5 +1,4 @@
-import type { Admin, GroupOffset } from "@sordini/client";
-import { recoverFrom } from "../admin/cluster.ts";
+import type { Admin, GroupOffset, SordiniError } from "@sordini/client";
 import { decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import type { Part, PartLives } from "../contracts/parts.ts";
 import type { Plan } from "../contracts/plan.ts";
@@ -34,10 +33,13 @@ export function upToDateCheckOf(
   const listEnds = () =>
     admin
       .listOffsets(topics, "latest", { isolation: "read_uncommitted" })
-      .catch(recoverFrom("TOPIC_AUTHORIZATION_FAILED"));
+      .catch((error: unknown) => {
+        if ((error as SordiniError).code === "TOPIC_AUTHORIZATION_FAILED") return [];
+        throw error;
+      });
   // Replayed records may pass through every keyBy in turn, so the ends are awaited once for each.
   let roundsLeft = 0;
-  let ends: Awaited<ReturnType<typeof listEnds>>;
+  let ends: Awaited<ReturnType<typeof listEnds>> | undefined;
   return async () => {
     const commits = await admin.listGroupOffsets(name);
     if (!areAllCurrent(commits, keyBys, lives)) {
@@ -50,7 +52,7 @@ export function upToDateCheckOf(
     );
     for (; roundsLeft > 0; roundsLeft--) {
       ends ??= await listEnds();
-      for (const { topic, partition, offset } of ends ?? []) {
+      for (const { topic, partition, offset } of ends) {
         if ((offsets.get(`${topic}/${partition}`) ?? 0) < (offset as number)) return false;
       }
       ends = undefined;

@@ -168,7 +168,7 @@ test("the plan finds the records that wait in a buffer which would be removed", 
   await expect(start(version(false))).rejects.toMatchObject({ code: "APP_RUNNING" });
 });
 
-test("a store catches up across transaction markers, but not across compacted records", async () => {
+test("a store catches up across transaction markers, but not compacted records", async () => {
   const source = named("ledger");
   const config = { "cleanup.policy": "compact" };
   await client.admin().createTopics([{ name: source.name, partitions: 1, config }]);

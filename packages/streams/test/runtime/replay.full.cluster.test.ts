@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { Client, string } from "@sordini/client";
-import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type RestoreProgress, topology, tumbling } from "../../src/index.ts";
 import { createTopics, readAtLeast, runningTasks, stateDirectory, until } from "./support.ts";
@@ -92,7 +92,9 @@ test("two versions pass tasks back and forth, and the new one's state is exact",
     await until(() => runningTasks(second) > 0);
     await send(500, nowMs + 20 * round + 10);
     if (round === 1) await first.close();
-    for (const table of Object.values(second.tables)) await reaches(table, 1000 * (round + 1));
+    // Kafka's assignor leaves tasks with the old version, where the new stores cannot be filled.
+    const tables = isKafka && round === 0 ? [second.tables.totals] : Object.values(second.tables);
+    for (const table of tables) await reaches(table, 1000 * (round + 1));
     if (round === 0) continue;
     const results = await readAtLeast(client, out, 12);
     expect(results.map(({ value }) => value)).toEqual(Array(12).fill("500"));
