@@ -4,7 +4,8 @@ import { livesOf } from "../admin/manifest.ts";
 import type { PartLives } from "../contracts/parts.ts";
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import type { LocalStore, StateAccess, StorePartition } from "../contracts/store.ts";
-import type { Checkpoint, DeadLetter, WriteLimits } from "../contracts/task.ts";
+import type { DeadLetter, WriteLimits } from "../contracts/task.ts";
+import type { PositionedCheckpoint } from "../task/replay/replaying-task.ts";
 import { type RecordFailedError, StreamsError } from "../errors.ts";
 import { deadLetterRecordOf } from "../task/dead-letters.ts";
 import { KeyChecker } from "../task/key-checker.ts";
@@ -250,7 +251,10 @@ export class MemoryApp implements StateAccess {
     return this.topics.get(name) as MemoryTopic;
   }
 
-  #publish({ outputs, watermarks, deadLetters, counts }: Checkpoint, partition: number): void {
+  #publish(
+    { outputs, watermarks, deadLetters, counts }: PositionedCheckpoint,
+    partition: number,
+  ): void {
     for (const { sink, record } of outputs) {
       this.#topic(sink.topicName).append({ ...record, timestampMs: record.timestampMs ?? 0 });
     }

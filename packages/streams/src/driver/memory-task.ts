@@ -1,12 +1,16 @@
 import type { ChainCommit } from "../chains/follower.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { LocalStore, StoreChanges } from "../contracts/store.ts";
-import type { Checkpoint, RunResult, TaskOptions } from "../contracts/task.ts";
+import type { RunResult, TaskOptions } from "../contracts/task.ts";
 import { noTime, type TimeAdvice } from "../contracts/time.ts";
 import type { Part, PartLives } from "../contracts/parts.ts";
 import { partsOf } from "../task/replay/parts.ts";
 import { holdsBackOthers } from "../task/replay/positions.ts";
-import { openTask, type ReplayingTask } from "../task/replay/replaying-task.ts";
+import {
+  openTask,
+  type ReplayingTask,
+  type PositionedCheckpoint,
+} from "../task/replay/replaying-task.ts";
 import type { PartitionState } from "../task/time/advisor.ts";
 import { consumedRecord } from "../task/stored-records.ts";
 import type { MemoryCommit, MemoryState } from "./memory-state.ts";
@@ -27,7 +31,7 @@ export interface MemoryTaskOptions
   /** Returns the task's partition of a source topic. */
   readonly logOf: (topic: string) => MemoryPartition;
   /** Writes the outputs and the dead letters of a checkpoint that is being committed. */
-  readonly publish: (checkpoint: Checkpoint) => void;
+  readonly publish: (checkpoint: PositionedCheckpoint) => void;
 }
 
 const yearMs = 365 * 86_400_000;

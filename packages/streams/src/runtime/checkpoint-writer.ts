@@ -4,11 +4,11 @@ import type { StoreDefinition } from "../contracts/plan.ts";
 import type { ChangelogEnd, StoreChanges } from "../contracts/store.ts";
 import {
   type CheckedRecord,
-  type Checkpoint,
   type WriteLimits,
   type OriginId,
   originIdOf,
 } from "../contracts/task.ts";
+import type { PositionedCheckpoint } from "../task/replay/replaying-task.ts";
 import { deadLetterRecordOf } from "../task/dead-letters.ts";
 import type { InstanceContext } from "./context.ts";
 import type { RefusedRecord } from "./failures.ts";
@@ -25,7 +25,7 @@ interface TaskCheckpoint {
     readonly partition: number;
     readonly subtopology: { readonly stores: readonly StoreDefinition[] };
   };
-  readonly checkpoint: Checkpoint;
+  readonly checkpoint: PositionedCheckpoint;
 }
 
 /** A record to send, and the input record or store entry that caused it. */

@@ -1,5 +1,5 @@
 import type { Timer } from "@sordini/base";
-import type { Checkpoint } from "../contracts/task.ts";
+import type { PositionedCheckpoint } from "../task/replay/replaying-task.ts";
 import { addCounts, noCounts } from "../task/results.ts";
 import type { RecordCounts } from "../types/app.ts";
 import type { ActiveTask } from "./active-task.ts";
@@ -13,7 +13,7 @@ export interface CommitterOptions {
   readonly commitIntervalMs: number;
   /** Called once the tasks' checkpoints have been taken, after which `isFull` is false again. */
   readonly onTaken: () => void;
-  readonly onCommitted: (task: ActiveTask, checkpoint: Checkpoint) => void;
+  readonly onCommitted: (task: ActiveTask, checkpoint: PositionedCheckpoint) => void;
 }
 
 /** Takes the tasks' checkpoints when a commit is due, and applies them once they are committed. */
