@@ -108,3 +108,12 @@ test("the dead letter of a session has its aggregate", async () => {
   await driver.advanceTime(10);
   expect(driver.read(failed)).toMatchObject([{ value: expect.stringContaining("kept") }]);
 });
+
+test("a first failure in a replay is counted, also where a retired store has read", async () => {
+  const version = (name: string, convert: (value: string) => unknown) =>
+    topology("app", ({ stream }) => void stream(input).map(convert).count(name));
+  const driver = testDriver(version("old", String), { deadLetter: failed });
+  await driver.send(input, { key: "k", value: "no number" });
+  await driver.deploy(version("new", BigInt));
+  expect(driver.counts).toMatchObject({ processed: 1, skippedInReplay: 1 });
+});

@@ -11,6 +11,7 @@ const appCountNames = [
   "late",
   "unmatched",
   "deadLettered",
+  "skippedInReplay",
   "nullKey",
   "nullValue",
 ] as const;

@@ -39,7 +39,9 @@ export function checkApps({ apps = [] }: FeatureFacts): Finding[] {
     }),
     ...finding("apps-skipping-records", skipping, {
       message: `Streams apps have new dead letters or late records: ${listed(skipping)}`,
-      advice: "The results lack these records. `sordini streams describe` names their topics.",
+      advice:
+        "The results lack these records. `sordini streams describe` names their topics, " +
+        "and the count `skippedInReplay` has those that a replay has left out.",
     }),
   ];
 }

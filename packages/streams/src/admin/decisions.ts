@@ -2,7 +2,7 @@
 // or its reason with the way forward (docs/design/streams-deployments.md).
 
 import { counted } from "@sordini/base";
-import type { Replay } from "../contracts/parts.ts";
+import type { Replay, ReplayRange } from "../contracts/parts.ts";
 import type { Plan } from "../contracts/plan.ts";
 import { listed } from "../errors.ts";
 import { hasStoreAhead } from "../task/replay/closings.ts";
@@ -35,10 +35,10 @@ export interface Subject {
   readonly conflict: string | null;
 }
 
-export interface NeededRange extends OffsetRange, Pick<Replay, "scratch"> {
-  /** Whether the results are wrong if records of the range have been deleted. */
-  readonly needsAll: boolean;
-}
+export interface NeededRange
+  extends OffsetRange,
+    Pick<Replay, "scratch">,
+    Pick<ReplayRange, "needsAll" | "hasBegun"> {}
 
 type Action = Exclude<DeploymentStep["action"], "refuse">;
 type Row = (subject: Subject) => string | null;
@@ -49,6 +49,7 @@ const misfits = [
   changedSources,
   replacedTopic,
   missingHistory,
+  droppedVersions,
   lostOffsets,
   lateSource,
 ];
@@ -139,6 +140,28 @@ function missingHistory(subject: Subject): string | null {
   );
 }
 
+/** A table keeps only the versions that its streams so far may still need. */
+function droppedVersions(subject: Subject): string | null {
+  const { plan, part, before, facts, proposal } = subject;
+  if (!before?.keepsHistory || !part.keepsHistory) return null;
+  const bringsHistory = (topic: string) => {
+    const keyBy = findPart(proposal.manifest, topic);
+    if (keyBy === undefined) {
+      const isNew = !facts.recorded?.inputs.some((input) => input.topic === topic);
+      return isNew && facts.from === "earliest" && hasUnread(facts, topic);
+    }
+    const old = findPart(facts.recorded, topic);
+    if (old?.generation !== keyBy.generation) return !keyBy.startsEmpty;
+    return old.retiredAtMs !== null && old.retiredAtMs < (before.retiredAtMs ?? Infinity);
+  };
+  const topics = asOfStreamsOf(plan, part.name).filter(bringsHistory);
+  if (topics.length === 0) return null;
+  return (
+    "It no longer has the old rows that an as-of join needs for the earlier records of " +
+    `${listed(topics)}. ${rebuildAdvice(subject)}`
+  );
+}
+
 /** A group forgets its offsets in a topic that it has not read for `offsets.retention.minutes`. */
 function lostOffsets(subject: Subject): string | null {
   const { part, before, facts } = subject;
@@ -208,9 +231,13 @@ function replayObstacle({ replays }: Subject): string | null {
 
 function missingRecords(subject: Subject): string | null {
   const { plan, part, before, facts, ranges } = subject;
-  const range = ranges.find(
-    (each) => each.needsAll && (hasExpired(each, facts) || isCompacted(each, subject)),
-  );
+  const isReturning = before !== undefined && !isLive(before);
+  const range = ranges
+    .filter(({ needsAll, hasBegun }) => needsAll || hasBegun)
+    .find(
+      (each) =>
+        hasExpired(each, facts) || ((each.needsAll || isReturning) && isCompacted(each, subject)),
+    );
   if (range === undefined) return null;
   const cause = hasExpired(range, facts) ? "have been deleted" : "have been compacted";
   const records = `records of ${range.topic}-${range.partition} from offset ${range.from}`;

@@ -93,10 +93,10 @@ function taskReplaysOf(task: TaskProgress, partition: number): TaskReplay[] {
 }
 
 function rangesOf({ ranges, partition, scratch }: TaskReplay): NeededRange[] {
-  return [...ranges].flatMap(([topic, { from, to, needsAll }]) =>
+  return [...ranges].flatMap(([topic, { from, to, ...needs }]) =>
     to === null || from.offset < 0 || from.offset >= to.offset
       ? []
-      : [{ topic, partition, from: from.offset, to: to.offset, needsAll, scratch }],
+      : [{ topic, partition, from: from.offset, to: to.offset, ...needs, scratch }],
   );
 }
 

@@ -70,7 +70,12 @@ export interface OperatorContext {
   store(name: string): Store;
   /** Counts the current message as ignored. A late one also goes to the topic for late records. */
   drop(reason: DropReason): void;
+  /** Returns the largest time so far in the current record's partition, if that is a user's. */
+  partitionTimeMs?(): number | undefined;
 }
+
+/** While a store has this key, a replay of its input could give other final results. */
+export const unrepeatableKey = "!unrepeatable";
 
 /** One partition of a store, with its uncommitted changes. Keys starting with "!" are reserved. */
 export interface Store {

@@ -33,8 +33,10 @@ export interface Position {
   /** The next offset, or -1 if it is no longer known. */
   readonly offset: number;
   readonly time?: SourceTime | undefined;
-  /** Set until a new part has first caught up. Like a new app, it skips expired records. */
+  /** Set until a new part has first caught up. Like a new app, it reads what is retained. */
   readonly isFilling?: boolean | undefined;
+  /** Set once a part that is filling has had a record. Skipping others would then leave a hole. */
+  readonly hasBegun?: boolean | undefined;
 }
 
 /** What a task has committed, by source topic, and the topology with which it continues. */
@@ -68,4 +70,6 @@ export interface ReplayRange {
   readonly to: Position | null;
   /** Whether the results are wrong if records of the range have been deleted. */
   readonly needsAll: boolean;
+  /** Whether it continues a fill, which tolerates compaction, but no longer expired records. */
+  readonly hasBegun?: boolean | undefined;
 }

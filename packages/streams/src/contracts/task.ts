@@ -140,7 +140,8 @@ export interface Checkpoint {
 
 /**
  * What a store has closed, compared with what the committed watermarks make due. It is "ahead"
- * after a raised grace period, and while the results of one watermark take several commits.
+ * after a raised grace period, while the results of one watermark take several commits, and while
+ * it has a session that a replay could merge with a closed one.
  */
 export type ClosingState = "unused" | "behind" | "level" | "ahead";
 

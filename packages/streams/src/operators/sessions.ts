@@ -10,6 +10,7 @@ import {
   type ScheduledEntry,
   type Store,
   scheduledKey,
+  unrepeatableKey,
 } from "../contracts/operator.ts";
 import type { SessionWindows, WindowBounds } from "../types/stream.ts";
 import { checkedResult, dropsNull } from "./checks.ts";
@@ -29,6 +30,12 @@ export interface SessionAggregation extends KeyedStore, SessionAggregator {
 export interface Session extends WindowBounds {
   /** The encoded aggregate. */
   readonly text: string;
+  /**
+   * Whether a replay could merge it with a closed session. With a gap of 5, the session at 1 closes
+   * when its idle partition is raised to 8. A record at 5 then starts another session. A replay
+   * does not know about the pause, and would emit the record at 1 again, in a session from 1 to 5.
+   */
+  readonly isUnrepeatable: boolean;
 }
 
 /** Aggregates each key in sessions. */
@@ -73,15 +80,33 @@ export class SessionOperator implements Operator {
     const value = this.#aggregate(message, merged);
     for (const session of merged) {
       this.#store.delete(scheduledKey(session.endMs, encodedKey));
+      if (session.isUnrepeatable) this.#countUnrepeatable(-1);
       // Like Kafka Streams, this omits the tombstone only if all records have the same time.
       if (startMs < endMs) this.#context.emit(updateOf(message, null, session));
     }
     if (value !== null) {
-      kept.push({ startMs, endMs, text: values.encode(value) });
+      const isUnrepeatable =
+        merged.some((each) => each.isUnrepeatable) ||
+        (timeMs === startMs && this.#wasOvertaken(timeMs));
+      if (isUnrepeatable) this.#countUnrepeatable(1);
+      kept.push({ startMs, endMs, text: values.encode(value), isUnrepeatable });
       this.#store.put(scheduledKey(endMs, encodedKey), String(startMs));
     }
     this.#save(encodedKey, kept.sort(byEnd));
     this.#context.emit(updateOf(message, value, { startMs, endMs }));
+  }
+
+  /** Whether a record is past its grace period by a watermark that was raised during a pause. */
+  #wasOvertaken(timeMs: number): boolean {
+    const watermarkMs = this.#store.timeMs;
+    if (timeMs + this.#aggregation.windows.graceMs >= watermarkMs) return false;
+    return (this.#context.partitionTimeMs?.() ?? Infinity) < watermarkMs;
+  }
+
+  #countUnrepeatable(change: number): void {
+    const count = Number(this.#store.get(unrepeatableKey) ?? 0) + change;
+    if (count === 0) this.#store.delete(unrepeatableKey);
+    else this.#store.put(unrepeatableKey, String(count));
   }
 
   #aggregate({ key, value }: Message, merged: readonly Session[]): unknown {
@@ -98,6 +123,7 @@ export class SessionOperator implements Operator {
     const [closed, ...open] = parseSessions(this.#store.get(stateKey(id)));
     assert(closed?.endMs === atMs, "the sessions of a key must close in order");
     this.#save(id, open);
+    if (closed.isUnrepeatable) this.#countUnrepeatable(-1);
     return { atMs, id, value: formatSession(closed) };
   }
 
@@ -128,11 +154,11 @@ export function parseSessions(entry: string | undefined, limit?: number): Sessio
 function parseSession(line: string): Session {
   const [start, end] = line.split(" ", 2) as [string, string];
   const text = line.slice(start.length + end.length + 2);
-  return { startMs: Number(start), endMs: Number(end), text };
+  return { startMs: Number(start), endMs: Number(end), text, isUnrepeatable: start[0] === "+" };
 }
 
-function formatSession({ startMs, endMs, text }: Session): string {
-  return `${startMs} ${endMs} ${text}`;
+function formatSession({ startMs, endMs, text, isUnrepeatable }: Session): string {
+  return `${isUnrepeatable ? "+" : ""}${startMs} ${endMs} ${text}`;
 }
 
 function byEnd(a: Session, b: Session): number {

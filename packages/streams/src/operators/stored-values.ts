@@ -28,7 +28,8 @@ export function storedValuesIn(
   if (format.entries === "state")
     return [{ ...bytesOf(entry, format), timeMs: null, window: null }];
   if (format.entries === "sessions") {
-    return parseSessions(entry, limit).map(({ text, ...window }) => {
+    return parseSessions(entry, limit).map(({ text, startMs, endMs }) => {
+      const window = { startMs, endMs };
       return { ...bytesOf(text, format), timeMs: window.endMs, window };
     });
   }

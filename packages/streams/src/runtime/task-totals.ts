@@ -22,7 +22,8 @@ export function totalsAfter(
       .find((atMs) => atMs !== undefined && Math.abs(wallMs - atMs) < appProblemRecentMs);
   const times: DropTimes = {
     droppedAt: late > kept ? wallMs : recent("droppedAt"),
-    divertedAt: kept + counts.deadLettered > 0 ? wallMs : recent("divertedAt"),
+    divertedAt:
+      kept + counts.deadLettered + counts.skippedInReplay > 0 ? wallMs : recent("divertedAt"),
   };
   return {
     fields: { ...addCounts(committedCounts(commits), counts), ...times },

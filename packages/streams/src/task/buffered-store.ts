@@ -67,6 +67,12 @@ export class BufferedStore implements Store {
     return this.#checkpointedTimeMs;
   }
 
+  /** Whether a key had a value in the last checkpoint. */
+  hasCheckpointed(key: string): boolean {
+    const store = this.#checkpointed?.has(key) ? this.#checkpointed : this.#committed;
+    return typeof store.get(key) === "string";
+  }
+
   /** The approximate memory by which the changes have grown since the last checkpoint. */
   get uncommittedBytes(): number {
     return Math.max(0, this.#writtenBytes);

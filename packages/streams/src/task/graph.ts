@@ -152,6 +152,7 @@ function createOperator(
       return createRefusing(node, executor, {
         emit,
         store: storeOf,
+        partitionTimeMs: () => executor.job.sourceTime?.timeMs,
         drop(reason) {
           executor.job.addEffect(reason);
           if (reason === "late" || reason === "unmatched") {

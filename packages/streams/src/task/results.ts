@@ -10,6 +10,7 @@ import type { NodeCounters } from "./node-counts.ts";
 export const noCounts: RecordCounts = {
   processed: 0,
   deadLettered: 0,
+  skippedInReplay: 0,
   late: 0,
   unmatched: 0,
   nullKey: 0,

@@ -1,4 +1,5 @@
 import { assert } from "@sordini/base";
+import { unrepeatableKey } from "../contracts/operator.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { StoreChanges } from "../contracts/store.ts";
 import type {
@@ -208,16 +209,18 @@ class StagedTask implements Task {
 
   /** Call it after the stores have made their checkpoints. */
   #closings(): Map<string, ClosingState> {
-    const stateOf = (timeMs: number, clockMs: number): ClosingState => {
+    const stateOf = (store: BufferedStore, clockMs: number): ClosingState => {
+      const timeMs = store.checkpointedTimeMs;
       if (timeMs < 0) return "unused";
       if (this.#isInMidStep || timeMs > clockMs) return "ahead";
+      if (store.hasCheckpointed(unrepeatableKey)) return "ahead";
       return timeMs < clockMs ? "behind" : "level";
     };
     const watermarks = this.#time?.watermarks ?? [];
     return new Map(
       Array.from(this.#clocks, ([name, clock]) => [
         name,
-        stateOf(required(this.#stores, name).checkpointedTimeMs, clock(watermarks)),
+        stateOf(required(this.#stores, name), clock(watermarks)),
       ]),
     );
   }

@@ -89,6 +89,8 @@ export type DropReason = "late" | "unmatched" | "nullKey" | "nullValue";
 export interface RecordCounts extends Readonly<Record<DropReason, number>> {
   readonly processed: number;
   readonly deadLettered: number;
+  /** Records that were late, or failed without a dead letter, when they were read again. */
+  readonly skippedInReplay: number;
 }
 
 /** A task of an instance. It processes the same partition of each of its `topics`. */

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { otherBounds, reachedBounds } from "./bounds.ts";
+import { edges, otherBounds, reachedBounds } from "./bounds.ts";
 
 test("bounds.ts lists every bound, with a nightly case or with the reason that it has none", () => {
   const cwd = join(import.meta.dirname, "../../src");
@@ -9,5 +9,7 @@ test("bounds.ts lists every bound, with a nightly case or with the reason that i
   const found = globSync("{chains,contracts,operators,task,topology}/**/*.ts", { cwd }).flatMap(
     (file) => readFileSync(join(cwd, file), "utf8").match(constant) ?? [],
   );
-  expect(found.sort()).toEqual([...reachedBounds, ...Object.values(otherBounds).flat()].sort());
+  expect(found.sort()).toEqual(
+    [...reachedBounds, ...edges, ...Object.values(otherBounds).flat()].sort(),
+  );
 });

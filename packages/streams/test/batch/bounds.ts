@@ -17,21 +17,26 @@ export const reachedBounds = [
 
 export type Bound = (typeof reachedBounds)[number];
 
-/** The bounds that no amount of valid input reaches, or that cannot affect its results. */
+/** `edges.nightly.test.ts` crosses each of these on its own. */
+export const edges = [
+  "behindMsMin",
+  "clockSkewMsMax",
+  "conventionsMax",
+  "depthMax",
+  "historyLengthMax",
+  "marksMax",
+  "noteLengthMax",
+  "refusalAgeMax",
+  "windowsPerRecordMax",
+] as const;
+
+export type Edge = (typeof edges)[number];
+
+/** The bounds that do not concern the processing of records. */
 export const otherBounds = {
-  "It refuses a topology or a record.": [
-    "conventionsMax",
-    "depthMax",
+  "It refuses a name or a setting before the start.": [
+    "deleteRetentionMsMin",
     "topicNameLengthMax",
-    "windowsPerRecordMax",
   ],
-  "It depends on a clock, which the driver lacks.": [
-    "behindMsMin",
-    "clockSkewMsMax",
-    "historyLengthMax",
-    "marksMax",
-    "refusalAgeMax",
-  ],
-  "Only an instance on a cluster applies it.": ["deleteRetentionMsMin", "noteLengthMax"],
   "It limits only a query's search for misplaced keys.": ["seenKeysMax"],
 };

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, inject, test } from "vitest";
-import { anyHistory, type Change, historiesOf, type History } from "./histories.ts";
+import { anyHistory, type Change, type Episode, historiesOf, type History } from "./histories.ts";
 import { expectHistoryResults } from "./history-run.ts";
 import type { StepName } from "./steps.ts";
 
@@ -92,8 +92,13 @@ const scripts: Record<string, Script> = {
   },
   "a source gains partitions before a store": {
     fixed: app([], ["tumbling"]),
-    changes: ["add a partition"],
-    outcomes: ["add a partition: refused"],
+    changes: ["add a partition", "rename", "add a partition"],
+    outcomes: ["add a partition: refused", "repartition: fill", "add a partition: keep"],
+  },
+  "windows are added and rolled back after the records of open windows have expired": {
+    fixed: { trunk: ["tumbling"], branches: [{ depth: 0, chain: ["hopping"] }], firstBranches: 0 },
+    changes: ["expire with open windows", "add or remove", "roll back", "roll back"],
+    outcomes: ["filled after expiry", "roll back: retire", "roll back: catch up"],
   },
   "a join is replayed after compaction": {
     fixed: app(["latestTable"], ["latestTable", "tumbling"]),
@@ -107,12 +112,57 @@ const scripts: Record<string, Script> = {
   },
 };
 
+/** The second change of each of these comes before the replay for the first one has begun. */
+const overlapping: Record<string, Partial<History> & { steps: [Change, choice: number][] }> = {
+  "a new branch changes the watermark of the windows before a store that is filling": {
+    branches: [
+      { depth: 0, chain: ["timerTable", "tumbling"] },
+      { depth: 0, chain: ["mergedTable"] },
+    ],
+    steps: [
+      ["rebuild a store", 5],
+      ["add or remove", 1],
+    ],
+  },
+  "an as-of join is replayed together with a sink that reads only its stream": {
+    trunk: ["timerTable"],
+    branches: [
+      { depth: 0, chain: [] },
+      { depth: 1, chain: ["keyBy"] },
+    ],
+    firstBranches: 0,
+    steps: [
+      ["add or remove", 1],
+      ["add or remove", 0],
+    ],
+  },
+};
+
 describe("I139: the results equal a batch computation across deployments", () => {
   test.each(Object.entries(scripts))("%s", async (_, { fixed, changes, outcomes }) => {
     const property = fc.asyncProperty(historiesOf(fixed, changes), async (history) => {
       expect(await expectHistoryResults(history)).toEqual(expect.arrayContaining([...outcomes]));
     });
     await fc.assert(property, { numRuns: 8 * runsFactor });
+  });
+
+  test.each(Object.entries(overlapping))("%s", async (_, { steps, ...fixed }) => {
+    const draws = [1, 0, 1, 0, 0, 0].map(
+      (source) => ({ source, key: "a", advanceMs: "pause", delayMs: 0 }) as const,
+    );
+    const episodes = steps.map(
+      ([change, choice], index): Episode => ({
+        draws,
+        change,
+        choice,
+        runs: index === 0 ? "all" : 0,
+        insists: false,
+      }),
+    );
+    const property = fc.asyncProperty(historiesOf(fixed, []), async (history) => {
+      await expectHistoryResults({ ...history, episodes });
+    });
+    await fc.assert(property, { numRuns: 4 * runsFactor });
   });
 
   test("any history", async () => {

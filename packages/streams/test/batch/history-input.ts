@@ -65,8 +65,16 @@ export class HistoryInput {
       if (topic.startsWith("follower")) continue;
       for (const log of this.topicNamed(topic).partitions) log.deleteBefore(log.endOffset);
     }
-    this.expiredMs = this.nowMs;
-    this.nowMs += 100;
+    // Timers give results a later time than their records.
+    this.expiredMs = this.nowMs + 500;
+    this.nowMs += 1_000;
+  }
+
+  /** Returns the input of an app whose stores were all built after the expiry at `sinceMs`. */
+  sentSince(sinceMs: number): HistoryInput["sent"] {
+    const streams = this.#thatRead("stream").map(({ topic }) => topic);
+    const expires = (topic: string) => streams.includes(topic) && !topic.startsWith("follower");
+    return this.sent.filter(({ topic, timeMs }) => timeMs >= sinceMs || !expires(topic));
   }
 
   /** Writes the rows of each latest table again, and keeps only those, which follow all events. */

@@ -9,7 +9,7 @@ import { randomScenario, type Scenario } from "../../src/driver/scenario.ts";
 import { type DeploymentPlan, StreamsError, type TableReader } from "../../src/index.ts";
 import { planOf } from "../../src/topology/plans.ts";
 import { collect } from "../runtime/support.ts";
-import type { Episode, History } from "./histories.ts";
+import type { Change, Episode, History } from "./histories.ts";
 import { HistoryInput } from "./history-input.ts";
 import { lineOf } from "./steps.ts";
 import {
@@ -48,12 +48,15 @@ class HistoryRun {
   readonly #history: History;
   readonly #scenario: Scenario;
   readonly #input: HistoryInput;
-  readonly #app: MemoryApp;
+  #app: MemoryApp;
   #follower: MemoryApp | null = null;
   /** The accepted versions, newest first. */
   readonly #versions: [Version, ...Version[]];
-  /** Set if the plan has warned that records expired before a store was completely filled. */
-  #isPartlyFilled = false;
+  /** The event time at which the input began when the trunk was built. */
+  #trunkSinceMs = 0;
+  #hasCutWindows = false;
+  /** For a table or a sink, the event time before which its results may lack expired records. */
+  readonly #partialMs = new Map<string, number>();
   #sinkNumbers: readonly number[];
   /** For each table of results, the event time at which its input began when it was built. */
   readonly #sinceMs = new Map<string, number>();
@@ -68,7 +71,7 @@ class HistoryRun {
     this.#scenario = scenario;
     this.#input = new HistoryInput(history);
     const hasProfiles = history.episodes.some(({ change }) => change === "change the schema");
-    this.#versions = [{ schema: hasProfiles ? "old" : null, extraGraceMs: 0, branches }];
+    this.#versions = [{ schema: hasProfiles ? "old" : null, extraGraceMs: 0, growth: 0, branches }];
     this.#sinkNumbers = branches.map(() => 0);
     this.#app = this.#start(appOf(history, this.#versions[0], this.#outlets), []);
     this.#noteOutlets();
@@ -84,10 +87,7 @@ class HistoryRun {
       for (const app of [this.#app, this.#follower]) {
         await app?.settle(episode.runs === "all" ? {} : { choicesMax: episode.runs });
       }
-      const isAccepted = await this.#change(episode);
-      if (this.#isPartlyFilled) return this.#checkSinks();
-      // A partition cannot be removed again, so no version can continue.
-      if (!isAccepted && episode.change === "add a partition") return this.#checkSinks();
+      await this.#change(episode);
     }
     await this.#closeAndCheck();
   }
@@ -134,14 +134,15 @@ class HistoryRun {
       case "add a partition": {
         const topic = this.#input.topicNamed("in");
         topic.growTo(topic.partitionCount + 1);
-        return this.#attempt(change, current);
+        return this.#attempt(change, current) || this.#repartition();
       }
       case "compact":
         return this.#input.compact() && this.#attempt(change, current, { branch: index });
       case "expire":
-        return this.#expire();
+      case "expire with open windows":
+        return this.#expire(change);
       case "split":
-        this.#follower ??= this.#start(followerOf(this.#history), [this.#app]);
+        this.#follower ??= this.#start(followerOf(this.#history, current), [this.#app]);
         break;
       case "crash":
         await this.#app.restart();
@@ -158,6 +159,23 @@ class HistoryRun {
       this.#attempt("insist with a reset", version, { branch }) ||
       this.#attempt("insist with a new sink", version, { branch, hasNewSink: true })
     );
+  }
+
+  /** Follows the advice for a source that has grown. If that is refused too, the app is reset. */
+  #repartition(): boolean {
+    this.#checkSinks();
+    this.#written.clear();
+    this.#follower = null;
+    this.#trunkSinceMs = this.#input.expiredMs;
+    const version = { ...this.#versions[0], growth: this.#versions[0].growth + 1 };
+    const isAccepted = this.#attempt("repartition", version);
+    // A partition cannot be removed again, so no earlier version can come back.
+    this.#versions.splice(0, Infinity, version);
+    if (isAccepted) return true;
+    for (const { topic } of this.#app.parts) this.#input.topics.delete(topic);
+    this.#app = this.#start(appOf(this.#history, version, this.#outlets), []);
+    this.#noteOutlets();
+    return true;
   }
 
   /** Rebuilds any one store, which must change no result while the history is complete. */
@@ -201,31 +219,36 @@ class HistoryRun {
     for (const name of resetStores) this.#sinceMs.delete(name);
     this.#versions.unshift(version);
     this.#sinkNumbers = sinkNumbers;
-    this.#noteOutlets();
-    const isWarned = plan.steps.some(
+    // A fill that had not begun in some partition starts with the records that remain there.
+    const shortened = plan.steps.filter(
       ({ action, notes }) => action === "catch up" && notes.join().includes("lack the oldest"),
     );
-    const isOlder = ({ table }: Outlet) => this.#sinceMs.get(table) !== this.#input.expiredMs;
-    this.#isPartlyFilled = isWarned && this.#outlets.some(isOlder);
+    this.#noteOutlets(shortened.map(({ name }) => name));
     return true;
   }
 
-  #noteOutlets(): void {
+  #noteOutlets(shortened: readonly string[] = []): void {
     for (const outlet of this.#outlets) {
-      this.#written.set(outlet.sink, outlet);
-      if (!this.#sinceMs.has(outlet.table)) this.#sinceMs.set(outlet.table, this.#input.expiredMs);
+      const { index, table, sink } = outlet;
+      this.#written.set(sink, outlet);
+      const isShortened = shortened.some((name) => name.startsWith(`branch${index}-`));
+      if (this.#sinceMs.has(table) && !isShortened) continue;
+      this.#sinceMs.set(table, this.#input.expiredMs);
+      if (!isShortened && !this.#hasCutWindows) continue;
+      for (const name of [table, sink]) this.#partialMs.set(name, this.#input.expiredMs);
     }
   }
 
-  /** All windows close first, so the results of the retained input are a part of all results. */
-  async #expire(): Promise<boolean> {
+  /** If all windows close first, the results of the retained input are a part of all results. */
+  async #expire(change: Change): Promise<boolean> {
     const steps = this.#history.branches.flatMap(({ chain }) => chain);
     // These steps count their whole input, so that their later results depend on expired records.
     if (steps.includes("mergedTable") || steps.includes("loopedTable")) return false;
-    await this.#closeAndCheck();
+    this.#hasCutWindows = change !== "expire";
+    await (this.#hasCutWindows ? this.#app.settle() : this.#closeAndCheck());
     const keyBys = this.#app.parts.filter((part) => part.kind === "keyBy" && isLive(part));
     this.#input.expire(keyBys.map(({ topic }) => topic));
-    this.story.push("expire");
+    this.story.push(change);
     return true;
   }
 
@@ -238,15 +261,20 @@ class HistoryRun {
     if (this.#versions[0].schema !== null) await this.#checkProfiles();
     if (this.#history.hasLateRecords) return;
     const trunk = named("trunk", this.#history.trunk);
-    expectEqual("the trunk's sink", this.#linesIn("out"), this.#batchLines(trunk));
+    const { growth } = this.#versions[0];
+    expectEqual("the trunk's sink", this.#linesIn(`out-${growth}`), this.#batchLines(trunk));
     if (this.#follower !== null) {
       const chain = [...trunk, ...named("follower", this.#history.follower)];
-      expectEqual("the second app's sink", this.#linesIn("followed"), this.#batchLines(chain));
+      expectEqual(
+        "the second app's sink",
+        this.#linesIn(`followed-${growth}`),
+        this.#batchLines(chain),
+      );
     }
     for (const { trunk, own, table, sink } of this.#outlets) {
       const expected = this.#batchLines([...trunk, ...own], this.#sinceMs.get(table));
       const rows = await this.#rowsOf<string[]>(table);
-      expectEqual(table, [...rows.values()].flat().sort(), expected);
+      expectEqual(table, this.#complete(table, [...rows.values()].flat()).sort(), expected);
       expectEqual(`missing in ${sink}`, without(expected, this.#valuesIn(sink)), []);
     }
     expectEqual("late records", this.#app.counts.late, 0);
@@ -258,13 +286,26 @@ class HistoryRun {
       const chain = [...trunk, ...own];
       const lines = this.#valuesIn(sink);
       if (!this.#history.hasLateRecords) {
-        expectEqual(`wrong or twice in ${sink}`, without(lines, this.#batchLines(chain)), []);
+        const expected = this.#batchLines(chain);
+        const extra = without(lines, expected);
+        expectEqual(`wrong in ${sink}`, this.#complete(sink, extra), []);
+        expectEqual(
+          `twice in ${sink}`,
+          extra.filter((line) => expected.includes(line)),
+          [],
+        );
       } else if (["tumbling", "hopping"].includes(chain.at(-1)?.step ?? "")) {
         const windows = lines.map((line) => line.slice(0, line.indexOf("[")));
         expectEqual(`closed twice in ${sink}`, without(windows, [...new Set(windows)]), []);
         if (this.#app.counts.late > 0) this.story.push("windows checked after late records");
       }
     }
+  }
+
+  /** Returns the lines of a table or a sink that no expired record can have affected. */
+  #complete(name: string, lines: readonly string[]): string[] {
+    const partialMs = this.#partialMs.get(name) ?? 0;
+    return lines.filter((line) => Number(line.split(" ").at(-1)) >= partialMs);
   }
 
   async #checkProfiles(): Promise<void> {
@@ -283,7 +324,7 @@ class HistoryRun {
   }
 
   #batchLines(chain: readonly NamedStep[], sinceMs = 0): string[] {
-    const results = batchOf(this.#history, chain, this.#input.sent);
+    const results = batchOf(this.#history, chain, this.#input.sentSince(this.#trunkSinceMs));
     return results
       .filter(({ timeMs }) => timeMs >= sinceMs)
       .map(lineOf)

@@ -43,7 +43,7 @@ export const topicNamed = (name: string) =>
   ({ name: originalOf(name), key: string, value: string }) as const;
 
 /** A renamed step keeps its topic and its results. */
-const originalOf = (name: string) => name.replace("_renamed", "");
+const originalOf = (name: string) => name.replace(/_.*/, "");
 
 export function lineOf({ key, value, timeMs }: Event): string {
   return `${key} = ${value} at ${timeMs}`;

@@ -24,6 +24,8 @@ export interface Version {
   /** The schema of the profiles, or null in a history that does not read them. */
   readonly schema: "old" | "new" | null;
   readonly extraGraceMs: number;
+  /** Unless it is 0, a `keyBy` follows the source, and all stores and sinks have this number. */
+  readonly growth: number;
   /** It is parallel to the branches of the design. */
   readonly branches: readonly BranchVersion[];
 }
@@ -75,17 +77,17 @@ export function outletsOf(
     const { isPresent, isRenamed, isAltered } = version.branches[index] as BranchVersion;
     if (!isPresent) return [];
     const altered = isAltered ? alternatives[chain.at(-1) as StepName] : undefined;
-    const suffix = isRenamed ? "_renamed" : "";
+    const suffix = `_${version.growth}${isRenamed ? "_renamed" : ""}`;
     return {
       index,
-      trunk: named("trunk", design.trunk.slice(0, depth)),
+      trunk: named("trunk", design.trunk.slice(0, depth), `_${version.growth}`),
       own: named(
         `branch${index}`,
         altered === undefined ? chain : [...chain.slice(0, -1), altered],
         suffix,
       ),
       table: `branch${index}-results${suffix}`,
-      sink: `out${index}-${altered ?? "original"}-${sinkNumbers[index]}`,
+      sink: `out${index}-${altered ?? "original"}-${sinkNumbers[index]}-${version.growth}`,
     };
   });
 }
@@ -95,10 +97,18 @@ export function appOf(design: Design, version: Version, outlets: readonly Outlet
     const context = { ...design, ...sources, extraGraceMs: version.extraGraceMs };
     const extend = (input: Events, { step, name }: NamedStep) =>
       steps[step].build(input, { ...context, name });
-    const trunk: Events[] = [sources.stream(topicNamed("in"))];
-    for (const step of named("trunk", design.trunk))
-      trunk.push(extend(trunk.at(-1) as Events, step));
-    trunk.at(-1)?.to(topicNamed("out"));
+    const { growth } = version;
+    const read = (name: string): Events => {
+      const source = sources.stream(topicNamed(name));
+      return growth === 0 ? source : source.keyBy(name, (_value, key) => key);
+    };
+    const trunk = [read(`in_${growth}`)];
+    for (const step of named("trunk", design.trunk, `_${growth}`)) {
+      const input = trunk.at(-1) as Events;
+      // A new sink gets the history of a merged stream only through a new store or keyBy.
+      trunk.push(step.step === "merge" ? input.merge(read(step.name)) : extend(input, step));
+    }
+    trunk.at(-1)?.to(topicNamed(`out-${growth}`));
     const tables = outlets.map((outlet) => {
       const results = outlet.own
         .reduce(extend, trunk[outlet.trunk.length] as Events)
@@ -118,13 +128,13 @@ export function appOf(design: Design, version: Version, outlets: readonly Outlet
   });
 }
 
-export function followerOf(design: Design) {
-  return topology("follower", (sources) => {
-    let events: Events = sources.stream(topicNamed("out"));
+export function followerOf(design: Design, { growth }: Version) {
+  return topology(`follower-${growth}`, (sources) => {
+    let events: Events = sources.stream(topicNamed(`out-${growth}`));
     for (const { step, name } of named("follower", design.follower)) {
       events = steps[step].build(events, { ...design, ...sources, name });
     }
-    events.to(topicNamed("followed"));
+    events.to(topicNamed(`followed-${growth}`));
   });
 }
 

@@ -1,7 +1,7 @@
 // I133: a deployment neither repeats nor omits a final result, or it is refused.
 
 import { expect, test } from "vitest";
-import { hopping, testDriver, topology } from "../../src/index.ts";
+import { hopping, session, testDriver, topology } from "../../src/index.ts";
 import { text } from "../task/harness.ts";
 
 const input = text("in");
@@ -42,3 +42,48 @@ test("equal windows that start empty reopen nothing", async () => {
   await driver.sendMany(input, [at(2), at(400)]);
   expect(driver.read(text("out")).map(({ timestampMs }) => timestampMs)).toEqual([1, 50]);
 });
+
+test("a session that closed while idle is not emitted again within a longer one", async () => {
+  const sessions = (name: string) =>
+    topology("app", ({ stream }) => {
+      const counts = stream(input)
+        .window(session({ gapMs: 5, graceMs: 0 }))
+        .count(name);
+      counts.closed().map(String).to(text("out"));
+    });
+  const driver = testDriver(sessions("old"));
+  await driver.send(input, at(1));
+  await driver.advanceTime(7);
+  for (const timeMs of [5, 9, 13]) {
+    await driver.send(input, at(timeMs));
+    await driver.crash();
+    await expect(driver.deploy(sessions("new"))).rejects.toThrow("repeated or missing");
+  }
+  await driver.sendMany(input, [at(50), at(48)]);
+  await driver.deploy(sessions("new"));
+  await driver.advanceTime(100);
+  expect(driver.read(text("out")).map(({ value }) => value)).toEqual(["1", "3", "2"]);
+});
+
+test.for(["keyBy", "source"])(
+  "the history of a new %s needs a rebuilt as-of table",
+  async (kind) => {
+    const joined = (name: string, isNew: boolean) =>
+      topology("app", ({ stream, table }) => {
+        const source = stream(isNew && kind === "source" ? text("other") : input);
+        const events = isNew && kind === "keyBy" ? source.keyBy("keys", () => "k") : source;
+        events
+          .join(table(text("rows"), { name }), (_, row) => row, { version: "as-of" })
+          .to(text(isNew ? "out" : "other"));
+      });
+    const driver = testDriver(joined("rows", false));
+    await driver.sendMany(
+      text("rows"),
+      [1, 3].map((timeMs) => ({ ...at(timeMs), value: `${timeMs}` })),
+    );
+    await driver.sendMany(input, [at(2), at(4)]);
+    await expect(driver.deploy(joined("rows", true))).rejects.toThrow("no longer has the old rows");
+    await driver.deploy(joined("rebuilt", true));
+    expect(driver.read(text("out")).map(({ value }) => value)).toEqual(["1", "3"]);
+  },
+);

@@ -210,6 +210,25 @@ test("expired records shorten a fill, but stop a store that returns", async () =
   expect(task.valueOf("back")).toBe("3;");
 });
 
+test("an interrupted fill stops instead of leaving a hole", async () => {
+  const outcomes = new Set<unknown>();
+  await atEveryCommit(async (task, interrupt) => {
+    task.send("a", 1, 2, 3, 4);
+    await task.run(lists("kept"));
+    task.logStartOffset = 1;
+    await interrupt(lists("kept", "new"));
+    task.logStartOffset = 3;
+    const run = task.run(lists("kept", "new"));
+    outcomes.add(
+      await run.then(
+        () => task.valueOf("new"),
+        ({ code }: { code: string }) => code,
+      ),
+    );
+  });
+  expect([...outcomes]).toEqual(["4;", "TOPOLOGY_CHANGED", "2;3;4;"]);
+});
+
 test("a replay writes dead letters only for the failures of new operators", async () => {
   const failAt = (failing: string) => (value: string) => {
     if (value === failing) throw new Error(value);

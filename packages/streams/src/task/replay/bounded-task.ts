@@ -20,6 +20,8 @@ export class BoundedTask implements Task {
   readonly replay: Replay;
   /** Whether the next checkpoint is the last one. */
   isDone = false;
+  /** The offset of the first record that has arrived from each replayed source. */
+  readonly firstOffsets = new Map<string, number>();
   readonly #options: TaskOptions;
   readonly #task: Task;
   readonly #onInputEnded: (topic: string) => void;
@@ -61,6 +63,10 @@ export class BoundedTask implements Task {
     if (range === undefined) return;
     range.nextOffset = batch.nextOffset;
     const { endOffset } = range;
+    if (!this.firstOffsets.has(topic) && this.replay.ranges.get(topic)?.to) {
+      const [first] = batch;
+      if (first !== undefined) this.firstOffsets.set(topic, first.offset);
+    }
     this.#task.append(topic, batch.nextOffset > endOffset ? truncated(batch, endOffset) : batch);
     this.#endInputs();
   }

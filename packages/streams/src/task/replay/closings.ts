@@ -44,9 +44,10 @@ export class Closings {
       const reason =
         `Final results of ${listed(new Set(holders.map(({ name }) => name)))} could be repeated ` +
         `or missing in "${reader.name}", because the earlier ones were closed with other ` +
-        "options, or only some of those that are due have been written. Run the previous " +
-        "version until it has no lag. Deploy a change of graceMs alone, and wait until event " +
-        `time has advanced by the difference. If that does not help, give "${reader.name}" and ` +
+        "options or watermarks, or only some of those that are due have been written. Run the " +
+        "previous version until it has no lag, and its sessions with delayed records have " +
+        "closed. Deploy a change of graceMs or of other branches alone, and wait until event " +
+        `time has advanced by the grace period. If that does not help, give "${reader.name}" and ` +
         "what follows it new names, including a new sink topic.";
       return [{ part: isReplayed ? reader : (holders[0] as Part), reason }];
     });
@@ -121,9 +122,13 @@ function hasClock({ nodes: [node] }: Part): boolean {
   return node?.kind === "operator" && node.time?.spanMs !== undefined;
 }
 
-/** Returns the mark that a store has when it has closed exactly what its options make due. */
+/**
+ * Returns the mark that a store has when it has closed exactly what its options make due. Another
+ * branch can change the store's scope, and thus which of the committed watermarks it follows.
+ */
 function levelMarkOf({ nodes }: Part): string {
-  return shortHashOf(closingRuleOf((nodes[0] as OperatorNode).time ?? {}));
+  const { time = {} } = nodes[0] as OperatorNode;
+  return shortHashOf(`${closingRuleOf(time)} ${time.scope ?? ""}`);
 }
 
 /** Whether a store with this mark, once it is up to date, has closed what a new copy would. */

@@ -189,8 +189,9 @@ function encodeEntries({ firstOffset, entries }: SourceEntries): string {
   }
 }
 
-function encodePosition({ offset, time, isFilling }: Position): string {
-  return Object.entries({ offset, ...fieldsOfTime(time), ...(isFilling && { filling: 1 }) })
+function encodePosition({ offset, time, isFilling, hasBegun }: Position): string {
+  const filling = hasBegun ? 2 : 1;
+  return Object.entries({ offset, ...fieldsOfTime(time), ...(isFilling && { filling }) })
     .map(([name, value]) => `;${name}=${value}`)
     .join("");
 }
@@ -215,6 +216,11 @@ function decodePosition(pairs: readonly string[]): Position {
     pairs.map((pair) => pair.split("=")).map(([name, value]) => [name, Number(value)]),
   );
   const time = timeOfCommit({ address: "", fields });
-  const { offset = -1, filling } = fields;
-  return { offset, time: hasWatermarks(time) ? time : undefined, isFilling: filling === 1 };
+  const { offset = -1, filling = 0 } = fields;
+  return {
+    offset,
+    time: hasWatermarks(time) ? time : undefined,
+    isFilling: filling > 0,
+    hasBegun: filling === 2,
+  };
 }

@@ -83,7 +83,14 @@ export class ReplayPlanner {
     for (const part of targets.filter(({ sources }) => sources.includes(topic))) {
       const old = positions.of(part, topic);
       if (part.kind === "sink" && !isBefore(old, reached)) continue;
-      positions.move(part, topic, { ...reached, isFilling: old.isFilling });
+      positions.move(part, topic, { ...old, ...reached });
+    }
+  }
+
+  /** Notes that a replay's targets have had a record of a source, so they may skip no later one. */
+  begin({ targets }: Replay, topic: string): void {
+    for (const part of targets.filter(({ sources }) => sources.includes(topic))) {
+      this.positions.move(part, topic, { ...this.positions.of(part, topic), hasBegun: true });
     }
   }
 
@@ -125,6 +132,7 @@ export class ReplayPlanner {
         (node) => follows(node, behind) && (!isMuted || isTableSink(node)),
       );
       if (nodes.length > 0) sinks.push({ ...part, nodes });
+      if (!isMuted) continue;
       if (precedes(from, stop) && precedes(stop, end) && !precedes(end, stop)) end = stop;
     }
     return { sinks, to: end };
@@ -144,14 +152,14 @@ export class ReplayPlanner {
     );
     const tables = others.filter(({ sources }) => sources.some(isLookedUp));
     // A live table has dropped the old versions that an as-of join needs, so it is loaded again.
+    const hasVersions = (part: Part) =>
+      subtopology.stores.some(({ name, keepsHistory }) => keepsHistory && name === part.name);
     const reloads = tables.some(
-      (part) =>
-        positions.isBehind(part) ||
-        part.sources.some(isReplayed) ||
-        subtopology.stores.some(({ name, keepsHistory }) => keepsHistory && name === part.name),
+      (part) => positions.isBehind(part) || part.sources.some(isReplayed) || hasVersions(part),
     );
-    const scratch = others.filter(
-      (part) => !members.includes(part) && part.sources.some(isReplayed),
+    const upstream = others.filter(({ sources }) => sources.some(isReplayed));
+    const scratch = upstream.filter(
+      (part) => !members.includes(part) || upstream.some(hasVersions),
     );
     const borrowed = others.filter(
       (part) => !scratch.includes(part) && !(reloads && tables.includes(part)),
@@ -166,11 +174,14 @@ export class ReplayPlanner {
       }
       // Any other source that is not replayed only shares a sink with the targets.
       const range = { from: from.get(topic) ?? committed, to: to.get(topic) ?? committed };
-      const exact = targets.filter(
-        (part) => holdsRecords(part) && !positions.of(part, topic).isFilling,
-      );
-      const isNeeded = [...scratch, ...exact].some(({ sources }) => sources.includes(topic));
-      return { ...range, needsAll: isNeeded && range.from.offset < range.to.offset };
+      const reads = ({ sources }: Part) =>
+        sources.includes(topic) && range.from.offset < range.to.offset;
+      const starts = targets
+        .filter(holdsRecords)
+        .filter(reads)
+        .map((part) => positions.of(part, topic));
+      const needsAll = scratch.some(reads) || starts.some(({ isFilling }) => !isFilling);
+      return { ...range, needsAll, hasBegun: starts.some(({ hasBegun }) => hasBegun) };
     };
     const ranges = new Map(
       subtopology.sources.map(({ topicName }) => [topicName, rangeOf(topicName)]),

@@ -98,8 +98,10 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
   onMissing(topic: string): void {
     const task = this.#task;
     if (!(task instanceof BoundedTask) || !task.needs(topic)) return;
-    if (!task.replay.ranges.get(topic)?.needsAll) return;
+    const { needsAll, hasBegun } = task.replay.ranges.get(topic) ?? {};
     const { targets } = this.#planned[0] ?? task.replay;
+    const leavesHole = hasBegun || (task.firstOffsets.has(topic) && targets.some(holdsRecords));
+    if (!needsAll && !leavesHole) return;
     const names = listed(targets.filter(holdsRecords).map(({ name }) => name));
     throw new StreamsError(
       "TOPOLOGY_CHANGED",
@@ -199,10 +201,16 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
     const { offsets, times, changes } = checkpoint;
     const { deadLetters, skipped } = this.#splitFailures(replay, checkpoint.deadLetters);
     this.#closings.record(checkpoint, replay);
+    for (const [topic, first] of task.firstOffsets) {
+      if (first < (offsets.get(topic) as number)) this.#planner.begin(replay, topic);
+    }
     if (isDone) this.#planner.finish(replay, times);
     for (const [topic, offset] of isDone ? [] : offsets) {
       this.#planner.advance(replay, topic, { offset, time: times.get(topic) });
     }
+    const skippedInReplay = replay.targets.some(holdsRecords)
+      ? skipped.length + checkpoint.counts.late
+      : 0;
     return {
       outputs: checkpoint.outputs,
       watermarks: checkpoint.watermarks,
@@ -212,7 +220,7 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
       parts: positions.encode(),
       notes: withoutSinks(this.#options.notes),
       deadLetters,
-      counts: { ...noCounts, deadLettered: deadLetters.length },
+      counts: { ...noCounts, deadLettered: deadLetters.length, skippedInReplay },
       nodeCounts: new Map(),
       release: async () => {
         for (const [name, changed] of changes) await this.#scratch.get(name)?.write(changed);
@@ -229,7 +237,7 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
     };
   }
 
-  /** A failure is skipped if another part, or a predecessor of the targets, has met it before. */
+  /** A failure is skipped if another part, or a predecessor of the targets, may have met it. */
   #splitFailures(replay: Replay, failures: readonly DeadLetter[]) {
     const shared = this.#sharedNodes(replay);
     const wasRead = (topic: string, offset: number) =>
