@@ -1,0 +1,94 @@
+import { mkdtempDisposable } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Client, string } from "@sordini/client";
+import { topology, tumbling } from "@sordini/streams";
+import { startCluster } from "@sordini/testing";
+import { expect, test } from "vitest";
+import { runInProcess } from "./support/console.ts";
+
+const settings = {
+  "offsets.topic.num.partitions": "1",
+  "transaction.state.log.num.partitions": "1",
+  "sordini.backup.interval.ms": "0",
+};
+const patient = { timeout: 30_000, interval: 100 };
+const orders = { name: "orders", key: string, value: string };
+const sales = { ...orders, name: "sales" };
+const firstMs = Math.floor(Date.now() / 1_000) * 1_000 - 600_000;
+
+/** Has one count for each name. They wait for `gate` before each order. */
+function shop(names: readonly string[], gate = async (_order: string) => {}) {
+  return topology("shop", ({ stream }) => {
+    const all = stream(orders).keyBy("all", () => "all");
+    all.to(sales);
+    const gated = all.mapAsync((order) => gate(order).then(() => order));
+    return Object.fromEntries(names.map((name) => [name, gated.count(name)]));
+  });
+}
+
+const revenue = topology("revenue", ({ stream }) => ({
+  closed: stream(sales)
+    .window(tumbling({ sizeMs: 10, graceMs: 0 }))
+    .count("windows")
+    .closed()
+    .aggregate("closed", () => 0, (sum, count) => sum + count),
+}));
+
+/** Sends 20 orders to each partition, one for each millisecond. */
+async function order(client: Client, from: number): Promise<void> {
+  await using producer = client.producer();
+  const records = Array.from({ length: 40 }, (_, index) => {
+    const ms = from + (index >> 1);
+    return { value: `${ms}`, partition: index % 2, timestampMs: firstMs + ms };
+  });
+  await producer.sendMany(orders, records);
+}
+
+async function backUpWhileFilling(client: Client, stateDir: string): Promise<void> {
+  await client.admin().createTopics([orders, sales].map(({ name }) => ({ name, partitions: 2 })));
+  await using reader = await revenue.start(client, { stateDir });
+  for (const [round, names] of [["kept", "retired"], ["kept"]].entries()) {
+    await order(client, 20 * round);
+    await using app = await shop(names).start(client, { stateDir });
+    await expect.poll(() => app.tables.kept?.get("all"), patient).toBe(40 * (round + 1));
+  }
+  await expect.poll(() => reader.counts.processed, patient).toBe(80);
+  const blocked = Promise.withResolvers<void>();
+  const version = shop(["kept", "filling"], async (ms) => {
+    if (ms === "30") await blocked.promise;
+  });
+  let filled = 0;
+  await using _app = await version.start(client, {
+    stateDir,
+    onRestore({ store, restoredRecords }) {
+      if (store === "filling") filled = Math.max(filled, restoredRecords);
+    },
+  });
+  await expect.poll(() => filled, patient).toBeGreaterThan(0);
+  await order(client, 40);
+  await client.admin().createBackup();
+  blocked.resolve();
+}
+
+test("a restored chain continues, with a retired store and a half-filled one", async () => {
+  await using state = await mkdtempDisposable(join(tmpdir(), "sordini-backup-"));
+  const stateDir = state.path;
+  await using source = await startCluster({ brokers: 1, objectStore: true, settings });
+  await using live = new Client({ bootstrap: source.bootstrap });
+  await backUpWhileFilling(live, stateDir);
+
+  await using target = await startCluster({ brokers: 1, settings });
+  const { bootstrap } = target;
+  const restore = ["restore", "--from", source.objectStoreUrl];
+  expect(await runInProcess(restore, { bootstrap })).toMatchObject({ exitCode: 0 });
+  await using client = new Client({ bootstrap });
+  await order(client, 60);
+  const names = ["kept", "retired", "filling"];
+  await using reader = await revenue.start(client, { stateDir });
+  await using app = await shop(names).start(client, { stateDir });
+  const counts = () => Promise.all(names.map(async (name) => app.tables[name]?.get("all")));
+  await expect.poll(counts, patient).toEqual([160, 160, 160]);
+  await expect.poll(() => reader.tables.closed.get("all"), patient).toBe(140);
+  expect(reader.counts).toMatchObject({ processed: 80, late: 0 });
+}, 120_000);
