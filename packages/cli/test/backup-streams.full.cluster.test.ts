@@ -32,7 +32,11 @@ const revenue = topology("revenue", ({ stream }) => ({
     .window(tumbling({ sizeMs: 10, graceMs: 0 }))
     .count("windows")
     .closed()
-    .aggregate("closed", () => 0, (sum, count) => sum + count),
+    .aggregate(
+      "closed",
+      () => 0,
+      (sum, count) => sum + count,
+    ),
 }));
 
 /** Sends 20 orders to each partition, one for each millisecond. */

@@ -87,8 +87,30 @@ describe("the result of a time function, in a backlog", () => {
     expect([counts.late, notes.get("views")?.seen]).toEqual([0, 30]);
   });
 
-  test.each([0, 1])("counts if all records have the timestamp %i", async (sentMs) => {
+  test.each([-1, 0, 1])("counts if all records have the timestamp %i", async (sentMs) => {
     expect(await watermarkAfter(start(), [row(minuteMs, sentMs), row(dayMs, sentMs)])).toBe(dayMs);
+  });
+
+  test.each([
+    { timestamps: "constant", sentMs: 1, hasKeyBy: false },
+    { timestamps: "constant", sentMs: 1, hasKeyBy: true },
+    { timestamps: "early", sentMs: dayMs - 5_000, hasKeyBy: false },
+    { timestamps: "early", sentMs: dayMs - 5_000, hasKeyBy: true },
+  ])("picks the row of an as-of join: $timestamps timestamps, keyBy $hasKeyBy", async (each) => {
+    const gates = text("gates");
+    const app = topology("flights", ({ stream, table }) => {
+      const flights = stream(views, { time: Number });
+      (each.hasKeyBy ? flights.keyBy("by-flight", () => "k") : flights)
+        .join(table(gates), (_, gate) => gate, { version: "as-of" })
+        .to(out);
+    });
+    const driver = testDriver(app);
+    const at = (timestampMs: number, value: string) => ({ key: "k", value, timestampMs });
+    driver.pause();
+    await driver.sendMany(gates, [at(0, "A"), at(minuteMs, "B"), at(2 * dayMs, "C")]);
+    await driver.sendMany(views, [at(1, "1"), at(each.sentMs, `${dayMs}`), at(2, "2")]);
+    await driver.resume();
+    expect(driver.read(out).map(({ value }) => value)).toEqual(["A", "B", "A"]);
   });
 });
 

@@ -34,9 +34,17 @@ interface Mark<T> {
   readonly value: T;
 }
 
+interface PartitionReading {
+  readonly marks: Mark<Progress>[];
+  /** The monotonic time at which the end offset has last changed. */
+  changedAtMs: number;
+  /** The largest event time, and the monotonic time since which it has been that. */
+  seen?: Mark<number>;
+}
+
 /** What is remembered about one app's progress in one topic. */
 interface Reading {
-  readonly partitions: { readonly marks: Mark<Progress>[]; changedAtMs: number }[];
+  readonly partitions: PartitionReading[];
   /** The largest event times so far, each with the watermark from which it is valid. */
   readonly ownTimes: Mark<number>[];
 }
@@ -65,6 +73,8 @@ export class Follower {
   readonly #fastest: Mark<number>[] = [];
   /** The time to which the idle partitions of those topics rise. */
   #idleTargetMs = -1;
+  /** The largest time that was ahead of its timestamp, and counts because no other has followed. */
+  #confirmedMs = -1;
   #startMs = Infinity;
   /** The progress of each topic's writers in the current snapshot. */
   readonly #written = new Map<string, Progress>();
@@ -82,7 +92,7 @@ export class Follower {
     const origins = this.chain.flatMap(({ app, inputs }) =>
       inputs.flatMap((topic) => (this.#writers.has(topic) ? [] : snapshot.commitsOf(app, topic))),
     );
-    const fastest = { at: monotonicMs, value: Math.max(-1, ...origins.map(timeOf)) };
+    const fastest = { at: monotonicMs, value: Math.max(this.#confirmedMs, ...origins.map(timeOf)) };
     this.#idleTargetMs = advance(this.#fastest, fastest, requestedMs - idlePartitionMs) ?? -1;
     this.#startMs = Math.min(this.#startMs, monotonicMs);
     this.#written.clear();
@@ -129,9 +139,13 @@ export class Follower {
       const offset = commits[partition]?.offset ?? 0;
       const reached = advance(state.marks, { at: end, value: atEnd }, offset) ?? noProgress;
       const isDrained = offset >= end || reached.completeAtMs > requestedMs - idlePartitionMs;
+      if (state.seen?.value !== ownMs) state.seen = { at: monotonicMs, value: ownMs };
+      const standsStill = isDrained && Math.max(0, requestedMs - state.seen.at) >= idlePartitionMs;
+      const { unconfirmed = -1 } = (standsStill && !written && commits[partition]?.fields) || {};
+      this.#confirmedMs = Math.max(this.#confirmedMs, unconfirmed);
       return {
         ...reached,
-        watermarkMs: Math.max(reached.watermarkMs, written === undefined ? ownMs : -1),
+        watermarkMs: Math.max(reached.watermarkMs, written === undefined ? ownMs : -1, unconfirmed),
         isIdle: isDrained && reached.isIdle && atEnd.isIdle,
         awaitedApp: atEnd.awaitedApp,
       };

@@ -8,6 +8,8 @@ import type { CommitMetadata } from "./commit-metadata.ts";
 export type ChainFields = CommitMetadata["fields"] & {
   /** The largest event time in the partition, apart from records ahead of the wall clock. */
   readonly seen?: number;
+  /** The largest time of the last records, if they were all ahead of their timestamps. */
+  readonly unconfirmed?: number;
   /** The largest record timestamp. It is present only if the source has a `time` function. */
   readonly stamp?: number;
   /** 1 if the leader has replaced the timestamps, because the topic has LogAppendTime. */

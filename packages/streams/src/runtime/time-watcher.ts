@@ -70,6 +70,12 @@ export async function watchTime(
   }
 }
 
+/** Another app, whose clock or commit may be wrong, must not close the windows of the future. */
+function boundedFields(fields: ChainCommit["fields"], presentMs: number): ChainCommit["fields"] {
+  const bounded = (timeMs = -1) => Math.floor(Math.min(timeMs, presentMs));
+  return { ...fields, seen: bounded(fields.seen), unconfirmed: bounded(fields.unconfirmed) };
+}
+
 interface Snapshot extends Pick<ChainSnapshot, "commitsOf" | "endsOf"> {
   readonly states: readonly PartitionState[];
   /** Why the progress of another app is missing. Only the topics behind that app then wait. */
@@ -95,9 +101,7 @@ async function readSnapshot(
     for (const { topic, partition, offset, metadata } of offsets) {
       const byPartition = commits.get(`${group}/${topic}`) ?? [];
       const note = decodeCommitMetadata(metadata);
-      // Another app, whose clock or commit may be wrong, must not close the windows of the future.
-      const isAhead = group !== app && (note.fields.seen ?? -1) > presentMs;
-      const fields = isAhead ? { ...note.fields, seen: presentMs } : note.fields;
+      const fields = group === app ? note.fields : boundedFields(note.fields, presentMs);
       byPartition[partition] = { offset, ...note, fields };
       commits.set(`${group}/${topic}`, byPartition);
     }

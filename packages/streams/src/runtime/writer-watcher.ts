@@ -98,7 +98,9 @@ export class WriterWatcher {
   }
 
   readonly stateOf = (topic: string): WriterState => {
-    if ((this.#sources.get(topic)?.awaitedSearch ?? 0) > this.#endedSearch) return "unknown";
+    const source = this.#sources.get(topic);
+    // Every source awaits the first search, because a restored record has no producer id.
+    if (source && Math.max(1, source.awaitedSearch) > this.#endedSearch) return "unknown";
     return this.chains.follows(topic) ? "apps" : "none";
   };
 

@@ -14,13 +14,15 @@ interface SourceNotes {
   readonly source: SourceNode;
   seenMs: number;
   stampMs: number;
+  unconfirmedMs: number;
   /** The smallest time of the last records, if they were all ahead of the wall clock. */
   aheadMs: number;
 }
 
 /** Returns the notes for the commits of a replay, which may still write results of any age. */
 export function withoutSinks(notes: TaskOptions["notes"]): Map<string, ChainFields> {
-  const isKept = ([name]: [string, unknown]) => ["seen", "stamp", "follows"].includes(name);
+  const isKept = ([name]: [string, unknown]) =>
+    ["seen", "unconfirmed", "stamp", "follows"].includes(name);
   const keep = (fields: ChainFields) => Object.fromEntries(Object.entries(fields).filter(isKept));
   return new Map(Array.from(notes ?? [], ([topic, fields]) => [topic, keep(fields)]));
 }
@@ -37,9 +39,9 @@ export class ChainNotes {
     this.#writerStateOf = writerStateOf;
     this.#wallMs = wallMs;
     for (const source of subtopology.sources) {
-      const { seen: seenMs = -1, stamp: stampMs = -1 } = notes?.get(source.topicName) ?? {};
-      const own = { source, seenMs, stampMs, aheadMs: Infinity };
-      this.#sources.set(source.topicName, own);
+      const { seen = -1, stamp = -1, unconfirmed = -1 } = notes?.get(source.topicName) ?? {};
+      const own = { source, seenMs: seen, stampMs: stamp, unconfirmedMs: unconfirmed };
+      this.#sources.set(source.topicName, { ...own, aheadMs: Infinity });
     }
     const sinks = subtopology.nodes.filter((node) => node.kind === "sink");
     this.#sinks = [...Map.groupBy(sinks, ({ topicName }) => topicName)]
@@ -57,6 +59,9 @@ export class ChainNotes {
     const isBounded = own.source.hasTimeFunction && this.#writerStateOf?.(record.topic) !== "apps";
     const sentMs = isBounded ? sentBeforeMs(record.timestampMs, own.seenMs) : Infinity;
     const boundMs = Math.min(sentMs, this.#presentMs);
+    if (timeMs <= this.#presentMs) {
+      own.unconfirmedMs = timeMs > sentMs ? Math.max(own.unconfirmedMs, timeMs) : -1;
+    }
     // As for a watermark, a time in the future counts only once the bound has reached it.
     own.aheadMs = timeMs > boundMs ? Math.min(own.aheadMs, timeMs) : timeMs;
     if (own.aheadMs > boundMs) return;
@@ -72,9 +77,10 @@ export class ChainNotes {
       const heldMs = time?.heldBefore(nodes, isEmpty) ?? Infinity;
       return [field, heldMs === Infinity ? nothingHeld : Math.max(-1, heldMs)] as const;
     });
-    const fieldsOf = ({ source, seenMs, stampMs }: SourceNotes): ChainFields => ({
+    const fieldsOf = ({ source, seenMs, stampMs, unconfirmedMs }: SourceNotes): ChainFields => ({
       ...Object.fromEntries(held),
       seen: seenMs,
+      ...(unconfirmedMs > seenMs && { unconfirmed: unconfirmedMs }),
       ...(source.hasTimeFunction && { stamp: stampMs }),
       ...(time?.feed.follows(source) && { follows: 1 }),
     });

@@ -232,21 +232,27 @@ test(
   }),
 );
 
+/** Returns a client that needs 20 seconds to read the description of the first app. */
+function slowlySearching(f: GroupFixture) {
+  const client = createSdk(f.small.cluster, f.process);
+  const admin = client.admin();
+  const list = admin.listOffsets.bind(admin);
+  const delay = f.process.sleep(20_000);
+  admin.listOffsets = async (sources, at, options) => {
+    if (JSON.stringify(sources).includes("enrich-streams-status")) await delay;
+    return list(sources, at, options);
+  };
+  client.admin = () => admin;
+  return client;
+}
+
 test(
   "I137: a latest join waits for a slow search for the writers of its table",
   chained(async (f) => {
     await stopWithBacklog(f);
     await f.create("clicks", 2);
     await f.sdk.producer().send("clicks", { key: "all", value: "click" });
-    const client = createSdk(f.small.cluster, f.process);
-    const admin = client.admin();
-    const list = admin.listOffsets.bind(admin);
-    const delay = f.process.sleep(20_000);
-    admin.listOffsets = async (sources, at, options) => {
-      if (JSON.stringify(sources).includes("enrich-streams-status")) await delay;
-      return list(sources, at, options);
-    };
-    client.admin = () => admin;
+    const client = slowlySearching(f);
     const joined: boolean[] = [];
     const define = ({ stream, table }: Sources) =>
       stream("clicks").leftJoin(table(sales), (_click, sale) => joined.push(sale !== null));
@@ -257,3 +263,32 @@ test(
     expect(joined).toEqual([true]);
   }),
 );
+
+test(
+  "I137: windows wait for a slow search if a restore has removed the producer ids",
+  chained(async (f) => {
+    await stopWithBacklog(f);
+    const records = [11, 1].map((value) => ({ key: "all", value, timestampMs: value }));
+    await f.sdk.producer().sendMany(sales, records);
+    const { app } = await start(f, "r", { ...revenue().options, client: slowlySearching(f) });
+    await f.until(() => app.counts.processed === 2);
+    expect(app.counts.late).toBe(0);
+  }),
+);
+
+for (const isChain of [false, true]) {
+  test(
+    `windows close if the events outrun a constant timestamp (in a chain: ${isChain})`,
+    chained(async (f) => {
+      const timestampMs = Math.floor(f.process.wallMs()) - 20_000;
+      const values = [0, 5_000, 9_000].map((ms) => `${timestampMs + ms}`);
+      const records = values.map((value) => ({ key: "k", value, timestampMs }));
+      await f.sdk.producer().sendMany(isChain ? orders.name : sales.name, records);
+      if (isChain) await start(f, "w", enrich);
+      const { closed, options } = revenue(isChain ? {} : { time: Number });
+      await start(f, "r", options);
+      await f.until(() => closed.length === 2);
+      expect(closed).toEqual([1, 1]);
+    }),
+  );
+}

@@ -104,6 +104,8 @@ export class TimeAdvisor {
     this.topics = [...new Set([...plan.groups.keys(), ...sortingTopics, ...joinedTopics])];
     this.isNeeded =
       plan.joins.length > 0 ||
+      // Times that are ahead of their timestamps may count only once the partition is idle.
+      parts.some(({ sources }) => sources.some((source) => source.hasTimeFunction)) ||
       parts.some(({ nodes }) =>
         nodes.some((node) => node.kind === "operator" && node.time?.needsOrder),
       ) ||

@@ -10,6 +10,8 @@ export interface TimedReader {
   advice: TimeAdvice | null;
   /** The offset of the record that `peek` has found, or else the input's position. */
   readonly nextOffset: number;
+  /** The time of that record if it is ahead of its timestamp but not of the clock, or else -1. */
+  readonly unconfirmedMs?: number;
   /** Whether the next record must wait for slower partitions. */
   readonly isPaused?: boolean;
   /** Whether the watermark comes from the apps that write the input. */

@@ -40,6 +40,7 @@ export class SourceReader implements TimedReader {
   advice: TimeAdvice | null = null;
   /** Whether apps write the partition. Their timestamps are event times, and are not in order. */
   isFollowing = false;
+  unconfirmedMs = -1;
   readonly #options: SourceReaderOptions;
   /** For each scope, the committed watermark, or the later time it was raised to while idle. */
   readonly #raised: Map<string, number>;
@@ -98,6 +99,7 @@ export class SourceReader implements TimedReader {
   peek(): number | null {
     const { input, advice } = this;
     const head = input.peek();
+    this.unconfirmedMs = -1;
     if (head === null) {
       if (advice?.idleWatermarks !== undefined && this.#hasNoTimeSince(advice)) {
         this.#raise(advice.idleWatermarks);
@@ -152,7 +154,11 @@ export class SourceReader implements TimedReader {
     if (isRefused) return "refused";
     if (timeMs > this.#wallMs + clockSkewMsMax) this.#wallMs = this.#options.wallMs();
     const aheadByMs = timeMs - this.#wallMs;
-    if (aheadByMs <= clockSkewMsMax) return timeMs <= sentMs ? "counted" : "ahead";
+    if (aheadByMs <= clockSkewMsMax) {
+      if (timeMs <= sentMs) return "counted";
+      this.unconfirmedMs = timeMs;
+      return "ahead";
+    }
     const boundMs = this.input.source.maxFutureMs ?? maxFutureMsDefault;
     if (aheadByMs <= boundMs) return "ahead";
     this.#checkClock(timeMs, boundMs);

@@ -102,10 +102,14 @@ export class WatermarkFeed implements Feed {
     if (this.#isRepeating) return this.#jobWith(this.#watermarks);
     let index = -1;
     let sortMs = Infinity;
+    let jobSortMs = Infinity;
     let isBlocked = false;
     for (let i = 0; i < this.#readers.length; i++) {
       const reader = this.#readers[i] as TimedReader;
-      const ownMs = reader.peek();
+      const peekedMs = reader.peek();
+      // A record needs its tables up to its own time, even if that time moves no watermark.
+      const isJoined = peekedMs !== null && this.#tables[i]?.length !== 0;
+      const ownMs = isJoined ? Math.max(peekedMs, reader.unconfirmedMs ?? -1) : peekedMs;
       isBlocked ||= ownMs === null && reader.input.isReadInTimeOrder;
       this.#nextMs[i] = ownMs ?? Infinity;
       if (ownMs === null || ownMs > sortMs) continue;
@@ -113,6 +117,7 @@ export class WatermarkFeed implements Feed {
       if (ownMs === sortMs && !this.#tables[index]?.includes(i)) continue;
       index = i;
       sortMs = ownMs;
+      jobSortMs = peekedMs as number;
     }
     this.#isEmpty = index < 0 && !isBlocked;
     if (isBlocked) return null;
@@ -125,7 +130,7 @@ export class WatermarkFeed implements Feed {
     if (sortMs > this.#tablesReadUntilMs(index)) return this.#receive();
     if (next.isPaused && !this.#isAwaited(index)) return null;
     const job = next.runNext();
-    job.sortMs = sortMs;
+    job.sortMs = jobSortMs;
     return job;
   }
 
