@@ -207,6 +207,7 @@ describe("changes", () => {
   test("sordini topic alter changes settings and adds partitions", async () => {
     const requested: unknown[] = [];
     const admin: Partial<Admin> = {
+      listTopics: async () => [],
       alterConfigs: async (changes, how) =>
         void requested.push(how?.validateOnly ? "tried" : changes),
       createPartitions: async (topics, how) =>
