@@ -43,6 +43,13 @@ function errorLines({ lastError }: AppReport): string[] {
   return [`Last error, at ${timeCell(timeMs)}: ${code}: ${message}\n`];
 }
 
+function skippedLines({ counts }: AppReport): string[] {
+  if (!counts?.skippedInReplay) return [];
+  return [
+    `Records skipped in replays, because they were late or failed: ${counts.skippedInReplay}\n`,
+  ];
+}
+
 const instanceColumns: readonly Column<InstanceReport>[] = [
   { title: "INSTANCE", value: ({ address }) => address },
   { title: "HOST", value: ({ host }) => host },
@@ -99,6 +106,7 @@ export function streamsDescribe(context: Context): Command {
           [
             ...table(appColumns, [report]),
             ...errorLines(report),
+            ...skippedLines(report),
             ...table([...nodeColumns, ...countColumns(report)], [...report.nodes.entries()]),
             ...table(instanceColumns, report.instances),
             ...table(taskColumns, report.tasks),

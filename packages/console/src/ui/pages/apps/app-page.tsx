@@ -158,6 +158,13 @@ function Summary({ app }: { app: App }) {
         value={<ProblemCount count={counts?.deadLettered} />}
         detail={deadLetterTopic === null ? "No dead-letter topic" : topicLink(deadLetterTopic)}
       />
+      {Boolean(counts?.skippedInReplay) && (
+        <Stat
+          label="Skipped in replays"
+          value={<ProblemCount count={counts?.skippedInReplay} />}
+          detail="Late or failed when read again"
+        />
+      )}
     </Stats>
   );
 }
