@@ -55,7 +55,7 @@ function reasonToStop({ nodes, subtopologies }: AppDescription, topic: string): 
     return (
       `keys would move away from their state in ${listed(stores)}. First deploy a version that ` +
       "repartitions the topic, with keyBy for a stream or { repartition: true } for a table, and " +
-      "that has new names for the stores which read it."
+      "that has new names for the stores which read it. Its plan() says what else must be new."
     );
   }
   const others = sources.filter((each) => each !== topic);

@@ -5,10 +5,10 @@ import { counted } from "@sordini/base";
 import type { Replay, ReplayRange } from "../contracts/parts.ts";
 import type { Plan } from "../contracts/plan.ts";
 import { listed } from "../errors.ts";
-import { hasStoreAhead } from "../task/replay/closings.ts";
+import { branchAdvice } from "../task/replay/replay-plan.ts";
 import { repartitionAdvice } from "../topology/partition-counts.ts";
 import type { DeploymentStep } from "../types/deployment.ts";
-import { findPart, isLive, type RecordedPart, resetCommand } from "./manifest.ts";
+import { findPart, isLive, type Manifest, type RecordedPart, resetCommand } from "./manifest.ts";
 import {
   commitOf,
   type Facts,
@@ -35,10 +35,7 @@ export interface Subject {
   readonly conflict: string | null;
 }
 
-export interface NeededRange
-  extends OffsetRange,
-    Pick<Replay, "scratch">,
-    Pick<ReplayRange, "needsAll" | "hasBegun"> {}
+export interface NeededRange extends OffsetRange, Pick<ReplayRange, "needsAll" | "hasBegun"> {}
 
 type Action = Exclude<DeploymentStep["action"], "refuse">;
 type Row = (subject: Subject) => string | null;
@@ -230,7 +227,7 @@ function replayObstacle({ replays }: Subject): string | null {
 }
 
 function missingRecords(subject: Subject): string | null {
-  const { plan, part, before, facts, ranges } = subject;
+  const { before, facts, ranges } = subject;
   const isReturning = before !== undefined && !isLive(before);
   const range = ranges
     .filter(({ needsAll, hasBegun }) => needsAll || hasBegun)
@@ -241,22 +238,12 @@ function missingRecords(subject: Subject): string | null {
   if (range === undefined) return null;
   const cause = hasExpired(range, facts) ? "have been deleted" : "have been compacted";
   const records = `records of ${range.topic}-${range.partition} from offset ${range.from}`;
-  if (range.scratch.length === 0) {
-    return `It has missed the ${records}, and some ${cause}. ${rebuildAdvice(subject)}`;
-  }
-  const stores = before === undefined ? range.scratch : [...range.scratch, part.name];
-  return (
-    `It needs the earlier results of ${listed(range.scratch)}, but ${records} ${cause}. Start it ` +
-    `empty with from: "latest"${before === undefined ? "" : " and a new name"}, or rebuild all ` +
-    `of them from the remaining records with ${resetCommand(plan.name, stores)}.`
-  );
+  return `It has missed the ${records}, and some ${cause}. ${rebuildAdvice(subject)}`;
 }
 
 function misplacedKeys(subject: Subject): string | null {
-  const range = rangesBeforeGrowth(subject).find(
-    ({ scratch }) => subject.part.kind === "store" || scratch.length > 0,
-  );
-  if (range === undefined) return null;
+  const [range] = rangesBeforeGrowth(subject);
+  if (range === undefined || subject.part.kind !== "store") return null;
   return (
     `Topic "${range.topic}" has gained partitions, so the older records of a key are in another ` +
     `partition than the newer ones. ${repartitionAdvice}`
@@ -330,32 +317,17 @@ function waitingRecords(subject: Subject): string | null {
 export function noWayBack(subject: Pick<Subject, "part" | "facts" | "proposal">): string | null {
   const { part, facts, proposal } = subject;
   if (isLive(part) === wasLive(facts.recorded, part.topic)) return null;
-  const continues = (topic: string) =>
-    wasLive(facts.recorded, topic) && wasLive(proposal.manifest, topic);
-  const isShort = (topic: string) =>
-    part.sources.includes(topic) &&
-    (facts.logsOf(topic).some(({ start }) => start > 0) || facts.tombstoneMsOf(topic) !== null);
-  const isAhead = (topic: string) =>
-    facts
-      .commitsOf(topic)
-      .some((commit) => commit !== "lost" && hasStoreAhead(commit?.parts ?? ""));
-  const [cause] = proposal.manifest.parts
-    .filter(({ topic }) => part.upstream.includes(topic))
-    .flatMap(({ name, topic, owner, sources, holdsRecords, graceMs }) => {
-      if (owner !== null && sources.includes(owner)) {
-        return holdsRecords && continues(owner) ? "the keyBy before it is sorted" : [];
-      }
-      if (!continues(topic)) return [];
-      const isSame = graceMs === findPart(facts.recorded, topic)?.graceMs;
-      if (!isSame || (graceMs && sources.some(isAhead))) {
-        return `a changed grace period has yet to take full effect in "${name}"`;
-      }
-      return sources.some(isShort) ? `"${name}" before it may lack the history for a replay` : [];
-    });
-  if (cause === undefined) return null;
+  const uses = (manifest: Manifest | null, topic: string) =>
+    wasLive(manifest, topic) ||
+    manifest?.routes.some(({ root, removedIn }) => root === topic && removedIn === null);
+  const kept = part.upstream
+    .filter((topic) => uses(facts.recorded, topic) && uses(proposal.manifest, topic))
+    .map((topic) => findPart(proposal.manifest, topic)?.name ?? topic);
+  if (kept.length === 0) return null;
   return (
-    `It could not catch up on records that it misses, because ${cause}. Once retired, it comes ` +
-    `back only empty, with from: "latest" and a reset or a new name, also in a rollback.`
+    `It could not catch up with ${listed(kept)}, because a replay would need past state. Once ` +
+    'retired, it comes back only empty, with from: "latest" and a reset or a new name, also in a ' +
+    "rollback."
   );
 }
 
@@ -474,6 +446,7 @@ function resetOf({ plan, part, facts }: Subject): string {
 
 function rebuildAdvice(subject: Subject): string {
   const { part, proposal } = subject;
+  if (part.upstream.length > 0) return `It cannot be rebuilt alone. ${branchAdvice}`;
   const owner = findPart(proposal.manifest, part.owner ?? "");
   const renamed = owner ?? part;
   const name = owner === undefined ? "it" : `the ${owner.kind} "${owner.name}"`;

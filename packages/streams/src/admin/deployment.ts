@@ -84,19 +84,14 @@ function tasksOf(subtopology: Subtopology, proposal: Proposal, facts: Facts): Ta
 }
 
 function taskReplaysOf(task: TaskProgress, partition: number): TaskReplay[] {
-  const replays = replaysOf(task);
-  // A replay without targets prepares the next one, whose parts therefore depend on it.
-  return replays.map((replay, index) => {
-    const { targets } = replay.targets.length > 0 ? replay : (replays[index + 1] ?? replay);
-    return { ...replay, targets, partition };
-  });
+  return replaysOf(task).map((replay) => ({ ...replay, partition }));
 }
 
-function rangesOf({ ranges, partition, scratch }: TaskReplay): NeededRange[] {
+function rangesOf({ ranges, partition }: TaskReplay): NeededRange[] {
   return [...ranges].flatMap(([topic, { from, to, ...needs }]) =>
     to === null || from.offset < 0 || from.offset >= to.offset
       ? []
-      : [{ topic, partition, from: from.offset, to: to.offset, ...needs, scratch }],
+      : [{ topic, partition, from: from.offset, to: to.offset, ...needs }],
   );
 }
 
@@ -108,7 +103,7 @@ function unreadRangesOf(part: RecordedPart, facts: Facts): NeededRange[] {
     facts.logsOf(topic).flatMap(({ end }, partition) => {
       const commit = commitOf(facts, topic, partition);
       if (commit === null || commit.offset >= end) return [];
-      return [{ topic, partition, from: commit.offset, to: end, needsAll: true, scratch: [] }];
+      return [{ topic, partition, from: commit.offset, to: end, needsAll: true }];
     }),
   );
 }

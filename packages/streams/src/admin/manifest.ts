@@ -27,13 +27,12 @@ const partSchema = v.object({
   partitions: positive,
   /** The topics whose records have reached the part without passing through another topic. */
   sources: v.array(text),
-  /** The topics of the stores in its task that a replay for it would need. */
+  /** The topics of the stores and sources that it cannot catch up with, if they go on alone. */
   upstream: v.array(text),
   /** For a store that the planner has added, the topic of the part that it serves. */
   owner: v.nullable(text),
   /** Whether it holds results or records back until a watermark has passed them. */
   holdsRecords: v.boolean(),
-  graceMs: v.optional(natural),
   /** The user's topics whose serdes it needs, because it may have the bytes of their records. */
   decodes: v.optional(v.array(text)),
   /** Whether the last topology that had the table kept its replaced rows, for an as-of join. */

@@ -2,7 +2,7 @@
 
 import type { Plan, PlanNode, SourceNode, Subtopology } from "../contracts/plan.ts";
 import type { SourceTime } from "../contracts/time.ts";
-import { ancestryOf } from "../task/replay/replay-plan.ts";
+import { tiesOf } from "../task/replay/replay-plan.ts";
 import { resolvePartitionCounts } from "../topology/partition-counts.ts";
 import { timeUseOf, writesTo } from "../topology/traversal.ts";
 import { findPart, isLive, type Manifest, type RecordedPart } from "./manifest.ts";
@@ -156,12 +156,11 @@ function definedPartsOf(plan: Plan, subtopology: Subtopology, partitions: number
       return {
         ...common,
         sources: sourcesOf(node),
-        upstream: upstreamOf(plan, node).filter((topic) => topic !== changelogTopic),
+        upstream: tiesOf(subtopology, node),
         owner,
         holdsRecords,
         keepsHistory,
         decodes: storesInput(store) ? unmergedTopicsOf(plan, node) : [],
-        graceMs: timeUseOf(node).graceMs ?? 0,
       };
     }
     // A store without an operator has the watermarks of a repartition topic.
@@ -190,8 +189,7 @@ function definedPartsOf(plan: Plan, subtopology: Subtopology, partitions: number
 
 function upstreamOf({ subtopologies }: Plan, node: PlanNode): string[] {
   const whole = subtopologies.find(({ nodes }) => nodes.includes(node)) as Subtopology;
-  const { stores } = ancestryOf(whole, [node]);
-  return stores.map(({ changelogTopic }) => changelogTopic).sort();
+  return tiesOf(whole, node);
 }
 
 /**

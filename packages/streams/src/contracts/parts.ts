@@ -51,13 +51,11 @@ export interface TaskProgress {
 
 /** One pass over a task's inputs, for parts that are behind. */
 export interface Replay {
-  /** The parts that it writes. There are none if it only prepares the next one's scratch copies. */
+  /** The parts that it writes. */
   readonly targets: readonly Part[];
   /** The targets and everything that they are computed from. */
   readonly subtopology: Subtopology;
   readonly ranges: ReadonlyMap<string, ReplayRange>;
-  /** The stores that are computed again in scratch copies, because they are at other positions. */
-  readonly scratch: readonly string[];
   /** The stores that are read as they are now. The replay's changes to them are discarded. */
   readonly borrowed: readonly string[];
   /** If the replay cannot give the right results, this says why, and what to do instead. */

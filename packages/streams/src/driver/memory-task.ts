@@ -16,7 +16,7 @@ import { consumedRecord } from "../task/stored-records.ts";
 import type { MemoryCommit, MemoryState } from "./memory-state.ts";
 import type { MemoryPartition } from "./memory-topic.ts";
 import type { Scenario } from "./scenario.ts";
-import { openInMemory } from "../memory/memory-store.ts";
+import { openInMemory } from "../task/replay/scratch-store.ts";
 
 export interface MemoryTaskOptions
   extends Pick<TaskOptions, "limits" | "keyCheck" | "writerStateOf"> {

@@ -5,7 +5,6 @@ import {
   type StoreChanges,
   type StoreEntry,
 } from "../contracts/store.ts";
-import type { TemporaryStore } from "../task/replay/scratch-store.ts";
 
 /** A local store in memory, for the test driver, the simulator and views without a directory. */
 export class MemoryStore implements LocalStore {
@@ -38,13 +37,6 @@ export class MemoryStore implements LocalStore {
     }
     this.#nextOffset = nextOffset;
   }
-}
-
-/** Opens a scratch copy for a replay in the test driver. */
-export async function openInMemory(): Promise<TemporaryStore> {
-  const store = new MemoryStore();
-  const write = (changes: StoreChanges) => store.apply(changes, 0);
-  return Object.assign(store, { write, close: async () => {} });
 }
 
 /** Returns the position of the first key that is not less than `key`. */

@@ -70,7 +70,6 @@ async function openTemporary(
   };
   return {
     get: (key) => copy.get(key),
-    scan: (range) => copy.scan(range),
     write: (changes) => copy.write(changes, stamp),
     close: () => discard().catch(fail),
   };

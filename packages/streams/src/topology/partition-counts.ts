@@ -4,8 +4,10 @@ import { StreamsError } from "../errors.ts";
 /** The way forward for a topic whose partition count does not fit. */
 export const repartitionAdvice =
   "Repartition each topic whose count differs or has changed: pass { repartition: true } to a " +
-  "table, or call keyBy on a stream. If the app has run, also give new names to the stores that " +
-  'read it, as in table(topic, { name: "rows-2", repartition: true }). The other stores are kept.';
+  "table, or call keyBy on a stream. If the app has run, give such a table a new name, as in " +
+  'table(topic, { name: "rows-2", repartition: true }). Such a stream needs a new branch: a new ' +
+  "keyBy after it and after each stream that it meets, new names for the stores, keyBys and " +
+  "as-of tables of that branch, and new sink topics. The other stores are kept.";
 
 /**
  * Returns the number of tasks of each subtopology, which is also the partition count of its

@@ -127,11 +127,11 @@ test("after compaction, only a table catches up, and only while it has every tom
   expect(app.steps(all, { ...compacted, nowMs: 1_000 }).rows).toMatch(/^refuse/);
 });
 
-test("a store behind another needs complete history, or a rebuild of both", () => {
+test("a store behind another needs an empty start, or a rebuild of both", () => {
   const chained: Version = (input) => input.count("x").changes().count("y");
   const app = new App(one);
-  expect(app.steps(chained).y).toBe("fill");
-  expect(app.steps(chained, expired(1)).y).toMatch(/^refuse.*--store x`/);
+  expect(app.steps(chained, { from: "latest" }).y).toMatch(/^start empty/);
+  expect(app.steps(chained).y).toMatch(/^refuse.*past state of "x"/);
   app.reset("x");
   expect(app.plan(chained, expired(1)).report.isRefused).toBe(false);
 });
@@ -233,7 +233,7 @@ test("a store that could not catch up is added and removed with all instances st
     expect(addition).toMatchObject({ isRefused: false, needsStop: true });
     expect(new App(large, small).plan(small, expired(1)).report.needsStop).toBe(false);
   }
-  expect(new App(chained).plan(one).report.needsStop).toBe(false);
+  expect(new App(chained).plan(one).report.needsStop).toBe(true);
   expect(new App(two).plan(one, expired(1)).report.needsStop).toBe(false);
 });
 

@@ -28,11 +28,21 @@ const scripts: Record<string, Script> = {
   "windows are added and rolled back": addedAndRolledBack([], ["tumbling"]),
   "the same behind a keyBy": addedAndRolledBack(["keyBy"], ["hopping"]),
   "the same with a keyBy of their own": addedAndRolledBack([], ["keyBy", "sessions"]),
-  "the same behind other windows": addedAndRolledBack(["hopping"], ["tumbling"]),
+  "the same for two windows in a row": addedAndRolledBack([], ["hopping", "tumbling"]),
+  "the same behind a latest join": addedAndRolledBack(["latestTable"], ["tumbling"]),
   "the same for timers behind mapAsync": addedAndRolledBack(["mapAsync"], ["timers"]),
   "the same for a join with a new stream": addedAndRolledBack([], ["leftJoin"]),
-  "the same for a join with a new table": addedAndRolledBack([], ["changingTable"]),
+  "the same for a join with a new table": addedAndRolledBack([], ["latestTable"]),
+  "the same for an as-of join behind a new keyBy": addedAndRolledBack(
+    [],
+    ["keyBy", "changingTable"],
+  ),
   "the same for a join of two new keyBys": addedAndRolledBack([], ["keyBy", "rekeyedTable"]),
+  "windows behind running windows need a branch of their own": {
+    fixed: { ...app(["hopping"], ["tumbling"]), firstBranches: 0 },
+    changes: ["expire", "add or remove"],
+    outcomes: ["add or remove: refused", "repartition: fill"],
+  },
   "a schema gains a field": {
     fixed: app([], []),
     changes: ["change the schema", "roll back", "roll back"],
@@ -67,7 +77,7 @@ const scripts: Record<string, Script> = {
   "a join comes back after its table has got another grace period": {
     fixed: app([], ["sessionTable"]),
     changes: ["add or remove", "change the grace period", "add or remove"],
-    outcomes: ["add or remove: refused", "insist with a new sink: fill"],
+    outcomes: ["add or remove: refused", "insisted with success"],
   },
   "the grace period changes while records are late": {
     fixed: { ...app(["keyBy"], ["tumbling"]), hasLateRecords: true },

@@ -7,6 +7,7 @@ import { isLive } from "../../src/admin/manifest.ts";
 import { MemoryApp } from "../../src/driver/memory-app.ts";
 import { randomScenario, type Scenario } from "../../src/driver/scenario.ts";
 import { type DeploymentPlan, StreamsError, type TableReader } from "../../src/index.ts";
+import { branchAdvice } from "../../src/task/replay/replay-plan.ts";
 import { planOf } from "../../src/topology/plans.ts";
 import { collect } from "../runtime/support.ts";
 import type { Change, Episode, History } from "./histories.ts";
@@ -155,26 +156,28 @@ class HistoryRun {
     if (this.#attempt(change, version)) return true;
     if (!insists) return false;
     const branch = choice % version.branches.length;
-    return (
-      this.#attempt("insist with a reset", version, { branch }) ||
-      this.#attempt("insist with a new sink", version, { branch, hasNewSink: true })
-    );
+    const wasTold = (text: string) => String(this.story.at(-1)).includes(text);
+    // No reset of a branch helps if the replay would pass a store of the trunk.
+    const insist = (what: string, hasNewSink: boolean) =>
+      !wasTold('the past state of "trunk') && this.#attempt(what, version, { branch, hasNewSink });
+    const isAccepted =
+      insist("insist with a reset", false) ||
+      insist("insist with a new sink", true) ||
+      (wasTold(branchAdvice) && this.#repartition(version));
+    if (isAccepted) this.story.push("insisted with success");
+    return isAccepted;
   }
 
-  /** Follows the advice for a source that has grown. If that is refused too, the app is reset. */
-  #repartition(): boolean {
+  /** Follows the advice for a grown source or a refused replay, which must be accepted. */
+  #repartition(wanted = this.#versions[0]): boolean {
     this.#checkSinks();
     this.#written.clear();
     this.#follower = null;
     this.#trunkSinceMs = this.#input.expiredMs;
-    const version = { ...this.#versions[0], growth: this.#versions[0].growth + 1 };
-    const isAccepted = this.#attempt("repartition", version);
+    const version = { ...wanted, growth: this.#versions[0].growth + 1 };
+    expectEqual("that the advice is accepted", this.#attempt("repartition", version), true);
     // A partition cannot be removed again, so no earlier version can come back.
     this.#versions.splice(0, Infinity, version);
-    if (isAccepted) return true;
-    for (const { topic } of this.#app.parts) this.#input.topics.delete(topic);
-    this.#app = this.#start(appOf(this.#history, version, this.#outlets), []);
-    this.#noteOutlets();
     return true;
   }
 

@@ -24,7 +24,7 @@ export interface Version {
   /** The schema of the profiles, or null in a history that does not read them. */
   readonly schema: "old" | "new" | null;
   readonly extraGraceMs: number;
-  /** Unless it is 0, a `keyBy` follows the source, and all stores and sinks have this number. */
+  /** Unless it is 0, a `keyBy` follows each source, and all stores and sinks have this number. */
   readonly growth: number;
   /** It is parallel to the branches of the design. */
   readonly branches: readonly BranchVersion[];
@@ -94,19 +94,13 @@ export function outletsOf(
 
 export function appOf(design: Design, version: Version, outlets: readonly Outlet[]) {
   return topology("app", (sources) => {
-    const context = { ...design, ...sources, extraGraceMs: version.extraGraceMs };
+    const { growth, extraGraceMs } = version;
+    const sourcesFor = (name: string) => (growth === 0 ? sources : branchedOff(sources, name));
     const extend = (input: Events, { step, name }: NamedStep) =>
-      steps[step].build(input, { ...context, name });
-    const { growth } = version;
-    const read = (name: string): Events => {
-      const source = sources.stream(topicNamed(name));
-      return growth === 0 ? source : source.keyBy(name, (_value, key) => key);
-    };
-    const trunk = [read(`in_${growth}`)];
+      steps[step].build(input, { ...design, ...sourcesFor(name), extraGraceMs, name });
+    const trunk: Events[] = [sourcesFor(`in_${growth}`).stream(topicNamed("in"))];
     for (const step of named("trunk", design.trunk, `_${growth}`)) {
-      const input = trunk.at(-1) as Events;
-      // A new sink gets the history of a merged stream only through a new store or keyBy.
-      trunk.push(step.step === "merge" ? input.merge(read(step.name)) : extend(input, step));
+      trunk.push(extend(trunk.at(-1) as Events, step));
     }
     trunk.at(-1)?.to(topicNamed(`out-${growth}`));
     const tables = outlets.map((outlet) => {
@@ -126,6 +120,16 @@ export function appOf(design: Design, version: Version, outlets: readonly Outlet
     });
     return { ...Object.fromEntries(tables), ...profilesOf(sources, version) };
   });
+}
+
+/** Follows the advice for a new branch: each stream gets a new `keyBy`, and each table a name. */
+function branchedOff({ stream, table }: Sources, name: string): Sources {
+  type Text = ReturnType<typeof topicNamed>;
+  return {
+    stream: (topic: Text, options?: object) =>
+      stream(topic, options).keyBy(`${name}-own`, (_value, key) => key),
+    table: (topic: Text) => table(topic, { name }),
+  } as unknown as Sources;
 }
 
 export function followerOf(design: Design, { growth }: Version) {

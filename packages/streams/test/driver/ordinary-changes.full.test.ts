@@ -36,6 +36,11 @@ const changes: Record<string, (events: Events, sources: Sources) => void> = {
   ),
   "a new keyBy": beside((events) => windows(events.keyBy("all", String), "new", "other")),
   "a new lookup table": (events, { table }) => original(events.join(table(text("rows")), String)),
+  "a new count behind a new lookup table"(events, { table }) {
+    original(events);
+    events.join(table(text("rows")), String).count("new");
+  },
+  "a new processor": beside((events) => events.process("new", { onRecord() {} })),
   "a removed count": (events) => windows(events),
   "a renamed count"(events) {
     events.count("new");

@@ -86,42 +86,44 @@ describe("after a crash and a rollback at any commit", () => {
       expect(task.outputs).toEqual(["1", "2", "3"]);
     }));
 
-  test("a store behind a live window is filled from a scratch copy", () =>
+  test("a store behind a window is filled only together with it", () =>
     atEveryCommit(async (task, interrupt) => {
-      const extended: Version = (sources) => {
-        const results = closed(sources, "old");
-        results.to(out);
-        list(results, "new");
-      };
+      const extended =
+        (name: string): Version =>
+        (sources) => {
+          const results = closed(sources, name);
+          results.to(out);
+          list(results, "new");
+        };
       task.send("a", 1, 11, 12, 21);
       await task.run(windows("old"));
       task.send("a", 22, 23, 31);
-      await interrupt(extended);
+      await expect(task.run(extended("old"))).rejects.toThrow('the past state of "old"');
+      await interrupt(extended("rebuilt"));
       await task.run(windows("old"));
-      await task.run(extended);
+      await task.run(extended("rebuilt"));
       expect([task.valueOf("new"), task.outputs]).toEqual(["1;2;3;", ["1", "2", "3"]]);
     }));
 
-  test.for([
-    ["latest", "3;3;3;"],
-    ["as-of", "1;3;3;"],
-  ] as const)("history is joined with the %s version of a new table", ([version, expected]) =>
+  test("history is joined with the latest version of a new table, but not as-of", () =>
     atEveryCommit(async (task, interrupt) => {
-      const joined: Version = ({ stream, table }) =>
-        list(
-          stream(a).join(table(b), (_, row) => row, { version }),
-          "new",
-        );
+      const joined =
+        (version: "latest" | "as-of"): Version =>
+        ({ stream, table }) =>
+          list(
+            stream(a).join(table(b), (_, row) => row, { version }),
+            "new",
+          );
       task.send("b", 1, 3);
       task.send("a", 2, 4);
       await task.run(lists("kept"));
-      await interrupt(joined);
+      await expect(task.run(joined("as-of"))).rejects.toThrow('the past state of "b"');
+      await interrupt(joined("latest"));
       task.send("a", 5);
       await task.run(lists("kept"));
-      await task.run(joined);
-      expect(task.valueOf("new")).toBe(expected);
-    }),
-  );
+      await task.run(joined("latest"));
+      expect(task.valueOf("new")).toBe("3;3;3;");
+    }));
 });
 
 describe("if the results of one watermark take several commits (I133)", () => {
@@ -136,7 +138,7 @@ describe("if the results of one watermark take several commits (I133)", () => {
 
   test.for([
     ["a renamed window", large("new"), null],
-    ["a store behind the window", large("old", true), "1;2;"],
+    ["one with a store behind it", large("new", true), "1;2;"],
   ] as const)("%s is refused until the last of them", async ([, next, listed]) => {
     let refusals = 0;
     await atEveryCommit(async (task, interrupt) => {
@@ -248,7 +250,7 @@ test("a replay writes dead letters only for the failures of new operators", asyn
   expect([task.deadLetters, task.valueOf("new")]).toEqual([["1", "2"], "3;"]);
 });
 
-test("a sink does not get rows from a scratch copy that lacks one of its sources", async () => {
+test("joined tables of one source are rebuilt only together", async () => {
   const version =
     (name: string, other: string): Version =>
     ({ stream }) => {
@@ -263,7 +265,7 @@ test("a sink does not get rows from a scratch copy that lacks one of its sources
   task.send("a", 1);
   task.send("b", 2);
   await task.run(version("old", "both"));
-  await expect(task.run(version("new", "both"))).rejects.toThrow('Rebuild "both" too');
+  await expect(task.run(version("new", "both"))).rejects.toThrow('past state of "both"');
   task.outputs.length = 0;
   await task.run(version("new", "rebuilt"));
   expect(task.outputs.at(-1)).toBe("1/2");

@@ -1,7 +1,7 @@
 // A watermark does not always say which results are final: a grace period may have changed, or only
 // some of the due windows may have been committed. So each part commits a mark for each store whose
-// final results it receives. Another store, or a scratch copy, may take over from that store only
-// if it would have the same mark (docs/design/streams-deployments.md#final-results).
+// final results it receives. Another store may take over from that store only if it would have the
+// same mark (docs/design/streams-deployments.md#final-results).
 
 import type { Part, Replay } from "../../contracts/parts.ts";
 import type { OperatorNode, PlanNode } from "../../contracts/plan.ts";
@@ -40,7 +40,6 @@ export class Closings {
     return this.#positions.parts.flatMap((reader) => {
       const holders = reader.sources.flatMap((topic) => this.#misfitsOf(reader, topic));
       if (holders.length === 0) return [];
-      const isReplayed = reader.kind !== "sink" && this.#positions.isBehind(reader);
       const reason =
         `Final results of ${listed(new Set(holders.map(({ name }) => name)))} could be repeated ` +
         `or missing in "${reader.name}", because the earlier ones were closed with other ` +
@@ -49,7 +48,7 @@ export class Closings {
         "closed. Deploy a change of graceMs or of other branches alone, and wait until event " +
         `time has advanced by the grace period. If that does not help, give "${reader.name}" and ` +
         "what follows it new names, including a new sink topic.";
-      return [{ part: isReplayed ? reader : (holders[0] as Part), reason }];
+      return [{ part: holders[0] as Part, reason }];
     });
   }
 
@@ -78,8 +77,7 @@ export class Closings {
   #misfitsOf(reader: Part, topic: string): Part[] {
     const positions = this.#positions;
     const received = positions.marksOf(reader, topic).slice(1);
-    const needsHistory = reader.kind !== "sink" && positions.isBehind(reader);
-    if (received.length === 0 && !needsHistory) return [];
+    if (received.length === 0) return [];
     // A store that has stopped together with the reader continues from its own state.
     const others = this.#holdersIn(reader, topic).filter(
       (store) =>
@@ -99,11 +97,6 @@ export class Closings {
     const marks = store.sources.map((topic) => this.#positions.marksOf(store, topic)[0]);
     return marks.find(Boolean) ?? "";
   }
-}
-
-/** Whether the committed text of a source has a running store that is ahead of its clock. */
-export function hasStoreAhead(text: string): boolean {
-  return text.split("|").some((group) => !group.includes(";") && group.includes(`.${ahead.live}`));
 }
 
 /** A table's sink has none, because a repeated row does no harm. */

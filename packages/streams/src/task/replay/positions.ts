@@ -43,11 +43,6 @@ export class Positions {
     }
   }
 
-  /** Returns where the app began to read a source. */
-  first(topic: string): Position {
-    return { offset: this.#source(topic).firstOffset };
-  }
-
   committed(topic: string): Position {
     return { offset: this.offsets.get(topic) as number, time: this.times.get(topic) };
   }
@@ -96,7 +91,8 @@ export class Positions {
   #addSource(topic: string, text: string | undefined, lives: PartLives): void {
     const committed = this.committed(topic);
     const { firstOffset, entries } = decodeEntries(text ?? String(committed.offset));
-    this.#sources.set(topic, { firstOffset: Math.min(firstOffset, committed.offset), entries });
+    const offset = Math.min(firstOffset, committed.offset);
+    this.#sources.set(topic, { firstOffset: offset, entries });
     // Every part stops here, and those of this topology then continue.
     for (const [id, entry] of [...entries].filter(([, { position }]) => position === null)) {
       entries.delete(id);
@@ -108,8 +104,7 @@ export class Positions {
       const { generation = 0, startsEmpty = part.kind === "clock" && newest?.startsEmpty } =
         lives.get(part.topic) ?? {};
       const known = entries.get(part.id);
-      const start =
-        text === undefined || startsEmpty ? committed : { ...this.first(topic), isFilling: true };
+      const start = text === undefined || startsEmpty ? committed : { offset, isFilling: true };
       if (known?.position && known.generation !== generation) noteReset(entries, known.position);
       const marks = known?.generation === generation ? known.marks : [];
       entries.set(part.id, { generation, position: null, marks });

@@ -5,8 +5,14 @@ import type { PlanNode, Subtopology } from "../../contracts/plan.ts";
 import type { JoinedTopics, SourceTime } from "../../contracts/time.ts";
 import { listed } from "../../errors.ts";
 import { reachable } from "../../reachable.ts";
-import { sourcesOf, storeOf } from "./parts.ts";
+import { partsOf, sourcesOf, storeOf } from "./parts.ts";
 import { isBefore, isSame, Positions } from "./positions.ts";
+
+/** The way forward for a part that no replay can serve. */
+export const branchAdvice =
+  "Give it a branch of its own, with a new keyBy directly after each source stream, new names " +
+  "for all stores, tables and keyBys, and a new sink topic. Or start it empty, with " +
+  'from: "latest" and a name that is new or was reset.';
 
 /** A position in each of some source topics. */
 type Vector = ReadonlyMap<string, Position>;
@@ -15,9 +21,9 @@ type Vector = ReadonlyMap<string, Position>;
 export function replaysOf(progress: TaskProgress): Replay[] {
   const planner = new ReplayPlanner(progress);
   const replays: Replay[] = [];
-  for (let next = planner.next(); next.length > 0; next = planner.next()) {
-    replays.push(...next);
-    for (const replay of next) planner.finish(replay, new Map());
+  for (let next = planner.next(); next !== undefined; next = planner.next()) {
+    replays.push(next);
+    planner.finish(next, new Map());
   }
   return replays;
 }
@@ -38,41 +44,15 @@ export class ReplayPlanner {
     return positions.parts.filter((part) => part.kind !== "sink" && positions.isBehind(part));
   }
 
-  /** Returns the next replay, after the one that prepares its scratch copies, or nothing. */
-  next(): Replay[] {
-    const { positions } = this;
-    const [seed] = this.behind.sort((a, b) => b.sources.length - a.sources.length);
-    if (seed === undefined) return [];
-    const from = new Map(seed.sources.map((topic) => [topic, positions.of(seed, topic)]));
-    const isAtStart = (part: Part, topic: string) =>
-      from.has(topic) && isSame(positions.of(part, topic), from.get(topic) as Position);
-    const members = positions.parts.filter(
-      (part) => part.kind !== "sink" && part.sources.every((topic) => isAtStart(part, topic)),
-    );
-    const moving = members.filter((part) => positions.isBehind(part));
-    const { sinks, to } = this.#sinksAfter(moving, from);
-    const targets = [...moving, ...sinks];
-    const nodes = targets.flatMap((part) => part.nodes);
-    const replay = this.#replayOf(nodes, { targets, members, from, to });
-    const lost = positions.parts.find(
-      (part) =>
-        part.kind === "sink" &&
-        part.sources.some((topic) => positions.of(part, topic).offset < 0) &&
-        part.nodes.some((node) => !isTableSink(node) && follows(node, moving)),
-    );
-    if (lost !== undefined && replay.obstacle === null) {
-      const obstacle =
-        `It is no longer known which results "${lost.topic}" has had, because too many other ` +
-        'parts were retired since. Use a new sink topic, or start empty with from: "latest".';
-      return [{ ...replay, obstacle }];
+  /** Prefers a replay that can run, so a table is filled before the stores that look it up. */
+  next(): Replay | undefined {
+    let refused: Replay | undefined;
+    for (const seed of this.behind.sort((a, b) => b.sources.length - a.sources.length)) {
+      const replay = this.#replayFrom(this.#startOf(seed));
+      if (replay.obstacle === null) return replay;
+      refused ??= replay;
     }
-    const copied = positions.parts
-      .filter(({ kind, name }) => kind === "store" && replay.scratch.includes(name))
-      .flatMap((part) => part.nodes);
-    const first = new Map(seed.sources.map((topic) => [topic, positions.first(topic)]));
-    const isAtFirst = [...from].every(([topic, start]) => isSame(start, positions.first(topic)));
-    if (copied.length === 0 || isAtFirst) return [replay];
-    return [this.#replayOf(copied, { targets: [], members: [], from: first, to: from }), replay];
+    return refused;
   }
 
   /** Moves a replay's targets to the position that it has reached in a source. */
@@ -138,71 +118,109 @@ export class ReplayPlanner {
     return { sinks, to: end };
   }
 
-  #replayOf(nodes: readonly PlanNode[], { targets, members, from, to }: Outline): Replay {
+  /** Parts that feed each other must move together, so the start covers all of their sources. */
+  #startOf(seed: Part): Vector {
+    const behind = this.behind.filter(holdsRecords);
+    const group = reachable([seed], (a) => behind.filter((b) => feeds(a, b) || feeds(b, a)));
+    const startsOf = (part: Part) =>
+      part.sources.map((topic) => [topic, this.positions.of(part, topic)] as const);
+    return new Map([...group, seed].flatMap(startsOf));
+  }
+
+  #replayFrom(from: Vector): Replay {
     const { positions } = this;
+    const isAtStart = (part: Part) =>
+      part.sources.every(
+        (topic) =>
+          from.has(topic) && isSame(positions.of(part, topic), from.get(topic) as Position),
+      );
+    const moving = this.behind.filter(isAtStart);
+    const { sinks, to } = this.#sinksAfter(moving, from);
+    const targets = [...moving, ...sinks];
+    const nodes = targets.flatMap((part) => part.nodes);
     const subtopology = ancestryOf(this.#whole, nodes);
     const fed = sourcesOf(nodes);
-    const isReplayed = (topic: string) => from.has(topic);
-    const isLookedUp = (topic: string) => !isReplayed(topic) && !fed.includes(topic);
-    const others = positions.parts.filter(
-      (part) =>
-        part.kind === "store" &&
-        subtopology.nodes.includes(part.nodes[0] as PlanNode) &&
-        !targets.includes(part),
-    );
-    const tables = others.filter(({ sources }) => sources.some(isLookedUp));
-    // A live table has dropped the old versions that an as-of join needs, so it is loaded again.
-    const hasVersions = (part: Part) =>
-      subtopology.stores.some(({ name, keepsHistory }) => keepsHistory && name === part.name);
-    const reloads = tables.some(
-      (part) => positions.isBehind(part) || part.sources.some(isReplayed) || hasVersions(part),
-    );
-    const upstream = others.filter(({ sources }) => sources.some(isReplayed));
-    const scratch = upstream.filter(
-      (part) => !members.includes(part) || upstream.some(hasVersions),
-    );
-    const borrowed = others.filter(
-      (part) => !scratch.includes(part) && !(reloads && tables.includes(part)),
-    );
-    const partial = scratch.find(({ sources }) =>
-      sources.some((topic) => !isReplayed(topic) && !isLookedUp(topic)),
-    );
     const rangeOf = (topic: string): ReplayRange => {
       const committed = positions.committed(topic);
-      if (isLookedUp(topic)) {
-        return { from: reloads ? positions.first(topic) : committed, to: null, needsAll: false };
-      }
-      // Any other source that is not replayed only shares a sink with the targets.
+      if (!fed.includes(topic)) return { from: committed, to: null, needsAll: false };
+      // A source that is not replayed only shares a sink with the targets.
       const range = { from: from.get(topic) ?? committed, to: to.get(topic) ?? committed };
-      const reads = ({ sources }: Part) =>
-        sources.includes(topic) && range.from.offset < range.to.offset;
-      const starts = targets
+      const starts = moving
         .filter(holdsRecords)
-        .filter(reads)
+        .filter(({ sources }) => sources.includes(topic) && range.from.offset < range.to.offset)
         .map((part) => positions.of(part, topic));
-      const needsAll = scratch.some(reads) || starts.some(({ isFilling }) => !isFilling);
+      const needsAll = starts.some(({ isFilling }) => !isFilling);
       return { ...range, needsAll, hasBegun: starts.some(({ hasBegun }) => hasBegun) };
     };
-    const ranges = new Map(
-      subtopology.sources.map(({ topicName }) => [topicName, rangeOf(topicName)]),
+    const ranges = new Map(subtopology.sources.map(({ topicName: t }) => [t, rangeOf(t)]));
+    const stores = storesIn(subtopology, positions.parts);
+    const borrowed = stores.filter((part) => !moving.includes(part));
+    // The rule: a store either moves with the replay, or the replay needs only its present state.
+    const isUsableNow = (part: Part) =>
+      part.sources.some((topic) => from.has(topic) && fed.includes(topic))
+        ? isAtStart(part)
+        : !positions.isBehind(part) || part.sources.every((topic) => fed.includes(topic));
+    const unusable = stores.filter(
+      (part) =>
+        isSort(part) ||
+        (borrowed.includes(part) && (isJoinedAsOf(subtopology, part) || !isUsableNow(part))),
     );
-    return {
-      targets,
-      subtopology,
-      ranges,
-      scratch: scratch.map(({ name }) => name),
-      borrowed: borrowed.map(({ name }) => name),
-      obstacle: obstacleOf({ targets, subtopology, ranges }, partial),
-    };
+    const obstacle = this.#obstacleOf(moving.filter(holdsRecords), unusable);
+    return { targets, subtopology, ranges, borrowed: borrowed.map(({ name }) => name), obstacle };
+  }
+
+  #obstacleOf(moving: readonly Part[], unusable: readonly Part[]): string | null {
+    const { positions } = this;
+    const namesOf = (parts: readonly Part[]) => listed(parts.map(({ name }) => name));
+    if (moving.length > 0 && unusable.length > 0) {
+      const needed = `the past state of ${namesOf(unusable)}`;
+      return `A replay for ${namesOf(moving)} would need ${needed}. ${branchAdvice}`;
+    }
+    const isFed = (node: PlanNode) => !isTableSink(node) && follows(node, moving);
+    const sinks = positions.parts.filter(({ kind, nodes }) => kind === "sink" && nodes.some(isFed));
+    const lost = [...moving, ...sinks].filter((part) =>
+      part.sources.some((topic) => {
+        const { offset } = positions.of(part, topic);
+        return offset < 0 || (part.kind !== "sink" && offset > positions.committed(topic).offset);
+      }),
+    );
+    if (lost.length === 0) return null;
+    return (
+      `The position of ${namesOf(lost)} is no longer valid, because the app's offsets were moved ` +
+      "back or too many other parts were retired since. Use a new sink topic for a sink, and a " +
+      "new name or `sordini streams reset APP --store NAME` for a store."
+    );
   }
 }
 
-interface Outline {
-  readonly targets: readonly Part[];
-  /** The parts that are at `from`, including those that have no records to replay. */
-  readonly members: readonly Part[];
-  readonly from: Vector;
-  readonly to: Vector;
+/** Returns the topics of the stores and sources that a node could not catch up with by a replay. */
+export function tiesOf(whole: Subtopology, node: PlanNode): string[] {
+  const parts = partsOf(whole);
+  const own = parts.filter(({ nodes }) => nodes.includes(node));
+  const sinks = whole.nodes.filter((sink) => isTableSink(sink) && follows(sink, own));
+  const needed = ancestryOf(whole, [node, ...sinks]);
+  const sources = sourcesOf([node]);
+  const stores = storesIn(needed, parts).filter((part) => !own.includes(part));
+  const before = stores.filter((part) => part.sources.some((topic) => sources.includes(topic)));
+  const isTimed = stores.some((part) => isSort(part) || isJoinedAsOf(needed, part));
+  return [...before.map(({ topic }) => topic), ...(isTimed ? sources : [])].sort();
+}
+
+function storesIn({ nodes }: Subtopology, parts: readonly Part[]): Part[] {
+  return parts.filter((part) => part.kind === "store" && nodes.includes(part.nodes[0] as PlanNode));
+}
+
+/** A position does not say which records of a `keyBy` were waiting to be sorted. */
+function isSort(store: Part): boolean {
+  return store.nodes[0]?.kind === "source";
+}
+
+function isJoinedAsOf({ nodes }: Subtopology, { name }: Part): boolean {
+  return nodes.some((n) => n.kind === "operator" && n.time?.joinsTable && n.reads.includes(name));
+}
+
+function feeds({ kind, nodes: [node] }: Part, { nodes }: Part): boolean {
+  return kind === "store" && reachable(nodes, ({ inputs }) => inputs).includes(node as PlanNode);
 }
 
 /** Whether a part must get every record exactly once. */
@@ -211,7 +229,7 @@ export function holdsRecords({ kind }: Part): boolean {
 }
 
 /** Returns the part of a subtopology that is needed to run some of its nodes. */
-export function ancestryOf(whole: Subtopology, targets: readonly PlanNode[]): Subtopology {
+function ancestryOf(whole: Subtopology, targets: readonly PlanNode[]): Subtopology {
   const ownersOf = (stores: readonly (string | null)[]) =>
     whole.nodes.filter((node) => stores.includes(storeOf(whole, node)));
   const needed = reachable(targets, (node) =>
@@ -246,38 +264,4 @@ function isTableSink(node: PlanNode): boolean {
 /** Whether `a` is before `b` in at least one source. */
 function precedes(a: Vector, b: Vector): boolean {
   return [...a].some(([topic, position]) => isBefore(position, b.get(topic) as Position));
-}
-
-/** `partial` is a store whose scratch copy would lack the records of one of its sources. */
-function obstacleOf(
-  replay: Pick<Replay, "targets" | "subtopology" | "ranges">,
-  partial: Part | undefined,
-): string | null {
-  const names = replay.targets.filter(holdsRecords).map(({ name }) => name);
-  if (names.length === 0) return null;
-  if (partial !== undefined) {
-    return (
-      `The results of ${listed(names)} meet those of "${partial.name}" in a sink, but that store ` +
-      `also reads other topics. Rebuild "${partial.name}" too, or start empty with from: "latest".`
-    );
-  }
-  for (const [topic, { from, to }] of replay.ranges) {
-    // A sorted source holds the others back, even if it has nothing to replay itself.
-    if (replay.subtopology.time?.repartitions.get(topic)?.isSorted) {
-      return (
-        `The history of "${topic}" cannot be replayed for ${listed(names)}, because that keyBy ` +
-        "is sorted for timers or an as-of join, and the order of its earlier records is not " +
-        "recorded. Use a new name and put a new keyBy in front of each of its inputs, or start " +
-        'empty with from: "latest".'
-      );
-    }
-    if (from.offset < 0 || (to !== null && from.offset > to.offset)) {
-      return (
-        `The position of ${listed(names)} in "${topic}" is no longer valid, because the app's ` +
-        "offsets were moved back or too many other stores were retired since. Rebuild with " +
-        "`sordini streams reset APP --store NAME`, or use a new name."
-      );
-    }
-  }
-  return null;
 }

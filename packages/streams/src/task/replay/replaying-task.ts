@@ -1,5 +1,4 @@
 import type { Replay, TaskProgress } from "../../contracts/parts.ts";
-import type { CommittedStore } from "../../contracts/store.ts";
 import type {
   Checkpoint,
   DeadLetter,
@@ -17,10 +16,10 @@ import { createTask } from "../task.ts";
 import { BoundedTask } from "./bounded-task.ts";
 import { Closings } from "./closings.ts";
 import { holdsRecords, ReplayPlanner } from "./replay-plan.ts";
-import { BorrowedStore, ScratchStore, type TemporaryStore } from "./scratch-store.ts";
+import { openInMemory, ScratchStore, type TemporaryStore } from "./scratch-store.ts";
 
 export interface ReplayingTaskOptions extends TaskOptions, TaskProgress {
-  /** Opens an empty store for a scratch copy. */
+  /** Opens an empty store for the changes that a replay does not commit. */
   readonly openTemporary: () => Promise<TemporaryStore>;
   /** Called after each commit of a replay. */
   readonly onReplayed?: ((step: ReplayStep) => void) | undefined;
@@ -58,8 +57,6 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
   readonly #closings: Closings;
   readonly #scratch = new Map<string, ScratchStore>();
   #task: Task;
-  /** The replays that are planned to follow the running one. */
-  #planned: Replay[] = [];
   #seeks = new Map<string, number | null>();
   /** The names of the parts that were behind when the running replay began. */
   #behind: readonly string[] = [];
@@ -99,7 +96,7 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
     const task = this.#task;
     if (!(task instanceof BoundedTask) || !task.needs(topic)) return;
     const { needsAll, hasBegun } = task.replay.ranges.get(topic) ?? {};
-    const { targets } = this.#planned[0] ?? task.replay;
+    const { targets } = task.replay;
     const leavesHole = hasBegun || (task.firstOffsets.has(topic) && targets.some(holdsRecords));
     if (!needsAll && !leavesHole) return;
     const names = listed(targets.filter(holdsRecords).map(({ name }) => name));
@@ -153,18 +150,15 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
   close(): void {
     this.#isClosed = true;
     this.#task.close();
-    this.#dropScratch([]);
+    this.#dropScratch();
   }
 
   #startNext(): Task {
     const { positions, behind } = this.#planner;
-    this.#dropScratch(this.#planned[0]?.scratch ?? []);
-    if (this.#planned.length === 0) this.#planned = this.#planner.next();
-    for (const { obstacle } of this.#planned) {
-      if (obstacle !== null) throw new StreamsError("TOPOLOGY_CHANGED", obstacle);
-    }
+    this.#dropScratch();
+    const replay = this.#planner.next();
+    if (replay?.obstacle) throw new StreamsError("TOPOLOGY_CHANGED", replay.obstacle);
     this.#behind = behind.filter(holdsRecords).map(({ name }) => name);
-    const replay = this.#planned.shift();
     if (replay !== undefined) return this.#startReplay(replay);
     for (const part of positions.parts) {
       for (const topic of part.sources) positions.move(part, topic, positions.committed(topic));
@@ -179,11 +173,10 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
   #startReplay(replay: Replay): Task {
     const { stores: live, offsets, openTemporary } = this.#options;
     for (const { name, changelogTopic } of replay.subtopology.stores) {
-      const isTarget = replay.targets.some(({ topic }) => topic === changelogTopic);
-      if (isTarget || this.#scratch.has(name)) continue;
+      if (replay.targets.some(({ topic }) => topic === changelogTopic)) continue;
       const store = replay.borrowed.includes(name)
-        ? new BorrowedStore(live.get(name) as CommittedStore, openTemporary)
-        : new ScratchStore(openTemporary);
+        ? new ScratchStore(openTemporary, live.get(name))
+        : new ScratchStore(openInMemory);
       this.#scratch.set(name, store);
     }
     for (const topic of offsets.keys()) {
@@ -263,11 +256,8 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
     return new Set(reachable(nodes, ({ inputs }) => inputs));
   }
 
-  #dropScratch(kept: readonly string[]): void {
-    for (const [name, store] of this.#scratch) {
-      if (kept.includes(name)) continue;
-      store.close();
-      this.#scratch.delete(name);
-    }
+  #dropScratch(): void {
+    for (const store of this.#scratch.values()) store.close();
+    this.#scratch.clear();
   }
 }
