@@ -26,6 +26,8 @@ export const appTopics = {
   tallies: "meters-tallies",
   bills: "meters-bills",
   recounts: "meters-recounts",
+  audits: "meters-audits",
+  renamed: "meters-renamed",
 } as const;
 
 export const repartitionTopics: readonly string[] = [
@@ -58,10 +60,11 @@ const visitStores = [
 export const storeNames = [...modeledStores, ...visitStores];
 
 /**
- * The stores that only some versions have: an aggregate before a `keyBy`, one behind it, and
- * windows with a `keyBy` of their own. Each writes to the topic of its name.
+ * The stores that only some versions have: an aggregate before a `keyBy`, one behind it,
+ * windows with a `keyBy` of their own, windows behind a `keyBy` that goes on without them, and
+ * windows that the other versions have under another name. Each writes to the topic of its name.
  */
-export const optionalStores = ["tallies", "bills", "recounts"] as const;
+export const optionalStores = ["tallies", "bills", "recounts", "audits", "renamed"] as const;
 /** A version of the app is the list of its optional stores. */
 export type Version = readonly (typeof optionalStores)[number][];
 

@@ -24,7 +24,9 @@ export function checkOptionalStores(read: ReadCommitted): string | undefined {
   const missing = [
     checkChains(appTopics.tallies, readAll(appTopics.tallies), readings),
     checkChains(appTopics.bills, readAll(appTopics.bills), billed),
-    checkRecounts(readAll(appTopics.recounts), readAll(appTopics.reports)),
+    ...[appTopics.recounts, appTopics.audits, appTopics.renamed].map((topic) =>
+      checkRecounts(topic, readAll(topic), readAll(appTopics.reports)),
+    ),
   ];
   return missing.find((each) => each !== undefined);
 }
@@ -51,26 +53,33 @@ function checkChains(
 
 /** The optional windows must equal the permanent ones, which `checkReports` checks. */
 function checkRecounts(
+  topic: string,
   recounts: readonly TextRecord[],
   reports: readonly TextRecord[],
 ): string | undefined {
   const counts = new Map<string, string>();
-  for (const { window, count } of windowsOf(recounts)) {
-    if (counts.has(window)) throw new InvariantViolation("I139", `${window} was emitted twice`);
+  const lastEndsMs = new Map<string, number>();
+  for (const { window, count, key, endMs } of windowsOf(recounts)) {
+    lastEndsMs.set(key, endMs);
+    if (counts.has(window)) throw new InvariantViolation("I139", `${window} is twice in ${topic}`);
     counts.set(window, count);
   }
-  for (const { window, count } of windowsOf(reports)) {
+  for (const { window, count, key, endMs } of windowsOf(reports)) {
     const recount = counts.get(window);
-    if (recount === undefined) return `${window} is missing in ${appTopics.recounts}`;
+    if (recount === undefined && endMs < (lastEndsMs.get(key) ?? 0)) {
+      throw new InvariantViolation("I139", `${window} was skipped in ${topic}`);
+    }
+    if (recount === undefined) return `${window} is missing in ${topic}`;
     if (recount === count) continue;
     throw new InvariantViolation("I139", `${window} has ${recount} views, but must have ${count}`);
   }
   return undefined;
 }
 
-function windowsOf(records: readonly TextRecord[]): { window: string; count: string }[] {
+function windowsOf(records: readonly TextRecord[]) {
   return records.flatMap(({ key, value }) => {
     const [, count, endMs] = /^(\d+) views until (\d+)/.exec(value ?? "") ?? [];
-    return count === undefined ? [] : [{ window: `the window of ${key} until ${endMs}`, count }];
+    const window = `the window of ${key} until ${endMs}`;
+    return count === undefined ? [] : [{ window, count, key, endMs: Number(endMs) }];
   });
 }

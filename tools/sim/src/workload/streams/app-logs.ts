@@ -24,7 +24,9 @@ import type { SimCluster } from "../../cluster/sim-cluster.ts";
 
 const followedTopics = [
   ...Object.values(appTopics),
-  ...[...storeNames, ...optionalStores, "recounted-time"].map(changelogOf),
+  ...[...storeNames, ...optionalStores, "original", "recounted-time", "audited-time"].map(
+    changelogOf,
+  ),
   statusTopic,
 ];
 

@@ -84,10 +84,7 @@ export class AppInstance {
     const { world, counts } = this.#options.cluster;
     const callMsMax = this.#chance.pick([1, 20, 150]);
     const plan = withRecordsAheadMax(
-      planApp(
-        () => this.process.sleep(this.#chance.within(0, callMsMax)),
-        this.#options.version ?? [],
-      ),
+      planApp(() => this.process.sleep(this.#chance.within(0, callMsMax)), this.#options.version),
       this.#chance.pick([10, 1_000, 1_000]),
     );
     try {

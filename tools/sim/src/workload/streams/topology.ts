@@ -21,7 +21,7 @@ import {
  * Builds the app that `checkers/streams/model.ts` describes. Its results depend only on the order
  * of records within partitions. `wait` simulates a call to another service.
  */
-export function planApp(wait: () => Promise<void>, version: Version): Plan {
+export function planApp(wait: () => Promise<void>, version: Version | null): Plan {
   const jsonTopic = <T>(name: string) => ({ name, value: json<T>() });
   const app = topology(appName, ({ stream, table }) => {
     const source = stream(jsonTopic<Reading>(appTopics.readings), {
@@ -79,7 +79,7 @@ export function planApp(wait: () => Promise<void>, version: Version): Plan {
       stream(jsonTopic<Title>(appTopics.promotions), { time: ({ timeMs }) => timeMs }),
     );
     reportStaleRows(byPage, table(jsonTopic<number>(appTopics.revisions), { name: "revisions" }));
-    addOptionalStores(version, { source, byAccount, visits });
+    if (version !== null) addOptionalStores(version, { source, byAccount, visits });
   });
   return planOf(app);
 }
@@ -104,14 +104,18 @@ function addOptionalStores(version: Version, { source, byAccount, visits }: Bran
       .to({ name: appTopics[name], value: json<Chain>() });
   if (version.includes("tallies")) addChains("tallies", source);
   if (version.includes("bills")) addChains("bills", byAccount);
-  if (!version.includes("recounts")) return;
-  visits
-    .keyBy("recounted", ({ page }) => page)
-    .window(tumbling({ sizeMs: visitSettings.sizeMs, graceMs: visitSettings.graceMs }))
-    .count("recounts")
-    .closed()
-    .map((count, _page, { endMs }) => `${count} views until ${endMs}`)
-    .to({ name: appTopics.recounts, key: string, value: string });
+  const byPage = (name: string) => visits.keyBy(name, ({ page }) => page);
+  const addWindows = (name: string, pages: Stream<string, Visit>, sink: string) =>
+    pages
+      .window(tumbling({ sizeMs: visitSettings.sizeMs, graceMs: visitSettings.graceMs }))
+      .count(name)
+      .closed()
+      .map((count, _page, { endMs }) => `${count} views until ${endMs}`)
+      .to({ name: sink, key: string, value: string });
+  if (version.includes("recounts")) addWindows("recounts", byPage("recounted"), appTopics.recounts);
+  const audited = byPage("audited");
+  if (version.includes("audits")) addWindows("audits", audited, appTopics.audits);
+  addWindows(version.includes("renamed") ? "renamed" : "original", audited, appTopics.renamed);
 }
 
 /** Returns a plan whose source partitions pause when they are this far ahead of the slowest one. */

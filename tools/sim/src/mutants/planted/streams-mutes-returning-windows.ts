@@ -1,0 +1,17 @@
+import type { Mutant } from "../mutant.ts";
+import { deploymentsFocus } from "../streams-focus.ts";
+
+export default {
+  name: "streams-mutes-returning-windows",
+  what: "A replay mutes the sink of windows that come back, so the missed results are lost.",
+  focus: deploymentsFocus,
+  breaks: ["I139", "L15"],
+  edits: [
+    {
+      file: "packages/streams/src/task/replay/replay-plan.ts",
+      fragment: "isMuted ||= isAhead;",
+      replacement:
+        "isMuted ||= isAhead || (!own.isFilling && positions.marksOf(part, topic).length > 1);",
+    },
+  ],
+} satisfies Mutant;
