@@ -68,7 +68,7 @@ const cases: Record<string, Partial<History> & { readonly reaches: readonly Boun
   "a table changes for hours while its stream is silent": {
     reaches: ["periodVersionsMin"],
     trunk: ["changingTable"],
-    branches: [{ depth: 1, chain: [] }],
+    branches: [{ depth: 0, chain: [] }],
     episodes: [
       episode(100, "crash", () => ({ source: pick(0, 1) })),
       episode(205_000, "crash", () => ({ source: 1, advanceMs: 50 })),
