@@ -51,7 +51,7 @@ const misfits = [
   lateSource,
 ];
 const replayRefusals = [repeatedResults, replayObstacle, missingRecords, misplacedKeys];
-const replayWarnings = [partialHistory, boundedVersions, mutedHistory, repeatedCalls, mixedOrder];
+const replayWarnings = [partialHistory, mutedHistory, repeatedCalls, mixedOrder];
 
 const table: Readonly<Record<Action, { refusals: readonly Row[]; warnings: readonly Row[] }>> = {
   keep: { refusals: misfits, warnings: [] },
@@ -362,14 +362,6 @@ function partialHistory(subject: Subject): string | null {
   const topics = incompleteSourcesOf(subject);
   if (topics.length === 0) return null;
   return `It will lack the oldest records, which are no longer in ${listed(topics)}.`;
-}
-
-function boundedVersions({ part, ranges }: Subject): string | null {
-  if (!part.keepsHistory || ranges.length === 0) return null;
-  return (
-    "It keeps only a bounded history while it is replayed. If a partition has over 100,000 " +
-    "updates, the oldest records of a stream that is joined as-of can be late."
-  );
 }
 
 function repeatedCalls({ replays }: Subject): string | null {

@@ -60,7 +60,7 @@ export class TableHistory {
     this.#store.put(keyOf(entryKey, kept), text);
     this.#store.put(`h${entryKey}`, `${first} ${kept + 1}`);
     this.#store.put(scheduledKey(untilMs, entryKey), "version");
-    if (isNeeded) this.#bound(untilMs);
+    if (isNeeded && !this.#store.expectsBacklog?.()) this.#bound(untilMs);
   }
 
   /** Returns the entry of the last update whose time is at most `timeMs`. */
@@ -84,7 +84,7 @@ export class TableHistory {
       return;
     }
     this.#store.delete("#period");
-    if (startMs <= this.#store.timeMs || this.#store.expectsBacklog?.()) return;
+    if (startMs <= this.#store.timeMs) return;
     this.#store.put("#truncated", String(startMs));
     this.#store.raiseTime(startMs);
   }

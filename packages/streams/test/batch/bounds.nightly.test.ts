@@ -53,7 +53,7 @@ const cases: Record<string, Partial<History> & { readonly reaches: readonly Boun
     branches: [{ depth: 1, chain: [pick<StepName>("tumbling", "sessions")] }],
     firstBranches: 0,
     episodes: [
-      episode(110_000, "add or remove"),
+      episode(200_000, "add or remove"),
       { ...episode(2_000, "roll back"), runs: randomBelow(rng, 10) },
       episode(2_000, "roll back"),
     ],
@@ -68,11 +68,11 @@ const cases: Record<string, Partial<History> & { readonly reaches: readonly Boun
   "a table changes for hours while its stream is silent": {
     reaches: ["periodVersionsMin"],
     trunk: ["changingTable"],
-    branches: [{ depth: 0, chain: [] }],
+    branches: [{ depth: 1, chain: [] }],
     episodes: [
       episode(100, "crash", () => ({ source: pick(0, 1) })),
       episode(205_000, "crash", () => ({ source: 1, advanceMs: 50 })),
-      episode(1_000, "rebuild a branch", () => ({ source: pick(0, 1) })),
+      episode(1_000, "rename", () => ({ source: pick(0, 1) })),
     ],
   },
   "the keys show their partitioner": {

@@ -120,9 +120,11 @@ export class TaskTime {
 
   /**
    * Whether an as-of join may still get a backlog that is far older than its table. Topics that
-   * apps write are not in time order, so the two sides cannot be read in step.
+   * apps write are not in time order, so the two sides cannot be read in step. A replay fills a
+   * table before the records of a new `keyBy` arrive.
    */
   readonly expectsBacklog = (): boolean => {
+    if (this.#options.endTimes !== undefined) return true;
     const isFed = (topic: string) => this.#options.writerStateOf?.(topic) === "apps";
     return this.#plan.joins.some(
       ({ stream, table, upstream }) =>
