@@ -54,7 +54,8 @@ import { customers, lines, orders, shop, totals } from "./shop.mjs";
 await using cluster = await startCluster({ brokers: 1 });
 await using client = new Client({ bootstrap: cluster.bootstrap });
 const topics = [lines, orders, customers, totals];
-await client.admin().createTopics(topics.map(({ name }) => ({ name, partitions: 2 })));
+const config = { "retention.ms": "-1" }; // The events are from 1970.
+await client.admin().createTopics(topics.map(({ name }) => ({ name, partitions: 2, config })));
 const producer = client.producer();
 await producer.send(lines, { value: "Kafka, kafka" });
 await producer.send(customers, { key: "k", value: { country: "CZ" }, timestampMs: 0 });

@@ -77,7 +77,7 @@ test("two versions pass tasks back and forth, and the new one's state is exact",
       .to(out);
     return {
       totals,
-      updates: totals.changes().count("updates"),
+      updates: keyed.count("recounted").changes().count("updates"),
       joined: all.join(table(rows.source), (value) => value).count("joined"),
       rekeyed: all.keyBy("own", (value) => value).count("rekeyed"),
     };
