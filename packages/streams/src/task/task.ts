@@ -207,7 +207,7 @@ class StagedTask implements Task {
     this.#results.add(job);
   }
 
-  /** Call it after the stores have made their checkpoints. */
+  /** Compares each store's checkpointed time with its watermark. Checkpoint the stores first. */
   #closings(): Map<string, ClosingState> {
     const stateOf = (store: BufferedStore, clockMs: number): ClosingState => {
       const timeMs = store.checkpointedTimeMs;

@@ -26,7 +26,7 @@ export interface Version {
   readonly extraGraceMs: number;
   /** Unless it is 0, a `keyBy` follows each source, and all stores and sinks have this number. */
   readonly growth: number;
-  /** It is parallel to the branches of the design. */
+  /** This version's settings for each branch of the topology, by the branch's index. */
   readonly branches: readonly BranchVersion[];
 }
 

@@ -90,7 +90,7 @@ interface Branches {
   readonly visits: Stream<string | null, Visit>;
 }
 
-/** Adds what `checkers/streams/deployments.ts` describes. */
+/** Adds the stores that only some versions of the app have, so that deployments replay them. */
 function addOptionalStores(version: Version, { source, byAccount, visits }: Branches): void {
   const addChains = (name: "tallies" | "bills", readings: Stream<string | null, Reading>) =>
     readings
