@@ -1,4 +1,5 @@
 export * from "./assert.ts";
+export * from "./background-scheduler.ts";
 export * from "./bounded-map.ts";
 export * from "./budget.ts";
 export { anonymousPrincipal, type Share } from "./principal-shares.ts";

@@ -1,0 +1,113 @@
+import { Fifo } from "./fifo.ts";
+import type { Clock, Timers } from "./ports.ts";
+import type { Steps } from "./steps.ts";
+
+/** The ports of the event loop on which background work runs. */
+export interface EventLoop {
+  readonly clock: Pick<Clock, "monotonicMs">;
+  readonly timers: Timers;
+}
+
+/** A request needs about ten ticks, and may wait for one slice in each. */
+const sliceMsMin = 0.2;
+const sliceMsMax = 5;
+/** On a saturated event loop, background work gets 1 ms for every 3 ms of other work. */
+const foregroundWeight = 3;
+/** This ends a slice in the simulator, where time stands still while code runs. */
+const stepsPerSliceMax = 1_000;
+const tasksPerSliceMax = 16;
+
+const schedulers = new WeakMap<Timers, BackgroundScheduler>();
+
+/**
+ * Returns the scheduler that all background jobs of an event loop share. A process has one `Timers`
+ * object, which therefore identifies its event loop.
+ */
+export function backgroundOf({ clock, timers }: EventLoop): BackgroundScheduler {
+  let scheduler = schedulers.get(timers);
+  if (scheduler === undefined) {
+    scheduler = new BackgroundScheduler({ clock, timers });
+    schedulers.set(timers, scheduler);
+  }
+  return scheduler;
+}
+
+export type { BackgroundScheduler };
+
+/**
+ * Gives all background jobs together one time slice per event-loop tick, round robin
+ * (docs/design/background-work.md). A job checks before each step, and so also after any I/O:
+ *
+ *     if (background.shouldYield()) await background.nextSlice();
+ *
+ * A step should take at most about 0.1 ms. The queue has one entry for each waiting job, so the
+ * owners of the jobs bound it.
+ */
+class BackgroundScheduler {
+  readonly #loop: EventLoop;
+  readonly #waiting = new Fifo<() => void>();
+  #isScheduled = false;
+  #scheduledAtMs = 0;
+  #sliceEndMs = Number.NEGATIVE_INFINITY;
+  #stepsLeft = 0;
+
+  constructor(loop: EventLoop) {
+    this.#loop = loop;
+  }
+
+  /** Counts one step, and returns whether it must wait for `nextSlice`. Reads the clock. */
+  shouldYield(): boolean {
+    return --this.#stepsLeft < 0 || this.#loop.clock.monotonicMs() >= this.#sliceEndMs;
+  }
+
+  /** Resolves when the caller may take at least one step. Callers resume in order. */
+  nextSlice(): Promise<void> {
+    return new Promise((resolve) => this.enqueue(resolve));
+  }
+
+  /** Like `nextSlice`, but with a callback, which is never called synchronously. */
+  enqueue(task: () => void): void {
+    this.#waiting.push(task);
+    if (!this.#isScheduled) this.#schedule();
+  }
+
+  /** Runs a computation in slices. Resolves with its result, and rejects if it throws. */
+  async run<T>(steps: Steps<T>): Promise<T> {
+    for (;;) {
+      if (this.shouldYield()) await this.nextSlice();
+      const step = steps.next();
+      if (step.done === true) return step.value;
+    }
+  }
+
+  /**
+   * A job resumes in a microtask, after its task has returned. Each task therefore starts from a
+   * callback of its own, which sees how much time the previous job has left.
+   */
+  #schedule(): void {
+    const { clock, timers } = this.#loop;
+    this.#isScheduled = true;
+    this.#scheduledAtMs = clock.monotonicMs();
+    const count = Math.min(this.#waiting.length, tasksPerSliceMax);
+    timers.soon(this.#startSlice);
+    for (let index = 1; index < count; index++) timers.soon(this.#continueSlice);
+    timers.soon(this.#endSlice);
+  }
+
+  readonly #startSlice = (): void => {
+    const now = this.#loop.clock.monotonicMs();
+    const shareMs = (now - this.#scheduledAtMs) / foregroundWeight;
+    this.#sliceEndMs = now + Math.min(Math.max(shareMs, sliceMsMin), sliceMsMax);
+    this.#stepsLeft = stepsPerSliceMax;
+    this.#waiting.shift()?.();
+  };
+
+  readonly #continueSlice = (): void => {
+    if (!this.shouldYield()) this.#waiting.shift()?.();
+  };
+
+  readonly #endSlice = (): void => {
+    this.#isScheduled = false;
+    if (this.#waiting.length > 0) this.#schedule();
+  };
+}
