@@ -185,7 +185,7 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
 }
 
 function createReplication(options: BrokerOptions, shared: Shared, state: StartedState) {
-  const { config, peers, timers, rng, log } = options;
+  const { config, peers, clock, timers, rng, log } = options;
   const { clusterId, nodeId, incarnationId, replicationListener, selectsByRack } = config;
   const { partitions, view, client } = shared;
   const { brokerEpoch } = state;
@@ -206,6 +206,7 @@ function createReplication(options: BrokerOptions, shared: Shared, state: Starte
       partitions,
       throttle,
       peers,
+      clock,
       timers,
       rng,
       log,

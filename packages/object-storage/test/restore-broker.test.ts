@@ -3,7 +3,7 @@ import type { GroupsApi, ShareStateStore } from "@sordini/broker/feature";
 import { callFrom } from "@sordini/broker/test-client";
 import type { PartitionRef } from "@sordini/metadata";
 import { restorePendingKey, restoreTimeKey } from "@sordini/model";
-import { BatchBuilder, stampBatch } from "@sordini/records";
+import { BatchBuilder, crcAt, crcAtByte, expectedCrcAfter, stampBatch } from "@sordini/records";
 import { expect, test } from "vitest";
 import { progressAt } from "@sordini/coordinators";
 import { TieredTopic } from "./tiered-topic.ts";
@@ -39,6 +39,22 @@ test("tiered partitions share a bounded part of the disk, even while uploads fai
     }
   }
   expect(store.onCall).toBeNull();
+});
+
+test("invalid CRCs are refused even if they cancel out over the request", async () => {
+  const { ref, leader, finish } = await startUploading({ configs: pending });
+  const request = requestOf(ref, 0);
+  const second = request.batches.length;
+  const batches = Buffer.concat([request.batches, requestOf(ref, 1).batches]);
+  const mismatch = () =>
+    crc32c(batches) ^ expectedCrcAfter(batches, second, expectedCrcAfter(batches, 0, 0));
+  batches.writeInt32BE(0, crcAtByte);
+  batches.writeInt32BE(crcAt(batches, second) ^ mismatch(), second + crcAtByte);
+  expect(mismatch()).toBe(0);
+  expect(await finish(leader().api.restoreRecords({ ...request, batches }, call))).toEqual({
+    error: "INVALID_RECORD",
+    message: "The restored batches have an invalid CRC at offset 0",
+  });
 });
 
 test("retention waits until a topic has opened", async () => {

@@ -1,4 +1,4 @@
-import type { Crc32c } from "@sordini/base";
+import { type Crc32c, crc32cOfRange, crc32cOfSuffix } from "@sordini/base";
 import {
   attributesAtByte,
   batchLengthEndsAtByte,
@@ -35,6 +35,21 @@ export function wholeBatchesEnd(bytes: Uint8Array, start = 0): number {
 export function isBatchIntact(bytes: Uint8Array, position: number, crc32c: Crc32c): boolean {
   const end = position + batchSizeAt(bytes, position);
   return crc32c(bytes.subarray(position + attributesAtByte, end)) === crcAt(bytes, position);
+}
+
+/**
+ * Returns what `crc32c(batch, seed)` gives if the batch at `position` is intact, but reads only its
+ * first 21 bytes. The stored CRC stands in for the rest, because a CRC is linear. Chained over a
+ * record set, this lets one call of `crc32c` verify all of its batches.
+ *
+ * One batch with an invalid CRC is always detected. The errors of several cancel out with a
+ * probability of 2^-32, but a client could construct such batches, so use `isBatchIntact` on those.
+ */
+export function expectedCrcAfter(bytes: Uint8Array, position: number, seed: number): number {
+  const crc = crc32cOfRange(bytes, { start: position, end: position + attributesAtByte, seed });
+  const followedByBytes = batchSizeAt(bytes, position) - attributesAtByte;
+  // Adding a prefix to a CRC is the same exclusive or as removing it.
+  return crc32cOfSuffix(crcAt(bytes, position), { crc, followedByBytes });
 }
 
 function holdsWholeBatch(bytes: Uint8Array, position: number): boolean {

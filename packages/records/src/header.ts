@@ -86,26 +86,16 @@ export interface LocatedBatch {
  * the codec is unknown, or a 64-bit field exceeds 2^53 - 1.
  */
 export function readBatchHeader(bytes: Uint8Array, position: number): BatchHeader {
-  if (bytes.length - position < batchOverheadBytes) {
-    throw new MalformedError(
-      `a batch header needs ${batchOverheadBytes} bytes at ${position}, of ${bytes.length}`,
-    );
-  }
-  const magic = magicAt(bytes, position);
-  if (magic !== 2) throw new MalformedError(`batch at ${position} has magic ${magic}, not 2`);
+  const compression = checkFormat(bytes, position);
   const sizeBytes = batchSizeAt(bytes, position);
-  const attributes = int16At(bytes, position + attributesAtByte);
-  const compression = codecFromNumber(codecNumberAt(bytes, position));
-  if (compression === undefined) {
-    throw new MalformedError(`batch at ${position} has an unknown compression codec`);
-  }
+  const attributes = attributesAt(bytes, position);
   const baseOffset = baseOffsetAt(bytes, position);
   const nextOffset = nextOffsetAt(bytes, position);
   return {
     baseOffset,
     batchLength: sizeBytes - batchLengthEndsAtByte,
     leaderEpoch: int32At(bytes, position + leaderEpochAtByte),
-    magic,
+    magic: 2,
     crc: crcAt(bytes, position),
     attributes,
     compression,
@@ -115,7 +105,7 @@ export function readBatchHeader(bytes: Uint8Array, position: number): BatchHeade
     lastOffsetDelta: int32At(bytes, position + lastOffsetDeltaAtByte),
     baseTimestamp: int64At(bytes, position + baseTimestampAtByte),
     maxTimestamp: maxTimestampAt(bytes, position),
-    producerId: int64At(bytes, position + producerIdAtByte),
+    producerId: producerIdAt(bytes, position),
     producerEpoch: int16At(bytes, position + producerEpochAtByte),
     baseSequence: int32At(bytes, position + baseSequenceAtByte),
     recordCount: int32At(bytes, position + recordCountAtByte),
@@ -123,6 +113,30 @@ export function readBatchHeader(bytes: Uint8Array, position: number): BatchHeade
     lastOffset: nextOffset - 1,
     nextOffset,
   };
+}
+
+/** Throws where `readBatchHeader` would, but creates no object. Returns the batch's size. */
+export function checkBatchHeader(bytes: Uint8Array, position: number): number {
+  checkFormat(bytes, position);
+  nextOffsetAt(bytes, position);
+  int64At(bytes, position + baseTimestampAtByte);
+  maxTimestampAt(bytes, position);
+  producerIdAt(bytes, position);
+  return batchSizeAt(bytes, position);
+}
+
+/** Checks that a whole header of version 2 is present, and returns its codec. */
+function checkFormat(bytes: Uint8Array, position: number): CompressionCodec {
+  if (bytes.length - position < batchOverheadBytes) {
+    throw new MalformedError(
+      `a batch header needs ${batchOverheadBytes} bytes at ${position}, of ${bytes.length}`,
+    );
+  }
+  const magic = magicAt(bytes, position);
+  if (magic !== 2) throw new MalformedError(`batch at ${position} has magic ${magic}, not 2`);
+  const compression = codecFromNumber(codecNumberAt(bytes, position));
+  if (compression !== undefined) return compression;
+  throw new MalformedError(`batch at ${position} has an unknown compression codec`);
 }
 
 // These functions read single fields on hot paths. The caller must ensure that the field is
@@ -150,6 +164,14 @@ export function nextOffsetAt(bytes: Uint8Array, position: number): Offset {
 
 export function leaderEpochAt(bytes: Uint8Array, position: number): Epoch {
   return int32At(bytes, position + leaderEpochAtByte);
+}
+
+export function attributesAt(bytes: Uint8Array, position: number): number {
+  return int16At(bytes, position + attributesAtByte);
+}
+
+export function producerIdAt(bytes: Uint8Array, position: number): number {
+  return int64At(bytes, position + producerIdAtByte);
 }
 
 export function maxTimestampAt(bytes: Uint8Array, position: number): Millis {

@@ -38,12 +38,7 @@ import type { PartitionFailure } from "../api.ts";
 import type { ColdLog } from "../cold-log.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import { attachResponseOf } from "./attach-responses.ts";
-import {
-  firstBatchOffset,
-  hasDeleteHorizon,
-  type PushedRecordSet,
-  validatePushedBatches,
-} from "./pushed-batches.ts";
+import { firstBatchOffset, type PushedRecordSet, validatePushedBatches } from "./pushed-batches.ts";
 import { pushSizeBytes, type ReplicaPosition, type ReplicaPush } from "../replication-stream.ts";
 import { readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
@@ -294,7 +289,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     }
     // A batch gets a delete horizon only after every replica has had it. If this log lacks one, it
     // may hold a value whose tombstone is gone, so it is copied again (docs/adr/0029).
-    if (this.#partition.mayBeRolledBack && hasDeleteHorizon(valid)) {
+    if (this.#partition.mayBeRolledBack && valid.some((each) => each.hasDeleteHorizon)) {
       this.#restart(push, 0, { isOutdated: true });
       return "done";
     }
@@ -340,9 +335,9 @@ export class FollowerReplica implements Role, ReadableReplica {
 
   #append(recordSets: readonly PushedRecordSet[], highWatermark: Offset): void {
     const isCold = (recordSets.at(-1)?.nextOffset ?? 0) <= highWatermark;
-    for (const { bytes, baseOffset, nextOffset, batches } of recordSets) {
+    for (const { bytes, baseOffset, nextOffset, producerBatches } of recordSets) {
       this.#log.append({ bytes, baseOffset, nextOffset, isCold });
-      for (const batch of batches) this.#producers.appended(bytes, batch, batch.header.baseOffset);
+      this.#producers.replicated(bytes, producerBatches);
     }
   }
 

@@ -8,10 +8,11 @@ import {
 } from "@sordini/base";
 import {
   type BatchHeader,
+  batchSizeAt,
   codecNumber,
   isCompacted,
-  iterateBatches,
   type LocatedBatch,
+  nextOffsetAt,
   readMarker,
   recordsCrcOf,
 } from "@sordini/records";
@@ -26,13 +27,14 @@ import {
 import { type LogSnapshot, type PartitionLog, yieldToEventLoop } from "@sordini/storage";
 import { producerReplayOverheadBytes } from "../limits.ts";
 import { dropExcessAborted } from "./aborted-eviction.ts";
+import { ProducerBatchSelector } from "./producer-batches.ts";
 
 /** The producer state that results from a snapshot and the batches after it. */
 export interface Replay {
   readonly table: ProducerTable;
   /** The offset at which the replay of batches began. */
   readonly snapshotEnd: Offset;
-  /** The bytes that were replayed, including an overhead for each batch. */
+  /** The bytes that were replayed, including an overhead for each parsed batch. */
   replayedBytes: number;
 }
 
@@ -190,12 +192,19 @@ async function replayNextBatches(log: PartitionLog, replay: Replay, job: ReplayJ
     `the log has no batch at ${offset}, although that is below its end`,
   );
   const nowMs = job.clock.monotonicMs();
+  const end = job.end();
   for (const bytes of read.recordSets) {
-    for (const batch of iterateBatches(bytes)) {
-      const { header } = batch;
-      if (table.end >= job.end()) return;
-      table.replay(loggedBatchOf(bytes, batch, header.baseOffset), nowMs);
-      replay.replayedBytes += header.sizeBytes + producerReplayOverheadBytes;
+    const selector = new ProducerBatchSelector(bytes);
+    let position = 0;
+    for (let next = table.end; position < bytes.length && next < end; ) {
+      selector.add(position);
+      next = nextOffsetAt(bytes, position);
+      position += batchSizeAt(bytes, position);
+    }
+    replay.replayedBytes += position;
+    for (const batch of selector.batches()) {
+      table.replay(loggedBatchOf(bytes, batch, batch.header.baseOffset), nowMs);
+      replay.replayedBytes += producerReplayOverheadBytes;
     }
   }
 }

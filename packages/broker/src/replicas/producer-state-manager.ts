@@ -225,6 +225,16 @@ export class ProducerStateManager {
     if (table.size > sizeBefore) this.#updateBudget();
   }
 
+  /** Like `appended` for a whole record set, given the batches from a `ProducerBatchSelector`. */
+  replicated(bytes: Uint8Array, selected: readonly LocatedBatch[]): void {
+    let skippedBytes = bytes.length;
+    for (const batch of selected) {
+      this.appended(bytes, batch, batch.header.baseOffset);
+      skippedBytes -= batch.header.sizeBytes;
+    }
+    this.#replayBytes += skippedBytes;
+  }
+
   /**
    * Removes up to `countMax` producers that were idle for `idleMs`, and returns how many (I30).
    */

@@ -7,15 +7,20 @@ import {
   type Offset,
 } from "@sordini/base";
 import {
-  deleteHorizonOf,
-  isBatchIntact,
-  iterateBatches,
+  attributesAt,
+  baseOffsetAt,
+  checkBatchHeader,
+  deleteHorizonBit,
+  expectedCrcAfter,
+  leaderEpochAt,
   type LocatedBatch,
+  nextOffsetAt,
   readBatchHeader,
   readMarker,
 } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import type { ReplicaPush } from "../replication-stream.ts";
+import { ProducerBatchSelector } from "./producer-batches.ts";
 
 /** The conditions that pushed batches must meet. */
 export interface Expected {
@@ -29,7 +34,10 @@ export interface PushedRecordSet {
   readonly bytes: Uint8Array;
   readonly baseOffset: Offset;
   readonly nextOffset: Offset;
-  readonly batches: readonly LocatedBatch[];
+  /** Only the batches that the producer state depends on (see `ProducerBatchSelector`). */
+  readonly producerBatches: readonly LocatedBatch[];
+  /** True if any batch has a delete horizon (KIP-534). */
+  readonly hasDeleteHorizon: boolean;
 }
 
 /**
@@ -43,11 +51,15 @@ export function validatePushedBatches(
 ): PushedRecordSet[] | Failure {
   const valid: PushedRecordSet[] = [];
   let next = baseOffset;
-  for (const recordSet of recordSets) {
-    const parsed = validateRecordSet(recordSet, { baseOffset: next, leaderEpoch }, crc32c);
-    if ("error" in parsed) return parsed;
-    valid.push(parsed);
-    next = parsed.nextOffset;
+  try {
+    for (const recordSet of recordSets) {
+      const parsed = validateRecordSet(recordSet, { baseOffset: next, leaderEpoch }, crc32c);
+      valid.push(parsed);
+      next = parsed.nextOffset;
+    }
+  } catch (error) {
+    if (error instanceof MalformedError) return failure("CORRUPT_MESSAGE", error.message);
+    throw error;
   }
   return valid;
 }
@@ -55,46 +67,53 @@ export function validatePushedBatches(
 /**
  * Checks that the batches are complete, have valid CRCs, and ascend from `baseOffset`. Gaps are
  * allowed, because the log accepts them. `pushArrived` detects missing batches from the base
- * offset of the push.
+ * offset of the push. Throws MalformedError.
+ *
+ * A megabyte of history can hold 15,000 batches, so the loop creates no object and calls no native
+ * code for a batch.
  */
 function validateRecordSet(
-  recordSet: Uint8Array,
+  bytes: Uint8Array,
   { baseOffset, leaderEpoch }: Expected,
   crc32c: Crc32c,
-): PushedRecordSet | Failure {
-  const batches: LocatedBatch[] = [];
+): PushedRecordSet {
+  const selector = new ProducerBatchSelector(bytes);
   let next = baseOffset;
+  let expectedCrc = 0;
+  let attributes = 0;
   let position = 0;
-  try {
-    for (const batch of iterateBatches(recordSet)) {
-      const { position: start, header } = batch;
-      if (header.baseOffset < next || header.nextOffset <= header.baseOffset) {
-        return corrupt(`Expected a batch at or after offset ${next}, but got ${header.baseOffset}`);
-      }
-      if (header.leaderEpoch > leaderEpoch) {
-        return corrupt(
-          `The batch at offset ${next} has leader epoch ${header.leaderEpoch}, ` +
-            `which is newer than the leader's epoch ${leaderEpoch}`,
-        );
-      }
-      if (!isBatchIntact(recordSet, start, crc32c)) {
-        return corrupt(`The batch at offset ${next} has an invalid CRC`);
-      }
-      readMarker(recordSet, batch); // This throws now for a marker that could not be applied later.
-      batches.push(batch);
-      next = header.nextOffset;
-      position = start + header.sizeBytes;
+  do {
+    const end = position + checkBatchHeader(bytes, position);
+    if (end > bytes.length) throw new MalformedError(`The batch at offset ${next} is incomplete`);
+    const batchOffset = baseOffsetAt(bytes, position);
+    const nextOffset = nextOffsetAt(bytes, position);
+    if (batchOffset < next || nextOffset <= batchOffset) {
+      throw new MalformedError(
+        `Expected a batch at or after offset ${next}, but got ${batchOffset}`,
+      );
     }
-  } catch (error) {
-    if (error instanceof MalformedError) return corrupt(error.message);
-    throw error;
+    if (leaderEpochAt(bytes, position) > leaderEpoch) {
+      throw new MalformedError(
+        `The batch at offset ${next} has leader epoch ${leaderEpochAt(bytes, position)}, ` +
+          `which is newer than the leader's epoch ${leaderEpoch}`,
+      );
+    }
+    expectedCrc = expectedCrcAfter(bytes, position, expectedCrc);
+    attributes |= attributesAt(bytes, position);
+    selector.add(position);
+    next = nextOffset;
+    position = end;
+  } while (position < bytes.length);
+  if (crc32c(bytes) !== expectedCrc) {
+    throw new MalformedError(
+      `A batch between offsets ${baseOffsetAt(bytes, 0)} and ${next - 1} has an invalid CRC`,
+    );
   }
-  if (position === recordSet.length && next > baseOffset) {
-    return { bytes: recordSet, baseOffset, nextOffset: next, batches };
-  }
-  return corrupt(
-    `Found ${recordSet.length - position} stray bytes after the batch ending at ${next}`,
-  );
+  const producerBatches = selector.batches();
+  // This throws now for a marker that could not be applied later.
+  for (const batch of producerBatches) readMarker(bytes, batch);
+  const hasDeleteHorizon = (attributes & deleteHorizonBit) !== 0;
+  return { bytes, baseOffset, nextOffset: next, producerBatches, hasDeleteHorizon };
 }
 
 /**
@@ -115,15 +134,4 @@ export function firstBatchOffset(
     if (error instanceof MalformedError) return baseOffset; // Validation reports this.
     throw error;
   }
-}
-
-/** Returns true if a batch of the valid record sets has a delete horizon (KIP-534). */
-export function hasDeleteHorizon(recordSets: readonly PushedRecordSet[]): boolean {
-  return recordSets.some(({ batches }) =>
-    batches.some(({ header }) => deleteHorizonOf(header) !== null),
-  );
-}
-
-function corrupt(message: string): Failure {
-  return failure("CORRUPT_MESSAGE", message);
 }

@@ -4,13 +4,15 @@ import { PushWindow } from "./push-window.ts";
 
 /**
  * The partitions of one replication stream that catch up without a throttle. They share a window,
- * and wait here while it is full.
+ * and wait here for space in it and for a background time slice.
  */
 export class BacklogQueue<Partition> {
   readonly window: PushWindow<Partition>;
   readonly #waiting = new Set<Partition>();
   /** The partitions whose next push is being read. Each reserves a whole push in the window. */
   readonly #reading = new Set<Partition>();
+  /** The members of `#reading` whose read has ended. */
+  readonly #ready = new Set<Partition>();
 
   constructor(clock: Clock) {
     this.window = new PushWindow(clock, replicationWindowBytesMax);
@@ -18,7 +20,7 @@ export class BacklogQueue<Partition> {
 
   /** Whether a waiting partition may push now. */
   get hasNext(): boolean {
-    return this.#waiting.size > 0 && this.#isOpen;
+    return this.#ready.size > 0 || (this.#waiting.size > 0 && this.#isOpen);
   }
 
   get #isOpen(): boolean {
@@ -26,25 +28,23 @@ export class BacklogQueue<Partition> {
   }
 
   isWaiting(partition: Partition): boolean {
-    return this.#waiting.has(partition);
+    return this.#waiting.has(partition) || this.#ready.has(partition);
   }
 
-  /** Removes and returns the partition that has waited longest, if it may push now. */
+  /** Lets the partition wait until `shift` returns it. */
+  add(partition: Partition): void {
+    (this.#reading.has(partition) ? this.#ready : this.#waiting).add(partition);
+  }
+
+  /** Removes and returns the partition that has waited longest among those that may push now. */
   shift(): Partition | undefined {
     if (!this.hasNext) return undefined;
-    const [first] = this.#waiting;
-    this.#waiting.delete(first as Partition);
+    const [first] = this.#ready.size > 0 ? this.#ready : this.#waiting;
+    this.release(first as Partition);
     return first;
   }
 
-  /** Returns true if the partition may push now. Otherwise it waits until `shift` returns it. */
-  admit(partition: Partition): boolean {
-    if (this.#reading.delete(partition) || this.#isOpen) return true;
-    this.#waiting.add(partition);
-    return false;
-  }
-
-  /** Keeps an admitted partition's part of the window until its disk read has ended. */
+  /** Keeps a partition's part of the window until its disk read has ended. */
   reserve(partition: Partition): void {
     this.#reading.add(partition);
   }
@@ -53,5 +53,6 @@ export class BacklogQueue<Partition> {
   release(partition: Partition): void {
     this.#waiting.delete(partition);
     this.#reading.delete(partition);
+    this.#ready.delete(partition);
   }
 }

@@ -1,5 +1,6 @@
 import {
   type BrokerEpoch,
+  type Clock,
   type DirectoryId,
   type Failure,
   type LogSink,
@@ -28,6 +29,7 @@ import {
   type ReplicaPosition,
   type ReplicaPush,
 } from "../replication-stream.ts";
+import { DeferredPushes } from "./deferred-pushes.ts";
 import type { ReplicationThrottle } from "./replication-throttle.ts";
 import { WithheldPositions } from "./withheld-positions.ts";
 
@@ -40,6 +42,7 @@ export interface ReplicationReceiverOptions {
   readonly partitions: PartitionTable;
   readonly throttle: ReplicationThrottle;
   readonly peers: Peers;
+  readonly clock: Clock;
   readonly timers: Timers;
   readonly rng: Rng;
   readonly log: LogSink;
@@ -60,6 +63,7 @@ export class ReplicationReceiver {
   readonly #toDetach = new Set<FollowerReplica>();
   readonly #toRetry = new Set<FollowerReplica>();
   readonly #withheld: WithheldPositions;
+  readonly #deferred: DeferredPushes<FollowerReplica>;
   /** An outage lasts until the broker restarts, and keeps the stream open even without replicas. */
   #outage: Outage | undefined;
   #isOutageSent = false;
@@ -77,6 +81,7 @@ export class ReplicationReceiver {
     const { rng } = options;
     this.#backoff = new Backoff({ minMs: reconnectDelayMsMin, maxMs: reconnectDelayMsMax, rng });
     this.#withheld = new WithheldPositions({ ...options, release: (each) => this.report(each) });
+    this.#deferred = new DeferredPushes(options, (replica, push) => this.#apply(replica, push));
   }
 
   /** Schedules an attach of the replica, even if it is already attached. */
@@ -193,6 +198,7 @@ export class ReplicationReceiver {
     this.#reconnect = null;
     this.#toReport.clear();
     this.#withheld.clear();
+    this.#deferred.clear();
     this.#toDetach.clear();
     for (const replica of this.#replicas) replica.streamLost();
   }
@@ -248,9 +254,14 @@ export class ReplicationReceiver {
     this.#backoff.reset();
     for (const push of pushes) {
       const replica = followerReplicaOf(this.#options.partitions.get(push));
-      const isAppended = replica !== null && this.#onPush(replica, push);
-      if (!isAppended) this.#creditToGrant += pushSizeBytes(push);
+      if (replica === null) this.#apply(null, push);
+      else this.#deferred.receive(replica, push);
     }
+  }
+
+  #apply(replica: FollowerReplica | null, push: ReplicaPush): void {
+    const isAppended = replica !== null && this.#onPush(replica, push);
+    if (!isAppended) this.#creditToGrant += pushSizeBytes(push);
     const hasPositions = this.#toAttach.size > 0 || this.#toReport.size > 0;
     if (hasPositions || this.#hasEnoughCredit()) this.#flushSoon();
   }

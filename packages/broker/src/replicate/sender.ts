@@ -1,4 +1,5 @@
 import {
+  backgroundOf,
   type BrokerEpoch,
   chunkBytesMax,
   type Clock,
@@ -71,9 +72,9 @@ interface AttachedPartition extends AttachState {
  * the stream fairly, and idle ones cost nothing. When credit or transport buffer runs out, the
  * sender simply stops reading from the logs, so nothing accumulates in memory.
  *
- * A throttled partition moves from that queue to `catchUps`, which is served only when no other
- * partition has anything to push. Any other partition that is catching up waits in `#backlog` while
- * its pushes would delay those for which commits wait.
+ * A partition that is catching up moves from that queue to `catchUps` if it is throttled, and to
+ * `#backlog` otherwise. No commit waits for these, so their pushes are background work, and travel
+ * in small messages of their own (docs/design/log-reads.md).
  */
 export class ReplicationSender implements SenderEvents, PushSender {
   readonly followerId: NodeId;
@@ -96,6 +97,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
   #readCount = 0;
   #isBlocked = false;
   #isFlushing = false;
+  #isAwaitingSlice = false;
   #isClosed = false;
   /** The partitions that have new offsets to push. They are queued when `#offsetsTimer` fires. */
   readonly #withNewOffsets = new Set<AttachedPartition>();
@@ -282,9 +284,9 @@ export class ReplicationSender implements SenderEvents, PushSender {
   }
 
   #flushSoon(): void {
+    this.#catchUpSoon();
     if (this.#isFlushing || this.#isClosed || this.#isBlocked) return;
-    const hasQueued = this.#queue.length > 0 || this.#backlog.hasNext;
-    if (this.#responses.length === 0 && !hasQueued && this.catchUps.isEmpty) return;
+    if (this.#responses.length === 0 && this.#queue.length === 0) return;
     this.#isFlushing = true;
     this.#options.timers.soon(() => this.#flush());
   }
@@ -295,7 +297,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
     for (let i = 0; i < pushMessagesPerTickMax && pushes < entriesPerStepMax; i++) {
       if (this.#isClosed || this.#isBlocked) return;
       const message = this.#buildMessage();
-      if (message.length === 0) return;
+      if (message.length === 0) return this.#catchUpSoon();
       pushes += message.length;
       this.#isBlocked = !this.#options.stream.push(message);
     }
@@ -313,16 +315,17 @@ export class ReplicationSender implements SenderEvents, PushSender {
       remainingBytes -= this.#charge(response);
     }
     while (remainingBytes > 0 && this.#creditBytes > 0 && message.length < entriesPerStepMax) {
-      const attached = this.#backlog.shift() ?? this.#dequeue();
+      const attached = this.#dequeue();
       if (attached === undefined) break;
       // The partition may have been detached or attached again while it was queued.
       if (this.#attached.get(attached.followers) !== attached) continue;
-      const push = this.#nextUnthrottled(attached, Math.min(remainingBytes, partitionPushBytesMax));
+      if (attached.isReading || this.#moveToBackground(attached)) continue;
+      const push = this.#next(attached, Math.min(remainingBytes, partitionPushBytesMax));
       if (push === null) continue;
       message.push(push);
       remainingBytes -= this.#charge(push);
     }
-    return message.length > 0 ? message : this.#buildCatchUpMessage();
+    return message;
   }
 
   #dequeue(): AttachedPartition | undefined {
@@ -331,28 +334,57 @@ export class ReplicationSender implements SenderEvents, PushSender {
     return attached;
   }
 
-  /** Returns the partition's next push, unless it must wait for the throttle or the window. */
-  #nextUnthrottled(attached: AttachedPartition, bytesMax: number): ReplicaPush | null {
-    // A partition can be in both queues, so its read may have started since it was queued.
-    if (attached.isReading) return null;
-    const { followers } = attached;
-    const isThrottled = this.catchUps.update(followers);
-    if (isThrottled || !followers.isCatchingUp(this.followerId)) {
-      this.#backlog.release(attached);
-      return isThrottled ? null : this.#next(attached, bytesMax);
-    }
-    if (!this.#backlog.admit(attached)) return null;
-    const push = this.#next(attached, bytesMax);
-    if (attached.isReading) this.#backlog.reserve(attached);
-    if (push === null || push.recordSets.length === 0) return push;
-    const end = followers.cursorOf(this.followerId);
-    this.#backlog.window.onSent(attached, { end, bytes: pushSizeBytes(push) });
-    return push;
+  /** Queues the partition for a background push and returns true, if it is catching up. */
+  #moveToBackground(attached: AttachedPartition): boolean {
+    const isThrottled = this.catchUps.update(attached.followers);
+    const isCatchingUp = attached.followers.isCatchingUp(this.followerId);
+    if (isCatchingUp && !isThrottled) this.#backlog.add(attached);
+    else this.#backlog.release(attached);
+    return isCatchingUp;
   }
 
-  /** A throttled push is a message of its own, so that no live push waits for it to arrive. */
-  #buildCatchUpMessage(): readonly ReplicaPush[] {
-    const followers = this.#creditBytes > 0 ? this.catchUps.next() : null;
+  #catchUpSoon(): void {
+    if (this.#isAwaitingSlice || (!this.#backlog.hasNext && this.catchUps.isEmpty)) return;
+    this.#isAwaitingSlice = true;
+    backgroundOf(this.#options).enqueue(() => {
+      this.#isAwaitingSlice = false;
+      this.#catchUp();
+    });
+  }
+
+  /** Sends background pushes until the time slice ends. Throttled partitions come last. */
+  #catchUp(): void {
+    do {
+      if (this.#isClosed || this.#isBlocked || this.#creditBytes <= 0) return;
+      const hasBacklog = this.#backlog.hasNext;
+      const message = hasBacklog ? this.#buildBacklogMessage() : this.#buildThrottledMessage();
+      if (message.length > 0) this.#isBlocked = !this.#options.stream.push(message);
+      else if (!hasBacklog) return;
+    } while (!backgroundOf(this.#options).shouldYield());
+    this.#catchUpSoon();
+  }
+
+  /** Partitions that lack only a few records each, as after a restart, share a message. */
+  #buildBacklogMessage(): readonly ReplicaPush[] {
+    const message: ReplicaPush[] = [];
+    let remainingBytes = Math.min(catchUpChunkBytes, this.#creditBytes);
+    for (let i = 0; i < entriesPerStepMax && remainingBytes > 0; i++) {
+      const attached = this.#backlog.shift();
+      if (attached === undefined) break;
+      const push = this.#next(attached, partitionPushBytesMax);
+      if (attached.isReading) this.#backlog.reserve(attached);
+      if (push === null) continue;
+      const end = attached.followers.cursorOf(this.followerId);
+      const bytes = this.#charge(push);
+      if (push.recordSets.length > 0) this.#backlog.window.onSent(attached, { end, bytes });
+      message.push(push);
+      remainingBytes -= bytes;
+    }
+    return message;
+  }
+
+  #buildThrottledMessage(): readonly ReplicaPush[] {
+    const followers = this.catchUps.next();
     const attached = followers === null ? undefined : this.#attached.get(followers);
     if (attached === undefined || attached.isReading) return [];
     const push = this.#next(attached, catchUpChunkBytes);

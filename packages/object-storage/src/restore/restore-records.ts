@@ -23,7 +23,9 @@ import {
   baseOffsetAt,
   batchOverheadBytes,
   compressionBits,
+  isBatchIntact,
   isCompacted,
+  iterateBatches,
   type LocatedBatch,
   logAppendTimeBit,
   opaqueBatch,
@@ -115,11 +117,15 @@ async function validate(
   if (bytes.length > recordBatchBytesMax) return invalid(`exceed ${recordBatchBytesMax} bytes`);
   const parsed = validatePushedBatches([bytes], { baseOffset: 0, leaderEpoch: Infinity }, crc32c);
   if (isFailure<typeof parsed>(parsed)) return invalid(`are corrupt: ${parsed.message}`);
-  const batches = parsed[0]?.batches ?? [];
+  const batches = [...iterateBatches(bytes)];
   let next = baseOffsetAt(bytes, 0);
   const endMax = Math.min(next + restoredOffsetsMax, Number.MAX_SAFE_INTEGER);
   for (const batch of batches) {
     const { header } = batch;
+    // A client can construct invalid CRCs that cancel out in the check of the whole record set.
+    if (!isBatchIntact(bytes, batch.position, crc32c)) {
+      return invalid(`have an invalid CRC at offset ${header.baseOffset}`);
+    }
     if (header.baseOffset !== next) return invalid(`have a gap at offset ${next}`);
     next = header.nextOffset;
     if (next > endMax) return invalid(`cover more than ${restoredOffsetsMax} offsets`);

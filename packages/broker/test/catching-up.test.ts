@@ -1,0 +1,69 @@
+import { backgroundOf } from "@sordini/base";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { DeferredPushes } from "../src/replicate/deferred-pushes.ts";
+import type { ReplicaPush } from "../src/replication-stream.ts";
+import { TestCluster } from "./cluster.ts";
+import { Mover } from "./moving-cluster.ts";
+
+/** The high watermark of every partition is 100. */
+function receiver() {
+  const { time } = new TestCluster();
+  const applied: string[] = [];
+  const pushes = new DeferredPushes<string>({ clock: time, timers: time }, (name, push) => {
+    applied.push(`${name}@${push.baseOffset}`);
+  });
+  const receive = (name: string, baseOffset: number, recordSets = [new Uint8Array(1)]) => {
+    const push: Partial<ReplicaPush> = { baseOffset, highWatermark: 100, recordSets };
+    pushes.receive(name, push as ReplicaPush);
+  };
+  return { time, applied, pushes, receive };
+}
+
+test("a live push overtakes the history of other partitions", async () => {
+  const { time, applied, receive } = receiver();
+  receive("a", 0);
+  receive("a", 10);
+  receive("b", 0);
+  receive("live", 100);
+  expect(applied).toEqual(["live@100"]);
+  await time.until(() => applied.length === 4);
+  expect(applied).toEqual(["live@100", "a@0", "b@0", "a@10"]);
+});
+
+test("neither a live push nor one without records overtakes its own partition", () => {
+  const { applied, receive } = receiver();
+  for (const name of ["a", "b", "c"]) receive(name, 90);
+  receive("a", 100);
+  receive("b", 0, []);
+  expect(applied).toEqual(["a@90", "a@100", "b@90", "b@0"]);
+});
+
+test("the deferred pushes of a closed stream are never applied", async () => {
+  const { time, applied, pushes, receive } = receiver();
+  receive("a", 0);
+  pushes.clear();
+  receive("b", 0);
+  await time.until(() => applied.length > 0);
+  expect(applied).toEqual(["b@0"]);
+});
+
+test("catching up waits for background time slices, and commits do not", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const { time } = cluster;
+  const old = await cluster.topic("old", { replicas: [1] });
+  const live = await cluster.topic("live", { replicas: [1, 2] });
+  await cluster.at(1).produce(old, ["a"]);
+  // Each broker has a scheduler of its own, so the method is replaced for all of them.
+  const scheduler = backgroundOf({ clock: time, timers: time });
+  const held = vi.spyOn(Object.getPrototypeOf(scheduler) as typeof scheduler, "enqueue");
+  held.mockImplementation(() => undefined);
+  onTestFinished(() => held.mockRestore());
+  new Mover(cluster).start(old, [1, 2]);
+  await time.advance(200);
+  expect(await cluster.at(1).produce(live, ["b"])).not.toHaveProperty("error");
+  expect([cluster.state(old).isr, cluster.state(live).isr]).toEqual([[1], [1, 2]]);
+  const tasks = held.mock.calls.flat();
+  held.mockRestore();
+  for (const task of tasks) task();
+  await time.until(() => cluster.state(old).isr.length === 2);
+});
