@@ -108,7 +108,7 @@ let slabUsed = 0;
  * Returns zeroed bytes. Small arrays share a buffer, as those of `Buffer.allocUnsafe` do, because
  * a buffer of their own costs ten times as much. No byte is ever handed out twice.
  */
-function allocateBytes(length: number): Uint8Array {
+export function allocateBytes(length: number): Uint8Array {
   if (length > slabBytes / 2) return new Uint8Array(length);
   if (slabUsed + length > slab.byteLength) {
     slab = new ArrayBuffer(slabBytes);

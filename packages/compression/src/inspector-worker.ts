@@ -7,6 +7,7 @@ import {
   type BatchHeader,
   inspectRecords,
   type RecordsQuery,
+  type RecordsQueryResult,
   producedDecompressedBytesDefault,
 } from "@sordini/records";
 import { nodeCompression } from "./node-compression.ts";
@@ -39,7 +40,7 @@ parentPort?.on("message", (message: WorkerMessage) => {
   const { header, query, bytesMax } = message;
   const decompression = { compression: nodeCompression, bytesMax };
   const result = inspectRecords({ header, block }, query, decompression);
-  const respond = () => parentPort?.postMessage(result, []);
+  const respond = () => parentPort?.postMessage(result, transferablesOf(result));
   if (externalBytes() <= producedDecompressedBytesDefault / 2) {
     respond();
     return;
@@ -51,6 +52,13 @@ parentPort?.on("message", (message: WorkerMessage) => {
     setImmediate(respond);
   });
 });
+
+/** The keys of a batch can take hundreds of megabytes, which the event loop must not copy. */
+function transferablesOf(result: RecordsQueryResult<RecordsQuery>): ArrayBuffer[] {
+  if (!("hashes" in result)) return [];
+  const { hashes, offsetDeltas, kinds } = result;
+  return [hashes, offsetDeltas, kinds].map(({ buffer }) => buffer as ArrayBuffer);
+}
 
 /** Unlike `process.memoryUsage()`, this makes no system call. It includes native buffers. */
 function externalBytes(): number {

@@ -30,6 +30,12 @@ export const inlineDecompressedBytesMax = 64 << 10;
  * much takes 0.05 ms, or 1 to 2 ms at the highest levels of zstd.
  */
 export const inlineCompressionBytesMax = 4 << 10;
+/**
+ * The cleaner is background work, so it uses a thread for a batch that would take more than about
+ * half a millisecond. It always compresses at the fastest level, where only gzip is that slow.
+ */
+export const inlineCleanedRecordsMax = 4096;
+export const inlineCleanerCompressionBytesMax = 64 << 10;
 
 /** Batches that decompress to more than this have their own thread, so that others do not wait. */
 export const quickDecompressedBytesMax = 4 << 20;

@@ -9,6 +9,8 @@ import {
   requiresCompression,
 } from "@sordini/records";
 import {
+  inlineCleanedRecordsMax,
+  inlineCleanerCompressionBytesMax,
   inlineCompressionBytesMax,
   inlineCostPerTickMax,
   inlineInspectedBytesMax,
@@ -75,7 +77,10 @@ export class ThreadedInspector {
     caller: string,
   ): RecordsQueryResult<Q> | null {
     const isCompressing = requiresCompression(batch, query);
-    if (isCompressing && batch.block.length > inlineCompressionBytesMax) return null;
+    const isCleaning = query.kind === "keys" || query.kind === "keep";
+    const bytesMax = isCompressing ? compressionBytesMaxOf(batch, query) : inlineInspectedBytesMax;
+    if ((isCompressing || isCleaning) && batch.block.length > bytesMax) return null;
+    if (isCleaning && batch.header.recordCount > inlineCleanedRecordsMax) return null;
     const cost = Math.max(readCostOf(batch), isCompressing ? compressionCost : 0);
     // Headers and decompressed bytes are known only after reading, so they are charged afterwards.
     const headersMax = this.#inline.remainingCost;
@@ -83,7 +88,6 @@ export class ThreadedInspector {
     const isZstd = batch.header.compression === "zstd";
     if (isZstd && !hasFewZstdFrames(batch.block, zstdFramesMin)) return null;
     const headers = { left: headersMax };
-    const bytesMax = isCompressing ? inlineCompressionBytesMax : inlineInspectedBytesMax;
     const compression = this.#countingCompression;
     this.#decompressedBytes = 0;
     const result = inspectRecords(batch, query, { compression, bytesMax, headers });
@@ -105,6 +109,11 @@ function readCostOf({ header, block }: OpaqueBatch): number {
   if (codec === "none") return Math.min(recordCount, block.length / recordBytesMin);
   const records = Math.min(recordCount, inlineInspectedBytesMax / recordBytesMin);
   return Math.max(records, decompressionCostMin, costPerCompressedByte[codec] * block.length);
+}
+
+function compressionBytesMaxOf({ header }: OpaqueBatch, query: RecordsQuery): number {
+  const isFast = query.kind === "keep" && header.compression !== "gzip";
+  return isFast ? inlineCleanerCompressionBytesMax : inlineCompressionBytesMax;
 }
 
 function isTooLarge(result: RecordsQueryResult<RecordsQuery>): result is Failure {

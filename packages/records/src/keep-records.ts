@@ -1,4 +1,5 @@
 import {
+  allocateBytes,
   ByteReader,
   ByteWriter,
   type Crc32c,
@@ -72,7 +73,10 @@ export function keepRecords(
   }: { readonly query: KeepQuery; readonly compression: Compression },
 ): KeptRecords {
   const reader = new ByteReader(recordBytes);
-  const writer = new ByteWriter(recordBytes.length);
+  // The kept records move to the front of a copy, which needs no view for each of them.
+  const copy = allocateBytes(recordBytes.length);
+  copy.set(recordBytes);
+  let sizeBytes = 0;
   let count = 0;
   let maxTimestamp = -1;
   for (let i = 0; i < header.recordCount; i++) {
@@ -80,33 +84,49 @@ export function keepRecords(
     const length = reader.varint();
     const end = reader.position + length;
     if (isKept[i] === 1) {
-      const attributes = reader.int8();
-      const timestamp = header.baseTimestamp + reader.varlong();
-      const rest = recordBytes.subarray(reader.position, end);
-      if (deleteHorizonMs === null) writer.raw(recordBytes.subarray(start, end));
-      else {
-        // The horizon replaces the base timestamp, so each timestamp delta must be recomputed.
-        const deltaBytes = new ByteWriter(10).varlong(timestamp - deleteHorizonMs).written;
-        writer.varint(1 + deltaBytes.length + rest.length).int8(attributes);
-        writer.raw(deltaBytes).raw(rest);
-      }
+      reader.skip(1); // The attributes are unused.
+      maxTimestamp = Math.max(maxTimestamp, header.baseTimestamp + reader.varlong());
+      if (sizeBytes < start) copy.copyWithin(sizeBytes, start, end);
+      sizeBytes += end - start;
       count += 1;
-      maxTimestamp = Math.max(maxTimestamp, timestamp);
     }
     reader.skip(end - reader.position);
   }
-  if (deleteHorizonMs !== null && writer.written.length > recordBatchBytesMax) {
+  let records = copy.subarray(0, sizeBytes);
+  if (deleteHorizonMs !== null) records = rebaseTimestamps(records, header, deleteHorizonMs);
+  if (deleteHorizonMs !== null && records.length > recordBatchBytesMax) {
     // No reader would decompress a batch this large, so the horizon is not applied and the
     // tombstones are kept.
     const query = { kind: "keep", isKept, deleteHorizonMs: null } as const;
     return keepRecords(recordBytes, header, { query, compression });
   }
   const isCompressed = count > 0 && header.compression !== "none";
-  const records = writer.written;
   const block = isCompressed ? compression.compress(header.compression, records) : records;
   if (count > 0 && header.timestampType === "logAppendTime") maxTimestamp = header.maxTimestamp;
   return { block, count, maxTimestamp, deleteHorizonMs };
 }
+
+/** A delete horizon replaces the base timestamp, so each timestamp delta must be recomputed. */
+function rebaseTimestamps(records: Uint8Array, header: BatchHeader, horizonMs: Millis): Uint8Array {
+  const reader = new ByteReader(records);
+  const writer = new ByteWriter(records.length + varlongBytesMax);
+  while (reader.remaining > 0) {
+    const length = reader.varint();
+    const end = reader.position + length;
+    const attributes = reader.int8();
+    const delta = header.baseTimestamp + reader.varlong() - horizonMs;
+    const rest = reader.view(end - reader.position);
+    // The record's length comes first, so the delta is written once only to measure it.
+    const start = writer.length;
+    const deltaBytes = writer.varlong(delta).length - start;
+    writer.length = start;
+    writer.varint(1 + deltaBytes + rest.length).int8(attributes);
+    writer.varlong(delta).raw(rest);
+  }
+  return writer.written;
+}
+
+const varlongBytesMax = 10;
 
 /** Returns a copy of the batch that contains the result of `keepRecords`. */
 export function withKeptRecords(
@@ -115,7 +135,7 @@ export function withKeptRecords(
   kept: KeptRecords & { readonly crc32c: Crc32c },
 ): Uint8Array {
   const { block, count, maxTimestamp, deleteHorizonMs, crc32c } = kept;
-  const batch = new Uint8Array(batchOverheadBytes + block.length);
+  const batch = allocateBytes(batchOverheadBytes + block.length);
   batch.set(bytes.subarray(position, position + batchOverheadBytes));
   batch.set(block, batchOverheadBytes);
   const view = viewOf(batch);
@@ -162,7 +182,8 @@ function withHeaderChanged(
   crc32c: Crc32c,
   change: (view: DataView) => void,
 ): Uint8Array {
-  const batch = new Uint8Array(bytes);
+  const batch = allocateBytes(bytes.length);
+  batch.set(bytes);
   const view = viewOf(batch);
   change(view);
   view.setUint32(crcAtByte, crc32c(batch.subarray(attributesAtByte)));

@@ -5,7 +5,7 @@ import { BatchBuilder } from "../src/build.ts";
 import type { Compression } from "../src/compression.ts";
 import { opaqueBatch, inspectRecords } from "../src/inspect.ts";
 import { isCompacted, type KeptRecords, withKeptRecords } from "../src/keep-records.ts";
-import { type HashSecret, hashKey, hashWords } from "../src/key-hash.ts";
+import { type HashSecret, KeyHasher } from "../src/key-hash.ts";
 import { isBatchIntact } from "../src/batches.ts";
 import { iterateRecords, recordBytesOf } from "../src/records.ts";
 import { firstBatch } from "./batch-arbitraries.ts";
@@ -20,10 +20,10 @@ const backwards: Compression = {
 const decompression = { compression: backwards, bytesMax: 1 << 20 };
 
 function hashOf(text: string, by = secret): string {
-  const into = new Uint32Array(hashWords);
+  const hasher = new KeyHasher(by, 1);
   const bytes = new TextEncoder().encode(`..${text}.`);
-  hashKey(bytes, { start: 2, end: bytes.length - 1 }, { secret: by, into, at: 0 });
-  return [...into].join();
+  hasher.hash(bytes, 2, bytes.length - 1);
+  return hasher.hashes.join();
 }
 
 test("neither half of the hash collides for distinct keys", () => {

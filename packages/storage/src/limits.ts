@@ -97,6 +97,15 @@ export const readEndsMax = 16;
 
 /** The bytes that the cleaner reads and processes in one event-loop tick. */
 export const cleaningReadBytes = 256 * 1024;
+/**
+ * What the cleaner does between two checks of its time slice: look up this many keys, each of which
+ * may cause a page fault, or hash the keys in this many bytes, or check this many offsets.
+ */
+export const cleaningStepRecords = 64;
+export const cleaningStepBytes = 64 * 1024;
+export const cleaningStepOffsets = 64 * 1024;
+/** A rewritten segment is synced this often, so that no journal sync waits behind a gigabyte. */
+export const rewriteUnsyncedBytesMax = 8 << 20;
 /** The disk space that the cleaner leaves free for concurrent appends. */
 export const cleaningFreeBytesMin = 64 * mebibyte;
 

@@ -1,4 +1,5 @@
 import {
+  backgroundOf,
   type LogSink,
   type Millis,
   type Offset,
@@ -14,11 +15,9 @@ import {
   dirtyRatioOf,
   LogClosedError,
   asStorageError,
-  yieldToEventLoop,
 } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { entriesPerStepMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { PausedWork } from "../replicas/paused-work.ts";
@@ -125,11 +124,12 @@ export class LogCleaner {
   }
 
   async #dirtiest(except: ReadonlySet<Partition>): Promise<Candidate | null> {
-    const { partitions, timers, view, pauses } = this.#options;
+    const { partitions, view, pauses } = this.#options;
+    const background = backgroundOf(this.#options);
     let best: Candidate | null = null;
-    for (const [index, partition] of [...partitions].entries()) {
-      const shouldYield = index % entriesPerStepMax === entriesPerStepMax - 1;
-      if (shouldYield) await yieldToEventLoop(timers);
+    for (const partition of Array.from(partitions)) {
+      if (background.shouldYield()) await background.nextSlice();
+      if (this.#stopped) return null;
       if (hasUnstoredOffset(partition)) await this.#storeCleanedByAll(partition);
       const isEnabled = view.setting("log.cleaner.enable");
       const forTombstones = isEnabled ? this.#tombstones.poll(partition) : null;
@@ -161,7 +161,7 @@ export class LogCleaner {
 
   /** Runs one pass over a log. Resolves to false if it made no progress. */
   async #clean({ partition, part, repairEnd }: Candidate): Promise<boolean> {
-    const { log: sink, view, rng, clock, timers, pauses } = this.#options;
+    const { log: sink, view, rng, clock, pauses } = this.#options;
     const { log, producers } = partition;
     // The partition may have changed since it was chosen.
     if (log === null || producers === null || partition.isBusy) return false;
@@ -170,7 +170,8 @@ export class LogCleaner {
     if (clock.isSuspect && hasMinLag) return false;
     const startedMs = clock.monotonicMs();
     try {
-      const retained = await retainedProducersOf(producers, { below: part.to, timers });
+      const background = backgroundOf(this.#options);
+      const retained = await retainedProducersOf(producers, { below: part.to, background });
       const cleanableEnd = cleanableEndOf(partition, repairEnd);
       // The log may have been truncated or closed meanwhile.
       if (retained === null || cleanableEnd === undefined) return false;

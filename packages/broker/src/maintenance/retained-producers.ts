@@ -1,6 +1,6 @@
-import { itemsPerTickMax, type Offset, type Timers } from "@sordini/base";
+import type { BackgroundScheduler, Offset } from "@sordini/base";
 import { ProducerTable } from "@sordini/replication";
-import { type RetainedProducers, yieldToEventLoop } from "@sordini/storage";
+import type { RetainedProducers } from "@sordini/storage";
 import type { ProducerStateManager } from "../replicas/producer-state-manager.ts";
 
 /**
@@ -12,17 +12,15 @@ import type { ProducerStateManager } from "../replicas/producer-state-manager.ts
  */
 export async function retainedProducersOf(
   producers: ProducerStateManager,
-  { below, timers }: { readonly below: Offset; readonly timers: Timers },
+  { below, background }: { readonly below: Offset; readonly background: BackgroundScheduler },
 ): Promise<(RetainedProducers & { readonly end: Offset }) | null> {
   const snapshot = await producers.snapshotCovering(below);
   if (snapshot === null) return null;
   const retained = new ProducerTable();
-  let count = 0;
   for (const entry of snapshot.entries()) {
     const hasExpired = producers.table?.has(entry.producerId) === false;
     if (!hasExpired) retained.restore(entry);
-    count += 1;
-    if (count % itemsPerTickMax === 0) await yieldToEventLoop(timers);
+    if (background.shouldYield()) await background.nextSlice();
   }
   return {
     end: snapshot.end,

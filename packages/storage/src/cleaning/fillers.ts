@@ -1,4 +1,4 @@
-import { type Crc32c, type Epoch, type Offset, viewOf } from "@sordini/base";
+import { allocateBytes, type Crc32c, type Epoch, type Offset, viewOf } from "@sordini/base";
 import {
   attributesAtByte,
   baseOffsetAt,
@@ -33,7 +33,7 @@ export function fillerBatch(
   { from, to, epoch, hasDeleteHorizon = false }: Filler,
   crc32c: Crc32c,
 ): Uint8Array {
-  const bytes = new Uint8Array(batchOverheadBytes);
+  const bytes = allocateBytes(batchOverheadBytes);
   const view = viewOf(bytes);
   view.setInt32(batchLengthAtByte, batchOverheadBytes - batchLengthEndsAtByte);
   bytes[magicAtByte] = 2;

@@ -1,36 +1,59 @@
-import { assert, type Offset } from "@sordini/base";
-import { hashWords, type RecordKeys } from "@sordini/records";
-
-/** A slot holds a hash and the relative offset plus one. An offset field of 0 marks a free slot. */
-const slotWords = hashWords + 1;
-const slotBytes = 4 * slotWords;
-/** Above this load factor, linear probing visits too many slots. */
-const loadFactorMax = 0.75;
-const relativeOffsetMax = 0xffff_fffe;
+import type { Offset } from "@sordini/base";
+import { type BatchHeader, hashWords, type RecordKeys, recordKinds } from "@sordini/records";
+import type { OffsetRange } from "../types.ts";
 
 /**
- * Maps key hashes to their latest offsets, in a flat array with 20 bytes per slot, like Kafka's
- * `OffsetMap`. Its size bounds the cleaner's memory. Keys that do not fit wait for the next pass.
+ * A slot holds three words of a hash, and the relative offset plus one, so that 0 marks a free
+ * slot. The fourth word of the hash selects the slot at which probing starts.
+ */
+const slotWords = 4;
+const slotBytes = 4 * slotWords;
+const offsetWord = 3;
+/** At this load factor, the search for a missing key visits 23 slots on average. */
+const loadFactorMax = 0.85;
+const offsetsMax = 0xffff_ffff;
+
+/** What the map knows about the record at an offset. A latest tombstone counts as unknown. */
+const states = { unknown: 0, latestValue: 1, superseded: 3 } as const;
+const statesPerByte = 4;
+/** The states take at most this share of the memory: 32 million offsets at the default size. */
+const stateShareMax = 1 / 16;
+
+/** The records of one batch from index `start` up to `end`. */
+export interface RecordRange {
+  readonly baseOffset: Offset;
+  readonly start: number;
+  readonly end: number;
+}
+
+/**
+ * Maps key hashes to their latest offsets in a flat array, like Kafka's `OffsetMap`. Its size bounds
+ * the cleaner's memory. Keys that do not fit wait for the next pass.
+ *
+ * It also remembers which of the added records are superseded, so that the cleaner can decide about
+ * most dirty batches without decompressing and hashing them again.
  */
 export class KeyMap {
-  readonly #slots: Uint32Array;
-  readonly #slotCount: number;
-  readonly #base: Offset;
+  readonly #slots: Int32Array;
+  readonly #states: Uint8Array;
+  readonly #slotsPerHash: number;
+  readonly #from: Offset;
   readonly #sizeMax: number;
+  #end: Offset;
   #size = 0;
 
-  constructor(options: {
-    /** The lowest offset that will be stored. */
-    readonly base: Offset;
-    /** An upper bound on the number of keys, so that a small log gets a small map. */
-    readonly keysMax: number;
-    readonly bytesMax: number;
-  }) {
-    const wanted = Math.ceil(options.keysMax / loadFactorMax) + 1;
-    this.#slotCount = Math.max(2, Math.min(wanted, Math.floor(options.bytesMax / slotBytes)));
-    this.#slots = new Uint32Array(this.#slotCount * slotWords);
-    this.#sizeMax = Math.max(1, Math.floor(this.#slotCount * loadFactorMax));
-    this.#base = options.base;
+  /** Creates a map for the records in a range. A small range gets a small map. */
+  constructor({ from, to, bytesMax }: OffsetRange & { readonly bytesMax: number }) {
+    const offsets = Math.max(0, to - from);
+    const stateBytes = Math.ceil(Math.min(offsets / statesPerByte, bytesMax * stateShareMax));
+    const slotsMax = Math.floor((bytesMax - stateBytes) / slotBytes);
+    const slotCount = Math.max(2, Math.min(Math.ceil(offsets / loadFactorMax) + 1, slotsMax));
+    this.#slots = new Int32Array(slotCount * slotWords);
+    this.#states = new Uint8Array(stateBytes);
+    this.#slotsPerHash = slotCount / 2 ** 32;
+    this.#sizeMax = Math.floor(slotCount * loadFactorMax);
+    this.#from = from;
+    this.#end = Math.min(to, from + offsetsMax);
   }
 
   /** The number of keys in the map. */
@@ -39,43 +62,105 @@ export class KeyMap {
   }
 
   get sizeBytes(): number {
-    return this.#slots.byteLength;
+    return this.#slots.byteLength + this.#states.byteLength;
   }
 
-  /**
-   * Records `offset` as the latest offset of the key of record `index`. Offsets must increase from
-   * call to call. Returns false if the map is full.
-   */
-  put(keys: Pick<RecordKeys, "hashes">, index: number, offset: Offset): boolean {
-    const relative = offset - this.#base;
-    assert(relative >= 0, `offset ${offset} in a map that begins at ${this.#base}`);
-    if (relative > relativeOffsetMax) return false;
-    const slot = this.#slotOf(keys.hashes, index);
-    if (this.#slots[slot + hashWords] === 0) {
-      if (this.#size === this.#sizeMax) return false;
-      this.#size += 1;
-      const hash = keys.hashes.subarray(index * hashWords, (index + 1) * hashWords);
-      this.#slots.set(hash, slot);
+  /** The end of the map's range. It moves back to the first record whose key does not fit. */
+  get end(): Offset {
+    return this.#end;
+  }
+
+  /** Adds records, which must come in log order. Returns false once a record has reached `end`. */
+  add(keys: RecordKeys, range: RecordRange): boolean {
+    const { hashes, offsetDeltas, kinds } = keys;
+    const slots = this.#slots;
+    this.prefetch(keys, range);
+    for (let i = range.start; i < range.end; i++) {
+      const offset = range.baseOffset + (offsetDeltas[i] as number);
+      if (offset >= this.#end) return false;
+      if (offset < this.#from || kinds[i] === recordKinds.keyless) continue;
+      const at = i * hashWords;
+      const slot = this.#slotOf(hashes, at);
+      const previous = (slots[slot + offsetWord] as number) >>> 0;
+      if (previous !== 0) this.#mark(previous - 1, states.superseded);
+      else if (this.#size < this.#sizeMax) {
+        this.#size += 1;
+        for (let word = 0; word < offsetWord; word++) {
+          slots[slot + word] = hashes[at + word] as number;
+        }
+      } else {
+        this.#end = offset;
+        return false;
+      }
+      const relative = offset - this.#from;
+      slots[slot + offsetWord] = relative + 1;
+      if (kinds[i] === recordKinds.value) this.#mark(relative, states.latestValue);
     }
-    this.#slots[slot + hashWords] = relative + 1;
     return true;
   }
 
-  /** Returns the latest offset of the key of record `index`, or -1 if the key is not in the map. */
-  latest(keys: Pick<RecordKeys, "hashes">, index: number): Offset {
-    const relative = this.#slots[this.#slotOf(keys.hashes, index) + hashWords] as number;
-    return relative === 0 ? -1 : this.#base + relative - 1;
+  /**
+   * Loads the records' slots into the processor's cache. No branch depends on these loads, so their
+   * cache misses overlap. The result only keeps the compiler from removing them.
+   */
+  prefetch({ hashes }: RecordKeys, { start, end }: RecordRange): number {
+    let bits = 0;
+    for (let i = start; i < end; i++) {
+      bits |= this.#slots[this.#firstSlotOf(hashes, i * hashWords)] as number;
+    }
+    return bits;
   }
 
-  /** Returns the key's slot, or the free slot in which it would be stored. */
-  #slotOf(hashes: Uint32Array, index: number): number {
+  /** Returns the latest offset of the key of record `index`, or -1 if the key is not in the map. */
+  latest({ hashes }: RecordKeys, index: number): Offset {
+    const stored = this.#slots[this.#slotOf(hashes, index * hashWords) + offsetWord] as number;
+    return stored === 0 ? -1 : this.#from + (stored >>> 0) - 1;
+  }
+
+  /**
+   * Writes a 1 to `isKept` for each record of the batch that is the latest value of its key, and a
+   * 0 for each that is superseded. Returns the number of latest values, or null if some record is
+   * not known to be either, or if the batch has more offsets than `isKept` has elements.
+   */
+  selectLatestValues(header: BatchHeader, isKept: Uint8Array): number | null {
+    const start = header.baseOffset - this.#from;
+    const end = header.nextOffset - this.#from;
+    if (start < 0 || end > this.#states.length * statesPerByte) return null;
+    if (end - start > isKept.length) return null;
+    let known = 0;
+    let count = 0;
+    for (let relative = start; relative < end; relative++) {
+      const state = ((this.#states[relative >>> 2] as number) >> (2 * (relative & 3))) & 3;
+      if (state === states.unknown) continue;
+      const bit = state === states.latestValue ? 1 : 0;
+      isKept[known++] = bit;
+      count += bit;
+    }
+    return known === header.recordCount ? count : null;
+  }
+
+  /** A record's state only ever gains bits, so none need to be cleared. */
+  #mark(relative: number, state: number): void {
+    const at = relative >>> 2;
+    if (at >= this.#states.length) return;
+    this.#states[at] = (this.#states[at] as number) | (state << (2 * (relative & 3)));
+  }
+
+  #firstSlotOf(hashes: Int32Array, at: number): number {
+    return ((((hashes[at + 3] as number) >>> 0) * this.#slotsPerHash) | 0) * slotWords;
+  }
+
+  /** Returns the slot of the hash at word `at`, or the free slot in which it would be stored. */
+  #slotOf(hashes: Int32Array, at: number): number {
     const slots = this.#slots;
-    const at = index * hashWords;
-    let slot = ((hashes[at] as number) % this.#slotCount) * slotWords;
-    while (slots[slot + hashWords] !== 0) {
-      let word = 0;
-      while (word < hashWords && slots[slot + word] === hashes[at + word]) word++;
-      if (word === hashWords) return slot;
+    const first = hashes[at];
+    let slot = this.#firstSlotOf(hashes, at);
+    while (slots[slot + offsetWord] !== 0) {
+      const isMatch =
+        slots[slot] === first &&
+        slots[slot + 1] === hashes[at + 1] &&
+        slots[slot + 2] === hashes[at + 2];
+      if (isMatch) return slot;
       slot += slotWords;
       if (slot === slots.length) slot = 0;
     }

@@ -1,12 +1,12 @@
 import type { Millis, Offset } from "@sordini/base";
 import { type BatchHeader, deleteHorizonOf, type RecordKeys, recordKinds } from "@sordini/records";
 import type { TombstoneSummary } from "../types.ts";
-import type { KeyMap } from "./key-map.ts";
+import type { KeyMap, RecordRange } from "./key-map.ts";
 
 /** The inputs that decide which records a pass keeps. */
 export interface CleaningRules {
   /** The latest offset of each key in the dirty part. */
-  readonly latest: Pick<KeyMap, "latest">;
+  readonly latest: KeyMap;
   /** The pass has not read the keys at or above this offset, so those records stay. */
   readonly end: Offset;
   /** Every replica has cleaned below this offset. Tombstones and markers at or above it stay. */
@@ -24,10 +24,11 @@ export interface Expiry {
   readonly tombstones: TombstoneSummary;
 }
 
-export interface RetainedRecords extends Expiry {
-  /** Has one element per record: 1 if it is kept, and 0 if it is removed. */
+interface KeyedBatch {
+  readonly header: BatchHeader;
+  readonly keys: RecordKeys;
+  /** Receives one element per record: 1 if it is kept, and 0 if it is removed. */
   readonly isKept: Uint8Array;
-  readonly count: number;
 }
 
 export const noTombstones: TombstoneSummary = { held: null, expiresAtMs: null };
@@ -38,28 +39,43 @@ const noExpiry: Expiry = { deleteHorizonMs: null, tombstones: noTombstones };
  * Selects the records of a batch that a compacted log keeps: the latest one of each key, and a
  * tombstone until its delete horizon (KIP-534). Records without a key are dropped, as in Kafka.
  */
-export function retainedRecordsOf(
-  header: BatchHeader,
-  keys: RecordKeys,
-  rules: CleaningRules,
-): RetainedRecords {
-  const isExpired = hasExpired(header, rules);
-  const isKept = new Uint8Array(keys.count);
-  let count = 0;
-  let hasTombstone = false;
-  for (let i = 0; i < keys.count; i++) {
-    const offset = header.baseOffset + (keys.offsetDeltas[i] as number);
-    const kind = keys.kinds[i];
-    if (offset < rules.end) {
-      if (kind === recordKinds.keyless || rules.latest.latest(keys, i) > offset) continue;
-      if (kind === recordKinds.tombstone && isExpired) continue;
-    }
-    isKept[i] = 1;
-    count += 1;
-    hasTombstone ||= kind === recordKinds.tombstone;
+export class RetainedRecords {
+  readonly #batch: KeyedBatch;
+  readonly #rules: CleaningRules;
+  #hasTombstone = false;
+  /** The number of records that are kept so far. */
+  count = 0;
+
+  constructor(batch: KeyedBatch, rules: CleaningRules) {
+    this.#batch = batch;
+    this.#rules = rules;
   }
-  const expiry = hasTombstone ? expiryOf(header, keys.minTimestamp, rules) : noExpiry;
-  return { isKept, count, ...expiry };
+
+  /** Decides about the next records. */
+  select(range: RecordRange): void {
+    const { header, keys, isKept } = this.#batch;
+    const rules = this.#rules;
+    const isExpired = hasExpired(header, rules);
+    rules.latest.prefetch(keys, range);
+    for (let i = range.start; i < range.end; i++) {
+      const offset = header.baseOffset + (keys.offsetDeltas[i] as number);
+      const kind = keys.kinds[i];
+      isKept[i] = 0;
+      if (offset < rules.end) {
+        if (kind === recordKinds.keyless || rules.latest.latest(keys, i) > offset) continue;
+        if (kind === recordKinds.tombstone && isExpired) continue;
+      }
+      isKept[i] = 1;
+      this.count += 1;
+      this.#hasTombstone ||= kind === recordKinds.tombstone;
+    }
+  }
+
+  /** When the kept tombstones expire. It is valid once all records are decided. */
+  get expiry(): Expiry {
+    const { header, keys } = this.#batch;
+    return this.#hasTombstone ? expiryOf(header, keys.minTimestamp, this.#rules) : noExpiry;
+  }
 }
 
 /** Returns true if the tombstones or the marker of the batch may be removed. */

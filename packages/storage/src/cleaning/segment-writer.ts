@@ -1,7 +1,14 @@
-import { chunkBytesMax, type Crc32c, type Epoch, type Millis, type Offset } from "@sordini/base";
+import {
+  ByteWriter,
+  chunkBytesMax,
+  type Crc32c,
+  type Epoch,
+  type Millis,
+  type Offset,
+} from "@sordini/base";
 import { baseOffsetAt, leaderEpochAt, maxTimestampAt, nextOffsetAt } from "@sordini/records";
 import type { SegmentState } from "../journal/log-state.ts";
-import { cleaningFreeBytesMin, segmentOffsetsLimit } from "../limits.ts";
+import { cleaningFreeBytesMin, rewriteUnsyncedBytesMax, segmentOffsetsLimit } from "../limits.ts";
 import { type File, FileError, type Files } from "../ports/files.ts";
 import { fillerBatch } from "./fillers.ts";
 import { SegmentChecksum } from "./segment-checksum.ts";
@@ -32,8 +39,9 @@ export class SegmentWriter {
   readonly #ports: WriterPorts;
   readonly #segment: NewSegment;
   readonly #file: File;
-  #buffered: Uint8Array[] = [];
-  #bufferedBytes = 0;
+  /** Small batches are copied, because a view would keep a whole read in memory for each one. */
+  readonly #buffered = new ByteWriter();
+  #syncedBytes = 0;
   #writtenBytes = 0;
   #maxTimestamp: Millis = -1;
   #isClosed = false;
@@ -58,7 +66,7 @@ export class SegmentWriter {
   }
 
   get sizeBytes(): number {
-    return this.#writtenBytes + this.#bufferedBytes;
+    return this.#writtenBytes + this.#buffered.length;
   }
 
   get state(): WrittenSegment {
@@ -75,37 +83,46 @@ export class SegmentWriter {
     };
   }
 
-  /** Adds one batch, after a filler if offsets were skipped. */
-  async add(batch: Uint8Array): Promise<void> {
+  /**
+   * Adds one batch, after a filler if offsets were skipped. It returns a promise only if it writes,
+   * and the caller must then wait for that.
+   */
+  add(batch: Uint8Array): void | Promise<void> {
     const offset = baseOffsetAt(batch, 0);
-    if (offset > this.nextOffset) await this.fillTo({ offset, epoch: leaderEpochAt(batch, 0) });
+    if (offset > this.nextOffset) this.fillTo({ offset, epoch: leaderEpochAt(batch, 0) });
+    this.#note(batch);
+    return this.#buffer(batch);
+  }
+
+  #note(batch: Uint8Array): void {
     this.nextOffset = nextOffsetAt(batch, 0);
     this.#maxTimestamp = Math.max(this.#maxTimestamp, maxTimestampAt(batch, 0));
     this.#checksum?.add(batch, 0);
-    await this.#buffer(batch);
   }
 
   /** Covers the remaining offsets below `offset`, which belong to `epoch`, with a filler. */
-  async fillTo({ offset, epoch }: { offset: Offset; epoch: Epoch }): Promise<void> {
+  fillTo({ offset, epoch }: { offset: Offset; epoch: Epoch }): void {
     while (this.nextOffset < offset) {
       const from = this.nextOffset;
       const hasDeleteHorizon = from < this.deleteHorizonEnd;
       const end = hasDeleteHorizon ? this.deleteHorizonEnd : offset;
       const to = Math.min(end, from + segmentOffsetsLimit);
-      await this.add(fillerBatch({ from, to, epoch, hasDeleteHorizon }, this.#ports.crc32c));
+      const filler = fillerBatch({ from, to, epoch, hasDeleteHorizon }, this.#ports.crc32c);
+      this.#note(filler);
+      this.#buffered.raw(filler);
     }
   }
 
   /** Adds bytes that need not be whole batches. Set `nextOffset` before the next `add`. */
-  addUnchecked(bytes: Uint8Array): Promise<void> {
+  addUnchecked(bytes: Uint8Array): void | Promise<void> {
     this.#checksum = null;
     return this.#buffer(bytes);
   }
 
   /** Writes, syncs and closes the file. The caller must still sync the directory. */
   async finish(): Promise<void> {
-    await this.#write();
-    await this.#file.sync();
+    await this.#write(new Uint8Array(0));
+    await this.#sync();
     await this.#close();
   }
 
@@ -127,17 +144,24 @@ export class SegmentWriter {
     await this.#file.close();
   }
 
-  async #buffer(bytes: Uint8Array): Promise<void> {
-    this.#buffered.push(bytes);
-    this.#bufferedBytes += bytes.length;
-    if (this.#bufferedBytes >= chunkBytesMax) await this.#write();
+  #buffer(bytes: Uint8Array): void | Promise<void> {
+    if (this.#buffered.length + bytes.length >= chunkBytesMax) return this.#write(bytes);
+    this.#buffered.raw(bytes);
+    return undefined;
   }
 
-  async #write(): Promise<void> {
-    await this.#file.write(this.#buffered, this.#writtenBytes);
-    this.#writtenBytes += this.#bufferedBytes;
-    this.#bufferedBytes = 0;
-    this.#buffered = [];
+  /** Writes the buffered bytes, followed by `bytes`. */
+  async #write(bytes: Uint8Array): Promise<void> {
+    const buffers = [this.#buffered.written, bytes].filter(({ length }) => length > 0);
+    await this.#file.write(buffers, this.#writtenBytes);
+    this.#writtenBytes += this.#buffered.length + bytes.length;
+    this.#buffered.length = 0;
+    if (this.#writtenBytes - this.#syncedBytes >= rewriteUnsyncedBytesMax) await this.#sync();
+  }
+
+  async #sync(): Promise<void> {
+    await this.#file.sync();
+    this.#syncedBytes = this.#writtenBytes;
   }
 }
 

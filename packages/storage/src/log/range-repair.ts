@@ -148,24 +148,24 @@ export class RangeRepair {
     for (let copy: Copy | null = first; ; copy = await fetchFrom(copy.nextOffset)) {
       if (copy === null) return false;
       for (const batch of copy.batches) {
-        await this.#fillTo(writer, baseOffsetAt(batch, 0));
+        this.#fillTo(writer, baseOffsetAt(batch, 0));
         await writer.add(batch);
       }
       if (copy.nextOffset === range.to) break;
     }
-    await this.#fillTo(writer, range.to);
+    this.#fillTo(writer, range.to);
     const from = range.position + range.sizeBytes;
     return this.#copyBytes(writer, { from, to: segment.sizeBytes });
   }
 
   /** Covers a gap with a filler for each epoch, because followers learn epochs from batches. */
-  async #fillTo(writer: SegmentWriter, end: Offset): Promise<void> {
+  #fillTo(writer: SegmentWriter, end: Offset): void {
     if (writer.nextOffset >= end) return;
     const { entries } = this.#log.contents.epochs;
     for (const [index, { epoch }] of entries.entries()) {
-      await writer.fillTo({ offset: Math.min(entries[index + 1]?.start ?? end, end), epoch });
+      writer.fillTo({ offset: Math.min(entries[index + 1]?.start ?? end, end), epoch });
     }
-    if (entries.length === 0) await writer.fillTo({ offset: end, epoch: 0 });
+    if (entries.length === 0) writer.fillTo({ offset: end, epoch: 0 });
   }
 
   /** Copies the bytes between two file positions unchanged, including any other corrupt range. */

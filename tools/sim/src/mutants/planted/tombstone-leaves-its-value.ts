@@ -6,9 +6,9 @@ export default {
   breaks: ["I44", "I20"],
   edits: [
     {
-      file: "packages/storage/src/cleaning/cleaning-pass.ts",
-      fragment: "keys?.kinds[i] !== recordKinds.keyless;",
-      replacement: "keys?.kinds[i] === recordKinds.value;",
+      file: "packages/storage/src/cleaning/key-map.ts",
+      fragment: "kinds[i] === recordKinds.keyless",
+      replacement: "kinds[i] !== recordKinds.value",
     },
   ],
 } satisfies Mutant;

@@ -23,9 +23,9 @@ export default {
   breaks: ["I28", "I44"],
   edits: [
     {
-      file: "packages/storage/src/cleaning/cleaning-pass.ts",
+      file: "packages/storage/src/cleaning/batch-cleaner.ts",
       fragment: "if (this.#isAborted(header)) return this.#removeAllRecords(found);",
-      replacement: "if (this.#isAborted(header)) return null;",
+      replacement: 'if (this.#isAborted(header)) return "dropped";',
     },
   ],
 } satisfies Mutant;

@@ -25,7 +25,7 @@ export default {
   breaks: ["I44", "B53"],
   edits: [
     {
-      file: "packages/storage/src/cleaning/cleaning-pass.ts",
+      file: "packages/storage/src/cleaning/batch-cleaner.ts",
       fragment: "if (hasExpired(header, rules)) return this.#isNeeded",
       replacement: "if (true) return this.#isNeeded",
     },

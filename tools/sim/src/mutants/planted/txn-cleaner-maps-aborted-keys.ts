@@ -6,9 +6,9 @@ export default {
   breaks: ["I31", "I44"],
   edits: [
     {
-      file: "packages/storage/src/cleaning/cleaning-pass.ts",
-      fragment: " || this.#isAborted(header)) continue;",
-      replacement: ") continue;",
+      file: "packages/storage/src/cleaning/batch-cleaner.ts",
+      fragment: " || this.#isAborted(header)) return true;",
+      replacement: ") return true;",
     },
   ],
 } satisfies Mutant;
