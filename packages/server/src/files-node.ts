@@ -15,6 +15,7 @@ import {
 import { lockDirectory } from "./ports/directory-lock.ts";
 import { shortCalls } from "./ports/short-calls.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
+import { withBulkThread } from "./ports/thread-pool.ts";
 
 const fsync = promisify(fs.fsync);
 const ftruncate = promisify(fs.ftruncate);
@@ -87,7 +88,7 @@ export class NodeFiles implements Files {
 
   async remove(path: string): Promise<void> {
     const remove = () => fs.promises.rm(path, { recursive: true, force: true });
-    await withFileErrors(path, () => retryWhileBusy(remove));
+    await withFileErrors(path, () => retryWhileBusy(() => withBulkThread(remove)));
   }
 
   async freeBytes(directory: string): Promise<number> {
@@ -150,7 +151,11 @@ class NodeFile implements File {
     }
   }
 
-  async read({ position, length }: { position: number; length: number }): Promise<Uint8Array> {
+  read(range: { position: number; length: number }): Promise<Uint8Array> {
+    return withBulkThread(() => this.#read(range));
+  }
+
+  async #read({ position, length }: { position: number; length: number }): Promise<Uint8Array> {
     const buffer = Buffer.allocUnsafeSlow(length);
     let filled = 0;
     while (filled < length) {
