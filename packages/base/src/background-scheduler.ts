@@ -57,7 +57,7 @@ class BackgroundScheduler {
 
   /** Counts one step, and returns whether it must wait for `nextSlice`. Reads the clock. */
   shouldYield(): boolean {
-    return --this.#stepsLeft < 0 || this.#loop.clock.monotonicMs() >= this.#sliceEndMs;
+    return --this.#stepsLeft <= 0 || this.#loop.clock.monotonicMs() >= this.#sliceEndMs;
   }
 
   /** Resolves when the caller may take at least one step. Callers resume in order. */

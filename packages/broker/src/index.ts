@@ -69,7 +69,6 @@ export type * from "./statistics/group-progress.ts";
 export { coordinatorsOf } from "./statistics/group-progress.ts";
 export * from "./statistics/queue-progress.ts";
 export { type BacklogQuery, readBacklogs, readGroups } from "./statistics/peer-calls.ts";
-export { runInSlices } from "./statistics/run-in-slices.ts";
 export { checkRepeats } from "./coordinator/repeats.ts";
 export {
   NodeQuarantine,

@@ -218,8 +218,6 @@ export const connectionsListedMax = 5_000;
 
 // Metrics
 
-/** The partitions, groups or lines that metrics process in one event-loop tick. */
-export const statisticsStepsPerTickMax = 1_000;
 /** The size of a coordinator's report of its groups. A partition costs 1, and a group 10 more. */
 export const groupReportCostMax = 100_000;
 

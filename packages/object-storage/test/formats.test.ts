@@ -1,4 +1,4 @@
-import { crc32c, Prng, viewOf } from "@sordini/base";
+import { crc32c, Prng, runToCompletion, viewOf } from "@sordini/base";
 import { BatchBuilder } from "@sordini/records";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
@@ -37,7 +37,7 @@ function createPartition() {
     for (let index = 0; index < count; index++) {
       const from = extents.at(-1)?.to ?? 0;
       const builder = new DataObjectBuilder({ crc32c, blockBytes: 1 });
-      builder.add([batchAt(from), batchAt(from + 1)], [aborted, aborted]);
+      runToCompletion(builder.addInSteps([batchAt(from), batchAt(from + 1)], [aborted, aborted]));
       const fields = { file: nameOf("data"), from, to: from + 2, uploadedAtMs: 0 };
       const options = { target, newPageName: () => nameOf("page"), pageLength: 3 };
       extents = await foldExtents([...extents, await builder.put(target, fields)], options);

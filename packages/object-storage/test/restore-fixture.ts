@@ -1,4 +1,4 @@
-import { crc32c, utf8Decode } from "@sordini/base";
+import { crc32c, runToCompletion, utf8Decode } from "@sordini/base";
 import { TestCluster } from "@sordini/broker/test-cluster";
 import { restorePendingKey } from "@sordini/model";
 import {
@@ -123,7 +123,7 @@ export class RestoreFixture {
         const batch = builder.build({ crc32c, ...content });
         stampBatch(batch, 0, { baseOffset: from, leaderEpoch: 0, ...content });
         const object = new DataObjectBuilder({ crc32c, blockBytes: 1000 });
-        object.add([batch], []);
+        runToCompletion(object.addInSteps([batch], []));
         const fields = { file: fileOf(from, "data"), from, to: from + 1, uploadedAtMs: 0 };
         const paging = { target, pageLength: 64, newPageName: () => fileOf(from, "page") };
         extents = [...(await foldExtents(extents, paging)), await object.put(target, fields)];

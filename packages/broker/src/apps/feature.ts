@@ -1,7 +1,7 @@
 // This is "@sordini/broker/apps": the feature that reads what Streams apps publish, for health and
 // the metrics (docs/design/streams-status.md). The core does not import it.
 
-import { isFailure, type Millis, within } from "@sordini/base";
+import { backgroundOf, isFailure, type Millis, within } from "@sordini/base";
 import { type PartitionRef, topicByName } from "@sordini/metadata";
 import { appProblemRecentMs, expectsInstance, statusPartitions } from "@sordini/model";
 import type { AppFacts } from "@sordini/model/health";
@@ -12,7 +12,6 @@ import type { BrokerFeature } from "../feature.ts";
 import type { ClusterHealthSource } from "../health-source.ts";
 import { serving } from "../peer-calls.ts";
 import { coordinatorsOf } from "../statistics/group-progress.ts";
-import { runInSlices } from "../statistics/run-in-slices.ts";
 import { type AppGroup, describeAppGroups, readAppGroups } from "./app-groups.ts";
 import { type LastRecord, LastRecords, readLastRecords } from "./last-records.ts";
 
@@ -39,9 +38,9 @@ export function inspectedAppsOf(
 class AppMonitor implements BrokerFeature {
   readonly peerCalls = [
     serving(readAppGroups, (apps) => {
-      const { groups, clock, timers } = this.#core;
+      const { groups, clock } = this.#core;
       const steps = describeAppGroups(groups.committedStates(), { apps, wallMs: clock.wallMs() });
-      return runInSlices(steps, timers);
+      return backgroundOf(this.#core).run(steps);
     }),
     serving(readLastRecords, (refs, timeoutMs) => this.#readOwnRecords(refs, timeoutMs / 2)),
   ];

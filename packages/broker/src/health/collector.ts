@@ -1,4 +1,4 @@
-import { isFailure, type NodeId } from "@sordini/base";
+import { backgroundOf, isFailure, type NodeId } from "@sordini/base";
 import { brokersOf, isLive } from "@sordini/metadata";
 import {
   assessHealth,
@@ -9,14 +9,13 @@ import {
   type InspectedCluster,
 } from "@sordini/model/health";
 import type { ObjectEntries } from "valibot";
-import { yieldToEventLoop } from "@sordini/storage";
 import {
   type ClusterHealthSource,
   everythingVisible,
   type HealthScope,
   type HealthSource,
 } from "../health-source.ts";
-import { entriesPerStepMax, healthReportersMax, internalTimeoutMs } from "../limits.ts";
+import { healthReportersMax, internalTimeoutMs } from "../limits.ts";
 import { type CallPeer, serving } from "../peer-calls.ts";
 import {
   type ClusterInspectionRequest,
@@ -113,10 +112,9 @@ export class HealthCollector {
   }
 
   #ownScope(): HealthScope {
-    const { timers } = this.#options;
-    let steps = 0;
+    const background = backgroundOf(this.#options);
     return {
-      pause: () => (++steps % entriesPerStepMax === 0 ? yieldToEventLoop(timers) : undefined),
+      pause: () => (background.shouldYield() ? background.nextSlice() : undefined),
       ...everythingVisible,
     };
   }

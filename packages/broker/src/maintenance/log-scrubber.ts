@@ -1,11 +1,14 @@
-import { type Failure, failure, type Millis, type Rng, shuffled, type Timer } from "@sordini/base";
-import { completeReplicas, partitionOf } from "@sordini/metadata";
 import {
-  asStorageError,
-  type PartitionLog,
-  type RangeCopy,
-  yieldToEventLoop,
-} from "@sordini/storage";
+  backgroundOf,
+  type Failure,
+  failure,
+  type Millis,
+  type Rng,
+  shuffled,
+  type Timer,
+} from "@sordini/base";
+import { completeReplicas, partitionOf } from "@sordini/metadata";
+import { asStorageError, type PartitionLog, type RangeCopy } from "@sordini/storage";
 import { serving } from "../peer-calls.ts";
 import {
   readRange,
@@ -148,7 +151,7 @@ export class LogScrubber {
   }
 
   async #verify(partition: Partition, throttler: Throttler): Promise<void> {
-    const { clock, timers, scrubCounts } = this.#options;
+    const { clock, scrubCounts } = this.#options;
     // A returning replica does not open the log that it has kept, but may yet have to lead with it.
     const log = partition.log ?? this.#options.logs()?.find(partition.ref);
     if (this.#isStopped || log?.online !== true) return;
@@ -166,6 +169,6 @@ export class LogScrubber {
     } catch (error) {
       partition.failed(error);
     }
-    await yieldToEventLoop(timers);
+    await backgroundOf(this.#options).nextSlice();
   }
 }

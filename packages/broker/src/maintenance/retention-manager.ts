@@ -1,4 +1,11 @@
-import type { LogSink, Millis, Timer, Timers } from "@sordini/base";
+import {
+  backgroundOf,
+  itemsPerTickMax,
+  type LogSink,
+  type Millis,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
 import type { EventSink } from "@sordini/model";
 import type { OffsetSpan } from "@sordini/replication";
 import {
@@ -7,11 +14,9 @@ import {
   isExhaustion,
   LogClosedError,
   type PartitionLog,
-  yieldToEventLoop,
 } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { BrokerFeature } from "../feature.ts";
-import { entriesPerStepMax, producersExpiredPerTickMax } from "../limits.ts";
 import { prepareDeletion } from "../replicas/deletable-end.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
@@ -97,11 +102,10 @@ export class RetentionManager {
     run: (partition: Partition, log: PartitionLog) => Promise<void>,
     partitions: Iterable<Partition> = this.#options.partitions,
   ): Promise<void> {
-    const { timers } = this.#options;
+    const background = backgroundOf(this.#options);
     for (const [index, partition] of [...partitions].entries()) {
-      // Most logs have nothing to delete and need no I/O, so the loop has to yield explicitly.
-      const shouldYield = index % entriesPerStepMax === entriesPerStepMax - 1;
-      if (shouldYield) await yieldToEventLoop(timers);
+      // The first log does not wait, because the caller may just have checked its leader.
+      if (index > 0 && background.shouldYield()) await background.nextSlice();
       const { log } = partition;
       if (this.#stopped || log === null || partition.isBusy) continue;
       try {
@@ -162,10 +166,10 @@ export class RetentionManager {
   }
 
   async #expireProducers({ producers }: Partition, idleMs: Millis): Promise<void> {
-    const { timers } = this.#options;
-    const countMax = producersExpiredPerTickMax;
+    const background = backgroundOf(this.#options);
+    const countMax = itemsPerTickMax;
     while (producers?.expire({ idleMs, countMax }) === countMax) {
-      await yieldToEventLoop(timers);
+      if (background.shouldYield()) await background.nextSlice();
     }
     await producers?.refreshSnapshot();
   }

@@ -1,4 +1,5 @@
 import {
+  backgroundOf,
   type Budget,
   type Clock,
   isFailure,
@@ -20,7 +21,6 @@ import type { MoveReporter } from "../replicate/move-progress.ts";
 import { type GroupReport, reportGroups } from "./group-progress.ts";
 import { serving } from "../peer-calls.ts";
 import { type BacklogQuery, readBacklogs, readGroups, type SizedBacklog } from "./peer-calls.ts";
-import { runInSlices } from "./run-in-slices.ts";
 import type { Budgets } from "../quotas/budgets.ts";
 
 export interface BrokerStatisticsOptions {
@@ -125,9 +125,9 @@ export class BrokerStatistics {
 
   /** Reports the groups that this broker coordinates, except those that it is still loading. */
   reportGroups({ onlyQueues } = { onlyQueues: false }): Promise<GroupReport> {
-    const { groups, view, clock, timers } = this.#options;
+    const { groups, view, clock } = this.#options;
     const context = { cluster: view.image, wallMs: clock.wallMs(), onlyQueues };
-    return runInSlices(reportGroups(groups.committedStates(), context), timers);
+    return backgroundOf(this.#options).run(reportGroups(groups.committedStates(), context));
   }
 
   /**

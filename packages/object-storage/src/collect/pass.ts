@@ -1,6 +1,5 @@
-import { isFailure, partitionKey, type TopicId } from "@sordini/base";
+import { backgroundOf, isFailure, partitionKey, type TopicId } from "@sordini/base";
 import { type Image, partitionOf, type PartitionRef, remotePointerOf } from "@sordini/metadata";
-import { yieldToEventLoop } from "@sordini/storage";
 import { asStoreError } from "../context.ts";
 import {
   callOptionsFor,
@@ -184,7 +183,7 @@ export class Pass {
       this.#caches.set(inventory.source.prefix, inventory.usedCache());
     });
     await Promise.all(reconciled);
-    await yieldToEventLoop(this.#context.timers);
+    await backgroundOf(this.#context).nextSlice();
   }
 
   async #reconcile({ ref, inventory }: ListedPartition): Promise<void> {

@@ -3,7 +3,7 @@
 // base offsets and leader epochs, which the CRC of a batch leaves out. The last object of an upload
 // also has the new manifest, after its footer, which saves a second put.
 
-import type { Crc32c, Millis, Offset } from "@sordini/base";
+import type { Crc32c, Millis, Offset, Steps } from "@sordini/base";
 import { type AbortedTransaction, producerBatchesMax } from "@sordini/model";
 import { type BatchHeader, iterateBatches } from "@sordini/records";
 import * as v from "valibot";
@@ -65,7 +65,10 @@ export class DataObjectBuilder {
   }
 
   /** Adds whole batches, and the aborted transactions to which any of them belongs. */
-  add(recordSets: readonly Uint8Array[], aborted: readonly AbortedTransaction[]): void {
+  *addInSteps(
+    recordSets: readonly Uint8Array[],
+    aborted: readonly AbortedTransaction[],
+  ): Steps<void> {
     for (const { producerId, firstOffset, markerOffset } of aborted) {
       this.#aborted.set(markerOffset, { producerId, firstOffset, markerOffset });
     }
@@ -79,6 +82,7 @@ export class DataObjectBuilder {
         block.to = header.nextOffset;
         block.maxTimestampMs = Math.max(block.maxTimestampMs, header.maxTimestamp);
         if (header.producerId !== -1) this.#addProducerBatch(header);
+        yield;
       }
       block.length += bytes.length;
       block.checksum = this.#crc32c(bytes, block.checksum);

@@ -1,7 +1,9 @@
 import {
+  backgroundOf,
   type Clock,
   type Epoch,
   type EpochHistory,
+  type EventLoop,
   type Failure,
   failure,
   isFailure,
@@ -223,7 +225,7 @@ export class RemoteReader {
       const { store, crc32c, clusterId, limits } = this.#options;
       const log = new CachedObjects({
         source: {
-          store,
+          store: resumingInBackground(store, this.#options),
           crc32c,
           prefix: partitionPrefixOf({ clusterId, ...leader.ref }),
         },
@@ -237,6 +239,18 @@ export class RemoteReader {
     }
     return reads;
   }
+}
+
+/** Makes verifying and parsing each download background work, as many can arrive in one tick. */
+function resumingInBackground(store: ReadPorts["store"], loop: EventLoop): ReadPorts["store"] {
+  return {
+    list: (prefix, options) => store.list(prefix, options),
+    get: async (name, options) => {
+      const bytes = await store.get(name, options);
+      await backgroundOf(loop).nextSlice();
+      return bytes;
+    },
+  };
 }
 
 /** Returns the error of a broker that leads a tiered partition without having a store. */

@@ -1,7 +1,7 @@
-import type { Epoch, Offset } from "@sordini/base";
+import { backgroundOf, type Epoch, type Offset, type Steps } from "@sordini/base";
 import { abortedTransactionsIn } from "@sordini/broker/feature";
 import { deleteHorizonOf, iterateBatches } from "@sordini/records";
-import { type ReadResult, yieldToEventLoop } from "@sordini/storage";
+import type { ReadResult } from "@sordini/storage";
 import type { RemoteContext } from "../context.ts";
 import { DataObjectBuilder } from "../format/index.ts";
 import type { RemoteLog } from "./remote-log.ts";
@@ -28,10 +28,11 @@ export interface ObjectContent {
  */
 export async function readObject(
   remote: RemoteLog,
-  { crc32c, limits: { blockBytes }, timers }: RemoteContext,
+  { crc32c, limits: { blockBytes }, clock, timers }: RemoteContext,
   { from, end, sizeMax }: ObjectRequest,
 ): Promise<ObjectContent> {
   const { leader, leaderEpoch, partition } = remote;
+  const background = backgroundOf({ clock, timers });
   const builder = new DataObjectBuilder({ crc32c, blockBytes });
   const recordSets: Uint8Array[] = [];
   const needsTombstones = remote.pointer?.isTiered === false;
@@ -44,11 +45,13 @@ export async function readObject(
     const bytesMax = Math.min(Math.ceil(blockBytes / 2), sizeMax - builder.sizeBytes);
     const read = await leader.read({ offset, bytesMax, end });
     if (read.sizeBytes === 0 || (await aborted?.load(offset, read)) === false) break;
-    if (needsTombstones && hasDeleteHorizon(read, leaderEpoch)) mayLackTombstone = true;
-    builder.add(read.recordSets, aborted === null ? [] : abortedTransactionsIn(read, aborted));
+    const transactions = aborted === null ? [] : abortedTransactionsIn(read, aborted);
+    await background.run(builder.addInSteps(read.recordSets, transactions));
+    if (needsTombstones) {
+      mayLackTombstone ||= await background.run(hasDeleteHorizon(read, leaderEpoch));
+    }
     recordSets.push(...read.recordSets);
     offset = read.nextOffset;
-    await yieldToEventLoop(timers);
   }
   return { builder, recordSets, to: offset, mayLackTombstone };
 }
@@ -58,10 +61,12 @@ export async function readObject(
  * have removed a tombstone. The empty batch that replaces a removed one keeps the flag
  * (docs/adr/0029). The current leader keeps its own tombstones until they are uploaded.
  */
-function hasDeleteHorizon({ recordSets }: ReadResult, currentEpoch: Epoch): boolean {
+function* hasDeleteHorizon({ recordSets }: ReadResult, currentEpoch: Epoch): Steps<boolean> {
   for (const bytes of recordSets) {
     for (const { header } of iterateBatches(bytes)) {
-      if (header.leaderEpoch < currentEpoch && deleteHorizonOf(header) !== null) return true;
+      if (header.leaderEpoch >= currentEpoch) return false; // Epochs never decrease in a log.
+      if (deleteHorizonOf(header) !== null) return true;
+      yield;
     }
   }
   return false;

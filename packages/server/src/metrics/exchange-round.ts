@@ -1,4 +1,13 @@
-import type { Clock, Millis, NodeId, Offset, Steps, Timers, TopicId } from "@sordini/base";
+import {
+  backgroundOf,
+  type Clock,
+  type Millis,
+  type NodeId,
+  type Offset,
+  type Steps,
+  type Timers,
+  type TopicId,
+} from "@sordini/base";
 import {
   type Backlog,
   type BacklogQuery,
@@ -9,11 +18,9 @@ import {
   entriesPerStepMax,
   type GroupReport,
   type PartitionOffsets,
-  runInSlices,
 } from "@sordini/broker";
 import { type Image, partitionOf, type PartitionRef } from "@sordini/metadata";
 import type { ShareCounts } from "@sordini/model";
-import { yieldToEventLoop } from "@sordini/storage";
 import { ageSearchMsMax } from "./limits.ts";
 
 /** "node" needs the lag of this broker's groups. "cluster" needs all groups and all offsets. */
@@ -89,7 +96,8 @@ export async function collect(
   scope: Scope,
   options: RoundOptions,
 ): Promise<Collected> {
-  const { nodeId, brokers, timers } = options;
+  const { nodeId, brokers } = options;
+  const background = backgroundOf(options);
   const reports = new Map<NodeId, GroupReport>();
   const coordinators = scope === "cluster" ? [...coordinatorsOf(image)] : [nodeId];
   await Promise.all(
@@ -99,10 +107,10 @@ export async function collect(
     }),
   );
   const plan = new QueryPlan(image);
-  if (scope === "cluster") await runInSlices(plan.addPartitions(image.topics.keys()), timers);
+  if (scope === "cluster") await background.run(plan.addPartitions(image.topics.keys()));
   for (const report of reports.values()) {
-    await runInSlices(plan.addGroups(report), timers);
-    await runInSlices(plan.addQueues(report), timers);
+    await background.run(plan.addGroups(report));
+    await background.run(plan.addQueues(report));
   }
   await Promise.all([...plan.byLeader].map(([leader, queries]) => send(leader, queries, options)));
   return { reports, lags: plan.lags, queues: plan.queues, offsets: plan.offsets };
@@ -115,7 +123,7 @@ export async function collectOffsets(
   options: RoundOptions,
 ): Promise<ByPartition<PartitionOffsets>> {
   const plan = new QueryPlan(image);
-  await runInSlices(plan.addPartitions(topicIds), options.timers);
+  await backgroundOf(options).run(plan.addPartitions(topicIds));
   await Promise.all([...plan.byLeader].map(([leader, queries]) => send(leader, queries, options)));
   return plan.offsets;
 }
@@ -207,6 +215,6 @@ async function send(
       if (backlog !== null) chunk[index]?.onBacklog(backlog);
     }
     // A call to this broker itself may complete without leaving the event-loop tick.
-    await yieldToEventLoop(timers);
+    await backgroundOf({ clock, timers }).nextSlice();
   }
 }

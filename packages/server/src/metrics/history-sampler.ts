@@ -1,5 +1,5 @@
-import type { Steps, Timer, Timers, TopicId } from "@sordini/base";
-import { type GroupReport, type PartitionOffsets, runInSlices } from "@sordini/broker";
+import { backgroundOf, type Steps, type Timer, type Timers, type TopicId } from "@sordini/base";
+import type { GroupReport, PartitionOffsets } from "@sordini/broker";
 import type { Image } from "@sordini/metadata";
 import type { LatencyHistogram, TrafficSample } from "@sordini/model";
 import {
@@ -57,9 +57,9 @@ export class HistorySampler {
   }
 
   async #sampleTraffic(): Promise<number> {
-    const { recorder, timers } = this.#options;
+    const { recorder } = this.#options;
     const sample = await recorder.sample({ includeTopics: true });
-    await runInSlices(this.#recordTraffic(sample), timers);
+    await backgroundOf(this.#options).run(this.#recordTraffic(sample));
     this.#previous = sample;
     return sample.topics.length;
   }
@@ -88,7 +88,7 @@ export class HistorySampler {
   }
 
   async #sampleLag(): Promise<number> {
-    const { nodeId, brokers, history, clock, timers } = this.#options;
+    const { nodeId, brokers, history, clock } = this.#options;
     const image = this.#options.image();
     const report = image && (await brokers.reportGroups(nodeId));
     if (image === null || report === null) return 0;
@@ -99,8 +99,8 @@ export class HistorySampler {
       offsetCount += offsets.length;
     }
     const ends = await collectOffsets(image, topicIds, this.#options);
-    const lags = await runInSlices(lagsOf(report, image, ends), timers);
-    await runInSlices(history.record("lag", lags, clock.monotonicMs()), timers);
+    const lags = await backgroundOf(this.#options).run(lagsOf(report, image, ends));
+    await backgroundOf(this.#options).run(history.record("lag", lags, clock.monotonicMs()));
     return report.groups.length + offsetCount;
   }
 }

@@ -21,6 +21,8 @@ import { processMetricsText } from "./process-metrics.ts";
 import { Recorder } from "./recorder.ts";
 import { inSlices, type Lines } from "./text.ts";
 
+const systemTime = { clock: systemClock, timers: systemTimers };
+
 export interface NodeMetricsOptions {
   readonly config: ServerConfig;
   readonly clusterId: Uuid;
@@ -55,15 +57,14 @@ export class NodeMetrics implements MetricsSource {
     const { nodeId } = this.#options.config;
     this.#controller = controller;
     if (broker === null) return;
-    const ports = { clock: systemClock, timers: systemTimers };
-    this.#broker = new BrokerMetrics({ nodeId, broker, recorder: this.recorder, ...ports });
+    this.#broker = new BrokerMetrics({ nodeId, broker, recorder: this.recorder, ...systemTime });
   }
 
   async *node(): AsyncGenerator<string> {
     yield await processMetricsText(systemTimers);
-    yield* inSlices(nodeLines(await this.#nodeState()), systemTimers);
+    yield* inSlices(nodeLines(await this.#nodeState()), systemTime);
     const groups = await this.#broker?.reportGroups();
-    yield* inSlices(this.#roleLines(groups), systemTimers);
+    yield* inSlices(this.#roleLines(groups), systemTime);
     if (this.#broker !== null) yield await this.recorder.histograms();
   }
 
@@ -73,7 +74,7 @@ export class NodeMetrics implements MetricsSource {
       yield "# Only brokers report the whole cluster, and this node is only a controller.\n";
       return;
     }
-    yield* inSlices(broker.clusterLines(await broker.reportGroups()), systemTimers);
+    yield* inSlices(broker.clusterLines(await broker.reportGroups()), systemTime);
   }
 
   /** Stops the calls to other brokers. */

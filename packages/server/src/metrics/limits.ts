@@ -21,8 +21,8 @@ export const healthPauseMs = 5_000;
 export const diskSpaceWaitMsMax = 500;
 /** A scrape leaves out the number of file descriptors if counting them takes longer than this. */
 export const descriptorsWaitMsMax = 1_000;
-/** A slice ends early at this many characters, because a client can choose a very long group id. */
-export const sliceLengthMax = 256 << 10;
+/** A scrape is sent in slices of about this many characters. */
+export const sliceLengthMax = 64 << 10;
 
 // The history
 

@@ -1,6 +1,4 @@
-import type { Timers } from "@sordini/base";
-import { statisticsStepsPerTickMax } from "@sordini/broker";
-import { yieldToEventLoop } from "@sordini/storage";
+import { backgroundOf, type EventLoop } from "@sordini/base";
 import { type LabelOf, type MetricName, metrics } from "./definitions.ts";
 import { sliceLengthMax } from "./limits.ts";
 
@@ -61,21 +59,17 @@ export function single(name: UnlabeledName, value: Value): Lines {
   return family(name, [{ labels: labelsOf<never>({}) }], () => value);
 }
 
-/** Joins the lines into slices, and computes each slice in an event-loop tick of its own. */
-export async function* inSlices(
-  lines: Lines,
-  timers: Pick<Timers, "soon">,
-): AsyncGenerator<string> {
+/** Computes the lines as background work, and joins them into slices of bounded length. */
+export async function* inSlices(lines: Lines, loop: EventLoop): AsyncGenerator<string> {
+  const background = backgroundOf(loop);
   let slice = "";
-  let count = 0;
   for (const line of lines) {
     slice += line ?? "";
-    count += 1;
-    if (count < statisticsStepsPerTickMax && slice.length < sliceLengthMax) continue;
-    if (slice !== "") yield slice;
-    slice = "";
-    count = 0;
-    await yieldToEventLoop(timers);
+    if (slice.length >= sliceLengthMax) {
+      yield slice;
+      slice = "";
+    }
+    if (background.shouldYield()) await background.nextSlice();
   }
   if (slice !== "") yield slice;
 }

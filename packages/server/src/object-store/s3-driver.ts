@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
-import { setImmediate, setTimeout } from "node:timers/promises";
+import { setTimeout } from "node:timers/promises";
 import {
   DeleteObjectCommand,
   GetObjectCommand,
@@ -9,14 +9,15 @@ import {
   S3Client,
   type S3ServiceException,
 } from "@aws-sdk/client-s3";
-import { bounded, joinBytes } from "@sordini/base";
+import { backgroundOf, bounded, joinBytes } from "@sordini/base";
 import { type ByteRange, type ObjectPage, ObjectStoreError } from "@sordini/object-storage";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import type { Explanation, StoreDriver } from "./driver.ts";
 import type { S3Location } from "./location.ts";
 
 /** The SDK hashes a buffer on the event loop, but not a stream, so larger bodies are streamed. */
 const signedBytesMax = 64 * 1024;
-const hashSliceBytes = 256 * 1024;
+const hashSliceBytes = 64 * 1024;
 /** The SDK retries every request but a streamed one. */
 const streamRetryDelaysMs = [100, 500];
 
@@ -170,18 +171,14 @@ function statusOf(error: Error): number | undefined {
   return (error as Partial<S3ServiceException>).$metadata?.httpStatusCode;
 }
 
-/** Returns the MD5 in base64. It yields between slices, so that requests are served meanwhile. */
+/** Computes the MD5 as background work, and returns it in base64. */
 async function md5Of(parts: readonly Uint8Array[]): Promise<string> {
   const hash = createHash("md5");
-  let bytesSinceYield = 0;
+  const background = backgroundOf({ clock: systemClock, timers: systemTimers });
   for (const part of parts) {
     for (let position = 0; position < part.length; position += hashSliceBytes) {
-      const slice = part.subarray(position, position + hashSliceBytes);
-      hash.update(slice);
-      bytesSinceYield += slice.length;
-      if (bytesSinceYield < hashSliceBytes) continue;
-      bytesSinceYield = 0;
-      await setImmediate();
+      if (background.shouldYield()) await background.nextSlice();
+      hash.update(part.subarray(position, position + hashSliceBytes));
     }
   }
   return hash.digest("base64");

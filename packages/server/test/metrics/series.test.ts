@@ -1,11 +1,10 @@
-import { statisticsStepsPerTickMax } from "@sordini/broker";
 import { deltaBetween, emptyImage, type Image } from "@sordini/metadata";
 import type { Files } from "@sordini/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { systemTimers } from "@sordini/platform/system";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import { DiskSpaceReader } from "../../src/metrics/disk-space.ts";
 import { diskSpaceWaitMsMax, sliceLengthMax } from "../../src/metrics/limits.ts";
-import { inSlices, labelsOf } from "../../src/metrics/text.ts";
+import { inSlices, labelsOf, type Lines } from "../../src/metrics/text.ts";
 import { imageOf, reportOf, ScriptedBroker } from "./scripted-broker.ts";
 
 const manager = "kafka_server_replicamanager";
@@ -25,23 +24,28 @@ test.each(["node", "cluster"] as const)(
     using broker = new ScriptedBroker(imageOf({ orders }), neverDue);
     broker.reports.set(1, reportOf("billing", Array<number>(count).fill(0)));
     const ticks = [{ reads: 0, lines: 0 }];
-    let lines: string[] = [];
+    let lines = 0;
     let lagCount = 0;
     const soon = (callback: () => void): void => {
-      ticks.push({ reads: broker.readCount, lines: lines.length });
+      ticks.push({ reads: broker.readCount, lines });
       broker.readCount = 0;
-      lines = [];
-      queueMicrotask(callback);
+      lines = 0;
+      setImmediate(callback);
     };
-    for await (const slice of inSlices(broker.lines(scope), { soon })) {
-      const samples = slice.match(/^[^#\n].*/gm) ?? [];
-      lines.push(...samples);
-      lagCount += samples.filter((line) => line.startsWith("kafka_consumergroup_lag{")).length;
+    function* counted(): Lines {
+      for (const line of broker.lines(scope)) {
+        lines += 1;
+        yield line;
+      }
+    }
+    const loop = { clock: { monotonicMs: () => 0 }, timers: { ...neverDue, soon } };
+    for await (const slice of inSlices(counted(), loop)) {
+      lagCount += slice.match(/^kafka_consumergroup_lag\{/gm)?.length ?? 0;
     }
     soon(() => undefined);
     expect(lagCount).toBe(count);
-    expect(Math.max(...ticks.map(({ reads }) => reads))).toBe(statisticsStepsPerTickMax);
-    expect(Math.max(...ticks.map((tick) => tick.lines))).toBe(statisticsStepsPerTickMax);
+    expect(Math.max(...ticks.map(({ reads }) => reads))).toBe(1_000);
+    expect(Math.max(...ticks.map((tick) => tick.lines))).toBe(1_000);
   },
 );
 
@@ -50,7 +54,8 @@ test("a very long group id does not make the slices of a scrape large", async ()
   using broker = new ScriptedBroker(imageOf({ orders: Array.from({ length: count }, () => ({})) }));
   broker.reports.set(1, reportOf('"'.repeat(10_000), Array<number>(count).fill(0)));
   const slices: string[] = [];
-  for await (const slice of inSlices(broker.lines("node"), systemTimers)) slices.push(slice);
+  const loop = { clock: systemClock, timers: systemTimers };
+  for await (const slice of inSlices(broker.lines("node"), loop)) slices.push(slice);
   expect(Math.max(...slices.map(({ length }) => length))).toBeLessThan(2 * sliceLengthMax);
   const labels = `consumergroup="${'\\"'.repeat(10_000)}",topic="orders",partition="99"`;
   expect(slices.join("").includes(`kafka_consumergroup_lag{${labels}} 100\n`)).toBe(true);

@@ -1,8 +1,7 @@
-import { assert, type Offset } from "@sordini/base";
+import { assert, backgroundOf, type Offset } from "@sordini/base";
 import type { AbortedTransaction } from "@sordini/model";
 import { LogCorruptError } from "../errors.ts";
 import { abortedPerFileMax, cleaningReadBytes } from "../limits.ts";
-import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError, readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { AbortedLookup, OffsetRange, StoredAborts } from "../types.ts";
@@ -171,7 +170,7 @@ export class AbortedStore implements StoredAborts {
     for (const { from } of await this.#listed()) if (from > range.from) to = Math.min(to, from);
     const scan = new AbortedScan({ from: range.from, to });
     while (scan.nextOffset < view.logEnd) {
-      await yieldToEventLoop(this.#shared.timers);
+      await backgroundOf(this.#shared).nextSlice();
       if (views.isExcludingReaders || lifecycle.phase === "closing") return null;
       const request = { offset: scan.nextOffset, bytesMax: cleaningReadBytes, end: view.logEnd };
       const read = await reader.read(view, request);
