@@ -15,7 +15,7 @@ const sliceMsMax = 5;
 const foregroundWeight = 3;
 /** This ends a slice in the simulator, where time stands still while code runs. */
 const stepsPerSliceMax = 1_000;
-const tasksPerSliceMax = 16;
+const tasksPerSliceMax = 64;
 
 const schedulers = new WeakMap<Timers, BackgroundScheduler>();
 
@@ -48,6 +48,7 @@ class BackgroundScheduler {
   readonly #waiting = new Fifo<() => void>();
   #isScheduled = false;
   #scheduledAtMs = 0;
+  #sliceStartMs = 0;
   #sliceEndMs = Number.NEGATIVE_INFINITY;
   #stepsLeft = 0;
 
@@ -57,7 +58,8 @@ class BackgroundScheduler {
 
   /** Counts one step, and returns whether it must wait for `nextSlice`. Reads the clock. */
   shouldYield(): boolean {
-    return --this.#stepsLeft <= 0 || this.#loop.clock.monotonicMs() >= this.#sliceEndMs;
+    const now = this.#loop.clock.monotonicMs();
+    return now >= this.#sliceEndMs || (now === this.#sliceStartMs && --this.#stepsLeft <= 0);
   }
 
   /** Resolves when the caller may take at least one step. Callers resume in order. */
@@ -97,6 +99,7 @@ class BackgroundScheduler {
   readonly #startSlice = (): void => {
     const now = this.#loop.clock.monotonicMs();
     const shareMs = (now - this.#scheduledAtMs) / foregroundWeight;
+    this.#sliceStartMs = now;
     this.#sliceEndMs = now + Math.min(Math.max(shareMs, sliceMsMin), sliceMsMax);
     this.#stepsLeft = stepsPerSliceMax;
     this.#waiting.shift()?.();

@@ -1,14 +1,6 @@
 // The leaders' side of a cut (docs/design/backup-cut.md).
 
-import {
-  type Epoch,
-  type Failure,
-  failure,
-  isFailure,
-  type Millis,
-  type PartitionKey,
-  partitionKey,
-} from "@sordini/base";
+import { backgroundOf, type Epoch, failure, type Failure, isFailure, type Millis, partitionKey, type PartitionKey } from "@sordini/base";
 import {
   CommitHold,
   type LeaderReplica,
@@ -75,6 +67,7 @@ export class LocalCuts {
         if (image === undefined) return loading;
         // A queue needs a position in every partition that the backup has.
         if (!(await sync.barrier(timeoutMs))) return outdated;
+        await backgroundOf(this.context).nextSlice();
         return exportGroups(image, view.image, committed);
       }),
       serving(cutCalls.upload, ({ cutId, partitions }, timeoutMs) => {

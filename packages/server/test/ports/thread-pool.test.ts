@@ -1,0 +1,29 @@
+import { createHook } from "node:async_hooks";
+import { mkdtempDisposable } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { NodeFiles } from "../../src/files-node.ts";
+import { withBulkThread } from "../../src/ports/thread-pool.ts";
+
+test("a sync finds a free thread although hundreds of reads are waiting", async () => {
+  await using directory = await mkdtempDisposable(join(tmpdir(), "sordini-"));
+  const file = await new NodeFiles().open(join(directory.path, "segment"), "create");
+  await file.write([Uint8Array.of(7)], 0);
+  let submitted = 0;
+  const hook = createHook({ init: (_, type) => (submitted += Number(type === "FSREQCALLBACK")) });
+  onTestFinished(() => void hook.disable());
+  hook.enable();
+  const reads = Array.from({ length: 200 }, () => file.read({ position: 0, length: 1 }));
+  expect(submitted).toBe(3);
+  const synced = file.sync();
+  expect(submitted).toBe(4);
+  expect(await Promise.all(reads)).toEqual(reads.map(() => Uint8Array.of(7)));
+  await synced;
+  await file.close();
+});
+
+test("a call that fails frees its thread", async () => {
+  const fail = () => withBulkThread(() => Promise.reject(new Error("EIO")));
+  for (let count = 0; count < 20; count++) await expect(fail()).rejects.toThrow("EIO");
+});
