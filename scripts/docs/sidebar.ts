@@ -101,6 +101,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   Design: {
     "A replica's lifecycle": "design/replica-lifecycle",
     "Slow and dead nodes": "design/slow-and-dead-nodes",
+    "Background work": "design/background-work",
     "Restoring a backup": "design/restore",
     "Status of Streams apps": "design/streams-status",
     "Commit metadata": "design/commit-metadata",

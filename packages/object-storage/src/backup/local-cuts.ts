@@ -1,6 +1,15 @@
 // The leaders' side of a cut (docs/design/backup-cut.md).
 
-import { backgroundOf, type Epoch, failure, type Failure, isFailure, type Millis, partitionKey, type PartitionKey } from "@sordini/base";
+import {
+  backgroundOf,
+  type Epoch,
+  failure,
+  type Failure,
+  isFailure,
+  type Millis,
+  partitionKey,
+  type PartitionKey,
+} from "@sordini/base";
 import {
   CommitHold,
   type LeaderReplica,

@@ -65,7 +65,7 @@ export interface RoundOptions {
   readonly nodeId: NodeId;
   readonly brokers: Brokers;
   readonly clock: Pick<Clock, "monotonicMs">;
-  readonly timers: Pick<Timers, "soon">;
+  readonly timers: Timers;
 }
 
 /** A map with partitions as its keys. */
