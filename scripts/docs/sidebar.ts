@@ -100,6 +100,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   Design: {
     "A replica's lifecycle": "design/replica-lifecycle",
+    "Reading a log": "design/log-reads",
     "Slow and dead nodes": "design/slow-and-dead-nodes",
     "Background work": "design/background-work",
     "Restoring a backup": "design/restore",

@@ -52,6 +52,14 @@ export function crc32cOfSuffix(
   return (whole ^ shifted) >>> 0;
 }
 
+/** Returns the CRC of a prefix followed by a suffix, given the CRC of each. It reads no data. */
+export function crc32cOfJoined(
+  prefix: { readonly crc: number; readonly followedByBytes: number },
+  suffix: number,
+): number {
+  return crc32cOfSuffix(suffix, prefix); // Adding and removing a prefix are both an exclusive or.
+}
+
 /**
  * Multiplies two polynomials modulo the CRC polynomial. The highest bit represents x^0. The loop
  * uses masks instead of branches, because the CPU cannot predict a branch on random bits.

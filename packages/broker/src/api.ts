@@ -11,6 +11,7 @@ import type {
   Uuid,
 } from "@sordini/base";
 import type { AbortedTransaction, ProducerIdentity, TransactionVersion } from "@sordini/model";
+import type { BatchCounts } from "@sordini/records";
 import type {
   BrokerMode,
   ConfigResource,
@@ -267,6 +268,8 @@ export interface FetchedPartition {
    */
   readonly recordSets: readonly Uint8Array[];
   readonly sizeBytes: number;
+  /** See `ReadResult.counts`. */
+  readonly counts?: BatchCounts | undefined;
   /**
    * The aborted transactions that have batches in `recordSets`, in the order in which they appear
    * there. Only a `readCommitted` fetch reports them, and the field is absent if there are none.

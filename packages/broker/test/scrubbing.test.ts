@@ -163,7 +163,8 @@ test("the scrubber keeps to its rate", async () => {
   mover.set("sordini.log.scrubber.bytes.per.second", 100 << 10);
   mover.set("sordini.log.scrubber.backoff.ms", 10);
   await cluster.time.advance(15_000);
-  expect(countsOn(cluster, 1).verifiedBytes).toBe(2 << 20);
+  // It has made two reads of 1 MiB, each of which ends with a whole block.
+  expect(countsOn(cluster, 1).verifiedBytes / 2 ** 20).toBeCloseTo(2, 1);
 });
 
 test.each(["shutdown", "crash"])("lost sealed segments are copied back after a %s", async (how) => {

@@ -90,7 +90,7 @@ export const effectiveConfigs = {
   }),
   "index.interval.bytes": define("log.index.interval.bytes", "4096", {
     type: integer("int", { min: 0 }),
-    doc: "The number of log bytes between two entries of a segment's offset index.",
+    doc: "The log bytes between the first entries of a segment's index. It grows to 64 KiB.",
   }),
   "unclean.leader.election.enable": define("unclean.leader.election.enable", "false", {
     isClusterWide: true,

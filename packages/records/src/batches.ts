@@ -1,4 +1,4 @@
-import { type Crc32c, crc32cOfRange, crc32cOfSuffix } from "@sordini/base";
+import { type Crc32c, crc32cOfRange, crc32cOfJoined } from "@sordini/base";
 import {
   attributesAtByte,
   batchLengthEndsAtByte,
@@ -48,8 +48,7 @@ export function isBatchIntact(bytes: Uint8Array, position: number, crc32c: Crc32
 export function expectedCrcAfter(bytes: Uint8Array, position: number, seed: number): number {
   const crc = crc32cOfRange(bytes, { start: position, end: position + attributesAtByte, seed });
   const followedByBytes = batchSizeAt(bytes, position) - attributesAtByte;
-  // Adding a prefix to a CRC is the same exclusive or as removing it.
-  return crc32cOfSuffix(crcAt(bytes, position), { crc, followedByBytes });
+  return crc32cOfJoined({ crc, followedByBytes }, crcAt(bytes, position));
 }
 
 function holdsWholeBatch(bytes: Uint8Array, position: number): boolean {

@@ -1,3 +1,4 @@
+export * from "./batch-counts.ts";
 export * from "./batches.ts";
 export * from "./build.ts";
 export * from "./check-records.ts";

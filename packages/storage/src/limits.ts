@@ -2,7 +2,7 @@ import type { LogConfig } from "./types.ts";
 
 const mebibyte = 1 << 20;
 
-/** The maximum offset range of one segment. Its index stores 32-bit relative offsets. */
+/** The maximum offset range of one segment. A filler has a 32-bit offset delta. */
 export const segmentOffsetsLimit = 2 ** 31 - 1;
 
 /** The resource limits of one log directory. */
@@ -35,6 +35,7 @@ export interface StorageLimits {
   /**
    * A clean shutdown stores no index for an active segment smaller than this. Rebuilding it is as
    * fast as loading it, and thousands of small logs would otherwise have many more files to write.
+   * A checkpoint stores that index only after the segment has grown by 64 times this size.
    */
   readonly indexedBytesMin: number;
   /**
@@ -90,10 +91,6 @@ export const snapshotsKeptMax = 2;
 export const ioBytesMin = 64 * 1024;
 /** The number of batches that a timestamp lookup parses before it falls back to a batch header. */
 export const inspectionsPerLookupMax = 4;
-/**
- * The number of recent read positions that a log remembers, so sequential readers need no index.
- */
-export const readEndsMax = 16;
 
 /** The bytes that the cleaner reads and processes in one event-loop tick. */
 export const cleaningReadBytes = 256 * 1024;
@@ -109,13 +106,14 @@ export const rewriteUnsyncedBytesMax = 8 << 20;
 /** The disk space that the cleaner leaves free for concurrent appends. */
 export const cleaningFreeBytesMin = 64 * mebibyte;
 
-/**
- * The maximum number of entries in a segment's index. A full index drops every other entry
- * (sparse-index.ts).
- */
-export const indexEntriesMax = 8192;
-/** The number of sealed segments, across all logs, whose indexes stay in memory. */
-export const sealedIndexesMax = 128;
+/** The largest block of a segment's index, unless the block is a single batch. */
+export const blockBytesMax = 64 * 1024;
+/** The bytes that are read at once to be validated batch by batch. */
+export const scanBytes = 256 * 1024;
+/** The memory for the indexes of sealed segments, across all logs. It covers about 100 GiB. */
+export const sealedIndexBytesMax = 64 * mebibyte;
+/** What a loaded transaction index file counts against `sealedIndexBytesMax`. */
+export const abortedFileMemoryBytes = mebibyte / 2;
 
 /** A transaction index file that has this many aborted transactions is full. */
 export const abortedPerFileMax = 8192;

@@ -8,6 +8,7 @@ import type {
   Offset,
   TopicId,
 } from "@sordini/base";
+import type { BatchCounts } from "@sordini/records";
 import type { AbortedTransaction } from "@sordini/model";
 import type { BatchHeader, HashSecret } from "@sordini/records";
 import type { CleaningScope } from "./cleaning-scope.ts";
@@ -104,6 +105,8 @@ export interface ReadResult {
   readonly nextOffset: Offset;
   /** Present if the next batch does not fit. A disk read can also end before its limit. */
   readonly isLimited?: true;
+  /** Present if the index has supplied them. Use `countsOf`. */
+  readonly counts?: BatchCounts | undefined;
 }
 
 /**

@@ -28,7 +28,7 @@ async function start() {
   });
   const sync = Promise.withResolvers<void>();
   const writtenState = vi.fn(() => emptyLogState(logId(0), 5));
-  const log = { writtenState, sync: () => sync.promise } as unknown as CommittedLog;
+  const log = { writtenState, checkpoint: () => sync.promise } as unknown as CommittedLog;
   checkpointer.noteDirty(log);
   /** Lets the checkpointer get as far as it can, and returns the checkpoint that is in place. */
   const written = async () => {

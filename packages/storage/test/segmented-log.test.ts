@@ -157,7 +157,7 @@ describe("reading", () => {
     expect(kinds).toEqual(new Set([true, false]));
   });
 
-  test("a batch that exceeds the first read is read again with its exact size", async () => {
+  test("a batch that exceeds the limit is read once, with its exact size", async () => {
     const files = memoryFiles();
     const lengths: number[] = [];
     const open = files.open.bind(files);
@@ -176,7 +176,7 @@ describe("reading", () => {
     await world.directory.flush();
     const { nextOffset, sizeBytes } = await log.read({ offset: 0, bytesMax: 1000, end: 8 });
     expect(nextOffset).toBe(1);
-    expect(lengths).toEqual([64 * 1024, sizeBytes + 8]); // The 8 bytes are the next base offset.
+    expect(lengths).toEqual([sizeBytes]);
   });
 
   test("queued batches are returned synchronously and without a copy", async () => {

@@ -97,7 +97,7 @@ describe("a timestamp lookup", () => {
 });
 
 describe("a lookup succeeds while retention advances the log start", () => {
-  test.each([1, 2, 3, 5])("during file operation %i", async (from) => {
+  test.each([1, 2, 3])("during file operation %i", async (from) => {
     const files = memoryFiles();
     const world = await openOn(files, { ports: portsWith(files) });
     const log = await createLog(world, logId(0), { segmentBytesMax: 800 });

@@ -1,4 +1,5 @@
 import type { Offset } from "@sordini/base";
+import { addCounts, countsOf } from "@sordini/records";
 import type { FetchedPartition, FetchPartition, PartitionFailure } from "../api.ts";
 import type { ReadableReplica, ReplicaObserver } from "../replicas/readable-replica.ts";
 
@@ -83,7 +84,8 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
       return;
     }
     const recordSets = [...before.recordSets, ...read.recordSets];
-    const merged = { ...read, recordSets, sizeBytes: before.sizeBytes + read.sizeBytes };
+    const counts = before.counts && addCounts(before.counts, countsOf(read));
+    const merged = { ...read, recordSets, counts, sizeBytes: before.sizeBytes + read.sizeBytes };
     if (before.aborted === undefined) this.result = merged;
     else this.result = { ...merged, aborted: [...before.aborted, ...(read.aborted ?? [])] };
   }

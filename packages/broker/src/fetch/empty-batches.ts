@@ -1,5 +1,5 @@
 import { chunkBytesMax, type Offset } from "@sordini/base";
-import { baseOffsetAt, batchSizeAt, nextOffsetAt, recordCountAt } from "@sordini/records";
+import { baseOffsetAt, batchSizeAt, countsOf, nextOffsetAt, recordCountAt } from "@sordini/records";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 
@@ -18,7 +18,7 @@ export function readSkippingEmptyBatches(
   request: ReadRequest,
 ): ReadResult | Promise<ReadResult> {
   const filter = (read: ReadResult): ReadResult | Promise<ReadResult> => {
-    if (!read.recordSets.some(hasEmptyBatch)) return read;
+    if (countsOf(read).emptyBatches === 0) return read;
     return withRecords(read) ?? readAfterEmptyBatches(log, request, read);
   };
   const read = log.read(request);
@@ -64,13 +64,6 @@ async function readAfterEmptyBatches(
 
 const skipReadBytes = 64 * 1024;
 
-function hasEmptyBatch(bytes: Uint8Array): boolean {
-  for (let position = 0; position < bytes.length; position += batchSizeAt(bytes, position)) {
-    if (recordCountAt(bytes, position) === 0) return true;
-  }
-  return false;
-}
-
 /** Returns the result without its empty batches, or null if all are empty. */
 function withRecords(read: ReadResult): ReadResult | null {
   const recordSets: Uint8Array[] = [];
@@ -89,7 +82,7 @@ function withRecords(read: ReadResult): ReadResult | null {
   }
   if (recordSets.length === 0) return null;
   const sizeBytes = recordSets.reduce((sum, { length }) => sum + length, 0);
-  return { ...read, recordSets, sizeBytes, nextOffset };
+  return { ...read, recordSets, sizeBytes, nextOffset, counts: undefined };
 }
 
 function* batchesOf({ recordSets }: ReadResult): Iterable<Uint8Array> {

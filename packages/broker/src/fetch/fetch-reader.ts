@@ -348,7 +348,7 @@ function resultOf(
   { highWatermark, lastStable, logStart }: Bounds,
   read: ReadResult,
 ): PartitionRead {
-  const { recordSets, sizeBytes, nextOffset } = read;
-  const result = { highWatermark, lastStable, logStart, recordSets, sizeBytes, nextOffset };
+  const { recordSets, sizeBytes, nextOffset, counts } = read;
+  const result = { highWatermark, lastStable, logStart, recordSets, sizeBytes, nextOffset, counts };
   return read.isLimited === true ? { ...result, isLimited: true } : result;
 }

@@ -1,6 +1,6 @@
 import { assert, type Offset } from "@sordini/base";
 import type { AbortedTransaction } from "@sordini/model";
-import { type BatchHeader, iterateBatches } from "@sordini/records";
+import { type BatchHeader, countsOf } from "@sordini/records";
 import { AbortedIndex, type OffsetSpan, type TransactionIndex } from "@sordini/replication";
 import type { AbortedLookup, ReadResult, StoredAborts } from "@sordini/storage";
 import { abortedTransactionOf, groupByProducer } from "../aborted-transactions.ts";
@@ -44,7 +44,7 @@ export class AbortedBatches {
       return true;
     };
     if (offset >= this.#storedEnd) return install(this.#recent.overlapping(span));
-    if (!hasTransactionalRecords(read)) return install([]);
+    if (countsOf(read).transactionalBatches === 0) return install([]);
     return this.overlapping(span).then((found) => found !== null && install(found));
   }
 
@@ -73,12 +73,3 @@ export class AbortedBatches {
 
 /** Knows which batches of one read are aborted. */
 export type LoadedAborts = Pick<AbortedBatches, "isEmpty" | "transactionOf">;
-
-function hasTransactionalRecords({ recordSets }: ReadResult): boolean {
-  for (const bytes of recordSets) {
-    for (const { header } of iterateBatches(bytes)) {
-      if (header.isTransactional && !header.isControl) return true;
-    }
-  }
-  return false;
-}

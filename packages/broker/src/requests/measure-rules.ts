@@ -1,4 +1,4 @@
-import { attributesAtByte, batchSizeAt, controlBit, recordCountAt } from "@sordini/records";
+import { countsOf } from "@sordini/records";
 import type {
   CursorResult,
   FetchPartition,
@@ -36,7 +36,7 @@ export function fetchedPartitions<Request extends { readonly round: FetchRound }
       for (const { requested, result } of results) {
         const error = "error" in result ? result.error : null;
         const fetchedBytes = "error" in result ? 0 : result.sizeBytes;
-        const fetchedRecords = "error" in result ? 0 : countRecords(result.recordSets);
+        const fetchedRecords = "error" in result ? 0 : countsOf(result).records;
         measurement.onPartition({
           topicId: requested.topicId,
           error,
@@ -47,17 +47,4 @@ export function fetchedPartitions<Request extends { readonly round: FetchRound }
       return results;
     },
   });
-}
-
-/** Reads only the batch headers. Transaction markers are not records that a consumer receives. */
-function countRecords(recordSets: readonly Uint8Array[]): number {
-  let count = 0;
-  for (const bytes of recordSets) {
-    for (let position = 0; position < bytes.length; position += batchSizeAt(bytes, position)) {
-      // The attributes are a big-endian 16-bit field, and the control bit is in its low byte.
-      const isControl = ((bytes[position + attributesAtByte + 1] ?? 0) & controlBit) !== 0;
-      if (!isControl) count += recordCountAt(bytes, position);
-    }
-  }
-  return count;
 }

@@ -9,13 +9,13 @@ import {
 import { baseOffsetAt, leaderEpochAt, maxTimestampAt, nextOffsetAt } from "@sordini/records";
 import type { SegmentState } from "../journal/log-state.ts";
 import { cleaningFreeBytesMin, rewriteUnsyncedBytesMax, segmentOffsetsLimit } from "../limits.ts";
+import { BlockIndex } from "../log/block-index.ts";
 import { type File, FileError, type Files } from "../ports/files.ts";
 import { fillerBatch } from "./fillers.ts";
-import { SegmentChecksum } from "./segment-checksum.ts";
 
 export interface WrittenSegment extends SegmentState {
   /** Null if the segment has bytes that were copied unchecked. */
-  readonly checksum: SegmentChecksum | null;
+  readonly index: BlockIndex | null;
 }
 
 interface WriterPorts {
@@ -45,7 +45,7 @@ export class SegmentWriter {
   #writtenBytes = 0;
   #maxTimestamp: Millis = -1;
   #isClosed = false;
-  #checksum: SegmentChecksum | null;
+  #index: BlockIndex | null;
   /** The offset after the last batch. */
   nextOffset: Offset;
   /** The end of the last dropped batch that had a delete horizon. Its filler inherits that flag. */
@@ -53,7 +53,7 @@ export class SegmentWriter {
 
   private constructor(ports: WriterPorts, { segment, file }: { segment: NewSegment; file: File }) {
     this.#ports = ports;
-    this.#checksum = new SegmentChecksum(segment.baseOffset);
+    this.#index = new BlockIndex({ offset: segment.baseOffset, position: 0 });
     this.nextOffset = segment.baseOffset;
     this.#segment = segment;
     this.#file = file;
@@ -79,7 +79,7 @@ export class SegmentWriter {
       createdMs,
       identity: 0,
       generation,
-      checksum: this.#checksum,
+      index: this.#index,
     };
   }
 
@@ -97,7 +97,7 @@ export class SegmentWriter {
   #note(batch: Uint8Array): void {
     this.nextOffset = nextOffsetAt(batch, 0);
     this.#maxTimestamp = Math.max(this.#maxTimestamp, maxTimestampAt(batch, 0));
-    this.#checksum?.add(batch, 0);
+    this.#index?.add(batch, 0);
   }
 
   /** Covers the remaining offsets below `offset`, which belong to `epoch`, with a filler. */
@@ -115,7 +115,7 @@ export class SegmentWriter {
 
   /** Adds bytes that need not be whole batches. Set `nextOffset` before the next `add`. */
   addUnchecked(bytes: Uint8Array): void | Promise<void> {
-    this.#checksum = null;
+    this.#index = null;
     return this.#buffer(bytes);
   }
 

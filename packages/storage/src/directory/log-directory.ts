@@ -15,7 +15,7 @@ import { inParallel } from "../journal/concurrency.ts";
 import { type CommitEvents, GroupCommit } from "../journal/group-commit.ts";
 import { Journal } from "../journal/journal.ts";
 import { emptyLogState, type LogState } from "../journal/log-state.ts";
-import { lastCheckpointSyncsMax, sealedIndexesMax } from "../limits.ts";
+import { lastCheckpointSyncsMax, sealedIndexBytesMax } from "../limits.ts";
 import type { LogContents } from "../log/log-contents.ts";
 import { logDirectoryName } from "../log/names.ts";
 import {
@@ -111,7 +111,7 @@ export class DiskLogDirectory implements LogDirectory {
     this.#checkpointer = new Checkpointer({ ports, directory, journal, salt, states, onFailed });
     commits.start(journal, this.#checkpointer);
     let identities = 0;
-    const sealedIndexes = new SealedIndexes(sealedIndexesMax);
+    const sealedIndexes = new SealedIndexes(sealedIndexBytesMax);
     this.#shared = {
       ...ports,
       directory,
@@ -431,9 +431,10 @@ export class DiskLogDirectory implements LogDirectory {
     // The index of an active segment is stored for the next start, unless it is cheap to rebuild.
     const { indexedBytesMin } = this.#shared.limits;
     const indexed = [...this.#logs.values()]
-      .map((log) => log.contents.segments.active)
-      .filter((segment) => segment.writtenBytes >= indexedBytesMin);
-    await inParallel(indexed.values(), lastCheckpointSyncsMax, (segment) => segment.storeIndex());
+      .flatMap((log) => log.contents.segments.all)
+      .filter((segment) => segment.isSealed || segment.writtenBytes >= indexedBytesMin)
+      .filter((segment) => segment.index.unstoredBytes > 0);
+    await inParallel(indexed.values(), lastCheckpointSyncsMax, (segment) => segment.index.store());
     await this.#checkpointer.runLast({ isClean: this.#marksCleanShutdown });
   }
 

@@ -129,7 +129,7 @@ export class Checkpointer {
     this.#captured = captured;
     const syncsMax = isClean ? lastCheckpointSyncsMax : checkpointSyncsMax;
     try {
-      await inParallel(captured.keys(), syncsMax, (log) => log.sync());
+      await inParallel(captured.keys(), syncsMax, (log) => log.checkpoint());
       let index = 0;
       for (const state of captured.values()) {
         this.setState(state);

@@ -19,6 +19,8 @@ export interface CommittedLog {
   noteDurable(append: QueuedAppend | undefined): void;
   /** Syncs everything that has been written to the segment files. */
   sync(): Promise<void>;
+  /** Like `sync`, but also stores indexes, for which no append should wait. */
+  checkpoint(): Promise<void>;
   /** Returns the state of what has been written, which is durable after the next `sync`. */
   writtenState(): LogState;
   /** Returns the journal entry that records a completed `sync`. */

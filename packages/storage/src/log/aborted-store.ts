@@ -1,7 +1,7 @@
 import { assert, backgroundOf, type Offset } from "@sordini/base";
 import type { AbortedTransaction } from "@sordini/model";
 import { LogCorruptError } from "../errors.ts";
-import { abortedPerFileMax, cleaningReadBytes } from "../limits.ts";
+import { abortedFileMemoryBytes, abortedPerFileMax, cleaningReadBytes } from "../limits.ts";
 import { FileError, readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { AbortedLookup, OffsetRange, StoredAborts } from "../types.ts";
@@ -140,7 +140,7 @@ export class AbortedStore implements StoredAborts {
       const file = entry.cached ?? (await this.#read(entry));
       if (file !== null && matchesLog(file, view)) {
         entry.cached = file;
-        this.#shared.sealedIndexes.touch(entry);
+        this.#shared.sealedIndexes.touch(entry, abortedFileMemoryBytes);
         return file;
       }
       await this.#remove((each) => each === entry);
@@ -198,7 +198,7 @@ export class AbortedStore implements StoredAborts {
     );
     const entry = new Entry(range);
     entry.cached = file;
-    sealedIndexes.touch(entry);
+    sealedIndexes.touch(entry, abortedFileMemoryBytes);
     (await this.#listed()).push(entry);
     return file;
   }

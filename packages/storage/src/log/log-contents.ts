@@ -109,7 +109,7 @@ export class LogContents implements TailedLog {
     });
     queued.isCold = recordSet.isCold === true;
     queued.requiresSync = requiresSync || queued.isCold;
-    segment.reserve({ bytes, baseOffset });
+    segment.reserve(bytes);
     this.logEnd = nextOffset;
     this.#shared.tail.add(queued);
     this.#shared.commits.append(queued);
@@ -156,6 +156,10 @@ export class LogContents implements TailedLog {
 
   sync(): Promise<void> {
     return this.segments.sync();
+  }
+
+  checkpoint(): Promise<void> {
+    return this.segments.checkpoint();
   }
 
   /**

@@ -1,29 +1,13 @@
-import {
-  assert,
-  chunkBytesMax,
-  type Crc32c,
-  type Millis,
-  type Offset,
-  viewOf,
-} from "@sordini/base";
-import {
-  baseOffsetAt,
-  baseOffsetAtByte,
-  batchLengthAtByte,
-  batchSizeAt,
-  isBatchIntact,
-  leaderEpochAt,
-  magicAt,
-  nextOffsetAt,
-} from "@sordini/records";
+import { assert, chunkBytesMax, type Crc32c, type Millis, type Offset } from "@sordini/base";
+import { addCounts, baseOffsetAt, batchSizeAt, countsOf, nextOffsetAt } from "@sordini/records";
 import { LogCorruptError } from "../errors.ts";
-import { ioBytesMin, readEndsMax } from "../limits.ts";
-import type { RecordSet, ReadRequest, ReadResult } from "../types.ts";
-import { batchAt, claimedSize, type ScannedBatch, scanBatches } from "./batch-scan.ts";
+import { blockBytesMax } from "../limits.ts";
+import type { ReadRequest, ReadResult } from "../types.ts";
+import { areBlocksIntact, type IndexPoint, rangeOf, type ReadBlocks } from "./block-index.ts";
 import type { LogContents } from "./log-contents.ts";
 import type { LogView } from "./log-views.ts";
 import type { Segment } from "./segment.ts";
-import type { IndexPoint } from "./sparse-index.ts";
+import { type ExpectedSegment, type IntactBatches, readIntactBatches } from "./segment-scan.ts";
 
 /** Reads from memory, without a copy. Returns undefined if the tail does not hold the offset. */
 export function readTail(
@@ -41,54 +25,58 @@ export function readTail(
   const firstIndex = log.tail.partitionPoint((recordSet) => recordSet.nextOffset > offset);
   for (let index = firstIndex; index < log.tail.length; index++) {
     const recordSet = log.tail.at(index);
+    const { bytes } = recordSet;
+    const isWithin = offset <= recordSet.baseOffset && recordSet.nextOffset <= end;
+    if (isWithin && sizeBytes + bytes.length <= bytesMax) {
+      recordSets.push(bytes);
+      sizeBytes += bytes.length;
+      nextOffset = recordSet.nextOffset;
+      continue;
+    }
     // The first batch is returned even if it exceeds the limit (KIP-74).
     const isStrict = sizeBytes > 0 || request.isStrict === true;
     const rest = { offset: nextOffset, end, bytesMax: bytesMax - sizeBytes, isStrict };
-    const taken = takeBatches(recordSet, rest);
-    if (taken.bytes.length > 0) recordSets.push(taken.bytes);
-    sizeBytes += taken.bytes.length;
+    const taken = takeBatches(bytes, rest);
+    if (taken.to > taken.from) recordSets.push(bytes.subarray(taken.from, taken.to));
+    sizeBytes += taken.to - taken.from;
     nextOffset = taken.nextOffset;
-    if (taken.isLimited) return { recordSets, sizeBytes, nextOffset, isLimited: true };
+    if (taken.nextBatchBytes > 0) return { recordSets, sizeBytes, nextOffset, isLimited: true };
     if (nextOffset < recordSet.nextOffset) break;
   }
   return { recordSets, sizeBytes, nextOffset };
 }
 
-/** Consecutive batches, of which the first starts at or after `baseOffset`. */
-type ReadRecordSet = Pick<RecordSet, "bytes" | "baseOffset" | "nextOffset">;
-
+/** The part of a record set that a read returns, as byte positions within it. */
 interface Taken {
-  readonly bytes: Uint8Array;
+  readonly from: number;
+  readonly to: number;
   readonly nextOffset: Offset;
-  /** True if the next batch does not fit. */
-  readonly isLimited: boolean;
+  /** The size of the next batch if that does not fit, or else 0. */
+  readonly nextBatchBytes: number;
 }
 
 /**
  * Returns the batches from the one that contains `offset`, up to the request's limits. Unless the
- * request is strict, it returns at least one batch, provided that it starts below `end`.
+ * request is strict, it returns at least one batch, provided that it starts below `end`. The
+ * batches before `within` are known to fit, and are not walked.
  */
-function takeBatches(recordSet: ReadRecordSet, request: ReadRequest): Taken {
+function takeBatches(bytes: Uint8Array, request: ReadRequest, within?: IndexPoint): Taken {
   const { offset, end, bytesMax, isStrict = false } = request;
-  const { bytes } = recordSet;
-  if (offset <= recordSet.baseOffset && recordSet.nextOffset <= end && bytes.length <= bytesMax) {
-    return { bytes, nextOffset: recordSet.nextOffset, isLimited: false };
+  let from = 0;
+  while (from < bytes.length && nextOffsetAt(bytes, from) <= offset) {
+    from += batchSizeAt(bytes, from);
   }
-  let start = 0;
-  while (start < bytes.length && nextOffsetAt(bytes, start) <= offset) {
-    start += batchSizeAt(bytes, start);
-  }
-  let at = start;
-  let nextOffset = offset;
-  while (at < bytes.length && baseOffsetAt(bytes, at) < end) {
-    const size = batchSizeAt(bytes, at);
-    if ((isStrict || at > start) && at + size - start > bytesMax) {
-      return { bytes: bytes.subarray(start, at), nextOffset, isLimited: true };
+  let to = Math.max(from, within?.position ?? 0);
+  let nextOffset = Math.max(offset, within?.offset ?? 0);
+  while (to < bytes.length && baseOffsetAt(bytes, to) < end) {
+    const size = batchSizeAt(bytes, to);
+    if ((isStrict || to > from) && to + size - from > bytesMax) {
+      return { from, to, nextOffset, nextBatchBytes: size };
     }
-    nextOffset = nextOffsetAt(bytes, at);
-    at += size;
+    nextOffset = nextOffsetAt(bytes, to);
+    to += size;
   }
-  return { bytes: bytes.subarray(start, at), nextOffset, isLimited: false };
+  return { from, to, nextOffset, nextBatchBytes: 0 };
 }
 
 /** The file position of a batch. The previous batch ended at `offset`; this one may begin later. */
@@ -103,9 +91,6 @@ export interface SegmentIndexPoint extends IndexPoint {
   readonly segmentBase: Offset;
 }
 
-/** The size of the base offset, which is a batch's first field. */
-const offsetBytes = batchLengthAtByte - baseOffsetAtByte;
-
 /**
  * Reads and validates the segment files of one log. Every read uses a pinned view, whose files
  * cannot be replaced or truncated meanwhile. A file that disagrees with the view is corrupt.
@@ -114,8 +99,6 @@ export class LogReader {
   readonly #ports: { readonly crc32c: Crc32c };
   readonly #contents: LogContents;
   readonly #onCorrupt: () => void;
-  /** Where recent reads ended. A sequential reader continues there without an index lookup. */
-  readonly #readEnds = new Map<Offset, BatchLocation>();
 
   constructor(ports: { readonly crc32c: Crc32c }, contents: LogContents, onCorrupt: () => void) {
     this.#ports = ports;
@@ -124,18 +107,11 @@ export class LogReader {
   }
 
   /**
-   * Forgets where reads ended, because other batches may take those positions after a truncation.
-   */
-  forgetPositions(): void {
-    this.#readEnds.clear();
-  }
-
-  /**
    * Returns where to start searching for `offset`. A snapshot stores this for use after a restart.
    */
   pointBefore(offset: Offset): SegmentIndexPoint {
     const segment = segmentOf(this.#contents.segments.all, offset);
-    return { segmentBase: segment.baseOffset, ...segment.pointBefore(offset) };
+    return { segmentBase: segment.baseOffset, ...segment.index.pointBefore(offset) };
   }
 
   /**
@@ -145,10 +121,7 @@ export class LogReader {
    */
   hintPosition(offset: Offset, { segmentBase, ...point }: SegmentIndexPoint): void {
     const segment = segmentOf(this.#contents.segments.all, offset);
-    if (segment.generation > 0) return;
-    const start = { offset: segment.baseOffset, position: 0 };
-    const isSame = segmentBase === segment.baseOffset;
-    this.#remember({ segment, ...(isSame ? point : start) }, offset);
+    if (segment.generation === 0 && segmentBase === segment.baseOffset) segment.index.hint(point);
   }
 
   /** See `PartitionLog.read`. The result is empty if the view does not hold the offset. */
@@ -159,215 +132,86 @@ export class LogReader {
     const fromMemory = readTail(this.#contents, request);
     if (fromMemory !== undefined) return fromMemory;
     const segment = segmentOf(view.segments, offset);
-    return this.#detectingCorruption(segment, async () => {
-      const location = await this.#startOfSearch(segment, offset);
-      const result = await this.#readFrom(view, location, request);
-      this.#checkIntact(view, result);
-      // A log may have gaps, but one also appears if a skipped batch has a corrupt
-      // header that declares too few offsets. `#walkTo` tells the two apart by checking CRCs.
-      const isInGap =
-        result.recordSets[0] === undefined || baseOffsetAt(result.recordSets[0], 0) > offset;
-      const isTooLarge = result.sizeBytes === 0 && result.isLimited === true;
-      if (isInGap && !isTooLarge && location.offset < offset)
-        await this.#walkTo(view, offset, location);
-      return result;
-    });
+    const capped = { ...request, bytesMax: Math.min(request.bytesMax, chunkBytesMax) };
+    const blocks = await segment.index.blocksFor(capped, this.#expected(view, segment));
+    if (blocks !== null) {
+      const range = rangeOf(blocks);
+      // Only a large first batch makes a range this long, and a strict read would not return it.
+      if (request.isStrict === true && range.length > request.bytesMax + 2 * blockBytesMax) {
+        return { recordSets: [], sizeBytes: 0, nextOffset: offset, isLimited: true };
+      }
+      const bytes = await segment.read(range);
+      if (areBlocksIntact(blocks, bytes, this.#ports.crc32c)) {
+        return takeFromBlocks(bytes, blocks, request);
+      }
+    }
+    const { bytes } = await this.#readByBatch(view, segment, offset);
+    if (blocks !== null) this.#reportMismatch(segment);
+    return resultOf(bytes, takeBatches(bytes, request), request);
   }
 
   /** Returns the location of the batch that contains `offset`. */
-  locateBatch(view: LogView, offset: Offset): Promise<BatchLocation> {
+  async locateBatch(view: LogView, offset: Offset): Promise<BatchLocation> {
     const segment = segmentOf(view.segments, offset);
-    return this.#detectingCorruption(segment, async () =>
-      this.#walkTo(view, offset, await this.#startOfSearch(segment, offset)),
-    );
+    const { bytes, start } = await this.#readByBatch(view, segment, offset);
+    const location = { segment, ...start };
+    for (let at = 0; nextOffsetAt(bytes, at) <= offset; at += batchSizeAt(bytes, at)) {
+      location.offset = nextOffsetAt(bytes, at);
+      location.position += batchSizeAt(bytes, at);
+    }
+    return location;
   }
 
   /** Returns the offset from which to search a pinned segment for `timestampMs` or a later time. */
-  async offsetNear(segment: Segment, timestampMs: Millis): Promise<Offset> {
-    const lookUp = () => segment.lookupTimestamp(timestampMs);
-    return (await this.#detectingCorruption(segment, lookUp)).offset;
+  offsetNear(view: LogView, segment: Segment, timestampMs: Millis): Promise<Offset> {
+    return segment.index.offsetNear(timestampMs, this.#expected(view, segment));
   }
 
   /**
-   * Runs `read`, and reports the segment if it rejects with LogCorruptError. Every segment
-   * read goes through here, because corruption that is thrown but not reported would never be
-   * repaired.
+   * Returns batches that were validated one by one, of which the last ends after `offset`. If there
+   * are none, it reports the segment, so that it is repaired, and rejects with LogCorruptError.
    */
-  async #detectingCorruption<T>(segment: Segment, read: () => Promise<T>): Promise<T> {
-    let corruption: LogCorruptError | undefined;
-    for (;;) {
-      try {
-        return await read();
-      } catch (error) {
-        if (!(error instanceof LogCorruptError)) throw error;
-        corruption ??= error;
+  async #readByBatch(view: LogView, segment: Segment, offset: Offset): Promise<Scanned> {
+    const expected = this.#expected(view, segment);
+    const point = await segment.index.pointNear(offset);
+    const scanned = await scanTo(expected, point, offset);
+    if (scanned.bytes.length > 0) return scanned;
+    // The index is only a hint (I45). If it points at no batch, the segment is scanned without it.
+    const mayBeWrong = point.position > 0 && scanned.end.position === point.position;
+    if (mayBeWrong && !segment.blocksReads && segment.unreadableAt === null) {
+      const again = await scanTo(expected, { offset: segment.baseOffset, position: 0 }, offset);
+      if (again.bytes.length > 0) {
+        await segment.index.discard();
+        return again;
       }
-      // An index is only a hint (I45), so it is rebuilt once before the segment is blamed.
-      if (!segment.distrustIndex()) break;
-      this.#readEnds.clear();
     }
+    const { end, problem } = scanned;
+    const location = `${end.offset} at byte ${end.position}`;
+    const message = `${segment.path} lacks the expected offset ${location}: ${problem}`;
     // Corruption in a segment that has already been removed from the log is irrelevant.
     if (this.#contents.segments.all.includes(segment)) {
-      segment.noteFailedRead(corruption.message);
+      segment.noteFailedRead(message);
       this.#onCorrupt();
     }
-    throw corruption;
+    throw new LogCorruptError(message);
   }
 
-  async #startOfSearch(segment: Segment, offset: Offset): Promise<BatchLocation> {
-    const known = this.#readEnds.get(offset);
-    if (known?.segment === segment) return known;
-    const point = await segment.lookup(offset);
-    return { segment, position: point.position, offset: point.offset };
+  /** Has a segment verified because blocks did not match, although the read found valid batches. */
+  #reportMismatch(segment: Segment): void {
+    if (segment.isSuspect || segment.corruptBytes.length > 0) return;
+    segment.isSuspect = true;
+    this.#onCorrupt();
   }
 
-  /** Finds the first batch that ends after `offset`, and checks the CRC of each one on the way. */
-  async #walkTo(view: LogView, offset: Offset, from: BatchLocation): Promise<BatchLocation> {
-    const { segment } = from;
-    for await (const batch of this.#scan(from)) {
-      if (batch.nextOffset <= offset) continue;
-      const position = batch.position + batch.sizeBytes;
-      await this.#checkOrder(view, { segment, position, offset: batch.nextOffset });
-      return { segment, ...batch };
-    }
-    throw new LogCorruptError(`${segment.path} lacks the expected offset ${offset}`);
-  }
-
-  async #readFrom(
-    view: LogView,
-    location: BatchLocation,
-    request: ReadRequest,
-  ): Promise<ReadResult> {
-    const wanted = Math.min(Math.max(request.bytesMax, ioBytesMin), chunkBytesMax);
-    let bytes = await bytesAt(location, wanted);
-    const sizeBytes = claimedSize(bytes);
-    const isFirst = location.offset === request.offset;
-    if (request.isStrict === true && isFirst && sizeBytes > request.bytesMax) {
-      return { recordSets: [], sizeBytes: 0, nextOffset: request.offset, isLimited: true };
-    }
-    // If the first batch is larger than the request, exactly that batch is read again.
-    const isPartial = sizeBytes > bytes.length && sizeBytes <= chunkBytesMax;
-    if (isPartial) bytes = await bytesAt(location, sizeBytes + offsetBytes);
-    const recordSet = wholeBatches(bytes, location.offset);
-    if (recordSet === undefined || recordSet.nextOffset <= request.offset) {
-      return this.#readFurtherOn(view, location, request);
-    }
-    const end = locationAfter(location, recordSet);
-    const following = bytes.subarray(recordSet.bytes.length);
-    await this.#checkOrder(view, end, following);
-    const taken = takeBatches(recordSet, request);
-    const hasNext = taken.nextOffset === recordSet.nextOffset && recordSet.nextOffset < request.end;
-    const isNextTooLarge =
-      hasNext && taken.bytes.length + claimedSize(following) > request.bytesMax;
-    return this.#resultOf(
-      { ...taken, isLimited: taken.isLimited || isNextTooLarge },
-      { recordSet, end },
-    );
-  }
-
-  /** Handles a batch that is larger than one read, or lies beyond the range of one. */
-  async #readFurtherOn(
-    view: LogView,
-    location: BatchLocation,
-    request: ReadRequest,
-  ): Promise<ReadResult> {
-    for await (const batch of this.#scan(location)) {
-      if (batch.nextOffset <= request.offset) continue;
-      const recordSet = { ...batch, baseOffset: batch.offset };
-      const end = locationAfter({ ...location, position: batch.position }, recordSet);
-      await this.#checkOrder(view, end);
-      return this.#resultOf(takeBatches(recordSet, request), { recordSet, end });
-    }
-    const { segment, position } = location;
-    throw new LogCorruptError(
-      `${segment.path} lacks the expected offset ${request.offset} after byte ${position}`,
-    );
-  }
-
-  /**
-   * Builds the result, and remembers the position of the next batch. `end` is where the read ended.
-   */
-  #resultOf(
-    { bytes, nextOffset, isLimited }: Taken,
-    { recordSet, end }: { readonly recordSet: ReadRecordSet; readonly end: BatchLocation },
-  ): ReadResult {
-    const limited = isLimited ? { isLimited } : {};
-    if (bytes.length === 0) return { recordSets: [], sizeBytes: 0, nextOffset, ...limited };
-    const left =
-      recordSet.bytes.byteOffset + recordSet.bytes.length - (bytes.byteOffset + bytes.length);
-    this.#remember({ ...end, position: end.position - left, offset: nextOffset });
-    return { recordSets: [bytes], sizeBytes: bytes.length, nextOffset, ...limited };
-  }
-
-  /**
-   * Checks that the next batch or segment starts at or after `offset`. No CRC covers a batch's base
-   * offset, but the cleaner leaves no gaps, so a base offset that is too high causes such an
-   * overlap. `following` holds the bytes after the batch that were already read.
-   */
-  async #checkOrder(
-    view: LogView,
-    { segment, position, offset }: BatchLocation,
-    following: Uint8Array = new Uint8Array(0),
-  ): Promise<void> {
-    let next = this.#endOf(view, segment);
-    if (position < segment.writtenBytes) {
-      const isRead = following.length >= offsetBytes;
-      const head = isRead ? following : await segment.read({ position, length: offsetBytes });
-      const isComplete = head.length >= offsetBytes;
-      next = isComplete ? Number(viewOf(head).getBigInt64(baseOffsetAtByte)) : -1;
-    }
-    if (next >= offset) return;
-    const problem = `ends at offset ${offset}, but the next starts at ${next}`;
-    throw new LogCorruptError(`${segment.path}: the batch before byte ${position} ${problem}`);
-  }
-
-  /** Returns the offset after the last batch that was written to `segment`. */
-  #endOf(view: LogView, segment: Segment): Offset {
+  #expected(view: LogView, segment: Segment): ExpectedSegment {
     const { segments, writtenEnd } = this.#contents;
     const isLater = ({ baseOffset }: Segment) => baseOffset > segment.baseOffset;
     // The last segment of the view may have been rolled since the view was pinned.
     const next = view.segments.find(isLater) ?? segments.all.find(isLater);
-    return next?.baseOffset ?? writtenEnd;
-  }
-
-  /**
-   * Validates batches from disk before a consumer or follower receives them. If bits have flipped
-   * (F15), the read fails, and the broker repairs the range from another replica. The CRC
-   * covers neither the magic byte nor the leader epoch, so the magic must be 2 and the epoch must
-   * match the epoch history.
-   */
-  #checkIntact({ epochs }: LogView, { recordSets }: ReadResult): void {
-    for (const recordSet of recordSets) {
-      for (let at = 0; at < recordSet.length; at += batchSizeAt(recordSet, at)) {
-        const base = baseOffsetAt(recordSet, at);
-        if (!isBatchIntact(recordSet, at, this.#ports.crc32c)) {
-          throw new LogCorruptError(`the CRC-32C of the batch at offset ${base} does not match`);
-        }
-        const format = magicAt(recordSet, at);
-        if (format !== 2) {
-          throw new LogCorruptError(`the batch at offset ${base} has magic ${format}, not 2`);
-        }
-        const epoch = leaderEpochAt(recordSet, at);
-        const expected = epochs.epochOf(nextOffsetAt(recordSet, at) - 1);
-        if (epoch === expected) continue;
-        const problem = `has leader epoch ${epoch} instead of ${expected}`;
-        throw new LogCorruptError(`the batch at offset ${base} ${problem}`);
-      }
-    }
-  }
-
-  #scan(location: BatchLocation): AsyncGenerator<ScannedBatch, void> {
-    return scanBatches(this.#ports, { ...location, end: location.segment.writtenBytes });
-  }
-
-  #remember(location: BatchLocation, offset = location.offset): void {
-    // The next batch may be appended to another segment.
-    if (location.position >= location.segment.writtenBytes) return;
-    if (this.#readEnds.size >= readEndsMax) {
-      const [oldest] = this.#readEnds.keys();
-      if (oldest !== undefined) this.#readEnds.delete(oldest);
-    }
-    this.#readEnds.set(offset, location);
+    const offset = Math.min(next?.baseOffset ?? writtenEnd, writtenEnd);
+    const end = { offset, position: segment.writtenBytes };
+    const { epochs, logStart } = view;
+    return { file: segment, crc32c: this.#ports.crc32c, end, epochs, logStart };
   }
 }
 
@@ -377,28 +221,43 @@ function segmentOf(segments: readonly Segment[], offset: Offset): Segment {
   return segment;
 }
 
-/** Reads up to `lengthMax` bytes at a location, but not beyond the written part of its segment. */
-function bytesAt({ segment, position }: BatchLocation, lengthMax: number): Promise<Uint8Array> {
-  const length = Math.min(lengthMax, segment.writtenBytes - position);
-  return segment.read({ position, length });
+interface Scanned extends IntactBatches {
+  readonly start: IndexPoint;
 }
 
-function locationAfter(
-  { segment, position }: BatchLocation,
-  { bytes, nextOffset }: ReadRecordSet,
-): BatchLocation {
-  return { segment, position: position + bytes.length, offset: nextOffset };
-}
-
-/** Returns the complete batches at the start of `bytes`, or undefined if there is none. */
-function wholeBatches(bytes: Uint8Array, baseOffset: Offset): ReadRecordSet | undefined {
-  let end = 0;
-  let nextOffset = baseOffset;
-  for (;;) {
-    const batch = batchAt(bytes, { at: end, offset: nextOffset });
-    if (batch === undefined) break;
-    end += batch.sizeBytes;
-    nextOffset = batch.nextOffset;
+/** Scans until it has passed `offset`. The result is empty if a corrupt batch comes first. */
+async function scanTo(
+  segment: ExpectedSegment,
+  from: IndexPoint,
+  offset: Offset,
+): Promise<Scanned> {
+  for (let start = from; ; ) {
+    const batches = await readIntactBatches(segment, start);
+    if (batches.bytes.length === 0 || batches.end.offset > offset) return { ...batches, start };
+    start = batches.end;
   }
-  return end === 0 ? undefined : { bytes: bytes.subarray(0, end), baseOffset, nextOffset };
+}
+
+/** Returns a read's part of verified blocks. Only the batches at its two ends are walked. */
+function takeFromBlocks(bytes: Uint8Array, blocks: ReadBlocks, request: ReadRequest): ReadResult {
+  const { from, to, within } = blocks;
+  // A result is larger than `chunkBytesMax` only if it is a single batch.
+  const bytesMax = Math.min(request.bytesMax, Math.max(chunkBytesMax, batchSizeAt(bytes, 0)));
+  const skipped = { offset: within.offset, position: within.position - from.position };
+  let taken = takeBatches(bytes, { ...request, bytesMax }, skipped);
+  if (taken.to === bytes.length) taken = { ...taken, nextBatchBytes: blocks.nextBatchBytes };
+  const omitted = countsOf({
+    recordSets: [bytes.subarray(0, taken.from), bytes.subarray(taken.to)],
+  });
+  const counts = addCounts(to, addCounts(from, omitted), -1);
+  return { ...resultOf(bytes, taken, request), counts };
+}
+
+function resultOf(bytes: Uint8Array, taken: Taken, { bytesMax }: ReadRequest): ReadResult {
+  const { from, to, nextOffset, nextBatchBytes } = taken;
+  const sizeBytes = to - from;
+  const recordSets = sizeBytes === 0 ? [] : [bytes.subarray(from, to)];
+  const result = { recordSets, sizeBytes, nextOffset };
+  const isLimited = nextBatchBytes > 0 && sizeBytes + nextBatchBytes > bytesMax;
+  return isLimited ? { ...result, isLimited } : result;
 }

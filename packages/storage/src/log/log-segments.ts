@@ -1,4 +1,4 @@
-import { assert, type Offset } from "@sordini/base";
+import { assert, type EpochHistory, type Offset } from "@sordini/base";
 import type { WrittenSegment } from "../cleaning/segment-writer.ts";
 import { allEndedOrThrow } from "../journal/concurrency.ts";
 import type { LogState, SegmentState } from "../journal/log-state.ts";
@@ -11,6 +11,7 @@ import { Segment, type SharedBySegments } from "./segment.ts";
 interface SegmentsOwner {
   readonly config: LogConfig;
   readonly logEnd: Offset;
+  readonly epochs: EpochHistory;
 }
 
 /**
@@ -29,6 +30,7 @@ export class LogSegments {
   /** True if a file was created or removed since the directory was last synced. */
   #isDirectoryDirty = false;
   #lastSync: Promise<void> = Promise.resolve();
+  #lastCheckpoint: Promise<void> | undefined;
 
   constructor(
     shared: SharedBySegments,
@@ -45,9 +47,9 @@ export class LogSegments {
     this.#owner = owner;
     this.path = path;
     this.#all = state.segments.map((segment, index) => {
-      const found = this.#segmentOf(segment, { exists: true });
+      const endOffset = state.segments[index + 1]?.baseOffset ?? state.endOffset;
+      const found = this.#segmentOf(segment, { exists: true, endOffset });
       found.isSealed = index < state.segments.length - 1;
-      found.isIndexStored = found.isSealed;
       const known = synced.segments[index];
       found.isDirty = known?.sizeBytes !== segment.sizeBytes;
       this.#isDirectoryDirty ||= known === undefined || segment.isShort === true;
@@ -153,10 +155,11 @@ export class LogSegments {
   replace(sources: readonly Segment[], cleaned: WrittenSegment): void {
     const start = this.indexOf(sources);
     assert(start >= 0, "only segments of the log can be replaced");
-    const segment = this.#segmentOf(cleaned, { exists: true });
+    const endOffset = (this.#all[start + sources.length] as Segment).baseOffset;
+    const segment = this.#segmentOf(cleaned, { exists: true, endOffset });
     segment.isSealed = true;
-    segment.unstoredChecksum = cleaned.checksum;
-    segment.isSuspect = cleaned.checksum === null;
+    if (cleaned.index === null) segment.isSuspect = true;
+    else segment.index.adopt(cleaned.index);
     this.#all = this.#all.toSpliced(start, sources.length, segment);
   }
 
@@ -178,10 +181,19 @@ export class LogSegments {
     return this.#lastSync;
   }
 
+  /** Syncs, and then stores the indexes that are due. Later syncs do not wait for those. */
+  checkpoint(): Promise<void> {
+    this.#lastCheckpoint = this.sync().then(() => this.pin((all) => this.#storeIndexes(all)));
+    return this.#lastCheckpoint;
+  }
+
   /** Closes the open files, after the last sync that was requested. */
   async closeFiles(): Promise<void> {
-    await Promise.allSettled([this.#lastSync]);
-    for (const segment of this.#all) await this.#shared.cache.forget(segment.path);
+    await Promise.allSettled([this.#lastSync, this.#lastCheckpoint]);
+    for (const segment of this.#all) {
+      this.#shared.sealedIndexes.forget(segment.index);
+      await this.#shared.cache.forget(segment.path);
+    }
   }
 
   async #sync(segments: readonly Segment[]): Promise<void> {
@@ -191,9 +203,14 @@ export class LogSegments {
       this.#isDirectoryDirty = false;
       await this.#shared.files.syncDirectory(this.path);
     }
-    for (const segment of written) if (segment.isSealed) await segment.storeIndex();
-    for (const segment of segments) {
-      if (segment.isSealed && segment.unstoredChecksum !== null) await segment.storeChecksum();
+  }
+
+  /** The active segment's index is stored as it grows, so that a crash loses little of it. */
+  async #storeIndexes(segments: readonly Segment[]): Promise<void> {
+    const growthBytesMin = 64 * this.#shared.limits.indexedBytesMin;
+    for (const { index, isSealed, exists, sizeBytes } of segments) {
+      const allowedBytes = isSealed ? 0 : Math.max(growthBytesMin, sizeBytes / 16);
+      if (exists && index.unstoredBytes > allowedBytes) await index.store();
     }
   }
 
@@ -206,8 +223,13 @@ export class LogSegments {
     return segment;
   }
 
-  #segmentOf(state: SegmentState, { exists }: { readonly exists: boolean }): Segment {
-    const intervalBytes = this.#owner.config.indexIntervalBytes;
-    return new Segment(this.#shared, { logPath: this.path, intervalBytes, state, exists });
+  #segmentOf(
+    state: SegmentState,
+    { exists, endOffset = this.#owner.logEnd }: { exists: boolean; endOffset?: Offset },
+  ): Segment {
+    const log = this.#owner;
+    const intervalBytes = log.config.indexIntervalBytes;
+    const options = { logPath: this.path, state, exists, intervalBytes, endOffset, log };
+    return new Segment(this.#shared, options);
   }
 }

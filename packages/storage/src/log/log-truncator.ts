@@ -109,16 +109,14 @@ export class LogTruncator {
   }
 
   async #truncateAt({ segment, position, offset }: BatchLocation): Promise<void> {
-    const { contents, reader } = this.#log;
+    const { contents } = this.#log;
     await this.#log.aborted.removeAbove(offset);
     await this.#announce("truncate", offset);
     const removed = contents.segments.takeAfter(segment);
     contents.setEnd(offset, contents.epochs.truncateTo(offset));
-    reader.forgetPositions();
     await contents.segments.unlink(removed);
     segment.isSealed = false;
-    segment.isIndexStored = false;
-    await segment.truncate(position);
+    await segment.truncate({ offset, position });
   }
 
   async #reset(offset: Offset): Promise<void> {

@@ -1,10 +1,10 @@
-import { chunkBytesMax, joinBytes } from "@sordini/base";
+import { backgroundOf, chunkBytesMax, joinBytes } from "@sordini/base";
 import { isFiller } from "../cleaning/fillers.ts";
-import { SegmentChecksum } from "../cleaning/segment-checksum.ts";
 import type { RangeCopy, RangeRequest, VerifyOptions } from "../integrity-types.ts";
 import { corruptRangesPerSegmentMax } from "../limits.ts";
 import type { OffsetRange } from "../types.ts";
 import type { ScannedFile } from "./batch-scan.ts";
+import { areBlocksIntact, type Blocks, type IndexPoint, rangeOf } from "./block-index.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import type { LogViews } from "./log-views.ts";
@@ -71,7 +71,7 @@ export class LogVerifier {
       const batches: Uint8Array[] = [];
       let sizeBytes = 0;
       const expected = this.#expected(segment, segment);
-      for await (const found of scanSegment(expected, await segment.pointNear(from))) {
+      for await (const found of scanSegment(expected, await segment.index.pointNear(from))) {
         if (("bytes" in found ? found.nextOffset : found.to) <= from) continue;
         if (!("bytes" in found)) break;
         // A hole must not replace records that a third replica still has.
@@ -94,7 +94,7 @@ export class LogVerifier {
       for (const segment of this.#log.contents.segments.all) {
         const expected = this.#expected(segment, segment);
         if (expected.end.offset <= from) continue;
-        for await (const found of scanSegment(expected, await segment.pointNear(from))) {
+        for await (const found of scanSegment(expected, await segment.index.pointNear(from))) {
           if (!("bytes" in found) || found.nextOffset <= from) continue;
           const { bytes, offset, nextOffset, position, sizeBytes } = found;
           if (offset >= to) return null;
@@ -123,23 +123,29 @@ export class LogVerifier {
       });
     const read: ScannedFile["read"] = async (range) => {
       if (!(await pace(range.length))) throw new ScanInterrupted();
-      return whileUnchanged(() => segment.read(range));
+      const bytes = await whileUnchanged(() => segment.read(range));
+      // Readers may be waiting for the repair of a suspect segment, so that is not background work.
+      const background = backgroundOf(this.#shared);
+      if (!segment.isSuspect && background.shouldYield()) await background.nextSlice();
+      return bytes;
     };
     const expected = await whileUnchanged(async () => this.#expected(segment, { read }));
-    const { offset: to, position: sizeBytes } = expected.end;
-    const checksum = new SegmentChecksum(baseOffset);
-    const corrupt: CorruptBytes[] = [];
-    for await (const found of scanSegment(expected, { offset: baseOffset, position: 0 })) {
-      if ("bytes" in found) checksum.add(found.bytes, 0);
-      else corrupt.push(found);
-      if (corrupt.length === corruptRangesPerSegmentMax) break;
+    const unpaced = { ...expected, file: segment };
+    let point: IndexPoint = { offset: baseOffset, position: 0 };
+    let blocks: Blocks | null = null;
+    while (point.position < expected.end.position) {
+      const request = { offset: point.offset, end: expected.end.offset, bytesMax: chunkBytesMax };
+      blocks = await whileUnchanged(() => segment.index.blocksFor(request, unpaced));
+      if (blocks?.from.position !== point.position) blocks = null;
+      if (blocks === null) break;
+      if (!areBlocksIntact(blocks, await read(rangeOf(blocks)), expected.crc32c)) break;
+      point = blocks.to;
     }
+    const corrupt = await findCorruptBytes(expected, point, blocks);
     await whileUnchanged(async () => {
-      const isComplete = segment.isSealed && segment.sizeBytes === sizeBytes;
+      const isComplete = segment.isSealed && segment.sizeBytes === expected.end.position;
       if (corrupt.length === 0 && isComplete && contents.owner.online) {
-        // Each batch is valid by itself, so a different checksum does not say which one is wrong.
-        const isSame = await segment.verifySidecars(checksum);
-        if (!isSame) corrupt.push({ from: baseOffset, to, position: 0, sizeBytes });
+        await segment.index.verifyFile();
       }
       if (segment.revision !== revision) return;
       segment.noteVerified(segment.unreadableAt === null ? corrupt : asOneRange(corrupt));
@@ -157,6 +163,31 @@ export class LogVerifier {
   #pinned<T>(job: () => Promise<T>): Promise<T> {
     return this.#log.lifecycle.run(() => this.#log.views.pin(job));
   }
+}
+
+/** Checks each batch from `start`. `blocks` begin there and have not matched their checksum. */
+async function findCorruptBytes(
+  segment: ExpectedSegment,
+  start: IndexPoint,
+  blocks: Blocks | null,
+): Promise<CorruptBytes[]> {
+  const corrupt: CorruptBytes[] = [];
+  let crc = blocks?.from.crc ?? 0;
+  let isDifferent = false;
+  for await (const found of scanSegment(segment, start)) {
+    if (!("bytes" in found)) corrupt.push(found);
+    else if (blocks !== null && found.position < blocks.to.position) {
+      // The checksum is computed again, because a read error may have been temporary.
+      crc = segment.crc32c(found.bytes, crc);
+      isDifferent = found.position + found.sizeBytes >= blocks.to.position && crc !== blocks.to.crc;
+    }
+    if (corrupt.length === corruptRangesPerSegmentMax) break;
+  }
+  if (corrupt.length > 0 || !isDifferent) return corrupt;
+  // Each batch is valid by itself, so a different checksum does not say which one is wrong.
+  const { offset: from, position } = start;
+  const sizeBytes = segment.end.position - position;
+  return [{ from, to: segment.end.offset, position, sizeBytes, hasValidBatches: true }];
 }
 
 /** A repair copies the rest of its segment, so one range has to cover all bad sectors. */

@@ -33,13 +33,13 @@ export interface SegmentFileName {
   readonly kind: SegmentFileKind;
 }
 
-export const segmentFileKinds = ["log", "index", "timeindex", "checksum"] as const;
+export const segmentFileKinds = ["log", "index"] as const;
 
 export type SegmentFileKind = (typeof segmentFileKinds)[number];
 
 /** Parses the name of a segment or index file. Returns undefined for any other name. */
 export function parseSegmentName(name: string): SegmentFileName | undefined {
-  const match = /^(\d{20})(?:\.([1-9]\d{0,8}))?\.(log|index|timeindex|checksum)$/.exec(name);
+  const match = /^(\d{20})(?:\.([1-9]\d{0,8}))?\.(log|index)$/.exec(name);
   if (match === null) return undefined;
   const [, baseOffset, generation = 0, kind] = match;
   return {

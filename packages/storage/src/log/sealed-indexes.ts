@@ -1,21 +1,33 @@
-/**
- * Limits how many sealed segments keep their index in memory, by evicting the least recently used.
- */
-export class SealedIndexes {
-  readonly #countMax: number;
-  readonly #owners = new Set<{ releaseIndex(): void }>();
+interface IndexOwner {
+  releaseIndex(): void;
+}
 
-  constructor(countMax: number) {
-    this.#countMax = countMax;
+/** An allowance for the objects around an index. It also bounds the number of small indexes. */
+const overheadBytes = 16 * 1024;
+
+/** Limits the memory of the indexes of sealed segments, by evicting the least recently used. */
+export class SealedIndexes {
+  readonly #bytesMax: number;
+  readonly #sizes = new Map<IndexOwner, number>();
+  #usedBytes = 0;
+
+  constructor(bytesMax: number) {
+    this.#bytesMax = bytesMax;
   }
 
-  touch(owner: { releaseIndex(): void }): void {
-    this.#owners.delete(owner);
-    this.#owners.add(owner);
-    if (this.#owners.size <= this.#countMax) return;
-    const [oldest] = this.#owners;
-    if (oldest === undefined) return;
-    this.#owners.delete(oldest);
-    oldest.releaseIndex();
+  touch(owner: IndexOwner, sizeBytes: number): void {
+    this.forget(owner);
+    this.#usedBytes += sizeBytes + overheadBytes;
+    for (const oldest of this.#sizes.keys()) {
+      if (this.#usedBytes <= this.#bytesMax) break;
+      this.forget(oldest);
+      oldest.releaseIndex();
+    }
+    this.#sizes.set(owner, sizeBytes + overheadBytes);
+  }
+
+  forget(owner: IndexOwner): void {
+    this.#usedBytes -= this.#sizes.get(owner) ?? 0;
+    this.#sizes.delete(owner);
   }
 }

@@ -98,13 +98,12 @@ export class SegmentReclaimer {
   }
 
   async #swap(copy: WrittenSegment | null, commitMarker: () => Promise<void>): Promise<void> {
-    const { contents, reader } = this.#log;
+    const { contents } = this.#log;
     const { segments, durableEnd, epochs } = contents;
     contents.isChangeUnfinished = true;
     await commitMarker();
     contents.isChangeUnfinished = false;
     contents.setEnd(durableEnd, epochs.truncateTo(durableEnd + 1));
-    reader.forgetPositions();
     await segments.unlink(segments.takeAll(copy));
   }
 }

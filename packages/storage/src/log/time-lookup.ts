@@ -104,7 +104,7 @@ export class TimeLookup {
     for (const [index, segment] of segments.entries()) {
       const segmentEnd = Math.min(segments[index + 1]?.baseOffset ?? end, end);
       if (segment.maxTimestamp < timestampMs || segmentEnd <= start) continue;
-      const point = await this.#reader.offsetNear(segment, timestampMs);
+      const point = await this.#reader.offsetNear(this.#log, segment, timestampMs);
       const found = await this.#firstBatchIn(
         { timestampMs, end: segmentEnd },
         Math.max(point, start),

@@ -314,7 +314,9 @@ class LogRecovery {
       maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp);
     }
     const createdMs = known?.createdMs ?? undatedMs;
-    const identity = known?.sizeBytes === position ? known.identity : 0;
+    // A segment that has only grown keeps its identity, and with it the stored part of its index.
+    const isKept = this.#plan.truncation === null || known?.sizeBytes === position;
+    const identity = isKept ? (known?.identity ?? 0) : 0;
     this.#scanned.set(segmentBase, {
       baseOffset: segmentBase,
       sizeBytes: position,

@@ -87,19 +87,18 @@ export function intactBatchesIn(files: MemoryFiles, path: string): StoredBatch[]
   return batches;
 }
 
-/** Describes the missing or corrupt index and checksum files of a log's sealed segments. */
+/** Describes the missing or corrupt index files of a log's sealed segments. */
 export function inspectSidecars(
   files: MemoryFiles,
   log: PartitionLog,
 ): { readonly segmentPath: string; readonly problem: string }[] {
   const paths = new Set(files.paths(directoryOf(log)));
   const sealed = segmentsOf(files, log).filter((each) => each.baseOffset < log.activeSegmentBase);
-  return sealed.flatMap(({ path: segmentPath }) =>
-    ["index", "timeindex", "checksum"]
-      .map((kind) => segmentPath.replace(/log$/, kind))
-      .filter((path) => !paths.has(path) || !endsWithCrc(files.bytesOf(path)))
-      .map((path) => ({ segmentPath, problem: `${path} is missing or corrupt` })),
-  );
+  return sealed.flatMap(({ path: segmentPath }) => {
+    const path = segmentPath.replace(/log$/, "index");
+    const isIntact = paths.has(path) && endsWithCrc(files.bytesOf(path));
+    return isIntact ? [] : [{ segmentPath, problem: `${path} is missing or corrupt` }];
+  });
 }
 
 function directoryOf({ id }: PartitionLog): string {

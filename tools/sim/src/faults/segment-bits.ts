@@ -28,7 +28,7 @@ export function drawBitFlip(node: SimNode, chance: Chance, logPath?: string): Bi
   });
   const segments = candidates.filter((path) => path.endsWith(".log"));
   if (segments.length === 0) return null;
-  const sidecars = candidates.filter((path) => /(index|checksum|\d\.producers)$/.test(path));
+  const sidecars = candidates.filter((path) => /(index|\d\.producers)$/.test(path));
   const cleaned = segments.filter((path) => /\d\.\d+\.log$/.test(path));
   const preferred = chance.pick([cleaned, cleaned, segments, sidecars]);
   const path = chance.pick(preferred.length > 0 ? preferred : segments);

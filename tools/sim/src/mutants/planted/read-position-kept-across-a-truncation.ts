@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "read-position-kept-across-a-truncation",
-  what: "A cached file position is still used after the log was truncated.",
+  what: "An indexed file position is still used after the log was truncated.",
   focus: {
     shape: {
       straggles: true,
@@ -17,9 +17,9 @@ export default {
   breaks: ["I45"],
   edits: [
     {
-      file: "packages/storage/src/log/log-truncator.ts",
-      fragment: "reader.forgetPositions();",
-      replacement: "",
+      file: "packages/storage/src/log/segment-index.ts",
+      fragment: "...partsUpTo(this.#parts, end.position)",
+      replacement: "...this.#parts",
     },
   ],
 } satisfies Mutant;

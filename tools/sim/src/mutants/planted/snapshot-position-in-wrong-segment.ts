@@ -19,8 +19,8 @@ export default {
   edits: [
     {
       file: "packages/storage/src/log/log-reader.ts",
-      fragment: "isSame ? point : start",
-      replacement: "point",
+      fragment: "segmentBase === segment.baseOffset",
+      replacement: "true",
     },
   ],
 } satisfies Mutant;

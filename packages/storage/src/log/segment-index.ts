@@ -1,0 +1,284 @@
+import type { EpochHistory, Millis, Offset } from "@sordini/base";
+import { batchSizeAt } from "@sordini/records";
+import { blockBytesMax } from "../limits.ts";
+import { FileError } from "../ports/files.ts";
+import type { ReadRequest } from "../types.ts";
+import {
+  areBlocksIntact,
+  BlockIndex,
+  type IndexPoint,
+  rangeOf,
+  type ReadBlocks,
+} from "./block-index.ts";
+import { readIndexFile, writeIndexFile } from "./index-file.ts";
+import type { Segment, SharedBySegments } from "./segment.ts";
+import { type ExpectedSegment, readIntactBatches } from "./segment-scan.ts";
+
+export interface SegmentIndexOptions {
+  readonly intervalBytes: number;
+  /** The offset after the segment's last batch. */
+  readonly endOffset: Offset;
+  readonly log: { readonly epochs: EpochHistory };
+}
+
+/**
+ * The index of one segment, which is only a hint (I45). It consists of parts, because a crash or a
+ * truncation leaves bytes that are not indexed. For example, the file covers the first 960 MiB of a
+ * recovered segment, and appends continue at 1,000 MiB. The 40 MiB in between are validated and
+ * indexed as far as a reader needs them, and two parts that meet become one.
+ */
+export class SegmentIndex {
+  readonly #shared: SharedBySegments;
+  readonly #segment: Segment;
+  readonly #options: SegmentIndexOptions;
+  /** In file order. The first starts at position 0, and the last ends where the segment does. */
+  #parts: BlockIndex[] = [];
+  /** True if the file has nothing that `#parts` lacks. */
+  #isLoaded: boolean;
+  /** The number of the segment's bytes that were indexed since the file was written. */
+  #unstoredBytes = 0;
+  /** Operations that wait for the disk run one at a time. */
+  #lastOperation: Promise<unknown> | undefined;
+  /** The number of running jobs, which keep the index in memory. */
+  #users = 0;
+
+  constructor(shared: SharedBySegments, segment: Segment, options: SegmentIndexOptions) {
+    this.#shared = shared;
+    this.#segment = segment;
+    this.#options = options;
+    this.#isLoaded = segment.sizeBytes === 0;
+    this.#setParts([this.#partAt({ offset: options.endOffset, position: segment.sizeBytes })]);
+  }
+
+  get unstoredBytes(): number {
+    return this.#unstoredBytes;
+  }
+
+  /** Adds appended batches, and returns a timestamp that none of them exceeds. */
+  append(bytes: Uint8Array): Millis {
+    const last = this.#last;
+    for (let at = 0; at < bytes.length; at += batchSizeAt(bytes, at)) last.add(bytes, at);
+    this.#unstoredBytes += bytes.length;
+    return last.end.maxTimestamp;
+  }
+
+  /** Adopts the index that was built while the whole segment was written. */
+  adopt(index: BlockIndex): void {
+    this.#parts = [index];
+    this.#isLoaded = true;
+    this.#unstoredBytes = index.end.position;
+  }
+
+  /** Lets indexing start at the position of a batch, unless that is indexed already. */
+  hint(point: IndexPoint): void {
+    const isAfter = this.#partOf(point.offset).end.position < point.position;
+    const next = this.#parts.find(({ start }) => start.offset > point.offset);
+    if (!isAfter || next === undefined || next.start.position <= point.position) return;
+    this.#parts.splice(this.#parts.indexOf(next), 0, this.#partAt(point));
+  }
+
+  /** Returns the last point at or before `offset` that is in memory. */
+  pointBefore(offset: Offset): IndexPoint {
+    const point = this.#partOf(offset).lookup(offset);
+    return { offset: point.offset, position: point.position };
+  }
+
+  /** Like `pointBefore`, but also uses the file. */
+  pointNear(offset: Offset): Promise<IndexPoint> {
+    return this.#exclusively(async () => {
+      await this.#load();
+      return this.pointBefore(offset);
+    });
+  }
+
+  /**
+   * Returns the blocks for a read, after indexing them if necessary. The result is null if a corrupt
+   * batch prevents that, or if the first block is still being written.
+   */
+  blocksFor(request: ReadRequest, expected: ExpectedSegment): Promise<ReadBlocks | null> {
+    const { offset, end, bytesMax } = request;
+    const isEnough = (part: BlockIndex) =>
+      part.end.offset >= end ||
+      part.end.position - part.lookup(offset).position > bytesMax + blockBytesMax;
+    return this.#using(async () => {
+      await this.#extend(offset, expected, isEnough);
+      return this.#partOf(offset).blocksFor(request, this.#segment.writtenBytes);
+    });
+  }
+
+  /** Returns an offset before which every timestamp of the segment is below `timestampMs`. */
+  offsetNear(timestampMs: Millis, expected: ExpectedSegment): Promise<Offset> {
+    const { baseOffset } = this.#segment;
+    return this.#using(async () => {
+      await this.#extend(baseOffset, expected, ({ end }) => end.maxTimestamp >= timestampMs);
+      return this.#partOf(baseOffset).lookupTimestamp(timestampMs).offset;
+    });
+  }
+
+  /** Removes the blocks beyond `end`, and gives the segment a new identity. */
+  truncate(end: IndexPoint): Promise<void> {
+    return this.#exclusively(async () => {
+      await this.#load();
+      this.#segment.identity = this.#shared.nextIdentity();
+      this.#setParts([...partsUpTo(this.#parts, end.position), this.#partAt(end)]);
+      this.#unstoredBytes = end.position;
+    });
+  }
+
+  /** Forgets an index that has proved to be wrong. It is rebuilt from the segment. */
+  discard(): Promise<void> {
+    return this.#exclusively(async () => {
+      this.#setParts([this.#partAt(this.#last.end)]);
+      this.#isLoaded = true;
+      await this.#write();
+    });
+  }
+
+  /** Writes the file, if anything has been indexed since it was last written. */
+  store(): Promise<void> {
+    return this.#exclusively(async () => {
+      if (this.#unstoredBytes > 0) await this.#write();
+    });
+  }
+
+  /** Like `store`, but also replaces a file that is missing or corrupt. */
+  verifyFile(): Promise<void> {
+    return this.#exclusively(async () => {
+      if (this.#unstoredBytes > 0 || (await this.#readFile()).length === 0) await this.#write();
+    });
+  }
+
+  /** Frees the memory. An index that is in use or has unstored appends is released later. */
+  releaseIndex(): void {
+    const hasAppends = this.#unstoredBytes > 0 && !this.#last.isEmpty;
+    if (!this.#segment.isSealed || this.#users > 0 || hasAppends) return;
+    this.#setParts([this.#partAt(this.#last.end)]);
+    this.#isLoaded = false;
+    this.#unstoredBytes = 0;
+  }
+
+  get #last(): BlockIndex {
+    return this.#parts.at(-1) as BlockIndex;
+  }
+
+  #partOf(offset: Offset): BlockIndex {
+    const part = this.#parts.findLast(({ start }) => start.offset <= offset);
+    return part ?? (this.#parts[0] as BlockIndex);
+  }
+
+  #partAt(start: IndexPoint): BlockIndex {
+    return new BlockIndex(start, this.#options.intervalBytes);
+  }
+
+  /** Joins the parts that meet, and drops those that start within an earlier one. */
+  #setParts(parts: readonly BlockIndex[]): void {
+    const start = { offset: this.#segment.baseOffset, position: 0 };
+    this.#parts = parts[0]?.start.position === 0 ? [] : [this.#partAt(start)];
+    for (const part of parts) {
+      const end = this.#parts.at(-1)?.end.position ?? -1;
+      if (part.start.position > end) this.#parts.push(part);
+      else if (part.start.position === end) this.#last.join(part);
+    }
+  }
+
+  /** Extends the part of `offset` until it is large enough, or meets a corrupt batch. */
+  async #extend(
+    offset: Offset,
+    expected: ExpectedSegment,
+    isEnough: (part: BlockIndex) => boolean,
+  ): Promise<void> {
+    const isDone = () => this.#partOf(offset) === this.#last || isEnough(this.#partOf(offset));
+    const step = async () => {
+      await this.#load();
+      return !isDone() && this.#indexMore(this.#partOf(offset), expected);
+    };
+    while (!isDone()) if (!(await this.#exclusively(step))) return;
+  }
+
+  /** Adds the next batches to `part`. Returns false if the first of them is corrupt. */
+  async #indexMore(part: BlockIndex, expected: ExpectedSegment): Promise<boolean> {
+    const from = { ...part.end };
+    // Reading no further than the last part leaves out the batches that `expected` may not know.
+    const { bytes } = await readIntactBatches({ ...expected, end: this.#last.start }, from);
+    const limit = this.#parts[this.#parts.indexOf(part) + 1]?.start.position ?? 0;
+    for (let at = 0; at < bytes.length && part.end.position < limit; at += batchSizeAt(bytes, at)) {
+      part.add(bytes, at);
+    }
+    this.#unstoredBytes += part.end.position - from.position;
+    this.#setParts(this.#parts);
+    if (this.#segment.isSealed && part === this.#last) await this.#write();
+    return bytes.length > 0;
+  }
+
+  async #load(): Promise<void> {
+    if (this.#isLoaded) return;
+    const { isSealed, sizeBytes } = this.#segment;
+    const mayHaveFile = isSealed || sizeBytes >= this.#shared.limits.indexedBytesMin;
+    const stored = mayHaveFile ? await this.#readFile(this.#last.start) : [];
+    const parts = [...stored, ...this.#parts];
+    this.#setParts(parts.toSorted((a, b) => a.start.position - b.start.position));
+    this.#isLoaded = true;
+  }
+
+  /**
+   * Returns the stored parts before `end`. The file may describe batches that a power loss has
+   * removed. It is therefore used only if it ends at the same offset, leader epoch and position,
+   * or if its last block is still in the segment. Either identifies all earlier batches (I20).
+   */
+  async #readFile(end: IndexPoint = this.#last.end): Promise<readonly BlockIndex[]> {
+    const segment = this.#segment;
+    const file = await readIndexFile(this.#shared, segment.indexPath, this.#options.intervalBytes);
+    if (file?.identity !== segment.identity) return [];
+    const storedEnd = file.parts.at(-1)?.end;
+    const hasSameEnd = storedEnd?.position === end.position && storedEnd.offset === end.offset;
+    if (hasSameEnd && file.epoch === this.#epochBefore(end.offset)) return file.parts;
+    const parts = partsUpTo(file.parts, end.position);
+    const block = parts.at(-1)?.lastBlock;
+    if (block === undefined) return [];
+    const bytes = await segment.read(rangeOf(block));
+    return areBlocksIntact(block, bytes, this.#shared.crc32c) ? parts : [];
+  }
+
+  async #write(): Promise<void> {
+    const path = this.#segment.indexPath;
+    try {
+      await this.#load();
+      const { identity, writtenBytes, sizeBytes } = this.#segment;
+      const parts = partsUpTo(this.#parts, writtenBytes);
+      const epoch = this.#epochBefore(parts.at(-1)?.end.offset ?? 0);
+      this.#unstoredBytes = sizeBytes - writtenBytes;
+      await writeIndexFile(this.#shared, path, { identity, epoch, parts });
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      // The file can be rebuilt. A full or failing disk is detected by the next append.
+      this.#shared.log.warn("Cannot write a segment's index", { path, reason: error.message });
+    }
+  }
+
+  #epochBefore(offset: Offset): number {
+    return this.#options.log.epochs.epochOf(offset - 1);
+  }
+
+  #exclusively<T>(operation: () => Promise<T>): Promise<T> {
+    return this.#using(() => {
+      const result = this.#lastOperation?.then(operation, operation) ?? operation();
+      this.#lastOperation = result;
+      return result;
+    });
+  }
+
+  async #using<T>(job: () => Promise<T>): Promise<T> {
+    this.#users += 1;
+    try {
+      return await job();
+    } finally {
+      this.#users -= 1;
+      const memoryBytes = this.#parts.reduce((sum, part) => sum + part.memoryBytes, 0);
+      if (this.#segment.isSealed) this.#shared.sealedIndexes.touch(this, memoryBytes);
+    }
+  }
+}
+
+function partsUpTo(parts: readonly BlockIndex[], position: number): BlockIndex[] {
+  return parts.map((part) => part.upTo(position)).filter((part) => !part.isEmpty);
+}
