@@ -34,6 +34,9 @@ export interface Data<F extends Fields = Fields> extends DataDefinition<F> {
 /** The decoded data, which has every field regardless of its version. */
 export type DataOf<D extends Data> = Message<D["fields"]>;
 
+/** All data is encoded here and then copied, which is cheaper than a new buffer for each. */
+const writer = new MessageWriter();
+
 /** Creates the codec of a data format. */
 export function data<F extends Fields>(definition: DataDefinition<F>): Data<F> {
   const { name, versions, flexibleSince, fields } = definition;
@@ -57,7 +60,7 @@ export function data<F extends Fields>(definition: DataDefinition<F>): Data<F> {
     },
     encode(value, version = last) {
       assert(version >= first && version <= last, `${name} has no version ${version}`);
-      const writer = new MessageWriter();
+      writer.reset();
       writer.int16(version);
       (encoders[version] ??= structEncoder(fields, formatOf(version)))(writer, value);
       return joined(writer);

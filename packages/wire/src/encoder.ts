@@ -13,6 +13,9 @@ type Struct = Readonly<Record<string, unknown>>;
 /** The property of a struct whose bytes are written instead of its fields (`withEncoding`). */
 export const encoding = Symbol("encoding");
 
+/** The types for which the writer has a method of the same name. */
+const integerKinds: ReadonlySet<FieldType["kind"]> = new Set(["int8", "int16", "int32", "int64"]);
+
 /**
  * Compiles the encoder of a struct in one version. As in Kafka, fields that the version lacks are
  * silently omitted.
@@ -21,11 +24,18 @@ export function structEncoder(fields: Fields, format: Format): Encode {
   const { plain, tagged } = layoutOf(fields, format);
   const encoders = plain.map((field) => fieldEncoder(field, format));
   const encodeTagged = format.isFlexible ? taggedEncoder(tagged, format) : () => {};
-  const calls = plain.map(({ name }, i) => `field${i}(writer, struct[${JSON.stringify(name)}]);`);
+  const calls = plain.map(({ name, type: { kind } }, i) => {
+    // V8 cannot inline the call of a field's encoder, and most fields are integers.
+    const direct = integerKinds.has(kind)
+      ? `typeof value === "number" ? writer.${kind}(value) :`
+      : "";
+    return `value = struct[${JSON.stringify(name)}]; ${direct} field${i}(writer, value);`;
+  });
   const taggedValues = [...tagged.values()].map(({ name }) => `struct[${JSON.stringify(name)}]`);
   const compiled = specialized(
     `(writer, struct) => {
       if (struct[encoding] !== undefined) return writer.append(struct[encoding]);
+      let value;
       ${calls.join("")}
       encodeTagged(writer, [${taggedValues.join()}]);
     }`,
@@ -49,7 +59,12 @@ export function structEncoder(fields: Fields, format: Format): Encode {
 }
 
 /** The sizes in bytes of common tagged values. The SDK sends one in every Produce and Fetch. */
-const fixedSizes: Partial<Record<FieldType["kind"], number>> = { bool: 1, int32: 4, int64: 8 };
+const fixedSizes: Partial<Record<FieldType["kind"], number>> = {
+  bool: 1,
+  int32: 4,
+  int64: 8,
+  uuid: 16,
+};
 
 /** Returns a function that writes the tagged fields, given their values in the order of tags. */
 function taggedEncoder(tagged: ReadonlyMap<number, ResolvedField>, format: Format) {
@@ -60,6 +75,7 @@ function taggedEncoder(tagged: ReadonlyMap<number, ResolvedField>, format: Forma
     size: fixedSizes[field.type.kind],
     encode: fieldEncoder(field, format),
   }));
+  let content: MessageWriter | undefined;
   return (writer: MessageWriter, values: readonly unknown[]): void => {
     let count = 0;
     for (const { field, index } of encoders) if (!isDefault(values[index], field)) count += 1;
@@ -73,7 +89,8 @@ function taggedEncoder(tagged: ReadonlyMap<number, ResolvedField>, format: Forma
         continue;
       }
       // The size prefix has a variable length, so the value is encoded separately first.
-      const content = new MessageWriter(64);
+      content ??= new MessageWriter();
+      content.reset();
       encode(content, values[index]);
       writer.uvarint(content.size);
       for (const piece of content.pieces()) writer.append(piece);

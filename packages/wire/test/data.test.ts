@@ -29,6 +29,14 @@ describe("data", () => {
     expect(() => open.decode(later)).toThrow("Note has version 0");
   });
 
+  test("is independent of later encodings, and of an earlier one that failed", () => {
+    const tagged = data({ ...definition, fields: { names: array(string, { since: 2, tag: 0 }) } });
+    const first = tagged.encode({ names: ["a"] });
+    expect(() => tagged.encode({ names: ["b", "c".repeat(40_000)] })).toThrow("too long");
+    const second = tagged.encode({ names: ["d"] });
+    expect([first, second].map((bytes) => tagged.decode(bytes).names)).toEqual([["a"], ["d"]]);
+  });
+
   test("with trailing bytes is malformed", () => {
     const longer = Uint8Array.of(...note.encode({ text: "a" }), 0);
     expect(() => note.decode(longer)).toThrow("Note is followed by 1 unexpected bytes");
