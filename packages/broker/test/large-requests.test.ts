@@ -1,12 +1,13 @@
-import { isFailure } from "@sordini/base";
+import { isFailure, timeSliceMs } from "@sordini/base";
 import { expect, test } from "vitest";
 import { createLargeRequestLimits, runInTimeSlices } from "../src/admission/large-requests.ts";
+import { SlicePacer } from "../src/admission/slice-pacer.ts";
 import { costPerTickMax, entriesPerStepMax } from "../src/limits.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
-function setUp() {
+function setUp(forwardedMax?: number) {
   const time = new VirtualTime();
-  const limits = createLargeRequestLimits({ clock: time, timers: time });
+  const limits = createLargeRequestLimits({ clock: time, timers: time }, forwardedMax);
   const events: string[] = [];
   /** The number of steps that ran at each point in time. */
   const stepsAt = new Map<number, number>();
@@ -39,6 +40,40 @@ test("a time slice has a bounded number of steps, however many requests run", as
   for (const caller of ["a", "b"]) void run(caller, 3 * costPerTickMax);
   await time.advance(100);
   expect(Math.max(...stepsAt.values())).toBe(costPerTickMax + 1);
+});
+
+test("quick requests wait for no timer", async () => {
+  const { time, events, run } = setUp();
+  for (let i = 0; i < 10; i++) void run("a");
+  await time.settle();
+  expect(events.filter((event) => event === "a ends")).toHaveLength(10);
+});
+
+test("a forwarded request counts as a whole time slice", async () => {
+  const { time, stepsAt, run } = setUp(4);
+  const startMs = time.monotonicMs();
+  for (const caller of ["a", "b", "c"]) void run(caller);
+  await time.advance(100);
+  expect([...stepsAt.keys()]).toEqual([0, 1, 2].map((i) => startMs + i * timeSliceMs));
+});
+
+test.each([
+  { sliceMs: 0.125, pausedMs: 2 },
+  { sliceMs: 2, pausedMs: 16 * 2 },
+  // A process that was suspended during a slice does not pause for as long again.
+  { sliceMs: 10_000, pausedMs: 16 * timeSliceMs },
+])("16 slices of $sliceMs ms cause pauses of $pausedMs ms", async ({ sliceMs, pausedMs }) => {
+  const time = new VirtualTime();
+  const startMs = time.monotonicMs();
+  let slices = 0;
+  const clock = { monotonicMs: () => time.monotonicMs() + slices * sliceMs };
+  const pacer = new SlicePacer({ clock, timers: time }, 0);
+  const slice = (): void => {
+    if (++slices <= 16) pacer.soon(slice);
+  };
+  pacer.soon(slice);
+  await time.until(() => slices > 16);
+  expect(time.monotonicMs() - startMs).toBe(pausedMs);
 });
 
 test("each connection runs one request at a time, round robin", async () => {

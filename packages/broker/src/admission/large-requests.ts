@@ -16,6 +16,7 @@ import {
   trackedEntriesMax,
 } from "../limits.ts";
 import { type CallerId, principalOf } from "./caller.ts";
+import { SlicePacer } from "./slice-pacer.ts";
 
 /** The limits that all large requests of one kind share. See `runInTimeSlices`. */
 export interface LargeRequestLimits {
@@ -27,6 +28,7 @@ export interface LargeRequestLimits {
   readonly slots: FairScheduler;
   /** Gives the running requests their time slices, one at a time. */
   readonly slices: FairScheduler;
+  readonly pacer: SlicePacer;
 }
 
 export interface SizedRequest {
@@ -53,13 +55,17 @@ export interface Admission {
 
 const immediate: Admission = { pause: () => undefined, releaseSlot: () => undefined, waitedMs: 0 };
 
-/** Returns limits under which at most `concurrency` large requests run, one per connection. */
+/**
+ * Returns limits under which a few large requests run, one per connection. `forwardedMax` sets
+ * their number if they are forwarded to a controller. This node cannot measure the work of such a
+ * request, so each counts as a whole time slice.
+ */
 export function createLargeRequestLimits(
   { clock, timers }: { readonly clock: Clock; readonly timers: Timers },
-  concurrency = slowRequestsRunningMax,
+  forwardedMax?: number,
 ): LargeRequestLimits {
-  // The pause between two slices leaves at least half of the time to all other work.
-  const afterPause = { soon: (tick: () => void) => void timers.after(timeSliceMs, tick) };
+  const concurrency = forwardedMax ?? slowRequestsRunningMax;
+  const pacer = new SlicePacer({ clock, timers }, forwardedMax === undefined ? 0 : timeSliceMs);
   return {
     clock,
     timers,
@@ -69,7 +75,8 @@ export function createLargeRequestLimits(
       principalOf,
     }),
     slots: new FairScheduler({ timers, concurrency }),
-    slices: new FairScheduler({ timers: afterPause, costPerTick: 1 }),
+    slices: new FairScheduler({ timers: pacer, costPerTick: 1 }),
+    pacer,
   };
 }
 
@@ -130,16 +137,20 @@ function waitForSlot(limits: LargeRequestLimits, request: SizedRequest): Promise
 
 /** Steps are counted as well as timed, because the simulator's clock stands still during work. */
 function createPause(
-  { clock, slices }: LargeRequestLimits,
+  { clock, slices, pacer }: LargeRequestLimits,
   { caller, onSlice }: SizedRequest,
 ): Pause {
   let stepsLeft = 0;
   let sliceEndMs = 0;
+  let sliceCount = 0;
   return () => {
     stepsLeft -= 1;
     if (stepsLeft >= 0 && clock.monotonicMs() < sliceEndMs) return undefined;
+    if (sliceCount > 0) pacer.pauseFully();
     return new Promise((resolve) => {
       slices.enqueue(caller, () => {
+        // A full pause also follows the last slice of a request that has needed several.
+        if (++sliceCount > 1) pacer.pauseFully();
         stepsLeft = costPerTickMax;
         sliceEndMs = clock.monotonicMs() + timeSliceMs;
         onSlice?.();
