@@ -4,6 +4,7 @@ export * from "./bounded-map.ts";
 export * from "./budget.ts";
 export { anonymousPrincipal, type Share } from "./principal-shares.ts";
 export * from "./bytes.ts";
+export * from "./concatenated.ts";
 export * from "./counted.ts";
 export * from "./crc32c.ts";
 export * from "./endpoints.ts";

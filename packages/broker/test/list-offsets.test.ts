@@ -1,3 +1,4 @@
+import { createHook } from "node:async_hooks";
 import { describe, expect, test } from "vitest";
 import type { ListedOffset, PartitionFailure } from "../src/api.ts";
 import {
@@ -36,6 +37,25 @@ async function slowLookups() {
   };
   return { cluster, responses, send, finish };
 }
+
+test.each([
+  { timestampMs: -1, offset: 1 },
+  { timestampMs: -2, offset: 0 },
+])("timestamp $timestampMs needs no timer, and no promise for each partition", async (wanted) => {
+  const cluster = await TestCluster.start([1]);
+  const flights = await cluster.topic("flights");
+  await cluster.at(1).produce(flights, ["a"]);
+  const partition = { ...flights, timestampMs: wanted.timestampMs, leaderEpoch: -1 };
+  const partitions = Array.from({ length: 1_000 }, () => partition);
+  let promises = 0;
+  const hook = createHook({ init: (_, type) => void (promises += type === "PROMISE" ? 1 : 0) });
+  hook.enable();
+  const listed = cluster.at(1).listOffsets(partitions, callFrom("exporter", 60_000));
+  await cluster.time.settle();
+  hook.disable();
+  expect(await listed).toMatchObject(partitions.map(() => ({ offset: wanted.offset })));
+  expect(promises).toBeLessThan(200);
+});
 
 describe("timestamp lookups", () => {
   test("of one caller do not block other callers", async () => {

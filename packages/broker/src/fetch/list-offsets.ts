@@ -18,6 +18,8 @@ const earliestLocal = -4;
 const latestTiered = -5;
 const earliestPendingUpload = -6;
 
+type Result = ListedOffset | PartitionFailure;
+
 interface Found {
   readonly offset: number;
   readonly timestampMs: number;
@@ -40,20 +42,18 @@ export class OffsetLister {
     this.#timeLookups = timeLookups;
   }
 
-  /** Resolves to one result per partition, in request order. Storage errors are results too. */
-  list(
-    requested: readonly ListOffsetsPartition[],
-    call: Call,
-  ): Promise<readonly (ListedOffset | PartitionFailure)[]> {
-    const listOne = (partition: ListOffsetsPartition) => this.#listOne(partition, call);
-    if (!requested.some(isByTime)) return Promise.all(requested.map(listOne));
-    const queue = this.#firstCold(requested)?.cold.timeLookups ?? this.#timeLookups;
-    return queue.run(requested, call, listOne);
-  }
-
-  /** Returns whether `list` may have to wait for the disk or a cold log. */
-  mayBeSlow(requested: readonly ListOffsetsPartition[]): boolean {
-    return requested.some(isByTime) || this.#firstCold(requested) !== null;
+  /**
+   * Returns one result per partition, in request order. Storage errors are results too. It returns
+   * a promise only if it may have to wait for the disk or a cold log.
+   */
+  list(requested: readonly ListOffsetsPartition[], call: Call): Result[] | Promise<Result[]> {
+    if (requested.some(isByTime)) {
+      const queue = this.#firstCold(requested)?.cold.timeLookups ?? this.#timeLookups;
+      return queue.run(requested, call, async (partition) => this.#listOne(partition, call));
+    }
+    const results = requested.map((partition) => this.#listOne(partition, call));
+    if (results.every((result): result is Result => !(result instanceof Promise))) return results;
+    return Promise.all(results.map(async (result) => result));
   }
 
   #firstCold(requested: readonly ListOffsetsPartition[]): LeaderReplica | null {
@@ -64,10 +64,7 @@ export class OffsetLister {
     return null;
   }
 
-  async #listOne(
-    requested: ListOffsetsPartition,
-    call: Call,
-  ): Promise<ListedOffset | PartitionFailure> {
+  #listOne(requested: ListOffsetsPartition, call: Call): Result | Promise<Result> {
     const leader = findLeaderReplica(this.#lookup, requested);
     if (isFailure<LeaderReplica>(leader)) return leader;
     const importing = checkImported(leader);
@@ -76,18 +73,16 @@ export class OffsetLister {
     if (highWatermark === undefined && (requested.timestampMs === latest || isByTime(requested))) {
       return highWatermarkNotKnown(leader);
     }
-    try {
-      const found = await find(leader, requested, call);
-      if (isFailure<Found>(found)) return found;
+    if (requested.timestampMs === latest) {
       // As in Kafka, the last stable offset has the current epoch even if an earlier one wrote it.
-      if (requested.timestampMs === latest)
-        return { ...found, leaderEpoch: leader.state.leaderEpoch };
-      const leaderEpoch =
-        found.offset < 0 ? -1 : await leader.cold.findEpochOf(leader, found.offset);
-      return { ...found, leaderEpoch };
-    } catch (error) {
-      return leader.toReadError(error);
+      const { leaderEpoch } = leader.state;
+      return { offset: endOf(leader, requested), timestampMs: -1, leaderEpoch };
     }
+    const result = isByTime(requested)
+      ? findByTime(leader, requested, call)
+      : withEpoch(leader, findBound(leader, requested));
+    if (!(result instanceof Promise)) return result;
+    return result.catch((error: unknown) => leader.toReadError(error));
   }
 }
 
@@ -102,13 +97,24 @@ function isByTime({ timestampMs }: ListOffsetsPartition): boolean {
   return timestampMs >= 0 || timestampMs === largestTimestamp;
 }
 
-async function find(
+function endOf(leader: LeaderReplica, { isolation }: ListOffsetsPartition): number {
+  if (isolation !== "readCommitted") return leader.highWatermark;
+  return readableEnd(boundsOf(leader), isolation);
+}
+
+async function findByTime(
   leader: LeaderReplica,
-  { timestampMs, isolation = "readUncommitted" }: ListOffsetsPartition,
+  requested: ListOffsetsPartition,
   { timeoutMs }: Call,
-): Promise<Found | Failure> {
-  const end = readableEnd(boundsOf(leader), isolation);
-  if (timestampMs === latest) return { offset: end, timestampMs: -1 };
+): Promise<Result> {
+  const wanted = requested.timestampMs === largestTimestamp ? "largest" : requested.timestampMs;
+  const bounds = { end: endOf(leader, requested), timeoutMs };
+  const found = await leader.cold.findOffsetByTime(leader, wanted, bounds);
+  return withEpoch(leader, found ?? notFound);
+}
+
+/** Finds the start of the log, or a bound of one of its tiers. */
+function findBound(leader: LeaderReplica, { timestampMs }: ListOffsetsPartition): Found | Failure {
   if (timestampMs === earliest) return { offset: leader.logStart, timestampMs: -1 };
   if (timestampMs === earliestLocal) {
     return { offset: Math.max(leader.localStart, leader.logStart), timestampMs: -1 };
@@ -119,9 +125,15 @@ async function find(
     const offset = timestampMs === latestTiered ? coldEnd - 1 : Math.max(coldEnd, leader.logStart);
     return { offset, timestampMs: -1 };
   }
-  if (timestampMs < largestTimestamp) {
-    return failure("UNSUPPORTED_VERSION", `Unsupported ListOffsets timestamp ${timestampMs}`);
-  }
-  const wanted = timestampMs === largestTimestamp ? "largest" : timestampMs;
-  return (await leader.cold.findOffsetByTime(leader, wanted, { end, timeoutMs })) ?? notFound;
+  return failure("UNSUPPORTED_VERSION", `Unsupported ListOffsets timestamp ${timestampMs}`);
+}
+
+/** Adds the epoch of the record. Only a record that has left the disk needs a promise. */
+function withEpoch(leader: LeaderReplica, found: Found | Failure): Result | Promise<Result> {
+  if (isFailure<Found>(found)) return found;
+  const { offset, timestampMs } = found;
+  const resultOf = (leaderEpoch: number) => ({ offset, timestampMs, leaderEpoch });
+  if (offset < 0) return resultOf(-1);
+  if (offset >= leader.localStart) return resultOf(leader.epochOf(offset));
+  return leader.cold.findEpochOf(leader, offset).then(resultOf);
 }

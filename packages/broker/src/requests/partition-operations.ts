@@ -1,4 +1,4 @@
-import { type EpochEnd, isFailure } from "@sordini/base";
+import { concatenated, type EpochEnd, isFailure } from "@sordini/base";
 import type { ProducerIdentity } from "@sordini/model";
 import { clusterResource, type PartitionRef } from "@sordini/metadata";
 import type {
@@ -136,14 +136,17 @@ export const listOffsets = operation<
   cost: (partitions) => partitions.length,
   async handle(partitions, { core, context, pause, releaseSlot }) {
     const waiting = core.waits.waitForAll(partitions, context);
-    // Waits for leaders and timestamp lookups can take seconds, and both have their own limits.
-    if (waiting !== null || core.offsets.mayBeSlow(partitions)) releaseSlot();
+    // Waits for leaders and for lookups can take seconds, and both have their own limits.
+    if (waiting !== null) releaseSlot();
     await waiting;
     const deadlineMs = core.clock.monotonicMs() + context.timeoutMs;
-    const listed = await mapInSlices(chunksOf(partitions, entriesPerStepMax), pause, (chunk) =>
-      core.offsets.list(chunk, { ...context, timeoutMs: deadlineMs - core.clock.monotonicMs() }),
-    );
-    return listed.flat();
+    const listed = await mapInSlices(chunksOf(partitions, entriesPerStepMax), pause, (chunk) => {
+      const timeoutMs = deadlineMs - core.clock.monotonicMs();
+      const results = core.offsets.list(chunk, { caller: context.caller, timeoutMs });
+      if (results instanceof Promise) releaseSlot();
+      return results;
+    });
+    return concatenated(listed);
   },
 });
 

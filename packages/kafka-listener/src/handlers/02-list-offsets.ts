@@ -1,4 +1,4 @@
-import { type Failure, failure, isFailure } from "@sordini/base";
+import { concatenated, type Failure, failure, isFailure } from "@sordini/base";
 import type {
   Isolation,
   ListedOffset,
@@ -37,7 +37,7 @@ export const listOffsets = handler({
     const isolation = isolationOf(isolationLevel);
     const repeated = repeatedPartitions(topics);
     const results = await runForPartitions(
-      topics.flatMap((topic) => toPartitions(topic, { repeated, isolation }, context)),
+      concatenated(topics.map((topic) => toPartitions(topic, { repeated, isolation }, context))),
       (partitions: readonly ListOffsetsPartition[]) =>
         context.broker.listOffsets(partitions, withTimeout(context, timeoutMs)),
     );
@@ -49,10 +49,9 @@ export const listOffsets = handler({
     return {
       topics: topics.map(({ name, partitions }) => ({
         name,
-        partitions: partitions.map(({ partitionIndex }) => ({
-          partitionIndex,
-          ...resultFields(results.next().value, errors),
-        })),
+        partitions: partitions.map(({ partitionIndex }) =>
+          toResponse(partitionIndex, results.next().value, errors),
+        ),
       })),
     };
   },
@@ -74,15 +73,19 @@ const specialSince = new Map([
   [earliestPendingUpload, 11],
 ]);
 
-/** Returns the key "partition topic" of every partition that the request names more than once. */
-function repeatedPartitions(topics: readonly Topic[]): ReadonlySet<string> {
-  const seen = new Set<string>();
-  const repeated = new Set<string>();
+type PartitionsByTopic = ReadonlyMap<string, ReadonlySet<number>>;
+
+/** Returns the partitions that the request names more than once. */
+function repeatedPartitions(topics: readonly Topic[]): PartitionsByTopic {
+  const seenByTopic = new Map<string, Set<number>>();
+  const repeated = new Map<string, Set<number>>();
   for (const { name, partitions } of topics) {
+    if (partitions.length === 0) continue;
+    const seen = seenByTopic.get(name) ?? new Set();
+    seenByTopic.set(name, seen);
     for (const { partitionIndex } of partitions) {
-      const key = `${partitionIndex} ${name}`;
-      if (seen.has(key)) repeated.add(key);
-      seen.add(key);
+      if (!seen.has(partitionIndex)) seen.add(partitionIndex);
+      else repeated.set(name, (repeated.get(name) ?? new Set<number>()).add(partitionIndex));
     }
   }
   return repeated;
@@ -91,18 +94,16 @@ function repeatedPartitions(topics: readonly Topic[]): ReadonlySet<string> {
 /** Converts each partition to the broker's form, or to its result if that is already known. */
 function toPartitions(
   { name, partitions, topicId: expectedId = zeroUuid }: Topic,
-  {
-    repeated,
-    isolation,
-  }: { readonly repeated: ReadonlySet<string>; readonly isolation: Isolation },
+  { repeated, isolation }: { readonly repeated: PartitionsByTopic; readonly isolation: Isolation },
   context: Context,
 ): (ListOffsetsPartition | ListedOffset | Failure)[] {
   const { version } = context;
   const topicId = expectedId === zeroUuid ? topicIdOf(context, { name }, "describe") : expectedId;
   const refuse = (invalid: Failure) =>
     denialOf(context, "describe", topicResource(name)) ?? invalid;
+  const repeatedIndexes = repeated.get(name);
   return partitions.map(({ partitionIndex: partition, currentLeaderEpoch, timestamp }) => {
-    if (repeated.has(`${partition} ${name}`)) {
+    if (repeatedIndexes?.has(partition) === true) {
       const message = `The request names partition ${partition} more than once`;
       return refuse(failure("INVALID_REQUEST", message));
     }
@@ -121,10 +122,14 @@ function toPartitions(
   });
 }
 
-function resultFields(result: ListedOffset | PartitionFailure, errors: PartitionErrors) {
+function toResponse(
+  partitionIndex: number,
+  result: ListedOffset | PartitionFailure,
+  errors: PartitionErrors,
+) {
   if (isFailure<ListedOffset>(result)) {
-    return { ...outcomeOf(result), errorCode: errors.fields(result).errorCode };
+    return { partitionIndex, ...outcomeOf(result), errorCode: errors.fields(result).errorCode };
   }
   const { offset, timestampMs: timestamp, leaderEpoch } = result;
-  return { errorCode: 0, offset, timestamp, leaderEpoch };
+  return { partitionIndex, errorCode: 0, offset, timestamp, leaderEpoch };
 }

@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/fetch/list-offsets.ts",
-      fragment: "return { offset: end, timestampMs: -1 };",
-      replacement: "return { offset: leader.logEnd, timestampMs: -1 };",
+      fragment: "offset: endOf(leader, requested),",
+      replacement: "offset: leader.logEnd,",
     },
   ],
 } satisfies Mutant;
