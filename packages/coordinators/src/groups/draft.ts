@@ -12,7 +12,7 @@ import {
 } from "./image.ts";
 import type { CoordinatorRecord } from "./log/records.ts";
 import { type MemberCause, memberEvent } from "./rebalance-events.ts";
-import { replay, replayPending } from "./replay.ts";
+import { replay, replayAll, replayPending } from "./replay.ts";
 import {
   asClassic,
   asConsumer,
@@ -191,6 +191,13 @@ export class Draft {
         ? replay(this.#image, record)
         : replayPending(this.#image, record, this.#transaction.producerId);
     this.#records.push(record);
+  }
+
+  /** Like `add` for each record, but the offsets of a topic change the image only once. */
+  addAll(records: readonly CoordinatorRecord[]): void {
+    if (this.#transaction !== undefined) return records.forEach((record) => this.add(record));
+    this.#image = replayAll(this.#image, records);
+    for (const record of records) this.#records.push(record);
   }
 
   /** Replaces the group's in-memory state. */

@@ -1,4 +1,4 @@
-import { type ErrorName, errorCode, type Failure, isFailure } from "@sordini/base";
+import { concatenated, type ErrorName, errorCode, type Failure, isFailure } from "@sordini/base";
 import type { CommitOffsetsReply } from "@sordini/coordinators";
 import { apis } from "@sordini/wire";
 import { byTopic, nameOf, topicIdsSince } from "../translate/offset-topics.ts";
@@ -17,9 +17,16 @@ export const offsetCommit = handler({
   async handle(request, context) {
     const { broker, version } = context;
     checkTopicNameLengths(request.topics);
-    const requested = request.topics.flatMap(({ name, topicId, partitions }) => {
+    const offsetsByTopic = request.topics.map(({ name, topicId, partitions }) => {
       const topic = nameOf(broker, { name, topicId });
-      return partitions.map((partition) => ({ name, topicId, topic, ...partition }));
+      return partitions.map((each) => ({
+        topic,
+        topicId: version >= topicIdsSince ? topicId : undefined,
+        partition: each.partitionIndex,
+        offset: each.committedOffset,
+        leaderEpoch: each.committedLeaderEpoch,
+        metadata: each.committedMetadata ?? "",
+      }));
     });
     const { groupId, memberId, groupInstanceId: instanceId } = request;
     const command = {
@@ -29,25 +36,24 @@ export const offsetCommit = handler({
       instanceId,
       generation: request.generationIdOrMemberEpoch,
       retentionMs: request.retentionTimeMs,
-      offsets: requested.map((each) => ({
-        topic: each.topic,
-        topicId: version >= topicIdsSince ? each.topicId : undefined,
-        partition: each.partitionIndex,
-        offset: each.committedOffset,
-        leaderEpoch: each.committedLeaderEpoch,
-        metadata: each.committedMetadata ?? "",
-      })),
+      offsets: concatenated(offsetsByTopic),
     };
     const reply = context.member.ended ?? (await broker.commitOffsets(command, context));
-    const results = requested.map(({ name, topicId, partitionIndex }, index) => {
-      const error = failureOf(reply, index)?.error;
-      return { name, topicId, partitionIndex, errorCode: codeOf(error, version) };
-    });
+    let next = 0;
+    const results = request.topics.map(({ name, topicId, partitions }) =>
+      partitions.map(({ partitionIndex }) => {
+        const error = failureOf(reply, next++)?.error;
+        return { name, topicId, partitionIndex, errorCode: codeOf(error, version) };
+      }),
+    );
     const failed = isFailure(reply)
       ? reply
       : reply.offsets.find(({ failure }) => failure && failure.error !== "UNKNOWN_TOPIC_ID")
           ?.failure;
-    return { topics: byTopic(results), errorMessage: outcomeOf(failed ?? reply).errorMessage };
+    return {
+      topics: byTopic(concatenated(results)),
+      errorMessage: outcomeOf(failed ?? reply).errorMessage,
+    };
   },
 });
 

@@ -17,7 +17,10 @@ export function nameOf({ metadata }: ListenerSupport, { name, topicId }: OffsetT
 
 /** Groups the partitions of a response by topic, and keeps their order. */
 export function byTopic<P extends Partial<OffsetTopic>>(partitions: readonly P[]) {
-  const topics = Map.groupBy(partitions, ({ name, topicId }) => `${name} ${topicId}`);
+  // A request has either names or ids, so one of them identifies the topic.
+  const topics = Map.groupBy(partitions, ({ name = "", topicId }) =>
+    name === "" ? topicId : name,
+  );
   return [...topics.values()].map((ofTopic) => {
     const { name = "", topicId = zeroUuid } = ofTopic[0] as P;
     return { name, topicId, partitions: ofTopic };

@@ -1,10 +1,18 @@
-import { type Failure, failure, groupTextLengthMax, type Millis, quoted } from "@sordini/base";
+import {
+  type Failure,
+  failure,
+  groupTextLengthMax,
+  isFailure,
+  type Millis,
+  quoted,
+} from "@sordini/base";
 import { isImporting, topicByName } from "@sordini/metadata";
 import { checkGeneration, checkMember, renewSession } from "../classic/membership.ts";
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
 import { checkConsumerCommit } from "../consumer/check-epoch.ts";
 import type { Draft } from "../draft.ts";
 import { beingRestored, noSuchGroup, rebalancing } from "../errors.ts";
+import type { CoordinatorRecord } from "../log/records.ts";
 import { latestOffsetAt, offsetsPerRequestMax } from "./offsets.ts";
 import { removeSubscribers, subscribedOffsetsOf } from "./restored-members.ts";
 
@@ -24,13 +32,17 @@ export function planCommitOffsets(
   if (transaction !== undefined) draft.joinTransaction(transaction);
   renewSession(draft, command.memberId);
   const wanted = command.onlyIfSubscribed ? subscribedOffsetsOf(draft, command) : command.offsets;
+  const records: CoordinatorRecord[] = [];
   const offsets = wanted.map((offset) => {
     const { topic, partition } = offset;
-    const failed =
-      checkRestore(draft, offset, command) ?? commitOffset(draft, offset, command.retentionMs);
-    return { topic, partition, failure: failed };
+    const record =
+      checkRestore(draft, offset, command) ?? toRecord(draft, offset, command.retentionMs);
+    if (isFailure<CoordinatorRecord>(record)) return { topic, partition, failure: record };
+    records.push(record);
+    return { topic, partition, failure: null };
   });
-  const isWritten = offsets.some((each) => each.failure === null);
+  draft.addAll(records);
+  const isWritten = records.length > 0;
   if (isWritten && command.isImport === true) {
     const topics = offsets.map(({ topic }) => topic);
     removeSubscribers(draft, topics);
@@ -124,7 +136,11 @@ const earliest = -2;
 /** The cap on expiry times, because a client may request any retention. */
 const neverMs = Number.MAX_SAFE_INTEGER;
 
-function commitOffset(draft: Draft, offset: NewOffset, retentionMs: number): Failure | null {
+function toRecord(
+  draft: Draft,
+  offset: NewOffset,
+  retentionMs: number,
+): CoordinatorRecord | Failure {
   const { cluster, settings, wallMs } = draft.context;
   const { topic, partition } = offset;
   const known = topicByName(cluster, topic);
@@ -148,7 +164,7 @@ function commitOffset(draft: Draft, offset: NewOffset, retentionMs: number): Fai
     );
   }
   const isOwnRetention = retentionMs >= 0;
-  draft.add({
+  return {
     kind: "offsetCommit",
     key: { group: draft.groupId, topic, partition },
     value: {
@@ -160,6 +176,5 @@ function commitOffset(draft: Draft, offset: NewOffset, retentionMs: number): Fai
       taggedExpireTimestamp: isOwnRetention ? Math.min(wallMs + retentionMs, neverMs) : -1,
       topicId: known.topicId,
     },
-  });
-  return null;
+  };
 }
