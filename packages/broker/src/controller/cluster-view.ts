@@ -80,6 +80,7 @@ export class ClusterView implements MetadataView {
    */
   isCaughtUp = false;
   #sorted: SortedTopics | null = null;
+  #brokers: { readonly image: Image; readonly list: readonly BrokerDescription[] } | null = null;
   #settings: { readonly image: Image; readonly values: Map<DynamicKey, unknown> } | null = null;
   #shareSettings: {
     readonly configs: Image["configs"];
@@ -127,7 +128,15 @@ export class ClusterView implements MetadataView {
     return isBalancing(this.image);
   }
 
+  /** The list is cached per image, because every ApiVersions and Metadata request reads it. */
   brokers(): readonly BrokerDescription[] {
+    if (this.#brokers?.image !== this.image) {
+      this.#brokers = { image: this.image, list: this.#describeBrokers() };
+    }
+    return this.#brokers.list;
+  }
+
+  #describeBrokers(): readonly BrokerDescription[] {
     return brokersOf(this.image).map(({ brokerId, rack, hostId, fenced, endpoints }) => ({
       nodeId: brokerId,
       rack,

@@ -91,13 +91,14 @@ async function describeTopics(request: Request, context: MetadataContext) {
       : operationsOmitted,
   });
   const topics = selectorsOf(request, version);
-  const isCacheable = context.login.isSdk && !request.includeTopicAuthorizedOperations;
+  const isCacheable = !request.includeTopicAuthorizedOperations;
+  const format = { version, isSdk: context.login.isSdk };
   const encodingCost = (found: readonly TopicState[]) =>
-    new TopicEncodings(version, liveBrokersOn(broker, caller.listener)).costOf(found);
+    new TopicEncodings(format, liveBrokersOn(broker, caller.listener)).costOf(found);
   const query = isCacheable ? { topics, encodingCost } : { topics };
   const described = await broker.describeTopics(query, context, (found, pause) => {
     const live = liveBrokersOn(broker, caller.listener);
-    const encodings = isCacheable ? new TopicEncodings(version, live) : null;
+    const encodings = isCacheable ? new TopicEncodings(format, live) : null;
     return mapInSlices(found, pause, (topic): MetadataTopic => {
       if (isFailure<TopicState>(topic)) return toMissingTopic(topic);
       return encodings?.entryOf(topic, () => toTopic(topic, live)) ?? toTopic(topic, live);

@@ -1,7 +1,7 @@
 import { errorCode, type ErrorName } from "@sordini/base";
 import type { ClusterDescription } from "@sordini/broker";
 import { orClose } from "../translate/outcome.ts";
-import { apis, type RequestOf, sdkSoftwareName } from "@sordini/wire";
+import { apis, type RequestOf, type ResponseOf, sdkSoftwareName } from "@sordini/wire";
 import { featuresOf } from "../translate/features.ts";
 import { type Context, type Handler, handler } from "./handler.ts";
 
@@ -49,11 +49,20 @@ function checkRequest(
 /** A valid software name or version (KIP-511). Some clients fall back to v0 if it is refused. */
 const validName = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 
-function announcedBy(handlers: ReadonlyMap<number, Handler>) {
-  return [...handlers.values()].map(({ api, versions, announced = versions }) => {
+type Handlers = ReadonlyMap<number, Handler>;
+
+/** Every new connection requests one of these lists, and they never change. */
+const announcements = new WeakMap<Handlers, ResponseOf<typeof apis.apiVersions>["apiKeys"]>();
+
+function announcedBy(handlers: Handlers) {
+  const cached = announcements.get(handlers);
+  if (cached !== undefined) return cached;
+  const apiKeys = [...handlers.values()].map(({ api, versions, announced = versions }) => {
     const [minVersion, maxVersion] = announced;
     return { apiKey: api.key, minVersion, maxVersion };
   });
+  announcements.set(handlers, apiKeys);
+  return apiKeys;
 }
 
 function describeFeatures(cluster: ClusterDescription, version: number) {

@@ -22,11 +22,13 @@ export function brokersOn(
   listener: string,
   { withFenced = false }: { readonly withFenced?: boolean } = {},
 ): readonly BrokerNode[] {
-  return metadata.brokers().flatMap(({ nodeId, rack, fenced: isFenced, endpoints }) => {
+  const brokers: BrokerNode[] = [];
+  for (const { nodeId, rack, fenced: isFenced, endpoints } of metadata.brokers()) {
     const endpoint = endpoints.find((candidate) => candidate.listener === listener);
-    if (endpoint === undefined || (isFenced && !withFenced)) return [];
-    return [{ nodeId, host: endpoint.host, port: endpoint.port, rack, isFenced }];
-  });
+    if (endpoint === undefined || (isFenced && !withFenced)) continue;
+    brokers.push({ nodeId, host: endpoint.host, port: endpoint.port, rack, isFenced });
+  }
+  return brokers;
 }
 
 /** Returns the ids of the unfenced brokers that have the listener. */
