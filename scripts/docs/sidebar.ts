@@ -112,6 +112,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "The cut of a backup": "design/backup-cut",
     "Reconciling the object store": "design/reconciliation",
     "Event time in Streams": "design/streams-time",
+    Compaction: "design/compaction",
     "Full disks": "design/full-disks",
     "Streams: deployments": "design/streams-deployments",
     "Streams: tables": "design/streams-tables",

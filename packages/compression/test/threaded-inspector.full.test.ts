@@ -58,6 +58,22 @@ describe.each(["none", "gzip", "snappy", "lz4", "zstd"] as const)("%s", (codec) 
     expect(await result).toEqual(inspectRecords(input, check, decompression));
   });
 
+  test.each([large, { count: 5000, valueBytes: 1 }])(
+    "the cleaner uses a thread for $count records of $valueBytes bytes",
+    async (shape) => {
+      const input = batch(codec, shape);
+      const isKept = new Uint8Array(shape.count).fill(1, 1);
+      const keys = inspector.inspect(input, { kind: "keys", secret: [1, 2, 3, 4] }, caller);
+      const kept = inspector.inspect(
+        input,
+        { kind: "keep", isKept, deleteHorizonMs: null },
+        caller,
+      );
+      await expect(keys).resolves.toMatchObject({ kinds: { length: shape.count } });
+      await expect(kept).resolves.toMatchObject({ count: shape.count - 1 });
+    },
+  );
+
   test("a batch with another codec is recompressed", async () => {
     const sent = batch(codec === "none" ? "zstd" : "none", small);
     const targetCompression = { codec, batchBytesMax: 2000 };

@@ -91,7 +91,7 @@ export const dynamicSettings = {
     defaultValue: "134217728",
     type: clamped(integer("long", { min: 1 << 20 }), { max: 2 ** 32 }),
     doc:
-      "The memory, in bytes, that the log cleaner uses to deduplicate keys. Each key takes 27 " +
+      "The memory, in bytes, that the log cleaner uses to deduplicate keys. Each key takes 20 " +
       "bytes. A log with more keys than fit is compacted in several passes.",
   }),
   "log.cleaner.io.max.bytes.per.second": define("per-broker", {

@@ -7,6 +7,7 @@ import { opaqueBatch, inspectRecords } from "../src/inspect.ts";
 import { isCompacted, type KeptRecords, withKeptRecords } from "../src/keep-records.ts";
 import { type HashSecret, KeyHasher } from "../src/key-hash.ts";
 import { isBatchIntact } from "../src/batches.ts";
+import { KeyReader } from "../src/record-keys.ts";
 import { iterateRecords, recordBytesOf } from "../src/records.ts";
 import { firstBatch } from "./batch-arbitraries.ts";
 
@@ -36,6 +37,17 @@ test("neither half of the hash collides for distinct keys", () => {
   expect(hashOf("a")).toBe(hashOf("a"));
   expect(hashOf("a", [1, 2, 3, 5])).not.toBe(hashOf("a"));
   expect(hashOf("")).not.toBe(hashOf("\0"));
+});
+
+test("a key reader does not follow a record beyond the end of its batch", () => {
+  const builder = new BatchBuilder({ bytesMax: 1000 });
+  builder.append({ key: "key", value: "value" }, 0);
+  const bytes = builder.build({ crc32c });
+  const batch = firstBatch(bytes);
+  const reader = new KeyReader(secret);
+  expect(reader.readBatch(bytes, batch)?.hashes.join()).toBe(hashOf("key"));
+  const header = { ...batch.header, sizeBytes: bytes.length - 1 };
+  expect(reader.readBatch(bytes, { position: 0, header })).toBeNull();
 });
 
 const record = fc.record({
