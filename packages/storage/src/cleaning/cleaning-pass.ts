@@ -51,7 +51,7 @@ export interface CleanedLog<Segment extends PassSegment> extends Pick<PartitionL
 }
 
 /** Handles one batch, and returns false to end the scan. */
-type Visitor = (found: FoundBatch) => Pending<boolean>;
+type BatchHandler = (found: FoundBatch) => Pending<boolean>;
 
 /** The offsets of the segments that become one. */
 interface Rewrite extends OffsetRange {
@@ -211,8 +211,8 @@ export class CleaningPass<Segment extends PassSegment> {
     return hasChanged;
   }
 
-  /** Visits the batches in a range. It ends early if the pass is stopped or the range is deleted. */
-  async #scan({ from, to }: OffsetRange, visit: Visitor): Promise<void> {
+  /** Visits the batches in a range, unless the pass is stopped or the range is deleted. */
+  async #scan({ from, to }: OffsetRange, visit: BatchHandler): Promise<void> {
     const log = this.#log;
     for (let offset = from; !this.#isStopped; ) {
       offset = Math.max(offset, log.logStart); // The log start may advance at any time.
@@ -231,7 +231,7 @@ export class CleaningPass<Segment extends PassSegment> {
     }
   }
 
-  async #visitAll({ recordSets }: ReadResult, visit: Visitor): Promise<boolean> {
+  async #visitAll({ recordSets }: ReadResult, visit: BatchHandler): Promise<boolean> {
     for (const bytes of recordSets) {
       for (let position = 0; position < bytes.length; ) {
         if (this.#background.shouldYield()) await this.#background.nextSlice();

@@ -27,8 +27,8 @@ export interface RecordRange {
 }
 
 /**
- * Maps key hashes to their latest offsets in a flat array, like Kafka's `OffsetMap`. Its size bounds
- * the cleaner's memory. Keys that do not fit wait for the next pass.
+ * Maps key hashes to their latest offsets in a flat array, like Kafka's `OffsetMap`. Its size
+ * bounds the cleaner's memory. Keys that do not fit wait for the next pass.
  *
  * It also remembers which of the added records are superseded, so that the cleaner can decide about
  * most dirty batches without decompressing and hashing them again.
