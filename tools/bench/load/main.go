@@ -79,6 +79,8 @@ func main() {
 		runBulk(job, meter)
 	case "waiting":
 		runWaiting(job, meter)
+	case "pinned":
+		runPinned(job, meter)
 	case "steady":
 		runSteady(job, meter)
 	case "catch-up":

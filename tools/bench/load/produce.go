@@ -21,19 +21,17 @@ const (
 
 // runBulk sends records as fast as the brokers acknowledge them.
 func runBulk(job Job, meter *Meter) {
+	producer := newProducer(job, kgo.ProducerLinger(bulkLinger), kgo.WithHooks(meter))
 	records := newSamples(job)
 	acknowledged := func(_ *kgo.Record, err error) {
 		check("produce", err)
 		meter.CountRecords(1)
 	}
-	for range job.Producers {
-		producer := newProducer(job, kgo.ProducerLinger(bulkLinger), kgo.WithHooks(meter))
-		go func() {
-			for sent := 0; ; sent++ {
-				producer.Produce(context.Background(), records.record(sent), acknowledged)
-			}
-		}()
-	}
+	go func() {
+		for sent := 0; ; sent++ {
+			producer.Produce(context.Background(), records.record(sent), acknowledged)
+		}
+	}()
 	measureRunningLoad(job, meter)
 }
 

@@ -23,6 +23,8 @@ type Controller = "cpu" | "memory";
 const MOUNT = "/sys/fs/cgroup";
 /** With the default of 100 ms, a process with a tenth of a core would stand still for 90 ms. */
 const PERIOD_MICROS = 20_000;
+/** This multiple of the default weight lets a group get its share even beside a busy client. */
+const WEIGHT = 50;
 /** These files exist only if the kernel accounts for swap. */
 const SWAP_FILES = ["memory.memsw.limit_in_bytes", "memory.swap.max"];
 
@@ -99,8 +101,12 @@ export function planGroup({ cores, memoryBytes }: Limits, membership: string): G
   if (cores !== undefined) {
     const { version, parent } = findOwnGroup("cpu", membership);
     const quota = Math.round(cores * PERIOD_MICROS);
-    const v1 = { "cpu.cfs_period_us": `${PERIOD_MICROS}`, "cpu.cfs_quota_us": `${quota}` };
-    const v2 = { "cpu.max": `${quota} ${PERIOD_MICROS}` };
+    const v1 = {
+      "cpu.cfs_period_us": `${PERIOD_MICROS}`,
+      "cpu.cfs_quota_us": `${quota}`,
+      "cpu.shares": `${1024 * WEIGHT}`,
+    };
+    const v2 = { "cpu.max": `${quota} ${PERIOD_MICROS}`, "cpu.weight": `${100 * WEIGHT}` };
     plans.push({ parent, files: version === 1 ? v1 : v2 });
   }
   if (memoryBytes !== undefined) {

@@ -1,0 +1,71 @@
+import { markdownTable } from "@sordini/sim/markdown-table";
+import { median } from "../latency.ts";
+import type { Experiment } from "./experiments.ts";
+
+/** One run of one load. */
+export interface Sample {
+  readonly load: string;
+  /** The cores that each broker was allowed, or null without a limit. */
+  readonly limit: number | null;
+  /** The number of brokers. */
+  readonly size: number;
+  readonly recordsPerS: number;
+  /** The average number of cores that these brokers, the client and all processes used. */
+  readonly brokerCores: number;
+  readonly clientCores: number;
+  readonly machineCores: number;
+}
+
+/** The content of an experiment's results file. */
+export interface ScaleResults {
+  readonly version: string;
+  readonly cpus: number;
+  readonly warmUpSeconds: number;
+  readonly seconds: number;
+  readonly runs: number;
+  readonly samples: readonly Sample[];
+}
+
+/** Returns the path of an experiment's published results, from the root of the repository. */
+export function resultsFileOf(name: Experiment["name"]): string {
+  return `tools/bench/results/${name}.json`;
+}
+
+/**
+ * Returns a Markdown table of the medians, and a sentence on the conditions. "Of linear" is the
+ * throughput per broker over that of the smallest size with the same load and limit. For example,
+ * 100 records/s on three brokers and 240 on nine are 80 % of linear.
+ */
+export function describeScaling(results: ScaleResults): string {
+  const { samples, runs, seconds, cpus, version } = results;
+  const series = Map.groupBy(samples, ({ load, limit }) => {
+    return `${load}, ${limit === null ? "no limit" : `${limit} cores each`}`;
+  });
+  const table = markdownTable([
+    ["Load", "Brokers", "Records/s", "Range", "Of linear", "Cores used by each"],
+    ...[...series].flatMap(([label, own]) => rowsOf(label, own)),
+  ]);
+  return `${table}\n\nThese are medians of ${runs} runs of ${seconds} s, on ${cpus} cores, at ${version}.`;
+}
+
+function rowsOf(label: string, samples: readonly Sample[]): string[][] {
+  const sizes = [...Map.groupBy(samples, ({ size }) => size)].toSorted(([a], [b]) => a - b);
+  let baseline: number | undefined;
+  return sizes.map(([size, own]) => {
+    const rates = own.map(({ recordsPerS }) => recordsPerS);
+    const perBroker = median(rates) / size;
+    baseline ??= perBroker;
+    return [
+      label,
+      `${size}`,
+      format(median(rates)),
+      `${format(Math.min(...rates))} to ${format(Math.max(...rates))}`,
+      `${Math.round((100 * perBroker) / baseline)} %`,
+      (median(own.map(({ brokerCores }) => brokerCores)) / size).toFixed(2),
+    ];
+  });
+}
+
+function format(rate: number): string {
+  return rate.toLocaleString("en-US", { maximumSignificantDigits: 3 });
+}
