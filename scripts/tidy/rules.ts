@@ -249,7 +249,14 @@ export const directoryCyclesAllowed: readonly string[] = ["chaos"];
  * directories in lower layers.
  */
 export const directoryLayers: Readonly<Record<string, readonly (readonly string[])[]>> = {
-  storage: [["directory"], ["recovery", "repair"], ["log"], ["cleaning"], ["journal"], ["ports"]],
+  storage: [
+    ["directory"],
+    ["recovery", "repair"],
+    ["log"],
+    ["cleaning"],
+    ["journal", "indexes"],
+    ["ports"],
+  ],
   broker: [
     ["apps", "features", "partition"],
     ["requests", "maintenance", "statistics"],

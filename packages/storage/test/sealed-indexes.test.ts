@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { SealedIndexes } from "../src/log/sealed-indexes.ts";
+import { SealedIndexes } from "../src/indexes/sealed-indexes.ts";
 
 test("the least recently used indexes are released until the rest fit", () => {
   const released: string[] = [];

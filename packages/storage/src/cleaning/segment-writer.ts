@@ -9,7 +9,7 @@ import {
 import { baseOffsetAt, leaderEpochAt, maxTimestampAt, nextOffsetAt } from "@sordini/records";
 import type { SegmentState } from "../journal/log-state.ts";
 import { cleaningFreeBytesMin, rewriteUnsyncedBytesMax, segmentOffsetsLimit } from "../limits.ts";
-import { BlockIndex } from "../log/block-index.ts";
+import { BlockIndex } from "../indexes/block-index.ts";
 import { type File, FileError, type Files } from "../ports/files.ts";
 import { fillerBatch } from "./fillers.ts";
 

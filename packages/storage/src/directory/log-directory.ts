@@ -24,7 +24,7 @@ import {
   renameLogDirectory,
   removeContent,
 } from "../log/removed-logs.ts";
-import { SealedIndexes } from "../log/sealed-indexes.ts";
+import { SealedIndexes } from "../indexes/sealed-indexes.ts";
 import { SegmentedLog, type SharedByLogs } from "../log/segmented-log.ts";
 import { TailCache } from "../log/tail-cache.ts";
 import { FileError, type FileLock } from "../ports/files.ts";

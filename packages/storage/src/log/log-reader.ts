@@ -3,7 +3,12 @@ import { addCounts, baseOffsetAt, batchSizeAt, countsOf, nextOffsetAt } from "@s
 import { LogCorruptError } from "../errors.ts";
 import { blockBytesMax } from "../limits.ts";
 import type { ReadRequest, ReadResult } from "../types.ts";
-import { areBlocksIntact, type IndexPoint, rangeOf, type ReadBlocks } from "./block-index.ts";
+import {
+  areBlocksIntact,
+  type IndexPoint,
+  rangeOf,
+  type ReadBlocks,
+} from "../indexes/block-index.ts";
 import type { LogContents } from "./log-contents.ts";
 import type { LogView } from "./log-views.ts";
 import type { Segment } from "./segment.ts";

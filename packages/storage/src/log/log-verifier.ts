@@ -4,7 +4,7 @@ import type { RangeCopy, RangeRequest, VerifyOptions } from "../integrity-types.
 import { corruptRangesPerSegmentMax } from "../limits.ts";
 import type { OffsetRange } from "../types.ts";
 import type { ScannedFile } from "./batch-scan.ts";
-import { areBlocksIntact, type Blocks, type IndexPoint, rangeOf } from "./block-index.ts";
+import { areBlocksIntact, type Blocks, type IndexPoint, rangeOf } from "../indexes/block-index.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import type { LogViews } from "./log-views.ts";

@@ -1,6 +1,6 @@
 import type { EpochHistory, Millis, Offset } from "@sordini/base";
 import { batchSizeAt } from "@sordini/records";
-import { blockBytesMax } from "../limits.ts";
+import { blockBytesMax, type StorageLimits } from "../limits.ts";
 import { FileError } from "../ports/files.ts";
 import type { ReadRequest } from "../types.ts";
 import {
@@ -9,10 +9,30 @@ import {
   type IndexPoint,
   rangeOf,
   type ReadBlocks,
-} from "./block-index.ts";
-import { readIndexFile, writeIndexFile } from "./index-file.ts";
-import type { Segment, SharedBySegments } from "./segment.ts";
+} from "../indexes/block-index.ts";
+import { readIndexFile, writeIndexFile } from "../indexes/index-file.ts";
+import type { SealedIndexes } from "../indexes/sealed-indexes.ts";
+import type { StoragePorts } from "../ports/storage-ports.ts";
+import type { ScannedFile } from "./batch-scan.ts";
 import { type ExpectedSegment, readIntactBatches } from "./segment-scan.ts";
+
+/** The resources that all indexes of a directory share. */
+export interface SharedByIndexes extends Pick<StoragePorts, "files" | "crc32c" | "log"> {
+  readonly limits: Pick<StorageLimits, "indexedBytesMin">;
+  readonly sealedIndexes: SealedIndexes;
+  /** Returns an identity that no other segment of this directory has ever had. */
+  nextIdentity(): number;
+}
+
+/** The members of a `Segment` that its index uses. */
+interface IndexedSegment extends ScannedFile {
+  readonly baseOffset: Offset;
+  readonly sizeBytes: number;
+  readonly writtenBytes: number;
+  readonly isSealed: boolean;
+  readonly indexPath: string;
+  identity: number;
+}
 
 export interface SegmentIndexOptions {
   readonly intervalBytes: number;
@@ -28,8 +48,8 @@ export interface SegmentIndexOptions {
  * indexed as far as a reader needs them, and two parts that meet become one.
  */
 export class SegmentIndex {
-  readonly #shared: SharedBySegments;
-  readonly #segment: Segment;
+  readonly #shared: SharedByIndexes;
+  readonly #segment: IndexedSegment;
   readonly #options: SegmentIndexOptions;
   /** In file order. The first starts at position 0, and the last ends where the segment does. */
   #parts: BlockIndex[] = [];
@@ -42,7 +62,7 @@ export class SegmentIndex {
   /** The number of running jobs, which keep the index in memory. */
   #users = 0;
 
-  constructor(shared: SharedBySegments, segment: Segment, options: SegmentIndexOptions) {
+  constructor(shared: SharedByIndexes, segment: IndexedSegment, options: SegmentIndexOptions) {
     this.#shared = shared;
     this.#segment = segment;
     this.#options = options;
@@ -92,8 +112,8 @@ export class SegmentIndex {
   }
 
   /**
-   * Returns the blocks for a read, after indexing them if necessary. The result is null if a corrupt
-   * batch prevents that, or if the first block is still being written.
+   * Returns the blocks for a read, after indexing them if necessary. The result is null if a
+   * corrupt batch prevents that, or if the first block is still being written.
    */
   blocksFor(request: ReadRequest, expected: ExpectedSegment): Promise<ReadBlocks | null> {
     const { offset, end, bytesMax } = request;

@@ -19,7 +19,7 @@ import {
 import { ioBytesMin, scanBytes } from "../limits.ts";
 import type { OffsetRange } from "../types.ts";
 import { batchAt, claimedSize, type ScannedBatch, type ScannedFile } from "./batch-scan.ts";
-import type { IndexPoint } from "./block-index.ts";
+import type { IndexPoint } from "../indexes/block-index.ts";
 
 /** A segment file, and what its log knows about it without reading it. */
 export interface ExpectedSegment {

@@ -1,25 +1,19 @@
 import type { Millis, Offset } from "@sordini/base";
 import type { SegmentState } from "../journal/log-state.ts";
 import type { CommittedSegment } from "../journal/queued-append.ts";
-import { type StorageLimits, undatedMs } from "../limits.ts";
+import { undatedMs } from "../limits.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import { isUnreadable, readUntilError } from "./bad-sectors.ts";
 import type { ScannedFile } from "./batch-scan.ts";
-import type { IndexPoint } from "./block-index.ts";
+import type { IndexPoint } from "../indexes/block-index.ts";
 import { type SegmentFileKind, segmentFileKinds, segmentPath } from "./names.ts";
-import type { SealedIndexes } from "./sealed-indexes.ts";
 import type { CorruptBytes } from "./segment-scan.ts";
-import { SegmentIndex, type SegmentIndexOptions } from "./segment-index.ts";
+import { SegmentIndex, type SegmentIndexOptions, type SharedByIndexes } from "./segment-index.ts";
 
 /** The resources that all segments of a directory share. */
-export interface SharedBySegments
-  extends Pick<StoragePorts, "files" | "clock" | "timers" | "crc32c" | "log"> {
+export interface SharedBySegments extends SharedByIndexes, Pick<StoragePorts, "clock" | "timers"> {
   readonly cache: FileCache;
-  readonly limits: Pick<StorageLimits, "indexedBytesMin">;
-  readonly sealedIndexes: SealedIndexes;
-  /** Returns an identity that no other segment of this directory has ever had. */
-  nextIdentity(): number;
 }
 
 /** One segment file and its index. The log and the group commit decide what is written to it. */

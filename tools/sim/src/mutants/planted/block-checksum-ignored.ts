@@ -7,7 +7,7 @@ export default {
   breaks: ["I77", "L3", "L4"],
   edits: [
     {
-      file: "packages/storage/src/log/block-index.ts",
+      file: "packages/storage/src/indexes/block-index.ts",
       fragment: "crc32c(bytes, from.crc) === to.crc",
       replacement: "true",
     },
