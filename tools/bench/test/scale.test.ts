@@ -35,8 +35,15 @@ describe("a control group", () => {
 
 test("each size is compared with the smallest one that has the same load and limit", () => {
   const runsOf = (size: number, limit: number | null, rates: readonly number[]): Sample[] => {
-    const cores = { brokerCores: size / 10, clientCores: 0, machineCores: 1 };
-    return rates.map((recordsPerS) => ({ load: "Bulk", size, limit, recordsPerS, ...cores }));
+    const cores = { brokerCores: size / 10, mainThreadCores: 0, clientCores: 0, machineCores: 1 };
+    return rates.map((recordsPerS) => ({
+      load: "Bulk",
+      size,
+      limit,
+      recordsPerS,
+      disturbedPartitions: 0,
+      ...cores,
+    }));
   };
   const samples = [
     ...runsOf(9, 0.1, [900, 240, 200]),

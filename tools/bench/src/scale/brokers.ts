@@ -16,6 +16,8 @@ export interface RunningBrokers {
   readonly brokers: readonly Broker[];
 }
 
+const settings = { "log.retention.check.interval.ms": "5000" };
+
 /** Calls `use` with as many brokers as the experiment's largest size, and then removes them. */
 export function withBrokers<T>(
   { name, sizes }: Experiment,
@@ -26,14 +28,17 @@ export function withBrokers<T>(
 }
 
 function withServers<T>(count: number, use: (running: RunningBrokers) => Promise<T>): Promise<T> {
-  return withCluster(async ({ cluster, client }) => {
-    while (cluster.nodes.length < count) await cluster.addBroker();
-    const brokers = cluster.nodes.map(({ nodeId, pid }) => {
-      assert(pid !== undefined, "a node that has started has a process");
-      return { nodeId, pid };
-    });
-    return use({ client, bootstrap: cluster.bootstrap, brokers });
-  });
+  return withCluster(
+    async ({ cluster, client }) => {
+      while (cluster.nodes.length < count) await cluster.addBroker();
+      const brokers = cluster.nodes.map(({ nodeId, pid }) => {
+        assert(pid !== undefined, "a node that has started has a process");
+        return { nodeId, pid };
+      });
+      return use({ client, bootstrap: cluster.bootstrap, brokers });
+    },
+    { settings },
+  );
 }
 
 /** Runs `sordini server --brokers COUNT`, whose log names the process of each broker. */
@@ -52,6 +57,6 @@ function withOneServer<T>(count: number, use: (running: RunningBrokers) => Promi
       assert(brokers.length === count, "the server has logged one process for each broker");
       return use({ client, bootstrap: cluster.bootstrap, brokers });
     },
-    { brokers: 1, settings: { "sordini.broker.count": `${count}` }, onLogLine },
+    { brokers: 1, settings: { ...settings, "sordini.broker.count": `${count}` }, onLogLine },
   );
 }

@@ -9,7 +9,7 @@ import { versionOf } from "../versus-kafka/prerequisites.ts";
 import { withBrokers } from "./brokers.ts";
 import { ControlGroup } from "./control-group.ts";
 import { type Experiment, loads } from "./experiments.ts";
-import { measure } from "./measure.ts";
+import { createTopics, measure } from "./measure.ts";
 import { help, parseScaleOptions, type ScaleOptions } from "./options.ts";
 import { describeScaling, resultsFileOf, type Sample } from "./results.ts";
 
@@ -39,16 +39,17 @@ async function main(options: ScaleOptions): Promise<void> {
 }
 
 function runExperiment(experiment: Experiment, program: string, options: ScaleOptions) {
-  const { sizes, limits, replicationFactor } = experiment;
-  const shared = { program, replicationFactor, seconds: options.seconds };
+  const { sizes, limits } = experiment;
+  const shared = { program, seconds: options.seconds };
   return withBrokers(experiment, async (running) => {
+    await createTopics(running, experiment);
     const all = running.brokers.length;
     const warmUpSeconds = all * options.warmUpSecondsPerBroker;
     process.stderr.write(`Warming up ${all} brokers for ${warmUpSeconds} s\n`);
-    // Each load runs twice, because V8 discards optimized code when it first meets another load.
-    for (const load of [...loads, ...loads]) {
-      const seconds = warmUpSeconds / (2 * loads.length);
-      await measure(running, { ...shared, load, size: all, limit: null, seconds, seed: 0 });
+    // The loads alternate, because V8 discards optimized code when it meets a new kind of work.
+    const warmAtMs = performance.now() + warmUpSeconds * 1000;
+    while (performance.now() < warmAtMs) {
+      for (const load of loads) await measure(running, { ...shared, load, size: all, limit: null });
     }
     const samples: Sample[] = [];
     const series = limits.flatMap((limit) => loads.map((load) => ({ load, limit })));
@@ -56,7 +57,7 @@ function runExperiment(experiment: Experiment, program: string, options: ScaleOp
       for (const { load, limit } of series) {
         // The order alternates, so that a drift in the machine's speed favors no size.
         for (const size of run % 2 === 0 ? sizes : sizes.toReversed()) {
-          const sample = await measure(running, { ...shared, load, size, limit, seed: run });
+          const sample = await measure(running, { ...shared, load, size, limit });
           process.stderr.write(`${JSON.stringify(sample)}\n`);
           samples.push(sample);
         }

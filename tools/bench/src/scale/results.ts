@@ -14,6 +14,10 @@ export interface Sample {
   readonly brokerCores: number;
   readonly clientCores: number;
   readonly machineCores: number;
+  /** A part of `brokerCores`. It is unusually small while V8's threads are still compiling. */
+  readonly mainThreadCores: number;
+  /** The partitions that ended the run without their preferred leader or with a smaller ISR. */
+  readonly disturbedPartitions: number;
 }
 
 /** The content of an experiment's results file. */
