@@ -1,4 +1,4 @@
-import type { Millis, Timer, Timers } from "@sordini/base";
+import type { Millis, Timer } from "@sordini/base";
 import type { Image } from "@sordini/metadata";
 import {
   ByPartition,
@@ -15,7 +15,6 @@ import {
 } from "./limits.ts";
 
 export interface ExchangeOptions extends RoundOptions {
-  readonly timers: Timers;
   /** Returns null while the broker has no current metadata. */
   readonly image: () => Image | null;
 }

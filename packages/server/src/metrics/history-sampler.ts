@@ -1,4 +1,4 @@
-import { backgroundOf, type Steps, type Timer, type Timers, type TopicId } from "@sordini/base";
+import { backgroundOf, type Steps, type Timer, type TopicId } from "@sordini/base";
 import type { GroupReport, PartitionOffsets } from "@sordini/broker";
 import type { Image } from "@sordini/metadata";
 import type { LatencyHistogram, TrafficSample } from "@sordini/model";
@@ -20,7 +20,6 @@ import type { Recorder } from "./recorder.ts";
 export interface HistorySamplerOptions extends RoundOptions {
   readonly history: History;
   readonly recorder: Pick<Recorder, "sample">;
-  readonly timers: Timers;
   /** Returns null while the broker has no current metadata. */
   readonly image: () => Image | null;
 }
