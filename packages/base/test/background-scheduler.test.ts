@@ -106,3 +106,50 @@ test("a job that fails rejects, and the others continue", async () => {
   await Promise.all([expect(failed).rejects.toThrow("failed"), loop.run({ ticks: 2 })]);
   expect(job.steps).toBeGreaterThan(0);
 });
+
+test("a write does not delay a job that starts after it", async () => {
+  const loop = new Loop();
+  backgroundOf(loop).onClientWrite();
+  loop.startJob();
+  expect(await loop.run()).toBeCloseTo(0.2, 1);
+});
+
+test("an occasional write pauses the jobs for 7 ms", async () => {
+  const loop = new Loop();
+  loop.startJob();
+  await loop.run();
+  backgroundOf(loop).onClientWrite();
+  expect(await loop.run({ ticks: 7, clientMs: 1 })).toBe(0);
+  expect(await loop.run()).toBeCloseTo(0.2, 1);
+});
+
+test.each([
+  { intervalMs: 1, pausedShareMax: 0.03 },
+  { intervalMs: 20, pausedShareMax: 0.03 },
+  { intervalMs: 28, pausedShareMax: 0.27 },
+])("writes every $intervalMs ms leave the jobs their time", async (expected) => {
+  const loop = new Loop();
+  loop.startJob();
+  let pausedMs = 0;
+  for (let writeAtMs = 0; loop.nowMs < 280; ) {
+    if (loop.nowMs >= writeAtMs) {
+      backgroundOf(loop).onClientWrite();
+      writeAtMs = loop.nowMs + expected.intervalMs;
+    }
+    if ((await loop.run({ clientMs: 0.25 })) === 0) pausedMs += 0.25;
+  }
+  expect(pausedMs / loop.nowMs).toBeLessThan(expected.pausedShareMax);
+});
+
+test("jobs progress although every tick is long and ends with a write", async () => {
+  const loop = new Loop();
+  loop.startJob();
+  let jobMs = 0;
+  for (let tick = 0; tick < 9; tick++) {
+    loop.nowMs += 50;
+    backgroundOf(loop).afterPause(() => undefined);
+    backgroundOf(loop).onClientWrite();
+    jobMs += await loop.run();
+  }
+  expect(jobMs).toBe(15);
+});

@@ -1,8 +1,9 @@
 import {
+  backgroundOf,
   type BrokerEpoch,
   Budget,
-  failure,
   type Failure,
+  failure,
   isFailure,
   type Millis,
 } from "@sordini/base";
@@ -430,6 +431,7 @@ export class Broker {
         },
       },
       leader: {
+        background: backgroundOf({ clock, timers }),
         clock,
         wheel,
         produceBudget,
@@ -445,6 +447,7 @@ export class Broker {
         propose: (leader, proposal) => isr.propose(leader, proposal),
       },
       follower: {
+        background: backgroundOf({ clock, timers }),
         crc32c,
         log,
         timers,

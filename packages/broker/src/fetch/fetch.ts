@@ -1,5 +1,13 @@
 import { type Caller, callerIdOf } from "../admission/caller.ts";
-import { type Budget, type Failure, failure, FairScheduler, type Timers } from "@sordini/base";
+import {
+  backgroundOf,
+  type Budget,
+  type Clock,
+  type Failure,
+  failure,
+  FairScheduler,
+  type Timers,
+} from "@sordini/base";
 import type { FetchCursor, FetchPartition } from "../api.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Cursor, type CursorHost, type OpenCursor } from "./fetch-cursor.ts";
@@ -9,6 +17,7 @@ import type { Budgets } from "../quotas/budgets.ts";
 
 export interface FetchPathOptions extends FetchReaderOptions {
   readonly budgets: Budgets;
+  readonly clock: Clock;
   readonly timers: Timers;
   readonly wheel: DeadlineWheel;
   readonly waits: CursorHost["waits"];
@@ -25,7 +34,7 @@ export class FetchPath {
   readonly #open = new Set<OpenCursor>();
   readonly #cursors: Budget;
 
-  constructor({ timers, wheel, waits, budgets, ...readerOptions }: FetchPathOptions) {
+  constructor({ clock, timers, wheel, waits, budgets, ...readerOptions }: FetchPathOptions) {
     this.#cursors = budgets.fetchSessions;
     this.#reader = new FetchReader(readerOptions);
     this.#host = {
@@ -36,6 +45,7 @@ export class FetchPath {
       assignments: budgets.fetchPartitions,
       responseBytesMax: () => readerOptions.view.setting("fetch.max.bytes"),
       scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }),
+      background: backgroundOf({ clock, timers }),
       closed: (cursor) => {
         this.#open.delete(cursor);
         this.#cursors.release(cursor.caller, 1);
