@@ -9,7 +9,7 @@ export {
   sweepIntervalMs,
 } from "@sordini/broker";
 
-/** A request's buffer is this multiple of the bytes that have arrived, up to its full size. */
+/** A request's buffer is at most this multiple of the bytes that have arrived. */
 export const frameGrowth = 4;
 /** The initial size of a request's buffer, unless the request is smaller. */
 export const frameBytesMin = 1 << 10;

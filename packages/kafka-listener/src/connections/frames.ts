@@ -86,7 +86,11 @@ export class FrameReader {
 
   #ensureCapacity(bytes: number): Buffer {
     if (this.#frame !== null && bytes <= this.#frame.length) return this.#frame;
-    const capacity = Math.min(this.#length, Math.max(frameBytesMin, bytes * frameGrowth));
+    // The sizes divide the full length, so that growing copies at most a third of it. For example,
+    // a request of 4.8 MB passes through 0.3 MB and 1.2 MB instead of 1 MB and 4 MB.
+    let capacity = this.#length;
+    while (capacity > bytes * frameGrowth) capacity = Math.ceil(capacity / frameGrowth);
+    capacity = Math.max(capacity, Math.min(this.#length, frameBytesMin));
     const larger = Buffer.allocUnsafe(capacity);
     this.#frame?.copy(larger, 0, 0, this.#filled);
     this.#frame = larger;

@@ -52,3 +52,17 @@ test("announcing a large request allocates little memory", () => {
   expect(reader.allocatedBytes).toBeLessThanOrEqual(frameGrowth * 50_001);
   expect(reader.take()).toBeNull();
 });
+
+test.each([300_000, 1_400_000, bytesMax])("growing to %i bytes copies at most a third", (size) => {
+  const reader = new FrameReader(bytesMax);
+  const bytes = framed(new Uint8Array(size));
+  let copiedBytes = 0;
+  for (let position = 0; position < bytes.length; ) {
+    const before = reader.allocatedBytes;
+    const count = reader.read(bytes.subarray(position, position + 65_536));
+    if (reader.allocatedBytes !== before) copiedBytes += position;
+    position += count;
+  }
+  expect(reader.take()?.length).toBe(size);
+  expect(copiedBytes).toBeLessThanOrEqual(size / 3);
+});
