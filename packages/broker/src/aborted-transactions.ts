@@ -12,7 +12,7 @@ export function groupByProducer(
 /** Finds the transaction of a data batch in a result of `groupByProducer`. */
 export function abortedTransactionOf(
   byProducer: ReadonlyMap<number, readonly AbortedTransaction[]>,
-  { producerId, baseOffset }: BatchHeader,
+  { producerId, baseOffset }: Pick<BatchHeader, "producerId" | "baseOffset">,
 ): AbortedTransaction | undefined {
   const candidates = byProducer.get(producerId) ?? [];
   let low = 0;

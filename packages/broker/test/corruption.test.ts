@@ -65,11 +65,11 @@ test("corruption found by a timestamp lookup is repaired", async () => {
     ]);
     return responses[0][0];
   };
-  expect(await lookUp()).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
+  expect(await lookUp()).toMatchObject({ offset: 0 }); // The first batch is intact.
   await cluster.time.advance(50);
   cluster.killAndFence(3 - leader);
   await cluster.time.advance(100);
-  expect(await lookUp()).toMatchObject({ offset: 0 });
+  expect((await cluster.at(leader).read(flights)).join("")).toBe("abcde");
 });
 
 test("a corrupt log moves only that partition's leadership", async () => {
@@ -131,7 +131,8 @@ test("DeleteRecords is refused on a corrupt log, which an operator may still rep
   await cluster.time.until(() => cluster.state(flights).leader === 1);
   await cluster.time.advance(50);
   await corruptSegment(cluster, 1, flights);
-  expect(await cluster.at(1).fetch(flights)).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
+  const fetched = await cluster.at(1).fetch(flights, { offset: 1 });
+  expect(fetched).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
   await cluster.time.advance(50);
   const before = cluster.disks.get(1)!.paths();
   const request = { ...flights, leaderEpoch: -1, beforeOffset: -1 };

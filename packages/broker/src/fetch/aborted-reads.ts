@@ -1,5 +1,13 @@
 import type { AbortedTransaction } from "@sordini/model";
-import { iterateBatches } from "@sordini/records";
+import {
+  attributesAt,
+  baseOffsetAt,
+  batchSizeAt,
+  controlBit,
+  nextOffsetAt,
+  producerIdAt,
+  transactionalBit,
+} from "@sordini/records";
 import type { ReadResult } from "@sordini/storage";
 import type { FetchedPartition } from "../api.ts";
 import type { LoadedAborts } from "../replicas/aborted-batches.ts";
@@ -39,9 +47,14 @@ export function abortedTransactionsIn(
 ): AbortedTransaction[] {
   const byMarkerOffset = new Map<number, AbortedTransaction>();
   for (const bytes of recordSets) {
-    for (const { header } of iterateBatches(bytes)) {
-      if (!header.isTransactional || header.isControl) continue;
-      const transaction = abortedBatches.transactionOf(header);
+    for (let at = 0; at < bytes.length; at += batchSizeAt(bytes, at)) {
+      const kind = attributesAt(bytes, at) & (transactionalBit | controlBit);
+      if (kind !== transactionalBit) continue;
+      const transaction = abortedBatches.transactionOf({
+        producerId: producerIdAt(bytes, at),
+        baseOffset: baseOffsetAt(bytes, at),
+        nextOffset: nextOffsetAt(bytes, at),
+      });
       if (transaction !== undefined) byMarkerOffset.set(transaction.markerOffset, transaction);
     }
   }

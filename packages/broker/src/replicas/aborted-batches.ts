@@ -63,7 +63,9 @@ export class AbortedBatches {
   }
 
   /** Returns the aborted transaction that a transactional data batch belongs to, if any. */
-  transactionOf(header: BatchHeader): AbortedTransaction | undefined {
+  transactionOf(
+    header: Pick<BatchHeader, "producerId" | "baseOffset" | "nextOffset">,
+  ): AbortedTransaction | undefined {
     const { nextOffset } = header;
     const { from, to } = this.#loaded;
     assert(from < nextOffset && nextOffset <= to, "I79: the batch must be in the loaded read");

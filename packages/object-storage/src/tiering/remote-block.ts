@@ -35,7 +35,9 @@ export class RemoteBlock {
     return this.#aborted.size === 0;
   }
 
-  transactionOf(header: BatchHeader): AbortedTransaction | undefined {
+  transactionOf(
+    header: Pick<BatchHeader, "producerId" | "baseOffset">,
+  ): AbortedTransaction | undefined {
     return abortedTransactionOf(this.#aborted, header);
   }
 
