@@ -14,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -35,31 +36,27 @@ const (
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// runCatchUp writes a backlog, and then reads it from the disk while a producer writes to the same
+// runCatchUp reads a filled topic from the disk while a producer writes to the same
 // partitions at a fixed rate. One pass over the backlog is short, so passes are repeated until they
-// add up to the job's time. The first pass is not measured. The reported latency is the producer's.
+// add up to the job's time. The reported latency is the producer's.
 func runCatchUp(job Job, meter *Meter) {
-	ends := writeBacklog(job)
+	readers := newReaders(job, newClient(job, kgo.WithHooks(meter)))
 	producer := pacedProducer{newProducer(job), newSamples(job), job.RecordsPerS}
 	started := time.Now()
 	go producer.run(started, meter.AddLatency)
 
-	consumer := newClient(job, kgo.WithHooks(meter))
-	topic := describeTopic(consumer, job.Topic)
 	readBacklog := func() {
-		var readers sync.WaitGroup
-		for _, partition := range topic.Partitions {
-			reader := partitionReader{consumer.Broker(int(partition.Leader)), topic, partition.Partition}
-			readers.Go(func() { reader.readUntil(ends[partition.Partition], meter) })
+		var reading sync.WaitGroup
+		for _, reader := range readers {
+			reading.Go(func() { reader.readAll(meter) })
 		}
-		readers.Wait()
+		reading.Wait()
 	}
 	producedBytes := func() int64 {
-		return job.BacklogBytes + int64(time.Since(started).Seconds())*int64(job.RecordsPerS*job.RecordBytes)
+		records := job.FillRecords + int64(time.Since(started).Seconds())*int64(job.RecordsPerS)
+		return records * int64(job.RecordBytes)
 	}
 
-	evictSegments(job.DataDirectories)
-	readBacklog()
 	time.Sleep(duration(job.LeadInSeconds) - time.Since(started))
 	for {
 		evictSegments(job.DataDirectories)
@@ -68,26 +65,6 @@ func runCatchUp(job Job, meter *Meter) {
 			return
 		}
 	}
-}
-
-// writeBacklog fills the partitions equally, and returns the end offset of each.
-func writeBacklog(job Job) []int64 {
-	partitioner := kgo.RecordPartitioner(kgo.ManualPartitioner())
-	producer := newProducer(job, partitioner, kgo.ProducerLinger(bulkLinger))
-	defer producer.Close()
-	ends := make([]int64, job.Partitions)
-	// The client calls this function for one record at a time.
-	acknowledged := func(record *kgo.Record, err error) {
-		check("write the backlog", err)
-		ends[record.Partition] = record.Offset + 1
-	}
-	value := randomValue(job)
-	for index := range job.BacklogBytes / int64(job.RecordBytes) {
-		record := &kgo.Record{Value: value, Partition: int32(index % int64(job.Partitions))}
-		producer.Produce(context.Background(), record, acknowledged)
-	}
-	check("write the backlog", producer.Flush(context.Background()))
-	return ends
 }
 
 // evictSegments removes the brokers' segment files from the page cache, which needs no privileges.
@@ -132,14 +109,34 @@ func describeTopic(client *kgo.Client, name string) kmsg.MetadataResponseTopic {
 // partitionReader sends Fetch requests itself, and verifies batches without decoding their records.
 // A consumer that decodes them would use more CPU time than the brokers.
 type partitionReader struct {
-	leader    *kgo.Broker
-	topic     kmsg.MetadataResponseTopic
-	partition int32
+	leader         *kgo.Broker
+	topic          kmsg.MetadataResponseTopic
+	partition      int32
+	end            int64
+	readsCommitted bool
 }
 
-// readUntil reads from the start of the partition to the offset end, with one request in flight.
-func (reader partitionReader) readUntil(end int64, meter *Meter) {
-	for offset := int64(0); offset < end; {
+// newReaders returns a reader for each partition, which knows the partition's current end offset.
+func newReaders(job Job, client *kgo.Client) (readers []partitionReader) {
+	topic := describeTopic(client, job.Topic)
+	ends := endOffsets(client, job.Topic)
+	for _, partition := range topic.Partitions {
+		leader, index := client.Broker(int(partition.Leader)), partition.Partition
+		readers = append(readers, partitionReader{leader, topic, index, ends[index].Offset, job.ReadsCommitted})
+	}
+	return readers
+}
+
+func endOffsets(client *kgo.Client, topic string) map[int32]kadm.ListedOffset {
+	offsets, err := kadm.NewClient(client).ListEndOffsets(context.Background(), topic)
+	check("list the end offsets", err)
+	check("list the end offsets", offsets.Error())
+	return offsets[topic]
+}
+
+// readAll reads from the start of the partition to the reader's end, with one request in flight.
+func (reader partitionReader) readAll(meter *Meter) {
+	for offset := int64(0); offset < reader.end; {
 		next := verifyBatches(reader.fetch(offset), offset)
 		meter.CountRecords(next - offset)
 		offset = next
@@ -152,6 +149,9 @@ func (reader partitionReader) fetch(offset int64) []byte {
 	partition.FetchOffset = offset
 	partition.PartitionMaxBytes = fetchBytes
 	request := kmsg.NewPtrFetchRequest()
+	if reader.readsCommitted {
+		request.IsolationLevel = 1
+	}
 	request.MinBytes = 1
 	request.MaxWaitMillis = 500
 	request.Topics = []kmsg.FetchRequestTopic{{

@@ -13,8 +13,10 @@ import (
 	"crypto/x509"
 	"encoding/json"
 	"log"
+	"maps"
 	"os"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -29,7 +31,7 @@ type Job struct {
 	Pids            []int
 	DataDirectories []string
 
-	// Mode is "bulk", "waiting", "steady" or "catch-up".
+	// Mode is a key of modes.
 	Mode        string
 	Partitions  int32
 	RecordBytes int
@@ -42,8 +44,13 @@ type Job struct {
 	Consumers int
 	// RecordsPerS is each producer's rate in the modes "steady" and "catch-up".
 	RecordsPerS int
-	// BacklogBytes is the amount that the consumer reads in the mode "catch-up".
-	BacklogBytes int64
+	// FillRecords is the number of records that the mode "fill" writes.
+	FillRecords int64
+
+	// Only the shapes use these fields.
+	BystanderTopic string
+	Clients        int
+	ReadsCommitted bool
 
 	// The load runs for LeadInSeconds before it is measured for MeasureSeconds.
 	LeadInSeconds  float64
@@ -57,10 +64,28 @@ type Credentials struct{ CA, Cert, Key string }
 
 const (
 	// A run that takes this much longer than planned is stuck.
-	overrunMax = 5 * time.Minute
+	overrunMax = 3 * time.Minute
 	// The heap is small, so it may grow fivefold between collections to save CPU time.
 	gcPercent = 400
 )
+
+var modes = map[string]func(Job, *Meter){
+	"fill":           runFill,
+	"bulk":           runBulk,
+	"waiting":        runWaiting,
+	"pinned":         runPinned,
+	"steady":         runSteady,
+	"catch-up":       runCatchUp,
+	"replay":         withBystander(closedLoop(replayStep)),
+	"commits":        withBystander(closedLoop(commitStep)),
+	"transactions":   withBystander(closedLoop(transactionStep)),
+	"connections":    withBystander(closedLoop(connectionStep)),
+	"lag-exporter":   withBystander(closedLoop(scrapeStep)),
+	"large-records":  withBystander(closedLoop(largeRecordStep)),
+	"compaction":     withBystander(compact),
+	"move":           withBystander(move),
+	"idle-consumers": withBystander(idleConsumers),
+}
 
 func main() {
 	log.SetFlags(0)
@@ -74,21 +99,12 @@ func main() {
 	time.AfterFunc(deadline, func() { log.Fatalf("The run did not finish within %v", deadline) })
 
 	meter := &Meter{pids: job.Pids}
-	switch job.Mode {
-	case "bulk":
-		runBulk(job, meter)
-	case "waiting":
-		runWaiting(job, meter)
-	case "pinned":
-		runPinned(job, meter)
-	case "steady":
-		runSteady(job, meter)
-	case "catch-up":
-		runCatchUp(job, meter)
-	default:
-		log.Fatalf("Unknown mode %q: expected bulk, waiting, steady or catch-up", job.Mode)
+	run, isKnown := modes[job.Mode]
+	if !isKnown {
+		log.Fatalf("Unknown mode %q: expected one of %v", job.Mode, slices.Sorted(maps.Keys(modes)))
 	}
-	// The process exits without stopping the load, because the caller deletes the topic anyway.
+	run(job, meter)
+	// The process exits without stopping the load, because no later run needs its last records.
 	check("write the report", json.NewEncoder(os.Stdout).Encode(meter.Report()))
 }
 

@@ -20,7 +20,8 @@ import (
 // Report holds the totals for the measurement period.
 type Report struct {
 	Seconds float64 `json:"seconds"`
-	Records int64   `json:"records"`
+	// In a shape, Records counts its own units, such as bytes or commits.
+	Records int64 `json:"records"`
 	// Requests counts the Produce requests, or in the mode "catch-up" the Fetch requests.
 	Requests int64 `json:"requests"`
 	// Each CPU time is the sum of user and system time. The brokers' time includes their main
@@ -31,9 +32,10 @@ type Report struct {
 	MachineCPUSeconds    float64 `json:"machineCpuSeconds"`
 	// DiskReadBytes is what the brokers read from a block device and not from the page cache.
 	DiskReadBytes float64 `json:"diskReadBytes"`
-	// The percentiles are omitted in the mode "bulk".
+	// The latencies are omitted in the mode "bulk". In a shape, they are the bystander's.
 	P50Ms float64 `json:"p50Ms,omitempty"`
 	P99Ms float64 `json:"p99Ms,omitempty"`
+	MaxMs float64 `json:"maxMs,omitempty"`
 }
 
 // Meter counts the records and requests that complete while Measure runs. Any goroutine may report
@@ -77,10 +79,15 @@ func (meter *Meter) CountRecords(count int64) {
 // AddLatency records the latency of one record.
 func (meter *Meter) AddLatency(latency time.Duration) {
 	if meter.isMeasuring.Load() {
-		meter.mutex.Lock()
-		defer meter.mutex.Unlock()
-		meter.latencies = append(meter.latencies, latency)
+		meter.KeepLatency(latency)
 	}
+}
+
+// KeepLatency records a latency even if Measure has returned.
+func (meter *Meter) KeepLatency(latency time.Duration) {
+	meter.mutex.Lock()
+	defer meter.mutex.Unlock()
+	meter.latencies = append(meter.latencies, latency)
 }
 
 // OnBrokerE2E counts the requests of a client that has the meter as a hook.
@@ -96,7 +103,7 @@ func (meter *Meter) Report() Report {
 	report := meter.totals
 	report.Records = meter.records.Load()
 	report.Requests = meter.requests.Load()
-	if report.Records == 0 || report.Requests == 0 {
+	if report.Records == 0 {
 		log.Fatalf("The brokers completed no request in %.1f s. Measure for longer.", report.Seconds)
 	}
 	meter.mutex.Lock()
@@ -105,6 +112,7 @@ func (meter *Meter) Report() Report {
 		slices.Sort(meter.latencies)
 		report.P50Ms = meter.latencies[count/2].Seconds() * 1000
 		report.P99Ms = meter.latencies[count*99/100].Seconds() * 1000
+		report.MaxMs = meter.latencies[count-1].Seconds() * 1000
 	}
 	return report
 }

@@ -8,16 +8,35 @@ import (
 	"encoding/binary"
 	mathrand "math/rand/v2"
 	"slices"
+	"strconv"
+	"sync"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
 const (
-	bufferBytes = 8 << 20
-	bulkLinger  = 5 * time.Millisecond
-	pollPause   = 20 * time.Millisecond
+	bufferBytes       = 8 << 20
+	fillBufferRecords = 20_000
+	bulkLinger        = 5 * time.Millisecond
+	pollPause         = 20 * time.Millisecond
 )
+
+// runFill writes the history that another mode needs. Each key appears twice.
+func runFill(job Job, meter *Meter) {
+	producer := newLightClient(job, kgo.ProducerBatchMaxBytes(int32(job.BatchBytes)),
+		kgo.ProducerLinger(bulkLinger), kgo.MaxBufferedRecords(fillBufferRecords))
+	value := randomValue(job)
+	acknowledged := func(_ *kgo.Record, err error) { check("fill the topic", err) }
+	meter.Measure(func() {
+		for index := range job.FillRecords {
+			key := strconv.AppendInt([]byte("customer-"), index%(job.FillRecords/2), 10)
+			producer.Produce(context.Background(), kgo.KeySliceRecord(key, value), acknowledged)
+		}
+		check("fill the topic", producer.Flush(context.Background()))
+		meter.CountRecords(job.FillRecords)
+	})
+}
 
 // runBulk sends records as fast as the brokers acknowledge them.
 func runBulk(job Job, meter *Meter) {
@@ -39,10 +58,15 @@ func runBulk(job Job, meter *Meter) {
 // next one, to a random partition. The latency is that wait.
 func runWaiting(job Job, meter *Meter) {
 	value := randomValue(job)
+	// The lead-in starts only when every producer has its id, so that all of them are measured.
+	var starting sync.WaitGroup
+	starting.Add(job.Producers)
 	for range job.Producers {
 		partitioner := kgo.RecordPartitioner(kgo.ManualPartitioner())
 		producer := newProducer(job, partitioner, kgo.WithHooks(meter))
 		go func() {
+			produceSmall(producer, 1)
+			starting.Done()
 			for {
 				record := &kgo.Record{Value: value, Partition: mathrand.Int32N(job.Partitions)}
 				sent := time.Now()
@@ -52,6 +76,7 @@ func runWaiting(job Job, meter *Meter) {
 			}
 		}()
 	}
+	starting.Wait()
 	measureRunningLoad(job, meter)
 }
 

@@ -1,6 +1,5 @@
 import type { Benchmark } from "./row.ts";
 import { builtBenchmarks } from "./rows/built.ts";
-import { cleanerBenchmarks } from "./rows/cleaner.ts";
 import { connectionsBenchmarks } from "./rows/connections.ts";
 import { consumeBenchmarks } from "./rows/consume.ts";
 import { endToEndBenchmarks } from "./rows/end-to-end.ts";
@@ -29,5 +28,4 @@ export const benchmarks: readonly Benchmark[] = [
   ...producerStateBenchmarks,
   ...groupMembersBenchmarks,
   ...groupOffsetsBenchmarks,
-  ...cleanerBenchmarks,
 ];

@@ -5,7 +5,6 @@ import { type Calibration, calibrate, describeCalibration } from "./calibration.
 import { benchmarks } from "./catalog.ts";
 import { chooseByName, help, parseBenchOptions, UsageError } from "./options.ts";
 import { type Benchmark, isMet, measureRow, type Row } from "./row.ts";
-import { delaySyncs } from "./sync-delay.ts";
 import { detailsOf, targetsOf, tableOf } from "./table.ts";
 
 process.exitCode = await main(process.argv.slice(2));
@@ -19,7 +18,6 @@ async function main(args: readonly string[]): Promise<number> {
       return 0;
     }
     const calibration = await calibrate();
-    delaySyncs(options.syncDelayMs);
     const rows = await measureAll(chosen, options.scale);
     const isInteractive = process.stdout.isTTY && !options.json;
     const tables = [

@@ -5,8 +5,6 @@ export interface BenchOptions {
   readonly only: readonly string[];
   /** The factor by which the amount of work is multiplied. */
   readonly scale: number;
-  /** The delay that is added to every fsync and fdatasync call in the servers. */
-  readonly syncDelayMs: number;
   readonly json: boolean;
   readonly list: boolean;
   readonly help: boolean;
@@ -22,7 +20,6 @@ Options:
   --only NAME     Run only the benchmark NAME, or all whose name contains NAME; can be repeated
   --quick         Do a third of the work
   --scale FACTOR  Multiply the amount of work by FACTOR, at most 10 (default: 1)
-  --sync-delay MS Add MS milliseconds to every sync of the servers, as on a cloud volume
   --json          End stdout with one JSON object that has the rows and the calibration
   --list          List the names of the benchmarks
   -h, --help      Show this text
@@ -46,7 +43,6 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     only: { type: "string", multiple: true },
     quick: { type: "boolean" },
     scale: { type: "string" },
-    "sync-delay": { type: "string" },
     json: { type: "boolean" },
     list: { type: "boolean" },
     help: { type: "boolean", short: "h" },
@@ -54,7 +50,6 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
   return {
     only: values.only ?? [],
     scale: scaleOf(values.scale, values.quick === true),
-    syncDelayMs: syncDelayOf(values["sync-delay"]),
     json: values.json ?? false,
     list: values.list ?? false,
     help: values.help ?? false,
@@ -102,10 +97,4 @@ export function scaleOf(text: string | undefined, isQuick: boolean): number {
   const scale = Number(text);
   if (text.trim() !== "" && scale > 0 && scale <= 10) return scale;
   throw new UsageError(`--scale ${text}: expected a number above 0, at most 10`);
-}
-
-/** Returns the milliseconds that `--sync-delay` selects. Throws UsageError if they are invalid. */
-export function syncDelayOf(text = "0"): number {
-  if (/^\d{1,3}$/.test(text)) return Number(text);
-  throw new UsageError(`--sync-delay ${text}: expected whole milliseconds from 0 to 999`);
 }

@@ -29,7 +29,7 @@ export async function createTemporaryTopic(options: TemporaryTopicOptions) {
     });
     throwOnError(name, deleted.responses);
   };
-  return { name, [Symbol.asyncDispose]: remove };
+  return { name, topicId: created.topics[0]?.topicId as string, [Symbol.asyncDispose]: remove };
 }
 
 function throwOnError(topic: string, responses: readonly { readonly errorCode: number }[]): void {

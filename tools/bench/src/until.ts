@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 
 const pollMs = 10;
-const waitMsMax = 600_000;
 
-/** Polls until `condition` is true. Throws after ten minutes. */
+/** Polls until `condition` is true. Throws after `waitMsMax`, by default ten minutes. */
 export async function until(
   description: string,
   condition: () => boolean | Promise<boolean>,
+  waitMsMax = 600_000,
 ): Promise<void> {
   const deadlineMs = performance.now() + waitMsMax;
   while (!(await condition())) {

@@ -11,11 +11,7 @@ function bench(...args: readonly string[]): Promise<{ stdout: string; stderr: st
 }
 
 test("a small run prints a JSON line per benchmark and then a summary object", async () => {
-  const names = [
-    "rf3 acks=all 1KiB fsync",
-    "rf3 acks=all 100B fsync Kafka's protocol",
-    "consume 100B",
-  ];
+  const names = ["rf3 acks=all 1KiB fsync", "rf3 acks=all 100B fsync", "consume 100B"];
   const only = names.flatMap((name) => ["--only", name]);
   const { stdout, stderr } = await bench(...only, "--scale", "0.001", "--json");
   const lines = stdout

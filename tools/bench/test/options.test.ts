@@ -5,7 +5,6 @@ test("options have defaults", () => {
   expect(parseBenchOptions([])).toEqual({
     only: [],
     scale: 1,
-    syncDelayMs: 0,
     json: false,
     list: false,
     help: false,
@@ -14,10 +13,9 @@ test("options have defaults", () => {
 
 test("every option is parsed", () => {
   const args = ["--only", "a b", "--only", "c", "--scale", "0.5", "--json", "--list", "-h"];
-  expect(parseBenchOptions([...args, "--sync-delay", "5"])).toEqual({
+  expect(parseBenchOptions(args)).toEqual({
     only: ["a b", "c"],
     scale: 0.5,
-    syncDelayMs: 5,
     json: true,
     list: true,
     help: true,
@@ -34,7 +32,6 @@ test.each([
   [["--scale", ""], "--scale : expected a number above 0, at most 10"],
   [["--scale", "11"], "--scale 11: expected a number above 0, at most 10"],
   [["--quick", "--scale", "1"], "--quick and --scale cannot be used together"],
-  [["--sync-delay", "5ms"], "--sync-delay 5ms: expected whole milliseconds from 0 to 999"],
   [["--onyl", "a"], "Unknown option '--onyl'"],
   [["consume"], "Unexpected argument 'consume'"],
 ])("%j is rejected", (args, message) => {

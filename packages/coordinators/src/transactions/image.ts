@@ -69,7 +69,7 @@ export function resultOf({ state }: TransactionMetadata): TransactionResult | nu
 }
 
 /**
- * The memory of an id without its text, as `npm run task bench:transactions` measures it: its
+ * The memory of an id without its text, as measured on the heap with 100,000 ids: its
  * timer, and its entries in the planned and the committed image.
  */
 const bytesPerId = 950;

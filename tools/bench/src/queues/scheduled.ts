@@ -23,7 +23,7 @@ export interface Scheduled {
 }
 
 const topic = { name: "scheduled", value: json<{ text: string; dueMs?: number }>() };
-const heapProbe = fileURLToPath(new URL("../transactions/heap-probe.js", import.meta.url));
+const heapProbe = fileURLToPath(new URL("./heap-probe.js", import.meta.url));
 const jobsPerAdd = 10_000;
 const dayMs = 86_400_000;
 /** The time for adding the jobs that become due, and for starting the worker. */

@@ -10,8 +10,7 @@ import {
   findCoordinator,
   openGroups,
 } from "../bench-groups.ts";
-import { Latency, median } from "../latency.ts";
-import { coresOf } from "../processes.ts";
+import { median } from "../latency.ts";
 import { type Benchmark, type Metrics, noMetrics } from "../row.ts";
 import { until } from "../until.ts";
 
@@ -21,19 +20,12 @@ const groupCount = 1000;
 const partitions = 100;
 const concurrentRequests = 100;
 const failovers = 3;
-const commitsPerSecond = 10_000;
-const warmUpSeconds = 3;
-const commitSeconds = 10;
 const commitsOnDisk = 10_000_000;
 const offsetsPartitions = 50;
 const segmentMs = 2_000;
 
 export const groupOffsetsBenchmarks: readonly Benchmark[] = [
   { name: `groups: failover with ${groupCount * partitions} offsets`, run: measureFailover },
-  ...[10, 1].map((each) => ({
-    name: `groups: ${commitsPerSecond} commits/s, ${each} per request`,
-    run: (scale: number) => measureCommits(scale, each),
-  })),
   { name: "groups: disk after 10M commits", run: measureSize },
 ];
 
@@ -69,50 +61,6 @@ async function failOver({ client, cluster }: BenchCluster, group: BenchGroup): P
   if (length !== partitions) throw new Error(`Only ${length} of ${partitions} offsets survived`);
   await node.start();
   return tookMs;
-}
-
-/** Measures a steady commit rate. Each offset counts as one commit. */
-function measureCommits(scale: number, offsetsEach: number): Promise<Metrics> {
-  return withCluster(async (bench) => {
-    const groups = await openGroups(bench, { count: groupCount, partitions: offsetsEach });
-    await commitSteadily(groups, warmUpSeconds * scale, new Latency());
-    const latency = new Latency();
-    const startedMs = performance.now();
-    const work = () => commitSteadily(groups, commitSeconds * scale, latency);
-    const cores = await coresOf(bench.pids, work);
-    const recordsPerS = (latency.count * offsetsEach * 1000) / (performance.now() - startedMs);
-    const each = cores === null ? null : (cores * 1e6) / recordsPerS;
-    return {
-      ...noMetrics,
-      recordsPerS,
-      p50Ms: latency.percentileMs(50),
-      p99Ms: latency.percentileMs(99),
-      details: [
-        { what: "CPU of all brokers", measured: cores, unit: "cores" },
-        { what: "CPU per commit", measured: each, unit: "µs" },
-      ],
-    };
-  });
-}
-
-/**
- * Commits at a fixed rate, with at most one request in flight per group. Latency counts from when a
- * request was due. Requests that are overdue at the end are dropped, which lowers the rate.
- */
-async function commitSteadily(groups: readonly BenchGroup[], seconds: number, latency: Latency) {
-  const startedMs = performance.now();
-  const endMs = startedMs + seconds * 1000;
-  await Promise.all(
-    groups.map(async (group, index) => {
-      const periodMs = (groups.length * group.partitions * 1000) / commitsPerSecond;
-      let dueMs = startedMs + (periodMs * index) / groups.length;
-      for (; Math.max(dueMs, performance.now()) < endMs; dueMs += periodMs) {
-        await sleep(Math.max(0, dueMs - performance.now()));
-        await commit(group, Math.round(dueMs));
-        latency.record(performance.now() - dueMs);
-      }
-    }),
-  );
 }
 
 /**

@@ -1,7 +1,6 @@
 import type { Client } from "@sordini/client";
 import { createTopic, type Durability, withCluster } from "../bench-cluster.ts";
 import { type Flood, flood, floodWithPromises, floodProducer } from "../flood.ts";
-import { floodWithKafkaProtocol } from "../kafka-flood.ts";
 import { Latency, median } from "../latency.ts";
 import { CpuMeter } from "../processes.ts";
 import type { Benchmark, Metrics } from "../row.ts";
@@ -14,7 +13,7 @@ export interface ProduceShape {
   /** The bytes that are measured at scale 1. Half a repetition is sent first as a warm-up. */
   readonly totalBytes: number;
   /** How records are sent. The default is the SDK's `enqueue` with a callback. */
-  readonly method?: "send()" | "Kafka's protocol";
+  readonly method?: "send()";
 }
 
 const repetitions = 3;
@@ -38,7 +37,6 @@ export const produceBenchmarks: readonly Benchmark[] = [
     partitions: 3,
     totalBytes: 200 * mebi,
   } as const,
-  ...plainShapes.map((shape) => ({ ...shape, method: "Kafka's protocol" }) as const),
 ].map((shape: ProduceShape) => ({ name: nameOf(shape), run: (scale) => measure(shape, scale) }));
 
 function shapes(
@@ -92,9 +90,6 @@ function measure(shape: ProduceShape, scale: number): Promise<Metrics> {
 
 function senderOf(client: Client, shape: ProduceShape): (records: Flood) => Promise<void> {
   const { replicationFactor, method } = shape;
-  if (method === "Kafka's protocol") {
-    return (records) => floodWithKafkaProtocol(client, replicationFactor === 1 ? 1 : -1, records);
-  }
   const producer = floodProducer(client, { acks: replicationFactor === 1 ? 1 : "all" });
   return (records) => (method === "send()" ? floodWithPromises : flood)(producer, records);
 }

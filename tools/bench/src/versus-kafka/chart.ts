@@ -1,25 +1,19 @@
 // This file draws the ratios to Apache Kafka as an SVG bar chart. Bars start at the line for Kafka.
 // The scale is logarithmic, so a loss is as long as a win by the same factor.
 
-import {
-  advantageOf,
-  type Comparison,
-  compare,
-  describeAdvantage,
-  type Figure,
-} from "./comparisons.ts";
+import { advantageOf, compare, type ComparedSection, describeAdvantage } from "./comparisons.ts";
+import { checkPublishable } from "./publishable.ts";
 import type { Results } from "./results.ts";
 
 const width = 820;
 const margin = 20;
 const plotLeft = 250;
 const plotRight = width - margin;
-const plotTop = 122;
+const plotTop = 92;
 /** The space for a bar's label at each end of the plot. */
 const labelWidth = 92;
-const barHeight = 14;
-const barGap = 2;
-const rowPadding = 6;
+const barHeight = 13;
+const rowHeight = 20;
 /** Bars are truncated at this power of two, so that one outlier cannot shrink all other bars. */
 const doublingsMax = 3;
 
@@ -30,27 +24,20 @@ text { font: 13px system-ui, sans-serif; fill: #0f172a }
 .title { font-size: 16px; font-weight: 600 } .strong { font-weight: 600 }
 .small { font-size: 12px } .muted { fill: #475569 }
 .middle { text-anchor: middle } .end { text-anchor: end }
-.background { fill: #f8fafc } .stripe { fill: #eef2f7 }
+.background { fill: #f8fafc } .stripe { fill: #e2e8f0 }
 .grid { stroke: #cbd5e1 } .baseline { stroke: #0f172a; stroke-width: 1.5 }
 .better { fill: #2563eb; stroke: #2563eb } .worse { fill: #ea580c; stroke: #ea580c }
-.neutral { fill: #64748b; stroke: #64748b } .unsynced { fill-opacity: 0.25 }
 @media (prefers-color-scheme: dark) {
   text { fill: #f1f5f9 } .muted { fill: #b6c2d2 }
-  .background { fill: #0f172a } .stripe { fill: #1a2438 }
+  .background { fill: #0f172a } .stripe { fill: #26334d }
   .grid { stroke: #3b4a61 } .baseline { stroke: #f1f5f9 }
   .better { fill: #60a5fa; stroke: #60a5fa } .worse { fill: #fb923c; stroke: #fb923c }
-  .neutral { fill: #94a3b8; stroke: #94a3b8 }
 }`;
-
-interface Bar {
-  /** The factor by which Sordini is better. It is below 1 if Sordini is worse. */
-  readonly advantage: number;
-  readonly isSynced: boolean;
-}
 
 interface Row {
   readonly label: string;
-  readonly bars: readonly Bar[];
+  /** The factor by which Sordini is better, which is below 1 for a loss. A heading has none. */
+  readonly advantage?: number;
 }
 
 interface Scale {
@@ -59,15 +46,13 @@ interface Scale {
   readonly xOf: (advantage: number) => number;
 }
 
-/** Returns the chart as an SVG document, or null if the results have no ratio to Kafka. */
-export function chartOf(results: Results): string | null {
-  const rows = compare(results)
-    .map(rowOf)
-    .filter(({ bars }) => bars.length > 0);
-  if (rows.length === 0) return null;
-  const scale = scaleOf(rows.flatMap(({ bars }) => bars.map(({ advantage }) => advantage)));
-  const topOf = (index: number): number =>
-    rows.slice(0, index).reduce((top, row) => top + heightOf(row), plotTop);
+/** Returns the chart as an SVG document. Throws if `checkPublishable` refuses the results. */
+export function chartOf(results: Results): string {
+  const problems = checkPublishable(results);
+  if (problems.length > 0) throw new Error(`Cannot draw the chart. ${problems.join(" ")}`);
+  const rows = compare(results).flatMap(rowsOf);
+  const scale = scaleOf(rows.flatMap(({ advantage }) => advantage ?? []));
+  const topOf = (index: number): number => plotTop + index * rowHeight;
   const bottom = topOf(rows.length);
   const height = bottom + margin;
   const size = `width="${width}" height="${height}"`;
@@ -78,25 +63,19 @@ export function chartOf(results: Results): string | null {
     `<style>${style}\n</style>`,
     `<rect ${size} rx="10" class="background"/>`,
     ...drawHeading(results),
-    ...rows.flatMap((row, index) => (index % 2 === 0 ? drawStripe(row, topOf(index)) : [])),
     ...drawAxis(scale, bottom),
-    ...rows.flatMap((row, index) => drawRow(row, topOf(index), scale)),
     `<path d="M${kafkaX} ${plotTop - 4}V${bottom}" class="baseline"/>`,
+    ...rows.flatMap((row, index) => drawRow(row, topOf(index), scale)),
     "</svg>\n",
   ].join("\n");
 }
 
-function rowOf(comparison: Comparison): Row {
-  const barOf = (figure: Figure | null, isSynced: boolean): readonly Bar[] => {
-    if (figure === null || figure.ratio === null) return [];
-    return [{ advantage: advantageOf(comparison, figure.ratio), isSynced }];
-  };
-  const bars = [...barOf(comparison.sordini, true), ...barOf(comparison.pageCache, false)];
-  return { label: comparison.label, bars };
-}
-
-function heightOf({ bars }: Row): number {
-  return bars.length * (barHeight + barGap) - barGap + 2 * rowPadding;
+function rowsOf({ title, rows }: ComparedSection): readonly Row[] {
+  const bars = rows.flatMap((row) => {
+    const ratio = row.sordini?.ratio ?? null;
+    return ratio === null ? [] : [{ label: row.label, advantage: advantageOf(row, ratio) }];
+  });
+  return bars.length === 0 ? [] : [{ label: title }, ...bars];
 }
 
 /** The scale covers all factors, and at least one doubling on each side of Kafka's line. */
@@ -116,27 +95,15 @@ function scaleOf(advantages: readonly number[]): Scale {
 
 function drawHeading({ invocations }: Results): readonly string[] {
   const withKafka = invocations.findLast(({ versions }) => versions.kafka !== undefined);
-  const releases = new Set(invocations.flatMap(({ versions }) => versions.kafka ?? []));
-  const title = `Sordini compared with Apache Kafka ${[...releases].join(" and ")}`;
+  const title = `Sordini compared with Apache Kafka ${withKafka?.versions.kafka}`;
   const tls = withKafka?.settings.usesTls === true ? ", TLS" : "";
   const subtitle =
     `Three nodes and the client share ${withKafka?.machine.cpus} cores. ` +
-    `Three replicas, acks=all${tls}. By default, Kafka does not sync.`;
-  const legend = (x: number, classes: string, label: string): readonly string[] => [
-    `<rect x="${x}" y="67" width="24" height="12" class="${classes}"/>`,
-    text(label, { x: x + 32, y: 77 }),
-  ];
+    `Three replicas, acks=all${tls}. Medians after a warm-up.`;
   return [
     text(title, { x: margin, y: 32, classes: "title" }),
     text(subtitle, { x: margin, y: 53, classes: "muted" }),
-    ...legend(margin, "neutral", "Sordini's default: synced on every replica"),
-    ...legend(360, "neutral unsynced", "Sordini with page-cache durability, like Kafka"),
   ];
-}
-
-function drawStripe(row: Row, top: number): string {
-  const size = `width="${width - margin}" height="${heightOf(row)}"`;
-  return `<rect x="${margin / 2}" y="${top}" ${size} class="stripe"/>`;
 }
 
 function drawAxis({ ticks, xOf }: Scale, bottom: number): readonly string[] {
@@ -152,16 +119,17 @@ function drawAxis({ ticks, xOf }: Scale, bottom: number): readonly string[] {
   });
 }
 
-function drawRow(row: Row, top: number, scale: Scale): readonly string[] {
+function drawRow({ label, advantage }: Row, top: number, scale: Scale): readonly string[] {
+  const at = { x: margin, y: top + rowHeight / 2 + 4 };
+  if (advantage !== undefined) return [text(label, at), ...drawBar(advantage, top + 4, scale)];
+  const size = `width="${width - margin}" height="${rowHeight}"`;
   return [
-    text(row.label, { x: margin, y: top + heightOf(row) / 2 + 4 }),
-    ...row.bars.flatMap((bar, index) =>
-      drawBar(bar, top + rowPadding + index * (barHeight + barGap), scale),
-    ),
+    `<rect x="${margin / 2}" y="${top}" ${size} class="stripe"/>`,
+    text(label, { ...at, classes: "strong" }),
   ];
 }
 
-function drawBar({ advantage, isSynced }: Bar, top: number, { xOf }: Scale): readonly string[] {
+function drawBar(advantage: number, top: number, { xOf }: Scale): readonly string[] {
   const isBetter = advantage >= 1;
   const direction = isBetter ? 1 : -1;
   const end = xOf(advantage);
@@ -171,8 +139,8 @@ function drawBar({ advantage, isSynced }: Bar, top: number, { xOf }: Scale): rea
   const bottom = top + barHeight - 1;
   const middle = (top + bottom) / 2;
   const outline = `M${xOf(1)} ${top}H${end}L${tip} ${middle}L${end} ${bottom}H${xOf(1)}z`;
-  const classes = `${isBetter ? "better" : "worse"}${isSynced ? "" : " unsynced"}`;
-  const labelClasses = `small ${isSynced ? "strong" : "muted"}${isBetter ? "" : " end"}`;
+  const classes = isBetter ? "better" : "worse";
+  const labelClasses = isBetter ? "small" : "small end";
   const label = { x: tip + direction * 6, y: bottom - 2, classes: labelClasses };
   return [`<path d="${outline}" class="${classes}"/>`, text(describeAdvantage(advantage), label)];
 }

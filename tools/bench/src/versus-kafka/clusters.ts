@@ -31,9 +31,17 @@ export interface ClusterOptions {
   readonly usesTls: boolean;
   /** The server's entry point in the version of Sordini that `--before` names. */
   readonly beforeProgram: string | undefined;
+  /** A command prefix for starting each node. */
+  readonly launcher?: readonly string[];
 }
 
 const nodeCount = 3;
+
+/** With the default of 15 s, `compaction` would mostly measure the cleaner's sleep. */
+const commonSettings = { "log.cleaner.backoff.ms": "500" };
+
+/** Only Sordini throttles reassignments by default. This rate is never reached. */
+const sordiniSettings = { "sordini.reassignment.throttled.rate": "100000000000" };
 
 /**
  * By default, Kafka keeps a deleted topic on disk for a minute, so these settings shorten the
@@ -44,15 +52,18 @@ const kafkaSettings = { "log.segment.delete.delay.ms": "500", "log.initial.task.
 /** Starts a new cluster and resolves once all of its nodes are serving. */
 export async function startSystem(
   system: System,
-  { usesTls, beforeProgram }: ClusterOptions,
+  { usesTls, beforeProgram, launcher = [] }: ClusterOptions,
 ): Promise<MeasuredCluster> {
   await using stack = new AsyncDisposableStack();
   // For Kafka, this Sordini cluster only supplies certificates, and its nodes are never started.
   const secure = usesTls && ({ authentication: "mtls" } as const);
-  const cluster = stack.use(await createCluster({ brokers: nodeCount, secure }));
+  const settings = { ...commonSettings, ...sordiniSettings };
+  const cluster = stack.use(
+    await createCluster({ brokers: nodeCount, secure, settings, launcher }),
+  );
   const nodes =
     system === "kafka"
-      ? await startKafka(usesTls ? cluster : null, stack)
+      ? await startKafka(usesTls ? cluster : null, launcher, stack)
       : await startSordini(cluster, system === "before" ? beforeProgram : undefined);
   const kept = stack.move();
   return {
@@ -64,12 +75,14 @@ export async function startSystem(
 
 async function startKafka(
   securedLike: Cluster | null,
+  launcher: readonly string[],
   stack: AsyncDisposableStack,
 ): Promise<readonly MeasuredNode[]> {
   const kafka = await startApacheKafka({
     classPath: await kafkaClassPath(),
     nodeCount,
-    settings: kafkaSettings,
+    launcher,
+    settings: { ...commonSettings, ...kafkaSettings },
     ...(securedLike === null ? {} : kafkaSecuredLike(securedLike)),
   });
   stack.use(kafka);

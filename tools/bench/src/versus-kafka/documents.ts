@@ -11,23 +11,29 @@ import {
   describePartitionLimit,
 } from "./capacity.ts";
 import { chartOf } from "./chart.ts";
+import { checkPublishable } from "./publishable.ts";
 import { readResults } from "./results.ts";
-import { conditionsOf, costTable, ratioTable } from "./tables.ts";
+import { conditionsOf, resultTable, stallTable, targetTable } from "./tables.ts";
 
 const resultsFile = "tools/bench/results/kafka.json";
 
 /**
  * Returns the correct content of each file that shows benchmark results, by its path from the
  * repository's `root`. Throws if the results are incomplete or a document lacks its markers.
+ * Results that `checkPublishable` refuses give no chart, and the pages show the reasons instead.
  */
 export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
   const results = readResults(join(root, resultsFile));
   const costs = costsOf(results);
-  const chart = chartOf(results);
-  if (chart === null) throw new Error(`${resultsFile} has no results of Apache Kafka`);
+  const problems = checkPublishable(results);
+  const published = (...parts: readonly string[]): string =>
+    problems.length === 0 ? parts.join("\n\n") : `No results are shown. ${problems.join(" ")}`;
+  const stalls = stallTable(results, ["kafka", "sordini"]);
   const sectionsByPath = {
-    "docs/how-we-test.md": { ratios: ratioTable(results), conditions: conditionsOf(results) },
-    "tools/bench/README.md": { costs: costTable(results) },
+    "docs/how-we-test.md": {
+      results: published(resultTable(results), stalls, conditionsOf(results)),
+    },
+    "tools/bench/README.md": { targets: published(targetTable(results), stallTable(results)) },
     "docs/operations/sizing.md": {
       costs: describeCosts(costs),
       clusters: describeClusters(costs),
@@ -39,7 +45,8 @@ export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
     const text = readFileSync(join(root, path), "utf8");
     return [path, replaceSections({ path, text }, sections)] as const;
   });
-  return new Map([...pages, ["docs/images/versus-kafka.svg", chart]]);
+  if (problems.length > 0) return new Map(pages);
+  return new Map([...pages, ["docs/images/versus-kafka.svg", chartOf(results)]]);
 }
 
 /** Replaces the text between each section's markers. Throws if a section has no markers. */

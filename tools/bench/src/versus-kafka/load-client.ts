@@ -9,8 +9,9 @@ import { until } from "../until.ts";
 import type { MeasuredCluster } from "./clusters.ts";
 import type { Settings } from "./options.ts";
 import type { Metrics } from "./results.ts";
+import type { Runner } from "./take-turns.ts";
 import { untilWritable } from "./topics.ts";
-import type { Load } from "./workloads.ts";
+import type { Load } from "./load.ts";
 
 /** Builds the client and returns its path. Go downloads the client's modules on first use. */
 export async function buildClient(): Promise<string> {
@@ -40,41 +41,107 @@ export interface ClientReport {
   readonly diskReadBytes: number;
   readonly p50Ms?: number;
   readonly p99Ms?: number;
+  readonly maxMs?: number;
 }
 
-/**
- * Runs a load on a new topic. It resolves only when the brokers have removed the topic's files, so
- * that runs neither fill the disk nor disturb each other. Rejects if the client fails.
- */
+/** Runs a load once, on a new topic. Rejects if the client fails. */
 export async function measureLoad(load: Load, options: LoadRun): Promise<Metrics> {
-  const { cluster, topicConfig } = options;
-  const { partitions, replicationFactor } = load;
-  const earlier = new Set(logDirectoriesOf(cluster));
-  const [{ address }] = cluster.nodes;
-  // After a failure the cluster may be unable to delete the topic, so it is left for the teardown.
-  const topic = await createTemporaryTopic({ address, partitions, replicationFactor, topicConfig });
-  await untilWritable(cluster, { name: topic.name, partitions });
-  const report = await runClient(load, topic.name, options);
-  await topic[Symbol.asyncDispose]();
-  await until(`the brokers have removed the files of ${topic.name}`, () =>
-    logDirectoriesOf(cluster).every((directory) => earlier.has(directory)),
-  );
-  return metricsOf(load, report);
+  await using runner = loadRunner(load, options);
+  return await runner.run();
 }
+
+/** Returns a runner that prepares a topic for each run, or only once if the load keeps it. */
+export function loadRunner(fullLoad: Load, options: LoadRun): Runner {
+  const load = scaled(fullLoad, options.settings.scale);
+  let kept: Topics | undefined;
+  return {
+    async run() {
+      if (load.keepsTopic !== true) {
+        await using topics = await prepareTopics(load, options);
+        return metricsOf(load, await runClient(load, topics, options));
+      }
+      // The kernel would otherwise write back a kept topic during a run, even of another system.
+      const sync = () => run("sync", ["--file-system", options.cluster.nodes[0].dataDirectory]);
+      if (kept === undefined) {
+        kept = await prepareTopics(load, options);
+        await sync();
+      }
+      const report = await runClient(load, kept, options);
+      await sync();
+      return metricsOf(load, report);
+    },
+    [Symbol.asyncDispose]: async () => kept?.[Symbol.asyncDispose](),
+  };
+}
+
+/** Kafka refuses smaller segments. */
+const segmentBytesMin = 1 << 20;
+
+/** Reduces what takes long to prepare: the history, and partitions or clients beyond 100. */
+function scaled(load: Load, scale: number): Load {
+  const reduced = (count: number, min: number): number =>
+    Math.min(count, Math.max(min, Math.round(count * scale)));
+  const { partitions, clients = 0, fillRecords = 0, segmentBytes } = load;
+  const topicConfig = { ...load.topicConfig };
+  if (segmentBytes !== undefined) {
+    topicConfig["segment.bytes"] = String(reduced(segmentBytes, segmentBytesMin));
+  }
+  return {
+    ...load,
+    partitions: reduced(partitions, 100),
+    clients: reduced(clients, 100),
+    fillRecords: reduced(fillRecords, 0),
+    topicConfig,
+  };
+}
+
+interface TopicNames {
+  readonly topic: string;
+  readonly bystanderTopic?: string | undefined;
+}
+
+type Topics = TopicNames & AsyncDisposable;
+
+const removalMsMax = 120_000;
 
 /**
- * Lists the directories of all partition logs. In both systems, their names end in the partition
- * number, or in `-delete` once the log is marked for deletion.
+ * Creates and fills the topics of a load. Disposing of them resolves only when the brokers have
+ * removed their files, so that runs neither fill the disk nor disturb each other.
  */
-function logDirectoriesOf({ nodes }: MeasuredCluster): readonly string[] {
-  return nodes.flatMap(({ dataDirectory }) =>
-    readdirSync(dataDirectory, { withFileTypes: true })
-      .filter((entry) => entry.isDirectory() && /-(\d+|delete)$/.test(entry.name))
-      .map(({ name }) => join(dataDirectory, name)),
-  );
+async function prepareTopics(load: Load, options: LoadRun): Promise<Topics> {
+  const { cluster } = options;
+  const [{ address }] = cluster.nodes;
+  await using stack = new AsyncDisposableStack();
+  // Kafka names a log's directory after the topic, and Sordini after the topic's id.
+  const prefixes: string[] = [];
+  const areRemoved = (): boolean =>
+    cluster.nodes
+      .flatMap(({ dataDirectory }) => readdirSync(dataDirectory))
+      .every((entry) => !prefixes.some((prefix) => entry.startsWith(prefix)));
+  stack.defer(() => until(`the files of ${load.name} are removed`, areRemoved, removalMsMax));
+  const create = async (layout: Pick<Load, "partitions" | "replicationFactor" | "topicConfig">) => {
+    const topicConfig = { ...layout.topicConfig, ...options.topicConfig };
+    const created = await createTemporaryTopic({ ...layout, address, topicConfig });
+    stack.defer(async () => {
+      await created[Symbol.asyncDispose]();
+      prefixes.push(created.name, created.topicId);
+    });
+    await untilWritable(cluster, { name: created.name, partitions: layout.partitions });
+    return created.name;
+  };
+  const topic = await create(load);
+  const bystanderTopic =
+    load.unit === undefined ? undefined : await create({ partitions: 3, replicationFactor: 3 });
+  if ((load.fillRecords ?? 0) > 0) await runClient({ ...load, mode: "fill" }, { topic }, options);
+  const kept = stack.move();
+  return { topic, bystanderTopic, [Symbol.asyncDispose]: () => kept.disposeAsync() };
 }
 
-async function runClient(load: Load, topic: string, options: LoadRun): Promise<ClientReport> {
+async function runClient(
+  load: Omit<Load, "mode"> & { readonly mode: Load["mode"] | "fill" },
+  { topic, bystanderTopic }: TopicNames,
+  options: LoadRun,
+): Promise<ClientReport> {
   const { program, cluster, settings } = options;
   const pidsOf = (): readonly number[] => cluster.nodes.map((node) => node.pid());
   const job = {
@@ -91,7 +158,10 @@ async function runClient(load: Load, topic: string, options: LoadRun): Promise<C
     producers: load.producers ?? 1,
     consumers: load.consumers ?? 1,
     recordsPerS: load.recordsPerS,
-    backlogBytes: settings.backlogMb * 1e6,
+    fillRecords: load.fillRecords,
+    bystanderTopic,
+    clients: load.clients,
+    readsCommitted: load.readsCommitted,
     leadInSeconds: settings.leadInSeconds,
     measureSeconds: settings.measureSeconds,
     bytesMax: Math.floor((settings.diskGb * 1e9) / load.replicationFactor),
@@ -116,6 +186,17 @@ export function metricsOf(load: Load, report: ClientReport): Metrics {
   const { seconds, records, brokerCpuSeconds, clientCpuSeconds, p50Ms, p99Ms } = report;
   const bytes = records * load.recordBytes;
   const otherCpuSeconds = report.machineCpuSeconds - brokerCpuSeconds - clientCpuSeconds;
+  const cores = {
+    brokerCores: brokerCpuSeconds / seconds,
+    clientCores: clientCpuSeconds / seconds,
+    otherCores: Math.max(0, Math.round((otherCpuSeconds / seconds) * 100) / 100),
+  };
+  if (load.unit !== undefined) {
+    const units = load.unit === "MB" ? records / 1e6 : records;
+    const rates = { unitsPerS: units / seconds, cpuUsPerUnit: (brokerCpuSeconds * 1e6) / units };
+    const bystander = { bystanderP50Ms: p50Ms as number, bystanderMaxMs: report.maxMs as number };
+    return { ...(load.mode === "idle-consumers" ? {} : rates), ...bystander, ...cores };
+  }
   const metrics = {
     recordsPerS: records / seconds,
     mbPerS: bytes / 1e6 / seconds,
@@ -123,14 +204,13 @@ export function metricsOf(load: Load, report: ClientReport): Metrics {
     cpuSPerGb: brokerCpuSeconds / (bytes / 1e9),
     cpuUsPerRequest: (brokerCpuSeconds * 1e6) / report.requests,
     mainThreadShare: brokerCpuSeconds > 0 ? report.mainThreadCpuSeconds / brokerCpuSeconds : 0,
-    clientCores: clientCpuSeconds / seconds,
-    otherCores: Math.max(0, Math.round((otherCpuSeconds / seconds) * 100) / 100),
+    ...cores,
   };
   if (load.mode !== "catch-up") return metrics;
   const diskReadShare = report.diskReadBytes / bytes;
   if (diskReadShare >= diskReadShareMin) return { ...metrics, diskReadShare };
   throw new Error(
     `The brokers read only ${Math.round(diskReadShare * 100)} % of the backlog from the disk. ` +
-      `Raise --backlog-mb, or set TMPDIR to a directory on a disk instead of ${tmpdir()}.`,
+      `Raise --scale, or set TMPDIR to a directory on a disk instead of ${tmpdir()}.`,
   );
 }

@@ -1,30 +1,24 @@
 // `npm run bench:kafka`: measures Apache Kafka and Sordini alternately, and reports the ratios.
 
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { kafkaVersion } from "@sordini/compat/java";
+import { kafkaClassPath, kafkaVersion } from "@sordini/compat/java";
 import { calibrate } from "../calibration.ts";
 import { UsageError } from "../options.ts";
 import { chartOf } from "./chart.ts";
-import { measure } from "./measure.ts";
+import { inPrivateNetwork } from "./cloud.ts";
+import { buildClient } from "./load-client.ts";
 import { help, type Options, outputDirectory, parseOptions } from "./options.ts";
-import { describePlan, type Plan, planOf, systemsOf } from "./plan.ts";
+import { describePlan, isInCloud, isLoad, type Plan, planOf, systemsOf } from "./plan.ts";
 import { checkMachine, findMissingPrograms, prepareBefore, versionOf } from "./prerequisites.ts";
-import {
-  checkMergeable,
-  type Invocation,
-  type Machine,
-  merge,
-  noResults,
-  readResults,
-  type Results,
-  type Run,
-  type WarmUp,
-  writeResults,
-} from "./results.ts";
+import { checkPublishable } from "./publishable.ts";
+import { checkMergeable, type Machine, noResults, readResults, type Results } from "./results.ts";
 import { reportOf } from "./tables.ts";
+import type { Assignment } from "./worker.ts";
 
-// The clusters remove their processes and data when this process exits.
+// The worker is stopped when this process exits.
 process.once("SIGINT", () => process.exit(130));
 process.once("SIGTERM", () => process.exit(143));
 
@@ -55,7 +49,6 @@ async function main(options: Options): Promise<void> {
   plan.skipped.forEach((sentence) => log(sentence));
 }
 
-/** Saves the results after every run, so that an interrupted command loses only its last run. */
 async function measureAndSave({ steps }: Plan, options: Options): Promise<Results> {
   const { settings } = options;
   const startedAt = new Date().toISOString();
@@ -71,29 +64,26 @@ async function measureAndSave({ steps }: Plan, options: Options): Promise<Result
     before: before?.version,
   };
   const versions = Object.fromEntries(systemsOf(steps).map((system) => [system, known[system]]));
-  const machine = await describeMachine();
-  const runs: Run[] = [];
-  const warmUps: WarmUp[] = [];
-  const invocation: Invocation = { startedAt, machine, settings, versions, warmUps, runs };
-  const total = options.runs * steps.flatMap(({ variants }) => variants).length;
+  const program = steps.some(isLoad) ? await buildClient() : "";
+  if (versions.kafka !== undefined) await kafkaClassPath();
+  const invocation = { startedAt, machine: await describeMachine(), settings, versions, runs: [] };
   log(`Saving the results in ${file}`);
-  await measure(steps, {
-    runs: options.runs,
-    settings,
-    usesTls: settings.usesTls,
-    beforeProgram: before?.program,
-    onProgress: log,
-    onWarmUp: (warmUp) => warmUps.push(warmUp),
-    onRun(run) {
-      runs.push(run);
-      writeResults(file, merge(earlier, invocation));
-      const seconds = Math.round(performance.now() / 1000);
-      const figures = Object.entries(run.metrics).map((entry) => entry.join("="));
-      const name = `${run.workload}, ${run.variant}`;
-      log(`[${runs.length}/${total}, ${seconds} s] ${name}: ${figures.join(" ")}`);
-    },
-  });
-  return merge(earlier, invocation);
+  const beforeProgram = before?.program;
+  await runWorker({ steps, runs: options.runs, program, beforeProgram, file, earlier, invocation });
+  const results = readResults(file);
+  if (results.invocations.at(-1)?.failures !== undefined) process.exitCode = 1;
+  return results;
+}
+
+async function runWorker(assignment: Assignment): Promise<void> {
+  const prefix = assignment.steps.some(isInCloud) ? inPrivateNetwork : [];
+  const [command, ...args] = [...prefix, process.execPath, join(import.meta.dirname, "worker.ts")];
+  const worker = spawn(command, args, { stdio: ["pipe", "inherit", "inherit"] });
+  process.once("exit", () => worker.kill());
+  worker.stdin.end(JSON.stringify(assignment));
+  await once(worker, "exit");
+  if (worker.exitCode === 0) return;
+  throw new Error(`The measurement ended early. Any finished workloads are in ${assignment.file}`);
 }
 
 async function describeMachine(): Promise<Machine> {
@@ -103,13 +93,13 @@ async function describeMachine(): Promise<Machine> {
 
 function report(results: Results, { chartFile }: Options): void {
   process.stdout.write(`${reportOf(results)}\n`);
-  const chart = chartOf(results);
-  if (chart === null) {
-    log("No chart was drawn, because no workload has results of both Kafka and Sordini");
+  const problems = checkPublishable(results);
+  if (problems.length > 0) {
+    log(`No chart was drawn. ${problems.join(" ")}`);
     return;
   }
   mkdirSync(dirname(chartFile), { recursive: true });
-  writeFileSync(chartFile, chart);
+  writeFileSync(chartFile, chartOf(results));
   log(`The chart is in ${chartFile}`);
 }
 

@@ -1,84 +1,100 @@
 // This file runs a plan: it starts and warms up the clusters, and interleaves the variants' runs.
 
-import { rounded } from "../latency.ts";
-import { type ClusterOptions, type MeasuredCluster, startSystem } from "./clusters.ts";
-import { buildClient, measureLoad } from "./load-client.ts";
+import type { Cloud } from "./cloud.ts";
+import { type MeasuredCluster, startSystem } from "./clusters.ts";
+import type { Load } from "./load.ts";
+import { loadRunner } from "./load-client.ts";
 import { measureManyPartitions } from "./many-partitions.ts";
 import type { Settings } from "./options.ts";
-import { isLoad, type LoadGroup, loadGroupsOf, type Step, systemsOf } from "./plan.ts";
-import type { Metrics, Run, WarmUp } from "./results.ts";
-import { warmUp } from "./warm-up.ts";
-import { type Load, type System, type Variant, warmUpLoads } from "./workloads.ts";
+import { isLoad, type LoadGroup, loadGroupsOf, type Step, systemsOf, warmUpOf } from "./plan.ts";
+import type { Run, WarmUp } from "./results.ts";
+import { messageOf, takeTurns, type TurnOptions } from "./take-turns.ts";
+import { warmUp, type WarmUpResult } from "./warm-up.ts";
+import type { System } from "./workloads.ts";
 
-export interface Measurement extends ClusterOptions {
-  readonly runs: number;
+export interface Measurement extends TurnOptions {
   readonly settings: Settings;
-  /** Called as soon as a run has finished. */
-  readonly onRun: (run: Run) => void;
+  /** The result of `buildClient`. It is empty if no step needs the client. */
+  readonly program: string;
+  readonly beforeProgram: string | undefined;
+  /** It is null if no step needs a cloud's delays. */
+  readonly cloud: Cloud | null;
+  /** Called with all runs of a workload, as soon as the last one has finished. */
+  readonly onRuns: (runs: readonly Run[]) => void;
   readonly onWarmUp: (warmUp: WarmUp) => void;
-  readonly onProgress: (message: string) => void;
 }
 
-/** Runs the steps. Rejects at the first run that fails, after it has stopped all clusters. */
+/** Runs the steps. A failed run is only reported, but a cluster that cannot start rejects. */
 export async function measure(steps: readonly Step[], measurement: Measurement): Promise<void> {
+  const { settings, beforeProgram } = measurement;
   for (const group of loadGroupsOf(steps)) await measureLoads(group, measurement);
   // Each run of the `partitions` workload has the machine to itself. It also gets a new cluster,
   // because an earlier load would have grown the heap and distorted the idle memory.
   for (const step of steps.filter((each) => !isLoad(each))) {
-    await takeTurns(step, measurement, async ({ system }) => {
-      await using cluster = await startSystem(system, measurement);
-      return await measureManyPartitions(cluster, measurement.settings);
-    });
+    const runs = await takeTurns(step, measurement, ({ system }) => ({
+      async run() {
+        const options = { usesTls: settings.usesTls, beforeProgram };
+        await using cluster = await startSystem(system, options);
+        return await measureManyPartitions(cluster, settings);
+      },
+      [Symbol.asyncDispose]: () => Promise.resolve(),
+    }));
+    measurement.onRuns(runs);
   }
 }
 
 /** Runs the loads. All clusters keep running to stay warm, but only one is under load at a time. */
 async function measureLoads(group: LoadGroup, measurement: Measurement): Promise<void> {
   const { steps, needsTls } = group;
-  const { settings, onProgress, onWarmUp } = measurement;
-  const usesTls = needsTls || measurement.usesTls;
-  onProgress("Building the client");
-  const program = await buildClient();
+  const { settings, program, beforeProgram, cloud, onProgress, onWarmUp } = measurement;
+  const usesTls = needsTls || settings.usesTls;
   await using stack = new AsyncDisposableStack();
   const clusters = new Map<System, MeasuredCluster>();
   for (const system of systemsOf(steps)) {
     onProgress(`Starting and warming up ${system}${usesTls ? " with TLS" : ""}`);
-    const cluster = stack.use(await startSystem(system, { ...measurement, usesTls }));
+    const options = { usesTls, beforeProgram, launcher: cloud?.launcher ?? [] };
+    const cluster = stack.use(await startSystem(system, options));
     clusters.set(system, cluster);
-    const result = await warmUp({
-      // The separate clusters with TLS need only the code paths of their own loads.
-      loads: needsTls ? steps.map(({ workload }) => workload as Load) : warmUpLoads,
-      secondsMax: settings.warmUpSeconds,
-      nowMs: () => performance.now(),
-      async rateOf(load, measureSeconds) {
-        const brief = { ...settings, leadInSeconds: 0, measureSeconds };
-        const run = { program, cluster, topicConfig: {}, settings: brief };
-        const rate = (await measureLoad(load, run)).recordsPerS as number;
-        onProgress(`  ${load.name}: ${Math.round(rate)} records/s`);
-        return rate;
-      },
-    });
+    const result = await warmUpCluster(cluster, warmUpOf(system, steps, settings), measurement);
     onWarmUp({ system, usesTls, ...result });
   }
   for (const step of steps) {
-    await takeTurns(step, measurement, ({ system, topicConfig }) => {
+    const load = step.workload as Load;
+    await using delays = new AsyncDisposableStack();
+    if (load.isInCloud === true) delays.use(await (cloud as Cloud).slowDown());
+    const runs = await takeTurns(step, measurement, ({ system, topicConfig }) => {
       const cluster = clusters.get(system) as MeasuredCluster;
-      return measureLoad(step.workload as Load, { program, cluster, topicConfig, settings });
+      return loadRunner(load, { program, cluster, topicConfig, settings });
     });
+    measurement.onRuns(runs);
   }
 }
 
-/** Runs each variant once per round, so that changes in machine speed affect them all equally. */
-async function takeTurns(
-  { workload, variants }: Step,
-  { runs, onRun }: Measurement,
-  measureOnce: (variant: Variant) => Promise<Metrics>,
-): Promise<void> {
-  for (let round = 0; round < runs; round++) {
-    for (const variant of variants) {
-      const figures = Object.entries(await measureOnce(variant)) as [string, number][];
-      const metrics = Object.fromEntries(figures.map(([name, value]) => [name, rounded(value)]));
-      onRun({ workload: workload.name, variant: variant.name, metrics });
+async function warmUpCluster(
+  cluster: MeasuredCluster,
+  { loads, settings, secondsMin, secondsMax }: ReturnType<typeof warmUpOf>,
+  { program, onProgress }: Measurement,
+): Promise<WarmUpResult> {
+  await using stack = new AsyncDisposableStack();
+  const runners = loads.map((load) => {
+    const runner = stack.use(loadRunner(load, { program, cluster, topicConfig: {}, settings }));
+    return { load, runner };
+  });
+  const runRound = async (): Promise<readonly (number | null)[]> => {
+    const rates: (number | null)[] = [];
+    for (const { load, runner } of runners) {
+      try {
+        const { unitsPerS, recordsPerS, cpuSPerGb } = await runner.run();
+        const rate = (unitsPerS ?? recordsPerS) as number;
+        // A load with a fixed rate cannot get faster, but it can get cheaper.
+        rates.push(load.mode === "steady" ? 1 / (cpuSPerGb as number) : rate);
+        onProgress(`  ${load.name}: ${Math.round(rate)} ${load.unit ?? "records"}/s`);
+      } catch (error) {
+        rates.push(null);
+        onProgress(`  ${load.name} FAILED: ${messageOf(error)}`);
+      }
     }
-  }
+    return rates;
+  };
+  return await warmUp({ secondsMin, secondsMax, runRound, nowMs: () => performance.now() });
 }

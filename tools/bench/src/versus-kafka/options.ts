@@ -1,14 +1,16 @@
 import { chooseByName, parseFlags, UsageError } from "../options.ts";
-import { type Variant, variants, type Workload, workloads } from "./workloads.ts";
+import { kafkaWarmUpSecondsMin } from "./warm-up.ts";
+import { defaultWorkloads, type Variant, variants, type Workload, workloads } from "./workloads.ts";
 
 /** The options that affect the figures. They are stored with the results. */
 export interface Settings {
   readonly measureSeconds: number;
   /** The time for which a load runs on its new topic before it is measured. */
   readonly leadInSeconds: number;
-  /** The longest time for which a new cluster is warmed up under load before its first run. */
+  /** The shortest warm-up of Kafka. `warmUpOf` derives the other limits from it. */
   readonly warmUpSeconds: number;
-  readonly backlogMb: number;
+  /** The factor, at most 1, for the history and for large numbers of partitions and clients. */
+  readonly scale: number;
   readonly partitions: number;
   /** The most that one run may write, over all replicas, in 10^9 bytes. */
   readonly diskGb: number;
@@ -18,6 +20,8 @@ export interface Settings {
 export interface Options {
   readonly action: "measure" | "plan" | "report" | "help";
   readonly workloads: readonly Workload[];
+  /** True if `--only` selected the workloads. */
+  readonly isSelection: boolean;
   /** The variants that `--variant` names. An empty list selects the default ones. */
   readonly variants: readonly Variant[];
   readonly runs: number;
@@ -36,10 +40,10 @@ const flags = {
   variant: { type: "string", multiple: true },
   before: { type: "string" },
   runs: { type: "string", default: "3" },
-  seconds: { type: "string", default: "6" },
-  "lead-in": { type: "string", default: "3" },
-  "warm-up": { type: "string", default: "180" },
-  "backlog-mb": { type: "string", default: "1000" },
+  seconds: { type: "string", default: "3" },
+  "lead-in": { type: "string", default: "1" },
+  "warm-up": { type: "string", default: String(kafkaWarmUpSecondsMin) },
+  scale: { type: "string", default: "1" },
   partitions: { type: "string", default: "10000" },
   "disk-gb": { type: "string", default: "8" },
   tls: { type: "boolean", default: false },
@@ -52,7 +56,8 @@ const flags = {
 
 export const help = `Measures three nodes of Apache Kafka and three of Sordini in turn, prints the
 medians and their ratios, and draws a chart. It needs Linux, Go to build its client, and Java 17
-and Maven to download and run Kafka. It says what it skips if Go, Java or Maven is missing.
+and Maven to download and run Kafka. The cloud's rows need cc, ip, tc, unshare and /dev/net/tun.
+It says what it skips if one of these is missing. If a run fails, it continues and exits with 1.
 
 Usage: npm run bench:kafka [-- options]
 
@@ -63,9 +68,9 @@ Options:
   --runs N           Runs of each workload and variant (default: ${flags.runs.default})
   --seconds N        The measured time of a run (default: ${flags.seconds.default})
   --lead-in N        Seconds of load before each measurement (default: ${flags["lead-in"].default})
-  --warm-up N        Warm up each new cluster until its rates stop rising, but for at most N
-                     seconds (default: ${flags["warm-up"].default})
-  --backlog-mb N     The backlog of catch-up (default: ${flags["backlog-mb"].default})
+  --warm-up N        Warm up Kafka for N seconds, and for up to 2N more until it stops getting
+                     faster. Sordini gets a fifth of N (default: ${flags["warm-up"].default})
+  --scale FACTOR     Reduce the workloads' data by a factor from 0.05 to 1, for a quick trial
   --partitions N     Partitions in the "partitions" workload (default: ${flags.partitions.default})
   --disk-gb N        End a run early when it has written N GB (default: ${flags["disk-gb"].default})
   --tls              Use mutual TLS for clients, replication and controllers in all clusters
@@ -77,7 +82,10 @@ Options:
   -h, --help         Show this text
 
 Workloads (with three replicas and acks=all):
-${listOf(workloads)}
+${listOf(defaultWorkloads)}
+
+Workloads that run only with --only:
+${listOf(workloads.filter((workload) => !defaultWorkloads.includes(workload)))}
 
 Variants:
 ${listOf(variants)}
@@ -95,14 +103,15 @@ export function parseOptions(args: readonly string[]): Options {
     measureSeconds: number("seconds"),
     leadInSeconds: number("lead-in"),
     warmUpSeconds: number("warm-up"),
-    backlogMb: number("backlog-mb"),
+    scale: number("scale"),
     partitions: number("partitions"),
     diskGb: number("disk-gb"),
     usesTls: values.tls,
   };
   const options = {
     action: (["help", "report", "plan"] as const).find((name) => values[name]) ?? "measure",
-    workloads: chooseByName(workloads, values.only ?? []),
+    workloads: values.only === undefined ? defaultWorkloads : chooseByName(workloads, values.only),
+    isSelection: values.only !== undefined,
     variants: chooseVariants(values.variant ?? []),
     runs: number("runs"),
     settings,
@@ -119,7 +128,7 @@ const ranges = {
   seconds: { min: 0.1, max: 600, isInteger: false },
   "lead-in": { min: 0, max: 600, isInteger: false },
   "warm-up": { min: 0, max: 600, isInteger: false },
-  "backlog-mb": { min: 1, max: 20_000, isInteger: true },
+  scale: { min: 0.05, max: 1, isInteger: false },
   partitions: { min: 3, max: 100_000, isInteger: true },
   "disk-gb": { min: 1, max: 1000, isInteger: true },
 } as const;
@@ -156,14 +165,15 @@ function checkCombination(options: Options): void {
   if (!namesBefore && before !== undefined && options.variants.length > 0) {
     throw new UsageError("--before has no effect with these variants: add --variant before");
   }
-  const catchUp = options.workloads.find(({ mode }) => mode === "catch-up");
-  if (catchUp?.mode !== "catch-up") return;
-  const neededGb = Math.floor((settings.backlogMb * catchUp.replicationFactor) / 1000) + 1;
-  if (neededGb > settings.diskGb) {
-    throw new UsageError(`--backlog-mb ${settings.backlogMb} needs --disk-gb ${neededGb} or more`);
+  for (const load of options.workloads) {
+    if (load.mode === "partitions") continue;
+    // A move also ends with three replicas.
+    const bytes = 3 * (load.fillRecords ?? 0) * settings.scale * load.recordBytes;
+    if (bytes <= settings.diskGb * 1e9) continue;
+    throw new UsageError(`${load.name} needs --disk-gb ${Math.ceil(bytes / 1e9)} or more`);
   }
 }
 
 function listOf(entries: readonly { name: string; description: string }[]): string {
-  return entries.map(({ name, description }) => `  ${name.padEnd(14)}${description}`).join("\n");
+  return entries.map(({ name, description }) => `  ${name.padEnd(20)}${description}`).join("\n");
 }

@@ -1,5 +1,13 @@
+import type { Load } from "./load.ts";
 import type { Options, Settings } from "./options.ts";
-import { type System, type Variant, variants, type Workload } from "./workloads.ts";
+import {
+  loads,
+  mainWorkloads,
+  type System,
+  type Variant,
+  variants,
+  type Workload,
+} from "./workloads.ts";
 
 /** A workload, and the variants that each run it once per round. */
 export interface Step {
@@ -11,6 +19,7 @@ export interface Step {
 export interface Missing {
   readonly forClient: readonly string[];
   readonly forKafka: readonly string[];
+  readonly forCloud: readonly string[];
 }
 
 export interface Plan {
@@ -39,12 +48,17 @@ export function planOf(options: Options, missing: Missing): Plan {
     const programs = missing.forKafka.join(" and ");
     skipped.push(`SKIPPED: Apache Kafka, and so every ratio. Install ${programs} to run it.`);
   }
+  if (missing.forCloud.length > 0 && steps.some(isInCloud)) {
+    steps = steps.filter((step) => !isInCloud(step));
+    skipped.push(`SKIPPED: the cloud's workloads. They need ${missing.forCloud.join(" and ")}.`);
+  }
   return { steps: steps.filter((step) => step.variants.length > 0), skipped };
 }
 
 function variantsOf(workload: Workload, options: Options): readonly Variant[] {
+  const isCompared = options.isSelection || mainWorkloads.includes(workload.name);
   const defaults = variants
-    .filter(({ system }) => system !== "before" || options.before !== undefined)
+    .filter(({ system }) => system !== "before" || (options.before !== undefined && isCompared))
     .filter(({ defaultWorkloads }) => defaultWorkloads?.includes(workload.name) ?? true);
   const chosen = options.variants.length > 0 ? options.variants : defaults;
   // The `partitions` workload runs only the default variant of each system.
@@ -55,6 +69,11 @@ function variantsOf(workload: Workload, options: Options): readonly Variant[] {
 /** Returns true if the step sends traffic. */
 export function isLoad({ workload }: Step): boolean {
   return workload.mode !== "partitions";
+}
+
+/** Returns true if the step needs a cloud's delays. */
+export function isInCloud({ workload }: Step): boolean {
+  return workload.mode !== "partitions" && workload.isInCloud === true;
 }
 
 /** Steps that share one cluster of each system. */
@@ -79,28 +98,66 @@ export function systemsOf(steps: readonly Step[]): readonly System[] {
   return [...new Set(steps.flatMap((step) => step.variants.map(({ system }) => system)))];
 }
 
+/**
+ * Plans the warm-up of a system. A round has a short run for each code path that the steps use:
+ * each mode, codec and variant. V8 needs much less time than the JVM, and a
+ * warm-up that is too short for Sordini can only favor Kafka.
+ */
+export function warmUpOf(system: System, steps: readonly Step[], settings: Settings) {
+  const byPath = new Map<string, Load>();
+  for (const step of steps) {
+    const own = step.workload as Load;
+    const load = loads.find(({ name }) => name === standIns[own.mode]) ?? own;
+    for (const { name, topicConfig } of step.variants.filter((each) => each.system === system)) {
+      const path = name === system ? pathOf(load) : name;
+      if (!byPath.has(path)) {
+        byPath.set(path, { ...load, topicConfig: { ...load.topicConfig, ...topicConfig } });
+      }
+    }
+  }
+  const secondsMin = system === "kafka" ? settings.warmUpSeconds : settings.warmUpSeconds / 5;
+  const measureSeconds = Math.min(1.5, settings.measureSeconds);
+  return {
+    loads: [...byPath.values()],
+    settings: { ...settings, leadInSeconds: 0, measureSeconds, scale: 0.1 },
+    secondsMin,
+    secondsMax: system === "kafka" ? 3 * secondsMin : secondsMin,
+  };
+}
+
+function pathOf({ mode, codec }: Load): string {
+  return mode === "bulk" ? `${mode} ${codec}` : mode;
+}
+
+/** A small backlog is not read from the disk, and idle consumers cause too little work. */
+const standIns: Partial<Record<Load["mode"], string>> = {
+  "catch-up": "replay-large",
+  "idle-consumers": "fan-out",
+};
+
 /** Describes the steps, with their expected duration on two cores. */
 export function describePlan({ steps }: Plan, options: Options): string {
   const { runs, settings } = options;
   const lines = steps.map(({ workload, variants }) => {
-    return `  ${workload.name.padEnd(14)}${variants.map(({ name }) => name).join(", ")}`;
+    return `  ${workload.name.padEnd(20)}${variants.map(({ name }) => name).join(", ")}`;
   });
   const minutes = Math.ceil(expectedSeconds(steps, options) / 60);
   return [
     `Runs of each workload and variant: ${runs}`,
     ...lines,
-    `Expected duration on two cores: about ${minutes} min, if every warm-up takes its maximum.`,
+    `Expected duration on two cores: about ${minutes} min, if Kafka needs no longer warm-up.`,
     `A run writes at most ${settings.diskGb} GB, and deletes it afterwards.`,
   ].join("\n");
 }
 
 /** Estimates the duration from the settings, and from rough figures for the other costs. */
-export function expectedSeconds(steps: readonly Step[], { runs, settings }: Options): number {
+export function expectedSeconds(steps: readonly Step[], options: Options): number {
+  const { settings } = options;
   const warmUps = loadGroupsOf(steps)
     .flatMap((group) => systemsOf(group.steps))
-    .map((system) => costs[system].startSeconds + settings.warmUpSeconds);
+    .map((system) => costs[system].startSeconds + warmUpOf(system, [], settings).secondsMin);
   const rounds = steps.flatMap(({ workload, variants }) =>
-    variants.map(({ system }) => runs * runSeconds(workload, system, settings)),
+    variants.map(({ system }) => seriesSeconds(workload, system, options)),
   );
   return [...warmUps, ...rounds].reduce((total, seconds) => total + seconds, 0);
 }
@@ -113,20 +170,22 @@ const costs = {
   sordini: sordiniCosts,
 };
 const topicSeconds = 1.5;
-const backlogMbPerS = 80;
+const fillSeconds = 8;
 
 /** The workload `partitions` leaves a cluster idle for this long before it reads its memory. */
 export function idleSecondsOf({ leadInSeconds, measureSeconds }: Settings): number {
   return leadInSeconds + measureSeconds;
 }
 
-function runSeconds(workload: Workload, system: System, settings: Settings): number {
+function seriesSeconds(workload: Workload, system: System, { runs, settings }: Options): number {
   const { startSeconds, failureSeconds, secondsPerPartition } = costs[system];
   if (workload.mode === "partitions") {
     const fixedSeconds = startSeconds + idleSecondsOf(settings) + failureSeconds;
-    return fixedSeconds + settings.partitions * secondsPerPartition;
+    return runs * (fixedSeconds + settings.partitions * secondsPerPartition);
   }
   const setUpSeconds = topicSeconds + workload.partitions * secondsPerPartition;
-  const backlogSeconds = workload.mode === "catch-up" ? settings.backlogMb / backlogMbPerS : 0;
-  return setUpSeconds + backlogSeconds + settings.leadInSeconds + settings.measureSeconds;
+  const historySeconds = workload.fillRecords === undefined ? 0 : fillSeconds * settings.scale;
+  const topics = workload.keepsTopic === true ? 1 : runs;
+  const runSeconds = settings.leadInSeconds + settings.measureSeconds;
+  return topics * (setUpSeconds + historySeconds) + runs * runSeconds;
 }

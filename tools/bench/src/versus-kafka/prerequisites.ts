@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { resolve } from "node:path";
 import { installCommit, serverProgramIn } from "@sordini/chaos/install-commit";
 import { UsageError } from "../options.ts";
+import { inPrivateNetwork } from "./cloud.ts";
 import type { Settings } from "./options.ts";
 import type { Missing } from "./plan.ts";
 
@@ -16,6 +17,15 @@ export function findMissingPrograms(): Missing {
     forKafka: [
       ...missing("Java 17 or newer", ["java", "-version"]),
       ...missing("Maven", ["mvn", "--version"]),
+    ],
+    forCloud: [
+      ...missing("a C compiler", ["cc", "--version"]),
+      ...missing("a network namespace with ip, tc and TUN devices", [
+        ...inPrivateNetwork,
+        "sh",
+        "-c",
+        "ip tuntap add mode tun && tc qdisc add dev lo clsact",
+      ]),
     ],
   };
 }

@@ -19,6 +19,13 @@ export interface Metrics {
   readonly cpuUsPerRequest?: number;
   /** The share of the brokers' CPU time that their main threads used, from 0 to 1. */
   readonly mainThreadShare?: number;
+  /** A shape's rate and the brokers' CPU time, in its own unit. Its MB include batch headers. */
+  readonly unitsPerS?: number;
+  readonly cpuUsPerUnit?: number;
+  /** The latency of a light producer that writes to another topic during a shape. */
+  readonly bystanderP50Ms?: number;
+  readonly bystanderMaxMs?: number;
+  readonly brokerCores?: number;
   readonly clientCores?: number;
   /**
    * The cores used by everything but the measured brokers and the client, such as idle clusters.
@@ -43,6 +50,10 @@ export interface Run extends Series {
   readonly metrics: Metrics;
 }
 
+export interface Failure extends Series {
+  readonly message: string;
+}
+
 export interface Machine {
   readonly cpus: number;
   readonly cpuModel: string;
@@ -65,8 +76,9 @@ export interface Invocation {
   readonly settings: Settings;
   /** Kafka's release, and the commits of Sordini. */
   readonly versions: Readonly<Partial<Record<System, string>>>;
-  /** Older results lack this list. Their warm-ups all took `settings.warmUpSeconds`. */
   readonly warmUps?: readonly WarmUp[];
+  /** One entry for each run that failed. */
+  readonly failures?: readonly Series[];
   readonly runs: readonly Run[];
 }
 
@@ -81,13 +93,13 @@ export const noResults: Results = { invocations: [] };
 export function merge(earlier: Results, latest: Invocation): Results {
   const isKept = (run: Run): boolean => !latest.runs.some((other) => isSameSeries(run, other));
   const kept = earlier.invocations.map((each) => ({ ...each, runs: each.runs.filter(isKept) }));
-  return { invocations: [...kept, latest].filter(({ runs }) => runs.length > 0) };
+  return { invocations: [...kept.filter(({ runs }) => runs.length > 0), latest] };
 }
 
 /** Throws UsageError if runs with these settings would not be comparable to `earlier`. */
 export function checkMergeable(earlier: Results, settings: Settings): void {
-  const flags = { usesTls: "--tls", partitions: "--partitions" } as const;
-  for (const key of ["usesTls", "partitions"] as const) {
+  const flags = { usesTls: "--tls", partitions: "--partitions", scale: "--scale" } as const;
+  for (const key of ["usesTls", "partitions", "scale"] as const) {
     const other = earlier.invocations.find((each) => each.settings[key] !== settings[key]);
     if (other === undefined) continue;
     throw new UsageError(

@@ -1,47 +1,102 @@
 // This file formats results as Markdown whose columns are aligned, so it also reads well as text.
 
 import { markdownTable } from "@sordini/sim/markdown-table";
-import { advantageOf, type Comparison, compare, type Figure, formatNumber } from "./comparisons.ts";
-import { type Invocation, type Metrics, type Results, summarize } from "./results.ts";
-import { loads, variants } from "./workloads.ts";
+import {
+  advantageOf,
+  type Comparison,
+  compare,
+  describeAdvantage,
+  type Figure,
+  formatNumber,
+} from "./comparisons.ts";
+import { type Invocation, type Metrics, type Results, type Summary, summarize } from "./results.ts";
+import { shapes } from "./shapes.ts";
+import { loads, type System, variants } from "./workloads.ts";
 
 /** Returns the ratios, the costs and the conditions of the measurement. */
 export function reportOf(results: Results): string {
-  const parts = [ratioTable(results), costTable(results), conditionsOf(results)];
+  const parts = [
+    targetTable(results),
+    stallTable(results),
+    costTable(results),
+    conditionsOf(results),
+  ];
   return parts.filter((part) => part !== "").join("\n\n");
 }
 
-/** Returns a table of the medians, with their ratios to Kafka and the targets for those. */
-export function ratioTable(results: Results): string {
-  const comparisons = compare(results);
+/** Returns the table for users, with the medians, their ranges, and each verdict in words. */
+export function resultTable(results: Results): string {
+  const table = sectionTable(results, ["Kafka", "Sordini", "Sordini is"], (row) => {
+    const ratio = row.sordini?.ratio ?? null;
+    const verdict = ratio === null ? "" : describeAdvantage(advantageOf(row, ratio));
+    const mark = row.sordini?.isFromOtherRun === true ? "†" : "";
+    return [formatSummary(row.kafka), formatSummary(row.sordini), verdict + mark];
+  });
+  return `Each figure is a median, and the range of its runs follows in parentheses.\n\n${table}`;
+}
+
+/** Returns the table for developers, with the version of `--before` and the targets. */
+export function targetTable(results: Results): string {
+  const table = sectionTable(results, ["Kafka", "Before", "Sordini", "Target"], (row) => [
+    row.kafka === null ? "" : formatNumber(row.kafka.median),
+    formatFigure(row.before),
+    formatFigure(row.sordini),
+    formatTarget(row),
+  ]);
+  return `Each figure is a median, and its ratio to Kafka's follows in parentheses.\n\n${table}`;
+}
+
+function sectionTable(
+  results: Results,
+  titles: readonly string[],
+  cellsOf: (row: Comparison) => readonly string[],
+): string {
   const table = markdownTable([
-    ["Measurement", "Kafka", "Before", "Sordini", "Target", "Sordini, page cache"],
-    ...comparisons.map((comparison) => [
-      `${comparison.label} (\`${comparison.workload}\`), ${comparison.unit}`,
-      comparison.kafka === null ? "" : formatNumber(comparison.kafka),
-      formatFigure(comparison.before),
-      formatFigure(comparison.sordini),
-      formatTarget(comparison),
-      formatFigure(comparison.pageCache),
+    ["Measurement", ...titles],
+    ...compare(results).flatMap(({ title, rows }) => [
+      [`**${title}**`, ...titles.map(() => "")],
+      ...rows.map((row) => [`${row.label} (\`${row.workload}\`), ${row.unit}`, ...cellsOf(row)]),
     ]),
   ]);
-  const notes = ["Each figure is a median, and its ratio to Kafka's follows in parentheses."];
-  const figures = comparisons.flatMap((each) => [each.before, each.sordini, each.pageCache]);
-  if (figures.some((figure) => figure?.isFromOtherRun === true)) {
-    notes.push("A ratio with † compares figures from separate runs of the benchmark.");
-  }
-  return `${table}\n\n${notes.join(" ")}`;
+  if (!table.includes("†")) return table;
+  return `${table}\n\nA ratio with † compares figures from separate runs of the benchmark.`;
+}
+
+const systemTitles = { kafka: "Kafka", before: "Before", sordini: "Sordini" } as const;
+
+/** Returns a table of the bystander's longest wait in any run, or "" if no shape was measured. */
+export function stallTable(
+  results: Results,
+  systems: readonly System[] = ["kafka", "before", "sordini"],
+): string {
+  const rows = shapes.flatMap(({ name: workload }) => {
+    const cells = systems.map((variant) => {
+      const summary = summarize(results, { workload, variant }, "bystanderMaxMs");
+      return summary === null ? "" : formatNumber(summary.max);
+    });
+    return cells.every((cell) => cell === "") ? [] : [[`\`${workload}\``, ...cells]];
+  });
+  if (rows.length === 0) return "";
+  const titles = systems.map((system) => systemTitles[system]);
+  return markdownTable([["The bystander's longest wait in any run, ms", ...titles], ...rows]);
+}
+
+function formatSummary(summary: Summary | null): string {
+  if (summary === null) return "";
+  const { median, min, max } = summary;
+  return `${formatNumber(median)} (${formatNumber(min)} to ${formatNumber(max)})`;
 }
 
 function formatFigure(figure: Figure | null): string {
   if (figure === null) return "";
-  const { value, ratio, isFromOtherRun } = figure;
+  const { median: value, ratio, isFromOtherRun } = figure;
   if (ratio === null) return formatNumber(value);
   return `${formatNumber(value)} (${ratio.toFixed(2)}${isFromOtherRun ? "†" : ""})`;
 }
 
 function formatTarget(comparison: Comparison): string {
   const { better, target, sordini } = comparison;
+  if (target === undefined) return "";
   const bound = `${better === "higher" ? "≥" : "≤"} ${target}`;
   if (sordini === null || sordini.ratio === null) return bound;
   const isMet = advantageOf(comparison, sordini.ratio) >= advantageOf(comparison, target);
@@ -53,26 +108,34 @@ const costColumns: readonly (readonly [title: string, metric: keyof Metrics])[] 
   ["p99 ms", "p99Ms"],
   ["CPU s/GB", "cpuSPerGb"],
   ["CPU µs/request", "cpuUsPerRequest"],
+  ["CPU µs/unit", "cpuUsPerUnit"],
+  ["Broker cores", "brokerCores"],
   ["Client cores", "clientCores"],
   ["Other cores", "otherCores"],
 ];
 
 /** Returns a table with the spread and the CPU costs of each load, or "" if none was measured. */
 export function costTable(results: Results): string {
-  const rows = loads.flatMap(({ name: workload }) =>
+  const rows = loads.flatMap(({ name: workload, unit }) =>
     variants.flatMap(({ name: variant }) => {
-      const rate = summarize(results, { workload, variant }, "recordsPerS");
+      const metric = unit === undefined ? "recordsPerS" : "unitsPerS";
+      const rate = summarize(results, { workload, variant }, metric);
       if (rate === null) return [];
       const range = `${formatNumber(rate.min)} to ${formatNumber(rate.max)}`;
-      const medians = costColumns.map(([, metric]) => {
-        const summary = summarize(results, { workload, variant }, metric);
+      const medians = costColumns.map(([, column]) => {
+        const summary = summarize(results, { workload, variant }, column);
         return summary === null ? "" : formatNumber(summary.median);
       });
       return [[`\`${workload}\`, ${variant}`, String(rate.runs), range, ...medians]];
     }),
   );
   if (rows.length === 0) return "";
-  const titles = ["Workload, variant", "Runs", "Records/s", ...costColumns.map(([title]) => title)];
+  const titles = [
+    "Workload, variant",
+    "Runs",
+    "Per second",
+    ...costColumns.map(([title]) => title),
+  ];
   return markdownTable([titles, ...rows]);
 }
 
@@ -82,29 +145,29 @@ export function conditionsOf({ invocations }: Results): string {
 }
 
 function describeInvocation(invocation: Invocation): string {
-  const { startedAt, machine, settings, versions, runs } = invocation;
+  const { startedAt, machine, settings, versions, failures = [] } = invocation;
   const names = { kafka: "Kafka", before: "before at", sordini: "Sordini at" } as const;
   const systems = (["kafka", "sordini", "before"] as const)
     .filter((system) => versions[system] !== undefined)
     .map((system) => `${names[system]} ${versions[system]}`);
-  const measured = [...new Set(runs.map(({ workload }) => workload))];
+  const failed = failures.map(({ workload, variant }) => `${workload} (${variant})`);
   return [
     `- ${startedAt.slice(0, 10)}: ${systems.join(", ")}${settings.usesTls ? ", with TLS" : ""}.`,
-    `Workloads: ${measured.join(", ")}.`,
-    `Loads ran for ${settings.measureSeconds} s after a lead-in of ${settings.leadInSeconds} s,`,
-    `on clusters that were warmed up for ${describeWarmUps(invocation)}.`,
+    `Loads ran for ${settings.measureSeconds} s after a lead-in of ${settings.leadInSeconds} s.`,
+    ...describeWarmUps(invocation),
     `The machine had ${machine.cpus} cores (${machine.cpuModel}) and Node ${machine.node}.`,
     `Its loopback carried ${formatNumber(machine.loopbackMbPerS)} MB/s,`,
     `and a sync took ${formatNumber(machine.diskSyncP50Ms)} ms.`,
+    ...(failed.length === 0 ? [] : [`These runs failed: ${failed.join(", ")}.`]),
   ].join(" ");
 }
 
-function describeWarmUps({ settings, warmUps = [] }: Invocation): string {
-  if (warmUps.length === 0) return `${settings.warmUpSeconds} s`;
-  const names = { kafka: "Kafka", before: "before", sordini: "Sordini" } as const;
-  const parts = warmUps.map(({ system, usesTls, seconds, hasSettled }) => {
-    const end = hasSettled ? "until its rates stopped rising" : "until the time limit";
-    return `${seconds} s (${names[system]}${usesTls ? " with TLS" : ""}, ${end})`;
-  });
-  return parts.join(", ");
+function describeWarmUps({ warmUps = [] }: Invocation): readonly string[] {
+  return warmUps
+    .filter(({ system }) => system !== "before")
+    .map(({ system, usesTls, seconds, hasSettled }) => {
+      const name = `${systemTitles[system]}${usesTls ? " with TLS" : ""}`;
+      const end = hasSettled ? "until its rates stopped rising" : "until the time limit";
+      return `${name} was warmed up for ${seconds} s, ${end}.`;
+    });
 }

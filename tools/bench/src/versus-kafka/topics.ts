@@ -98,7 +98,8 @@ async function writeTo(
 ): Promise<readonly number[]> {
   if (partitions.length === 0) return [];
   const builder = new BatchBuilder({ bytesMax: 1024 });
-  builder.append({ key: null, value: new Uint8Array(1), headers: [] }, Date.now());
+  // The record has a key, because the topic may be compacted later.
+  builder.append({ key: new Uint8Array(1), value: new Uint8Array(1), headers: [] }, Date.now());
   const records = builder.build({ crc32c });
   const partitionData = partitions.map(({ partitionIndex }) => ({
     index: partitionIndex,

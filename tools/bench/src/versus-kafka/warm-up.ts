@@ -1,46 +1,56 @@
 // This file warms up a cluster, so that the JIT has compiled its hot paths before it is measured.
 
-import type { Load } from "./workloads.ts";
+import { rounded } from "../latency.ts";
+
+/** On two cores, Kafka's rates kept rising for this long, with pauses that looked like the end. */
+export const kafkaWarmUpSecondsMin = 300;
 
 export interface WarmUpOptions {
-  readonly loads: readonly Load[];
-  /** No load starts after this time, which includes creating and deleting the topics. */
+  readonly secondsMin: number;
+  /** No round starts after this time, which includes creating and deleting the topics. */
   readonly secondsMax: number;
-  /** Runs a load for the given seconds, and resolves with its records per second. */
-  readonly rateOf: (load: Load, seconds: number) => Promise<number>;
+  /** Runs each load once. Resolves with their rates in a fixed order, and null for a failure. */
+  readonly runRound: () => Promise<Rates>;
   readonly nowMs: () => number;
 }
+
+type Rates = readonly (number | null)[];
 
 export interface WarmUpResult {
   readonly seconds: number;
   /** False if the time ran out before the rates had stopped rising. */
   readonly hasSettled: boolean;
+  /** The speed of each round, as a multiple of the first round's. */
+  readonly speeds: readonly number[];
 }
 
-const loadSeconds = 3;
-/** A rate counts as rising if it exceeds the best earlier rate of its load by this factor. */
 const risingFactor = 1.05;
-/** One round without a rise may be noise, so the warm-up needs this many in a row. */
-const flatRoundsMin = 2;
 
-/** Repeats the loads until none of their rates rises any more, or until the time has run out. */
+/**
+ * Repeats the loads until the last two rounds were at most 5 % faster than the best two consecutive
+ * rounds before them. Single rates vary too much for that test, so the speed of a round is the
+ * geometric mean of its rates. Throws once every load has failed.
+ */
 export async function warmUp(options: WarmUpOptions): Promise<WarmUpResult> {
-  const { loads, secondsMax, rateOf, nowMs } = options;
+  const { secondsMin, secondsMax, runRound, nowMs } = options;
   const startedMs = nowMs();
-  const elapsedSeconds = (): number => (nowMs() - startedMs) / 1000;
-  const bestRates = new Map<Load, number>();
-  let flatRounds = 0;
-  while (flatRounds < flatRoundsMin) {
-    flatRounds++;
-    for (const load of loads) {
-      if (elapsedSeconds() >= secondsMax) {
-        return { seconds: Math.round(elapsedSeconds()), hasSettled: false };
-      }
-      const rate = await rateOf(load, loadSeconds);
-      const best = bestRates.get(load) ?? 0;
-      if (rate > best * risingFactor) flatRounds = 0;
-      bestRates.set(load, Math.max(best, rate));
-    }
+  const rounds: Rates[] = [];
+  for (;;) {
+    const seconds = Math.floor((nowMs() - startedMs) / 1000);
+    const speeds = speedsOf(rounds);
+    const pairs = speeds.slice(1).map((speed, index) => speed + (speeds[index] as number));
+    const hasSettled = (pairs.at(-1) ?? 0) <= risingFactor * Math.max(...pairs.slice(0, -2));
+    if (seconds >= (hasSettled ? secondsMin : secondsMax)) return { seconds, hasSettled, speeds };
+    rounds.push(await runRound());
   }
-  return { seconds: Math.round(elapsedSeconds()), hasSettled: true };
+}
+
+/** A load that has failed in any round is left out of all rounds, so that they stay comparable. */
+function speedsOf(rounds: readonly Rates[]): readonly number[] {
+  const means = rounds.map((all) => {
+    const rates = all.filter((_, load) => rounds.every((round) => round[load] !== null));
+    if (rates.length === 0) throw new Error("Every load of the warm-up has failed");
+    return (rates as number[]).reduce((mean, rate) => mean * rate ** (1 / rates.length), 1);
+  });
+  return means.map((mean) => rounded(mean / (means[0] as number)));
 }

@@ -1,31 +1,7 @@
 // This file defines what `npm run bench:kafka` measures, and on which configurations.
 
-/** A load that the client in tools/bench/load puts on a new topic. */
-export interface Load {
-  readonly name: string;
-  readonly description: string;
-  /**
-   * - `bulk` sends records as fast as the brokers acknowledge them.
-   * - `waiting` waits for each record's acknowledgement before it sends the next.
-   * - `steady` sends `recordsPerS` from each producer while consumers read them.
-   * - `catch-up` sends `recordsPerS` while a consumer reads a backlog from the disk.
-   */
-  readonly mode: "bulk" | "waiting" | "steady" | "catch-up";
-  readonly replicationFactor: number;
-  readonly partitions: number;
-  readonly recordBytes: number;
-  /** The largest batch that the producer builds. */
-  readonly batchBytes: number;
-  /** With a codec, the records are keyed JSON events. Without one, they are random bytes. */
-  readonly codec?: "lz4" | "snappy" | "zstd";
-  /** The producers in the modes `waiting` and `steady`, each with its own client. Default: 1. */
-  readonly producers?: number;
-  /** The consumers in the mode `steady`, each of which reads every record. Default: 1. */
-  readonly consumers?: number;
-  readonly recordsPerS?: number;
-  /** True if the load runs on separate clusters, which are secured as with `--tls`. */
-  readonly usesTls?: boolean;
-}
+import type { Load } from "./load.ts";
+import { shapes } from "./shapes.ts";
 
 /** The measurement of a cluster with many partitions, which needs no load. */
 export interface ManyPartitions {
@@ -40,7 +16,7 @@ const large = { replicationFactor: 3, partitions: 3, recordBytes: 1024, batchByt
 const small = { replicationFactor: 3, partitions: 12, recordBytes: 100, batchBytes: 16 << 10 };
 const json = { replicationFactor: 3, partitions: 12, recordBytes: 300, batchBytes: 64 << 10 };
 
-export const loads: readonly Load[] = [
+const writes: readonly Load[] = [
   {
     ...large,
     name: "bulk-rf1",
@@ -56,6 +32,7 @@ export const loads: readonly Load[] = [
     description: "1 KiB records in 16 KiB batches, to 1,000 partitions",
     mode: "bulk",
     partitions: 1000,
+    keepsTopic: true,
     batchBytes: small.batchBytes,
   },
   ...(["lz4", "snappy", "zstd"] as const).map(
@@ -81,6 +58,7 @@ export const loads: readonly Load[] = [
     description: "64 producers that each wait for one record at a time",
     mode: "waiting",
     producers: 64,
+    keepsTopic: true,
   },
   {
     ...small,
@@ -89,6 +67,7 @@ export const loads: readonly Load[] = [
     mode: "waiting",
     partitions: 1,
     producers: 1,
+    keepsTopic: true,
   },
   {
     ...large,
@@ -124,9 +103,25 @@ export const loads: readonly Load[] = [
     name: "catch-up",
     description: "Reading a backlog from the disk, beside a producer of 10,000 records/s",
     mode: "catch-up",
+    fillRecords: 1_000_000,
+    keepsTopic: true,
     recordsPerS: 10_000,
   },
 ];
+
+/** These loads also run at equal durability, and with a cloud's delays. */
+const typicalWrites = ["json-lz4", "many-waiting", "one-by-one"];
+
+const cloudWrites = writes
+  .filter(({ name }) => typicalWrites.includes(name))
+  .map((load) => ({
+    ...load,
+    name: `cloud-${load.name}`,
+    description: `The same as ${load.name}, with a cloud's slower syncs and network`,
+    isInCloud: true,
+  }));
+
+export const loads: readonly Load[] = [...writes, ...shapes, ...cloudWrites];
 
 export const workloads: readonly Workload[] = [
   ...loads,
@@ -137,10 +132,42 @@ export const workloads: readonly Workload[] = [
   },
 ];
 
-/** The warm-up repeats these loads: large and compressed batches, small requests and fetches. */
-export const warmUpLoads: readonly Load[] = loads.filter(({ name }) =>
-  ["bulk-rf3", "json-lz4", "many-waiting", "fan-out"].includes(name),
-);
+/** These workloads run first, and they are the default selection of `--before`. */
+export const mainWorkloads: readonly string[] = [
+  "replay-tiny",
+  "replay-tiny-rc",
+  "move-tiny",
+  "compaction",
+  "lag-exporter",
+  "commits",
+  "connections",
+  "json-lz4",
+  "many-waiting",
+  "small-rf3",
+];
+
+/**
+ * The workloads that run without `--only`. The most important come first, so that an interrupted
+ * command still has them. `tls-lz4` and `partitions` would each add about ten minutes.
+ */
+export const defaultWorkloads: readonly Workload[] = [
+  ...mainWorkloads,
+  "one-by-one",
+  "bulk-rf3",
+  ...cloudWrites.map(({ name }) => name),
+  "transactions",
+  "replay-large",
+  "move-large",
+  "large-records",
+  "idle-consumers",
+  "steady",
+  "bulk-rf1",
+  "catch-up",
+  "wide-rf3",
+  "services",
+  "fan-out",
+  "json-zstd",
+].flatMap((name) => workloads.filter((workload) => workload.name === name));
 
 /** The software that a cluster runs. `before` is the version of Sordini that `--before` names. */
 export type System = "kafka" | "before" | "sordini";
@@ -169,7 +196,7 @@ export const variants: readonly Variant[] = [
     description: "Apache Kafka with flush.messages=1",
     system: "kafka",
     topicConfig: { "flush.messages": "1" },
-    defaultWorkloads: ["many-waiting", "one-by-one"],
+    defaultWorkloads: [...typicalWrites, ...cloudWrites.map(({ name }) => name)],
   },
   {
     name: "before",
@@ -188,5 +215,6 @@ export const variants: readonly Variant[] = [
     description: "Sordini with sordini.durability=page-cache, which does not sync",
     system: "sordini",
     topicConfig: { "sordini.durability": "page-cache" },
+    defaultWorkloads: typicalWrites,
   },
 ];

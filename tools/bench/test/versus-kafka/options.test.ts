@@ -1,15 +1,17 @@
 import { describe, expect, test } from "vitest";
 import { UsageError } from "../../src/options.ts";
 import { parseOptions } from "../../src/versus-kafka/options.ts";
-import { expectedSeconds, type Missing, planOf } from "../../src/versus-kafka/plan.ts";
+import { expectedSeconds, type Missing, planOf, warmUpOf } from "../../src/versus-kafka/plan.ts";
+import { workloads } from "../../src/versus-kafka/workloads.ts";
 
 const parse = (line: string) => parseOptions(line.split(" ").filter((word) => word !== ""));
 
 describe("options", () => {
-  test("the default is three runs of every workload", () => {
+  test("the default is three runs of all workloads but three", () => {
     const options = parse("");
     expect(options).toMatchObject({ action: "measure", runs: 3, settings: { partitions: 10_000 } });
-    expect(options.workloads).toHaveLength(15);
+    const others = workloads.filter((workload) => !options.workloads.includes(workload));
+    expect(others.map(({ name }) => name)).toEqual(["json-snappy", "tls-lz4", "partitions"]);
   });
 
   test("durations may be fractions, and a warm-up may be left out", () => {
@@ -26,7 +28,7 @@ describe("options", () => {
     ["--variant before", "--variant before needs --before VERSION"],
     ["--before main --variant kafka", "add --variant before"],
     ["--report", "--report needs --results FILE"],
-    ["--backlog-mb 3000", "--backlog-mb 3000 needs --disk-gb 10 or more"],
+    ["--disk-gb 3", "catch-up needs --disk-gb 4 or more"],
     ["--rounds 3", "--rounds"],
   ])("%s is refused", (line, message) => {
     expect(() => parse(line)).toThrow(UsageError);
@@ -35,15 +37,15 @@ describe("options", () => {
 });
 
 describe("the plan", () => {
-  const nothing: Missing = { forClient: [], forKafka: [] };
+  const nothing: Missing = { forClient: [], forKafka: [], forCloud: [] };
   const stepsOf = (line: string, missing = nothing): string[] =>
     planOf(parse(line), missing).steps.map(({ workload, variants }) =>
       [workload.name, ...variants.map(({ name }) => name)].join(" "),
     );
 
-  test("kafka-fsync runs only for single records, and partitions only with defaults", () => {
-    expect(stepsOf("--only bulk-rf3 --only one-by --only partitions --before main")).toEqual([
-      "bulk-rf3 kafka before sordini page-cache",
+  test("only typical writes run at equal durability, and partitions only with defaults", () => {
+    expect(stepsOf("--only bulk-rf3 --only one-by-one --only partitions --before main")).toEqual([
+      "bulk-rf3 kafka before sordini",
       "one-by-one kafka kafka-fsync before sordini page-cache",
       "partitions kafka before sordini",
     ]);
@@ -58,7 +60,7 @@ describe("the plan", () => {
 
   test("without Java, it says that Kafka is skipped", () => {
     const missing = { ...nothing, forKafka: ["Java", "Maven"] };
-    expect(stepsOf("--only steady", missing)).toEqual(["steady sordini page-cache"]);
+    expect(stepsOf("--only steady", missing)).toEqual(["steady sordini"]);
     expect(planOf(parse(""), missing).skipped).toEqual([
       "SKIPPED: Apache Kafka, and so every ratio. Install Java and Maven to run it.",
     ]);
@@ -67,8 +69,34 @@ describe("the plan", () => {
 
   test("without Go, it says that the loads are skipped", () => {
     const missing = { ...nothing, forClient: ["Go"] };
-    expect(stepsOf("", missing)).toEqual(["partitions kafka sordini"]);
+    expect(stepsOf("--only steady --only partitions", missing)).toEqual([
+      "partitions kafka sordini",
+    ]);
     expect(planOf(parse(""), missing).skipped).toEqual([expect.stringContaining("Install Go")]);
+  });
+
+  test("without a C compiler, it says that the cloud's workloads are skipped", () => {
+    const { steps, skipped } = planOf(parse("--only one-by"), { ...nothing, forCloud: ["cc"] });
+    expect(steps.map(({ workload }) => workload.name)).toEqual(["one-by-one"]);
+    expect(skipped).toEqual(["SKIPPED: the cloud's workloads. They need cc."]);
+  });
+
+  test("without --only, the earlier version runs only the main workloads", () => {
+    expect(stepsOf("--before main")).toContain("compaction kafka before sordini");
+    expect(stepsOf("--before main")).toContain("steady kafka sordini");
+  });
+
+  test("Kafka's warm-up lasts five minutes or more, and has the shapes and syncs", () => {
+    const options = parse("");
+    const { loads, secondsMin } = warmUpOf(
+      "kafka",
+      planOf(options, nothing).steps,
+      options.settings,
+    );
+    expect(secondsMin).toBe(300);
+    const modes = ["replay", "move", "compaction", "commits", "transactions", "lag-exporter"];
+    expect(loads.map(({ mode }) => mode)).toEqual(expect.arrayContaining(modes));
+    expect(loads.map(({ topicConfig }) => topicConfig)).toContainEqual({ "flush.messages": "1" });
   });
 
   test("the variants of a system share one warm-up", () => {
@@ -78,10 +106,10 @@ describe("the plan", () => {
     };
     const warmUpSecondsOf = (line: string): number =>
       secondsOf(`${line} --warm-up 100`) - secondsOf(`${line} --warm-up 0`);
-    expect(warmUpSecondsOf("--only bulk --only json")).toBeCloseTo(200);
+    expect(warmUpSecondsOf("--only bulk --only json")).toBeCloseTo(120);
     // The workload with TLS needs a second cluster of each system.
-    expect(warmUpSecondsOf("")).toBeCloseTo(400);
+    expect(warmUpSecondsOf("--only lz4")).toBeCloseTo(240);
     const longer = secondsOf("--only steady --seconds 7") - secondsOf("--only steady --seconds 6");
-    expect(longer).toBeCloseTo(3 * 3);
+    expect(longer).toBeCloseTo(3 * 2);
   });
 });

@@ -75,9 +75,20 @@ describe("the client's report", () => {
       cpuSPerGb: 2.5,
       cpuUsPerRequest: 2500,
       mainThreadShare: 0.8,
+      brokerCores: 1.25,
       clientCores: 0.25,
       otherCores: 0.25,
       diskReadShare: 1,
+    });
+  });
+
+  test("of a shape is converted to its unit, and has the bystander's latencies", () => {
+    const replay = loads.find(({ name }) => name === "replay-tiny")!;
+    expect(metricsOf(replay, { ...report, records: 2e9, p50Ms: 3, maxMs: 40 })).toMatchObject({
+      unitsPerS: 500,
+      cpuUsPerUnit: 2500,
+      bystanderP50Ms: 3,
+      bystanderMaxMs: 40,
     });
   });
 

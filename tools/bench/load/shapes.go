@@ -1,0 +1,178 @@
+//go:build linux
+
+package main
+
+// This file holds the shapes, which are the work of a broker other than taking fresh records.
+// Each is measured together with the latency of a bystander.
+
+import (
+	"context"
+	"encoding/binary"
+	"fmt"
+	"math/rand/v2"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
+)
+
+// A shape prepares its clients, and passes the work to measure. The work returns its units.
+type shape func(job Job, measure func(work func() int64))
+
+// A step is one operation of one client. It returns the units that it has completed.
+type step func() int64
+
+const bystanderPause = 50 * time.Millisecond
+
+// withBystander measures a shape while a light producer writes to another topic.
+func withBystander(run shape) func(Job, *Meter) {
+	return func(job Job, meter *Meter) {
+		bystander := newLightClient(job, kgo.DefaultProduceTopic(job.BystanderTopic))
+		produceSmall(bystander, len(job.Bootstrap)) // This connects to the leaders.
+		run(job, func(work func() int64) {
+			var isDone atomic.Bool
+			var producing sync.WaitGroup
+			producing.Go(func() {
+				for ; !isDone.Load(); time.Sleep(bystanderPause) {
+					sent := time.Now()
+					produceSmall(bystander, 1)
+					// A record that is still waiting when the work ends may be the slowest one.
+					meter.KeepLatency(time.Since(sent))
+				}
+			})
+			meter.Measure(func() { meter.CountRecords(work()) })
+			isDone.Store(true)
+			producing.Wait()
+		})
+	}
+}
+
+// closedLoop returns a shape in which each of the job's clients repeats its step without a pause.
+// Each takes at least one step before the measurement, in which it finds its brokers.
+func closedLoop(newStep func(job Job, id string) step) shape {
+	return func(job Job, measure func(func() int64)) {
+		steps := make([]step, job.Clients)
+		for index := range steps {
+			steps[index] = newStep(job, fmt.Sprintf("%s-%d", job.Topic, index))
+		}
+		repeatFor := func(seconds float64) int64 {
+			var units atomic.Int64
+			var clients sync.WaitGroup
+			end := time.Now().Add(duration(seconds))
+			for _, next := range steps {
+				clients.Go(func() {
+					for isDue := true; isDue; isDue = time.Now().Before(end) {
+						units.Add(next())
+					}
+				})
+			}
+			clients.Wait()
+			return units.Load()
+		}
+		repeatFor(job.LeadInSeconds)
+		measure(func() int64 { return repeatFor(job.MeasureSeconds) })
+	}
+}
+
+// replayStep fetches from a random offset in the first half of a partition, and counts bytes.
+func replayStep(job Job, _ string) step {
+	readers := newReaders(job, newLightClient(job))
+	return func() int64 {
+		reader := readers[rand.IntN(len(readers))]
+		return wholeBatchBytes(reader.fetch(rand.Int64N(reader.end/2 + 1)))
+	}
+}
+
+// wholeBatchBytes leaves out an incomplete last batch, which a consumer would have to fetch again.
+func wholeBatchBytes(batches []byte) int64 {
+	position := 0
+	for position+lengthEnd <= len(batches) {
+		next := position + lengthEnd + int(binary.BigEndian.Uint32(batches[position+lengthPosition:]))
+		if next > len(batches) {
+			break
+		}
+		position = next
+	}
+	return int64(position)
+}
+
+// commitStep commits a group's offsets of all partitions in one request.
+func commitStep(job Job, group string) step {
+	admin := kadm.NewClient(newLightClient(job))
+	offset := int64(0)
+	return func() int64 {
+		offset++
+		var offsets kadm.Offsets
+		for partition := range job.Partitions {
+			offsets.AddOffset(job.Topic, partition, offset, -1)
+		}
+		check("commit offsets", admin.CommitAllOffsets(context.Background(), group, offsets))
+		return 1
+	}
+}
+
+// transactionStep commits one record to each of three partitions.
+func transactionStep(job Job, id string) step {
+	producer := newLightClient(job, kgo.TransactionalID(id))
+	return func() int64 {
+		check("begin a transaction", producer.BeginTransaction())
+		produceSmall(producer, 3)
+		check("commit a transaction", producer.EndTransaction(context.Background(), kgo.TryCommit))
+		return 1
+	}
+}
+
+// connectionStep creates a producer for one record, as a script or a serverless function does.
+func connectionStep(job Job, _ string) step {
+	return func() int64 {
+		producer := newLightClient(job)
+		defer producer.Close()
+		produceSmall(producer, 1)
+		return 1
+	}
+}
+
+// scrapeStep reads the cluster's metadata and the topic's end offsets, as a lag exporter does.
+func scrapeStep(job Job, _ string) step {
+	client := newLightClient(job)
+	return func() int64 {
+		_, err := kadm.NewClient(client).Metadata(context.Background())
+		check("read the metadata", err)
+		endOffsets(client, job.Topic)
+		return 1
+	}
+}
+
+// largeRecordStep produces one record, and counts its bytes.
+func largeRecordStep(job Job, _ string) step {
+	producer := newLightClient(job, kgo.ProducerBatchMaxBytes(int32(job.BatchBytes)))
+	value := randomValue(job)
+	return func() int64 {
+		check("produce", producer.ProduceSync(context.Background(), kgo.SliceRecord(value)).FirstErr())
+		return int64(len(value))
+	}
+}
+
+// newLightClient returns a client that sends each record at once, to the partitions in turn.
+func newLightClient(job Job, overrides ...kgo.Opt) *kgo.Client {
+	options := []kgo.Opt{
+		kgo.DefaultProduceTopic(job.Topic),
+		kgo.ProducerBatchCompression(kgo.NoCompression()),
+		kgo.ProducerLinger(0),
+		kgo.RecordPartitioner(kgo.RoundRobinPartitioner()),
+		// With the default of 5 s, one retry would last longer than a whole run.
+		kgo.MetadataMinAge(100 * time.Millisecond),
+	}
+	return newClient(job, append(options, overrides...)...)
+}
+
+// produceSmall sends records of one byte, and waits for their acknowledgements.
+func produceSmall(producer *kgo.Client, count int) {
+	records := make([]*kgo.Record, count)
+	for index := range records {
+		records[index] = kgo.StringRecord("x")
+	}
+	check("produce", producer.ProduceSync(context.Background(), records...).FirstErr())
+}
