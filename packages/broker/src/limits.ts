@@ -129,7 +129,9 @@ export const catchUpChunkBytes = 128 * 1024;
 /** The throttled bytes that one stream may send beyond the follower's last reported positions. */
 export const catchUpWindowBytes = 4 * catchUpChunkBytes;
 /** How much delay the backlog of a follower may add to its stream before less of it is sent. */
-export const backlogDelayMs = 50;
+export const backlogDelayMs = 5;
+/** The same while producers write so fast that the follower barely gains on them. */
+export const urgentBacklogDelayMs = 50;
 /** After a pause, throttled replication may use the rate of this much time at once. */
 export const catchUpBurstMs = 10;
 /** The longest delay before followers learn of a high watermark that moved without new records. */

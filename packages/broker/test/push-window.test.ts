@@ -2,12 +2,9 @@ import { expect, test } from "vitest";
 import { partitionPushBytesMax as bytes, replicationWindowBytesMax } from "../src/limits.ts";
 import { PushWindow } from "../src/replicate/push-window.ts";
 
-test.each([
-  { bytesPerMs: 4_000, roundTripMs: 1 },
-  { bytesPerMs: 12_500, roundTripMs: 80 },
-  { bytesPerMs: 100_000, roundTripMs: 80 },
-  { bytesPerMs: 1_000_000, roundTripMs: 5 },
-])("a backlog fills a link without a long queue: %o", ({ bytesPerMs, roundTripMs }) => {
+/** Sends a backlog over a link. Returns its share of the link, and the longest queue. */
+function copy(link: { bytesPerMs: number; roundTripMs: number }, isUrgent = false) {
+  const { bytesPerMs, roundTripMs } = link;
   let nowMs = 0;
   const window = new PushWindow({ monotonicMs: () => nowMs }, replicationWindowBytesMax);
   const acknowledgeAtMs: number[] = [];
@@ -19,13 +16,31 @@ test.each([
       linkFreeAtMs = Math.max(linkFreeAtMs, nowMs) + bytes / bytesPerMs;
       longestQueueMs = Math.max(longestQueueMs, linkFreeAtMs - nowMs);
       acknowledgeAtMs.push(linkFreeAtMs + roundTripMs);
-      window.onSent("orders-0", { end: acknowledgeAtMs.length, bytes });
+      window.onSent("orders-0", { end: acknowledgeAtMs.length, bytes, isUrgent });
     }
     nowMs = acknowledgeAtMs[index] as number;
     window.onAcknowledged("orders-0", index + 1);
   }
-  expect((pushCount * bytes) / nowMs).toBeGreaterThan(0.9 * bytesPerMs);
-  expect(longestQueueMs).toBeLessThan(600);
+  return { share: (pushCount * bytes) / nowMs / bytesPerMs, longestQueueMs };
+}
+
+test.each([
+  { bytesPerMs: 4_000, roundTripMs: 1 },
+  { bytesPerMs: 12_500, roundTripMs: 80 },
+  { bytesPerMs: 100_000, roundTripMs: 80 },
+  { bytesPerMs: 1_000_000, roundTripMs: 5 },
+])("a backlog fills a link without a long queue: %o", (link) => {
+  for (const { share, longestQueueMs } of [copy(link), copy(link, true)]) {
+    expect(share).toBeGreaterThan(0.9);
+    expect(longestQueueMs).toBeLessThan(600);
+  }
+});
+
+test("on a local network, only a backlog that competes with producers queues megabytes", () => {
+  const link = { bytesPerMs: 200_000, roundTripMs: 1 };
+  expect(copy(link).share).toBeGreaterThan(0.9);
+  expect(copy(link).longestQueueMs).toBeLessThan(15);
+  expect(copy(link, true).longestQueueMs).toBeGreaterThan(50);
 });
 
 test("a detached partition frees its part of the window", () => {

@@ -1,10 +1,12 @@
 import { type Clock, Fifo, type Millis, type Offset } from "@sordini/base";
-import { backlogDelayMs, catchUpWindowBytes } from "../limits.ts";
+import { backlogDelayMs, catchUpWindowBytes, urgentBacklogDelayMs } from "../limits.ts";
 
 /** A push of the records below `end`. */
 export interface SentPush {
   readonly end: Offset;
   readonly bytes: number;
+  /** True if, since its previous push, the partition has grown by more than half of this one. */
+  readonly isUrgent?: boolean;
 }
 
 /**
@@ -64,10 +66,11 @@ export class PushWindow<Partition> {
     this.#pushes.delete(partition);
   }
 
-  #resize({ bytes }: SentPush, tookMs: Millis): void {
+  #resize({ bytes, isUrgent = false }: SentPush, tookMs: Millis): void {
     if (this.#sizeBytes === catchUpWindowBytes || tookMs < this.#baseMs) this.#baseMs = tookMs;
+    const delayMs = isUrgent ? urgentBacklogDelayMs : backlogDelayMs;
     // Even without a queue, a push may have to wait for the follower's previous sync and its own.
-    const hasQueued = tookMs > 2 * this.#baseMs + backlogDelayMs;
+    const hasQueued = tookMs > 2 * this.#baseMs + delayMs;
     const sizeBytes = this.#sizeBytes + (hasQueued ? -bytes : bytes) / 2;
     this.#sizeBytes = Math.min(Math.max(sizeBytes, catchUpWindowBytes), this.#bytesMax);
   }

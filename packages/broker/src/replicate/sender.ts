@@ -6,6 +6,7 @@ import {
   type Failure,
   type Millis,
   type NodeId,
+  type Offset,
   type Timer,
   type Timers,
 } from "@sordini/base";
@@ -62,6 +63,8 @@ interface AttachedPartition extends AttachState {
   /** True if the next read probably needs the disk, so it counts towards the limit on reads. */
   isCold: boolean;
   ready: AttachState["ready"];
+  /** The leader's log end offset at the attach, or at the last push from the backlog. */
+  seenLogEnd: Offset;
 }
 
 /**
@@ -203,8 +206,9 @@ export class ReplicationSender implements SenderEvents, PushSender {
       return;
     }
     const { attachId, leaderEpoch } = request;
-    const isCold = request.logEnd < followers.logEnd;
-    const state = { isQueued: false, isReading: false, isCold, ready: null };
+    const seenLogEnd = followers.logEnd;
+    const isCold = request.logEnd < seenLogEnd;
+    const state = { isQueued: false, isReading: false, isCold, ready: null, seenLogEnd };
     this.#attached.set(followers, { followers, attachId, leaderEpoch, ...state });
     const result = followers.attach(this, this.#positionOf(request, attachId));
     if (result.kind === "attached") return;
@@ -376,7 +380,9 @@ export class ReplicationSender implements SenderEvents, PushSender {
       if (push === null) continue;
       const end = attached.followers.cursorOf(this.followerId);
       const bytes = this.#charge(push);
-      if (push.recordSets.length > 0) this.#backlog.window.onSent(attached, { end, bytes });
+      const isUrgent = 2 * (attached.followers.logEnd - attached.seenLogEnd) > end - push.baseOffset;
+      attached.seenLogEnd = attached.followers.logEnd;
+      if (end > push.baseOffset) this.#backlog.window.onSent(attached, { end, bytes, isUrgent });
       message.push(push);
       remainingBytes -= bytes;
     }
