@@ -185,3 +185,15 @@ test("reads of tiny, empty and huge batches return what a linear scan would", as
   }
   expect(log.integrity.hasSuspects).toBe(false);
 });
+
+test("hundreds of tiny cached appends are read in one piece once they are written", async () => {
+  const cached = { ...limits, tailBytesMax: 1 << 24 };
+  const opened = await openOn(memoryFiles(), { limits: cached, config: settings });
+  const log = await createLog(opened, logId(0), settings);
+  appendMany(log, 400);
+  const readFrom = (offset: number) => log.read({ offset, end: 400, bytesMax: 1 << 20 });
+  expect(readFrom(0)).toMatchObject({ nextOffset: 400, recordSets: { length: 400 } });
+  await opened.directory.flush();
+  expect(await readFrom(0)).toMatchObject({ nextOffset: 400, recordSets: { length: 1 } });
+  expect(readFrom(300)).toMatchObject({ nextOffset: 400, recordSets: { length: 100 } });
+});

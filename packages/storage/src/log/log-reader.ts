@@ -14,7 +14,7 @@ import type { LogView } from "./log-views.ts";
 import type { Segment } from "./segment.ts";
 import { type ExpectedSegment, type IntactBatches, readIntactBatches } from "./segment-scan.ts";
 
-/** Reads from memory, without a copy. Returns undefined if the tail does not hold the offset. */
+/** Reads from memory, without a copy. Returns undefined if the file must be read instead. */
 export function readTail(
   log: Pick<LogContents, "logEnd" | "tail">,
   request: ReadRequest,
@@ -28,6 +28,7 @@ export function readTail(
   let sizeBytes = 0;
   let nextOffset = offset;
   const firstIndex = log.tail.partitionPoint((recordSet) => recordSet.nextOffset > offset);
+  if (isScattered(log.tail, firstIndex, request)) return undefined;
   for (let index = firstIndex; index < log.tail.length; index++) {
     const recordSet = log.tail.at(index);
     const { bytes } = recordSet;
@@ -49,6 +50,21 @@ export function readTail(
     if (nextOffset < recordSet.nextOffset) break;
   }
   return { recordSets, sizeBytes, nextOffset };
+}
+
+const tailAppendsPerReadMax = 256;
+
+/**
+ * Returns true if the read would gather hundreds of tiny appends that are already written. One read
+ * of the file, which is still in the page cache, costs less than copying them one by one.
+ */
+function isScattered(tail: LogContents["tail"], firstIndex: number, request: ReadRequest): boolean {
+  if (firstIndex + tailAppendsPerReadMax >= tail.length) return false;
+  const first = tail.at(firstIndex);
+  const last = tail.at(firstIndex + tailAppendsPerReadMax);
+  if (!last.isWritten || last.segment !== first.segment) return false;
+  const fits = last.position - first.position < Math.min(request.bytesMax, chunkBytesMax / 4);
+  return fits && last.baseOffset < request.end;
 }
 
 /** The part of a record set that a read returns, as byte positions within it. */

@@ -1,7 +1,7 @@
 import type { Mutant } from "../mutant.ts";
 
 export default {
-  name: "first-batch-of-transaction-skipped",
+  name: "txn-first-batch-skipped",
   what: "A replica that catches up or restarts skips the batches that open older transactions.",
   breaks: ["I28", "I38"],
   edits: [
