@@ -9,6 +9,8 @@ const polynomial = 0x82f63b78 | 0;
 const tables = buildTables();
 /** Entry 256 i + n is the factor by which appending n * 256^i zero bytes multiplies a CRC. */
 const zeroBytes = buildZeroBytes();
+/** For each of those factors, once used, its products with the 16 values of a CRC's 8 nibbles. */
+const nibbleProducts = Array.from(zeroBytes, (): Int32Array | null => null);
 
 /** The portable CRC-32C. `crc32c(b, crc32c(a))` equals the CRC of a followed by b. */
 export const crc32c: Crc32c = (bytes, seed = 0) =>
@@ -39,15 +41,15 @@ export function crc32cOfRange(
 
 /**
  * Returns the CRC of a suffix, given the CRC of the whole, the CRC of the prefix and the suffix's
- * length. Because a CRC is linear, this takes a few hundred steps and reads no data.
+ * length. Because a CRC is linear, this takes a few dozen steps and reads no data.
  */
 export function crc32cOfSuffix(
   whole: number,
   prefix: { readonly crc: number; readonly followedByBytes: number },
 ): number {
-  let shifted = prefix.crc;
+  let shifted = prefix.crc | 0;
   for (let i = 0, left = prefix.followedByBytes; left > 0; i += 256, left >>>= 8) {
-    if ((left & 0xff) > 0) shifted = product(shifted, at(zeroBytes, i + (left & 0xff)));
+    if ((left & 0xff) > 0) shifted = timesZeroBytes(shifted, i + (left & 0xff));
   }
   return (whole ^ shifted) >>> 0;
 }
@@ -58,6 +60,23 @@ export function crc32cOfJoined(
   suffix: number,
 ): number {
   return crc32cOfSuffix(suffix, prefix); // Adding and removing a prefix are both an exclusive or.
+}
+
+/** Multiplies by an entry of `zeroBytes`. This runs for every batch, so it uses a table. */
+function timesZeroBytes(crc: number, entry: number): number {
+  const products = nibbleProducts[entry] ?? buildNibbleProducts(entry);
+  let sum = 0;
+  for (let i = 0; i < 8; i++) sum ^= at(products, 16 * i + ((crc >> (4 * i)) & 0xf));
+  return sum;
+}
+
+function buildNibbleProducts(entry: number): Int32Array {
+  const products = new Int32Array(8 * 16);
+  for (let i = 0; i < products.length; i++) {
+    products[i] = product((i & 0xf) << (4 * (i >> 4)), at(zeroBytes, entry));
+  }
+  nibbleProducts[entry] = products;
+  return products;
 }
 
 /**
