@@ -380,7 +380,8 @@ export class ReplicationSender implements SenderEvents, PushSender {
       if (push === null) continue;
       const end = attached.followers.cursorOf(this.followerId);
       const bytes = this.#charge(push);
-      const isUrgent = 2 * (attached.followers.logEnd - attached.seenLogEnd) > end - push.baseOffset;
+      const isUrgent =
+        2 * (attached.followers.logEnd - attached.seenLogEnd) > end - push.baseOffset;
       attached.seenLogEnd = attached.followers.logEnd;
       if (end > push.baseOffset) this.#backlog.window.onSent(attached, { end, bytes, isUrgent });
       message.push(push);
