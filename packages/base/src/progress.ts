@@ -27,12 +27,24 @@ export interface Latency {
   readonly peakMs: Millis;
 }
 
+/** One measurement of a disk. An operation that is pending counts with its age. */
+export interface DiskSample {
+  /** How long a group commit takes. It grows with the work, such as a checkpoint of 1,000 logs. */
+  readonly commitMs: Millis;
+  /** How long a group commit waits for its next sync to finish, however many it needs. */
+  readonly syncMs: Millis;
+}
+
 /**
- * Returns true if `ownMs` is slow, and several times slower than more than half of `peersMs`. It
- * is therefore false if all nodes are slow, or if there are no peers.
+ * Returns true if `ownMs` is at least `msMin`, and several times slower than more than half of
+ * `peersMs`. It is therefore false if all nodes are slow, or if there are no peers.
  */
-export function isMuchSlower(ownMs: Millis, peersMs: readonly Millis[]): boolean {
-  if (ownMs < slowMsMin) return false;
+export function isMuchSlower(
+  ownMs: Millis,
+  peersMs: readonly Millis[],
+  msMin = slowMsMin,
+): boolean {
+  if (ownMs < msMin) return false;
   return 2 * peersMs.filter((peerMs) => ownMs >= slowFactor * peerMs).length > peersMs.length;
 }
 
@@ -76,6 +88,16 @@ export class OperationTimer {
     this.#longestMs = Math.max(this.#longestMs, this.#lastMs);
     this.#startMs = null;
     this.#endedAtMs = now;
+  }
+
+  /**
+   * Ends the pending operation and starts the next. Parallel operations end almost together, so the
+   * longest one since the last sample counts as the last one.
+   */
+  restart(now: Millis): void {
+    this.end(now);
+    this.#lastMs = this.#longestMs;
+    this.start(now);
   }
 
   /** Returns the longest time among the pending operation, the last one and any not yet sampled. */

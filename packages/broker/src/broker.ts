@@ -90,7 +90,7 @@ export class Broker {
       ...options,
       ...config,
       view,
-      sampleDisk: () => this.#logs?.sampleLatency() ?? 0,
+      sampleDisks: () => this.#logs?.sampleLatencies() ?? [],
       takeWaitedFor: () => this.#components.isr.takeWaitedFor(),
       onSlow: () => this.#session?.heartbeatNow(),
     });

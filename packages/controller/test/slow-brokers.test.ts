@@ -6,6 +6,7 @@ function findAmong(busy: readonly number[], ms: number, waitedFor = busy): numbe
   const all = [1, 2, 3, 4, 5];
   const reportOf = (id: number) => ({
     disk: { sustainedMs: 0, peakMs: 0 },
+    sync: { sustainedMs: 0, peakMs: 0 },
     waitedFor,
     slowLinks: busy
       .filter((other) => other !== id && busy.includes(id))
@@ -34,3 +35,27 @@ test("a slow link counts only if commits wait for it, and then against the follo
   expect(findAmong([1, 3], 600, [2])).toEqual([]);
   expect(findAmong([1, 3], 600, [1])).toEqual([1]);
 });
+
+test.each([
+  { ownMs: 4, peerMs: 2, expected: [] },
+  { ownMs: 30, peerMs: 0, expected: [] },
+  { ownMs: 200, peerMs: 100, expected: [] },
+  { ownMs: 100, peerMs: 2, expected: [3] },
+  { ownMs: 6_000, peerMs: 100, expected: [3] },
+])(
+  "a commit of 6 s with syncs of $ownMs ms, beside idle peers with $peerMs ms, degrades $expected",
+  ({ ownMs, peerMs, expected }) => {
+    const all = [1, 2, 3];
+    const steady = (ms: number) => ({ sustainedMs: ms, peakMs: ms });
+    const peer = { disk: steady(peerMs), sync: steady(peerMs), waitedFor: [3], slowLinks: [] };
+    const own = { ...peer, disk: steady(6_000), sync: steady(ownMs) };
+    const peersOf = (id: number) => all.filter((other) => other !== id);
+    const slow = findSlowBrokers({
+      reports: new Map(all.map((id) => [id, id === 3 ? own : peer])),
+      isDegraded: () => false,
+      peersOf,
+      replicaSetsOf: (id) => [peersOf(id)],
+    });
+    expect([...slow.keys()]).toEqual(expected);
+  },
+);

@@ -74,7 +74,9 @@ export interface SessionHeartbeat {
 
 /** How long a broker's disk and its links to other brokers take, and what delays its commits. */
 export interface ProgressReport {
+  /** The latency of whole group commits, and that of their single syncs. See `DiskSample`. */
   readonly disk: Latency;
+  readonly sync: Latency;
   /** The links that are not listed are fast. */
   readonly slowLinks: readonly LinkLatency[];
   /** The brokers, possibly including this one, for which its commits have recently waited. */

@@ -71,6 +71,11 @@ export const defaultLimits: StorageLimits = {
 
 /** Concurrent segment syncs of a checkpoint. More would delay the journal's syncs. */
 export const checkpointSyncsMax = 2;
+/**
+ * Concurrent segment syncs of a checkpoint that is falling behind the journal. A sync takes at
+ * least one event-loop tick, so with ticks of 20 ms, two at a time need 10 s for 1,000 logs.
+ */
+export const hurriedCheckpointSyncsMax = 12;
 /** Concurrent segment syncs at shutdown, when the journal no longer competes with them. */
 export const lastCheckpointSyncsMax = 32;
 /**

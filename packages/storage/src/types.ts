@@ -1,6 +1,7 @@
 import type {
   BrokerEpoch,
   ControllerAddress,
+  DiskSample,
   Epoch,
   EpochHistory,
   Failure,
@@ -474,7 +475,7 @@ export interface LogDirectory {
     id: LogId,
   ): Promise<{ readonly report: RepairReport; readonly quarantinePath: string } | Failure>;
   /** `sample` returns how long commits take, including a pending one. It probes an idle disk. */
-  readonly latency: { sample(): Millis };
+  readonly latency: { sample(): DiskSample };
   /** Returns the size of its file system, or null if the disk has failed or reports an error. */
   space(): Promise<DiskSpace | null>;
   /** The free space that an exhausted directory needs in order to reopen. */

@@ -1,6 +1,7 @@
 import {
   type BrokerEpoch,
   type Clock,
+  type DiskSample,
   type Latency,
   LatencyWindow,
   livenessCheckMs,
@@ -35,7 +36,7 @@ export interface ProgressMonitorOptions {
   readonly peers: Pick<Peers, "ping">;
   readonly clock: Clock;
   readonly timers: Timers;
-  readonly sampleDisk: () => Millis;
+  readonly sampleDisks: () => readonly DiskSample[];
   /** Returns the brokers for which this broker's commits have waited since the last call. */
   readonly takeWaitedFor: () => readonly NodeId[];
   /** Called after each sample while something is slow, and once more, to tell the controller. */
@@ -48,9 +49,10 @@ export interface ProgressMonitorOptions {
  */
 export class ProgressMonitor {
   /** The latest measurements, which every heartbeat carries. */
-  report: ProgressReport = { disk: noLatency, slowLinks: [], waitedFor: [] };
+  report: ProgressReport = { disk: noLatency, sync: noLatency, slowLinks: [], waitedFor: [] };
   readonly #options: ProgressMonitorOptions;
   readonly #disk = new LatencyWindow();
+  readonly #sync = new LatencyWindow();
   /** When a commit last waited for each broker. */
   readonly #waitedAtMs = new Map<NodeId, Millis>();
   #links = new Map<BrokerEpoch, Link>();
@@ -86,15 +88,17 @@ export class ProgressMonitor {
   }
 
   #sample(): void {
-    const { clock, sampleDisk, onSlow } = this.#options;
+    const { clock, sampleDisks, onSlow } = this.#options;
     this.#updateLinks();
     const now = clock.monotonicMs();
     const links = [...this.#links.values()];
     // A broker without peers cannot be compared or avoided, so its disk is not probed.
-    const disk = this.#disk.add(links.length === 0 ? 0 : sampleDisk());
+    const samples = links.length === 0 ? [] : sampleDisks();
+    const disk = this.#disk.add(Math.max(0, ...samples.map(({ commitMs }) => commitMs)));
+    const sync = this.#sync.add(Math.max(0, ...samples.map(({ syncMs }) => syncMs)));
     const slowLinks = links.flatMap((link) => link.sample(now) ?? []);
     const wasSlow = hasSlowPeak(this.report);
-    this.report = { disk, slowLinks, waitedFor: this.#sampleWaits(now) };
+    this.report = { disk, sync, slowLinks, waitedFor: this.#sampleWaits(now) };
     const due = links.filter((link) => link.isDue(now)).sort((a, b) => a.probedAtMs - b.probedAtMs);
     for (const [index, link] of due.entries()) {
       if (index < probesPerTickMax || link.isSlow(now)) void link.probe();

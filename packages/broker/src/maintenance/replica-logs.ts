@@ -8,7 +8,7 @@ import {
   type Failure,
   failure,
   isFailure,
-  type Millis,
+  type DiskSample,
   type Timers,
 } from "@sordini/base";
 import {
@@ -93,9 +93,9 @@ export class ReplicaLogs {
     return described;
   }
 
-  /** Returns the current latency of the slowest directory. */
-  sampleLatency(): Millis {
-    return Math.max(...this.#directories.map(({ latency }) => latency.sample()));
+  /** Returns the current latency of each directory. */
+  sampleLatencies(): DiskSample[] {
+    return this.#directories.map(({ latency }) => latency.sample());
   }
 
   get offlinePaths(): string[] {

@@ -1,11 +1,4 @@
-import {
-  isMuchSlower,
-  type Latency,
-  type Millis,
-  type NodeId,
-  progressWindowMs,
-  slowMsMin,
-} from "@sordini/base";
+import { isMuchSlower, type Millis, type NodeId, progressWindowMs, slowMsMin } from "@sordini/base";
 import type { LinkLatency, ProgressReport } from "@sordini/metadata";
 
 // These functions decide from the latest reports which brokers are degraded
@@ -18,6 +11,8 @@ import type { LinkLatency, ProgressReport } from "@sordini/metadata";
 
 /** A round trip between two regions can take longer than `slowMsMin`. */
 const slowLinkMsMin = 2 * slowMsMin;
+/** A shorter wait for one sync can be the delay of a busy event loop. */
+const slowSyncMsMin = 50;
 /** A latency above this counts as a fault even if the other replicas are as slow. */
 const sharedLoadMsMax = 5_000;
 
@@ -52,8 +47,8 @@ export interface Symptom {
 export function findSlowBrokers(cluster: ClusterProgress): Map<NodeId, Symptom> {
   const { reports } = cluster;
   const slow = new Map<NodeId, Symptom>();
-  for (const [brokerId, { disk }] of reports) {
-    const symptom = findDiskSymptom(cluster, brokerId, disk);
+  for (const [brokerId, report] of reports) {
+    const symptom = findDiskSymptom(cluster, brokerId, report);
     if (symptom !== null) slow.set(brokerId, symptom);
   }
   // If most brokers had to be avoided, the fault would be in the network as a whole.
@@ -91,7 +86,7 @@ function isHarmful({ delaysCommits, peakMs }: Symptom): boolean {
 function findDiskSymptom(
   cluster: ClusterProgress,
   brokerId: NodeId,
-  disk: Latency,
+  { disk, sync }: ProgressReport,
 ): Symptom | null {
   if (disk.sustainedMs < slowMsMin) return null;
   const { reports, replicaSetsOf } = cluster;
@@ -103,9 +98,13 @@ function findDiskSymptom(
     replicaSetsOf(brokerId).map((ids) => ids.map((id) => reports.get(id)?.disk.peakMs ?? 0)),
   );
   if (!isMuchSlower(disk.sustainedMs, peersMs) || sharesLoad) return null;
-  const fastest = `another broker needed ${Math.min(...peersMs)} ms`;
+  // A long commit may only have more to do. If it waits for 1,000 syncs of 2 ms, the producers
+  // stop, and the peers look fast because they are idle. Single syncs show whether disks differ.
+  const syncsMs = peers.map((id) => reports.get(id)?.sync.peakMs ?? Number.POSITIVE_INFINITY);
+  if (!isMuchSlower(sync.sustainedMs, syncsMs, slowSyncMsMin)) return null;
+  const fastest = `another broker needed ${Math.min(...syncsMs)} ms`;
   return {
-    reason: `its disk took ${disk.peakMs} ms or more to sync, while ${fastest}`,
+    reason: `its disk took ${sync.peakMs} ms or more to sync, while ${fastest}`,
     peakMs: disk.peakMs,
     delaysCommits: isWaitedFor(cluster, brokerId),
   };

@@ -3,6 +3,8 @@ import type { LinkLatency, ProgressReport } from "@sordini/metadata";
 interface ProgressMessage {
   readonly diskSustainedMs: number;
   readonly diskPeakMs: number;
+  readonly syncSustainedMs: number;
+  readonly syncPeakMs: number;
   readonly slowLinks: LinkLatency[];
   readonly waitedFor: number[];
 }
@@ -10,10 +12,12 @@ interface ProgressMessage {
 /** Converts the progress report of a heartbeat to its protobuf message. */
 export function toProgressMessage(report: ProgressReport | undefined): ProgressMessage | null {
   if (report === undefined) return null;
-  const { disk, slowLinks, waitedFor } = report;
+  const { disk, sync, slowLinks, waitedFor } = report;
   return {
     diskSustainedMs: disk.sustainedMs,
     diskPeakMs: disk.peakMs,
+    syncSustainedMs: sync.sustainedMs,
+    syncPeakMs: sync.peakMs,
     slowLinks: [...slowLinks],
     waitedFor: [...waitedFor],
   };
@@ -26,6 +30,7 @@ export function toProgressReport(
   if (message === null) return undefined;
   return {
     disk: { sustainedMs: message.diskSustainedMs, peakMs: message.diskPeakMs },
+    sync: { sustainedMs: message.syncSustainedMs, peakMs: message.syncPeakMs },
     slowLinks: message.slowLinks.map(({ brokerId, sustainedMs, peakMs }) => {
       return { brokerId, sustainedMs, peakMs };
     }),

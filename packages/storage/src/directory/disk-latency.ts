@@ -1,11 +1,14 @@
-import { type Millis, OperationTimer } from "@sordini/base";
+import { type DiskSample, type Millis, OperationTimer } from "@sordini/base";
 import type { GroupCommit } from "../journal/group-commit.ts";
 import { FileError } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 
 interface DiskLatencyOptions extends Pick<StoragePorts, "files" | "clock" | "log"> {
   readonly directory: string;
-  readonly commits: Pick<GroupCommit<never>, "syncTimer" | "writeTimer" | "online" | "goOffline">;
+  readonly commits: Pick<
+    GroupCommit<never>,
+    "commitTimer" | "syncTimer" | "writeTimer" | "online" | "goOffline"
+  >;
 }
 
 /**
@@ -21,17 +24,20 @@ export class DiskLatency {
   }
 
   /** Returns the current latency, which is 0 if the directory is offline. Call it periodically. */
-  sample(): Millis {
+  sample(): DiskSample {
     const { commits, clock } = this.#options;
-    if (!commits.online) return 0;
+    if (!commits.online) return { commitMs: 0, syncMs: 0 };
     const now = clock.monotonicMs();
     const probes = this.#probes;
-    const syncMs = recentSample(commits.syncTimer, now);
+    const commitMs = recentSample(commits.commitTimer, now);
+    const syncMs = recentSample(commits.syncTimer, now) ?? 0;
     const writeMs = recentSample(commits.writeTimer, now) ?? 0;
     const probeMs = probes.sample(now);
-    if (syncMs !== null) return Math.max(syncMs, writeMs, probes.isPending ? probeMs : 0);
-    if (!probes.isPending && (probes.isStale(now) || probes.isSlow(now))) void this.#probe();
-    return Math.max(probeMs, writeMs);
+    const isIdle = commitMs === null;
+    const otherMs = Math.max(writeMs, isIdle || probes.isPending ? probeMs : 0);
+    const isProbeDue = !probes.isPending && (probes.isStale(now) || probes.isSlow(now));
+    if (isIdle && isProbeDue) void this.#probe();
+    return { commitMs: Math.max(commitMs ?? 0, otherMs), syncMs: Math.max(syncMs, otherMs) };
   }
 
   async #probe(): Promise<void> {

@@ -1,12 +1,16 @@
 import { type PartitionKey, partitionKey } from "@sordini/base";
-import { checkpointSyncsMax, lastCheckpointSyncsMax } from "../limits.ts";
+import {
+  checkpointSyncsMax,
+  hurriedCheckpointSyncsMax,
+  lastCheckpointSyncsMax,
+} from "../limits.ts";
 import { JobSet } from "../ports/job-set.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { LogId } from "../types.ts";
 import { shouldYield, writeCheckpoint } from "./checkpoint.ts";
-import { inParallel } from "./concurrency.ts";
+import { allEndedOrThrow, inParallel } from "./concurrency.ts";
 import type { Journal } from "./journal.ts";
 import type { Salt } from "./journal-format.ts";
 import { decodeLogState, encodeLogState, type LogState } from "./log-state.ts";
@@ -35,6 +39,9 @@ export class Checkpointer {
   /** The renames of removed logs' directories that are still in progress. */
   readonly #renames = new JobSet();
   #running: Promise<void> | undefined;
+  /** Starts the additional syncs of the running checkpoint. See `hurry`. */
+  #startMoreSyncs: (() => void) | undefined;
+  #onSynced: (() => void) | undefined;
   /**
    * True once a checkpoint has failed. Its logs are no longer marked dirty, so a later checkpoint
    * would record their outdated states and make recovery skip their journal entries (I13, I26).
@@ -106,6 +113,15 @@ export class Checkpointer {
     return this.#running;
   }
 
+  /**
+   * Makes the running checkpoint, if there is one, sync more logs at a time, because the journal is
+   * filling up. It calls `onSynced` after each of its remaining logs.
+   */
+  hurry(onSynced?: () => void): void {
+    this.#onSynced = onSynced;
+    this.#startMoreSyncs?.();
+  }
+
   /** Resolves when the running checkpoint, if there is one, has ended. */
   async ended(): Promise<void> {
     await this.#running;
@@ -129,7 +145,7 @@ export class Checkpointer {
     this.#captured = captured;
     const syncsMax = isClean ? lastCheckpointSyncsMax : checkpointSyncsMax;
     try {
-      await inParallel(captured.keys(), syncsMax, (log) => log.checkpoint());
+      await this.#syncLogs(captured.keys(), syncsMax);
       let index = 0;
       for (const state of captured.values()) {
         this.setState(state);
@@ -148,5 +164,25 @@ export class Checkpointer {
       this.#hasFailed = true;
       this.#onFailed(error);
     }
+  }
+
+  async #syncLogs(logs: MapIterator<CommittedLog>, syncsMax: number): Promise<void> {
+    const sync = async (log: CommittedLog): Promise<void> => {
+      try {
+        await log.checkpoint();
+      } catch (error) {
+        this.#captured.clear(); // This ends `logs`, so that no further sync starts.
+        throw error;
+      }
+      this.#onSynced?.();
+    };
+    const hurried = Promise.withResolvers<void>();
+    this.#startMoreSyncs = hurried.resolve;
+    this.#onSynced = undefined;
+    const moreSyncsMax = Math.max(0, hurriedCheckpointSyncsMax - syncsMax);
+    await allEndedOrThrow([
+      inParallel(logs, syncsMax, sync).finally(hurried.resolve),
+      hurried.promise.then(() => inParallel(logs, moreSyncsMax, sync)),
+    ]);
   }
 }

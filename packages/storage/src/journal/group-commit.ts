@@ -49,6 +49,8 @@ export class GroupCommit<Log extends CommittedLog> {
   /** Times the groups that need no sync, such as appends to `page-cache` topics. */
   readonly writeTimer = new OperationTimer();
   /** Times all other groups. */
+  readonly commitTimer = new OperationTimer();
+  /** Times the same groups, but restarts after each step of a group that needs many. */
   readonly syncTimer = new OperationTimer();
   readonly #ports: Pick<StoragePorts, "clock" | "timers">;
   readonly #events: CommitEvents<Log>;
@@ -208,10 +210,10 @@ export class GroupCommit<Log extends CommittedLog> {
       const group = takeGroup(this.#queue, this.#rules);
       try {
         const syncs = group.entries.length > 0 || group.direct.length > 0;
-        const timer = syncs ? this.syncTimer : this.writeTimer;
-        timer.start(this.#ports.clock.monotonicMs());
+        const timers = syncs ? [this.commitTimer, this.syncTimer] : [this.writeTimer];
+        for (const timer of timers) timer.start(this.#ports.clock.monotonicMs());
         await this.#commit(group);
-        timer.end(this.#ports.clock.monotonicMs());
+        for (const timer of timers) timer.end(this.#ports.clock.monotonicMs());
         this.#checkpointIfDue();
       } catch (error) {
         // Only the file system's own errors decide the kind of outage. A refusal is the result
@@ -249,6 +251,12 @@ export class GroupCommit<Log extends CommittedLog> {
     for (const control of controls) if (control.entry === null) control.onDurable();
   }
 
+  /** Reports progress within a group, so that much work is not taken for a slow disk (I75). */
+  readonly #noteStep = (): void => {
+    const timer = this.syncTimer.isPending ? this.syncTimer : this.writeTimer;
+    timer.restart(this.#ports.clock.monotonicMs());
+  };
+
   #hasCapacityFor(entries: readonly JournalEntry[]): boolean {
     return entries.length === 0 || this.#journalOrFail.hasCapacityFor(entries);
   }
@@ -257,7 +265,10 @@ export class GroupCommit<Log extends CommittedLog> {
   async #reserve(entries: readonly JournalEntry[]): Promise<void> {
     while (!this.#hasCapacityFor(entries)) {
       this.#noteCheckpoint();
-      await this.#checkpointerOrFail.run();
+      const checkpoint = this.#checkpointerOrFail.run();
+      this.#checkpointerOrFail.hurry(this.#noteStep);
+      await checkpoint;
+      this.#noteStep();
       if (this.#refusal !== undefined) throw this.#refusal;
     }
   }
@@ -285,13 +296,18 @@ export class GroupCommit<Log extends CommittedLog> {
       return allEndedOrThrow([rejection(error), ...writes]);
     }
     if (to < logs.length) {
+      this.#noteStep();
       return yieldToEventLoop(this.#ports.timers).then(() => this.#writeLogs(group, to, writes));
     }
     const finish = (): Promise<void> | undefined => {
       this.#reportWritten(logs);
-      return direct.length > 0 ? allEndedOrThrow(direct.map(({ log }) => log.sync())) : undefined;
+      if (direct.length === 0) return undefined;
+      return allEndedOrThrow(direct.map(({ log }) => log.sync().then(this.#noteStep)));
     };
-    return writes.length > 0 ? allEndedOrThrow(writes).then(finish) : finish();
+    if (writes.length === 0) return finish();
+    // A group of many logs may have to open or create thousands of files.
+    const steps = from === 0 ? writes : writes.map((write) => write.then(this.#noteStep));
+    return allEndedOrThrow(steps).then(finish);
   }
 
   /**
@@ -326,6 +342,7 @@ export class GroupCommit<Log extends CommittedLog> {
 
   #checkpointIfDue(): void {
     if (!this.online) return;
+    if (this.#journalOrFail.isFillingUp) this.#checkpointerOrFail.hurry();
     const dueBytes = this.#checkpointerOrFail.dirtyCount * this.#checkpointBytesPerLog;
     const isDue = this.#bytesSinceCheckpoint >= Math.min(dueBytes, this.#checkpointBytes);
     if (isDue && dueBytes > 0) this.#wantsCheckpoint = true;

@@ -105,6 +105,11 @@ export class Journal {
     return this.#lastNumber;
   }
 
+  /** True if a whole file has been filled since the end of one that no checkpoint covers yet. */
+  get isFillingUp(): boolean {
+    return this.#ring.at(this.#current - 2)?.lastGroup !== 0;
+  }
+
   /** Returns false if the group would overwrite groups that no checkpoint covers yet. */
   hasCapacityFor(entries: readonly JournalEntry[]): boolean {
     return this.#fits(groupBytesAtMost(entries)) || this.#next.lastGroup === 0;

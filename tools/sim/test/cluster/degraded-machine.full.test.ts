@@ -232,11 +232,42 @@ test.each([700, 5_000])("no broker is degraded when all syncs take %i ms", async
   expect(writes.partitions.map((each) => each.partitionEpoch)).toEqual([0, 0, 0]);
 });
 
+test.each([
+  { syncMs: [200, 200, 200], expected: [] },
+  { syncMs: [2, 2, 200], expected: [3] },
+])("a long checkpoint with $syncMs ms syncs degrades $expected", async ({ syncMs, expected }) => {
+  const storage = { journalFileCount: 2, journalFileBytes: 96 << 10, reserveBytes: 0 };
+  const { cluster, writes, degraded } = await start({ storage, compression: "producer" });
+  const assignments = Array.from({ length: 150 }, (_, partition) => ({ partition, replicas: [3] }));
+  const config = {
+    "min.insync.replicas": "1",
+    "max.message.bytes": "200000",
+    "segment.bytes": "20000000",
+  };
+  await writes.complete(writes.sdk.admin().createTopics([{ name: "wide", assignments, config }]));
+  const producer = writes.sdk.producer({ compression: "none", idempotent: false });
+  const records = assignments.map(({ partition }) => ({ partition, value: "x" }));
+
+  for (const [index, ms] of syncMs.entries()) cluster.node(index + 1).disk.slowDown(ms);
+  await writes.complete(producer.sendMany("wide", records));
+  const everDegraded = new Set<number>();
+  let longestMs = 0;
+  // Only the journal of broker 3 fills up, and then waits for the syncs of all its logs.
+  for (let i = 0; i < 8; i++) {
+    const startMs = cluster.nowMs;
+    const sent = producer.send("wide", { partition: 0, value: "x".repeat(30_000) });
+    await writes.complete(sent, () => degraded().forEach((id) => everDegraded.add(id)));
+    longestMs = Math.max(longestMs, cluster.nowMs - startMs);
+  }
+  expect(longestMs).toBeGreaterThan(4_000);
+  expect([...everDegraded]).toEqual(expected);
+});
+
 test("a broker that writes without syncing still reports how slow its syncs are", async () => {
   const { cluster, writes } = await start({ durability: "page-cache" });
   await writes.withAllDisksSlow(300);
   for (const id of cluster.brokerIds) {
-    expect(cluster.node(id).logDirectory?.latency.sample()).toBeGreaterThanOrEqual(300);
+    expect(cluster.node(id).logDirectory?.latency.sample().syncMs).toBeGreaterThanOrEqual(300);
   }
 });
 

@@ -1585,6 +1585,12 @@ export namespace sordini {
                 /** ProgressReport waitedFor. */
                 waitedFor: number[];
 
+                /** ProgressReport syncSustainedMs. */
+                syncSustainedMs: number;
+
+                /** ProgressReport syncPeakMs. */
+                syncPeakMs: number;
+
                 /**
                  * Creates a new ProgressReport instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1628,6 +1634,12 @@ export namespace sordini {
 
                     /** ProgressReport waitedFor */
                     waitedFor?: (number[]|null);
+
+                    /** ProgressReport syncSustainedMs */
+                    syncSustainedMs?: (number|null);
+
+                    /** ProgressReport syncPeakMs */
+                    syncPeakMs?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

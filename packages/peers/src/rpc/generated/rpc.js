@@ -2344,6 +2344,8 @@ export const sordini = $root.sordini = (() => {
                 ProgressReport.prototype.diskPeakMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ProgressReport.prototype.slowLinks = $util.emptyArray;
                 ProgressReport.prototype.waitedFor = $util.emptyArray;
+                ProgressReport.prototype.syncSustainedMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ProgressReport.prototype.syncPeakMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
 
                 ProgressReport.create = function(properties) {
                     return new ProgressReport(properties);
@@ -2365,6 +2367,10 @@ export const sordini = $root.sordini = (() => {
                             $root.sordini.peer.v1.LinkLatency.encode(message.slowLinks[i], writer.uint32(26).fork(), _depth + 1).ldelim();
                     if (message.waitedFor != null && message.waitedFor.length)
                         writer.uint32(34).int32s(message.waitedFor);
+                    if (message.syncSustainedMs != null && $Object.hasOwnProperty.call(message, "syncSustainedMs") && (typeof message.syncSustainedMs === "object" ? message.syncSustainedMs.low || message.syncSustainedMs.high : message.syncSustainedMs !== 0))
+                        writer.uint32(40).int64(message.syncSustainedMs);
+                    if (message.syncPeakMs != null && $Object.hasOwnProperty.call(message, "syncPeakMs") && (typeof message.syncPeakMs === "object" ? message.syncPeakMs.low || message.syncPeakMs.high : message.syncPeakMs !== 0))
+                        writer.uint32(48).int64(message.syncPeakMs);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2436,6 +2442,24 @@ export const sordini = $root.sordini = (() => {
                                 if (!(message.waitedFor && message.waitedFor.length))
                                     message.waitedFor = [];
                                 message.waitedFor.push(reader.int32());
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.syncSustainedMs = value;
+                                else
+                                    delete message.syncSustainedMs;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.syncPeakMs = value;
+                                else
+                                    delete message.syncPeakMs;
                                 continue;
                             }
                         }

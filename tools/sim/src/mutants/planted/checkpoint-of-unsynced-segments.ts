@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/storage/src/journal/checkpointer.ts",
-      fragment: "await inParallel(captured.keys(), syncsMax, (log) => log.checkpoint());",
+      fragment: "await this.#syncLogs(captured.keys(), syncsMax);",
       replacement: "",
     },
   ],

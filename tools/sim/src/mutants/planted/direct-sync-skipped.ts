@@ -12,7 +12,7 @@ export default {
   edits: [
     {
       file: "packages/storage/src/journal/group-commit.ts",
-      fragment: "allEndedOrThrow(direct.map(({ log }) => log.sync()))",
+      fragment: "allEndedOrThrow(direct.map(({ log }) => log.sync().then(this.#noteStep)))",
       replacement: "undefined",
     },
   ],

@@ -12,6 +12,11 @@ export default {
       replacement: "",
     },
     {
+      file: "packages/controller/src/sessions/slow-brokers.ts",
+      fragment: "if (!isMuchSlower(sync.sustainedMs, syncsMs, slowSyncMsMin)) return null;",
+      replacement: "",
+    },
+    {
       file: "packages/replication/src/high-watermark.ts",
       fragment: "behind.length === members.length ? [] :",
       replacement: "",
