@@ -51,7 +51,7 @@ export const targets: readonly Target[] = [
   },
   {
     file: "storage/src/journal/checkpointer.ts",
-    tests: ["storage/test/checkpointer.test.ts"],
+    tests: ["storage/test/checkpointer.test.ts", "storage/test/disk-latency.test.ts"],
     percentMin: 90,
   },
   {

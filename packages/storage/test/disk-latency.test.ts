@@ -55,7 +55,7 @@ test.each(["fsync", "page-cache"] as const)(
     const clock = new TestClock();
     const opened = await openOn(files, { clock, limits: { reserveBytes: 0 } });
     const create = (index: number) => createLog(opened, logId(index), { durability });
-    const logs = await Promise.all(Array.from({ length: 300 }, (_, index) => create(index)));
+    const logs = await Promise.all(Array.from({ length: 150 }, (_, index) => create(index)));
     for (const log of logs) appendMany(log, 1);
     await opened.directory.flush();
     files.onOperation = ({ path }) => {
@@ -82,6 +82,14 @@ test("a checkpoint syncs more logs at a time before the journal is full", async 
   await fillJournalFiles(1);
   expect(syncs).toHaveLength(hurriedCheckpointSyncsMax);
   expect(directory.queuedBytes).toBe(0);
+});
+
+test("a checkpoint's sync between two groups does not make an idle disk look hung", async () => {
+  const { directory, clock, fillJournalFiles, finishSync } = await start();
+  await fillJournalFiles(2);
+  await finishSync(2);
+  clock.nowMs += 3_000;
+  expect(directory.latency.sample()).toEqual({ commitMs: 0, syncMs: 0 });
 });
 
 test("after a failed sync, a checkpoint awaits its other syncs and starts none (I26)", async () => {

@@ -117,7 +117,7 @@ export class Checkpointer {
    * Makes the running checkpoint, if there is one, sync more logs at a time, because the journal is
    * filling up. It calls `onSynced` after each of its remaining logs.
    */
-  hurry(onSynced?: () => void): void {
+  hurry(onSynced: () => void): void {
     this.#onSynced = onSynced;
     this.#startMoreSyncs?.();
   }

@@ -254,7 +254,7 @@ export class GroupCommit<Log extends CommittedLog> {
   /** Reports progress within a group, so that much work is not taken for a slow disk (I75). */
   readonly #noteStep = (): void => {
     const timer = this.syncTimer.isPending ? this.syncTimer : this.writeTimer;
-    timer.restart(this.#ports.clock.monotonicMs());
+    if (timer.isPending) timer.restart(this.#ports.clock.monotonicMs());
   };
 
   #hasCapacityFor(entries: readonly JournalEntry[]): boolean {
@@ -342,7 +342,8 @@ export class GroupCommit<Log extends CommittedLog> {
 
   #checkpointIfDue(): void {
     if (!this.online) return;
-    if (this.#journalOrFail.isFillingUp) this.#checkpointerOrFail.hurry();
+    // The journal then queues behind the syncs of the checkpoint, so those count as its steps.
+    if (this.#journalOrFail.isFillingUp) this.#checkpointerOrFail.hurry(this.#noteStep);
     const dueBytes = this.#checkpointerOrFail.dirtyCount * this.#checkpointBytesPerLog;
     const isDue = this.#bytesSinceCheckpoint >= Math.min(dueBytes, this.#checkpointBytes);
     if (isDue && dueBytes > 0) this.#wantsCheckpoint = true;
