@@ -2,6 +2,8 @@ import { Fifo } from "./fifo.ts";
 import type { Clock, Timers } from "./ports.ts";
 import type { Millis } from "./types.ts";
 
+const shortSliceShare = 0.1;
+
 /** Each limit is optional. At least one queued task starts per tick, if a slot is free. */
 export interface FairSchedulerOptions {
   readonly timers: Pick<Timers, "soon">;
@@ -43,6 +45,7 @@ export class FairScheduler<Client = string> {
   #cost = 0;
   #sliceEndMs = Number.POSITIVE_INFINITY;
   #isTickScheduled = false;
+  #shortSlicesLeft = 0;
 
   constructor(options: FairSchedulerOptions) {
     this.#options = options;
@@ -99,6 +102,11 @@ export class FairScheduler<Client = string> {
     this.#cost += cost;
   }
 
+  /** Shortens the two time slices of one tick, for the sake of work that advances once per tick. */
+  shortenTick(): void {
+    this.#shortSlicesLeft = 2;
+  }
+
   /** Frees the slot that the client occupies. See `concurrency`. */
   finish(client: Client): void {
     if (this.#running.delete(client) && this.#queues.has(client)) this.#ready.push(client);
@@ -122,7 +130,10 @@ export class FairScheduler<Client = string> {
 
   #startTimeSlice(): void {
     const { timeSlice } = this.#options;
-    if (timeSlice !== undefined) this.#sliceEndMs = timeSlice.clock.monotonicMs() + timeSlice.ms;
+    if (timeSlice === undefined) return;
+    const share = this.#shortSlicesLeft > 0 ? shortSliceShare : 1;
+    this.#shortSlicesLeft = Math.max(0, this.#shortSlicesLeft - 1);
+    this.#sliceEndMs = timeSlice.clock.monotonicMs() + timeSlice.ms * share;
   }
 
   readonly #onTick = (): void => {

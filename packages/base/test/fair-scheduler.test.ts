@@ -70,6 +70,13 @@ test.each([
   expect(runTicks()).toEqual(expected);
 });
 
+test("a shortened tick still makes progress, and later ticks have their whole slice", () => {
+  const { scheduler, enqueue, runTicks } = setUp({ sliceMs: 3 });
+  enqueue("a1 a2 a3 a4", { ms: 1 });
+  scheduler.shortenTick();
+  expect(runTicks()).toEqual(["a1", "a2 a3 a4"]);
+});
+
 test("a task that queues itself again cannot block the event loop", () => {
   const scheduled: (() => void)[] = [];
   const timers = { soon: (callback: () => void) => void scheduled.push(callback) };

@@ -33,7 +33,11 @@ import {
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import type { ServerConfig } from "./config/server-config.ts";
 import type { ConfigWarnings } from "./config-warnings.ts";
-import { clientLimitsOf, type ListenerContext } from "./connections/listener-context.ts";
+import {
+  clientLimitsOf,
+  descriptorSharesOf,
+  type ListenerContext,
+} from "./connections/listener-context.ts";
 import { LazyUserClients } from "./delegation/lazy-user-clients.ts";
 import { relayHandlers } from "./delegation/relay-handlers.ts";
 import { createTokenCheck } from "./delegation/token.ts";
@@ -53,7 +57,6 @@ import type { OpenNodeSecurity } from "./peers/node-security.ts";
 import type { PeerAcceptance } from "./peers/peer-acceptance.ts";
 import { liveBrokersOf, watchPeers } from "./peers/watch-peers.ts";
 import { systemCrc32c } from "./ports/crc.ts";
-import { descriptorShares } from "./ports/descriptors.ts";
 import type { ServerLog } from "./ports/log.ts";
 import { matchTopics } from "./ports/match-topics.ts";
 import { openSchemaRegistry } from "./ports/schema-registry.ts";
@@ -311,7 +314,7 @@ function createBroker(
       const perIp = metadata.setting("max.connections.per.ip");
       // Deleting the overrides of an allow-list must not lock out every client and node for good.
       const perAddressMax = perIp === 0 && overrides.size === 0 ? null : perIp;
-      listenerContext.clients.setLimits(clientLimitsOf({ connectionsMax, perAddressMax }));
+      listenerContext.clients.setLimits(clientLimitsOf(config, { connectionsMax, perAddressMax }));
       void listenerContext.addressLimits.set(overrides);
     },
     onFencing,
@@ -352,7 +355,7 @@ async function openDirectory(
     events,
     config: logDefaults(config),
     limits: {
-      openFilesMax: descriptorShares().openFilesMax,
+      openFilesMax: descriptorSharesOf(config).openFilesMax,
       segmentBytesMax: segmentBytesMaxOn(space?.totalBytes ?? 0),
       tailBytesMax: Math.min(defaultLimits.tailBytesMax, Math.floor(memoryLimitBytes() / 16)),
     },

@@ -80,6 +80,7 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
     ...poolsOf(audience, listenerContext),
     listener: name,
     serve: withSecurity(withAdmission(serve, admitsAll ? null : policy), name, listenerContext),
+    onAccepted: () => listenerContext.budgets.inbound.shortenTick(),
   };
   try {
     const acceptor = await Acceptor.open({ host, port: listener.port }, accepting);

@@ -34,6 +34,11 @@ export interface AcceptorOptions extends ConnectionPools {
   readonly listener: string;
   /** A connection is closed at its deadline unless this completes its admission. */
   readonly serve: Serve;
+  /**
+   * Reports that more connections may be waiting. libuv accepts only one per turn of the event
+   * loop, so a busy node whose turns take 10 ms would need 100 seconds for 10,000 clients.
+   */
+  readonly onAccepted?: () => void;
 }
 
 /** A listening port. Each of its connections starts in the stage before authentication. */
@@ -102,6 +107,7 @@ function accept(accepted: Socket, sockets: Set<Socket>, options: AcceptorOptions
   };
   const admission = SocketAdmission.start(pending, options);
   if (admission === null) return reset();
+  options.onAccepted?.();
   const onClose = (): void => {
     sockets.delete(socket);
     admission.onClosed();

@@ -9,8 +9,12 @@ export const reservedConnectionShare = 0.25;
 export const peerConnectionsMax = 2_048;
 /** A new connection may replace one that has been idle for this long. */
 export const idleMsMin = 2_000;
-/** The length of the kernel's queue of connections that have not been accepted yet. */
-export const backlogMax = 512;
+/**
+ * The length of the kernel's queue of connections that have not been accepted yet. All clients
+ * reconnect at once after a restart, and TCP makes those that do not fit wait for up to a minute.
+ * Linux lowers the value to `net.core.somaxconn`.
+ */
+export const backlogMax = 16_384;
 /** How long a Kafka client waits for a starting broker. Some give up if all brokers reject them. */
 export const metadataWaitMsMax = 2_000;
 /** Each TLS handshake takes 2 to 5 ms of the event loop. */

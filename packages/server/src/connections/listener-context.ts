@@ -5,7 +5,7 @@ import { emptyImage, serverConfigValue } from "@sordini/metadata";
 import type { NodePolicy } from "@sordini/security";
 import { systemClock } from "@sordini/platform/system";
 import type { ServerConfig } from "../config/server-config.ts";
-import { descriptorShares } from "../ports/descriptors.ts";
+import { type DescriptorShares, descriptorShares } from "../ports/descriptors.ts";
 import { AddressLimits } from "./address-limits.ts";
 import { type ConnectionLimits, ConnectionQuota } from "./connection-quota.ts";
 import { ListenerSasl } from "./listener-sasl.ts";
@@ -61,7 +61,7 @@ export function createListenerContext(
   );
   const clientLimits = {
     overrideOf: (host: string) => addressLimits.limitOf(host),
-    ...clientLimitsOf({
+    ...clientLimitsOf(config, {
       connectionsMax: config.number("max.connections"),
       perAddressMax: perAddress === undefined ? null : Number(perAddress),
     }),
@@ -72,7 +72,7 @@ export function createListenerContext(
   };
   const clients = new ConnectionQuota(clientLimits, log);
   // Several nodes may share an address, and each needs a handful of connections.
-  const { socketsMax, peersMax } = socketLimits();
+  const { socketsMax, peersMax } = socketLimits(config);
   const peerLimits = {
     replacesUnverified: true,
     overrideOf: (host: string) => (clients.limitOf(host) <= 0 ? 0 : undefined),
@@ -116,11 +116,14 @@ export function idleMsMaxOf(config: ServerConfig): number {
 }
 
 /** Returns the configured limits for clients, reduced to the available file descriptors. */
-export function clientLimitsOf(configured: {
-  readonly connectionsMax: number;
-  readonly perAddressMax: number | null;
-}): ConnectionLimits {
-  const { socketsMax, peersMax } = socketLimits();
+export function clientLimitsOf(
+  config: ServerConfig,
+  configured: {
+    readonly connectionsMax: number;
+    readonly perAddressMax: number | null;
+  },
+): ConnectionLimits {
+  const { socketsMax, peersMax } = socketLimits(config);
   const connectionsMax = Math.min(configured.connectionsMax, socketsMax - peersMax);
   const connectionsPerAddressMax = configured.perAddressMax ?? defaultPerAddressMax(connectionsMax);
   return { connectionsMax, connectionsPerAddressMax };
@@ -130,8 +133,14 @@ function defaultPerAddressMax(connectionsMax: number): number {
   return Math.ceil(connectionsMax * (1 - reservedConnectionShare));
 }
 
-function socketLimits() {
-  const socketsMax = descriptorShares().connectionsMax;
+/** Divides the file descriptors, with room for the `max.connections` that the node starts with. */
+export function descriptorSharesOf(config: ServerConfig): DescriptorShares {
+  if (!config.settings.has("max.connections")) return descriptorShares();
+  return descriptorShares(config.number("max.connections") + peerConnectionsMax);
+}
+
+function socketLimits(config: ServerConfig) {
+  const socketsMax = descriptorSharesOf(config).connectionsMax;
   const peersMax = Math.min(peerConnectionsMax, Math.ceil(socketsMax * reservedConnectionShare));
   return { socketsMax, peersMax };
 }

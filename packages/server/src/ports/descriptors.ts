@@ -27,19 +27,24 @@ const segmentFilesMax = 32_768;
  * open. Reopening a file takes longer than writing a small batch.
  */
 const openFilesShare = 0.55;
+/** The share that segment files keep, however many connections are configured. */
+const openFilesShareMin = 0.2;
 
-/** Gives about half of `limit` to segment files and the rest to connections. */
-export function shareDescriptors(limit: number): DescriptorShares {
+/**
+ * Gives about half of `limit` to segment files and the rest to connections. Open files are only a
+ * cache, so they make room for `wantedConnections`: a limit of 20,000 allows about 9,000
+ * connections by default, and up to about 16,000 if the operator asks for them.
+ */
+export function shareDescriptors(limit: number, wantedConnections = 0): DescriptorShares {
   const free = Math.max(limit - reservedDescriptors, 0);
-  const openFilesMax = Math.min(
-    Math.max(Math.floor(free * openFilesShare), shareMin),
-    segmentFilesMax,
-  );
+  const preferred = Math.min(free * openFilesShare, free - wantedConnections);
+  const openFiles = Math.floor(Math.max(preferred, free * openFilesShareMin, shareMin));
+  const openFilesMax = Math.min(openFiles, segmentFilesMax);
   const connectionsMax = Math.max(free - openFilesMax, shareMin);
   return { limit, openFilesMax, connectionsMax };
 }
 
 /** Returns the shares for this process's limit. */
-export function descriptorShares(): DescriptorShares {
-  return shareDescriptors(openFilesLimit() ?? limitAssumed);
+export function descriptorShares(wantedConnections = 0): DescriptorShares {
+  return shareDescriptors(openFilesLimit() ?? limitAssumed, wantedConnections);
 }
