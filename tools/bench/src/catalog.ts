@@ -4,7 +4,6 @@ import { connectionsBenchmarks } from "./rows/connections.ts";
 import { consumeBenchmarks } from "./rows/consume.ts";
 import { endToEndBenchmarks } from "./rows/end-to-end.ts";
 import { failoverBenchmarks } from "./rows/failover.ts";
-import { groupMembersBenchmarks } from "./rows/group-members.ts";
 import { groupOffsetsBenchmarks } from "./rows/group-offsets.ts";
 import { idempotenceBenchmarks } from "./rows/idempotence.ts";
 import { producerStateBenchmarks } from "./rows/producer-state.ts";
@@ -26,6 +25,5 @@ export const benchmarks: readonly Benchmark[] = [
   ...manyPartitionsBenchmarks,
   ...idempotenceBenchmarks,
   ...producerStateBenchmarks,
-  ...groupMembersBenchmarks,
   ...groupOffsetsBenchmarks,
 ];

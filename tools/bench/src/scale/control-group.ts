@@ -67,6 +67,12 @@ export class ControlGroup implements Disposable {
     }
   }
 
+  /** The prefix of a command that starts inside the group, so that Node sizes its heap by it. */
+  get launcher(): readonly string[] {
+    const script = 'echo $$ > "$0/cgroup.procs" && exec "$@"';
+    return [...this.#directories.keys()].flatMap((directory) => ["sh", "-c", script, directory]);
+  }
+
   /** Moves a process into the group, with all its threads and the children that it starts later. */
   add(pid: number): void {
     for (const directory of this.#directories.keys()) moveProcess(pid, directory);
