@@ -16,10 +16,6 @@ const foregroundWeight = 3;
 /** This ends a slice in the simulator, where time stands still while code runs. */
 const stepsPerSliceMax = 1_000;
 const tasksPerSliceMax = 64;
-/** About as long as a replicated write takes on a busy machine. */
-const pauseMs = 7;
-/** Pauses take at most a quarter of the time. */
-const pauseIntervalMsMin = 4 * pauseMs;
 
 const schedulers = new WeakMap<Timers, BackgroundScheduler>();
 
@@ -55,38 +51,9 @@ class BackgroundScheduler {
   #sliceStartMs = 0;
   #sliceEndMs = Number.NEGATIVE_INFINITY;
   #stepsLeft = 0;
-  /** When the latest write arrived, not counting those within `pauseMs` after it. */
-  #writeAtMs = Number.NEGATIVE_INFINITY;
-  #workedAtMs = Number.NEGATIVE_INFINITY;
-  #pauseEndMs = Number.NEGATIVE_INFINITY;
-  /** A slice waits for at most one pause, even if ticks are so long that each begins another. */
-  #isPostponed = false;
 
   constructor(loop: EventLoop) {
     this.#loop = loop;
-  }
-
-  /**
-   * Reports that a client's records were appended. After a quiet period, that pauses the jobs and
-   * so frees the machine's cores for the write. Steady writes cause no pauses, because the jobs
-   * would lose a quarter of their time and most writes would still find them running.
-   */
-  onClientWrite(): void {
-    const now = this.#loop.clock.monotonicMs();
-    const elapsedMs = now - this.#writeAtMs;
-    if (elapsedMs < pauseMs) return;
-    this.#writeAtMs = now;
-    // Without recent work there is no core to free, and a single short job would only be delayed.
-    if (elapsedMs < pauseIntervalMsMin || now - this.#workedAtMs > pauseIntervalMsMin) return;
-    this.#pauseEndMs = now + pauseMs;
-    this.#sliceEndMs = now;
-  }
-
-  /** Calls `task` at once, unless the jobs are paused. It is for work that a client waits for. */
-  afterPause(task: () => void): void {
-    this.#workedAtMs = this.#loop.clock.monotonicMs();
-    if (this.#workedAtMs < this.#pauseEndMs) this.enqueue(task);
-    else task();
   }
 
   /** Counts one step, and returns whether it must wait for `nextSlice`. Reads the clock. */
@@ -131,10 +98,7 @@ class BackgroundScheduler {
 
   readonly #startSlice = (): void => {
     const now = this.#loop.clock.monotonicMs();
-    this.#isPostponed = now < this.#pauseEndMs && !this.#isPostponed;
-    if (this.#isPostponed) return;
     const shareMs = (now - this.#scheduledAtMs) / foregroundWeight;
-    this.#workedAtMs = now;
     this.#sliceStartMs = now;
     this.#sliceEndMs = now + Math.min(Math.max(shareMs, sliceMsMin), sliceMsMax);
     this.#stepsLeft = stepsPerSliceMax;
@@ -145,21 +109,8 @@ class BackgroundScheduler {
     if (!this.shouldYield()) this.#waiting.shift()?.();
   };
 
-  /** Node's timers can fire slightly early, so the pause is ended explicitly. */
-  readonly #endPause = (): void => {
-    this.#pauseEndMs = Number.NEGATIVE_INFINITY;
-    this.#schedule();
-  };
-
   readonly #endSlice = (): void => {
-    const { clock, timers } = this.#loop;
-    if (this.#isPostponed) {
-      const delayMs = Math.max(0, Math.ceil(this.#pauseEndMs - clock.monotonicMs()));
-      timers.after(delayMs, this.#endPause);
-    } else if (this.#waiting.length > 0) {
-      this.#schedule();
-    } else {
-      this.#isScheduled = false;
-    }
+    this.#isScheduled = false;
+    if (this.#waiting.length > 0) this.#schedule();
   };
 }

@@ -1,9 +1,8 @@
 import {
-  backgroundOf,
   type BrokerEpoch,
   Budget,
-  type Failure,
   failure,
+  type Failure,
   isFailure,
   type Millis,
 } from "@sordini/base";
@@ -431,7 +430,6 @@ export class Broker {
         },
       },
       leader: {
-        background: backgroundOf({ clock, timers }),
         clock,
         wheel,
         produceBudget,
@@ -447,7 +445,6 @@ export class Broker {
         propose: (leader, proposal) => isr.propose(leader, proposal),
       },
       follower: {
-        background: backgroundOf({ clock, timers }),
         crc32c,
         log,
         timers,

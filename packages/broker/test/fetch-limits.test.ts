@@ -58,23 +58,6 @@ function batchCounts(response: FetchResponse): number[] {
   return response.map((each) => ("error" in each ? -1 : each.recordSets.flatMap(valuesOf).length));
 }
 
-test.each([
-  { isOnDisk: true, hasWrite: true, waits: true },
-  { isOnDisk: true, hasWrite: false, waits: false },
-  { isOnDisk: false, hasWrite: true, waits: false },
-])("only a fetch of history pauses for a write: %o", async ({ isOnDisk, hasWrite, waits }) => {
-  const { cluster, produce, poll } = await start([[small], [small]], { isOnDisk });
-  await cluster.time.advance(100);
-  poll(smallBytes);
-  await cluster.time.advance(1);
-  if (hasWrite) await produce(1, small);
-  const polled = poll(smallBytes);
-  await cluster.time.settle();
-  expect(polled.counts).toEqual(waits ? undefined : [1, 1]);
-  await cluster.time.advance(7);
-  expect(polled.counts).toEqual([1, 1]);
-});
-
 describe.each([{ isOnDisk: false }, { isOnDisk: true }])("size limits %o", (options) => {
   const three = [small, small, small];
 

@@ -1,7 +1,6 @@
 import type { PartitionRef } from "@sordini/metadata";
 import {
   assert,
-  type BackgroundScheduler,
   type Budget,
   type Failure,
   type FairScheduler,
@@ -56,7 +55,6 @@ export interface CursorHost {
   responseBytesMax(): number;
   /** Bounds the partitions and bytes that all cursors process in one event-loop tick. */
   readonly scheduler: FairScheduler;
-  readonly background: BackgroundScheduler;
   closed(cursor: OpenCursor): void;
 }
 
@@ -421,7 +419,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
       const canReadMore = !partition.isRemoved && this.#onRead(partition, read, limitBytes);
       // Many small segments on a slow disk must not delay the response beyond `maxWaitMs`.
       if (canReadMore && round?.isDue === false) round.pass?.stack.push(partition);
-      if (round !== null) this.#host.background.afterPause(() => this.#schedulePass());
+      if (round !== null) this.#schedulePass();
     });
   }
 

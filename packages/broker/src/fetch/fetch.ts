@@ -1,13 +1,5 @@
 import { type Caller, callerIdOf } from "../admission/caller.ts";
-import {
-  backgroundOf,
-  type Budget,
-  type Clock,
-  type Failure,
-  failure,
-  FairScheduler,
-  type Timers,
-} from "@sordini/base";
+import { type Budget, type Failure, failure, FairScheduler, type Timers } from "@sordini/base";
 import type { FetchCursor, FetchPartition } from "../api.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Cursor, type CursorHost, type OpenCursor } from "./fetch-cursor.ts";
@@ -17,7 +9,6 @@ import type { Budgets } from "../quotas/budgets.ts";
 
 export interface FetchPathOptions extends FetchReaderOptions {
   readonly budgets: Budgets;
-  readonly clock: Clock;
   readonly timers: Timers;
   readonly wheel: DeadlineWheel;
   readonly waits: CursorHost["waits"];
@@ -34,7 +25,7 @@ export class FetchPath {
   readonly #open = new Set<OpenCursor>();
   readonly #cursors: Budget;
 
-  constructor({ clock, timers, wheel, waits, budgets, ...readerOptions }: FetchPathOptions) {
+  constructor({ timers, wheel, waits, budgets, ...readerOptions }: FetchPathOptions) {
     this.#cursors = budgets.fetchSessions;
     this.#reader = new FetchReader(readerOptions);
     this.#host = {
@@ -45,7 +36,6 @@ export class FetchPath {
       assignments: budgets.fetchPartitions,
       responseBytesMax: () => readerOptions.view.setting("fetch.max.bytes"),
       scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }),
-      background: backgroundOf({ clock, timers }),
       closed: (cursor) => {
         this.#open.delete(cursor);
         this.#cursors.release(cursor.caller, 1);

@@ -1,6 +1,5 @@
 import {
   assert,
-  type BackgroundScheduler,
   type BrokerEpoch,
   type Crc32c,
   type Epoch,
@@ -49,7 +48,6 @@ import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
 /** The services that a follower replica needs from the broker, mainly the replication stream. */
 export interface FollowerHost {
-  readonly background: BackgroundScheduler;
   readonly crc32c: Crc32c;
   readonly log: LogSink;
   readonly timers: Timers;
@@ -337,7 +335,6 @@ export class FollowerReplica implements Role, ReadableReplica {
 
   #append(recordSets: readonly PushedRecordSet[], highWatermark: Offset): void {
     const isCold = (recordSets.at(-1)?.nextOffset ?? 0) <= highWatermark;
-    if (!isCold) this.#host.background.onClientWrite();
     for (const { bytes, baseOffset, nextOffset, producerBatches } of recordSets) {
       this.#log.append({ bytes, baseOffset, nextOffset, isCold });
       this.#producers.replicated(bytes, producerBatches);

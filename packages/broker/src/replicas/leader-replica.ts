@@ -1,6 +1,5 @@
 import {
   assert,
-  type BackgroundScheduler,
   type Budget,
   type Clock,
   type Epoch,
@@ -58,7 +57,6 @@ import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
 /** The services that a leader replica needs from the broker. */
 export interface LeaderHost {
-  readonly background: BackgroundScheduler;
   readonly clock: Clock;
   readonly wheel: DeadlineWheel;
   readonly produceBudget: Budget;
@@ -280,7 +278,6 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
       end += header.lastOffsetDelta + 1;
     }
     this.#log.append({ bytes, baseOffset, nextOffset: end });
-    this.#host.background.onClientWrite();
     appended(this.#state, { logEnd: end, now: this.#host.clock.monotonicMs() });
     if (followers.length > 0) this.#host.watchIsr(this);
     if (this.#state.adding.length > 0) this.followers.moveRates.onAppended(bytes.length);
