@@ -8,7 +8,7 @@ export interface LogIntegrity {
   readonly hasSuspects: boolean;
   /**
    * Verifies every batch of all segments, or of the suspect ones, and the files beside them. A
-   * corrupt index or checksum file is written again. Resolves to false if `pace` stopped it, or if
+   * corrupt index file is written again. Resolves to false if `pace` stopped it, or if
    * the directory has failed. Rejects with FileError or LogClosedError.
    */
   verify(options: VerifyOptions): Promise<boolean>;

@@ -14,7 +14,7 @@ export default {
     faults: ["leader isolation"],
     intervalMs: 300,
   },
-  breaks: ["I45"],
+  breaks: ["I13", "I45"],
   edits: [
     {
       file: "packages/storage/src/log/segment-index.ts",

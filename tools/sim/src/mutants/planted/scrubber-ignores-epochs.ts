@@ -11,5 +11,11 @@ export default {
       fragment: "nextOffset <= logStart ||",
       replacement: "true ||",
     },
+    // The checksum of the batch's block would reveal the wrong epoch too.
+    {
+      file: "packages/storage/src/log/log-verifier.ts",
+      fragment: "crc !== blocks.to.crc",
+      replacement: "false",
+    },
   ],
 } satisfies Mutant;

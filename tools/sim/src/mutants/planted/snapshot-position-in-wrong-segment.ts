@@ -22,5 +22,11 @@ export default {
       fragment: "segmentBase === segment.baseOffset",
       replacement: "true",
     },
+    // A read would otherwise recover by scanning the segment from its start.
+    {
+      file: "packages/storage/src/log/log-reader.ts",
+      fragment: "mayBeWrong &&",
+      replacement: "false &&",
+    },
   ],
 } satisfies Mutant;
