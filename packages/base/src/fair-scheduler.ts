@@ -43,6 +43,7 @@ export class FairScheduler<Client = string> {
   /** The clients that occupy a slot. */
   readonly #running = new Set<Client>();
   #cost = 0;
+  #sliceStartMs = 0;
   #sliceEndMs = Number.POSITIVE_INFINITY;
   #isTickScheduled = false;
   #shortSlicesLeft = 0;
@@ -102,7 +103,11 @@ export class FairScheduler<Client = string> {
     this.#cost += cost;
   }
 
-  /** Shortens the two time slices of one tick, for the sake of work that advances once per tick. */
+  /**
+   * Shortens the two time slices of one tick, for the sake of work that advances once per tick.
+   * Queued tasks still get half as long as they have waited for their slice. Otherwise a flood of
+   * TLS handshakes of 4 ms each would leave them 0.3 ms per tick.
+   */
   shortenTick(): void {
     this.#shortSlicesLeft = 2;
   }
@@ -128,17 +133,20 @@ export class FairScheduler<Client = string> {
     this.#options.timers.soon(this.#onTick);
   }
 
-  #startTimeSlice(): void {
+  #startTimeSlice({ isForQueue } = { isForQueue: false }): void {
     const { timeSlice } = this.#options;
     if (timeSlice === undefined) return;
     const share = this.#shortSlicesLeft > 0 ? shortSliceShare : 1;
     this.#shortSlicesLeft = Math.max(0, this.#shortSlicesLeft - 1);
-    this.#sliceEndMs = timeSlice.clock.monotonicMs() + timeSlice.ms * share;
+    const now = timeSlice.clock.monotonicMs();
+    const waitedMs = isForQueue ? now - this.#sliceStartMs : 0;
+    this.#sliceStartMs = now;
+    this.#sliceEndMs = now + Math.min(Math.max(timeSlice.ms * share, waitedMs / 2), timeSlice.ms);
   }
 
   readonly #onTick = (): void => {
     this.#cost = 0;
-    this.#startTimeSlice();
+    this.#startTimeSlice({ isForQueue: true });
     this.#runTasks({ isFirst: true });
   };
 

@@ -77,6 +77,17 @@ test("a shortened tick still makes progress, and later ticks have their whole sl
   expect(runTicks()).toEqual(["a1", "a2 a3 a4"]);
 });
 
+test.each([
+  { otherMs: 4, expected: ["a1 a2", "a3 a4"] },
+  { otherMs: 100, expected: ["a1 a2 a3", "a4"] },
+])("tasks keep a share of a shortened tick with $otherMs ms of handshakes", (each) => {
+  const { scheduler, clock, enqueue, runTicks } = setUp({ sliceMs: 3 });
+  enqueue("a1 a2 a3 a4", { ms: 1 });
+  scheduler.shortenTick();
+  clock.nowMs += each.otherMs;
+  expect(runTicks()).toEqual(each.expected);
+});
+
 test("a task that queues itself again cannot block the event loop", () => {
   const scheduled: (() => void)[] = [];
   const timers = { soon: (callback: () => void) => void scheduled.push(callback) };
