@@ -1,8 +1,8 @@
-import { Prng, utf8Decode, utf8Encode } from "@sordini/base";
+import { backgroundOf, Prng, utf8Decode, utf8Encode } from "@sordini/base";
 import type { MemoryFiles } from "@sordini/storage-testing";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import type { PartitionLog } from "../src/index.ts";
-import { appendMany, createLog, logId, memoryFiles, openOn, readAll } from "./world.ts";
+import { appendMany, createLog, logId, memoryFiles, openOn, portsWith, readAll } from "./world.ts";
 
 const valueBytes = 100_000;
 
@@ -27,6 +27,17 @@ test("after a crash, only the records after the snapshot are read", async () => 
   expect(snapshot?.end).toBe(48);
   await readAll(again, { from: 48, bytesMax: 1 << 20 });
   expect(reads).toBe(1);
+});
+
+test("a new leader's load does not wait for background work behind a snapshot", async () => {
+  const files = memoryFiles();
+  const log = await createLog(await openOn(files), logId(0));
+  appendMany(log, 5);
+  const background = backgroundOf(portsWith(files));
+  using _isBusy = vi.spyOn(background, "shouldYield").mockReturnValue(true);
+  using waits = vi.spyOn(background, "enqueue");
+  await Promise.all([log.storeSnapshot(5, [utf8Encode("five")]), log.loadSnapshot()]);
+  expect(waits).not.toHaveBeenCalled();
 });
 
 test("a snapshot survives the deletion of its records and a power loss", async () => {

@@ -1,11 +1,6 @@
-import {
-  backgroundOf,
-  ByteReader,
-  ByteWriter,
-  type EpochHistory,
-  type Offset,
-} from "@sordini/base";
+import { ByteReader, ByteWriter, type EpochHistory, type Offset } from "@sordini/base";
 import { snapshotsKeptMax } from "../limits.ts";
+import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { type FileError, readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { LogSnapshot, SnapshotRewind } from "../types.ts";
@@ -37,13 +32,13 @@ interface SnapshottedLog {
  * A load replaces a corrupt or missing one with the other.
  */
 export class LogSnapshots {
-  readonly #ports: Pick<StoragePorts, "files" | "clock" | "timers" | "crc32c">;
+  readonly #ports: Pick<StoragePorts, "files" | "timers" | "crc32c">;
   readonly #path: string;
   readonly #log: SnapshottedLog;
   readonly #reader: LogReader;
 
   constructor(
-    ports: Pick<StoragePorts, "files" | "clock" | "timers" | "crc32c">,
+    ports: Pick<StoragePorts, "files" | "timers" | "crc32c">,
     options: { readonly path: string; readonly log: SnapshottedLog; readonly reader: LogReader },
   ) {
     this.#ports = ports;
@@ -123,14 +118,14 @@ export class LogSnapshots {
   }
 
   async #write(header: Uint8Array, end: Offset, content: Iterable<Uint8Array>): Promise<void> {
-    const { crc32c } = this.#ports;
-    const background = backgroundOf(this.#ports);
+    const { timers, crc32c } = this.#ports;
     const chunks = [header];
     let crc = crc32c(header);
     for (const bytes of content) {
       chunks.push(bytes);
       crc = crc32c(bytes, crc);
-      if (background.shouldYield()) await background.nextSlice();
+      // This is not background work, because a truncation or a new leader's load waits for it.
+      await yieldToEventLoop(timers);
     }
     await this.#replace(this.#pathsOf(end), [...chunks, new ByteWriter(4).uint32(crc).written]);
   }
