@@ -47,7 +47,10 @@ test("corruption found by a truncation is repaired, even across a leader change"
   expect((await cluster.at(1).read(flights)).join("")).toBe("abcdef");
 });
 
-test("corruption found by a timestamp lookup is repaired", async () => {
+test.each([
+  { isFirstBatch: true, result: { error: "KAFKA_STORAGE_ERROR" } },
+  { isFirstBatch: false, result: { offset: 0 } },
+])("corruption found by a timestamp lookup is repaired: %o", async ({ isFirstBatch, result }) => {
   const cluster = await TestCluster.start([1, 2]);
   const flights = await cluster.topic("flights", { replicas: [1, 2] });
   await produceAll(cluster, flights, { to: 1, values: "abcde" });
@@ -56,7 +59,7 @@ test("corruption found by a timestamp lookup is repaired", async () => {
   await restart(cluster, 2);
   await cluster.time.until(() => cluster.state(flights).isr.length === 2, 20_000);
   const { leader } = cluster.state(flights);
-  await corruptSegment(cluster, leader, flights);
+  await corruptSegment(cluster, leader, { ...flights, isFirstBatch });
   const request = { ...flights, timestampMs: 1000, leaderEpoch: -1 };
   const lookUp = async () => {
     const responses = await Promise.all([
@@ -65,10 +68,11 @@ test("corruption found by a timestamp lookup is repaired", async () => {
     ]);
     return responses[0][0];
   };
-  expect(await lookUp()).toMatchObject({ offset: 0 }); // The first batch is intact.
+  expect(await lookUp()).toMatchObject(result);
   await cluster.time.advance(50);
   cluster.killAndFence(3 - leader);
   await cluster.time.advance(100);
+  expect(await lookUp()).toMatchObject({ offset: 0 });
   expect((await cluster.at(leader).read(flights)).join("")).toBe("abcde");
 });
 
