@@ -15,12 +15,18 @@ export default {
     faults: ["leader isolation", "leader kills"],
     intervalMs: 300,
   },
-  breaks: ["I13"],
+  breaks: ["I13", "I45"],
   edits: [
     {
       file: "packages/storage/src/log/log-reader.ts",
       fragment: "segmentBase === segment.baseOffset",
       replacement: "true",
+    },
+    // The index would otherwise ignore a point from an earlier segment.
+    {
+      file: "packages/storage/src/log/log-reader.ts",
+      fragment: "hint(point)",
+      replacement: "hint({ ...point, offset: Math.max(point.offset, segment.baseOffset) })",
     },
     // A read would otherwise recover by scanning the segment from its start.
     {
