@@ -47,10 +47,7 @@ test("corruption found by a truncation is repaired, even across a leader change"
   expect((await cluster.at(1).read(flights)).join("")).toBe("abcdef");
 });
 
-test.each([
-  { isFirstBatch: true, result: { error: "KAFKA_STORAGE_ERROR" } },
-  { isFirstBatch: false, result: { offset: 0 } },
-])("corruption found by a timestamp lookup is repaired: %o", async ({ isFirstBatch, result }) => {
+test.each([0, 1])("corrupt batch %i is found by a timestamp lookup and repaired", async (batch) => {
   const cluster = await TestCluster.start([1, 2]);
   const flights = await cluster.topic("flights", { replicas: [1, 2] });
   await produceAll(cluster, flights, { to: 1, values: "abcde" });
@@ -59,7 +56,7 @@ test.each([
   await restart(cluster, 2);
   await cluster.time.until(() => cluster.state(flights).isr.length === 2, 20_000);
   const { leader } = cluster.state(flights);
-  await corruptSegment(cluster, leader, { ...flights, isFirstBatch });
+  await corruptSegment(cluster, leader, { ...flights, isFirstBatch: batch === 0 });
   const request = { ...flights, timestampMs: 1000, leaderEpoch: -1 };
   const lookUp = async () => {
     const responses = await Promise.all([
@@ -68,7 +65,7 @@ test.each([
     ]);
     return responses[0][0];
   };
-  expect(await lookUp()).toMatchObject(result);
+  expect(await lookUp()).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
   await cluster.time.advance(50);
   cluster.killAndFence(3 - leader);
   await cluster.time.advance(100);
@@ -135,8 +132,7 @@ test("DeleteRecords is refused on a corrupt log, which an operator may still rep
   await cluster.time.until(() => cluster.state(flights).leader === 1);
   await cluster.time.advance(50);
   await corruptSegment(cluster, 1, flights);
-  const fetched = await cluster.at(1).fetch(flights, { offset: 1 });
-  expect(fetched).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
+  expect(await cluster.at(1).fetch(flights)).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
   await cluster.time.advance(50);
   const before = cluster.disks.get(1)!.paths();
   const request = { ...flights, leaderEpoch: -1, beforeOffset: -1 };

@@ -139,7 +139,13 @@ test.each([true, false])("no flipped header bit is served (indexed: %s)", async 
     bytes[30 * batchBytes + at]! ^= 1;
     const { log } = await open(withFileChanged(files, { [path]: bytes }));
     const read = async (offset: number) => log.read({ offset, end: 60, bytesMax: 1 << 20 });
-    expect((await read(5)).nextOffset).toBe(30);
+    let offset = 5;
+    const readOn = async () => {
+      while (offset < 60) offset = (await read(offset)).nextOffset;
+    };
+    await expect(readOn()).rejects.toThrow(LogCorruptError);
+    // With an index, the reader stops at the start of the corrupt batch's block.
+    expect(offset).toBeOneOf(isIndexed ? [28, 29, 30] : [30]);
     await expect(read(30)).rejects.toThrow(LogCorruptError);
     const later = await read(40).catch(() => null);
     expect(later?.nextOffset).toBe(isIndexed ? 60 : undefined);
@@ -197,3 +203,58 @@ test("hundreds of tiny cached appends are read in one piece once they are writte
   expect(await readFrom(0)).toMatchObject({ nextOffset: 400, recordSets: { length: 1 } });
   expect(readFrom(300)).toMatchObject({ nextOffset: 400, recordSets: { length: 100 } });
 });
+
+test.each([1, 2, 3, 4])(
+  "no stale index makes an intact log look corrupt (seed %i)",
+  async (seed) => {
+    const rng = new Prng(seed);
+    const below = (limit: number) => rng.uint32() % limit;
+    let world = await open();
+    let epoch = 0;
+    /** The batch at each offset. Most have the same size, so that stale positions look right. */
+    const model: Uint8Array[] = [];
+    const oldIndexes: Record<string, Uint8Array>[] = [{}];
+    const check = async ({ log }: World) => {
+      const offset = below(model.length);
+      const read = await log.read({ offset, end: model.length, bytesMax: below(20_000) });
+      const expected = Buffer.concat(model.slice(offset, Math.max(offset + 1, read.nextOffset)));
+      expect(Buffer.concat(read.recordSets).equals(expected)).toBe(true);
+      expect([countsOf(read).records, log.integrity.hasSuspects]).toEqual([
+        read.nextOffset - offset,
+        false,
+      ]);
+    };
+    const reopen = async (files: MemoryFiles) => void (world = await open(files));
+    const changes = [
+      () => world.log.truncateTo(Math.max(0, model.length - below(80))),
+      () => reopen(world.files.kill()),
+      () => reopen(world.files.losePower(rng)),
+      async () => {
+        await world.directory.close();
+        const { files } = world;
+        const paths = files.paths().filter((each) => each.endsWith(".index"));
+        oldIndexes.push(
+          Object.fromEntries(paths.map((each) => [each, files.bytesOf(each).slice()])),
+        );
+        await reopen(withFileChanged(files, oldIndexes.at(-1 - below(3)) ?? {}));
+      },
+      async () => (below(3) === 0 ? world.log.sealBelow(model.length) : scrub(world.log)),
+    ];
+    for (let step = 0; step < 40; step++) {
+      const running: Promise<void>[] = below(4) === 0 ? [scrub(world.log)] : [];
+      for (let left = below(60); left > 0; left--) {
+        const valueBytes = below(200) === 0 ? 70_000 : 100;
+        const recordSet = recordSetAt(model.length, { epoch, timestamp: step, valueBytes });
+        world.log.append(recordSet);
+        model.push(recordSet.bytes);
+        if (below(10) === 0) running.push(check(world));
+        for (let turns = below(20); turns > 0; turns--) await Promise.resolve();
+      }
+      await Promise.all(running);
+      await changes[below(changes.length)]!();
+      if (world.log.logEnd < model.length) epoch += 1; // Only a new leader reuses offsets (I20).
+      model.length = world.log.logEnd;
+    }
+    await scrub(world.log);
+  },
+);

@@ -64,7 +64,7 @@ describe("bit flips", () => {
     expect(indexes.length).toBeGreaterThanOrEqual(2);
     for (const index of indexes) {
       const bytes = files.bytesOf(index);
-      for (let bit = 0; bit < bytes.length * 8; bit += 9) {
+      for (let bit = 0; bit < bytes.length * 8; bit += 7) {
         const flipped = bytes.slice();
         flipped[bit >> 3] = (flipped[bit >> 3] as number) ^ (1 << (bit & 7));
         const changed = withFileChanged(files, { [index]: flipped });

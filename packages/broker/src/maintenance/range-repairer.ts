@@ -113,9 +113,9 @@ export class RangeRepairer {
       if (outcome !== "repaired") failed ??= { range, isMissing: outcome === "missing" };
     }
     if (failed === undefined || !(await this.#shouldGiveUp(repair, failed))) return;
-    const { path, position } = failed.range;
+    const { path } = failed.range;
     const isStillCorrupt = integrity.corruptRanges.some((each) => each.path === path);
-    if (isStillCorrupt) integrity.markCorrupt(`${path} has no valid batch at byte ${position}`);
+    if (isStillCorrupt) integrity.markCorrupt(describeCorruption(failed.range));
   }
 
   /** The outcome is "missing" if every other broker has said that it has no intact copy. */
@@ -191,6 +191,15 @@ export class RangeRepairer {
     );
     return verdicts.includes(true);
   }
+}
+
+/** Returns the reason that the operator sees before a salvage. */
+function describeCorruption({ path, position, from, to, hasValidBatches }: CorruptRange): string {
+  if (hasValidBatches !== true) return `${path} has no valid batch at byte ${position}`;
+  return (
+    `${path} has valid batches at offsets ${from} to ${to - 1} that differ from those that were ` +
+    "written. `sordini log repair` keeps them, so check these records first"
+  );
 }
 
 /** Returns true if the log has a corrupt range, or a segment that may have one. */

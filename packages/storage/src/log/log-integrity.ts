@@ -31,7 +31,10 @@ export class SegmentedLogIntegrity implements LogIntegrity {
     return this.#log.contents.segments.all.flatMap((segment) => {
       const { corruptBytes, path, blocksReads } = segment;
       const ofSegment = { path, blocksReads, isUnreadable: segment.unreadableAt !== null };
-      return corruptBytes.map(({ from, to, position }) => ({ from, to, position, ...ofSegment }));
+      return corruptBytes.map(({ sizeBytes: _sizeBytes, ...range }) => ({
+        ...range,
+        ...ofSegment,
+      }));
     });
   }
 

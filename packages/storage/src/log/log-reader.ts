@@ -12,7 +12,12 @@ import {
 import type { LogContents } from "./log-contents.ts";
 import type { LogView } from "./log-views.ts";
 import type { Segment } from "./segment.ts";
-import { type ExpectedSegment, type IntactBatches, readIntactBatches } from "./segment-scan.ts";
+import {
+  type ExpectedSegment,
+  type IntactBatches,
+  readIntactBatches,
+  scanBlocks,
+} from "./segment-scan.ts";
 
 /** Reads from memory, without a copy. Returns undefined if the file must be read instead. */
 export function readTail(
@@ -155,25 +160,46 @@ export class LogReader {
     const segment = segmentOf(view.segments, offset);
     const capped = { ...request, bytesMax: Math.min(request.bytesMax, chunkBytesMax) };
     const blocks = await segment.index.blocksFor(capped, this.#expected(view, segment));
-    if (blocks !== null) {
-      const range = rangeOf(blocks);
-      // Only a large first batch makes a range this long, and a strict read would not return it.
-      if (request.isStrict === true && range.length > request.bytesMax + 2 * blockBytesMax) {
-        return { recordSets: [], sizeBytes: 0, nextOffset: offset, isLimited: true };
-      }
-      const bytes = await segment.read(range);
-      if (areBlocksIntact(blocks, bytes, this.#ports.crc32c)) {
-        return takeFromBlocks(bytes, blocks, request);
-      }
+    if (blocks === null) {
+      const { bytes } = await this.#readByBatch(view, segment, offset);
+      return resultOf(bytes, takeBatches(bytes, request), request);
     }
-    const { bytes } = await this.#readByBatch(view, segment, offset);
-    if (blocks !== null) this.#reportMismatch(segment);
-    return resultOf(bytes, takeBatches(bytes, request), request);
+    const result = await this.#readBlocks(segment, blocks, request);
+    if (result !== null) return result;
+    // The corruption may be in a later block, or the error may have been temporary.
+    const first = await segment.index.blockOf(offset);
+    const shorter = first === null ? null : await this.#readBlocks(segment, first, request);
+    if (shorter === null) throw this.#mismatchError(segment, first ?? blocks);
+    this.#reportMismatch(segment);
+    return shorter;
   }
 
-  /** Returns the location of the batch that contains `offset`. */
+  /** Returns null if the checksum differs. Even valid batches may then be the wrong ones. */
+  async #readBlocks(
+    segment: Segment,
+    blocks: ReadBlocks,
+    request: ReadRequest,
+  ): Promise<ReadResult | null> {
+    const range = rangeOf(blocks);
+    // Only a large first batch makes a range this long, and a strict read would not return it.
+    if (request.isStrict === true && range.length > request.bytesMax + 2 * blockBytesMax) {
+      return { recordSets: [], sizeBytes: 0, nextOffset: request.offset, isLimited: true };
+    }
+    const bytes = await segment.read(range);
+    const isIntact = areBlocksIntact(blocks, bytes, this.#ports.crc32c);
+    return isIntact ? takeFromBlocks(bytes, blocks, request) : null;
+  }
+
+  /** Returns the location of the batch that contains `offset`, for a truncation. */
   async locateBatch(view: LogView, offset: Offset): Promise<BatchLocation> {
     const segment = segmentOf(view.segments, offset);
+    const block = await segment.index.blockOf(offset);
+    if (block !== null && block.from.offset < offset) {
+      // The batches that remain of this block lose their checksum, so it is checked a last time.
+      const scan = scanBlocks(this.#expected(view, segment), block.from, async () => block);
+      const { value } = await scan.next();
+      if (value !== undefined && !("bytes" in value)) throw this.#mismatchError(segment, block);
+    }
     const { bytes, start } = await this.#readByBatch(view, segment, offset);
     const location = { segment, ...start };
     for (let at = 0; nextOffsetAt(bytes, at) <= offset; at += batchSizeAt(bytes, at)) {
@@ -197,7 +223,7 @@ export class LogReader {
     const point = await segment.index.pointNear(offset);
     const scanned = await scanTo(expected, point, offset);
     if (scanned.bytes.length > 0) return scanned;
-    // The index is only a hint (I45). If it points at no batch, the segment is scanned without it.
+    // A hinted position may be wrong (I45). If it has no batch, the segment is scanned without it.
     const mayBeWrong = point.position > 0 && scanned.end.position === point.position;
     if (mayBeWrong && !segment.blocksReads && segment.unreadableAt === null) {
       const again = await scanTo(expected, { offset: segment.baseOffset, position: 0 }, offset);
@@ -209,15 +235,28 @@ export class LogReader {
     const { end, problem } = scanned;
     const location = `${end.offset} at byte ${end.position}`;
     const message = `${segment.path} lacks the expected offset ${location}: ${problem}`;
+    throw this.#corruptError(segment, message);
+  }
+
+  #mismatchError(segment: Segment, { from, to }: ReadBlocks): LogCorruptError {
+    const location = `offsets ${from.offset} to ${to.offset - 1} at byte ${from.position}`;
+    return this.#corruptError(
+      segment,
+      `The CRC-32C of ${segment.path} does not match for ${location}`,
+    );
+  }
+
+  /** Reports the segment, so that it is repaired, and returns the error for the reader. */
+  #corruptError(segment: Segment, message: string): LogCorruptError {
     // Corruption in a segment that has already been removed from the log is irrelevant.
     if (this.#contents.segments.all.includes(segment)) {
       segment.noteFailedRead(message);
       this.#onCorrupt();
     }
-    throw new LogCorruptError(message);
+    return new LogCorruptError(message);
   }
 
-  /** Has a segment verified because blocks did not match, although the read found valid batches. */
+  /** Has a segment verified because blocks did not match, although the first of them is intact. */
   #reportMismatch(segment: Segment): void {
     if (segment.isSuspect || segment.corruptBytes.length > 0) return;
     segment.isSuspect = true;

@@ -1,15 +1,20 @@
-import { backgroundOf, chunkBytesMax, joinBytes } from "@sordini/base";
+import { backgroundOf, chunkBytesMax, joinBytes, type Offset } from "@sordini/base";
 import { isFiller } from "../cleaning/fillers.ts";
 import type { RangeCopy, RangeRequest, VerifyOptions } from "../integrity-types.ts";
 import { corruptRangesPerSegmentMax } from "../limits.ts";
 import type { OffsetRange } from "../types.ts";
 import type { ScannedFile } from "./batch-scan.ts";
-import { areBlocksIntact, type Blocks, type IndexPoint, rangeOf } from "../indexes/block-index.ts";
+import { areBlocksIntact, type IndexPoint, rangeOf } from "../indexes/block-index.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import type { LogViews } from "./log-views.ts";
 import type { Segment } from "./segment.ts";
-import { type CorruptBytes, type ExpectedSegment, scanSegment } from "./segment-scan.ts";
+import {
+  type CorruptBytes,
+  type ExpectedSegment,
+  scanBlocks,
+  scanSegment,
+} from "./segment-scan.ts";
 
 /** The parts of a log that a verification involves. */
 export interface VerifiedLog {
@@ -71,7 +76,8 @@ export class LogVerifier {
       const batches: Uint8Array[] = [];
       let sizeBytes = 0;
       const expected = this.#expected(segment, segment);
-      for await (const found of scanSegment(expected, await segment.index.pointNear(from))) {
+      const start = await segment.index.pointNear(from);
+      for await (const found of scanBlocks(expected, start, (at) => segment.index.blockOf(at))) {
         if (("bytes" in found ? found.nextOffset : found.to) <= from) continue;
         if (!("bytes" in found)) break;
         // A hole must not replace records that a third replica still has.
@@ -132,16 +138,24 @@ export class LogVerifier {
     const expected = await whileUnchanged(async () => this.#expected(segment, { read }));
     const unpaced = { ...expected, file: segment };
     let point: IndexPoint = { offset: baseOffset, position: 0 };
-    let blocks: Blocks | null = null;
     while (point.position < expected.end.position) {
       const request = { offset: point.offset, end: expected.end.offset, bytesMax: chunkBytesMax };
-      blocks = await whileUnchanged(() => segment.index.blocksFor(request, unpaced));
-      if (blocks?.from.position !== point.position) blocks = null;
-      if (blocks === null) break;
+      const blocks = await whileUnchanged(() => segment.index.blocksFor(request, unpaced));
+      if (blocks?.from.position !== point.position) break;
       if (!areBlocksIntact(blocks, await read(rangeOf(blocks)), expected.crc32c)) break;
       point = blocks.to;
     }
-    const corrupt = await findCorruptBytes(expected, point, blocks);
+    let corrupt: CorruptBytes[] = [];
+    const blockOf = (offset: Offset) => whileUnchanged(() => segment.index.blockOf(offset));
+    for await (const found of scanBlocks(expected, point, blockOf)) {
+      if ("bytes" in found) continue;
+      corrupt.push(found);
+      // A repair may rebuild the index, after which nothing would reveal the other replaced blocks.
+      if (corrupt.some((each) => each.hasValidBatches === true)) {
+        corrupt = asOneRange(corrupt).map((range) => ({ ...range, hasValidBatches: true }));
+      }
+      if (corrupt.length === corruptRangesPerSegmentMax) break;
+    }
     await whileUnchanged(async () => {
       const isComplete = segment.isSealed && segment.sizeBytes === expected.end.position;
       if (corrupt.length === 0 && isComplete && contents.owner.online) {
@@ -163,31 +177,6 @@ export class LogVerifier {
   #pinned<T>(job: () => Promise<T>): Promise<T> {
     return this.#log.lifecycle.run(() => this.#log.views.pin(job));
   }
-}
-
-/** Checks each batch from `start`. `blocks` begin there and have not matched their checksum. */
-async function findCorruptBytes(
-  segment: ExpectedSegment,
-  start: IndexPoint,
-  blocks: Blocks | null,
-): Promise<CorruptBytes[]> {
-  const corrupt: CorruptBytes[] = [];
-  let crc = blocks?.from.crc ?? 0;
-  let isDifferent = false;
-  for await (const found of scanSegment(segment, start)) {
-    if (!("bytes" in found)) corrupt.push(found);
-    else if (blocks !== null && found.position < blocks.to.position) {
-      // The checksum is computed again, because a read error may have been temporary.
-      crc = segment.crc32c(found.bytes, crc);
-      isDifferent = found.position + found.sizeBytes >= blocks.to.position && crc !== blocks.to.crc;
-    }
-    if (corrupt.length === corruptRangesPerSegmentMax) break;
-  }
-  if (corrupt.length > 0 || !isDifferent) return corrupt;
-  // Each batch is valid by itself, so a different checksum does not say which one is wrong.
-  const { offset: from, position } = start;
-  const sizeBytes = segment.end.position - position;
-  return [{ from, to: segment.end.offset, position, sizeBytes, hasValidBatches: true }];
 }
 
 /** A repair copies the rest of its segment, so one range has to cover all bad sectors. */

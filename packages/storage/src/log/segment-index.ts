@@ -42,7 +42,7 @@ export interface SegmentIndexOptions {
 }
 
 /**
- * The index of one segment, which is only a hint (I45). It consists of parts, because a crash or a
+ * The index of one segment, which can be rebuilt (I45). It consists of parts, because a crash or a
  * truncation leaves bytes that are not indexed. For example, the file covers the first 960 MiB of a
  * recovered segment, and appends continue at 1,000 MiB. The 40 MiB in between are validated and
  * indexed as far as a reader needs them, and two parts that meet become one.
@@ -122,6 +122,15 @@ export class SegmentIndex {
       part.end.position - part.lookup(offset).position > bytesMax + blockBytesMax;
     return this.#using(async () => {
       await this.#extend(offset, expected, isEnough);
+      return this.#partOf(offset).blocksFor(request, this.#segment.writtenBytes);
+    });
+  }
+
+  /** Returns the block that holds `offset`, or null unless it is indexed and completely written. */
+  blockOf(offset: Offset): Promise<ReadBlocks | null> {
+    return this.#exclusively(async () => {
+      await this.#load();
+      const request = { offset, end: offset + 1, bytesMax: 0 };
       return this.#partOf(offset).blocksFor(request, this.#segment.writtenBytes);
     });
   }

@@ -19,7 +19,7 @@ import {
 import { ioBytesMin, scanBytes } from "../limits.ts";
 import type { OffsetRange } from "../types.ts";
 import { batchAt, claimedSize, type ScannedBatch, type ScannedFile } from "./batch-scan.ts";
-import type { IndexPoint } from "../indexes/block-index.ts";
+import type { Blocks, IndexPoint } from "../indexes/block-index.ts";
 
 /** A segment file, and what its log knows about it without reading it. */
 export interface ExpectedSegment {
@@ -138,6 +138,55 @@ export async function* scanSegment(
     }
     point = end;
   }
+}
+
+/**
+ * Like `scanSegment`, but also reports each block whose batches are all valid although its checksum
+ * differs. The valid batches of a block with a corrupt one are still yielded, because two replicas
+ * with different corrupt batches in the same block must be able to repair each other.
+ */
+export async function* scanBlocks(
+  segment: ExpectedSegment,
+  start: IndexPoint,
+  blockOf: (offset: Offset) => Promise<Blocks | null>,
+): AsyncGenerator<ScannedBatch | CorruptBytes, void> {
+  let block: Blocks | null = null;
+  let isReplaced = false;
+  const held: ScannedBatch[] = [];
+  for await (const found of scanSegment(segment, start)) {
+    const end = found.position + found.sizeBytes;
+    if (!("bytes" in found)) {
+      yield* [...held.splice(0), found];
+      block = null;
+      continue;
+    }
+    held.push(found);
+    block ??= await blockOf(found.offset);
+    if (block !== null && end < block.to.position) continue;
+    const batches = held.splice(0);
+    const { position } = batches[0] as ScannedBatch;
+    const crc = batches.reduce((seed, { bytes }) => segment.crc32c(bytes, seed), block?.from.crc);
+    // The scan enters a block in its middle after a corrupt batch, or if the block has grown.
+    const isPartial: boolean = block === null || (block.from.position < position && !isReplaced);
+    isReplaced = !isPartial && crc !== block?.to.crc;
+    yield* isReplaced ? blame(batches, segment.logStart) : batches;
+    block = null;
+  }
+  yield* held;
+}
+
+/**
+ * Decides which valid batches of a block have changed. Those below the log start are the likely
+ * cause, because their leader epochs cannot be checked. Their repair needs no other replica.
+ */
+function blame(batches: ScannedBatch[], logStart: Offset): (ScannedBatch | CorruptBytes)[] {
+  const lastDeleted = batches.findLastIndex(({ nextOffset }) => nextOffset <= logStart);
+  const { offset: from, position } = batches[0] as ScannedBatch;
+  const last = batches.at(lastDeleted) as ScannedBatch;
+  const sizeBytes = last.position + last.sizeBytes - position;
+  const range = { from, to: last.nextOffset, position, sizeBytes };
+  if (lastDeleted === -1) return [{ ...range, hasValidBatches: true }];
+  return [range, ...batches.slice(lastDeleted + 1)];
 }
 
 /** Returns the base offset that the batch at `position`, or the next segment, declares. */

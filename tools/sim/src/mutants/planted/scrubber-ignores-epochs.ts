@@ -13,8 +13,8 @@ export default {
     },
     // The checksum of the batch's block would reveal the wrong epoch too.
     {
-      file: "packages/storage/src/log/log-verifier.ts",
-      fragment: "crc !== blocks.to.crc",
+      file: "packages/storage/src/log/segment-scan.ts",
+      fragment: "crc !== block?.to.crc",
       replacement: "false",
     },
   ],

@@ -1,0 +1,112 @@
+import { expect, test } from "vitest";
+import { LogCorruptError, type PartitionLog } from "../src/index.ts";
+import { cleaningUpTo, compaction, openUntailed } from "./cleaning-world.ts";
+import { path, withFileChanged } from "./corruption-world.ts";
+import { appendMany, batchAt, createLog, logId, memoryFiles, readAll, TestClock } from "./world.ts";
+
+const batchBytes = batchAt(0).length;
+const indexPath = path.replace(/log$/, "index");
+
+/** Returns a log of 16 batches, in blocks of four. */
+async function replica(options = {}) {
+  const files = memoryFiles();
+  const opened = await openUntailed(files, new TestClock());
+  const settings = { segmentBytesMax: 1 << 20, indexIntervalBytes: 4 * batchBytes, ...options };
+  const log = await createLog(opened, logId(0), settings);
+  appendMany(log, 16);
+  await opened.directory.flush();
+  const write = (start: number, bytes: Uint8Array) => {
+    for (const [at, value] of bytes.entries()) files.corrupt(path, { position: start + at, value });
+  };
+  /** Replaces a batch with another valid one. */
+  const misdirect = (offset: number) =>
+    write(offset * batchBytes, batchAt(offset, { timestamp: 7 }));
+  const tear = (offset: number) => write(offset * batchBytes, new Uint8Array(30));
+  return { files, directory: opened.directory, log, misdirect, tear };
+}
+
+const read = async (log: PartitionLog, offset: number) =>
+  log.read({ offset, end: 16, bytesMax: 1 << 20 });
+
+async function verify({ integrity }: PartitionLog) {
+  await integrity.verify({ segments: "all", pace: async () => true });
+  return integrity.corruptRanges;
+}
+
+async function expectRepair(log: PartitionLog, source: PartitionLog): Promise<void> {
+  const sources = [{ read: source.integrity.readRange.bind(source.integrity), needsCleaning() {} }];
+  for (let round = 0; round < 2; round++) {
+    for (const range of await verify(log)) await log.integrity.repair(range, sources);
+  }
+  expect(await verify(log)).toEqual([]);
+  expect(await readAll(log)).toEqual(await readAll(source));
+}
+
+test.each([false, true])("a replaced batch is not served (next one torn: %s)", async (isTorn) => {
+  const { log, misdirect, tear } = await replica();
+  misdirect(5);
+  if (isTorn) tear(6);
+  expect(await read(log, 1)).toMatchObject({ nextOffset: 4 });
+  await expect(read(log, 5)).rejects.toThrow(LogCorruptError);
+  expect(await read(log, 8)).toMatchObject({ nextOffset: 16 });
+  await expectRepair(log, (await replica()).log);
+});
+
+test("a replaced batch is not supplied for a repair", async () => {
+  const { log, misdirect } = await replica();
+  misdirect(5);
+  const copy = async (from: number) => log.integrity.readRange({ from, to: 6, epoch: 0 });
+  expect((await copy(2)).batches).toHaveLength(2 * batchBytes);
+  expect((await copy(5)).batches).toHaveLength(0);
+});
+
+test("neither compaction nor a truncation gives a replaced batch a new checksum", async () => {
+  const [cleaned, truncated] = [await replica({ compaction }), await replica()];
+  for (const { misdirect } of [cleaned, truncated]) misdirect(5);
+  cleaned.log.sealBelow(16);
+  await expect(cleaned.log.clean(cleaningUpTo(16))).rejects.toThrow(LogCorruptError);
+  await expect(truncated.log.truncateTo(7)).rejects.toThrow(LogCorruptError);
+  await truncated.log.truncateTo(4);
+  expect(await verify(truncated.log)).toEqual([]);
+});
+
+test("a repair that rewrites the segment also restores the replaced batches", async () => {
+  const { log, misdirect, tear } = await replica({ compaction });
+  tear(1);
+  tear(2);
+  misdirect(5);
+  misdirect(13);
+  await expectRepair(log, (await replica()).log);
+});
+
+test("only the block with a replaced batch is copied", async () => {
+  const { log, misdirect } = await replica();
+  misdirect(5);
+  expect(await verify(log)).toMatchObject([{ from: 4, to: 8, hasValidBatches: true }]);
+});
+
+test("a wrong index is discarded if another replica has the same batches", async () => {
+  const [own, other] = [await replica(), await replica()];
+  for (const { misdirect } of [own, other]) misdirect(5);
+  await other.directory.close();
+  const unindexed = withFileChanged(other.files, { [indexPath]: new Uint8Array() });
+  const { directory } = await openUntailed(unindexed, new TestClock());
+  await expectRepair(own.log, directory.get(logId(0))!);
+});
+
+test("a changed leader epoch below the log start needs no other replica", async () => {
+  const { log, files } = await replica();
+  await log.raiseLogStart(6);
+  files.corrupt(path, { position: 4 * batchBytes + 15, value: 1 });
+  expect(await log.integrity.repair((await verify(log))[0]!, [])).toBe(true);
+  expect(await read(log, 6)).toMatchObject({ nextOffset: 16 });
+});
+
+test("the operator of a single replica can accept the batches", async () => {
+  const { log, directory, misdirect } = await replica();
+  misdirect(5);
+  await expect(read(log, 5)).rejects.toThrow(LogCorruptError);
+  expect(await verify(log)).toMatchObject([{ blocksReads: true }]);
+  expect(await directory.repair(logId(0))).toMatchObject({ report: { lostRanges: [] } });
+  expect(await read(directory.get(logId(0))!, 5)).toMatchObject({ nextOffset: 16 });
+});
