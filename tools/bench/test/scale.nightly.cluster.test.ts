@@ -1,4 +1,5 @@
 import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 import { accessSync, constants, existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -33,6 +34,16 @@ test.skipIf(!hasGroups)("disposing of a control group releases its process and r
   group[Symbol.dispose]();
   expect(groupOfChild()).toBe(original);
   expect(existsSync(limited)).toBe(false);
+});
+
+test.skipIf(!hasGroups)("a control group can be removed while its process is exiting", async () => {
+  const program = "globalThis.held = Buffer.alloc(2e8, 1); console.log(); process.stdin.resume()";
+  using child = spawn(process.execPath, ["--eval", program]);
+  await once(child.stdout, "data");
+  const group = new ControlGroup({ cores: 0.05 });
+  group.add(child.pid!);
+  child.kill("SIGKILL");
+  expect(() => group[Symbol.dispose]()).not.toThrow();
 });
 
 test.skipIf(!hasGroups || !hasGo)("bench:scale holds each broker to its limit", async () => {

@@ -25,6 +25,7 @@ const MOUNT = "/sys/fs/cgroup";
 const PERIOD_MICROS = 20_000;
 /** This multiple of the default weight lets a group get its share even beside a busy client. */
 const WEIGHT = 50;
+const REMOVAL_WAIT_MS = 5000;
 /** These files exist only if the kernel accounts for swap. */
 const SWAP_FILES = ["memory.memsw.limit_in_bytes", "memory.swap.max"];
 
@@ -88,10 +89,10 @@ export class ControlGroup implements Disposable {
           moveProcess(Number(pid), ownGroup);
         } catch (error) {
           // ESRCH means that the process has ended since the list was read.
-          if (!(error instanceof Error && "code" in error && error.code === "ESRCH")) throw error;
+          if (!hasCode(error, "ESRCH")) throw error;
         }
       }
-      rmdirSync(directory);
+      removeGroup(directory);
       this.#directories.delete(directory);
     }
   }
@@ -137,4 +138,21 @@ function findOwnGroup(controller: Controller, membership: string) {
 
 function moveProcess(pid: number, directory: string): void {
   writeFileSync(join(directory, "cgroup.procs"), `${pid}`, { flag: "r+" });
+}
+
+/** A process that is exiting cannot be moved, and keeps its group busy until it has ended. */
+function removeGroup(directory: string): void {
+  const deadlineMs = performance.now() + REMOVAL_WAIT_MS;
+  for (;;) {
+    try {
+      return rmdirSync(directory);
+    } catch (error) {
+      if (!hasCode(error, "EBUSY") || performance.now() > deadlineMs) throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+    }
+  }
+}
+
+function hasCode(error: unknown, code: string): boolean {
+  return error instanceof Error && "code" in error && error.code === code;
 }
