@@ -49,7 +49,7 @@ test.skipIf(!hasGroups)("a control group can be removed while its process is exi
 test.skipIf(!hasGroups || !hasGo)("bench:scale holds each broker to its limit", async () => {
   const args = "--only one-server --runs 1 --seconds 1 --warm-up 1".split(" ");
   const { stdout } = await promisify(execFile)(process.execPath, [main, ...args]);
-  const rows = [...stdout.matchAll(/0\.25 cores each.+ % \| +([\d.]+) \|/g)];
+  const rows = [...stdout.matchAll(/0\.25 cores each.+ ([\d.]+) \|$/gm)];
   expect(rows).toHaveLength(4);
   for (const [, cores] of rows) expect(Number(cores)).toBeLessThan(0.33);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { ControlGroup, planGroup } from "../src/scale/control-group.ts";
 import { parseScaleOptions } from "../src/scale/options.ts";
-import { describeScaling, type Sample } from "../src/scale/results.ts";
+import { describeScaling, type Sample } from "../src/scale-results.ts";
 
 describe("a control group", () => {
   const limits = { cores: 0.25, memoryBytes: 4096 };
@@ -48,6 +48,8 @@ test("each size is compared with the smallest one that has the same load and lim
   const samples = [
     ...runsOf(9, 0.1, [900, 240, 200]),
     ...runsOf(3, 0.1, [100, 10, 110]),
+    ...runsOf(3, 0.2, [10]),
+    ...runsOf(6, 0.2, [50]),
     ...runsOf(3, null, [500]),
     ...runsOf(6, null, [500]),
   ];
@@ -55,6 +57,9 @@ test("each size is compared with the smallest one that has the same load and lim
   const text = describeScaling({ ...conditions, samples }).replaceAll(/ +/g, " ");
   expect(text).toContain("| Bulk, 0.1 cores each | 9 | 240 | 200 to 900 | 80 % | 0.10 |");
   expect(text).toContain("| Bulk, no limit | 6 | 500 | 500 to 500 | 50 % |");
+  // These brokers used only half of their limit.
+  expect(text).toContain("| Bulk, 0.2 cores each | 6 | 50 | 50 to 50 | unknown |");
+  expect(text).toContain("other processes used 0.6 cores");
 });
 
 test.each([

@@ -62,7 +62,9 @@ export class ControlGroup implements Disposable {
     } catch (cause) {
       this[Symbol.dispose]();
       throw new Error(
-        `Cannot create a control group (${String(cause)}). Run as root on Linux. With cgroup v2, set BENCH_CGROUP to the directory of an empty group whose cgroup.subtree_control lists cpu and memory.`,
+        `Cannot create a control group (${String(cause)}). Run as root on Linux. ` +
+          "With cgroup v2, set BENCH_CGROUP to the directory of an empty group whose " +
+          "cgroup.subtree_control lists cpu and memory.",
         { cause },
       );
     }

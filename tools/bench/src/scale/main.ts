@@ -11,7 +11,7 @@ import { ControlGroup } from "./control-group.ts";
 import { type Experiment, loads } from "./experiments.ts";
 import { createTopics, measure } from "./measure.ts";
 import { help, parseScaleOptions, type ScaleOptions } from "./options.ts";
-import { describeScaling, resultsFileOf, type Sample } from "./results.ts";
+import { describeScaling, resultsFileOf, type Sample } from "../scale-results.ts";
 
 const root = join(import.meta.dirname, "..", "..", "..", "..");
 

@@ -6,7 +6,7 @@ import type { ClientReport } from "../versus-kafka/load-client.ts";
 import type { Broker, RunningBrokers } from "./brokers.ts";
 import { ControlGroup } from "./control-group.ts";
 import { type Experiment, partitionsPerBroker, type ScaledLoad } from "./experiments.ts";
-import type { Sample } from "./results.ts";
+import type { Sample } from "../scale-results.ts";
 
 export interface Measurement {
   /** The result of `buildClient`. */

@@ -1,7 +1,8 @@
 import { chooseByName, parseFlags, UsageError } from "../options.ts";
 import { experiments } from "./experiments.ts";
 
-export const help = `Measures how throughput grows with the number of brokers. Needs Linux, root and Go.
+export const help = `Measures how throughput grows with the number of brokers.
+It needs Linux, root and Go.
 
 Usage: npm run task bench:scale [-- options]
 

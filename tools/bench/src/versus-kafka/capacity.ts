@@ -61,25 +61,19 @@ export function costsOf(results: Results) {
 export type Costs = ReturnType<typeof costsOf>;
 
 export interface Machines {
-  readonly count: number;
   readonly cores: number;
-}
-
-/** Returns the cores that are usable, at the target utilization, while one machine is down. */
-export function usableCores({ count, cores }: Machines): number {
-  return (count - 1) * cores * utilization;
 }
 
 /**
  * Returns how many machines with this many cores are needed to supply `neededCores`, including one
  * spare. The result is at least the replication factor.
  */
-export function machinesFor(neededCores: number, { cores }: Pick<Machines, "cores">): number {
+export function machinesFor(neededCores: number, { cores }: Machines): number {
   return Math.max(replicationFactor, Math.ceil(neededCores / (cores * utilization)) + 1);
 }
 
 /** Returns how many brokers can keep a machine's cores busy, given that each has one event loop. */
-export function brokersFor({ cores }: Pick<Machines, "cores">, costs: Costs): number {
+export function brokersFor({ cores }: Machines, costs: Costs): number {
   const share = Math.max(costs.large.mainThreadShare, costs.shared.mainThreadShare);
   return Math.ceil(cores * share);
 }
@@ -92,31 +86,6 @@ export function describeCosts(costs: Costs): string {
       return [label, measured, `${rough(perCore)} ${unit}`];
     }),
   ]);
-}
-
-const clusterSizes: readonly Machines[] = [
-  { count: 3, cores: 2 },
-  { count: 3, cores: 8 },
-  { count: 6, cores: 8 },
-  { count: 12, cores: 16 },
-];
-
-/** Returns a table of the throughput of clusters of several sizes that do one kind of work. */
-export function describeClusters(costs: Costs): string {
-  const rows = clusterSizes.map((machines) => {
-    const rateOf = ({ perCore }: Cost): number => usableCores(machines) * perCore;
-    const diskMbPerS = (rateOf(costs.large) * replicationFactor) / machines.count;
-    return [
-      `${machines.count} with ${machines.cores} cores`,
-      String(brokersFor(machines, costs)),
-      `${rough(rateOf(costs.large))} MB/s`,
-      `${rough(rateOf(costs.wide))} MB/s`,
-      `${rough(rateOf(costs.shared))} per second`,
-      `${rough(diskMbPerS)} MB/s`,
-    ];
-  });
-  const rates = ["256 KiB batches", "or 16 KiB batches", "or single records"];
-  return markdownTable([["Machines", "Brokers on each", ...rates, "Each disk stores"], ...rows]);
 }
 
 const example = { writeMbPerS: 100, requestsPerS: 10_000, groups: 3, cores: 8 };

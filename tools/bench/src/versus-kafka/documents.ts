@@ -3,13 +3,8 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import {
-  costsOf,
-  describeClusters,
-  describeCosts,
-  describeExample,
-  describePartitionLimit,
-} from "./capacity.ts";
+import { describeScaling, readScaleResults } from "../scale-results.ts";
+import { costsOf, describeCosts, describeExample, describePartitionLimit } from "./capacity.ts";
 import { chartOf } from "./chart.ts";
 import { checkPublishable } from "./publishable.ts";
 import { readResults } from "./results.ts";
@@ -36,7 +31,8 @@ export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
     "tools/bench/README.md": { targets: published(targetTable(results), stallTable(results)) },
     "docs/operations/sizing.md": {
       costs: describeCosts(costs),
-      clusters: describeClusters(costs),
+      "scale-out": describeScaling(readScaleResults(root, "scale-out")),
+      "one-server": describeScaling(readScaleResults(root, "one-server")),
       example: describeExample(costs),
       "partition-limit": describePartitionLimit(costs),
     },

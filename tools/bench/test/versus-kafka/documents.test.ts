@@ -2,7 +2,6 @@ import { describe, expect, test } from "vitest";
 import {
   brokersFor,
   costsOf,
-  describeClusters,
   describeCosts,
   describeExample,
   describePartitionLimit,
@@ -23,9 +22,6 @@ describe("the capacity model", () => {
 
   test("a cluster has headroom, a spare machine, and a machine for each replica", () => {
     expect([0.1, 14, 14.1].map((needed) => machinesFor(needed, { cores: 10 }))).toEqual([3, 3, 4]);
-    expect(describeClusters(costs)).toMatch(
-      /6 with 8 cores +\| +4 \| +2,800 MB\/s \|.+\| +140,000 per second \| +1,400 MB\/s/,
-    );
   });
 
   test("the number of brokers depends on the main thread's share of the CPU time", () => {

@@ -1,6 +1,9 @@
+// This file holds the results of `bench:scale`, which the generated documents also read.
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { markdownTable } from "@sordini/sim/markdown-table";
-import { median } from "../latency.ts";
-import type { Experiment } from "./experiments.ts";
+import { median } from "./latency.ts";
 
 /** One run of one load. */
 export interface Sample {
@@ -30,15 +33,26 @@ export interface ScaleResults {
   readonly samples: readonly Sample[];
 }
 
+/** The share of its limit that the smallest size must use to serve as the baseline. */
+const saturationMin = 0.8;
+/** If other processes use more cores than this, the table carries a warning. */
+const otherCoresMax = 0.3;
+
 /** Returns the path of an experiment's published results, from the root of the repository. */
-export function resultsFileOf(name: Experiment["name"]): string {
+export function resultsFileOf(name: string): string {
   return `tools/bench/results/${name}.json`;
+}
+
+/** Reads an experiment's published results. Throws if the file is missing or is not JSON. */
+export function readScaleResults(root: string, name: string): ScaleResults {
+  return JSON.parse(readFileSync(join(root, resultsFileOf(name)), "utf8")) as ScaleResults;
 }
 
 /**
  * Returns a Markdown table of the medians, and a sentence on the conditions. "Of linear" is the
  * throughput per broker over that of the smallest size with the same load and limit. For example,
- * 100 records/s on three brokers and 240 on nine are 80 % of linear.
+ * 100 records/s on three brokers and 240 on nine are 80 % of linear. The ratio is "unknown" if the
+ * smallest size did not reach its limit, because a slow baseline would flatter the larger sizes.
  */
 export function describeScaling(results: ScaleResults): string {
   const { samples, runs, seconds, cpus, version } = results;
@@ -49,23 +63,28 @@ export function describeScaling(results: ScaleResults): string {
     ["Load", "Brokers", "Records/s", "Range", "Of linear", "Cores used by each"],
     ...[...series].flatMap(([label, own]) => rowsOf(label, own)),
   ]);
-  return `${table}\n\nThese are medians of ${runs} runs of ${seconds} s, on ${cpus} cores, at ${version}.`;
+  const conditions = `${runs} runs of ${seconds} s, on ${cpus} cores, at ${version}`;
+  const text = `${table}\n\nThese are the medians of ${conditions}.`;
+  const others = median(samples.map((run) => run.machineCores - run.brokerCores - run.clientCores));
+  if (others <= otherCoresMax) return text;
+  return `${text}\n**They are rough, because other processes used ${others.toFixed(1)} cores.**`;
 }
 
 function rowsOf(label: string, samples: readonly Sample[]): string[][] {
   const sizes = [...Map.groupBy(samples, ({ size }) => size)].toSorted(([a], [b]) => a - b);
-  let baseline: number | undefined;
+  let baseline: { perBroker: number; isSaturated: boolean } | undefined;
   return sizes.map(([size, own]) => {
     const rates = own.map(({ recordsPerS }) => recordsPerS);
     const perBroker = median(rates) / size;
-    baseline ??= perBroker;
+    const cores = median(own.map(({ brokerCores }) => brokerCores)) / size;
+    baseline ??= { perBroker, isSaturated: cores >= saturationMin * (own[0]?.limit ?? 0) };
     return [
       label,
       `${size}`,
       format(median(rates)),
       `${format(Math.min(...rates))} to ${format(Math.max(...rates))}`,
-      `${Math.round((100 * perBroker) / baseline)} %`,
-      (median(own.map(({ brokerCores }) => brokerCores)) / size).toFixed(2),
+      baseline.isSaturated ? `${Math.round((100 * perBroker) / baseline.perBroker)} %` : "unknown",
+      cores.toFixed(2),
     ];
   });
 }
