@@ -1,5 +1,6 @@
 import { backgroundOf } from "@sordini/base";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { catchUpChunkBytes } from "../src/limits.ts";
 import { DeferredPushes } from "../src/replicate/deferred-pushes.ts";
 import type { ReplicaPush } from "../src/replication-stream.ts";
 import { TestCluster } from "./cluster.ts";
@@ -66,4 +67,26 @@ test("catching up waits for background time slices, and commits do not", async (
   held.mockRestore();
   for (const task of tasks) task();
   await time.until(() => cluster.state(old).isr.length === 2);
+});
+
+test("history and live pushes take turns on a transport that every message fills", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const { time, network } = cluster;
+  const old = await cluster.topic("old", { replicas: [1] });
+  const live = await cluster.topic("live", { replicas: [1, 2] });
+  for (let i = 0; i < 6; i++) await cluster.at(1).produce(old, ["x".repeat(catchUpChunkBytes)]);
+  network.hasBackpressure = true;
+  new Mover(cluster).start(old, [1, 2]);
+  await time.advance(200);
+  for (let i = 0; i < 8; i++) {
+    const sent = cluster.at(1).send(live, ["a"]);
+    for (let drains = 0; drains < 2; drains++) {
+      cluster.at(1).send(live, ["b"]);
+      await time.advance(10);
+      network.drain();
+      await time.advance(10);
+    }
+    expect(sent.responses).toMatchObject([{ baseOffset: 3 * i }]);
+  }
+  expect(cluster.state(old).isr).toEqual([1, 2]);
 });

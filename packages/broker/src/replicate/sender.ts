@@ -98,7 +98,8 @@ export class ReplicationSender implements SenderEvents, PushSender {
   readonly #responses = new Fifo<ReplicaPush>();
   #creditBytes = 0;
   #readCount = 0;
-  #isBlocked = false;
+  /** The kind of message that has filled the transport's buffer, until that drains. */
+  #blockedBy: "live" | "background" | null = null;
   #isFlushing = false;
   #isAwaitingSlice = false;
   #isClosed = false;
@@ -133,7 +134,10 @@ export class ReplicationSender implements SenderEvents, PushSender {
   }
 
   onDrain(): void {
-    this.#isBlocked = false;
+    const blockedBy = this.#blockedBy;
+    this.#blockedBy = null;
+    // Otherwise history could fill the buffer again after every drain, and no commit would finish.
+    if (blockedBy === "background") this.#flush();
     this.#flushSoon();
   }
 
@@ -289,7 +293,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
 
   #flushSoon(): void {
     this.#catchUpSoon();
-    if (this.#isFlushing || this.#isClosed || this.#isBlocked) return;
+    if (this.#isFlushing || this.#isClosed || this.#blockedBy !== null) return;
     if (this.#responses.length === 0 && this.#queue.length === 0) return;
     this.#isFlushing = true;
     this.#options.timers.soon(() => this.#flush());
@@ -299,11 +303,11 @@ export class ReplicationSender implements SenderEvents, PushSender {
     this.#isFlushing = false;
     let pushes = 0;
     for (let i = 0; i < pushMessagesPerTickMax && pushes < entriesPerStepMax; i++) {
-      if (this.#isClosed || this.#isBlocked) return;
+      if (this.#isClosed || this.#blockedBy !== null) return;
       const message = this.#buildMessage();
       if (message.length === 0) return this.#catchUpSoon();
       pushes += message.length;
-      this.#isBlocked = !this.#options.stream.push(message);
+      if (!this.#options.stream.push(message)) this.#blockedBy = "live";
     }
     this.#flushSoon(); // Continue in the next tick, after other streams.
   }
@@ -359,11 +363,11 @@ export class ReplicationSender implements SenderEvents, PushSender {
   /** Sends background pushes until the time slice ends. Throttled partitions come last. */
   #catchUp(): void {
     do {
-      if (this.#isClosed || this.#isBlocked || this.#creditBytes <= 0) return;
+      if (this.#isClosed || this.#blockedBy !== null || this.#creditBytes <= 0) return;
       const hasBacklog = this.#backlog.hasNext;
       const message = hasBacklog ? this.#buildBacklogMessage() : this.#buildThrottledMessage();
-      if (message.length > 0) this.#isBlocked = !this.#options.stream.push(message);
-      else if (!hasBacklog) return;
+      if (message.length === 0 && !hasBacklog) return;
+      if (message.length > 0 && !this.#options.stream.push(message)) this.#blockedBy = "background";
     } while (!backgroundOf(this.#options).shouldYield());
     this.#catchUpSoon();
   }
@@ -380,8 +384,8 @@ export class ReplicationSender implements SenderEvents, PushSender {
       if (push === null) continue;
       const end = attached.followers.cursorOf(this.followerId);
       const bytes = this.#charge(push);
-      const isUrgent =
-        2 * (attached.followers.logEnd - attached.seenLogEnd) > end - push.baseOffset;
+      const producedCount = attached.followers.logEnd - attached.seenLogEnd;
+      const isUrgent = producedCount > (end - push.baseOffset) / 2;
       attached.seenLogEnd = attached.followers.logEnd;
       if (end > push.baseOffset) this.#backlog.window.onSent(attached, { end, bytes, isUrgent });
       message.push(push);
