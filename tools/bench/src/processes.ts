@@ -74,18 +74,6 @@ export async function busiestCpuPercent(
   return (Math.max(...(used as number[])) / seconds) * 100;
 }
 
-/** Returns the average number of cores that the processes use together during `work`. */
-export async function coresOf(
-  pids: readonly number[],
-  work: () => Promise<unknown>,
-): Promise<number | null> {
-  const before = pids.map(cpuSecondsOf);
-  const startedMs = performance.now();
-  await work();
-  const used = sum(before.map((from, index) => secondsSince(pids[index] as number, from)));
-  return used === null ? null : (used * 1000) / (performance.now() - startedMs);
-}
-
 function secondsSince(pid: number, before: number | null): number | null {
   const now = cpuSecondsOf(pid);
   return now === null || before === null ? null : now - before;

@@ -44,12 +44,6 @@ export interface ClientReport {
   readonly maxMs?: number;
 }
 
-/** Runs a load once, on a new topic. Rejects if the client fails. */
-export async function measureLoad(load: Load, options: LoadRun): Promise<Metrics> {
-  await using runner = loadRunner(load, options);
-  return await runner.run();
-}
-
 /** Returns a runner that prepares a topic for each run, or only once if the load keeps it. */
 export function loadRunner(fullLoad: Load, options: LoadRun): Runner {
   const load = scaled(fullLoad, options.settings.scale);
