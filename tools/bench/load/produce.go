@@ -24,8 +24,18 @@ const (
 
 // runFill writes the history that another mode needs. Each key appears twice.
 func runFill(job Job, meter *Meter) {
-	producer := newLightClient(job, kgo.ProducerBatchMaxBytes(int32(job.BatchBytes)),
-		kgo.ProducerLinger(bulkLinger), kgo.MaxBufferedRecords(fillBufferRecords))
+	options := []kgo.Opt{
+		kgo.ProducerBatchMaxBytes(int32(job.BatchBytes)),
+		kgo.ProducerLinger(bulkLinger),
+		kgo.MaxBufferedRecords(fillBufferRecords),
+	}
+	// Kafka handles one request of a connection at a time, so waiting for the followers after each
+	// tiny batch would take minutes. The caller waits for them once, at the end.
+	if len(describeTopic(newClient(job), job.Topic).Partitions[0].Replicas) > 1 {
+		options = append(options, kgo.RequiredAcks(kgo.LeaderAck()), kgo.DisableIdempotentWrite(),
+			kgo.MaxProduceRequestsInflightPerBroker(20))
+	}
+	producer := newLightClient(job, options...)
 	value := randomValue(job)
 	acknowledged := func(_ *kgo.Record, err error) { check("fill the topic", err) }
 	meter.Measure(func() {

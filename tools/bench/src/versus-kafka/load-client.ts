@@ -126,7 +126,11 @@ async function prepareTopics(load: Load, options: LoadRun): Promise<Topics> {
   const topic = await create(load);
   const bystanderTopic =
     load.unit === undefined ? undefined : await create({ partitions: 3, replicationFactor: 3 });
-  if ((load.fillRecords ?? 0) > 0) await runClient({ ...load, mode: "fill" }, { topic }, options);
+  if ((load.fillRecords ?? 0) > 0) {
+    await runClient({ ...load, mode: "fill" }, { topic }, options);
+    // A last record with acks=all proves that the followers have the whole history.
+    await untilWritable(cluster, { name: topic, partitions: load.partitions });
+  }
   const kept = stack.move();
   return { topic, bystanderTopic, [Symbol.asyncDispose]: () => kept.disposeAsync() };
 }
