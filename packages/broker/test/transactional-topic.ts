@@ -64,6 +64,13 @@ export class TransactionalTopic {
     return this.#append(builder.build({ crc32c, producer }));
   }
 
+  /** Writes one batch with a record for each timestamp. */
+  writeTimestamps(timestamps: readonly number[]): Promise<void> {
+    const builder = new BatchBuilder({ bytesMax: 1 << 20 });
+    for (const timestamp of timestamps) builder.append({ key: "k", value: "v" }, timestamp);
+    return this.#append(builder.build({ crc32c }));
+  }
+
   end(producerId: number, result: TransactionResult): Promise<void> {
     const marker = { producerId, producerEpoch: 0, result, coordinatorEpoch: 0 };
     return this.#append(buildMarkerBatch(marker, { timestamp: 1000, crc32c }));

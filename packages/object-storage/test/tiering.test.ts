@@ -60,6 +60,19 @@ test("fetches, offsets and backlogs cover both tiers", async () => {
   expect(await topic.offsets(-3, 0, 4000)).toEqual([26, 25, -1]);
 });
 
+test.each(["local", "remote"])("a deleted %s record has no largest timestamp", async (tier) => {
+  const topic = await TieredTopic.create([1]);
+  await topic.writeTimestamps([9000, 1000, 5000, 5000, 1000]);
+  await topic.writeTimestamps([2000, 5000, 1000, 3000]);
+  if (tier === "remote") await topic.offload();
+  const found: (number | string)[] = [];
+  for (const logStart of [1, 3, 4, 7]) {
+    await topic.deleteBelow(logStart);
+    found.push(...(await topic.offsets(-3)));
+  }
+  expect(found).toEqual([2, 3, 6, 8]);
+});
+
 test("total retention that waits for the store does not delay local retention", async () => {
   const { topic, time } = await start([1]);
   const read = vi.spyOn(RemoteReader.prototype, "run").mockReturnValue(new Promise(() => {}));

@@ -60,6 +60,8 @@ export interface FindQuery {
   readonly kind: "find";
   readonly timestampMs: Millis;
   readonly offsetMin: Offset;
+  /** If true, the result is the first of the matching records with the largest timestamp. */
+  readonly findsLargest?: boolean;
   /** If true, malformed headers in a visited record fail the query. */
   readonly parsesHeaders?: boolean;
 }
@@ -205,14 +207,17 @@ function queryRecords(
 function find(
   recordBytes: Uint8Array,
   header: BatchHeader,
-  { timestampMs, offsetMin, parsesHeaders }: FindQuery,
+  { timestampMs, offsetMin, findsLargest, parsesHeaders }: FindQuery,
 ): FoundRecord {
+  let found = { offset: -1, timestampMs: -1 };
   for (const record of iterateRecords(recordBytes, header)) {
     const { offset, timestamp } = record;
     if (parsesHeaders === true) record.readHeaders();
-    if (offset >= offsetMin && timestamp >= timestampMs) return { offset, timestampMs: timestamp };
+    if (offset < offsetMin || timestamp < timestampMs) continue;
+    if (findsLargest !== true) return { offset, timestampMs: timestamp };
+    if (timestamp > found.timestampMs) found = { offset, timestampMs: timestamp };
   }
-  return { offset: -1, timestampMs: -1 };
+  return found;
 }
 
 /** Returns true if the query has to compress, which costs several times more than decompressing. */

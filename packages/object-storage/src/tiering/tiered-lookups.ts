@@ -123,7 +123,8 @@ export async function findOffsetByTime(
     const { extents } = await log.manifest(pointer);
     const atLeastMs = Math.max(0, local?.timestampMs ?? 0);
     const largestMs = await largestTimestampIn(extents, search, atLeastMs - 1);
-    return largestMs < atLeastMs ? null : findFirst(search, largestMs, true);
+    if (typeof largestMs !== "number") return largestMs;
+    return largestMs < atLeastMs ? null : findFirst(search, largestMs);
   };
   return checkRetained(leader, (await reader.run(leader, find, timeoutMs)) ?? local);
 }
@@ -133,14 +134,10 @@ function checkRetained({ logStart, name }: ColdLeader, found: Found): Found {
   return failure("OFFSET_NOT_AVAILABLE", `Records of ${name} were deleted during the lookup`);
 }
 
-/**
- * Finds the first remote record at or after a timestamp. With `trustsHeader`, a batch that reaches
- * the timestamp matches even if no record of it does.
- */
+/** Finds the first remote record at or after a timestamp. */
 async function findFirst(
   search: Search,
   timestampMs: Millis,
-  trustsHeader = false,
 ): Promise<Found> {
   const { log, pointer, inspector, end } = search;
   const from = pointer.logStart;
@@ -157,7 +154,7 @@ async function findFirst(
       }
       if (found.offset >= 0) return found;
       // Only the first batch can owe its timestamp to a deleted record.
-      if (trustsHeader || baseOffset >= from) return byHeader;
+      if (baseOffset >= from) return byHeader;
     }
   }
   return null;
@@ -171,7 +168,7 @@ async function largestTimestampIn(
   extents: readonly Extent[],
   search: Search,
   knownMs: Millis,
-): Promise<Millis> {
+): Promise<Millis | Failure> {
   const { log, pointer, end } = search;
   const start = pointer.logStart;
   let largestMs = knownMs;
@@ -179,16 +176,36 @@ async function largestTimestampIn(
     if (extent.to <= start || extent.from >= end || extent.maxTimestampMs <= largestMs) continue;
     if (extent.from >= start && extent.to <= end) largestMs = extent.maxTimestampMs;
     else if (extent.level > 0) {
-      largestMs = await largestTimestampIn(await log.readPage(extent), search, largestMs);
+      const found = await largestTimestampIn(await log.readPage(extent), search, largestMs);
+      if (typeof found !== "number") return found;
+      largestMs = found;
     } else {
       const wanted = { from: Math.max(start, extent.from), timestampMs: largestMs + 1 };
       for await (const location of log.locate(pointer, wanted)) {
         if (location.from >= Math.min(end, extent.to)) break;
-        for (const { batch } of batchesIn(await log.download(location), search)) {
-          largestMs = Math.max(largestMs, batch.header.maxTimestamp);
-        }
+        const found = await largestTimestampOf(await log.download(location), search);
+        if (typeof found !== "number") return found;
+        largestMs = Math.max(largestMs, found);
       }
     }
+  }
+  return largestMs;
+}
+
+/** If the log starts inside a batch, that batch's header may have a deleted record's timestamp. */
+async function largestTimestampOf(block: RemoteBlock, search: Search): Promise<Millis | Failure> {
+  const { inspector, pointer } = search;
+  const offsetMin = pointer.logStart;
+  const query = { kind: "find", timestampMs: 0, offsetMin, findsLargest: true } as const;
+  let largestMs = -1;
+  for (const { bytes, batch } of batchesIn(block, search)) {
+    let timestampMs = batch.header.maxTimestamp;
+    if (batch.header.baseOffset < offsetMin) {
+      const kept = await inspector.inspect(opaqueBatch(bytes, batch), query, "remote lookups");
+      if (!isFailure<FoundRecord>(kept)) timestampMs = kept.timestampMs;
+      else if (kept.error === "THROTTLING_QUOTA_EXCEEDED") return kept;
+    }
+    largestMs = Math.max(largestMs, timestampMs);
   }
   return largestMs;
 }

@@ -55,7 +55,7 @@ export class TimeLookup {
     for (let inspections = 1; ; inspections++) {
       const batch = await this.#firstBatch({ timestampMs, end }, start);
       if (batch === null) return null;
-      const found = await this.#inspect(batch, timestampMs);
+      const found = await this.#inspect(batch, { timestampMs });
       if (isFailure<FoundRecord>(found)) {
         return found.error === "THROTTLING_QUOTA_EXCEEDED" ? found : this.#byHeader(batch);
       }
@@ -67,18 +67,35 @@ export class TimeLookup {
     }
   }
 
-  /**
-   * Returns the first record with the largest timestamp below `end`. It binary-searches for the
-   * largest timestamp that a batch reaches. The first probe is the largest timestamp of the
-   * segments, which succeeds unless that record is at or beyond `end`.
-   */
+  /** Returns the first record with the largest timestamp below `end`. */
   async findLargest(end: Offset): Promise<TimedOffset | null | Failure> {
+    let newest = await this.#newestBatch(this.#log.logStart, end);
+    if (newest !== null && newest.baseOffset < this.#log.logStart) {
+      // The log starts inside this batch, so its header may have a deleted record's timestamp.
+      const kept = await this.#inspect(newest, { timestampMs: 0, findsLargest: true });
+      if (isFailure<FoundRecord>(kept)) {
+        return kept.error === "THROTTLING_QUOTA_EXCEEDED" ? kept : this.#byHeader(newest);
+      }
+      newest = await this.#newestBatch(newest.nextOffset, end);
+      const isVisible = kept.offset >= 0 && kept.offset < end;
+      if (isVisible && kept.timestampMs >= (newest?.maxTimestamp ?? 0)) return kept;
+    }
+    if (newest === null) return null;
+    const found = await this.find({ timestampMs: newest.maxTimestamp, end });
+    return found ?? this.#byHeader(newest);
+  }
+
+  /**
+   * Binary-searches for the largest timestamp that a batch reaches. The first probe is the largest
+   * timestamp of the segments, which succeeds unless that batch is outside the range.
+   */
+  async #newestBatch(start: Offset, end: Offset): Promise<TimedBatch | null> {
     let low = 0;
     let high = this.#largestPossible(end);
     let probe = high;
     let newest: TimedBatch | null = null;
     while (low <= high) {
-      const batch = await this.#firstBatch({ timestampMs: probe, end }, this.#log.logStart);
+      const batch = await this.#firstBatch({ timestampMs: probe, end }, start);
       if (batch === null) high = probe - 1;
       else {
         newest = batch;
@@ -86,9 +103,7 @@ export class TimeLookup {
       }
       probe = low + Math.floor((high - low) / 2);
     }
-    if (newest === null) return null;
-    const found = await this.find({ timestampMs: newest.maxTimestamp, end });
-    return found ?? this.#byHeader(newest);
+    return newest;
   }
 
   #largestPossible(end: Offset): number {
@@ -128,11 +143,11 @@ export class TimeLookup {
     }
   }
 
-  #inspect({ bytes }: TimedBatch, timestampMs: number) {
+  #inspect({ bytes }: TimedBatch, wanted: { timestampMs: number; findsLargest?: boolean }) {
     try {
       const header = readBatchHeader(bytes, 0);
       const batch = opaqueBatch(bytes, { position: 0, header });
-      const query = { kind: "find", timestampMs, offsetMin: this.#log.logStart } as const;
+      const query = { kind: "find", ...wanted, offsetMin: this.#log.logStart } as const;
       return this.#inspector.inspect(batch, query, lookupCaller);
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error;
