@@ -215,6 +215,8 @@ export interface PartitionLog {
   readonly tombstones: TombstoneSummary | null;
   /** Rolls the active segment if it has records below `offset`, so that they can be cleaned. */
   sealBelow(offset: Offset): void;
+  /** Seals the active segment if it has records and is older than `max.compaction.lag.ms`. */
+  sealOverdue(): void;
   /**
    * Returns the range that a pass would clean below `lastStable`. Returns null if the log cannot
    * be cleaned now, or if nothing is dirty and the pass is not forced.
@@ -299,10 +301,7 @@ export interface CleaningOptions extends CleaningScope {
   readonly mapBytesMax: number;
   /** The secret for hashing keys. It must be random, and new for each pass. */
   readonly secret: HashSecret;
-  /**
-   * Throttles the pass. Resolves to true once `bytes` more may be read or written, or to false if
-   * the pass must stop.
-   */
+  /** Resolves to true once `bytes` more may be read or written, or to false to stop the pass. */
   readonly pace: (bytes: number) => Promise<boolean>;
 }
 

@@ -250,6 +250,7 @@ function partWorthCleaning({ log, isBusy, producers }: Partition): DirtyPart | n
   const compaction = log?.config.compaction ?? null;
   const lastStable = producers?.lastStable;
   if (log === null || compaction === null || lastStable === undefined || isBusy) return null;
+  log.sealOverdue(); // An idle log has no append that would roll it.
   const part = log.dirtyPart(lastStable);
   if (part === null) return null;
   return part.isOverdue || dirtyRatioOf(part) > compaction.dirtyRatioMin ? part : null;

@@ -61,6 +61,13 @@ export class LogCompactor implements CleanedLog<Segment> {
     if (segments.active.baseOffset < offset && segments.active.sizeBytes > 0) segments.roll();
   }
 
+  /** See `PartitionLog.sealOverdue`. */
+  sealOverdue(): void {
+    const { segments, config, logEnd } = this.#contents;
+    const ageMs = this.#shared.clock.wallMs() - segments.active.createdMs;
+    if (config.compaction !== null && ageMs > config.compaction.maxLagMs) this.sealBelow(logEnd);
+  }
+
   /** Cleans `part`. Resolves to null if the pass was stopped or another one is running. */
   clean(part: DirtyPart, options: CleaningOptions): Promise<CleaningReport | null> {
     const pass = new CleaningPass(this.#shared, this, options);

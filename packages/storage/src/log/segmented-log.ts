@@ -265,6 +265,10 @@ export class SegmentedLog implements PartitionLog {
     if (this.online && !this.#truncator.isTruncating) this.#compactor.sealBelow(offset);
   }
 
+  sealOverdue(): void {
+    if (this.online && !this.#truncator.isTruncating) this.#compactor.sealOverdue();
+  }
+
   dirtyPart(lastStable: Offset, scope: CleaningScope = {}): DirtyPart | null {
     if (!this.online || this.#truncator.isTruncating) return null;
     return this.#compactor.dirtyPart(lastStable, scope);
