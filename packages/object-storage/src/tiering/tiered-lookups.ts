@@ -135,10 +135,7 @@ function checkRetained({ logStart, name }: ColdLeader, found: Found): Found {
 }
 
 /** Finds the first remote record at or after a timestamp. */
-async function findFirst(
-  search: Search,
-  timestampMs: Millis,
-): Promise<Found> {
+async function findFirst(search: Search, timestampMs: Millis): Promise<Found> {
   const { log, pointer, inspector, end } = search;
   const from = pointer.logStart;
   const query = { kind: "find", timestampMs, offsetMin: from } as const;
