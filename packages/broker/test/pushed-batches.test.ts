@@ -86,7 +86,7 @@ test("the header of a batch that is not parsed is still checked", () => {
 const series = fc.record({
   id: fc.integer({ min: -1, max: 2 }),
   epoch: fc.nat(1),
-  count: fc.integer({ min: 1, max: 8 }),
+  count: fc.integer({ min: 1, max: 14 }),
   kind: fc.constantFrom("plain", "transactional", "empty", "unsequenced", "commit", "abort"),
 });
 
@@ -101,14 +101,14 @@ function stateAfter(bytes: Uint8Array, batches: Iterable<LocatedBatch>) {
 test("I28: the selected batches give the same producer state as all batches", () => {
   const logs = fc.array(series, { minLength: 1, maxLength: 25, size: "max" });
   fc.assert(
-    fc.property(logs, (log) => {
+    fc.property(logs, fc.integer({ min: 1, max: 120 }), (log, batchesPerPush) => {
       const batches = log.flatMap(({ id, epoch, count, kind }, index) => {
         if (kind === "commit" || kind === "abort") {
           const marker = { producerId: id, producerEpoch: epoch, coordinatorEpoch: index };
           return [buildMarkerBatch({ ...marker, result: kind }, { timestamp: 1, crc32c })];
         }
         return Array.from({ length: count }, (_, i) => {
-          const baseSequence = kind === "unsequenced" ? -1 : 8 * index + i;
+          const baseSequence = kind === "unsequenced" ? -1 : 14 * index + i;
           const stamp = { id, epoch, baseSequence, isTransactional: kind !== "plain" };
           return batchOf(stamp, (view) =>
             view.setInt32(recordCountAtByte, kind === "empty" ? 0 : 1),
@@ -116,8 +116,12 @@ test("I28: the selected batches give the same producer state as all batches", ()
         });
       });
       const bytes = joined(batches);
-      const { producerBatches } = validate(bytes) as PushedRecordSet;
-      expect(stateAfter(bytes, producerBatches)).toEqual(stateAfter(bytes, iterateBatches(bytes)));
+      const starts = [...iterateBatches(bytes)].filter((_, i) => i % batchesPerPush === 0);
+      const selected = starts.flatMap(({ position: start }, i) => {
+        const push = validate(bytes.subarray(start, starts[i + 1]?.position)) as PushedRecordSet;
+        return push.producerBatches.map((each) => ({ ...each, position: start + each.position }));
+      });
+      expect(stateAfter(bytes, selected)).toEqual(stateAfter(bytes, iterateBatches(bytes)));
     }),
   );
 });
