@@ -1,8 +1,20 @@
 import { expect, test } from "vitest";
 import { LogCorruptError, type PartitionLog } from "../src/index.ts";
+import type { SegmentedLog } from "../src/log/segmented-log.ts";
 import { cleaningUpTo, compaction, openUntailed } from "./cleaning-world.ts";
 import { path, withFileChanged } from "./corruption-world.ts";
-import { appendMany, batchAt, createLog, logId, memoryFiles, readAll, TestClock } from "./world.ts";
+import {
+  appendMany,
+  batchAt,
+  createLog,
+  logId,
+  memoryFiles,
+  config,
+  openOn,
+  readAll,
+  recordSetAt,
+  TestClock,
+} from "./world.ts";
 
 const batchBytes = batchAt(0).length;
 const indexPath = path.replace(/log$/, "index");
@@ -100,6 +112,33 @@ test("a changed leader epoch below the log start needs no other replica", async 
   files.corrupt(path, { position: 4 * batchBytes + 15, value: 1 });
   expect(await log.integrity.repair((await verify(log))[0]!, [])).toBe(true);
   expect(await read(log, 6)).toMatchObject({ nextOffset: 16 });
+});
+
+test("deleted batches are not blamed for a replaced batch in their block", async () => {
+  const [{ log, misdirect }, other] = [await replica(), await replica()];
+  for (const each of [log, other.log]) await each.raiseLogStart(6);
+  misdirect(7);
+  await expectRepair(log, other.log);
+});
+
+test("batches that are copied again after a power loss need not have the same bytes", async () => {
+  const { log, files, directory } = await replica();
+  await directory.close();
+  const synced = withFileChanged(files, {});
+  const grow = async (on: typeof files, timestamp: number) => {
+    const opened = await openOn(on, { config: { ...config, segmentBytesMax: 1 << 20 } });
+    const grown = opened.directory.get(log.id) as SegmentedLog;
+    grown.append(recordSetAt(16, { timestamp }));
+    await opened.directory.flush();
+    return grown;
+  };
+  // A checkpoint stores the index after its sync, and appends continue in between.
+  await (await grow(files, 1)).contents.segments.active.index.store();
+  // The append is lost but the index survives. Meanwhile, the leader's cleaner changes the batch.
+  const recovered = withFileChanged(synced, { [indexPath]: files.bytesOf(indexPath) });
+  await grow(recovered, 2);
+  const restarted = await openUntailed(recovered.kill(), new TestClock());
+  expect(await verify(restarted.directory.get(log.id)!)).toEqual([]);
 });
 
 test("the operator of a single replica can accept the batches", async () => {

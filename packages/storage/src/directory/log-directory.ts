@@ -428,6 +428,7 @@ export class DiskLogDirectory implements LogDirectory {
    */
   async #closeCleanly(): Promise<void> {
     await this.#shared.commits.close();
+    await this.#checkpointer.runLast({ isClean: this.#marksCleanShutdown });
     // The index of an active segment is stored for the next start, unless it is cheap to rebuild.
     const { indexedBytesMin } = this.#shared.limits;
     const indexed = [...this.#logs.values()]
@@ -435,7 +436,6 @@ export class DiskLogDirectory implements LogDirectory {
       .filter((segment) => segment.isSealed || segment.writtenBytes >= indexedBytesMin)
       .filter((segment) => segment.index.unstoredBytes > 0);
     await inParallel(indexed.values(), lastCheckpointSyncsMax, (segment) => segment.index.store());
-    await this.#checkpointer.runLast({ isClean: this.#marksCleanShutdown });
   }
 
   async #create(id: LogId, config: LogConfig): Promise<PartitionLog> {

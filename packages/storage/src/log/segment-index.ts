@@ -29,6 +29,7 @@ interface IndexedSegment extends ScannedFile {
   readonly baseOffset: Offset;
   readonly sizeBytes: number;
   readonly writtenBytes: number;
+  readonly syncedBytes: number;
   readonly isSealed: boolean;
   readonly indexPath: string;
   identity: number;
@@ -250,8 +251,8 @@ export class SegmentIndex {
   }
 
   /**
-   * Returns the stored parts before `end`. The file may describe batches that a power loss has
-   * removed. It is therefore used only if it ends at the same offset, leader epoch and position,
+   * Returns the stored parts before `end`. In a copied directory, the file may be ahead of the
+   * segment. It is therefore used only if it ends at the same offset, leader epoch and position,
    * or if its last block is still in the segment. Either identifies all earlier batches (I20).
    */
   async #readFile(end: IndexPoint = this.#last.end): Promise<readonly BlockIndex[]> {
@@ -268,14 +269,18 @@ export class SegmentIndex {
     return areBlocksIntact(block, bytes, this.#shared.crc32c) ? parts : [];
   }
 
+  /**
+   * Stores only synced blocks. A batch that a power loss removes can return with the same offsets,
+   * leader epoch and size but other bytes, if the leader's cleaner has rewritten it meanwhile.
+   */
   async #write(): Promise<void> {
     const path = this.#segment.indexPath;
     try {
       await this.#load();
-      const { identity, writtenBytes, sizeBytes } = this.#segment;
-      const parts = partsUpTo(this.#parts, writtenBytes);
+      const { identity, syncedBytes, sizeBytes } = this.#segment;
+      const parts = partsUpTo(this.#parts, syncedBytes);
       const epoch = this.#epochBefore(parts.at(-1)?.end.offset ?? 0);
-      this.#unstoredBytes = sizeBytes - writtenBytes;
+      this.#unstoredBytes = sizeBytes - syncedBytes;
       await writeIndexFile(this.#shared, path, { identity, epoch, parts });
     } catch (error) {
       if (!(error instanceof FileError)) throw error;

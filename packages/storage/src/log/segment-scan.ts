@@ -176,11 +176,16 @@ export async function* scanBlocks(
 }
 
 /**
- * Decides which valid batches of a block have changed. Those below the log start are the likely
- * cause, because their leader epochs cannot be checked. Their repair needs no other replica.
+ * Decides which valid batches of a block have changed. The leader epochs of those below the log
+ * start cannot be checked, so one that differs from the first retained batch's is the likely cause.
+ * The repair of deleted batches needs no other replica.
  */
 function blame(batches: ScannedBatch[], logStart: Offset): (ScannedBatch | CorruptBytes)[] {
-  const lastDeleted = batches.findLastIndex(({ nextOffset }) => nextOffset <= logStart);
+  const retained = batches.find(({ nextOffset }) => nextOffset > logStart);
+  const epoch = retained && leaderEpochAt(retained.bytes, 0);
+  const deleted = batches.filter(({ nextOffset }) => nextOffset <= logStart);
+  const isExplained = deleted.some(({ bytes }) => leaderEpochAt(bytes, 0) !== epoch);
+  const lastDeleted = isExplained ? deleted.length - 1 : -1;
   const { offset: from, position } = batches[0] as ScannedBatch;
   const last = batches.at(lastDeleted) as ScannedBatch;
   const sizeBytes = last.position + last.sizeBytes - position;

@@ -29,6 +29,8 @@ export class Segment implements CommittedSegment {
   sizeBytes: number;
   /** The bytes that have been written to the operating system. */
   writtenBytes: number;
+  /** The bytes that were synced or recovered. Only a truncation can remove them. */
+  syncedBytes: number;
   maxTimestamp: Millis;
   /** The monotonic time of the last append. After a restart it is the time of opening. */
   #appendedAtMs: Millis;
@@ -69,6 +71,7 @@ export class Segment implements CommittedSegment {
     this.generation = options.state.generation;
     this.sizeBytes = sizeBytes;
     this.writtenBytes = sizeBytes;
+    this.syncedBytes = sizeBytes;
     this.maxTimestamp = maxTimestamp;
     this.#appendedAtMs = shared.clock.monotonicMs();
     this.exists = options.exists;
@@ -141,7 +144,9 @@ export class Segment implements CommittedSegment {
   async sync(): Promise<void> {
     if (!this.isDirty) return;
     this.isDirty = false; // A write that completes during the sync sets this again.
+    const { writtenBytes, revision } = this;
     await this.#shared.cache.use(this.path, (file) => file.sync());
+    if (this.revision === revision) this.syncedBytes = writtenBytes;
   }
 
   /** Reports that the file has been written up to `writtenBytes`. */
@@ -158,6 +163,7 @@ export class Segment implements CommittedSegment {
     this.isDirty = true;
     this.sizeBytes = sizeBytes;
     this.writtenBytes = sizeBytes;
+    this.syncedBytes = Math.min(this.syncedBytes, sizeBytes);
     this.revision += 1;
     this.isSuspect ||= this.corruptBytes.length > 0;
     this.corruptBytes = [];

@@ -315,8 +315,7 @@ class LogRecovery {
     }
     const createdMs = known?.createdMs ?? undatedMs;
     // A segment that has only grown keeps its identity, and with it the stored part of its index.
-    const isKept = this.#plan.truncation === null || known?.sizeBytes === position;
-    const identity = isKept ? (known?.identity ?? 0) : 0;
+    const identity = this.#plan.truncation === null ? (known?.identity ?? 0) : 0;
     this.#scanned.set(segmentBase, {
       baseOffset: segmentBase,
       sizeBytes: position,
