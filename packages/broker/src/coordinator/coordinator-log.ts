@@ -164,13 +164,17 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
     try {
       const request = { offset: this.#replayedEnd, bytesMax: coordinatorReplayBytesPerTick, end };
       const read = this.#leader.read(request);
-      if (!(read instanceof Promise)) return this.#apply(read, end);
+      if (!(read instanceof Promise)) {
+        if (this.#apply(read, end)) this.#inNextStep(() => this.#replayCommitted());
+        return;
+      }
       this.#isReading = true;
       void read.then(
-        (result) => {
-          this.#isReading = false;
-          if (!this.#isStopped) this.#apply(result, end);
-        },
+        // After a restart, the reads of all 50 shards can complete in the same tick.
+        (result) =>
+          this.#inNextStep(() => {
+            if (this.#apply(result, end)) this.#replayCommitted();
+          }),
         (error: unknown) => this.#onReadError(error),
       );
     } catch (error) {
@@ -178,21 +182,26 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
     }
   }
 
-  #apply({ recordSets, nextOffset }: ReadResult, end: Offset): void {
+  /** Returns true if more committed records remain. */
+  #apply({ recordSets, nextOffset }: ReadResult, end: Offset): boolean {
     try {
       for (const batches of recordSets) this.#image = this.#options.replay(this.#image, batches);
     } catch (error) {
-      return this.#onReadError(error);
+      this.#onReadError(error);
+      return false;
     }
     // If `end` lies in a gap left by compaction, the read is empty until the next commit.
     const seenEnd = nextOffset > this.#replayedEnd ? nextOffset : end;
     this.#replayedEnd = nextOffset;
     this.#reportProgress();
-    if (seenEnd >= this.#leader.highWatermark) return;
+    return seenEnd < this.#leader.highWatermark;
+  }
+
+  #inNextStep(step: () => void): void {
     this.#isReading = true;
     this.#options.steps.enqueue(this, () => {
       this.#isReading = false;
-      this.#replayCommitted();
+      if (!this.#isStopped) step();
     });
   }
 
