@@ -113,6 +113,7 @@ async function restart({ cluster, address, members, historyEnd }: BigNode): Prom
   const sinceKill = (): number => rounded((performance.now() - killedMs) / 1000);
   await cluster.node(1).start();
   const servingSeconds = sinceKill();
+  const startUpStallMs = rounded(stalls.take());
   const reads = Array.from({ length: history.partitions }, async (_, partition) => {
     for (const offset of [Math.floor(historyEnd / 2), historyEnd - 1]) {
       if (await hasRecordsAt(address, { topic: history.name, partition, offset })) continue;
@@ -123,7 +124,7 @@ async function restart({ cluster, address, members, historyEnd }: BigNode): Prom
     Promise.all(reads).then(sinceKill),
     untilBalanced(members).then(sinceKill),
   ]);
-  print({ servingSeconds, historySeconds, groupsSeconds });
+  print({ servingSeconds, historySeconds, groupsSeconds, startUpStallMs });
 }
 
 function untilBalanced(members: readonly Member[]): Promise<void> {
