@@ -25,7 +25,9 @@ export function toProgressMessage(report: ProgressReport | undefined): ProgressM
 
 /** Copies field by field, because spreading a decoded message loses its inherited defaults. */
 export function toProgressReport(
-  message: (Omit<ProgressMessage, keyof ProgressReport> & Omit<ProgressReport, "disk">) | null,
+  message:
+    | (Omit<ProgressMessage, keyof ProgressReport> & Omit<ProgressReport, "disk" | "sync">)
+    | null,
 ): ProgressReport | undefined {
   if (message === null) return undefined;
   return {
