@@ -14,7 +14,7 @@ const sliceMsMax = 5;
 /** On a saturated event loop, background work gets 1 ms for every 3 ms of other work. */
 const foregroundWeight = 3;
 /** This ends a slice in the simulator, where time stands still while code runs. */
-const stepsPerSliceMax = 1_000;
+const stepsPerSliceMax = 128;
 const tasksPerSliceMax = 64;
 
 const schedulers = new WeakMap<Timers, BackgroundScheduler>();

@@ -82,7 +82,7 @@ test("a job yields even if time stands still", async () => {
   const loop = new Loop();
   const job = loop.startJob(0);
   await loop.run({ ticks: 2 });
-  expect(job.steps).toBe(2_000);
+  expect(job.steps).toBe(256);
 });
 
 test("short tasks share a slice in order, and then leave nothing scheduled", async () => {
