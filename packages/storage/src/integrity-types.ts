@@ -57,7 +57,7 @@ export interface CorruptRange {
   readonly blocksReads: boolean;
   /** True if the disk has returned an error instead of wrong bytes. That may be temporary. */
   readonly isUnreadable: boolean;
-  /** True if it has batches that are valid by themselves, but are not those that were written. */
+  /** True if it has batches that are valid by themselves, but may not be the written ones. */
   readonly hasValidBatches?: true;
 }
 

@@ -34,7 +34,11 @@ async function replica(options = {}) {
   const misdirect = (offset: number) =>
     write(offset * batchBytes, batchAt(offset, { timestamp: 7 }));
   const tear = (offset: number) => write(offset * batchBytes, new Uint8Array(30));
-  return { files, directory: opened.directory, log, misdirect, tear };
+  const flip = (offset: number, at: number) => {
+    const position = offset * batchBytes + at;
+    files.corrupt(path, { position, value: files.bytesOf(path)[position]! ^ 1 });
+  };
+  return { files, directory: opened.directory, log, flip, misdirect, tear };
 }
 
 const read = async (log: PartitionLog, offset: number) =>
@@ -89,6 +93,39 @@ test("a repair that rewrites the segment also restores the replaced batches", as
   misdirect(5);
   misdirect(13);
   await expectRepair(log, (await replica()).log);
+});
+
+test.each([
+  ["a corrupt base offset", 7, 7],
+  ["a corrupt record", 7, 65],
+  ["a deleted batch of another epoch", 4, 15],
+])("%s does not hide a replaced batch in its block", async (_, offset, at) => {
+  const [{ log, misdirect, flip }, other] = [await replica(), await replica()];
+  for (const each of [log, other.log]) await each.raiseLogStart(5);
+  misdirect(5);
+  flip(offset, at);
+  expect((await log.integrity.readRange({ from: 5, to: 6, epoch: 0 })).batches).toHaveLength(0);
+  await expect(log.truncateTo(6)).rejects.toThrow(LogCorruptError);
+  await expectRepair(log, other.log);
+});
+
+test("a flip in any byte of a batch leaves the rest of its block confirmed", async () => {
+  const { log, flip } = await replica();
+  for (let at = 0; at < batchBytes; at++) {
+    flip(5, at);
+    expect(await verify(log)).toMatchObject([{ from: 5, to: 6 }]);
+    flip(5, at);
+  }
+});
+
+test("a rewrite does not keep a batch that was replaced after the verification", async () => {
+  const [{ log, misdirect, flip }, other] = [await replica(), await replica()];
+  for (const each of [log, other.log]) await each.raiseLogStart(2);
+  flip(1, 65);
+  const [range] = await verify(log);
+  misdirect(9);
+  expect(await log.integrity.repair(range!, [])).toBe(false);
+  await expectRepair(log, other.log);
 });
 
 test("only the block with a replaced batch is copied", async () => {

@@ -197,8 +197,8 @@ export class RangeRepairer {
 function describeCorruption({ path, position, from, to, hasValidBatches }: CorruptRange): string {
   if (hasValidBatches !== true) return `${path} has no valid batch at byte ${position}`;
   return (
-    `${path} has valid batches at offsets ${from} to ${to - 1} that differ from those that were ` +
-    "written. `sordini log repair` keeps them, so check these records first"
+    `${path} has valid batches at offsets ${from} to ${to - 1} that may differ from those ` +
+    "that were written. `sordini log repair` keeps them, so check these records first"
   );
 }
 

@@ -9,15 +9,11 @@ import {
   rangeOf,
   type ReadBlocks,
 } from "../indexes/block-index.ts";
+import { scanBlock } from "./block-scan.ts";
 import type { LogContents } from "./log-contents.ts";
 import type { LogView } from "./log-views.ts";
 import type { Segment } from "./segment.ts";
-import {
-  type ExpectedSegment,
-  type IntactBatches,
-  readIntactBatches,
-  scanBlocks,
-} from "./segment-scan.ts";
+import { type ExpectedSegment, type IntactBatches, readIntactBatches } from "./segment-scan.ts";
 
 /** Reads from memory, without a copy. Returns undefined if the file must be read instead. */
 export function readTail(
@@ -196,9 +192,8 @@ export class LogReader {
     const block = await segment.index.blockOf(offset);
     if (block !== null && block.from.offset < offset) {
       // The batches that remain of this block lose their checksum, so it is checked a last time.
-      const scan = scanBlocks(this.#expected(view, segment), block.from, async () => block);
-      const { value } = await scan.next();
-      if (value !== undefined && !("bytes" in value)) throw this.#mismatchError(segment, block);
+      const [first] = await scanBlock(this.#expected(view, segment), block);
+      if (first === undefined || !("bytes" in first)) throw this.#mismatchError(segment, block);
     }
     const { bytes, start } = await this.#readByBatch(view, segment, offset);
     const location = { segment, ...start };

@@ -5,16 +5,12 @@ import { corruptRangesPerSegmentMax } from "../limits.ts";
 import type { OffsetRange } from "../types.ts";
 import type { ScannedFile } from "./batch-scan.ts";
 import { areBlocksIntact, type IndexPoint, rangeOf } from "../indexes/block-index.ts";
+import { scanBlocks } from "./block-scan.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import type { LogViews } from "./log-views.ts";
 import type { Segment } from "./segment.ts";
-import {
-  type CorruptBytes,
-  type ExpectedSegment,
-  scanBlocks,
-  scanSegment,
-} from "./segment-scan.ts";
+import { type CorruptBytes, type ExpectedSegment, scanSegment } from "./segment-scan.ts";
 
 /** The parts of a log that a verification involves. */
 export interface VerifiedLog {
@@ -112,6 +108,22 @@ export class LogVerifier {
     });
   }
 
+  /** Extends a range over every block of its segment whose valid batches are not confirmed. */
+  async withUnconfirmedBlocks(
+    segment: Segment,
+    range: CorruptBytes,
+    mayContinue: () => boolean,
+  ): Promise<CorruptBytes> {
+    const ranges = [range];
+    const start = { offset: segment.baseOffset, position: 0 };
+    const expected = this.#expected(segment, segment);
+    for await (const found of scanBlocks(expected, start, (at) => segment.index.blockOf(at))) {
+      if (!mayContinue()) break;
+      if ("hasValidBatches" in found) ranges.push(found);
+    }
+    return asOneRange(ranges)[0] ?? range;
+  }
+
   /** After a failed sync or truncation, only recovery can tell what the files should hold. */
   get #hasReliableFiles(): boolean {
     const { pendingTruncation } = this.#log.contents;
@@ -145,15 +157,11 @@ export class LogVerifier {
       if (!areBlocksIntact(blocks, await read(rangeOf(blocks)), expected.crc32c)) break;
       point = blocks.to;
     }
-    let corrupt: CorruptBytes[] = [];
+    const corrupt: CorruptBytes[] = [];
     const blockOf = (offset: Offset) => whileUnchanged(() => segment.index.blockOf(offset));
     for await (const found of scanBlocks(expected, point, blockOf)) {
       if ("bytes" in found) continue;
       corrupt.push(found);
-      // A repair may rebuild the index, after which nothing would reveal the other replaced blocks.
-      if (corrupt.some((each) => each.hasValidBatches === true)) {
-        corrupt = asOneRange(corrupt).map((range) => ({ ...range, hasValidBatches: true }));
-      }
       if (corrupt.length === corruptRangesPerSegmentMax) break;
     }
     await whileUnchanged(async () => {
@@ -181,7 +189,8 @@ export class LogVerifier {
 
 /** A repair copies the rest of its segment, so one range has to cover all bad sectors. */
 function asOneRange(ranges: readonly CorruptBytes[]): CorruptBytes[] {
-  const [first, last] = [ranges[0], ranges.at(-1)];
+  const first = ranges.toSorted((a, b) => a.from - b.from)[0];
+  const last = ranges.toSorted((a, b) => a.to - b.to).at(-1);
   if (first === undefined || last === undefined) return [];
   return [{ ...first, to: last.to, sizeBytes: last.position + last.sizeBytes - first.position }];
 }

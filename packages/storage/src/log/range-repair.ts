@@ -11,11 +11,12 @@ import {
 } from "@sordini/records";
 import { fillerBatch, fillerWithin, isFiller } from "../cleaning/fillers.ts";
 import { checkFreeSpace, SegmentWriter } from "../cleaning/segment-writer.ts";
+import { areBlocksIntact } from "../indexes/block-index.ts";
 import type { RangeSource } from "../integrity-types.ts";
 import { batchAt, type ScannedFile } from "./batch-scan.ts";
 import type { LogCompactor } from "./log-compactor.ts";
 import type { SharedByWriters } from "./log-contents.ts";
-import type { VerifiedLog } from "./log-verifier.ts";
+import { LogVerifier, type VerifiedLog } from "./log-verifier.ts";
 import type { Segment } from "./segment.ts";
 import type { CorruptBytes } from "./segment-scan.ts";
 
@@ -48,7 +49,7 @@ interface Copy {
 export class RangeRepair {
   readonly #shared: SharedByWriters;
   readonly #log: RepairedLog;
-  readonly #task: RepairTask;
+  #task: RepairTask;
   #isStopped = false;
   /** Ends the current wait for a source. */
   #interrupt: (() => void) | undefined;
@@ -114,7 +115,7 @@ export class RangeRepair {
     return isRepaired;
   }
 
-  async #rewrite(first: Copy): Promise<boolean> {
+  async #rewrite(copy: Copy): Promise<boolean> {
     const { contents, compactor } = this.#log;
     const { segment } = this.#task;
     if (!segment.isSealed) contents.segments.roll();
@@ -122,6 +123,8 @@ export class RangeRepair {
     const { baseOffset, createdMs, sizeBytes } = segment;
     await checkFreeSpace(this.#shared.files, { path: compactor.path, sizeBytes });
     if (!this.#mayContinue) return false;
+    const first = (await this.#widenRange()) ? await this.#fetch(this.#task.range.from) : copy;
+    if (first === null || !this.#mayContinue) return false;
     const name = { baseOffset, createdMs, generation: segment.generation + 1 };
     const path = compactor.pathOf(name);
     const writer = await SegmentWriter.begin(this.#shared, { ...name, path });
@@ -137,6 +140,21 @@ export class RangeRepair {
     } finally {
       if (!mayBeInJournal) await writer.discard();
     }
+  }
+
+  /**
+   * A new segment gets new checksums, so it must not inherit a batch that the old ones do not
+   * confirm, unless a salvage has accepted it. Returns true if the range has grown for that reason.
+   */
+  async #widenRange(): Promise<boolean> {
+    const { segment, range, isHole } = this.#task;
+    if (isHole === true) return false;
+    const verifier = new LogVerifier(this.#shared, this.#log);
+    const widened = await this.#log.contents.segments.pin(() =>
+      verifier.withUnconfirmedBlocks(segment, range, () => this.#mayContinue),
+    );
+    this.#task = { ...this.#task, range: widened };
+    return widened.sizeBytes > range.sizeBytes;
   }
 
   async #write(writer: SegmentWriter, first: Copy): Promise<boolean> {
@@ -252,9 +270,13 @@ export class RangeRepair {
   }
 
   async #isOriginal(batches: readonly Uint8Array[]): Promise<boolean> {
-    const { from, sizeBytes } = this.#task.range;
+    const { from, sizeBytes, hasValidBatches } = this.#task.range;
     const copy = joinBytes(batches);
     if (copy.length !== sizeBytes || baseOffsetAt(copy, 0) !== from) return false;
+    if (hasValidBatches === true) {
+      const block = await this.#task.segment.index.blockOf(from);
+      return block !== null && areBlocksIntact(block, copy, this.#shared.crc32c);
+    }
     // Each cleaner rewrites batches at its own time, so in a compacted log the size is no proof.
     return (
       !this.#mayBeCompacted || (batches.length === 1 && (await this.#matchesCorruptBytes(copy)))
@@ -263,8 +285,8 @@ export class RangeRepair {
 
   /** Returns true if the corrupt bytes still have this batch's CRC, or all that the CRC covers. */
   async #matchesCorruptBytes(batch: Uint8Array): Promise<boolean> {
-    const { position, sizeBytes } = this.#task.range;
-    if (batch.length !== sizeBytes) return false;
+    const { position, sizeBytes, hasValidBatches } = this.#task.range;
+    if (batch.length !== sizeBytes || hasValidBatches === true) return false;
     const local = await this.#read(this.#task.segment, { position, length: sizeBytes });
     if (local?.length !== sizeBytes) return false;
     const isEqual = (start: number, end: number) =>

@@ -19,7 +19,7 @@ import {
 import { ioBytesMin, scanBytes } from "../limits.ts";
 import type { OffsetRange } from "../types.ts";
 import { batchAt, claimedSize, type ScannedBatch, type ScannedFile } from "./batch-scan.ts";
-import type { Blocks, IndexPoint } from "../indexes/block-index.ts";
+import type { IndexPoint } from "../indexes/block-index.ts";
 
 /** A segment file, and what its log knows about it without reading it. */
 export interface ExpectedSegment {
@@ -27,7 +27,7 @@ export interface ExpectedSegment {
   readonly crc32c: Crc32c;
   /** The size of the file, and the offset after its last batch. */
   readonly end: IndexPoint;
-  readonly epochs: EpochHistory;
+  readonly epochs: Pick<EpochHistory, "epochOf">;
   /** The epochs of the batches below this offset are no longer known. */
   readonly logStart: Offset;
 }
@@ -36,7 +36,7 @@ export interface ExpectedSegment {
 export interface CorruptBytes extends OffsetRange {
   readonly position: number;
   readonly sizeBytes: number;
-  /** True if each batch is valid by itself, but they are not the batches that were written. */
+  /** True for a whole block with batches that look valid, but that its CRC does not confirm. */
   readonly hasValidBatches?: true;
 }
 
@@ -138,60 +138,6 @@ export async function* scanSegment(
     }
     point = end;
   }
-}
-
-/**
- * Like `scanSegment`, but also reports each block whose batches are all valid although its checksum
- * differs. The valid batches of a block with a corrupt one are still yielded, because two replicas
- * with different corrupt batches in the same block must be able to repair each other.
- */
-export async function* scanBlocks(
-  segment: ExpectedSegment,
-  start: IndexPoint,
-  blockOf: (offset: Offset) => Promise<Blocks | null>,
-): AsyncGenerator<ScannedBatch | CorruptBytes, void> {
-  let block: Blocks | null = null;
-  let isReplaced = false;
-  const held: ScannedBatch[] = [];
-  for await (const found of scanSegment(segment, start)) {
-    const end = found.position + found.sizeBytes;
-    if (!("bytes" in found)) {
-      yield* [...held.splice(0), found];
-      block = null;
-      continue;
-    }
-    held.push(found);
-    block ??= await blockOf(found.offset);
-    if (block !== null && end < block.to.position) continue;
-    const batches = held.splice(0);
-    const { position } = batches[0] as ScannedBatch;
-    const crc = batches.reduce((seed, { bytes }) => segment.crc32c(bytes, seed), block?.from.crc);
-    // The scan enters a block in its middle after a corrupt batch, or if the block has grown.
-    const isPartial: boolean = block === null || (block.from.position < position && !isReplaced);
-    isReplaced = !isPartial && crc !== block?.to.crc;
-    yield* isReplaced ? blame(batches, segment.logStart) : batches;
-    block = null;
-  }
-  yield* held;
-}
-
-/**
- * Decides which valid batches of a block have changed. The leader epochs of those below the log
- * start cannot be checked, so one that differs from the first retained batch's is the likely cause.
- * The repair of deleted batches needs no other replica.
- */
-function blame(batches: ScannedBatch[], logStart: Offset): (ScannedBatch | CorruptBytes)[] {
-  const retained = batches.find(({ nextOffset }) => nextOffset > logStart);
-  const epoch = retained && leaderEpochAt(retained.bytes, 0);
-  const deleted = batches.filter(({ nextOffset }) => nextOffset <= logStart);
-  const isExplained = deleted.some(({ bytes }) => leaderEpochAt(bytes, 0) !== epoch);
-  const lastDeleted = isExplained ? deleted.length - 1 : -1;
-  const { offset: from, position } = batches[0] as ScannedBatch;
-  const last = batches.at(lastDeleted) as ScannedBatch;
-  const sizeBytes = last.position + last.sizeBytes - position;
-  const range = { from, to: last.nextOffset, position, sizeBytes };
-  if (lastDeleted === -1) return [{ ...range, hasValidBatches: true }];
-  return [range, ...batches.slice(lastDeleted + 1)];
 }
 
 /** Returns the base offset that the batch at `position`, or the next segment, declares. */

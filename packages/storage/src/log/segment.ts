@@ -170,10 +170,8 @@ export class Segment implements CommittedSegment {
   }
 
   /** Restores the original bytes of a corrupt range. The caller must sync the segment. */
-  async overwrite({ position, hasValidBatches }: CorruptBytes, bytes: Uint8Array): Promise<void> {
+  async overwrite({ position }: CorruptBytes, bytes: Uint8Array): Promise<void> {
     await this.write([bytes], position);
-    // Another replica has supplied every batch, so a checksum that still differs is itself wrong.
-    if (hasValidBatches === true) await this.index.discard();
     this.isDirty = true;
     this.revision += 1;
     this.corruptBytes = this.corruptBytes.filter((each) => each.position !== position);

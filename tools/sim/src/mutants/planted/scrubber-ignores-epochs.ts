@@ -13,9 +13,9 @@ export default {
     },
     // The checksum of the batch's block would reveal the wrong epoch too.
     {
-      file: "packages/storage/src/log/segment-scan.ts",
-      fragment: "crc !== block?.to.crc",
-      replacement: "false",
+      file: "packages/storage/src/log/block-scan.ts",
+      fragment: "crcs.includes(to.crc)",
+      replacement: "true",
     },
   ],
 } satisfies Mutant;
