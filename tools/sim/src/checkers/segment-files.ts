@@ -13,6 +13,9 @@ import type { MemoryFiles } from "@sordini/storage-testing";
 
 // These functions read a log's files directly, so they never cause a repair.
 
+/** The last bytes of a misdirected batch, by which the checkers recognize it on any disk. */
+export const misdirectedMark = new TextEncoder().encode("ASTRAY\0");
+
 export interface StoredBatch {
   readonly path: string;
   readonly position: number;
@@ -118,6 +121,8 @@ function intactSizeOf(bytes: Uint8Array): number | null {
   const sizeBytes = view.getUint32(batchLengthAtByte) + batchLengthEndsAtByte;
   if (sizeBytes < batchOverheadBytes || sizeBytes > bytes.length) return null;
   if (!Number.isSafeInteger(Number(view.getBigUint64(0))) || magicAt(bytes, 0) !== 2) return null;
+  const markAt = sizeBytes - misdirectedMark.length;
+  if (misdirectedMark.every((byte, i) => byte === bytes[markAt + i])) return null;
   return isBatchIntact(bytes, 0, crc32c) ? sizeBytes : null;
 }
 

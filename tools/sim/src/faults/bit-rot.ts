@@ -1,10 +1,11 @@
-import { shuffled } from "@sordini/base";
+import { crc32c, shuffled, viewOf } from "@sordini/base";
 import { partitionsOf, topicsOf } from "@sordini/metadata";
+import { attributesAtByte, batchOverheadBytes, crcAtByte } from "@sordini/records";
 import { defaultLimits, logDirectoryName, type PartitionLog } from "@sordini/storage";
 import type { FileOperation } from "@sordini/storage-testing";
 import { readCheckpoint, type ScannedGroup, scanJournal } from "@sordini/storage/journal-readers";
 import type { Chance } from "../chance.ts";
-import { inspectSegments, type StoredBatch } from "../checkers/segment-files.ts";
+import { inspectSegments, misdirectedMark, type StoredBatch } from "../checkers/segment-files.ts";
 import { logDirectory, type SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
@@ -122,6 +123,46 @@ export const scatteredRot: Fault = {
     return [...chosen]
       .map(([node, batch]) => corrupt(nemesis, node, drawBitFlipIn(node, chance, batch)))
       .join("; ");
+  },
+};
+
+/**
+ * Replaces a committed batch of a sealed, indexed segment with a valid one that has other content
+ * (F15). Half of the time, a bit of the next batch flips too. Only a focus draws this fault,
+ * because nothing could reveal the batch once another fault has destroyed the index.
+ */
+export const misdirectedWrite: Fault = {
+  name: "misdirected write",
+  weight: 3,
+  inject(nemesis, chance) {
+    const { cluster, budget } = nemesis;
+    const node = chance.pick(cluster.nodes());
+    if (!budget.allowsLogs(node)) return null;
+    const { files } = node.disk;
+    const paths = new Set(files.paths());
+    const batches = [...(node.broker?.replicas ?? [])].flatMap(({ log, replica }) => {
+      if (log === null) return [];
+      return inspectSegments(files, log).batches.filter(
+        ({ path, nextOffset, sizeBytes }) =>
+          nextOffset <= Math.min(replica.highWatermark, log.activeSegmentBase) &&
+          sizeBytes > batchOverheadBytes &&
+          paths.has(path.replace(/log$/, "index")),
+      );
+    });
+    if (batches.length === 0) return null;
+    const batch = chance.pick(batches);
+    const { path, position, sizeBytes } = batch;
+    const bytes = new Uint8Array(files.bytesOf(path).subarray(position, position + sizeBytes));
+    const at = sizeBytes - misdirectedMark.length;
+    bytes.set(misdirectedMark, at);
+    viewOf(bytes).setUint32(crcAtByte, crc32c(bytes.subarray(attributesAtByte)));
+    for (let i = crcAtByte; i < sizeBytes; i++) {
+      files.corrupt(path, { position: position + i, value: bytes[i] as number });
+    }
+    const flips = [{ path, position: position + at, value: bytes[at] as number }];
+    const next = batches[batches.indexOf(batch) + 1];
+    if (next?.path === path && chance.isHit(0.5)) flips.push(drawBitFlipIn(node, chance, next));
+    return flips.map((flip) => corrupt(nemesis, node, flip)).join("; ");
   },
 };
 

@@ -1,5 +1,6 @@
 import { assert, type Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
+import { misdirectedWrite } from "./bit-rot.ts";
 import { diskFaults } from "./disk-faults.ts";
 import type { Action, Fault } from "./fault.ts";
 import { leaderFaults } from "./leader-faults.ts";
@@ -31,7 +32,12 @@ export const faults: readonly Fault[] = [
 ];
 
 /** Everything that an action can name. */
-export const knownFaults: readonly Fault[] = [...faults, ...ordinaryEvents, ...queueEvents];
+export const knownFaults: readonly Fault[] = [
+  ...faults,
+  ...ordinaryEvents,
+  ...queueEvents,
+  misdirectedWrite,
+];
 
 /** Runs the fault phase of a scenario. */
 export async function injectFaults(

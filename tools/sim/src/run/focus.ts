@@ -7,7 +7,7 @@ import { drawDisasterScenario, drawManyPartitionsScenario, type Scenario } from 
 
 /**
  * The ingredients that a rare bug needs. Ordinary seeds combine them only by chance, so a search
- * that fixes them needs far fewer seeds. Use only values that ordinary seeds can draw too.
+ * that fixes them needs far fewer seeds. Prefer values that ordinary seeds can draw too.
  */
 export type Focus = FaultFocus | typeof manyPartitionsFocus | "disasters";
 

@@ -118,7 +118,9 @@ export class Simulation {
     this.nemesis = new Nemesis(this.cluster, this.topics);
     watchExemptElections(this.cluster, this.nemesis.budget);
     this.exemptions = new Exemptions(this.cluster, this.nemesis);
-    this.mayFlipBits = actions.some(({ fault }) => /rot$|^corrupt files$|^bad sector$/.test(fault));
+    this.mayFlipBits = actions.some(({ fault }) =>
+      /rot$|^corrupt files$|^bad sector$|^misdirected write$/.test(fault),
+    );
     this.isOrdinary = scenario.profile === "ordinary";
     this.workloads = new Workloads(this);
   }
