@@ -265,7 +265,8 @@ export function prefixCrcOf(recordSet: Uint8Array): number {
   return crc;
 }
 
-function withPrefixAt(recordSet: Uint8Array, start: number, seed: number): number {
+/** Extends `seed`, a result of `prefixCrcOf`, by the batch at `start`. */
+export function withPrefixAt(recordSet: Uint8Array, start: number, seed: number): number {
   return crc32cOfRange(recordSet, { start, end: start + attributesAtByte, seed });
 }
 

@@ -1,10 +1,10 @@
 import { assert, type Epoch, type EpochHistory, Fifo, type Offset } from "@sordini/base";
 import type { GroupCommit } from "../journal/group-commit.ts";
-import { type ControlEntry, prefixCrcOf } from "../journal/journal-format.ts";
+import type { ControlEntry } from "../journal/journal-format.ts";
 import type { PendingTruncation, LogState } from "../journal/log-state.ts";
 import { QueuedAppend } from "../journal/queued-append.ts";
 import type { RecordSet, LogConfig, LogId, OffsetRange, PartitionLog } from "../types.ts";
-import { continuesLog, epochsAfter } from "./epochs-after.ts";
+import { scanAppend } from "./append-scan.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import { LogSegments } from "./log-segments.ts";
 import type { SharedBySegments } from "./segment.ts";
@@ -93,11 +93,10 @@ export class LogContents implements TailedLog {
       recordSet.baseOffset === this.logEnd,
       () => `append at ${recordSet.baseOffset}, log end ${this.logEnd}`,
     );
-    const requiresSync = !continuesLog(this.epochs, recordSet);
-    if (requiresSync) this.epochs = epochsAfter(this.epochs, recordSet);
+    const { epochs, requiresSync, prefixCrc } = scanAppend(this.epochs, recordSet);
+    this.epochs = epochs;
     const bytes = this.#shared.tail.compacted(recordSet.bytes);
     const segment = this.segments.segmentFor(recordSet);
-    const prefixCrc = prefixCrcOf(bytes);
     const { baseOffset, nextOffset } = recordSet;
     const queued = new QueuedAppend({
       log: this,
