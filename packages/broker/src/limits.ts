@@ -124,7 +124,9 @@ export const pushOverheadBytes = 64;
 export const replicationWindowBytesMax = 16 * 1024 * 1024;
 /** The size of one partition's push, which leaves most of a message to other partitions. */
 export const partitionPushBytesMax = 256 * 1024;
-/** The size of one throttled push. It is small, because live pushes may have to wait behind it. */
+/** On a fast stream, one throttled push holds what the stream copies in this much time. */
+export const catchUpChunkMs = 50;
+/** The size of a throttled push on a slow stream, where live pushes may wait long behind it. */
 export const catchUpChunkBytes = 128 * 1024;
 /** The throttled bytes that one stream may send beyond the follower's last reported positions. */
 export const catchUpWindowBytes = 4 * catchUpChunkBytes;

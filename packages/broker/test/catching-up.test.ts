@@ -1,6 +1,9 @@
 import { backgroundOf } from "@sordini/base";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { catchUpChunkBytes } from "../src/limits.ts";
+import { catchUpChunkBytes, catchUpWindowBytes } from "../src/limits.ts";
+import type { Followers } from "../src/replicas/followers.ts";
+import { CatchUpQueue } from "../src/replicate/catch-up-queue.ts";
+import type { ReplicationThrottle } from "../src/replicate/replication-throttle.ts";
 import { DeferredPushes } from "../src/replicate/deferred-pushes.ts";
 import type { ReplicaPush } from "../src/replication-stream.ts";
 import { TestCluster } from "./cluster.ts";
@@ -67,6 +70,27 @@ test("catching up waits for background time slices, and commits do not", async (
   held.mockRestore();
   for (const task of tasks) task();
   await time.until(() => cluster.state(old).isr.length === 2);
+});
+
+test.each([
+  { roundTripMs: 10, expectedBytes: catchUpWindowBytes + catchUpChunkBytes },
+  { roundTripMs: 200, expectedBytes: catchUpChunkBytes },
+])("a move pushes $expectedBytes bytes if a push takes $roundTripMs ms", async (link) => {
+  const { time } = new TestCluster();
+  const throttle: Partial<ReplicationThrottle> = { isThrottled: () => true, limits: () => false };
+  const partition: Partial<Followers> = { isCatchingUp: () => true };
+  const followers = partition as Followers;
+  const options = { followerId: 2, clock: time, wake: () => undefined };
+  const queue = new CatchUpQueue({ ...options, throttle: throttle as ReplicationThrottle });
+  queue.update(followers);
+  for (let end = 1; end <= 100; end++) {
+    queue.onSent(followers, { end, bytes: queue.pushBytesMax });
+    await time.advance(link.roundTripMs);
+    queue.onAcknowledged(followers, end);
+  }
+  expect(queue.pushBytesMax).toBe(link.expectedBytes);
+  queue.onSent(followers, { end: 101, bytes: catchUpWindowBytes });
+  expect(queue.pushBytesMax).toBe(catchUpChunkBytes);
 });
 
 test("history and live pushes take turns on a transport that every message fills", async () => {

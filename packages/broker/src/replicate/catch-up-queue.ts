@@ -1,5 +1,5 @@
 import { type Clock, type Millis, type NodeId, type Offset } from "@sordini/base";
-import { catchUpWindowBytes, slowRetryMs } from "../limits.ts";
+import { catchUpChunkBytes, catchUpChunkMs, catchUpWindowBytes, slowRetryMs } from "../limits.ts";
 import type { Followers } from "../replicas/followers.ts";
 import { RateMeter } from "../replicas/rate-meter.ts";
 import { PushWindow, type SentPush } from "./push-window.ts";
@@ -43,6 +43,16 @@ export class CatchUpQueue {
   /** The recent rate of this stream's throttled pushes. */
   get bytesPerSecond(): number {
     return this.#sent?.bytesPerSecond(this.#options.clock.monotonicMs()) ?? 0;
+  }
+
+  /**
+   * The size limit of the next push. Each push costs a read, a message and often a sync, so a fast
+   * stream fills its window with one. No push exceeds the window by more than the smallest size.
+   */
+  get pushBytesMax(): number {
+    const byRate = Math.floor((this.bytesPerSecond * catchUpChunkMs) / 1000);
+    const byWindow = this.#window.freeBytes + catchUpChunkBytes;
+    return Math.max(catchUpChunkBytes, Math.min(byRate, byWindow));
   }
 
   has(followers: Followers): boolean {

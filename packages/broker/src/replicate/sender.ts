@@ -398,7 +398,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
     const followers = this.catchUps.next();
     const attached = followers === null ? undefined : this.#attached.get(followers);
     if (attached === undefined || attached.isReading) return [];
-    const push = this.#next(attached, catchUpChunkBytes);
+    const push = this.#next(attached, this.catchUps.pushBytesMax);
     if (push === null) return [];
     const end = attached.followers.cursorOf(this.followerId);
     this.catchUps.onSent(attached.followers, { end, bytes: this.#charge(push) });
