@@ -44,8 +44,8 @@ test.each(["node", "cluster"] as const)(
     }
     soon(() => undefined);
     expect(lagCount).toBe(count);
-    expect(Math.max(...ticks.map(({ reads }) => reads))).toBe(1_000);
-    expect(Math.max(...ticks.map((tick) => tick.lines))).toBe(1_000);
+    expect(Math.max(...ticks.map(({ reads }) => reads))).toBe(128);
+    expect(Math.max(...ticks.map((tick) => tick.lines))).toBe(128);
   },
 );
 
