@@ -46,7 +46,7 @@ export interface Load {
   readonly topicConfig?: Readonly<Record<string, string>>;
   /** The topic's `segment.bytes`, which shrinks with `fillRecords`. */
   readonly segmentBytes?: number;
-  /** What a shape counts. Exactly the shapes have a unit, and they run beside a bystander. */
+  /** What the load counts, such as "commits". A load with a unit runs beside a light producer. */
   readonly unit?: string;
   /** The number of a shape's concurrent clients. */
   readonly clients?: number;
