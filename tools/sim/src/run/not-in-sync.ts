@@ -1,5 +1,12 @@
 import type { NodeId } from "@sordini/base";
-import { type Image, type PartitionState, partitionsOf, topicsOf } from "@sordini/metadata";
+import {
+  brokersOf,
+  type Image,
+  type PartitionState,
+  partitionsOf,
+  topicsOf,
+} from "@sordini/metadata";
+import { isLive } from "../checkers/definitions.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
 import type { Exemptions } from "./exemptions.ts";
@@ -28,6 +35,11 @@ export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync
   const isExempt = (id: NodeId) => exemptions.isLockedOut(id) || nemesis.isRetired(id);
   const fenced = brokerIds.find((id) => !live.has(id) && !isExempt(id));
   if (fenced !== undefined) return because(`broker ${fenced} is fenced`);
+  // A broker that has lost its disk looks healthy until its previous session expires (seed 297).
+  const stale = brokersOf(image).find(
+    (each) => isLive(each) && !live.has(each.brokerId) && exemptions.isLockedOut(each.brokerId),
+  );
+  if (stale !== undefined) return because(`broker ${stale.brokerId} still has its old session`);
   for (const state of incompletePartitions(image)) {
     const { topicId, partition, replicas, isr, leader } = state;
     if (exemptions.isLost(state)) continue;
