@@ -7,7 +7,6 @@ import { cleaningStepRecords, rewriteUnsyncedBytesMax } from "../src/limits.ts";
 import { appendKeyed, cleaningUpTo, compaction, type Keyed, recordsIn } from "./cleaning-world.ts";
 import { createLog, logId, memoryFiles, openOn, TestClock } from "./world.ts";
 
-/** All test directories share one scheduler, which reads the clock of the first. */
 const clock = new TestClock();
 
 afterEach(() => void vi.restoreAllMocks());

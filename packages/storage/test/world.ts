@@ -61,7 +61,8 @@ const inspector: RecordInspector = {
   inspect: (batch, query) => inspectRecords(batch, query, noDecompression),
 };
 export function portsWith(files: Files, clock: Clock = new TestClock()): StoragePorts {
-  return { files, clock, timers, crc32c, log: silent, inspector };
+  // The copy gives each directory its own background scheduler, which reads this clock.
+  return { files, clock, timers: { ...timers }, crc32c, log: silent, inspector };
 }
 
 export const config: LogConfig = {
