@@ -17,7 +17,7 @@ import { computedMessages, messagesIn, serverSources } from "./docs/log-messages
 import { metricsPage } from "./docs/metrics-reference.ts";
 import { isForUsers, parsePage, readPage, readPages, root } from "./docs/pages.ts";
 import { sdkPage, streamsPage, testingPage } from "./docs/sdk-reference.ts";
-import { sections } from "./docs/sidebar.ts";
+import { pathsOf, sections } from "./docs/sidebar.ts";
 import { commandsIn } from "./docs/source-advice.ts";
 import { Terminal } from "./docs/terminal.ts";
 import { testCommand, walkthroughsOf } from "./docs/walkthrough.ts";
@@ -48,7 +48,7 @@ test("every link has a target, and the site links to no other repository files",
 });
 
 test("scripts/docs/sidebar.ts lists every page of the site", () => {
-  const listed = Object.values(sections).flatMap((section) => Object.values(section));
+  const listed = ["index", ...Object.values(sections).flatMap(pathsOf)];
   expect(listed.map((path) => `docs/${path}.md`).toSorted()).toEqual(sitePaths);
 });
 

@@ -3,17 +3,36 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { defineConfig } from "@rspress/core";
 import { contributorPages, root } from "./pages.ts";
-import { sections } from "./sidebar.ts";
+import { pathsOf, sections } from "./sidebar.ts";
 
 const images = join(root, "docs", "images");
 const manifest = readFileSync(join(root, "packages", "cli", "package.json"), "utf8");
 const { version } = JSON.parse(manifest) as { version: string };
 
+const routeOf = (path = ""): string => `/${path.replace(/index$/, "")}`;
+
+const nav = Object.entries(sections).map(([text, section]) => ({
+  text,
+  link: routeOf(pathsOf(section)[0]),
+  activeMatch: `^(${pathsOf(section).map(routeOf).join("|")})(index)?(\\.html)?$`,
+}));
+
+// Rspress chooses a sidebar by the longest prefix of the route. One directory can hold pages of
+// several sections, so every page gets an entry.
+const sidebars = Object.values(sections).flatMap((section) => {
+  const groups = Object.entries(section).map(([text, pages]) => ({
+    text,
+    collapsed: pathsOf(section).length > 40,
+    items: Object.entries(pages).map(([text, path]) => ({ text, link: routeOf(path) })),
+  }));
+  return pathsOf(section).map((path) => [routeOf(path), groups] as const);
+});
+
 export default defineConfig({
   root: join(root, "docs"),
   outDir: join(root, ".sordini", "site"),
   title: "Sordini",
-  description: "A Kafka-compatible, replicated event log in TypeScript.",
+  description: "A Kafka-compatible, replicated event log in TypeScript, with job queues.",
   globalStyles: join(root, "scripts", "docs", "site.css"),
   logo: "/logo.svg",
   logoText: "Sordini",
@@ -23,16 +42,7 @@ export default defineConfig({
   llms: false,
   route: { exclude: contributorPages },
   themeConfig: {
-    nav: [
-      { text: "Documentation", link: "/overview" },
-      { text: "SDK", link: "/sdk/guide" },
-      { text: `Version ${version}`, link: "/start/install" },
-    ],
-    sidebar: {
-      "/": Object.entries(sections).map(([text, pages]) => ({
-        text,
-        items: Object.entries(pages).map(([text, path]) => ({ text, link: `/${path}` })),
-      })),
-    },
+    nav: [...nav, { text: `Version ${version}`, link: "/start/install", activeMatch: "^$" }],
+    sidebar: Object.fromEntries(sidebars),
   },
 });
