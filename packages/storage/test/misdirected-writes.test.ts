@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { LogCorruptError, type PartitionLog } from "../src/index.ts";
 import type { SegmentedLog } from "../src/log/segmented-log.ts";
 import { cleaningUpTo, compaction, openUntailed } from "./cleaning-world.ts";
@@ -66,6 +66,36 @@ test.each([false, true])("a replaced batch is not served (next one torn: %s)", a
   await expect(read(log, 5)).rejects.toThrow(LogCorruptError);
   expect(await read(log, 8)).toMatchObject({ nextOffset: 16 });
   await expectRepair(log, (await replica()).log);
+});
+
+test("a replaced batch is not served while the rest of its block is being written", async () => {
+  const { log, files, directory, misdirect } = await replica({ indexIntervalBytes: 1 << 16 });
+  const { active } = (log as SegmentedLog).contents.segments;
+  const write = active.write.bind(active);
+  const disk = Promise.withResolvers<void>();
+  vi.spyOn(active, "write").mockImplementation((...args) =>
+    disk.promise.then(() => write(...args)),
+  );
+  appendMany(log, 2);
+  expect(await read(log, 5)).toMatchObject({ nextOffset: 16 });
+  misdirect(5);
+  await expect(read(log, 5)).rejects.toThrow(LogCorruptError);
+  expect((await log.integrity.readRange({ from: 5, to: 6, epoch: 0 })).batches).toHaveLength(0);
+  expect(files.bytesOf(path)).toHaveLength(16 * batchBytes);
+  disk.resolve();
+  await directory.flush();
+});
+
+test("a segment that a repair has rewritten has checksums from the start", async () => {
+  const { log, files, flip } = await replica();
+  await log.raiseLogStart(2);
+  flip(1, 65);
+  expect(await log.integrity.repair((await verify(log))[0]!, [])).toBe(true);
+  const rewritten = (log as SegmentedLog).contents.segments.all[0]!;
+  for (const [at, value] of batchAt(15, { timestamp: 7 }).entries()) {
+    files.corrupt(rewritten.path, { position: rewritten.sizeBytes - batchBytes + at, value });
+  }
+  await expect(read(log, 15)).rejects.toThrow(LogCorruptError);
 });
 
 test("a replaced batch is not supplied for a repair", async () => {

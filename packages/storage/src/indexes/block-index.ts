@@ -75,6 +75,8 @@ export class BlockIndex {
   #end: { -readonly [Field in keyof Boundary]: Boundary[Field] };
   /** A batch that would end beyond this position starts a new block. */
   #blockLimit = 0;
+  /** The starts of the appends that may still be queued. The file can end at any of them. */
+  #appendStarts: Boundary[] = [];
 
   /** `intervalBytes` is the size of the first blocks. Later ones are larger, to save memory. */
   constructor({ offset, position }: IndexPoint, intervalBytes = blockBytesMax) {
@@ -109,6 +111,15 @@ export class BlockIndex {
     return { from: this.#boundary(this.#count - 1), to: this.#boundary(this.#count) };
   }
 
+  /** Remembers where an append starts, so that its block can be verified before it is written. */
+  beginAppend(writtenBytes: number): void {
+    const starts = this.#appendStarts;
+    if (starts[0] !== undefined && starts[0].position < writtenBytes) {
+      this.#appendStarts = starts.filter(({ position }) => position >= writtenBytes);
+    }
+    this.#appendStarts.push({ ...this.#end });
+  }
+
   /**
    * Adds the next batch, which starts at byte `at` and must have been validated. The running CRC is
    * derived from the batch's own, so the records are not read again.
@@ -131,15 +142,16 @@ export class BlockIndex {
   /** Adds the blocks of `next`, which must start where this index ends. */
   join(next: BlockIndex): void {
     const before = this.#end;
-    for (let row = 0; row <= next.#count; row++) {
-      const own = next.#boundary(row);
+    const withTotals = (own: Boundary): Boundary => {
       const followedByBytes = own.position - before.position;
-      this.#end = Object.assign(own, addCounts(before, own), {
+      return Object.assign({ ...own }, addCounts(before, own), {
         crc: crc32cOfJoined({ crc: before.crc, followedByBytes }, own.crc),
         maxTimestamp: Math.max(before.maxTimestamp, own.maxTimestamp),
       });
-      if (row < next.#count) this.#push(own);
-    }
+    };
+    for (let row = 0; row < next.#count; row++) this.#push(withTotals(next.#boundary(row)));
+    this.#end = withTotals(next.#end);
+    this.#appendStarts = next.#appendStarts.map(withTotals);
     this.#blockLimit = next.#blockLimit;
   }
 
@@ -162,11 +174,16 @@ export class BlockIndex {
     return this.#boundary(this.#lastRow((each) => each.maxTimestamp < timestampMs));
   }
 
-  /** Returns the blocks for a read, or null if no completely written block holds its offset. */
+  /** Returns the written part of the blocks for a read, or null if that lacks its offset. */
   blocksFor({ offset, end, bytesMax }: ReadRequest, writtenBytes: number): ReadBlocks | null {
     const first = this.#lastRow((each) => each.offset <= offset);
     const [from, second] = [this.#boundary(first), this.#boundary(first + 1)];
-    if (first === this.#count || second.position > writtenBytes) return null;
+    if (first === this.#count) return null;
+    if (second.position > writtenBytes) {
+      const written = this.#appendStarts.find(({ position }) => position === writtenBytes);
+      if (written === undefined || written.offset <= offset) return null;
+      return { from, to: written, within: from, nextBatchBytes: 0 };
+    }
     // The read starts somewhere in the first block, so its end is known only to within a block.
     const isAtStart = from.offset === offset || isOneBatch({ from, to: second });
     const limit = (isAtStart ? from : second).position + bytesMax;

@@ -71,9 +71,7 @@ export class LogVerifier {
       }
       const batches: Uint8Array[] = [];
       let sizeBytes = 0;
-      const expected = this.#expected(segment, segment);
-      const start = await segment.index.pointNear(from);
-      for await (const found of scanBlocks(expected, start, (at) => segment.index.blockOf(at))) {
+      for await (const found of this.scan(segment, await segment.index.pointNear(from))) {
         if (("bytes" in found ? found.nextOffset : found.to) <= from) continue;
         if (!("bytes" in found)) break;
         // A hole must not replace records that a third replica still has.
@@ -115,13 +113,16 @@ export class LogVerifier {
     mayContinue: () => boolean,
   ): Promise<CorruptBytes> {
     const ranges = [range];
-    const start = { offset: segment.baseOffset, position: 0 };
-    const expected = this.#expected(segment, segment);
-    for await (const found of scanBlocks(expected, start, (at) => segment.index.blockOf(at))) {
+    for await (const found of this.scan(segment, { offset: segment.baseOffset, position: 0 })) {
       if (!mayContinue()) break;
       if ("hasValidBatches" in found) ranges.push(found);
     }
     return asOneRange(ranges)[0] ?? range;
+  }
+
+  /** Yields the confirmed batches and the corrupt ranges of a pinned segment. */
+  scan(segment: Segment, start: IndexPoint): ReturnType<typeof scanBlocks> {
+    return scanBlocks(this.#expected(segment, segment), start, (at) => segment.index.blockOf(at));
   }
 
   /** After a failed sync or truncation, only recovery can tell what the files should hold. */

@@ -11,7 +11,7 @@ import {
 } from "@sordini/records";
 import { fillerBatch, fillerWithin, isFiller } from "../cleaning/fillers.ts";
 import { checkFreeSpace, SegmentWriter } from "../cleaning/segment-writer.ts";
-import { areBlocksIntact } from "../indexes/block-index.ts";
+import { areBlocksIntact, type IndexPoint } from "../indexes/block-index.ts";
 import type { RangeSource } from "../integrity-types.ts";
 import { batchAt, type ScannedFile } from "./batch-scan.ts";
 import type { LogCompactor } from "./log-compactor.ts";
@@ -159,7 +159,8 @@ export class RangeRepair {
 
   async #write(writer: SegmentWriter, first: Copy): Promise<boolean> {
     const { segment, range } = this.#task;
-    if (!(await this.#copyBytes(writer, { from: 0, to: range.position }))) return false;
+    const start = { offset: segment.baseOffset, position: 0 };
+    if (!(await this.#copyBatches(writer, start, range.position))) return false;
     writer.nextOffset = range.from;
     const fetchFrom = (offset: Offset) =>
       this.#task.isHole === true ? this.#fetchForHole(offset) : this.#fetch(offset);
@@ -172,8 +173,26 @@ export class RangeRepair {
       if (copy.nextOffset === range.to) break;
     }
     this.#fillTo(writer, range.to);
-    const from = range.position + range.sizeBytes;
-    return this.#copyBytes(writer, { from, to: segment.sizeBytes });
+    const rest = { offset: range.to, position: range.position + range.sizeBytes };
+    return this.#copyBatches(writer, rest, segment.sizeBytes);
+  }
+
+  /** Copies up to the file position `to`. The batches are indexed unless another one is corrupt. */
+  async #copyBatches(writer: SegmentWriter, start: IndexPoint, to: number): Promise<boolean> {
+    const verifier = new LogVerifier(this.#shared, this.#log);
+    let from = start.position;
+    await this.#log.contents.segments.pin(async () => {
+      if (!this.#mayContinue) return;
+      for await (const found of verifier.scan(this.#task.segment, start)) {
+        const isNext = found.position === from && from + found.sizeBytes <= to;
+        if (!this.#mayContinue || !isNext || !("bytes" in found)) return;
+        // A gap stays a gap, because a filler would need an epoch that may no longer be known.
+        writer.nextOffset = baseOffsetAt(found.bytes, 0);
+        await writer.add(found.bytes);
+        from += found.sizeBytes;
+      }
+    });
+    return this.#copyBytes(writer, { from, to });
   }
 
   /** Covers a gap with a filler for each epoch, because followers learn epochs from batches. */

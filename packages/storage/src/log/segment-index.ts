@@ -78,6 +78,7 @@ export class SegmentIndex {
   /** Adds appended batches, and returns a timestamp that none of them exceeds. */
   append(bytes: Uint8Array): Millis {
     const last = this.#last;
+    last.beginAppend(this.#segment.writtenBytes);
     for (let at = 0; at < bytes.length; at += batchSizeAt(bytes, at)) last.add(bytes, at);
     this.#unstoredBytes += bytes.length;
     return last.end.maxTimestamp;
@@ -114,7 +115,7 @@ export class SegmentIndex {
 
   /**
    * Returns the blocks for a read, after indexing them if necessary. The result is null if a
-   * corrupt batch prevents that, or if the first block is still being written.
+   * corrupt batch prevents that.
    */
   blocksFor(request: ReadRequest, expected: ExpectedSegment): Promise<ReadBlocks | null> {
     const { offset, end, bytesMax } = request;
@@ -127,7 +128,7 @@ export class SegmentIndex {
     });
   }
 
-  /** Returns the block that holds `offset`, or null unless it is indexed and completely written. */
+  /** Returns the written part of the block that holds `offset`, or null if it is not indexed. */
   blockOf(offset: Offset): Promise<ReadBlocks | null> {
     return this.#exclusively(async () => {
       await this.#load();
