@@ -10,14 +10,12 @@ import { errorsPage } from "./error-reference.ts";
 import { metricsPage } from "./metrics-reference.ts";
 import { root } from "./pages.ts";
 import { protocolDifferencesPage } from "./protocol-differences.ts";
-import { sdkPage, streamsPage, testingPage } from "./sdk-reference.ts";
+import { apiPages } from "./sdk-reference.ts";
 
 writeFileSync(join(root, "docs/reference/cli.md"), cliPage());
 writeFileSync(join(root, "docs/reference/errors.md"), errorsPage());
 writeFileSync(join(root, "docs/reference/metrics.md"), metricsPage());
-writeFileSync(join(root, "docs/reference/sdk.md"), sdkPage());
-writeFileSync(join(root, "docs/reference/streams.md"), streamsPage());
-writeFileSync(join(root, "docs/reference/testing.md"), testingPage());
+for (const [path, text] of apiPages()) writeFileSync(join(root, path), text);
 writeFileSync(join(root, "docs/migrate/protocol-differences.md"), protocolDifferencesPage());
 writeFileSync(join(root, "docs/compatibility.md"), compatibilityPage(readResults()));
 for (const [path, text] of benchmarkDocuments(root)) writeFileSync(join(root, path), text);

@@ -1,16 +1,18 @@
 // Generates the API references of the published libraries from their exported declarations
 // and docstrings. TypeDoc needs the JavaScript compiler API, which TypeScript 7 does not have.
 
-import { globSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { parse } from "@babel/parser";
-import type { ExportNamedDeclaration, Node, Statement } from "@babel/types";
-import { code, generatedNote, prose } from "./markdown.ts";
+import { join, posix } from "node:path";
+import type { ExportNamedDeclaration, Node } from "@babel/types";
+import { client, type Product, streams, testing } from "@sordini/release/products";
+import Slugger from "github-slugger";
+import { type Sections, sdkSubjects, streamsSections, testingSections } from "./api-pages.ts";
+import { code, generatedNote, prose, table } from "./markdown.ts";
+import { docstringOf, type Export, exportsOf, isInternal, textOf } from "./module-exports.ts";
 import { root } from "./pages.ts";
 
 const sdkIntro = `# SDK reference
 
-This page lists everything that \`@sordini/client\` exports. Your editor shows the same text.
+These pages list everything that \`@sordini/client\` exports. Your editor shows the same text.
 For an introduction, read the [SDK guide](../sdk/guide.md). Options that end in \`Ms\` are in
 milliseconds, and [Errors](errors.md) explains the error codes.
 `;
@@ -28,179 +30,128 @@ This page lists everything that \`@sordini/testing\` exports. For an example, re
 [Testing](../sdk/testing.md).
 `;
 
-/** The files that declare the types which a package re-exports from another package. */
-const foreignSources: Readonly<Record<string, readonly string[]>> = {
-  "@sordini/model/schemas": [
-    "../../model/src/schemas/schema.ts",
-    "../../model/src/schemas/operations.ts",
-  ],
-};
-
-/** Returns docs/reference/sdk.md. */
-export function sdkPage(): string {
-  return referencePage("packages/client", sdkIntro, {
-    "Creating a client": ["./client.ts", "./types/client.ts", "./types/waiting.ts"],
-    "TLS and SASL": ["./types/security.ts"],
-    Producing: ["./types/producer.ts", "./producer/partitioner.ts"],
-    Consuming: ["./types/consumer.ts"],
-    "Consumer groups": ["./types/group.ts"],
-    "Job queues": ["./types/queue.ts", "./types/jobs.ts", "./redrive/dead-jobs.ts"],
-    "Topics and serdes": [
-      "./types/topic.ts",
-      "./types/serde.ts",
-      "./serializers.ts",
-      "./types/standard-schema.ts",
-    ],
-    "Schema registry": ["./types/schema-registry.ts", "@sordini/model/schemas"],
-    Transactions: ["./types/transaction.ts"],
-    Administration: ["./types/admin.ts", "./types/change-options.ts"],
-    "Health and lag": ["./types/health-admin.ts", "./types/backup-admin.ts"],
-    ACLs: ["./types/acl-admin.ts"],
-    "Group administration": ["./types/group-admin.ts"],
-    "Queue administration": ["./types/queue-admin.ts"],
-    "Transaction administration": ["./types/transaction-admin.ts"],
-    "User administration": ["./types/user-admin.ts"],
-    "Quota administration": ["./types/quota-admin.ts"],
-    "Moving replicas": ["./types/move-admin.ts"],
-    Connections: ["./types/connection-admin.ts"],
-    Quarantine: ["./types/quarantine-admin.ts"],
-    Traffic: ["./types/traffic-admin.ts"],
-    Events: ["./types/event-admin.ts", "./types/batch-admin.ts"],
-    "Logging and tracing": ["./types/diagnostics.ts"],
-    "Dead letters": ["./redrive/redrive.ts", "./run/dead-letters.ts", "./types/redrive.ts"],
-    Errors: ["./errors.ts", "./fatal-errors.ts"],
-  });
-}
-
-/** Returns docs/reference/streams.md. */
-export function streamsPage(): string {
-  return referencePage("packages/streams", streamsIntro, {
-    "Defining a topology": ["./topology.ts", "./types/topology.ts"],
-    "Streams and tables": ["./types/stream.ts"],
-    Windows: ["./topology/windows.ts"],
-    "State and processors": ["./types/state.ts"],
-    "Running an app": ["./types/app.ts"],
-    "Planning a deployment": ["./types/deployment.ts"],
-    Queries: ["./types/queries.ts"],
-    Testing: ["./driver/test-driver.ts", "./types/driver.ts"],
-    "Resetting an app": ["./admin/reset.ts"],
-    Errors: ["./errors.ts"],
-  });
-}
-
-/** Returns docs/reference/testing.md. */
-export function testingPage(): string {
-  return referencePage("packages/testing", testingIntro, {
-    Clusters: ["./cluster.ts", "./options.ts"],
-    "Client settings": ["./client-settings.ts"],
-    Security: ["./security.ts"],
-    Nodes: ["./node-process.ts"],
-    Faults: ["./faults/types.ts"],
-    "Proxies and ports": ["./proxy.ts", "./ports.ts"],
-  });
-}
-
-/** Throws if the package's index exports a module that is not in any section. */
-function referencePage(
-  directory: string,
-  intro: string,
-  sections: Readonly<Record<string, readonly string[]>>,
-): string {
-  const read = (module: string): string =>
-    readFileSync(join(root, directory, "src", module), "utf8");
-  const exported = exportsByModule(read("index.ts"));
-  const listed = Object.values(sections).flat();
-  const missing = [...exported.keys()].find((module) => !listed.includes(module));
-  if (missing !== undefined) {
-    throw new Error(`Add ${missing} of ${directory} to a section in scripts/docs/sdk-reference.ts`);
-  }
-  const blocks = Object.entries(sections).flatMap(([title, modules]) => [
-    `## ${title}\n`,
-    ...modules.flatMap((module) =>
-      (foreignSources[module] ?? [module]).flatMap((file) => [
-        ...describeModule(read(file), exported.get(module) ?? []),
-        ...describeModelTypes(read(file)),
-      ]),
-    ),
+/** Returns the text of each page of the API reference, by its path in the repository. */
+export function apiPages(): Map<string, string> {
+  const subjects = Object.entries(sdkSubjects);
+  const rows = subjects.map(([name, { title, summary }]) => [
+    `[${title}](sdk/${name}.md)`,
+    summary,
   ]);
-  return [intro, generatedNote(directory), ...blocks].join("\n");
+  const index = [sdkIntro, generatedNote("packages/client"), table(["Page", "Subject"], rows)];
+  const sdkPages = subjects.map(([name, { title, summary, sections }]) => ({
+    path: `docs/reference/sdk/${name}.md`,
+    intro: `# ${title} API\n\n${summary} This page is part of the [SDK reference](../sdk.md).\n`,
+    sections,
+  }));
+  return new Map([
+    ["docs/reference/sdk.md", index.join("\n")],
+    ...describeProduct(client, sdkPages),
+    ...describeProduct(streams, [
+      { path: "docs/reference/streams.md", intro: streamsIntro, sections: streamsSections },
+    ]),
+    ...describeProduct(testing, [
+      { path: "docs/reference/testing.md", intro: testingIntro, sections: testingSections },
+    ]),
+  ]);
 }
 
-/** Returns the blocks for the types that a module re-exports from `model`. */
-function describeModelTypes(source: string): string[] {
-  const names = [...exportsByModule(source)].flatMap(([module, exported]) =>
-    module.startsWith("@sordini/model") ? exported : [],
-  );
-  if (names.length === 0) return [];
-  return globSync("packages/model/src/**/*.ts", { cwd: root })
-    .sort()
-    .map((file) => readFileSync(join(root, file), "utf8"))
-    .filter((text) => names.some((name) => text.includes(name)))
-    .flatMap((text) => describeModule(text, names));
+interface Outline {
+  readonly path: string;
+  readonly intro: string;
+  readonly sections: Sections;
 }
 
-type ExportedNames = readonly string[] | "all";
+/** Markdown, or signatures whose types become links once every page is laid out. */
+type Block = string | { readonly owner: string; readonly signatures: readonly string[] };
 
-function exportsByModule(index: string): Map<string, ExportedNames> {
-  const exported = new Map<string, ExportedNames>();
-  for (const statement of statementsOf(index)) {
-    if (statement.type === "ExportAllDeclaration") exported.set(statement.source.value, "all");
-    if (statement.type === "ExportNamedDeclaration" && statement.source) {
-      const names = statement.specifiers.map((specifier) => textOf(index, specifier.exported));
-      exported.set(statement.source.value, names);
-    }
-  }
-  return exported;
-}
-
-/** Returns the Markdown blocks for a module's public declarations, with the callable ones first. */
-function describeModule(source: string, names: ExportedNames): string[] {
-  const declarations = statementsOf(source)
-    .filter((statement) => statement.type === "ExportNamedDeclaration")
-    .flatMap((statement) => readDeclaration(source, statement) ?? [])
-    .filter(({ name }) => names === "all" || names.includes(name));
-  const callable = declarations.filter(({ isCallable }) => isCallable);
-  const others = declarations.filter(({ isCallable }) => !isCallable);
-  const byName = Map.groupBy([...callable, ...others], ({ name }) => name);
-  return [...byName].flatMap(([name, overloads]) => {
-    // The last declaration of an overloaded function is its implementation.
-    const visible = overloads.length > 1 ? overloads.slice(0, -1) : overloads;
-    return [`### ${name}\n`, ...visible.flatMap(({ blocks }) => blocks)];
+/** Throws if the product has an export that is not in any section. */
+function describeProduct(product: Product, outlines: readonly Outline[]): [string, string][] {
+  const directory = `packages/${product.directory}`;
+  const entries = Object.values(product.entries);
+  const unlisted = new Set(entries.flatMap((entry) => [...exportsOf(join(root, entry)).values()]));
+  const describeModule = (module: string): Block[] =>
+    [...exportsOf(join(root, directory, "src", module))]
+      .filter(([, exported]) => unlisted.delete(exported))
+      .toSorted(([, a], [, b]) => Number(isCallable(b)) - Number(isCallable(a)))
+      .flatMap(([name, exported]) => describeExport(name, exported));
+  const pages = outlines.map(({ path, intro, sections }) => {
+    const body = Object.entries(sections).flatMap(([title, modules]) => [
+      `## ${title}\n`,
+      ...modules.flatMap(describeModule),
+    ]);
+    return { path, blocks: [intro, generatedNote(directory), ...body] };
   });
-}
-
-interface Declaration {
-  readonly name: string;
-  /** Whether it is a function or has methods. */
-  readonly isCallable: boolean;
-  readonly blocks: readonly string[];
-}
-
-function readDeclaration(source: string, statement: ExportNamedDeclaration): Declaration | null {
-  const node = statement.declaration;
-  if (!node) return null;
-  const description = paragraphsOf(statement).map((paragraph) => `${paragraph}\n`);
-  const id =
-    node.type === "VariableDeclaration" ? node.declarations[0]?.id : Reflect.get(node, "id");
-  const { name } = id as { readonly name: string };
-  const blocks = [`${code(signatureOf(source, node))}\n`, ...description];
-  if (node.type !== "TSInterfaceDeclaration" && node.type !== "ClassDeclaration") {
-    return { name, isCallable: node.type.includes("Function"), blocks };
+  for (const [name, exported] of entries.flatMap((entry) => [...exportsOf(join(root, entry))])) {
+    if (!unlisted.has(exported)) continue;
+    throw new Error(`Add the module of ${name} (${product.name}) to scripts/docs/api-pages.ts`);
   }
+  const links = new Map(pages.flatMap(({ path, blocks }) => linksTo(path, blocks)));
+  return pages.map(({ path, blocks }) => [
+    path,
+    blocks.flatMap((block) => render(block, links)).join("\n"),
+  ]);
+}
 
-  const members = node.body.body.filter(isPublic);
-  const methods = members.filter(isMethod);
+/** Returns the link to each export of a page. Equal headings get numbered anchors. */
+function linksTo(path: string, blocks: readonly Block[]): [name: string, link: string][] {
+  const slugger = new Slugger();
+  return blocks
+    .filter((block) => typeof block === "string")
+    .flatMap((block) => [...block.matchAll(/^(#+) (.*)/g)])
+    .flatMap(([, level, title = ""]): [string, string][] => {
+      const link = `[${title}](${posix.basename(path)}#${slugger.slug(title)})`;
+      return level === "###" ? [[title, link]] : [];
+    });
+}
+
+function render(block: Block, links: ReadonlyMap<string, string>): string[] {
+  if (typeof block === "string") return [block];
+  const names = new Set(block.signatures.join(" ").match(/\b[A-Z]\w+/g));
+  names.delete(block.owner);
+  const found = [...names].flatMap((name) => links.get(name) ?? []);
+  return found.length === 0 ? [] : [`See ${found.join(", ")}.\n`];
+}
+
+/** Functions and types with methods come first, because readers look for them first. */
+function isCallable({ statements }: Export): boolean {
+  const node = statements[0]?.declaration as Node;
+  return node.type.includes("Function") || membersOf(node).some(isMethod);
+}
+
+function describeExport(name: string, { source, statements }: Export): Block[] {
+  // The last declaration of an overloaded function is its implementation.
+  const visible = statements.length > 1 ? statements.slice(0, -1) : statements;
+  return [`### ${name}\n`, ...visible.flatMap((each) => describeStatement(name, source, each))];
+}
+
+function describeStatement(
+  owner: string,
+  source: string,
+  statement: ExportNamedDeclaration,
+): Block[] {
+  const node = statement.declaration as Node;
+  const members = membersOf(node);
   const properties = members.filter((member) => !isMethod(member));
   const list = properties.map((property) => describeProperty(source, property)).join("");
-  if (list !== "") blocks.push(list);
-  for (const method of methods) {
-    blocks.push(
-      `#### ${name}.${textOf(source, Reflect.get(method, "key") as Node)}\n`,
-      `${code(signatureOf(source, method))}\n`,
-      ...paragraphsOf(method).map((paragraph) => `${paragraph}\n`),
-    );
-  }
-  return { name, isCallable: methods.length > 0, blocks };
+  return [
+    `${code(signatureOf(source, node))}\n`,
+    ...paragraphsOf(statement).map((paragraph) => `${paragraph}\n`),
+    ...(list === "" ? [] : [list]),
+    { owner, signatures: [node, ...properties].map((each) => signatureOf(source, each)) },
+    ...members
+      .filter(isMethod)
+      .flatMap((method) => [
+        `#### ${owner}.${textOf(source, Reflect.get(method, "key") as Node)}\n`,
+        `${code(signatureOf(source, method))}\n`,
+        ...paragraphsOf(method).map((paragraph) => `${paragraph}\n`),
+        { owner, signatures: [signatureOf(source, method)] },
+      ]),
+  ];
+}
+
+function membersOf(node: Node): Node[] {
+  const hasMembers = node.type === "TSInterfaceDeclaration" || node.type === "ClassDeclaration";
+  return hasMembers ? node.body.body.filter(isPublic) : [];
 }
 
 function describeProperty(source: string, property: Node): string {
@@ -212,13 +163,14 @@ function describeProperty(source: string, property: Node): string {
 
 /** Excludes private and internal members, symbols, and overrides such as an error's `name`. */
 function isPublic(member: Node): boolean {
-  if (member.type.includes("Private") || docstringOf(member).includes("@internal")) return false;
+  if (member.type.includes("Private") || isInternal(member)) return false;
+  if (Reflect.get(member, "accessibility") === "protected") return false;
   return Reflect.get(member, "computed") !== true && Reflect.get(member, "override") !== true;
 }
 
 function isMethod(member: Node): boolean {
   if (member.type === "ClassMethod") return member.kind !== "get";
-  return member.type === "TSMethodSignature";
+  return member.type === "TSMethodSignature" || member.type === "TSDeclareMethod";
 }
 
 /** Returns a declaration on one line, without its body, initializer, comments and modifiers. */
@@ -230,12 +182,12 @@ function signatureOf(source: string, node: Node): string {
     .slice(node.start ?? 0, end ?? 0)
     .replaceAll(/\/\*\*[\s\S]*?\*\//g, "")
     .replaceAll(/\s+/g, " ")
-    .replaceAll(/\breadonly (?=\w+\??:)|^(?:async|get) /g, "")
+    .replaceAll(/\breadonly (?=\w+\??:)|^(?:async|get|declare) /g, "")
     .replaceAll(/([(<]) /g, "$1")
     .replaceAll(/,? \)/g, ")")
     .replaceAll(", >", ">")
     .replaceAll("; }", " }")
-    .replace("= | ", "= ")
+    .replace(/([=:]) \| /, "$1 ")
     .replace(/[; ]+$/, "");
 }
 
@@ -248,18 +200,4 @@ function paragraphsOf(node: Node): string[] {
       const example = /^@example (.*)/.exec(paragraph)?.[1];
       return example === undefined ? prose(paragraph) : `Example: ${code(example)}`;
     });
-}
-
-function docstringOf(node: Node): string {
-  const comment = node.leadingComments?.at(-1);
-  if (comment?.type !== "CommentBlock") return "";
-  return comment.value.replaceAll(/^ *\* ?/gm, "");
-}
-
-function statementsOf(source: string): Statement[] {
-  return parse(source, { sourceType: "module", plugins: ["typescript"] }).program.body;
-}
-
-function textOf(source: string, node: Node): string {
-  return source.slice(node.start ?? 0, node.end ?? 0);
 }

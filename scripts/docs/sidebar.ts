@@ -1,3 +1,5 @@
+import { sdkSubjects } from "./api-pages.ts";
+
 /** Maps page titles to paths, which are relative to docs/ and have no extension. */
 type Group = Readonly<Record<string, string>>;
 
@@ -162,8 +164,13 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       Events: "operations/events",
       "Log messages": "operations/log-messages",
     },
-    API: {
-      "SDK API": "reference/sdk",
+    "SDK API": {
+      Overview: "reference/sdk",
+      ...Object.fromEntries(
+        Object.entries(sdkSubjects).map(([name, { title }]) => [title, `reference/sdk/${name}`]),
+      ),
+    },
+    "Other APIs": {
       "Streams API": "reference/streams",
       "Testing API": "reference/testing",
       "Schema registry API": "reference/schema-registry",
