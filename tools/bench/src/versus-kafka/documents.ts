@@ -29,10 +29,12 @@ export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
       results: published(resultTable(results), stalls, conditionsOf(results)),
     },
     "tools/bench/README.md": { targets: published(targetTable(results), stallTable(results)) },
-    "docs/operations/sizing.md": {
-      costs: describeCosts(costs),
+    "tools/bench/src/scale/README.md": {
       "scale-out": describeScaling(readScaleResults(root, "scale-out")),
       "one-server": describeScaling(readScaleResults(root, "one-server")),
+    },
+    "docs/operations/sizing.md": {
+      costs: describeCosts(costs),
       example: describeExample(costs),
       "partition-limit": describePartitionLimit(costs),
     },
