@@ -90,9 +90,9 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
     },
     Monitor: {
       "The console": "console",
-      "Health and lag": "operations/health",
+      Health: "operations/health",
       Monitoring: "operations/monitoring",
-      "Why a consumer lags": "operations/consumer-lag",
+      "Consumer groups and lag": "operations/groups",
     },
     "Scale and maintain": {
       "Restart and upgrade": "operations/restart",
@@ -100,12 +100,11 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Use every core": "operations/several-brokers",
       "Remove a broker": "operations/remove-a-broker",
       "Move replicas": "operations/moving-replicas",
-      "Consumer groups": "operations/groups",
       Quotas: "operations/quotas",
     },
     "Back up and tier": {
       "Object store": "operations/object-store",
-      "Back up and restore": "operations/backup",
+      "Backup and restore": "operations/backup",
       "Tiered storage": "operations/tiered-storage",
     },
     Recover: {
@@ -161,6 +160,8 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       Configuration: "configuration",
       Metrics: "reference/metrics",
       Errors: "reference/errors",
+      Permissions: "reference/permissions",
+      "Health findings": "reference/findings",
       Events: "operations/events",
       "Log messages": "operations/log-messages",
     },
@@ -178,6 +179,9 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
     Limits: {
       Queues: "reference/queues",
       Streams: "streams/limits",
+      Cluster: "limits/cluster",
+      "Object storage": "limits/object-storage",
+      Security: "limits/security",
     },
     Compatibility: {
       Compatibility: "compatibility",
