@@ -130,8 +130,8 @@ test("docs/operations/events.md lists every type of event with its level", () =>
   expect(rows.map(([, type, level]) => [type, level])).toEqual(expected);
 });
 
-test("docs/streams/running.md lists every error code and warning of Streams", () => {
-  const page = read("docs/streams/running.md");
+test("docs/reference/streams-errors.md lists every error code and warning of Streams", () => {
+  const page = read("docs/reference/streams-errors.md");
   const rowsOf = (heading: string): string[] => {
     const section = page.split("\n## ").find((text) => text.startsWith(heading));
     return (section?.match(/(?<=^\| `)[^`]+/gm) ?? []).toSorted();

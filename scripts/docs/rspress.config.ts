@@ -3,17 +3,15 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { defineConfig } from "@rspress/core";
 import { contributorPages, root } from "./pages.ts";
-import { pathsOf, sections } from "./sidebar.ts";
+import { pathsOf, routeOf, sections } from "./sidebar.ts";
 
 const images = join(root, "docs", "images");
 const manifest = readFileSync(join(root, "packages", "cli", "package.json"), "utf8");
 const { version } = JSON.parse(manifest) as { version: string };
 
-const routeOf = (path = ""): string => `/${path.replace(/index$/, "")}`;
-
 const nav = Object.entries(sections).map(([text, section]) => ({
   text,
-  link: routeOf(pathsOf(section)[0]),
+  link: routeOf(pathsOf(section)[0]!),
   activeMatch: `^(${pathsOf(section).map(routeOf).join("|")})(index)?(\\.html)?$`,
 }));
 
@@ -40,6 +38,7 @@ export default defineConfig({
   // The logo and the home page's picture are named by URL, so they are served as they are.
   builderConfig: { server: { publicDir: { name: images } } },
   llms: false,
+  search: { searchHooks: join(root, "scripts", "docs", "search-hooks.ts") },
   route: { exclude: contributorPages },
   themeConfig: {
     nav: [...nav, { text: `Version ${version}`, link: "/start/install", activeMatch: "^$" }],

@@ -32,8 +32,8 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Errors that end a service": "sdk/errors",
       "Logging and tracing": "sdk/observability",
       "With Apache Kafka": "sdk/kafka",
-      "Hosted services": "sdk/hosted",
-      "Moving replicas": "sdk/moving-replicas",
+      "MSK and hosted services": "sdk/hosted",
+      "Move replicas from code": "sdk/moving-replicas",
       Toolchains: "start/toolchains",
     },
     Queues: {
@@ -42,6 +42,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
     },
     Streams: {
       "Process streams": "streams/index",
+      "Windows, joins and timers": "streams/windows-and-joins",
       "Running an app": "streams/running",
     },
     Schemas: {
@@ -160,6 +161,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       Configuration: "configuration",
       Metrics: "reference/metrics",
       Errors: "reference/errors",
+      "Streams errors": "reference/streams-errors",
       Permissions: "reference/permissions",
       "Health findings": "reference/findings",
       Events: "operations/events",
@@ -177,8 +179,10 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Schema registry API": "reference/schema-registry",
     },
     Limits: {
-      Queues: "reference/queues",
-      Streams: "streams/limits",
+      SDK: "limits/sdk",
+      Queues: "limits/queues",
+      Streams: "limits/streams",
+      Schemas: "limits/schemas",
       Cluster: "limits/cluster",
       "Object storage": "limits/object-storage",
       Security: "limits/security",
@@ -193,4 +197,9 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
 /** Returns the paths of a section's pages, in the order of its sidebar. */
 export function pathsOf(section: Readonly<Record<string, Group>>): string[] {
   return Object.values(section).flatMap((group) => Object.values(group));
+}
+
+/** Returns a page's route on the site, such as `/streams/` for `streams/index`. */
+export function routeOf(path: string): string {
+  return `/${path.replace(/index$/, "")}`;
 }
