@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { SimulatorFirstSequencer } from "./scripts/tiers/sequencer.ts";
 
-/** The tests of `npm test`, `npm run test:full` and `npm run test:nightly` (docs/adr/0075). */
+/** The tests of `npm test`, `npm run test:full` and `npm run test:nightly`. */
 export type Tier = "quick" | "full" | "nightly";
 
 declare module "vitest" {

@@ -1,7 +1,7 @@
 # This image runs one node as a broker, a controller or both. Build it from the repository's root:
 #   docker build -f deploy/Dockerfile -t sordini .
-# It contains the bundle from `npm run build` (docs/adr/0008). The base is slim rather than Alpine
-# because the tests run on glibc. The file uses no BuildKit features, so every builder accepts it.
+# It contains the bundle from `npm run build`. The base is slim rather than Alpine because the tests
+# run on glibc. The file uses no BuildKit features, so every builder accepts it.
 
 # This stage keeps only the manifests, so that a source change does not repeat the installation.
 FROM node:24-slim AS manifests
@@ -35,7 +35,7 @@ LABEL org.opencontainers.image.title="Sordini" \
   org.opencontainers.image.description="A Kafka-compatible replicated event log" \
   org.opencontainers.image.licenses="Apache-2.0" \
   org.opencontainers.image.base.name="docker.io/library/node:24-slim"
-# SORDINI_CONTAINER turns on the defaults and log lines that replace Kafka's images (docs/adr/0067).
+# SORDINI_CONTAINER turns on the defaults and log lines that replace Kafka's images.
 ENV NODE_ENV=production NODE_COMPILE_CACHE=/opt/sordini/compile-cache SORDINI_CONTAINER=true \
   PATH=$PATH:/opt/sordini/image/bin
 WORKDIR /opt/sordini

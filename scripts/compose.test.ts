@@ -41,7 +41,7 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
   test("three brokers and three controllers of one cluster, each with its own id", () => {
     expect([brokers.length, controllers.length]).toEqual([3, 3]);
     expect(new Set(nodes.map(({ config }) => config.nodeId)).size).toBe(nodes.length);
-    // The files set no cluster id, so each cluster generates its own (docs/adr/0019).
+    // The files set no cluster id, so each cluster generates its own.
     const clusterIds = new Set(nodes.map(({ config }) => config.clusterId));
     expect([...clusterIds]).toEqual([null]);
   });

@@ -104,12 +104,7 @@ describe("commands that the shipped sources mention", () => {
 });
 
 test("source files that the contributor documentation mentions exist", () => {
-  const documents = [
-    "ARCHITECTURE.md",
-    "docs/{code-tour,non-obvious}.md",
-    "docs/adr/*.md",
-    "{packages,tools}/*/README.md",
-  ];
+  const documents = ["ARCHITECTURE.md", "{packages,tools}/*/README.md"];
   const list = ["ls-files", "--cached", "--others", "--exclude-standard"];
   const files = execFileSync("git", list, { cwd: root, encoding: "utf8" }).replaceAll(/^/gm, "/");
   // A mention needs a directory, because a bare file name may be an example. It may leave out the
@@ -122,6 +117,23 @@ test("source files that the contributor documentation mentions exist", () => {
       .map((path) => `${document}: ${path}`),
   );
   expect(missing).toEqual([]);
+});
+
+test("every page and section of docs/ that a file names exists", () => {
+  const search = ["grep", "-IoE", "[[:alnum:]_./:-]*docs/[[:alnum:]_./#-]+"];
+  const mentions = execFileSync("git", search, { cwd: root, encoding: "utf8" }).trim().split("\n");
+  const exists = (target: string): boolean => {
+    const [file = "", anchor] = target.split("#");
+    if (anchor === undefined) return existsSync(join(root, file));
+    return pages.some(({ path, anchors }) => path === file && anchors.includes(anchor));
+  };
+  const broken = mentions.filter((mention) => {
+    // Other directories and web sites with this name do not count, and a final dot ends a sentence.
+    const target = /(?::|\.\.\/|\/main\/)(docs\/[^:]*?)\.*$/.exec(mention)?.[1];
+    const isHistory = mention.startsWith("docs/adr/README.md:");
+    return target !== undefined && !isHistory && !target.endsWith(".ts") && !exists(target);
+  });
+  expect(broken).toEqual([]);
 });
 
 test("docs/operations/events.md lists every type of event with its level", () => {

@@ -36,7 +36,8 @@ export type { BackgroundScheduler };
 
 /**
  * Gives all background jobs together one time slice per event-loop tick, round robin
- * (docs/design/background-work.md). A job checks before each step, and so also after any I/O:
+ * (docs/design/compaction.md#background-work). A job checks before each step, and so also after any
+ * I/O:
  *
  *     if (background.shouldYield()) await background.nextSlice();
  *

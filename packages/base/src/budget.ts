@@ -48,7 +48,7 @@ export function createLease<Client>(
 
 /**
  * Limits a resource, measured in bytes or as a count, in total, per client and per principal
- * (docs/adr/0035, 0084).
+ * (docs/design/requests.md#budgets).
  *
  * Acquiring never fails, because the memory is usually allocated by then. The limit applies one
  * step earlier: while a client has no capacity, its owner stops reading from it, grants it no

@@ -156,7 +156,7 @@ export function int32At(bytes: Uint8Array, position: number): number {
   );
 }
 
-/** Returns `value`, or throws MalformedError if it is beyond 2^53 - 1 (docs/adr/0003). */
+/** Returns `value`, or throws MalformedError if it is beyond 2^53 - 1. */
 function safeInt64(value: number, position: number): number {
   if (!Number.isSafeInteger(value)) {
     throw new MalformedError(`64-bit value at byte ${position} is beyond 2^53 - 1`);

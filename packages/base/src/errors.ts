@@ -196,8 +196,8 @@ export function isAuthorizationError(name: string): boolean {
 }
 
 /**
- * An error that is returned as a value (docs/adr/0002), with Kafka's error name and a message that
- * the user can act on. Errors that can occur in a healthy cluster are Failures, not exceptions.
+ * An error that is returned as a value, with Kafka's error name and a message that the user can act
+ * on. Errors that can occur in a healthy cluster are Failures, not exceptions.
  */
 export interface Failure {
   readonly error: ErrorName;

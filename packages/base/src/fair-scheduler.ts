@@ -27,8 +27,8 @@ export interface FairSchedulerOptions {
 
 /**
  * Bounds the work of one event-loop tick, so that Raft messages and heartbeats never wait long
- * behind client requests (docs/adr/0035). Work over the limit is queued for later ticks. Clients
- * are served round robin, and the tasks of one client start in order.
+ * behind client requests (docs/design/requests.md#budgets). Work over the limit is queued for later
+ * ticks. Clients are served round robin, and the tasks of one client start in order.
  *
  * The queues are unbounded. Their owner bounds them with a `Budget`, or stops reading from a client
  * that has queued tasks.

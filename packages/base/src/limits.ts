@@ -1,4 +1,4 @@
-// The limits that several packages share. Changing one affects all of them (docs/adr/0035).
+// The limits that several packages share. Changing one affects all of them.
 
 // Requests
 

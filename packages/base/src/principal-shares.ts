@@ -13,9 +13,9 @@ export interface Share {
 }
 
 /**
- * Divides a `Budget` between principals (docs/adr/0084). The limit follows the free capacity, as in
- * Choudhury and Hahne's dynamic thresholds, so it needs no list of tenants and always leaves
- * something for the next one.
+ * Divides a `Budget` between principals (docs/design/requests.md#budgets). The limit follows the
+ * free capacity, as in Choudhury and Hahne's dynamic thresholds, so it needs no list of tenants and
+ * always leaves something for the next one.
  */
 export class PrincipalShares {
   /** Principals that use nothing have no entry. */

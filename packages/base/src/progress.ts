@@ -2,7 +2,7 @@ import { livenessCheckMs } from "./limits.ts";
 import type { Millis } from "./types.ts";
 
 // Nodes measure how long their disks and links take, and compare the results
-// (docs/design/slow-and-dead-nodes.md).
+// (docs/design/replication.md#slow-brokers).
 
 /** A shorter latency is never a reason to avoid a node, however fast its peers are. */
 export const slowMsMin: Millis = 250;

@@ -21,7 +21,7 @@ const publicPrefixLength = 8;
 
 /**
  * Returns the public prefix of a directory id. It is long enough to distinguish a node's new disk
- * from its old one, but too short to impersonate the node (docs/adr/0021).
+ * from its old one, but too short to impersonate the node (docs/design/requests.md#nodes).
  */
 export function abbreviateDirectoryId(directoryId: string): string {
   return directoryId.slice(0, publicPrefixLength);

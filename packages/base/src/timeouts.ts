@@ -2,7 +2,7 @@ import { stallToleratedMs } from "./limits.ts";
 import type { Millis } from "./types.ts";
 
 // Raft, the brokers' leases and their sessions lengthen a timeout only by these three rules, which
-// docs/design/slow-and-dead-nodes.md explains:
+// docs/design/metadata-quorum.md#timeouts explains:
 //
 // 1. A node's own delay does not count against another node (`stallMs`).
 // 2. A node allows others the time that it needed itself (`allowanceMs`).

@@ -1,5 +1,5 @@
 // This is the only port through which the core reaches records that have left its disks. A feature
-// implements it (docs/design/broker-features.md).
+// implements it (docs/design/requests.md#features).
 
 import type { Epoch, EpochEnd, Failure, Millis, Offset } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";

@@ -1,5 +1,5 @@
 // This is "@sordini/broker/feature": all that a feature in another package may use of the core
-// (docs/design/broker-features.md).
+// (docs/design/requests.md#features).
 
 export { abortedTransactionOf, groupByProducer } from "./aborted-transactions.ts";
 export {

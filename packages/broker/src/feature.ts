@@ -13,7 +13,7 @@ import type { RetentionHold } from "./retention-hold.ts";
 export type ReportedBudget = Pick<Budget, "used" | "total" | "usedByPrincipal" | "shareOf">;
 
 /**
- * What a part adds to a broker, and the events that it receives (docs/design/broker-features.md).
+ * What a part adds to a broker, and the events that it receives (docs/design/requests.md#features).
  * The broker calls its features in the order of their list.
  */
 export interface BrokerFeature {

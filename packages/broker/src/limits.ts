@@ -1,5 +1,5 @@
 // The limits of the broker core. Before adding one, check whether a shared limit, here or in
-// `@sordini/base`, already covers it (docs/adr/0035).
+// `@sordini/base`, already covers it (docs/design/requests.md#budgets).
 
 // Shared limits. The listeners use these too.
 

@@ -11,8 +11,8 @@ export type {
 } from "@sordini/model";
 
 /**
- * Receives the events that metrics count and that the request pipeline cannot see (docs/adr/0054).
- * Its methods are called on the data path, so they should only add to counters.
+ * Receives the events that metrics count and that the request pipeline cannot see. Its methods are
+ * called on the data path, so they should only add to counters.
  */
 export interface BrokerMeter {
   /** Called when a producer's batches have been appended. A retry is not appended again. */

@@ -70,7 +70,8 @@ interface NodeQuarantineOptions {
 
 /**
  * The inventory of everything that a node keeps but does not serve. Both of its roles add to it,
- * and health, the metrics and the admin calls read it (docs/design/quarantine.md).
+ * and health, the metrics and the admin calls read it
+ * (docs/design/replica-lifecycle.md#quarantine).
  */
 export class NodeQuarantine {
   readonly peerCalls: readonly PeerCallRow[] = [

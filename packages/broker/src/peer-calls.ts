@@ -1,4 +1,4 @@
-// The table of the calls that a broker makes to other nodes (docs/design/broker-features.md).
+// The table of the calls that a broker makes to other nodes.
 
 import {
   assert,

@@ -5,7 +5,7 @@ import type { MarkerRequest, VerifyRequest } from "./transaction-ports.ts";
 
 // The stream on which one broker calls the coordinators and the partitions of another.
 // Calls arrive in order, and each result returns as soon as it is known, so a slow call delays no
-// other (docs/adr/0038).
+// other (docs/design/transactions.md#delayed-requests).
 
 export interface PeerHello extends BrokerHello {
   /** Increases with each stream that the caller opens. A new stream replaces earlier ones. */

@@ -314,7 +314,7 @@ test("a follower that missed an expired producer's last batches refuses its next
   cluster.killAndFence(1);
   await cluster.time.advance(100);
 
-  // This is a known limit (docs/adr/0027). Nothing is stored, and a new epoch recovers from it.
+  // This is a known limit. Nothing is stored, and a new epoch recovers from it.
   const next = keyedBatch({ d: "4" }, { id: 7, epoch: 0, baseSequence: 2 });
   expect(await producer.send(2, next)).toMatchObject({ error: "OUT_OF_ORDER_SEQUENCE_NUMBER" });
   await producer.send(2, keyedBatch({ d: "4" }, { id: 7, epoch: 1, baseSequence: 0 }));

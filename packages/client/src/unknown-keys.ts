@@ -1,4 +1,4 @@
-// Lets a consumer with a z.strictObject read the records of a newer producer (docs/adr/0101).
+// Lets a consumer with a z.strictObject read the records of a newer producer.
 
 /** The fields of Zod's issues that locate unknown keys. */
 interface Issue {

@@ -3,7 +3,7 @@ import { debuglog } from "node:util";
 import type * as NativeCrc from "@node-rs/crc32";
 import { type Crc32c, crc32c as portable } from "@sordini/base";
 
-// A native call costs about as much as checksumming 200 bytes in JavaScript (docs/adr/0004).
+// A native call costs about as much as checksumming 200 bytes in JavaScript.
 const nativeBytesMin = 256;
 
 const fastest = loadNative() ?? portable;

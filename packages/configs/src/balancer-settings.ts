@@ -1,8 +1,8 @@
 import { integer, oneOf } from "./config-types.ts";
 import { clusterWide } from "./setting-types.ts";
 
-// The settings of the balancer (docs/adr/0051). The active controller reads them, so a value in a
-// file belongs in the files of the controllers.
+// The settings of the balancer. The active controller reads them, so a value in a file belongs in
+// the files of the controllers.
 
 export const balancerSettings = {
   "sordini.balancer.mode": clusterWide("off", {

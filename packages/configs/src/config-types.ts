@@ -42,7 +42,7 @@ const longMax = 9_223_372_036_854_775_807n;
 
 /**
  * An integer from `min` to `max`, which default to the limits of the Java type. A long that a
- * number cannot hold exactly (docs/adr/0003) becomes the largest safe integer.
+ * number cannot hold exactly becomes the largest safe integer.
  */
 export function integer(
   type: "int" | "long",

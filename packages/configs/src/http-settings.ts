@@ -1,7 +1,7 @@
 import { anyText, boolean, integer, listOf } from "./config-types.ts";
 import type { ServerSetting } from "./setting-types.ts";
 
-/** The settings of the HTTP listener (docs/adr/0055 and 0062). */
+/** The settings of the HTTP listener. */
 export const httpSettings: Readonly<Record<string, ServerSetting>> = {
   "sordini.http.listeners": {
     type: anyText("list"),

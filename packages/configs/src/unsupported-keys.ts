@@ -4,7 +4,7 @@ import { parsePrefixedKey } from "./security-settings.ts";
 
 // Kafka or its Docker images accept these keys, but they are not in `serverConfigs`. A key is
 // refused only if ignoring it would leave a node more open, or less durable, than Kafka with the
-// same settings (docs/adr/0086).
+// same settings.
 
 /** How a setting that Sordini does not implement is treated. */
 export type UnsupportedSetting =

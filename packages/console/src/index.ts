@@ -18,7 +18,7 @@ export interface WebConsole {
   close(): Promise<void>;
 }
 
-/** Creates the console of one node (docs/adr/0060). Both sets of routes use absolute paths. */
+/** Creates the console of one node. Both sets of routes use absolute paths. */
 export function createConsole(options: ConsoleOptions): WebConsole {
   const { routes, close } = createApi(endpoints, options);
   return { assets: createAssetRoutes(), api: routes, close };

@@ -306,8 +306,8 @@ export class Controller {
   }
 
   /**
-   * Plans a drain or a balancing run without starting it (docs/adr/0051). Returns
-   * BROKER_ID_NOT_REGISTERED for an unknown broker.
+   * Plans a drain or a balancing run without starting it. Returns BROKER_ID_NOT_REGISTERED for an
+   * unknown broker.
    */
   async planBalance(request: PlanBalance): Promise<PlanBalanceReply | Redirect> {
     if (this.#active === null) return this.#notActive();

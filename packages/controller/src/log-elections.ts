@@ -52,8 +52,8 @@ const checksPerWait = 10;
 
 /**
  * Collects the logs that brokers report for partitions without a leader, and starts an election
- * when all replicas have reported or the wait is over (docs/adr/0074). Reports are kept only in
- * memory, because brokers repeat them for each new active controller.
+ * when all replicas have reported or the wait is over (docs/design/replication.md#elections).
+ * Reports are kept only in memory, because brokers repeat them for each new active controller.
  */
 export class LogElections {
   readonly #options: LogElectionsOptions;

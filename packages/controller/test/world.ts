@@ -35,7 +35,7 @@ const raft: RaftOptions = {
 
 export interface WorldOptions {
   readonly controllers?: number;
-  /** Nodes that start later. Only their own settings name them (docs/adr/0031). */
+  /** Nodes that start later. Only their own settings name them. */
   readonly spares?: number;
   readonly seed?: number;
   readonly config?: Partial<ControllerConfig>;

@@ -4,7 +4,7 @@ import type { ConfigPair } from "./records.ts";
 
 // These are the types with which an operation describes its changes for the audit log. Each
 // description is written by hand and no request is serialized, so a secret cannot get into the log
-// by being added to a request (docs/adr/0048).
+// by being added to a request.
 
 /** One item of a request that changes something. */
 export interface AuditedChange {

@@ -4,7 +4,7 @@ import type { ResourceOperation, ResourceType } from "@sordini/model/acls";
 import type { ConfigResource } from "./records.ts";
 
 // These are the types and helpers with which an admin command declares the permissions that it
-// needs. The broker's other operations use them too (docs/adr/0034).
+// needs. The broker's other operations use them too (docs/design/requests.md#pipeline).
 
 /** The ACL operations that a request can need. */
 export type AclOperation = ResourceOperation;

@@ -19,9 +19,9 @@ import * as v from "valibot";
 import type { MetadataRecord, RecordKind } from "./records.ts";
 
 // Records have the same encoding in the Raft log, in snapshots and on the stream to brokers: a
-// batch is one JSON array in UTF-8 (docs/adr/0011). Metadata changes are rare and small, so a log
-// that any tool can read matters more than its size. This module validates every field that comes
-// from a disk or a peer, and the rest of the code trusts the types.
+// batch is one JSON array in UTF-8. Metadata changes are rare and small, so a log that any tool can
+// read matters more than its size. This module validates every field that comes from a disk or a
+// peer, and the rest of the code trusts the types.
 
 /** Encodes the records as one batch. */
 export function encodeRecords(records: readonly MetadataRecord[]): Uint8Array {

@@ -4,7 +4,7 @@ import { reassignmentsOf } from "./reassignments.ts";
 import type { PartitionState } from "./records.ts";
 
 // Disk usage changes all the time, so it is not part of the metadata log. Brokers report it to the
-// active controller, which keeps it in memory (docs/adr/0051).
+// active controller, which keeps it in memory.
 
 /** What a broker reports about all of its log directories together. */
 export interface DiskReport {

@@ -15,7 +15,7 @@ import {
   findProblem,
 } from "./command-schemas.ts";
 
-/** What a broker forwards to the active controller for a client (docs/adr/0034). */
+/** What a broker forwards to the active controller for a client. */
 export type ForwardedCommand = AdminCommand | QuorumChange | PlanBalance;
 
 const quorumChangeFields: Fields<Omit<QuorumChange, "kind">> = {

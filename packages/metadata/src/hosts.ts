@@ -1,6 +1,6 @@
 import type { NodeId } from "@sordini/base";
 
-// Brokers with the same host id run on one machine, and so fail together (docs/adr/0070).
+// Brokers with the same host id run on one machine, and so fail together.
 
 export interface HostedBroker {
   readonly brokerId: NodeId;

@@ -139,7 +139,7 @@ export function brokerModeOf(image: Image, brokerId: NodeId): BrokerMode {
   return image.brokers.get(brokerId)?.mode ?? "active";
 }
 
-/** Returns true while a balancing run is in progress (docs/adr/0051). */
+/** Returns true while a balancing run is in progress. */
 export function isBalancing(image: Image): boolean {
   return image.balancing;
 }

@@ -39,7 +39,7 @@ import { planSetStoreState, planCommitPointers } from "./plan/remote-pointers.ts
  *
  * As a last line of defence, every record is validated with the decoder's rules and against the
  * finalized metadata.version. A committed record that a node cannot decode would crash that node at
- * every start (docs/adr/0022).
+ * every start (docs/design/metadata-quorum.md#changes).
  */
 export function plan<C extends Command>(
   image: Image,

@@ -147,7 +147,8 @@ export interface PartitionState {
   readonly removals?: readonly ReplicaRemoval[] | undefined;
   /**
    * The partition's first leader epoch after the latest quorum recovery, or absent if it has been
-   * through none. Only the recovery sets it, and replay keeps it (docs/design/quorum-recovery.md).
+   * through none. Only the recovery sets it, and replay keeps it
+   * (docs/design/metadata-quorum.md#recovery).
    */
   readonly quorumRecoveryEpoch?: Epoch | undefined;
   /**
@@ -162,7 +163,8 @@ export interface PartitionState {
   /**
    * The leader epoch at which the partition last continued from a log on disk, because no in-sync
    * process had survived. That disk may have lost committed records of earlier epochs. A single
-   * replica records it only if a removed replica may still have a copy (docs/design/quarantine.md).
+   * replica records it only if a removed replica may still have a copy
+   * (docs/design/replica-lifecycle.md#quarantine).
    */
   readonly recoveryEpoch?: Epoch | undefined;
   /** The epochs before `recoveryEpoch` of which that log lost nothing. `to` is exclusive. */
@@ -182,7 +184,7 @@ export interface PartitionState {
   readonly partitionEpoch: number;
 }
 
-/** A move of a partition to other brokers (KIP-455, docs/adr/0049). */
+/** A move of a partition to other brokers (KIP-455, docs/design/replication.md#moves). */
 export interface Reassignment {
   /** The replicas of the target that are not in `original`. */
   readonly adding: readonly NodeId[];
@@ -257,7 +259,7 @@ export interface AclDeleted {
   readonly acl: Acl;
 }
 
-/** Starts or ends a balancing run (docs/adr/0051). */
+/** Starts or ends a balancing run. */
 export interface BalancingSet {
   readonly kind: "balancingSet";
   readonly v: 1;

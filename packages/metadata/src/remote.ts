@@ -1,10 +1,10 @@
-// What the metadata log knows about the object store (docs/adr/0109).
+// What the metadata log knows about the object store (docs/design/object-storage.md#uploads).
 
 import type { Millis, NodeId, TopicId, Uuid } from "@sordini/base";
 import type { RemotePointer } from "@sordini/model";
 import { PersistentMap } from "./persistent-map.ts";
 
-/** The cluster's store and its newest backups (docs/design/store-ownership.md). */
+/** The cluster's store and its newest backups (docs/design/object-storage.md#ownership). */
 export interface StoreState {
   /** A random id, which lasts until an operator makes the cluster forget the store. */
   readonly storeId: Uuid;

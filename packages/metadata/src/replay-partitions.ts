@@ -51,7 +51,7 @@ export function replayPartitionUpdates(image: Image, records: readonly Partition
 /**
  * Returns the leader epoch that follows a change. It grows when the leader changes, and also when a
  * replica is removed. That replica deletes its log, and may be added again at once. The new epoch
- * makes the leader forget what the deleted log had reached (docs/adr/0049).
+ * makes the leader forget what the deleted log had reached.
  */
 export function nextLeaderEpoch(
   before: PartitionState,

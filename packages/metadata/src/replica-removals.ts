@@ -3,7 +3,8 @@ import { predatesQuorumRecovery } from "./quorum-recovery.ts";
 import type { PartitionState, ReplicaRemoval } from "./records.ts";
 
 // A partition remembers which brokers it has left. This is the proof that a broker needs in order
-// to delete a log, even if it was down at the time and now starts from a snapshot (docs/adr/0050).
+// to delete a log, even if it was down at the time and now starts from a snapshot
+// (docs/design/replica-lifecycle.md).
 
 /** A broker whose removal has been forgotten quarantines its log instead of deleting it. */
 const removalsKeptMax = 16;

@@ -3,7 +3,7 @@ import { type ScramMechanism, scramMechanisms } from "@sordini/model";
 import { PersistentMap } from "./persistent-map.ts";
 
 // This module defines the records of SCRAM credentials, their part of the image, and their replay
-// (KIP-554, docs/adr/0048).
+// (KIP-554).
 
 export type ScramRecord = ScramCredentialSet | ScramCredentialRemoved | ScramCredentialIdGiven;
 

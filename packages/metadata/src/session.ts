@@ -52,7 +52,7 @@ export interface Registration {
 /** Two wall clocks disagree if they differ by more than this. */
 export const clockErrorMsMax = 10_000;
 
-/** The result of comparing the nodes' wall clocks (docs/adr/0081). */
+/** The result of comparing the nodes' wall clocks (docs/design/compaction.md#clocks). */
 export interface ClusterTime {
   /** The median of the clocks, as Unix time. */
   readonly wallMs: Millis;
@@ -98,7 +98,7 @@ export interface SessionAccepted {
 export interface CommittedEntry {
   readonly offset: Offset;
   readonly epoch: number;
-  /** Tells apart two leaders of one epoch (docs/adr/0077). It is absent or 0 if unknown. */
+  /** Tells apart two leaders of one epoch. It is absent or 0 if unknown. */
   readonly leadershipId?: number | undefined;
   readonly records: Uint8Array;
 }

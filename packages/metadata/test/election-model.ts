@@ -4,7 +4,7 @@ import { type LogSummary, mostCompleteLog, type uncleanCandidates } from "../src
 
 // This is a model of one partition with three replicas and min.insync.replicas=2. It visits every
 // order of writes, replication, commits, crashes and elections within its bounds, and checks that
-// each elected leader has all committed records (docs/adr/0074).
+// each elected leader has all committed records (docs/design/replication.md#elections).
 
 export interface ModelOptions {
   readonly epochsMax: number;

@@ -1,4 +1,4 @@
-// The contracts of the private API `Call` (docs/adr/0095). This module has only types.
+// The contracts of the private API `Call`. This module has only types.
 
 import type { Endpoint, Failure, Millis, NodeId, Offset, TopicId } from "@sordini/base";
 import type { Acl } from "./acls/acl.ts";

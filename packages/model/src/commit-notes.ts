@@ -1,5 +1,6 @@
 // The metadata of a committed offset is either the application's text or a note of the SDK and
-// Streams, and never both. This is the only codec of such notes (docs/design/commit-metadata.md).
+// Streams, and never both. This is the only codec of such notes
+// (docs/design/sdk.md#commit-metadata).
 
 import type { EpochStart } from "@sordini/base";
 

@@ -1,5 +1,5 @@
-// An hour of throughput and lag in a fixed amount of memory (docs/adr/0103). Times are monotonic
-// and results have ages, so the clocks of different machines never need to agree.
+// An hour of throughput and lag in a fixed amount of memory. Times are monotonic and results have
+// ages, so the clocks of different machines never need to agree.
 
 import type { Millis, Steps } from "@sordini/base";
 import type { HistoryQuery, HistorySeries } from "./traffic.ts";

@@ -63,7 +63,7 @@ export interface ShareProgress {
   readonly counts: ShareCounts;
 }
 
-/** The topic in which the scheduler keeps records until they are due (docs/adr/0107). */
+/** The topic in which the scheduler keeps records until they are due. */
 export const scheduledRecordsTopic = "__scheduled_records";
 
 /** The number of offsets whose unfinished records are stored together. */

@@ -1,4 +1,4 @@
-// What both a Streams app and the brokers know about its status (docs/design/streams-status.md).
+// What both a Streams app and the brokers know about its status.
 
 /** The partitions of `<app>-streams-status`. */
 export const statusPartitions = { description: 0, commits: 1, state: 2, error: 3 } as const;

@@ -50,7 +50,7 @@ export function isUploadedTopic(name: string): boolean {
   return name !== offsetsTopic && name !== transactionStateTopic;
 }
 
-/** Copies the partitions that this broker leads to the object store (docs/design/uploads.md). */
+/** Copies the partitions that this broker leads to the object store. */
 export class RemoteStorage {
   readonly context: RemoteContext;
   readonly rebuilder: TieredStateRebuilder;
@@ -107,8 +107,8 @@ export class RemoteStorage {
 
   /**
    * Takes a cut of a partition at its high watermark, in constant time, and keeps it uploadable for
-   * up to `retainMs` (docs/design/uploads.md). Fails if this broker is not the leader, or does not
-   * know the high watermark yet.
+   * up to `retainMs` (docs/design/backup.md#the-cut). Fails if this broker is not the leader, or
+   * does not know the high watermark yet.
    */
   retain(ref: PartitionRef, { retainMs }: { readonly retainMs: Millis }): RetainedCut | Failure {
     const uploader = this.#uploaderOf(ref);

@@ -1,4 +1,4 @@
-// An exhaustive model of the cut (docs/design/backup-cut.md). Two brokers lead three logs. One
+// An exhaustive model of the cut (docs/design/backup.md#the-cut). Two brokers lead three logs. One
 // producer commits a transfer and begins another, while holds expire and one leader changes.
 
 import { expect, test } from "vitest";

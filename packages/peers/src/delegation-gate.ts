@@ -28,8 +28,8 @@ export interface DelegationDecision {
 }
 
 /**
- * Decides whether a call runs on behalf of a user (docs/adr/0056). The caller must be a
- * broker and know this broker's token. Any other call that names a user is refused, because
+ * Decides whether a call runs on behalf of a user (docs/design/requests.md#http). The caller must
+ * be a broker and know this broker's token. Any other call that names a user is refused, because
  * ignoring the name would run it with the rights of its connection.
  */
 export function checkDelegation(

@@ -26,9 +26,9 @@ export interface Source {
 }
 
 /**
- * Limits the effect of malformed input (docs/adr/0021). If a handler throws a MalformedError, the
- * guard logs it and closes only that stream or call. It guards both ends of a stream, because a
- * response from another node is as untrusted as a request.
+ * Limits the effect of malformed input. If a handler throws a MalformedError, the guard logs it and
+ * closes only that stream or call. It guards both ends of a stream, because a response from another
+ * node is as untrusted as a request.
  *
  * Any other error means that an invariant is broken. It is rethrown and ends the process.
  */

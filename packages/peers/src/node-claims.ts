@@ -16,8 +16,9 @@ import {
 } from "./rpc/index.ts";
 import type { ConnectionIdentity, NodeClaim } from "@sordini/security";
 
-// This module knows which node a call between nodes claims to come from (docs/adr/0045). The gate
-// checks the role when the call starts, and `guardClaims` checks each message with a sender id.
+// This module knows which node a call between nodes claims to come from
+// (docs/design/requests.md#nodes). The gate checks the role when the call starts, and `guardClaims`
+// checks each message with a sender id.
 
 /** A call, or one message of a call, that only a node may send. */
 export interface NodeCall {

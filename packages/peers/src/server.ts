@@ -134,7 +134,7 @@ export class GrpcServer {
     this.#add(service, handlers, "peers");
   }
 
-  /** Lets the brokers that know the token open streams on behalf of users (docs/adr/0056). */
+  /** Lets the brokers that know the token open streams on behalf of users. */
   addRelay(handlers: Handlers<typeof relayService>, checkToken: TokenCheck): void {
     this.#checkToken = checkToken;
     this.#add(relayService, handlers, "delegates");

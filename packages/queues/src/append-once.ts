@@ -1,4 +1,5 @@
-// The side of a partition's leader in the append of a claimed batch (docs/design/scheduler.md).
+// The side of a partition's leader in the append of a claimed batch
+// (docs/design/queues.md#scheduler).
 
 import { type Failure, failure, isFailure, type Millis, type Offset } from "@sordini/base";
 import {

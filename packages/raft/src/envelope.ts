@@ -3,9 +3,9 @@ import { currentVoters, type RaftState } from "./state.ts";
 import { isPinned, isSame } from "./voters.ts";
 import type { Input, Message, Voter } from "./types.ts";
 
-// These checks decide which messages are trusted (docs/adr/0021, docs/adr/0031). Observe and vote
-// requests may come from any node. Every other message must name this node's directory id, which is
-// known only to nodes that hold the log or that this node has contacted.
+// These checks decide which messages are trusted. Observe and vote requests may come from any node.
+// Every other message must name this node's directory id, which is known only to nodes that hold
+// the log or that this node has contacted.
 //
 // The leader does not have to appear in this node's log or settings. Voters may have been added
 // while this node was down, and it can only learn about them by following the leader.

@@ -2,7 +2,8 @@ import type { Rng } from "@sordini/base";
 
 // A voter whose disk was rolled back has forgotten its votes, so a term can have a second leader,
 // or the same leader twice. An index and a term therefore do not identify an entry. Each elected
-// leader draws a random id, which log matching compares too (I3, docs/adr/0077).
+// leader draws a random id, which log matching compares too (I3,
+// docs/design/metadata-quorum.md#rolled-back-disks).
 
 /** A random integer from 1 to 2^48 that identifies the result of one election. */
 export type LeadershipId = number;

@@ -6,7 +6,8 @@ import type { AppendMessage, Index, Peer, PreVoteMessage } from "./types.ts";
 // entries. Together with a lagging voter, it could elect a leader that lacks committed entries. No
 // node can rule that out after a restart, so until it has caught up with a leader, it supports only
 // a candidate that no voter is ahead of. It learns their positions from their pre-vote requests.
-// The wait is bounded, because a majority must be able to continue alone (docs/adr/0077).
+// The wait is bounded, because a majority must be able to continue alone
+// (docs/design/metadata-quorum.md#rolled-back-disks).
 
 type Campaign = Pick<PreVoteMessage, "term" | "last">;
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Cluster, termOf } from "./cluster.ts";
 
 // No message may make `step` throw. A sender that does not know the receiver's directory id must
-// not be able to change its term or its log (docs/adr/0021).
+// not be able to change its term or its log (docs/design/requests.md#nodes).
 
 const number = fc.oneof(
   fc.nat(6),

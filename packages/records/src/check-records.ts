@@ -184,7 +184,7 @@ class TooManyHeadersError extends MalformedError {}
 
 /**
  * Clamps the timestamp bounds to safe integers. A topic may allow up to Long.MAX_VALUE, and a base
- * timestamp plus a delta may exceed 2^53 - 1, which no header could then store (docs/adr/0003).
+ * timestamp plus a delta may exceed 2^53 - 1, which no header could then store.
  */
 function withSafeBounds(rules: CheckRules): CheckRules {
   return {

@@ -1,8 +1,9 @@
 import type { NodeId, Offset } from "@sordini/base";
 import type { CleaningProgress, FollowerProgress, Leader, TombstoneBounds } from "./types.ts";
 
-// Coordinated tombstone removal (docs/adr/0029). A tombstone may be removed only when no replica
-// still has an older record with its key. That is certain once every replica has cleaned past it.
+// Coordinated tombstone removal (docs/design/compaction.md#tombstones). A tombstone may be removed
+// only when no replica still has an older record with its key. That is certain once every replica
+// has cleaned past it.
 //
 // The bounds belong to one leader epoch. An unclean election can reuse offsets, so a new leader
 // starts at 0 and counts only the reports of followers whose logs are prefixes of its own.

@@ -26,7 +26,8 @@ interface Release {
 
 /**
  * The open and the aborted transactions of one log. It is part of the producer state, and like the
- * rest of that state it is derived from the log's batches alone (I38; docs/adr/0039).
+ * rest of that state it is derived from the log's batches alone (I38;
+ * docs/design/transactions.md#reading).
  */
 export class TransactionIndex {
   readonly aborted: AbortedIndex;

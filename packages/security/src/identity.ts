@@ -69,7 +69,7 @@ export interface SaslChallenge {
   readonly lifetimeMs: Millis;
 }
 
-/** What a protocol needs to know about the limits of its connection (docs/adr/0083). */
+/** What a protocol needs to know about the limits of its connection. */
 export interface ConnectionAdmission {
   /** True until the client has authenticated. Until then it must not use any shared budget. */
   readonly isPending: boolean;

@@ -2,8 +2,8 @@ import { anonymousPrincipal, type NodeId } from "@sordini/base";
 import { type CertifiedNode, type ConnectionIdentity, principalOf } from "./identity.ts";
 
 // These pure functions decide whether the other end of a connection is a node of this cluster
-// (docs/adr/0045). Under the strict rules, a certificate of the right CA or a valid login is never
-// enough, because clients have those too.
+// (docs/design/requests.md#nodes). Under the strict rules, a certificate of the right CA or a valid
+// login is never enough, because clients have those too.
 
 /** What a call says about the node at the other end. Null matches any role or id. */
 export interface NodeClaim {

@@ -35,8 +35,8 @@ interface ClusterIdOptions {
 
 /**
  * Returns this node's cluster id, from the configuration or else from its data directories. A new
- * node adopts the controllers' id, or generates one if they are all new (docs/adr/0019). Returns
- * null if `stop` aborts first. Throws ServerError or FileError.
+ * node adopts the controllers' id, or generates one if they are all new. Returns null if `stop`
+ * aborts first. Throws ServerError or FileError.
  */
 export async function findClusterId(options: ClusterIdOptions): Promise<Uuid | null> {
   const { config, log } = options;

@@ -4,8 +4,8 @@ import type { LogSink } from "@sordini/base";
 const reportedMax = 100;
 
 /**
- * Collects what is unsafe or ineffective in a node's settings, for `sordini cluster health`
- * (docs/adr/0085). Anyone who may describe the cluster can read a warning, so it has no secret.
+ * Collects what is unsafe or ineffective in a node's settings, for `sordini cluster health`. Anyone
+ * who may describe the cluster can read a warning, so it has no secret.
  */
 export class ConfigWarnings implements Pick<LogSink, "warn"> {
   readonly #log: LogSink;

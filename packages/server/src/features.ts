@@ -5,7 +5,7 @@ import { createQueues } from "@sordini/queues";
 import type { ServerConfig } from "./config/server-config.ts";
 import { openObjectStore } from "./object-store/open.ts";
 
-/** Lists the features that a server adds to its broker (docs/design/broker-features.md). */
+/** Lists the features that a server adds to its broker (docs/design/requests.md#features). */
 export function featuresOf({ objectStoreUrl }: ServerConfig): FeatureFactory[] {
   const store = objectStoreUrl === null ? undefined : openObjectStore(objectStoreUrl);
   return [createQueues, createAppMonitor, objectStorage({ store })];

@@ -18,7 +18,7 @@ import { ServerError } from "./server-error.ts";
 import { storedCluster } from "./stored-cluster.ts";
 
 // This module implements Kafka's storage tool. Formatting writes only the bootstrap file, and the
-// first start creates everything else, as it does without formatting (docs/adr/0067).
+// first start creates everything else, as it does without formatting.
 
 export { isOperatorError } from "./operator-error.ts";
 

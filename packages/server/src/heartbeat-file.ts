@@ -16,8 +16,8 @@ export interface HeartbeatOptions {
 
 /**
  * Reports this process's health in a file until `stop` is called, so that deploy/image/health need
- * not start Node (docs/adr/0089). The first line holds the process id, its start time,
- * `processCount`, and the system's uptime in seconds until which the process counts as healthy.
+ * not start Node. The first line holds the process id, its start time, `processCount`, and the
+ * system's uptime in seconds until which the process counts as healthy.
  * A failure to write is only logged, because the check then calls the server instead.
  */
 export function startHeartbeatFile({ isHealthy, processCount, log }: HeartbeatOptions): {

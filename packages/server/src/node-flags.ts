@@ -13,8 +13,8 @@ const collectorFlags = [
  * The Node flags for a server process. Node 24 runs a full garbage collection for every 64 MB of
  * new Buffers (nodejs/node 61967, 63863), which is ten per second under load. Counting Buffers
  * towards the heap limit, and raising the initial limit, saves 40% of the CPU time per byte. It
- * costs about 80 MB under load and nothing when idle (docs/non-obvious.md). The young generation is
- * limited to its size in Node 22, because one burst would permanently grow it by 100 MB.
+ * costs about 80 MB under load and nothing when idle. The young generation is limited to its size
+ * in Node 22, because one burst would permanently grow it by 100 MB.
  */
 export const serverNodeFlags: readonly string[] = needsTuning
   ? [...collectorFlags, "--max-semi-space-size=16"]

@@ -3,8 +3,8 @@ import { type ResolveFnOutput, registerHooks } from "node:module";
 /**
  * Registers a fast module resolver for Sordini's sources. It resolves `./x.ts` relative to the
  * importer and caches the location of each `@sordini` package. Node's resolver checks symbolic
- * links and package.json files for each of 300 modules, which takes a sixth of the startup time
- * (docs/non-obvious.md). The same modules are loaded, and JavaScript files are resolved as usual.
+ * links and package.json files for each of 300 modules, which takes a sixth of the startup time.
+ * The same modules are loaded, and JavaScript files are resolved as usual.
  */
 export function resolveOwnSources(): void {
   const packages = new Map<string, ResolveFnOutput>();

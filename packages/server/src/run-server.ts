@@ -147,7 +147,8 @@ interface Output {
 /**
  * Runs a server and restarts it whenever it requests that. Resolves to null once it is stopped, or
  * to the reason for a fatal failure. An error in the first start is thrown. A failed restart is
- * retried, because the disk space that triggered it may have been used up again (docs/adr/0018).
+ * retried, because the disk space that triggered it may have been used up again
+ * (docs/design/storage.md#full-disks).
  */
 export async function runWithRestarts(
   run: () => Promise<ServerEnd>,
@@ -242,7 +243,7 @@ function servingLine({ clusterId, nodeId, endpoints }: RunningServer, urls: stri
 /**
  * Returns the lines of Kafka's log that Testcontainers and start scripts wait for. A ready broker
  * has been unfenced by the active controller, so a topic can be created on it. Waiting for more
- * brokers would block a script that starts them one after another (docs/adr/0067).
+ * brokers would block a script that starts them one after another.
  */
 function kafkaLines({ nodeId, isBroker }: ServerConfig): string[] {
   const unfenced = `[Broker id=${nodeId}] Transitioning from RECOVERY to RUNNING.`;

@@ -9,7 +9,8 @@ import type { Message } from "@sordini/raft";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-// An attacker who can reach the peer listeners sends forged messages (docs/adr/0021).
+// An attacker who can reach the peer listeners sends forged messages
+// (docs/design/requests.md#nodes).
 
 const lines: string[] = [];
 const forgedId = "AAAAAAAAAAAAAAAAAAAAAA";

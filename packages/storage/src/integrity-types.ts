@@ -1,6 +1,6 @@
 import type { Epoch, Offset } from "@sordini/base";
 
-/** Finds and repairs corrupt ranges in the segments of one log (docs/adr/0078). */
+/** Finds and repairs corrupt ranges in the segments of one log (docs/design/storage.md#repair). */
 export interface LogIntegrity {
   /** The ranges that `verify` has found, and that have been neither repaired nor removed since. */
   readonly corruptRanges: readonly CorruptRange[];
@@ -84,7 +84,7 @@ export interface RangeSource {
   needsCleaning(end: Offset): void;
 }
 
-/** The durable record of how far every replica has once compacted a log (docs/adr/0029). */
+/** The durable record of how far every replica has once compacted a log. */
 export interface CleanedByAll {
   /** It is at most the log end, so a truncation can lower it. */
   readonly offset: Offset;

@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 
-/** The cluster's time as a log directory has recorded it (docs/adr/0081). */
+/** The cluster's time as a log directory has recorded it (docs/design/compaction.md#clocks). */
 export interface StoredTime {
   /** A Unix time, or 0 if none was recorded. */
   readonly wallMs: Millis;

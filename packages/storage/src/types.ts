@@ -114,7 +114,7 @@ export interface ReadResult {
  * The log of one replica. Every method that returns a promise is a job of the log: deleting or
  * quarantining the log, or closing its directory, waits for the running jobs, and later ones reject
  * with LogClosedError. A corrupt log can be read, and jobs that would change it reject with
- * LogCorruptError (docs/adr/0028).
+ * LogCorruptError (docs/design/storage.md#closing-a-log).
  */
 export interface PartitionLog {
   readonly id: LogId;
@@ -243,7 +243,7 @@ export interface PartitionLog {
   readonly aborted: StoredAborts;
 }
 
-/** The aborted transactions that a log keeps on disk (docs/adr/0079). */
+/** The aborted transactions that a log keeps on disk (docs/design/transactions.md#reading). */
 export interface StoredAborts {
   /**
    * Stores all aborted transactions that overlap `range`, which must be durable and have no open

@@ -11,8 +11,9 @@ import {
 } from "./cleaning-world.ts";
 import { config, createLog, logId, type Opened, readAll, TestClock } from "./world.ts";
 
-// Enumerates schedules (docs/adr/0028). Each one holds a job of a log at its k-th file operation,
-// starts an event, lets the event get as far as it can, releases the job and checks the outcome.
+// Enumerates schedules (docs/design/storage.md#closing-a-log). Each one holds a job of a log at its
+// k-th file operation, starts an event, lets the event get as far as it can, releases the job and
+// checks the outcome.
 
 const id = logId(0);
 const recordCount = 12;

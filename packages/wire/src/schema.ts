@@ -98,7 +98,7 @@ export const int8 = scalar<number>("int8");
 export const int16 = scalar<number>("int16");
 export const uint16 = scalar<number>("uint16");
 export const int32 = scalar<number>("int32");
-/** An int64 as a number. Values beyond ±(2^53 - 1) are clamped when decoded (docs/adr/0003). */
+/** An int64 as a number. Values beyond ±(2^53 - 1) are clamped when decoded. */
 export const int64 = scalar<number>("int64");
 export const float64 = scalar<number>("float64");
 export const uuid = scalar<Uuid>("uuid");
@@ -117,9 +117,9 @@ export const zeroUuid: Uuid = "AAAAAAAAAAAAAAAAAAAAAA";
 export const firstPrivateNumber = 23_000;
 
 /**
- * Declares a tagged field that only Sordini's brokers and SDK exchange (docs/adr/0091). `index`
- * counts the private fields of one struct from 0. With any other peer, the field is not encoded and
- * is decoded as undefined.
+ * Declares a tagged field that only Sordini's brokers and SDK exchange
+ * (docs/design/sdk.md#protocol). `index` counts the private fields of one struct from 0. With any
+ * other peer, the field is not encoded and is decoded as undefined.
  */
 export function privateField<Read, Written>(
   index: number,

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 
 const main = fileURLToPath(new URL("../src/request-cost/main.ts", import.meta.url));
 
-// Each limit is about 15 % above the measured figure (docs/adr/0105). If one is exceeded, run
+// Each limit is about 15 % above the measured figure. If one is exceeded, run
 // `npm run task bench:requests -- --functions` before and after the change to find the cause.
 test.each([
   ["many-waiting", 40_000],

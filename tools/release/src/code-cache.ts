@@ -1,6 +1,6 @@
 // The module loader of the bundled program, which caches V8 bytecode. V8 compiles a function on its
 // first call, so Node's compile cache, which is filled when a file is loaded, contains little. This
-// cache is also written after the program has run for a while (docs/adr/0008).
+// cache is also written after the program has run for a while.
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire, getCompileCacheDir } from "node:module";
 import { basename, dirname, join } from "node:path";

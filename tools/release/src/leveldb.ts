@@ -1,5 +1,5 @@
 // The packages contain classic-level's binaries instead of depending on it. It has an install
-// script, which it does not need, but for which pnpm fails and npm warns (docs/adr/0090).
+// script, which it does not need, but for which pnpm fails and npm warns.
 import { cpSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "rolldown";

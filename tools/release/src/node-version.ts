@@ -1,6 +1,6 @@
 import type { Product } from "./products.ts";
 
-/** The first Node version with zstd, which any Kafka client may use (docs/adr/0008). */
+/** The first Node version with zstd, which any Kafka client may use. */
 export const oldestNode = "22.15.0";
 
 /** The `engines.node` range of the published packages. */

@@ -1,6 +1,6 @@
-// Makes a library's CommonJS files work in Jest's sandbox and inside a user's bundle
-// (docs/adr/0090). The rewrites run on the output, so that they also cover bundled dependencies.
-// They add no line breaks, which would invalidate source maps.
+// Makes a library's CommonJS files work in Jest's sandbox and inside a user's bundle. The rewrites
+// run on the output, so that they also cover bundled dependencies. They add no line breaks, which
+// would invalidate source maps.
 import { isBuiltin } from "node:module";
 import type { Plugin } from "rolldown";
 

@@ -65,7 +65,7 @@ export const client: Product = {
     ),
   },
   optionalDependencies: nativeModules,
-  // The user's code imports them too, and their types are part of our API (docs/adr/0059).
+  // The user's code imports them too, and their types are part of our API.
   peers: [
     "@bufbuild/protobuf",
     "@nestjs/common",

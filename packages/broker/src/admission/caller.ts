@@ -13,8 +13,9 @@ export interface Caller {
   /** The authenticated identity in Kafka's notation, or `anonymousPrincipal`. */
   readonly principal: string;
   /**
-   * Set if another broker calls on behalf of the client (docs/adr/0056): the name of that broker's
-   * listener at which the client authenticated. `listener` is then the inter-broker listener.
+   * Set if another broker calls on behalf of the client (docs/design/requests.md#http): the name of
+   * that broker's listener at which the client authenticated. `listener` is then the inter-broker
+   * listener.
    */
   readonly delegatedFrom?: string;
 }

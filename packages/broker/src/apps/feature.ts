@@ -1,5 +1,5 @@
 // This is "@sordini/broker/apps": the feature that reads what Streams apps publish, for health and
-// the metrics (docs/design/streams-status.md). The core does not import it.
+// the metrics. The core does not import it.
 
 import { backgroundOf, isFailure, type Millis, within } from "@sordini/base";
 import { type PartitionRef, topicByName } from "@sordini/metadata";

@@ -27,8 +27,8 @@ export interface HelloRecipient {
 }
 
 /**
- * Compares a hello with the sender's registration in the metadata (docs/adr/0021). Returns "ahead"
- * if the recipient may not have replayed that registration yet.
+ * Compares a hello with the sender's registration in the metadata (docs/design/requests.md#nodes).
+ * Returns "ahead" if the recipient may not have replayed that registration yet.
  */
 export function checkBrokerHello(
   hello: BrokerHello,

@@ -31,8 +31,9 @@ type Reference =
 
 /**
  * The clock of every component of a broker, including its logs. It keeps one wrong wall clock from
- * deleting data (I81, docs/adr/0081). The cluster's time advances with the monotonic clock between
- * heartbeats, so the first read after a jump of the wall clock already notices the jump.
+ * deleting data (I81, docs/design/compaction.md#clocks). The cluster's time advances with the
+ * monotonic clock between heartbeats, so the first read after a jump of the wall clock already
+ * notices the jump.
  */
 export class ClusterClock implements Clock {
   /** The uncorrected clock of this machine. */
@@ -95,8 +96,9 @@ export class ClusterClock implements Clock {
 
   /**
    * The time by which records may expire, or -Infinity. A broker without a second clock uses the
-   * proven time, so its retention is late by its downtime (docs/design/pauses.md). Its own clock
-   * must have reached that time too, because all clocks may have been ahead and been corrected.
+   * proven time, so its retention is late by its downtime (docs/design/compaction.md#clocks). Its
+   * own clock must have reached that time too, because all clocks may have been ahead and been
+   * corrected.
    */
   get retentionTimeMs(): Millis {
     return this.isSuspect ? Math.min(this.#provenMs, this.local.wallMs()) : this.wallMs();

@@ -37,7 +37,7 @@ export interface CollectedEvents {
   readonly nodes: readonly NodeProgress[];
 }
 
-/** Reads the recent events of all nodes. It needs no active controller (docs/adr/0052). */
+/** Reads the recent events of all nodes. It needs no active controller. */
 export class EventCollector {
   readonly #options: ClusterNodes;
 

@@ -45,7 +45,7 @@ export interface ProgressMonitorOptions {
 
 /**
  * Measures this broker's disk, its links to the other brokers, and which replicas delay its commits
- * (docs/design/slow-and-dead-nodes.md).
+ * (docs/design/replication.md#slow-brokers).
  */
 export class ProgressMonitor {
   /** The latest measurements, which every heartbeat carries. */

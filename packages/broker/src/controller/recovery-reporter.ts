@@ -6,8 +6,8 @@ const reportIntervalMsMin = 200;
 
 /**
  * Returns a callback for each step of log recovery. It tells the controllers that this broker is
- * about to register, so that elections wait for its logs (docs/adr/0074). It uses no timer, because
- * the reports must stop if the disk hangs.
+ * about to register, so that elections wait for its logs (docs/design/replication.md#elections). It
+ * uses no timer, because the reports must stop if the disk hangs.
  */
 export function createRecoveryReporter(
   { config, peers, clock }: Pick<BrokerOptions, "config" | "peers" | "clock">,

@@ -18,9 +18,9 @@ interface PendingCheck {
 
 /**
  * Confirms that no other broker has replaced this one as the leader of a partition, without
- * writing and without trusting any clock (I41; docs/adr/0032). Either of two round trips is enough:
- * one to every follower that could be elected, or one to the controller quorum. The second is
- * needed only while a follower does not respond.
+ * writing and without trusting any clock (I41; docs/design/consumer-groups.md#stale-reads). Either
+ * of two round trips is enough: one to every follower that could be elected, or one to the
+ * controller quorum. The second is needed only while a follower does not respond.
  */
 export class LeadershipCheck {
   readonly #leader: LeaderReplica;

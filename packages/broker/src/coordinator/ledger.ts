@@ -23,9 +23,10 @@ interface Charge {
 const ownerHeader = "sordini.owner";
 
 /**
- * Charges each principal for what it has added to the entries of one shard (docs/adr/0084). Records
- * name the entry's owner in a header, and the next coordinator charges the entry to that principal.
- * The total of an entry is always measured from the state, so it cannot drift.
+ * Charges each principal for what it has added to the entries of one shard
+ * (docs/design/requests.md#budgets). Records name the entry's owner in a header, and the next
+ * coordinator charges the entry to that principal. The total of an entry is always measured from
+ * the state, so it cannot drift.
  */
 export class Ledger<T extends CoordinatorTypes> {
   readonly #accounting: Accounting<T>;

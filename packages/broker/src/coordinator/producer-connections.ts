@@ -18,9 +18,10 @@ interface Current {
 }
 
 /**
- * Finds the connections that version 1 producers have replaced (docs/adr/0087). A delayed copy of a
- * request arrives on a connection that was already open when its producer moved on to another one,
- * whereas a producer that merely reconnects arrives on a newer one.
+ * Finds the connections that version 1 producers have replaced
+ * (docs/design/transactions.md#delayed-requests). A delayed copy of a request arrives on a
+ * connection that was already open when its producer moved on to another one, whereas a producer
+ * that merely reconnects arrives on a newer one.
  *
  * All shards of a coordinator share one instance, so it outlives a reload or a failed append.
  */

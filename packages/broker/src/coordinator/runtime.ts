@@ -49,7 +49,8 @@ export interface ReadOptions {
 
 /**
  * Hosts one kind of coordinator on a broker. It runs a shard for each partition of the internal
- * topic that this broker leads, and routes each key to its shard (docs/adr/0036).
+ * topic that this broker leads, and routes each key to its shard
+ * (docs/design/consumer-groups.md#coordinators).
  */
 export class CoordinatorRuntime<T extends CoordinatorTypes, H extends ShardHandler<T>> {
   readonly #spec: CoordinatorSpec<T, H>;

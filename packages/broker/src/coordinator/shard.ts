@@ -99,8 +99,9 @@ type Batch<T extends CoordinatorTypes> = LogBatch<T["record"]>;
  * Runs a state machine on one partition of an internal topic for as long as this broker leads it.
  * The shard loads the log, plans commands, appends their batches, replies after the commit and
  * fires timers. Every write to the partition must go through it, including transaction markers,
- * because a plan assumes that it knows the offset of its batch (docs/adr/0036). If a client writes
- * to it anyway, commands fail with a retriable error until its records have been replayed.
+ * because a plan assumes that it knows the offset of its batch
+ * (docs/design/consumer-groups.md#coordinators). If a client writes to it anyway, commands fail
+ * with a retriable error until its records have been replayed.
  */
 export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler<T>>
   implements Shard<T>

@@ -14,7 +14,7 @@ import type { LoadedAborts } from "../replicas/aborted-batches.ts";
 
 // A client skips a producer's transactional batches from a listed offset to its next abort marker.
 // If the cleaner had removed the marker of a listed transaction, the client would skip committed
-// records too. The two functions below rule that out (docs/adr/0040).
+// records too. The two functions below rule that out.
 
 /**
  * Adds to a read the aborted transactions that have a batch in it. The cleaner removes those

@@ -37,9 +37,9 @@ export interface BacklogReaderOptions extends ReplicaLookup {
 }
 
 /**
- * Measures consumer lag in time, for the partitions that this broker leads (docs/adr/0053). It
- * looks only at batch headers, so it never decompresses anything, and a consumer that has caught up
- * costs no read at all.
+ * Measures consumer lag in time, for the partitions that this broker leads. It looks only at batch
+ * headers, so it never decompresses anything, and a consumer that has caught up costs no read at
+ * all.
  */
 export class BacklogReader {
   readonly #options: BacklogReaderOptions;

@@ -9,7 +9,7 @@ import { pendingEntriesMax } from "../limits.ts";
  * Keeps a delayed copy of a version 1 TxnOffsetCommit out of the producer's next transaction, where
  * its old offsets would replace newer ones (I34). Such a copy arrives on a connection that the
  * producer has abandoned. So a request on a suspect connection must be repeated, which only a live
- * producer does (docs/adr/0037 and 0087).
+ * producer does (docs/design/transactions.md#delayed-requests).
  */
 export class OffsetConnections {
   /** The connection of each producer's latest request, least recently used first. */

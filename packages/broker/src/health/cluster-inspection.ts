@@ -92,7 +92,7 @@ async function describeSettledQuorum(core: InspectionOptions): Promise<QuorumFac
   }
 }
 
-/** Omits the directory ids, which would let the caller impersonate a controller (docs/adr/0021). */
+/** Omits the directory ids, which would let the caller impersonate a controller. */
 function toQuorumFacts(quorum: QuorumDescription): QuorumFacts {
   const toFacts = (replica: QuorumReplica) => ({
     nodeId: replica.nodeId,

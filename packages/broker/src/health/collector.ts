@@ -37,7 +37,7 @@ interface Sources {
   readonly clusterHealthFacts?: ClusterHealthSource;
 }
 
-/** Collects a broker's health facts for all of their readers (docs/design/broker-features.md). */
+/** Collects a broker's health facts for all of their readers. */
 export class HealthCollector {
   readonly peerCalls = [serving(readReport(), () => this.report())];
   readonly #schemas: ObjectEntries = {};

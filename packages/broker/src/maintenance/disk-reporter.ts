@@ -27,8 +27,8 @@ export interface DiskReporterOptions {
 }
 
 /**
- * Reports the broker's disk usage to the active controller, for the balancer (docs/adr/0051). A
- * report is a call of its own, so neither a slow disk nor a large report holds up a heartbeat.
+ * Reports the broker's disk usage to the active controller, for the balancer. A report is a call of
+ * its own, so neither a slow disk nor a large report holds up a heartbeat.
  */
 export class DiskReporter {
   readonly #options: DiskReporterOptions;

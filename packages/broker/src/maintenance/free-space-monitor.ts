@@ -4,9 +4,9 @@ import { slowRetryMs } from "../limits.ts";
 
 /**
  * Polls the log directories that ran out of space or file descriptors until all have recovered,
- * and deletes what it may meanwhile (docs/design/full-disks.md). They are not reopened in place:
- * records that leaders counted on may have been lost, so the broker must discard all replica state
- * and register with a new broker epoch.
+ * and deletes what it may meanwhile (docs/design/storage.md#full-disks). They are not reopened in
+ * place: records that leaders counted on may have been lost, so the broker must discard all replica
+ * state and register with a new broker epoch.
  */
 export class FreeSpaceMonitor {
   readonly #exhausted: () => readonly LogDirectory[];

@@ -37,7 +37,8 @@ export interface LogScrubberOptions extends RangeRepairerOptions {
 
 /**
  * Verifies the logs of this broker in throttled rounds, so that corruption is repaired while the
- * other replicas still have intact copies. It also serves their repairs (docs/adr/0078).
+ * other replicas still have intact copies. It also serves their repairs
+ * (docs/design/storage.md#repair).
  */
 export class LogScrubber {
   readonly peerCalls = [

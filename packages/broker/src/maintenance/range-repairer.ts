@@ -51,8 +51,9 @@ interface Repair {
 }
 
 /**
- * Repairs corrupt ranges from the other replicas (docs/adr/0078). The replica keeps its role and
- * stays in the ISR meanwhile, because its log may hold the only intact copy of another range.
+ * Repairs corrupt ranges from the other replicas (docs/design/storage.md#repair). The replica keeps
+ * its role and stays in the ISR meanwhile, because its log may hold the only intact copy of another
+ * range.
  */
 export class RangeRepairer {
   readonly #options: RangeRepairerOptions;

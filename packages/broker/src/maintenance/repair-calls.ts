@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { bytes, integer, partitionFields, peerMethod, quantity } from "../peer-calls.ts";
 
-// The calls with which replicas repair each other's corrupt ranges (docs/adr/0078).
+// The calls with which replicas repair each other's corrupt ranges (docs/design/storage.md#repair).
 
 /** Reads intact batches from any log of a broker, including one that awaits its deletion. */
 export const readRange = peerMethod({

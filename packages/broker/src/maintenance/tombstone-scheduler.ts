@@ -23,10 +23,11 @@ interface LogState {
 }
 
 /**
- * The cleaner's part in coordinated tombstone removal (docs/adr/0029). It reports each replica's
- * progress, and schedules the passes that tombstones need but the dirty ratio would never trigger.
- * A log gets at most one such pass per `delete.retention.ms`, because a pass reads the whole log.
- * Transaction markers count as tombstones throughout (docs/adr/0040).
+ * The cleaner's part in coordinated tombstone removal (docs/design/compaction.md#tombstones). It
+ * reports each replica's progress, and schedules the passes that tombstones need but the dirty
+ * ratio would never trigger. A log gets at most one such pass per `delete.retention.ms`, because a
+ * pass reads the whole log. Transaction markers count as tombstones throughout
+ * (docs/design/compaction.md#markers).
  */
 export class TombstoneScheduler {
   readonly #options: TombstoneSchedulerOptions;

@@ -86,7 +86,8 @@ export function hasMissedRemoval(
 /**
  * Returns true if the broker is being added to a partition again, and its log may date from before
  * it was removed. That log counts as unassigned: the other replicas did not wait for it when they
- * removed tombstones and markers, so it could bring deleted records back (docs/adr/0029).
+ * removed tombstones and markers, so it could bring deleted records back
+ * (docs/design/compaction.md#tombstones).
  */
 export function hasLeftOverLog(state: PartitionState, { nodeId, logs }: FactSources): boolean {
   const isJoining = state.reassignment?.adding.includes(nodeId) === true;

@@ -32,7 +32,7 @@ export interface LogReporterOptions {
 
 /**
  * Reports the logs of partitions without a leader to the active controller, which elects the most
- * complete one (docs/adr/0074).
+ * complete one (docs/design/replication.md#elections).
  */
 export class LogReporter {
   readonly #options: LogReporterOptions;

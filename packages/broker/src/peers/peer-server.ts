@@ -39,7 +39,7 @@ export class PeerServer {
     this.#options = options;
   }
 
-  /** Accepts the stream if its hello matches the sender's registration (docs/adr/0021). */
+  /** Accepts the stream if its hello matches the sender's registration. */
   accept(hello: PeerHello, stream: CalleeStream): CalleeEvents | Failure {
     const refused = this.#checkHello(hello);
     if (refused !== null) return refused;

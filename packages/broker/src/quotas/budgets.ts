@@ -12,7 +12,7 @@ type LimitSetting =
 /** The budgets that clients can keep filled, by the names under which metrics report them. */
 export type Budgets = ReturnType<typeof createBudgets>;
 
-/** Creates a broker's budgets. Each gives every principal a share (docs/adr/0084). */
+/** Creates a broker's budgets. Each gives every principal a share. */
 export function createBudgets(
   view: { readonly image: object; setting(key: LimitSetting): number },
   produceBytesMax: number,

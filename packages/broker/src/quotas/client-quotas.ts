@@ -50,7 +50,7 @@ export interface QuotaAccount {
 /** The name of the limit that a new connection exceeds. */
 export type ConnectionRateLimit = "connection_creation_rate" | "max.connection.creation.rate";
 
-/** Enforces the quotas in the metadata on this broker (docs/adr/0047). */
+/** Enforces the quotas in the metadata on this broker (docs/design/requests.md#pipeline). */
 export class ClientQuotas {
   readonly #options: ClientQuotasOptions;
   readonly #buckets = new BucketTable(bucketsMax);

@@ -2,7 +2,8 @@ import type { OffsetSpan, TransactionIndex } from "@sordini/replication";
 import type { PartitionLog } from "@sordini/storage";
 import { abortedInMemoryMax, abortedPerStore } from "../limits.ts";
 
-// These functions decide when aborted transactions leave memory (docs/adr/0079).
+// These functions decide when aborted transactions leave memory
+// (docs/design/transactions.md#reading).
 
 /**
  * Returns the next span whose aborted transactions should move to disk, or null. It ends with the

@@ -15,7 +15,7 @@ export interface DeletableEnd {
  * Returns how far the leader may delete. A restarted leader learns the high watermark from its
  * followers, which may in turn be waiting for free space. A stalled leader therefore adopts the
  * value that it had stored. A compacted log does not: it may serve records only after a follower
- * has told it whether it was rolled back (docs/adr/0029).
+ * has told it whether it was rolled back (docs/design/compaction.md#rolled-back-disks).
  */
 export function prepareDeletion(leader: LeaderReplica, log: PartitionLog): DeletableEnd {
   if (isEndStalled(leader) && log.config.compaction === null) {

@@ -288,7 +288,8 @@ export class FollowerReplica implements Role, ReadableReplica {
       return this.#detach(valid);
     }
     // A batch gets a delete horizon only after every replica has had it. If this log lacks one, it
-    // may hold a value whose tombstone is gone, so it is copied again (docs/adr/0029).
+    // may hold a value whose tombstone is gone, so it is copied again
+    // (docs/design/compaction.md#rolled-back-disks).
     if (this.#partition.mayBeRolledBack && valid.some((each) => each.hasDeleteHorizon)) {
       this.#restart(push, 0, { isOutdated: true });
       return "done";

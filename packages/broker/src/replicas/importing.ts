@@ -1,5 +1,5 @@
 // While a topic is importing, a privileged client fills it with records, offsets and jobs from
-// elsewhere, and other clients wait as for an offline partition (docs/design/restore.md).
+// elsewhere, and other clients wait as for an offline partition (docs/design/backup.md#restore).
 
 import { type Failure, failure } from "@sordini/base";
 import type { TopicConfig } from "@sordini/metadata";

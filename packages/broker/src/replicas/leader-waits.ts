@@ -31,9 +31,10 @@ export interface LeaderWaitsOptions extends ReplicaLookup {
 type Obstacle = "log" | "metadata";
 
 /**
- * Holds the requests that reach a leader before it is ready (docs/adr/0030). Clients learn of a
- * leader from any broker's metadata, which may be before the leader has replayed that metadata or
- * opened the log. A refusal would lose an acks=0 record and fail a client that does not retry.
+ * Holds the requests that reach a leader before it is ready (docs/design/requests.md#order).
+ * Clients learn of a leader from any broker's metadata, which may be before the leader has replayed
+ * that metadata or opened the log. A refusal would lose an acks=0 record and fail a client that
+ * does not retry.
  *
  * A wait only delays a request. Afterwards the request is handled normally, whether the replica
  * became ready or the wait timed out. The waits of one caller for one partition end in the order in

@@ -4,7 +4,8 @@ import type { Leader } from "@sordini/replication";
 /**
  * Numbered round trips from a partition's leader to its followers. A probe travels on the next
  * push and writes nothing. A follower that echoes it was still following this leader when it
- * received the probe, so it had not acted as a later leader (docs/adr/0032).
+ * received the probe, so it had not acted as a later leader
+ * (docs/design/consumer-groups.md#stale-reads).
  */
 export class LeadershipProbes {
   /** Called when a follower has echoed a newer probe. */

@@ -111,7 +111,7 @@ export abstract class Partition implements ReplicaView {
     return this.role.state;
   }
 
-  /** Every replica has cleaned its log below this offset (docs/adr/0029). */
+  /** Every replica has cleaned its log below this offset (docs/design/compaction.md#tombstones). */
   get tombstoneRemovalEnd(): Offset {
     return this.replica.role === "offline" ? 0 : this.replica.tombstoneBounds.removalEnd;
   }
@@ -132,7 +132,8 @@ export abstract class Partition implements ReplicaView {
 
   /**
    * Returns true if a read at `offset` must wait for the cleaner, because a rollback of any disk
-   * may have restored values whose tombstones the other replicas no longer have (docs/adr/0029).
+   * may have restored values whose tombstones the other replicas no longer have
+   * (docs/design/compaction.md#tombstones).
    */
   needsCleaningAt(offset: Offset): boolean {
     const { log } = this;

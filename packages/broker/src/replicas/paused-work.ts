@@ -19,7 +19,7 @@ interface PausedWorkOptions {
   readonly partitions: Iterable<Partition>;
 }
 
-/** The background work that this broker holds back, for `work-paused` (docs/design/pauses.md). */
+/** The background work that this broker holds back, for `work-paused`. */
 export class PausedWork {
   readonly #options: PausedWorkOptions;
   /** A pause ends with the replica's role, so a former leader leaves none behind. */

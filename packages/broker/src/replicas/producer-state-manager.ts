@@ -42,7 +42,7 @@ export interface ProducerStateContext {
 /** The replica that owns the log. Its role and high watermark are read when they are needed. */
 export interface ProducerStateOwner {
   readonly replica: Pick<Replica, "role" | "highWatermark">;
-  /** Every replica has cleaned its log below this offset (docs/adr/0029). */
+  /** Every replica has cleaned its log below this offset (docs/design/compaction.md#tombstones). */
   readonly tombstoneRemovalEnd: Offset;
   /** Called when a load has finished, so that the last stable offset is known. */
   onProducersLoaded(): void;
@@ -62,11 +62,11 @@ export type ProducerView = Pick<
 >;
 
 /**
- * The producer state of one log (I27, I28; docs/adr/0027). It is loaded from the newest snapshot
- * and the batches after it, and is then updated by every append, on leaders and followers alike. A
- * replica does not become the leader until the state is loaded. Producers are removed only when
- * they expire. The state includes the log's open and recently aborted transactions
- * (docs/adr/0039, 0079).
+ * The producer state of one log (I27, I28; docs/design/transactions.md#idempotence). It is loaded
+ * from the newest snapshot and the batches after it, and is then updated by every append, on
+ * leaders and followers alike. A replica does not become the leader until the state is loaded.
+ * Producers are removed only when they expire. The state includes the log's open and recently
+ * aborted transactions (docs/design/transactions.md#reading).
  */
 export class ProducerStateManager {
   readonly #log: PartitionLog;

@@ -32,9 +32,9 @@ const unlimited = Number.MAX_SAFE_INTEGER;
 
 /**
  * Decides which followers are throttled, and holds this broker's rates for sending and receiving
- * (docs/adr/0050). A follower outside the ISR is throttled if a reassignment is adding it, or if
- * Kafka's `throttled.replicas` settings list it (KIP-73). The decision is derived from the metadata
- * each time, so there is nothing to remove when a move ends.
+ * (docs/design/replication.md#moves). A follower outside the ISR is throttled if a reassignment is
+ * adding it, or if Kafka's `throttled.replicas` settings list it (KIP-73). The decision is derived
+ * from the metadata each time, so there is nothing to remove when a move ends.
  */
 export class ReplicationThrottle {
   readonly sending: RateLimiter;

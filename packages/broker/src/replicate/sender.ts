@@ -77,7 +77,7 @@ interface AttachedPartition extends AttachState {
  *
  * A partition that is catching up moves from that queue to `catchUps` if it is throttled, and to
  * `#backlog` otherwise. No commit waits for these, so their pushes are background work, and travel
- * in small messages of their own (docs/design/log-reads.md).
+ * in small messages of their own.
  */
 export class ReplicationSender implements SenderEvents, PushSender {
   readonly followerId: NodeId;

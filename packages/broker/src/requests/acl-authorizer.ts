@@ -41,8 +41,8 @@ interface CallerState {
 }
 
 /**
- * Authorizes requests with the ACLs in the broker's current image (docs/adr/0046). A change takes
- * effect as soon as the broker has replayed it.
+ * Authorizes requests with the ACLs in the broker's current image
+ * (docs/design/requests.md#pipeline). A change takes effect as soon as the broker has replayed it.
  */
 export class AclAuthorizer implements Authorizer {
   readonly #options: AclAuthorizerOptions;

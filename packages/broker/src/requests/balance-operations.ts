@@ -13,8 +13,8 @@ export interface PlanBalanceRequest {
 }
 
 /**
- * Returns the moves that a drain or a balancing run has yet to start, and what stands in their way
- * (docs/adr/0051). It changes nothing. It omits the topics that the caller may not describe.
+ * Returns the moves that a drain or a balancing run has yet to start, and what stands in their way.
+ * It changes nothing. It omits the topics that the caller may not describe.
  */
 export const planBalance = operation<PlanBalanceRequest, PlanBalanceReply>({
   authorize(request, permissions) {

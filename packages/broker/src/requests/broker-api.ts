@@ -38,7 +38,7 @@ import { schemaOperations } from "./schema-operations.ts";
 import * as transactionOperations from "./transaction-operations.ts";
 import * as userOperations from "./user-operations.ts";
 
-/** The operation table: what a client can request from every broker (docs/adr/0034). */
+/** The operation table: what a client can request from every broker. */
 export const operations = {
   ...partitionOperations,
   ...groupOperations,

@@ -15,7 +15,7 @@ export interface ConnectionListing {
   readonly omittedCount: number;
 }
 
-/** Lists who is connected to this node, and who has used plaintext recently (docs/adr/0045). */
+/** Lists who is connected to this node, and who has used plaintext recently. */
 export const listConnections = operation<{ readonly plaintextOnly: boolean }, ConnectionListing>({
   authorize: onCluster("describe"),
   cost: (_, { connections }) => Math.min(connections.count, connectionsListedMax),

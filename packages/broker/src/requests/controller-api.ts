@@ -95,8 +95,8 @@ export interface ControllerApiOptions {
 
 /**
  * Runs `controllerOperations` on a controller, through the same pipeline and with the same ACL
- * rules and audit lines as on a broker (docs/adr/0087). Nothing is forwarded: as in Kafka, the
- * client finds the active controller itself.
+ * rules and audit lines as on a broker. Nothing is forwarded: as in Kafka, the client finds the
+ * active controller itself.
  */
 export function createControllerApi(
   controller: LocalController,

@@ -17,9 +17,9 @@ export interface ListEventsRequest extends CollectRequest, EventSubject {
 }
 
 /**
- * Lists the recent events of the cluster (docs/adr/0052). It needs Describe on the cluster, and
- * omits the topics and groups that the caller may not describe. Returns INVALID_REQUEST for an
- * unknown node or type. A node that cannot be reached only has an error in `nodes`.
+ * Lists the recent events of the cluster. It needs Describe on the cluster, and omits the topics
+ * and groups that the caller may not describe. Returns INVALID_REQUEST for an unknown node or type.
+ * A node that cannot be reached only has an error in `nodes`.
  */
 export const listEvents = operation<ListEventsRequest, CollectedEvents>({
   authorize: (request, permissions) =>

@@ -5,7 +5,7 @@ import type { ClusterInspectionRequest } from "../health/cluster-inspection.ts";
 import { operation } from "./operation.ts";
 import { onCluster, type Rule } from "./rules.ts";
 
-// The operations that provide the facts for the rules in "@sordini/model/health" (docs/adr/0053).
+// The operations that provide the facts for the rules in "@sordini/model/health".
 
 interface InspectionRequest {
   /** Set by authorization. The partitions of other topics are counted, but not named. */

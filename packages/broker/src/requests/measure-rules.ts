@@ -8,7 +8,7 @@ import type {
 } from "../api.ts";
 import type { MeasureRule } from "./operation.ts";
 
-// These are the values for the `measure` column of the operation table (docs/adr/0054).
+// These are the values for the `measure` column of the operation table.
 
 /** Reports the outcome of each partition of a produce request. */
 export function producedPartitions<

@@ -7,8 +7,8 @@ export interface MoveListing {
 }
 
 /**
- * Describes the progress of the moving partitions that this broker leads (docs/adr/0050). Topics
- * that the caller may not describe are omitted.
+ * Describes the progress of the moving partitions that this broker leads
+ * (docs/design/replication.md#moves). Topics that the caller may not describe are omitted.
  */
 export const describeMoves = operation<Record<string, never>, MoveListing>({
   authorize(request, permissions) {

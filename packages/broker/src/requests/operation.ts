@@ -26,7 +26,7 @@ export interface RequestContext extends Call {
   readonly predatesQuotaErrors?: boolean;
 }
 
-/** One row of the operation table (docs/adr/0034). `Core` has the components that it uses. */
+/** One row of the operation table. `Core` has the components that it uses. */
 export interface Operation<Request, Response, Core = BrokerCore> {
   /** The permissions that the request needs. */
   readonly authorize: Rule<Request, Response>;
@@ -49,7 +49,7 @@ export interface Operation<Request, Response, Core = BrokerCore> {
   ) => Response | Failure | Promise<Response | Failure>;
 }
 
-/** Charges a request to a quota, and decides which part of it may run (docs/adr/0047). */
+/** Charges a request to a quota, and decides which part of it may run. */
 export interface QuotaRule<Request, Response, Core = BrokerCore> {
   readonly key: ClientQuotaKey;
   /** It is called only if the caller has this quota. */

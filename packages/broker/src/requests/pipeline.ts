@@ -81,7 +81,8 @@ type Invoke = (invocation: Invocation) => Promise<object>;
 type Row = Operation<unknown, object, NodeCore>;
 
 /**
- * The steps that every request passes, whichever listener it came from (docs/adr/0034).
+ * The steps that every request passes, whichever listener it came from
+ * (docs/design/requests.md#pipeline).
  *
  * Each step wraps the next one, and returns it unchanged if it has nothing to do for an operation.
  * No step waits unless the operation has a cost. A produce request therefore reaches its handler

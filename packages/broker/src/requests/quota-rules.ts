@@ -14,7 +14,7 @@ import type { QuotaAccount } from "../quotas/client-quotas.ts";
 import type { NodeCore } from "./core.ts";
 import type { QuotaRule } from "./operation.ts";
 
-// These are the values for the `quota` column of the operation table (docs/adr/0047).
+// These are the values for the `quota` column of the operation table.
 
 /** Charges the batches of a produce request. They are appended even if that leaves a debt. */
 export function producedBytes<Request extends Pick<ProduceRequest, "partitions">>(): QuotaRule<

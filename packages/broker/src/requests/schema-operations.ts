@@ -20,7 +20,7 @@ import { Permissions } from "./authorizer.ts";
 import type { HandlerScope, Operation } from "./operation.ts";
 import { anyone, type ItemCheck, onCluster } from "./rules.ts";
 
-// The operations of the schema registry. docs/adr/0057 explains their permissions.
+// The operations of the schema registry. docs/limits/schemas.md lists their permissions.
 
 type Row<Name extends RegistryOperationName> = Operation<
   RegistryRequest<Name>,

@@ -61,7 +61,7 @@ export const addPartitionsToTransaction = operation<AddPartitionsRequest, Partit
   async handle(request, { core, context }) {
     const { partitions } = request;
     const check = (partition: TopicPartition) => checkAddable(core, partition);
-    // The client may have learned of a new topic from a broker with newer metadata (docs/adr/0030).
+    // The client may have learned of a new topic from a broker with newer metadata.
     if (partitions.some((each) => check(each) !== null)) await core.sync.barrier(internalTimeoutMs);
     const refusals = refuseAllIfAny(partitions, check);
     if (refusals !== null) return refusals;

@@ -17,7 +17,7 @@ export type RegistryHandlers = {
   ) => Promise<RegistryResponse<Name> | Failure>;
 };
 
-/** A request, with the permissions that depend on the registry's contents (docs/adr/0057). */
+/** A request, with the permissions that depend on the registry's contents. */
 export interface RegistryCall extends Call {
   readonly mayDescribe: (subject: string) => boolean;
   /** Returns the error for a caller that may not describe the subject, and audits the denial. */

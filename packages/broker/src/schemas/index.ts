@@ -26,7 +26,7 @@ import { RegistryStore, type RegistryStoreOptions } from "./store.ts";
 
 export type SchemaRegistryOptions = RegistryStoreOptions & SharedCheckerOptions;
 
-/** Creates the schema registry of one broker (docs/adr/0057). */
+/** Creates the schema registry of one broker (docs/design/requests.md#registry). */
 export function createSchemaRegistry(options: SchemaRegistryOptions): SchemaRegistry {
   const store = new RegistryStore(options);
   const schemas = new SchemaRequests(store, options);

@@ -58,8 +58,8 @@ export interface PartitionOffsets {
 export const endOfLog: Offset = Number.MAX_SAFE_INTEGER;
 
 /**
- * The state of a broker as metrics read it (docs/adr/0054). Nothing here checks ACLs, so only this
- * node and other brokers may call it.
+ * The state of a broker as metrics read it. Nothing here checks ACLs, so only this node and other
+ * brokers may call it.
  */
 export class BrokerStatistics {
   readonly peerCalls = [

@@ -243,7 +243,8 @@ export class TransactionCoordinator implements TransactionsApi {
       const reply = (await call.reply) as ReplyTo<C>;
       mustWait = isFailure(reply) && reply.error === "CONCURRENT_TRANSACTIONS";
       if (!mustWait) return reply;
-      // In version 1, only the client's own retry may confirm an EndTxn (docs/adr/0037).
+      // In version 1, only the client's own retry may confirm an EndTxn
+      // (docs/design/transactions.md#delayed-requests).
       if (command.kind === "endTransaction" && command.version === 1) return reply;
     }
   }

@@ -7,7 +7,7 @@ import type { Brokers, CallOptions } from "./brokers.ts";
 import { throwIfError } from "./coordinators.ts";
 import type { LeadersContext } from "./leader-calls.ts";
 
-// Sends the methods that only Sordini has (docs/adr/0095).
+// Sends the methods that only Sordini has.
 
 interface Call<Name extends CallName> {
   readonly name: Name;

@@ -1,6 +1,6 @@
 // A commit has no field for the epochs that the group has read, and in older versions none for the
 // topic id. The SDK stores this origin as the metadata, unless the application uses that field
-// (docs/design/commit-metadata.md).
+// (docs/design/sdk.md#commit-metadata).
 
 import type { EpochStart } from "@sordini/base";
 import { type CommitNote, decodeCommitNote, encodeCommitNote } from "@sordini/model";

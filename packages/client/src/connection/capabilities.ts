@@ -5,7 +5,7 @@ type Announced = Response<typeof apis.apiVersions>;
 
 /** What a broker supports, according to its ApiVersions response. */
 export class Capabilities {
-  /** Whether the broker knows Sordini's private fields and APIs (docs/adr/0091). */
+  /** Whether the broker knows Sordini's private fields and APIs (docs/design/sdk.md#protocol). */
   readonly isSordini: boolean;
   readonly #versions: ReadonlyMap<number, Announced["apiKeys"][number]>;
   readonly #features: Announced["finalizedFeatures"];

@@ -150,7 +150,7 @@ export class AssignedPartition implements TopicPartition {
    * Returns where the leader's log and the consumed records last agree (KIP-320). As on a follower,
    * that is where the diverging epoch ends in either of them. It lowers `leaderEpoch`, so that the
    * next fetch checks the epoch before that offset (KIP-279). Without the history of a lost epoch,
-   * the offset is only an upper bound (docs/design/commit-metadata.md).
+   * the offset is only an upper bound (docs/design/sdk.md#commit-metadata).
    */
   noteDivergence({ epoch, end }: EpochEnd, logStart: number) {
     const { entries } = this.epochs;

@@ -60,8 +60,8 @@ interface Position extends FetchPosition {
 
 /**
  * Fetches from one broker on a connection of its own, one request at a time, and ahead of the
- * application for as long as the buffer has capacity (docs/adr/0093). A buffer that stays full is
- * divided among the partitions (docs/design/sdk-dispatch.md).
+ * application for as long as the buffer has capacity. A buffer that stays full is
+ * divided among the partitions (docs/design/sdk.md#consumer).
  */
 export class FetchLoop {
   readonly #options: FetchLoopOptions;

@@ -18,7 +18,8 @@ const quickPolling = { intervalMs: 200, forMs: 5_000 };
 
 /**
  * The consumer protocol (KIP-848), in which the coordinator assigns the partitions. On Sordini, the
- * member is also bound to its connection, and is notified of changes (docs/adr/0094).
+ * member is also bound to its connection, and is notified of changes
+ * (docs/design/consumer-groups.md#dead-members).
  */
 export class ConsumerProtocol implements GroupProtocol {
   /** Kafka does not report the session timeout, so a member of its groups assumes the default. */

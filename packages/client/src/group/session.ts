@@ -45,7 +45,7 @@ const rebalanceErrors: ReadonlySet<string> = new Set([
 
 /**
  * Sends a member's heartbeats and commits to its current coordinator, one at a time, and retries
- * each until it gets a response (docs/design/sdk-groups.md).
+ * each until it gets a response (docs/design/consumer-groups.md#dead-members).
  */
 export class Session {
   readonly #options: SessionOptions;

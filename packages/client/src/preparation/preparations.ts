@@ -19,9 +19,10 @@ interface Results {
 }
 
 /**
- * Caches the results of serde preparation, such as schema ids, for one client (docs/adr/0059). The
- * serdes themselves keep nothing, so a schema id cannot reach another topic or cluster. A waiting
- * record or a fetched batch holds on to its results, so the caches may evict them at any time.
+ * Caches the results of serde preparation, such as schema ids, for one client
+ * (docs/design/sdk.md#serdes). The serdes themselves keep nothing, so a schema id cannot reach
+ * another topic or cluster. A waiting record or a fetched batch holds on to its results, so the
+ * caches may evict them at any time.
  */
 export class Preparations {
   readonly #registry: () => SchemaRegistry;

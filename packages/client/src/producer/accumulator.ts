@@ -58,7 +58,7 @@ export interface SerializedRecord {
 
 /**
  * Appends records to batches, which its `Sender` sends to the leaders. Producers with equal options
- * share one, and with it a buffer, a producer id and connections (docs/design/sdk-producer.md).
+ * share one, and with it a buffer, a producer id and connections (docs/design/sdk.md#producer).
  */
 export class Accumulator {
   readonly sender: Sender;

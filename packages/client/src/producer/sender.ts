@@ -63,7 +63,7 @@ interface Broken {
  *
  * Responses arrive in order, so a partition that waits for a follower delays all others on its
  * connection. An idempotent producer therefore lets the leader wait only briefly, and then retries
- * on a second connection, which only slow partitions use (docs/adr/0092).
+ * on a second connection, which only slow partitions use (docs/design/sdk.md#producer).
  */
 export class Sender {
   readonly #options: SenderOptions;

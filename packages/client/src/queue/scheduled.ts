@@ -48,9 +48,10 @@ const changeOverheadBytes = 128;
 const waitingBytesMax = 256 * 1024 * 1024;
 
 /**
- * Schedules and cancels the records of one topic (docs/adr/0107). Calls take effect once, in the
- * order in which they were made, and concurrent calls share requests. On Apache Kafka, they reject
- * with UNSUPPORTED_VERSION. After a retriable error, a call may or may not have taken effect.
+ * Schedules and cancels the records of one topic (docs/design/queues.md#scheduler). Calls take
+ * effect once, in the order in which they were made, and concurrent calls share requests. On Apache
+ * Kafka, they reject with UNSUPPORTED_VERSION. After a retriable error, a call may or may not have
+ * taken effect.
  */
 export class ScheduledRecords {
   readonly #context: LeadersContext;

@@ -1,4 +1,4 @@
-// Prepares a queue's group and dead-letter topic before a worker joins (docs/adr/0108).
+// Prepares a queue's group and dead-letter topic before a worker joins.
 
 import { retry } from "@sordini/base";
 import { configResourceCodes } from "@sordini/model";

@@ -15,7 +15,7 @@ const rejoinErrors = new Set(["UNKNOWN_MEMBER_ID", "FENCED_MEMBER_EPOCH", "GROUP
 
 /**
  * Keeps a worker in its share group. The worker fetches from all partitions whatever its
- * assignment, so that no job waits for a busy or dead member (docs/adr/0108).
+ * assignment, so that no job waits for a busy or dead member.
  */
 export class ShareMember {
   readonly id: string;

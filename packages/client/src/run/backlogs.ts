@@ -20,7 +20,7 @@ export interface BacklogsOptions extends Pick<RunSettings, "orderBy"> {
  *
  * A partition gets one batch at a time. When those fill the memory and the handlers are slow, the
  * other partitions get only the head of a batch. For example, 16 of 1,000 partitions hold a batch
- * of 1 MiB, and each of the others holds 16 KiB of records (docs/design/sdk-dispatch.md).
+ * of 1 MiB, and each of the others holds 16 KiB of records (docs/design/sdk.md#consumer).
  */
 export class Backlogs {
   readonly #options: BacklogsOptions;

@@ -17,7 +17,7 @@ export interface DispatcherOptions<Task> {
 
 /**
  * Starts the handlers of a consumer or a queue worker while a slot is free and the time slice lasts
- * (docs/design/sdk-dispatch.md).
+ * (docs/design/sdk.md#consumer).
  */
 export class Dispatcher<Task> {
   readonly #options: DispatcherOptions<Task>;

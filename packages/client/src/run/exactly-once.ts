@@ -44,7 +44,8 @@ interface QueuedOutput {
 type Sources = Map<Claim, number>;
 
 /**
- * Commits the output of handlers together with the offsets of their records (docs/adr/0041).
+ * Commits the output of handlers together with the offsets of their records
+ * (docs/design/sdk.md#transactions).
  *
  * A record's output is queued at the moment when its claim's offset moves past it. The queue and
  * the claims' offsets therefore always match, and a transaction may end at any time by taking both

@@ -4,7 +4,7 @@ import type { Runtime } from "./runtime.ts";
 
 /**
  * A time limit for something that another process must do. It counts only the time in which this
- * process could have noticed the result (docs/design/sdk-timeouts.md).
+ * process could have noticed the result (docs/design/sdk.md#timeouts).
  *
  * For example, a handler blocks the event loop for 40 s while a response arrives. Node runs timers
  * before it reads sockets, so a plain timer of 30 s would close a healthy connection. A deadline

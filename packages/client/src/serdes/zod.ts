@@ -1,5 +1,5 @@
 // The registry lets a schema gain an optional property only if it was closed. So a z.object is
-// registered as closed, and only its declared properties are written (docs/adr/0101).
+// registered as closed, and only its declared properties are written.
 import { isRecord } from "../json-text.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
 

@@ -63,9 +63,10 @@ const exhaustedEpoch = 32_767;
 const abortedStates: ReadonlySet<string> = new Set(["PrepareAbort", "CompleteAbort"]);
 
 /**
- * Sends a producer's requests to the transaction coordinator (docs/adr/0041). The state determines
- * the next request, and only one is in flight. An abort or a new epoch can therefore never overtake
- * a commit. Requests are retried while a transaction is open or a caller waits.
+ * Sends a producer's requests to the transaction coordinator (docs/design/sdk.md#transactions). The
+ * state determines the next request, and only one is in flight. An abort or a new epoch can
+ * therefore never overtake a commit. Requests are retried while a transaction is open or a caller
+ * waits.
  */
 export class TransactionManager {
   readonly #options: TransactionManagerOptions;

@@ -41,9 +41,10 @@ interface LastPlan {
 }
 
 /**
- * Drives drains, balancing runs and automatic repairs during one term (docs/adr/0051). All that it
- * must remember is in the metadata, so the next active controller simply plans again. It plans in
- * time slices beside the command planner, and sends its moves as ordinary commands.
+ * Drives drains, balancing runs and automatic repairs during one term
+ * (docs/design/replication.md#moves). All that it must remember is in the metadata, so the next
+ * active controller simply plans again. It plans in time slices beside the command planner, and
+ * sends its moves as ordinary commands.
  */
 export class Balancer {
   readonly #options: BalancerOptions;

@@ -56,8 +56,8 @@ export async function findReplicas(
 }
 
 /**
- * Rebuilds a partition from its replicas, of which there must be at least one (docs/adr/0073). The
- * most complete log leads, and the others quarantine what it lacks when their brokers start.
+ * Rebuilds a partition from its replicas, of which there must be at least one. The most complete
+ * log leads, and the others quarantine what it lacks when their brokers start.
  *
  * Fails if a repair could save records that the leader would lack. Rejects with FileError.
  */

@@ -34,10 +34,10 @@ interface Advertisement {
 }
 
 /**
- * Knows where the other controllers listen (docs/adr/0031). There are three sources: what a
- * controller advertises on its connection to this one, the voter set in the Raft log, and the
- * settings. An advertisement belongs to a node id and a directory id, so a sender that does not
- * know a voter's directory cannot redirect that voter's messages.
+ * Knows where the other controllers listen (docs/design/metadata-quorum.md#voters). There are three
+ * sources: what a controller advertises on its connection to this one, the voter set in the Raft
+ * log, and the settings. An advertisement belongs to a node id and a directory id, so a sender that
+ * does not know a voter's directory cannot redirect that voter's messages.
  */
 export class AddressBook {
   readonly #options: AddressBookOptions;

@@ -10,8 +10,9 @@ import type { QuorumChange, QuorumVoters, Redirect } from "@sordini/metadata";
 import { currentVoters, isMember, isSame, type Peer, type RaftState } from "@sordini/raft";
 import { voterSilentMs } from "../limits.ts";
 
-// `controller.quorum.auto.join.enable` (KIP-853; docs/adr/0065). The leader makes the same voter
-// changes that an operator would, so they are subject to the same checks (I10, I14).
+// `controller.quorum.auto.join.enable` (KIP-853; docs/design/metadata-quorum.md#voters). The leader
+// makes the same voter changes that an operator would, so they are subject to the same checks (I10,
+// I14).
 
 /** The Raft core, and the current time on its clock. */
 interface QuorumView {

@@ -1,9 +1,8 @@
 import type { NodeId, Uuid } from "@sordini/base";
 
-// Decides how a new node without a configured cluster id gets one (docs/adr/0019). It adopts the id
-// of any voter that has one. Otherwise the voter with the lowest node id generates it, but only
-// after every voter has confirmed that it has none. An unreachable voter might belong to an
-// existing cluster.
+// Decides how a new node without a configured cluster id gets one. It adopts the id of any voter
+// that has one. Otherwise the voter with the lowest node id generates it, but only after every
+// voter has confirmed that it has none. An unreachable voter might belong to an existing cluster.
 
 export type IdentityStep =
   | { readonly kind: "adopt"; readonly clusterId: Uuid }

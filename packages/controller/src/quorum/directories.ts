@@ -7,9 +7,9 @@ import {
   type VoterChange,
 } from "@sordini/raft";
 
-// Knowing a directory id authenticates a controller (docs/adr/0021), so full ids never leave the
-// cluster. Operators see and enter only a prefix, which is enough to tell a node's new disk from
-// its old one, but not enough to forge a message.
+// Knowing a directory id authenticates a controller (docs/design/requests.md#nodes), so full ids
+// never leave the cluster. Operators see and enter only a prefix, which is enough to tell a node's
+// new disk from its old one, but not enough to forge a message.
 
 /** Resolves the directory id prefix in a voter change. Returns "several" if it is ambiguous. */
 export function resolvePeer(core: RaftState, { kind, peer }: VoterChange): Peer | "several" {

@@ -88,7 +88,7 @@ export class QuorumMonitor {
     const silent = ids(voters.filter((voter) => this.#isSilent(voter)));
     const [first] = replaced;
     // A node without directory ids has never joined a quorum. Either this is its first start, or
-    // its disk was replaced or emptied by a recovery (docs/adr/0014).
+    // its disk was replaced or emptied by a recovery (docs/design/metadata-quorum.md#voters).
     const isNew = leaderId === null && voters.some(({ directoryId }) => directoryId === null);
     const advice = isNew ? { advice: newDirectoryAdvice } : {};
     const fields = { missing: silent, voters: ids(voters), ...advice };

@@ -2,8 +2,9 @@ import type { Clock, Millis, NodeId } from "@sordini/base";
 import { isMember, type Peer, type Voter } from "@sordini/raft";
 
 /**
- * The wall clocks that the other voters have sent with their Raft messages (docs/adr/0081). A new
- * active controller already knows the clocks of the majority that elected it.
+ * The wall clocks that the other voters have sent with their Raft messages
+ * (docs/design/compaction.md#clocks). A new active controller already knows the clocks of the
+ * majority that elected it.
  */
 export class VoterClocks {
   readonly #clock: Clock;

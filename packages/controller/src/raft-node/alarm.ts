@@ -19,7 +19,7 @@ export interface AlarmOptions {
  * The Raft node's clock and its only timer. The clock does not count time during which the process
  * was stalled, because no messages could be read then. Otherwise a stalled leader would conclude
  * that it had lost its quorum, and a stalled follower that its leader was down. Safety does not
- * depend on this clock (docs/adr/0013), and the other nodes still time out on their own clocks.
+ * depend on this clock, and the other nodes still time out on their own clocks.
  */
 export class Alarm {
   readonly #options: AlarmOptions;

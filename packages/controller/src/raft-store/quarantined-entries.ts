@@ -7,8 +7,7 @@ import { snapshotName } from "./snapshot-file.ts";
 
 // A copy is the file `quarantine-<term>-<index>-<leadership id>-<entry count>-<status>.jsonl`,
 // named after its last entry, and may have a `.snapshot` file too. The name identifies the entries,
-// so a copy that a crash has interrupted is overwritten when the truncation is repeated
-// (docs/adr/0077).
+// so a copy that a crash has interrupted is overwritten when the truncation is repeated.
 
 /** The end of a Raft log, which the leader may lack. */
 export interface EntriesAtRisk extends Pick<QuarantineRequest, "status"> {

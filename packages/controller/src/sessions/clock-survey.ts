@@ -21,7 +21,7 @@ const jitterMs = 500;
 
 /**
  * Compares the wall clocks of the active controller and of the brokers that have a session
- * (docs/adr/0081). The controller's own clock counts no more than any other.
+ * (docs/design/compaction.md#clocks). The controller's own clock counts no more than any other.
  */
 export class ClockSurvey {
   readonly #options: ClockSurveyOptions;

@@ -51,7 +51,7 @@ interface ReceivedReport extends ProgressReport {
 /**
  * Compares the progress reports in the brokers' heartbeats during one term. It marks a slow broker
  * as degraded, and removes the mark once the broker keeps pace again
- * (docs/design/slow-and-dead-nodes.md).
+ * (docs/design/replication.md#slow-brokers).
  */
 export class DegradedBrokers {
   readonly #options: DegradedBrokersOptions;

@@ -20,8 +20,8 @@ interface WaitingMoves {
 }
 
 /**
- * Completes the moves that reduce a partition to one replica (docs/adr/0049). A heartbeat whose
- * metadata offset includes the move proves that the in-sync process was running after it started.
+ * Completes the moves that reduce a partition to one replica. A heartbeat whose metadata offset
+ * includes the move proves that the in-sync process was running after it started.
  */
 export class MoveConfirmations {
   readonly #options: MoveConfirmationsOptions;

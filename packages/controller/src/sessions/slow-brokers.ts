@@ -2,7 +2,7 @@ import { isMuchSlower, type Millis, type NodeId, progressWindowMs, slowMsMin } f
 import type { LinkLatency, ProgressReport } from "@sordini/metadata";
 
 // These functions decide from the latest reports which brokers are degraded
-// (docs/design/slow-and-dead-nodes.md).
+// (docs/design/replication.md#slow-brokers).
 //
 // A broker is degraded if its sustained latency is far above the others' peaks. When all brokers
 // slow down, their peaks rise about 2 s before any latency is sustained, so none stands out (I75).

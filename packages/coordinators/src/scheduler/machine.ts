@@ -42,8 +42,8 @@ export const bytesPerRoundMax = 1024 * 1024;
 const tombstonesPerPlanMax = 1_000;
 
 /**
- * The state machine of delayed delivery, keyed by topic id (docs/design/scheduler.md). It sets no
- * timers, because the broker claims jobs at the pace at which the topic accepts records.
+ * The state machine of delayed delivery, keyed by topic id (docs/design/queues.md#scheduler). It
+ * sets no timers, because the broker claims jobs at the pace at which the topic accepts records.
  */
 export const schedulerMachine = {
   emptyState: { image: emptyImage } as SchedulerState,

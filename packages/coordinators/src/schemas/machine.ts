@@ -38,7 +38,7 @@ export interface RegistryPlan {
 /** Ids are global, so the whole registry is one key. The empty key maps to partition 0. */
 export const registryKey = "";
 
-/** The schema registry as the broker's `StateMachine` (docs/adr/0057). It has no timers. */
+/** The schema registry as the broker's `StateMachine`. It has no timers. */
 export const registryStateMachine = {
   emptyState: { image: emptyImage },
   encodeRecord,

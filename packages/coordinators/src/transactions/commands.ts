@@ -50,7 +50,7 @@ export interface InitProducer {
 export interface AddPartitions extends TransactionalIdentity {
   readonly kind: "addPartitions";
   readonly partitions: readonly TopicPartition[];
-  /** Identifies the connection that carried the request (docs/adr/0037). */
+  /** Identifies the connection that carried the request. */
   readonly connection: string;
 }
 
@@ -69,14 +69,15 @@ export interface VerifyPartition extends TransactionRef {
  *
  * A version 1 request from a suspect connection that the transaction does not trust yet fails with
  * CONCURRENT_TRANSACTIONS. The broker must pass that error on and never repeat such a command
- * itself, because only the client's own retry proves that the request is current (docs/adr/0037).
+ * itself, because only the client's own retry proves that the request is current
+ * (docs/design/transactions.md#delayed-requests).
  */
 export interface EndTransaction extends TransactionRef {
   readonly kind: "endTransaction";
   readonly result: TransactionResult;
   /** Identifies the connection that carried the request. */
   readonly connection: string;
-  /** Whether the connection may have been abandoned by the producer (docs/adr/0087). */
+  /** Whether the connection may have been abandoned by the producer. */
   readonly isSuspect: boolean;
 }
 

@@ -4,8 +4,9 @@
  */
 export const partitionsPerTransactionMax = 10_000;
 /**
- * The challenged connections that one transaction remembers (docs/adr/0037). A producer needs only
- * its latest one, and a connection that has been forgotten is merely challenged again.
+ * The challenged connections that one transaction remembers
+ * (docs/design/transactions.md#delayed-requests). A producer needs only its latest one, and a
+ * connection that has been forgotten is merely challenged again.
  */
 export const challengedConnectionsMax = 8;
 /** The share of the memory that new ids may fill. The rest is for open transactions. */

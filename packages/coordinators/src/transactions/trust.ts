@@ -3,7 +3,8 @@ import { challengedConnectionsMax } from "./limits.ts";
 // In version 1, all transactions of a producer share one epoch, so a delayed copy of an EndTxn
 // looks like a request to end the next transaction. Such a copy always arrives on a connection that
 // its client has abandoned. The coordinator therefore accepts EndTxn from a suspect connection
-// only if that is evidently in use during the open transaction (docs/adr/0037 and 0087).
+// only if that is evidently in use during the open transaction
+// (docs/design/transactions.md#delayed-requests).
 
 /** What the coordinator has seen of a producer's connections during one open transaction. */
 export interface ConnectionTrust {

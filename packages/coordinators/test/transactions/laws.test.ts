@@ -182,7 +182,8 @@ class World {
     this.#history.check({ request: null, isAwaited: false, reply: null, before, after });
   }
 
-  /** Delayed requests outlive the in-memory state, except for the pairs that ADR 0037 excludes. */
+  // Delayed requests outlive the in-memory state, except for the pairs that
+  // docs/design/transactions.md#limits excludes.
   #restart(act: () => void): void {
     const before = this.#metadata;
     act();

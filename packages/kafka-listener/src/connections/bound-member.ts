@@ -1,7 +1,7 @@
 import { type Failure, failure } from "@sordini/base";
 import type { MemberEvents, MemberSession } from "@sordini/broker";
 
-/** The group member that the SDK has bound to a connection, if any (docs/design/sdk-groups.md). */
+/** The group member that the SDK has bound to a connection, if any. */
 export class BoundMember implements MemberEvents {
   /** Whether the coordinator has had an update since the member's last heartbeat began. */
   hasUpdate = false;

@@ -101,9 +101,9 @@ const noBytes = new Uint8Array(0);
 
 /**
  * One client's connection. Its requests take effect in the order in which they were sent
- * (docs/adr/0030): a request starts when all earlier ones have finished. The one exception is a
- * Produce request behind other Produce requests, which starts as soon as the broker has their
- * batches. Responses leave in the order of the requests.
+ * (docs/design/requests.md#order): a request starts when all earlier ones have finished. The one
+ * exception is a Produce request behind other Produce requests, which starts as soon as the broker
+ * has their batches. Responses leave in the order of the requests.
  *
  * While a request cannot start, the socket is not read, and the bytes behind that request stay
  * unparsed: thousands of small requests would take far more memory than their bytes.

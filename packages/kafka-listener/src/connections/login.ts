@@ -5,7 +5,7 @@ import { ClosingError } from "./closing-error.ts";
 import type { EncodedResponse } from "./connection.ts";
 import { lengthBytes } from "./frames.ts";
 
-/** The user for whom another broker has opened a connection (docs/adr/0056). */
+/** The user for whom another broker has opened a connection (docs/design/requests.md#http). */
 export interface RelayedUser {
   readonly principal: string;
   /** The listener of the other broker at which the user authenticated. */

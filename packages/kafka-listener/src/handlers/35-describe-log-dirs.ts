@@ -33,7 +33,7 @@ export const describeLogDirs = handler({
   },
 });
 
-/** Elastic file systems report sizes of exabytes, which cannot be encoded (docs/adr/0003). */
+/** Elastic file systems report sizes of exabytes, which cannot be encoded. */
 function sizeOrUnknown(bytes = -1): number {
   return Number.isSafeInteger(bytes) ? bytes : -1;
 }

@@ -12,7 +12,7 @@ type Topics = RequestOf<typeof apis.describeQuorum>["topics"];
  * partition. Version 2 adds the endpoint of each voter.
  *
  * Directory ids are shortened, because a full id would let a client impersonate a controller
- * (docs/adr/0021).
+ * (docs/design/requests.md#nodes).
  */
 export const describeQuorum = handler({
   api: apis.describeQuorum,

@@ -14,7 +14,7 @@ export const handlers: ReadonlyMap<number, Handler> = new Map(
     .map((each) => [each.api.key, each]),
 );
 
-/** The handlers for the SDK, which alone is told of the private APIs (docs/adr/0091). */
+/** The handlers for the SDK, which alone is told of the private APIs. */
 export const sdkHandlers: ReadonlyMap<number, Handler> = new Map([
   ...handlers,
   ...privateHandlers.map((each) => [each.api.key, each] as const),

@@ -3,7 +3,7 @@ import { type Acl, formatAcl, wildcardPrincipal } from "./acl.ts";
 import { type AclEntry, type AclIndex, entriesOf, patternsCovering } from "./acl-index.ts";
 import { type AddressBits, contains } from "../ip-addresses.ts";
 
-// Decides requests as Kafka's StandardAuthorizer does (docs/adr/0046).
+// Decides requests as Kafka's StandardAuthorizer does.
 
 export interface AclPolicy {
   /** `super.users`: the principals that may do everything, regardless of any ACL. */

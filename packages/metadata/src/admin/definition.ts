@@ -4,7 +4,7 @@ import type { Image } from "../image.ts";
 import type { PlanContext, PlanResult } from "../plan/draft.ts";
 import type { Fields } from "../command-schemas.ts";
 
-/** Everything that brokers and controllers need to know about one admin command (docs/adr/0034). */
+/** Everything that brokers and controllers need to know about one admin command. */
 export interface AdminCommandDefinition<Command, Reply> {
   /** The type of each field. The controller validates a forwarded command against them. */
   readonly fields: Fields<Omit<Command, "kind">>;

@@ -7,8 +7,8 @@ import { boolean } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
 /**
- * Starts or stops a balancing run (docs/adr/0051). The active controller moves replicas until its
- * plan is empty, and then stops the run itself. Moves that have started continue after a stop.
+ * Starts or stops a balancing run. The active controller moves replicas until its plan is empty,
+ * and then stops the run itself. Moves that have started continue after a stop.
  */
 export interface SetBalancing {
   readonly kind: "setBalancing";

@@ -8,8 +8,8 @@ import { evacuate, redirectMoves, relieveDisks, spreadReplicas } from "./safety-
 import type { BalanceInput, BalancePlan, BalanceScope, BrokerLoad, PlannedMove } from "./types.ts";
 
 /**
- * Plans the moves that balance a cluster (docs/adr/0051). The goals are, in order: lost replicas,
- * draining brokers, hosts, racks, disk use, the replicas of each topic, all replicas, and leaders.
+ * Plans the moves that balance a cluster. The goals are, in order: lost replicas, draining brokers,
+ * hosts, racks, disk use, the replicas of each topic, all replicas, and leaders.
  *
  * Every change improves one goal and worsens no higher one, so repeating the goals until nothing
  * changes must end. It ends in a layout for which a second plan would be empty.

@@ -238,7 +238,7 @@ export function registeredBroker(
 /**
  * Like `registeredBroker`, but also checks the incarnation id. A request that arrives outside a
  * session could come from any client, and a broker epoch is easy to guess. Only the cluster's nodes
- * know the incarnation id (docs/adr/0021).
+ * know the incarnation id (docs/design/requests.md#nodes).
  */
 export function registeredProcess(
   image: Image,

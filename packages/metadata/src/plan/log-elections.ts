@@ -15,7 +15,8 @@ import { leaderRankOf, uncleanAllowed } from "./elections.ts";
 import { type PartitionChange, updatePartition } from "./partition-updates.ts";
 
 // These functions elect a leader when no in-sync process is available. Any one disk may be empty,
-// stale or corrupt, so no replica wins without a comparison of the logs (I72, docs/adr/0074).
+// stale or corrupt, so no replica wins without a comparison of the logs (I72,
+// docs/design/replication.md#elections).
 
 type ElectionContext = Pick<PlanContext, "reportedLogs" | "staticConfigs">;
 
@@ -59,7 +60,8 @@ export function automaticElection(
   const best = hasEnough ? elect(state, [...logs, ...full], awaited) : null;
   if (best !== null && logs.some(({ brokerId }) => awaited.includes(brokerId))) return best;
   // An eligible replica with free space is worth waiting for, because no follower can catch up with
-  // a full leader. If there is none, only a leader can free the disks (docs/design/full-disks.md).
+  // a full leader. If there is none, only a leader can free the disks
+  // (docs/design/storage.md#full-disks).
   const readOnly = full.length === completeReplicas(state).length ? best : null;
   if (!uncleanAllowed(image, state, context)) return readOnly;
   const candidates = uncleanCandidates(logs, awayReplicas(image, state, context));

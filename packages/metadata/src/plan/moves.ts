@@ -7,8 +7,9 @@ import type { PartitionState } from "../records.ts";
 import type { PlanContext } from "./draft.ts";
 import { electClean, uncleanAllowed } from "./elections.ts";
 
-// These are the transitions of a partition reassignment (KIP-455, docs/adr/0049). Each returns the
-// next state with the old epochs, and `updatePartition` turns that state into a record.
+// These are the transitions of a partition reassignment (KIP-455,
+// docs/design/replication.md#moves). Each returns the next state with the old epochs, and
+// `updatePartition` turns that state into a record.
 
 /**
  * Starts a move to `target`, or redirects the running move. A replica that only an earlier target

@@ -34,9 +34,9 @@ interface Usage {
 }
 
 /**
- * The event log of one node (docs/adr/0052). It writes each event to the server log and keeps it
- * for `sordini cluster events`. The first events of a type and cause appear at once. Later ones in
- * the same window are counted, and appear as a summary.
+ * The event log of one node. It writes each event to the server log and keeps it for
+ * `sordini cluster events`. The first events of a type and cause appear at once. Later ones in the
+ * same window are counted, and appear as a summary.
  */
 export class EventLog implements EventSink {
   readonly #options: EventLogOptions;

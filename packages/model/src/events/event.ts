@@ -61,7 +61,7 @@ export interface EventSubject {
   readonly group?: string | undefined;
 }
 
-/** Something that happened in the cluster and that an operator may want to know (docs/adr/0052). */
+/** Something that happened in the cluster and that an operator may want to know. */
 export interface ClusterEvent extends EventSubject {
   readonly type: EventType;
   /**

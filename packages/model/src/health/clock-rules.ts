@@ -2,7 +2,7 @@ import type { BrokerReport, WrongClock } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import { listed, nodes, sampleOf } from "./wording.ts";
 
-/** Names the nodes whose wall clocks disagree with those of the others (docs/adr/0081). */
+/** Names the nodes whose wall clocks disagree with those of the others. */
 export function checkClocks(reports: readonly BrokerReport[]): Finding[] {
   const clocks = reports.flatMap(({ wrongClocks = [] }) => wrongClocks);
   // A report that names the wrong clock takes precedence over one that only shows a disagreement.

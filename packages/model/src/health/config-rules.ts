@@ -20,7 +20,7 @@ export function checkConfigs(reports: readonly Report[]): Finding[] {
   });
 }
 
-/** Names the brokers that cannot establish a trusted connection to any other (docs/adr/0085). */
+/** Names the brokers that cannot establish a trusted connection to any other. */
 export function checkRefusals(reports: readonly Report[]): Finding[] {
   const refused = reports.filter(({ peerRefusal = "" }) => peerRefusal !== "");
   const nodeIds = refused.map(({ nodeId }) => nodeId);

@@ -113,7 +113,7 @@ export interface DirectoryFacts {
   readonly usableBytes: number;
 }
 
-/** The kinds of background work that a broker can hold back (docs/design/pauses.md). */
+/** The kinds of background work that a broker can hold back. */
 export const pauseKinds = [
   "expiry",
   "scheduler",

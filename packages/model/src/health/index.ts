@@ -1,5 +1,5 @@
 // "@sordini/model/health" holds the rules of `cluster health` and `broker can-stop`. They are pure
-// functions in this package, because both the SDK and a broker may import it (docs/adr/0053).
+// functions in this package, because both the SDK and a broker may import it.
 
 export * from "./assess-health.ts";
 export * from "./assess-stop.ts";

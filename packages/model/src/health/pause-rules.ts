@@ -3,7 +3,7 @@ import { type BrokerReport, type PauseKind, pauseKinds } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import { listed, merged, nodes } from "./wording.ts";
 
-/** What each pause stops, and how an operator ends it (docs/design/pauses.md). */
+/** What each pause stops, and how an operator ends it (docs/design/compaction.md#paused-work). */
 const texts: Record<PauseKind, { readonly what: string; readonly wayOut: string }> = {
   expiry: {
     what: "Retention by time is delayed, and tombstones, offsets and backups do not expire",

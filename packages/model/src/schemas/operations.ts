@@ -11,7 +11,7 @@ import type {
 
 /**
  * The request and the response of each operation of the schema registry. `BrokerApi` has a method
- * for each (docs/adr/0057).
+ * for each (docs/design/requests.md#registry).
  *
  * A client calls `findSchemaRegistry` on any broker, and sends all other requests to the broker
  * that it names. After NOT_COORDINATOR or COORDINATOR_NOT_AVAILABLE it finds the registry again.

@@ -68,9 +68,9 @@ export interface ResolvedSchema {
 }
 
 /**
- * How much a check demands (docs/adr/0088). "default" gives the verdict of Confluent's registry,
- * and "strict" applies Sordini's own checks. "lenient" parses whatever can be interpreted, as
- * stored schemas need. In a comparison, it is Confluent's LENIENT compatibility policy.
+ * How much a check demands. "default" gives the verdict of Confluent's registry, and "strict"
+ * applies Sordini's own checks. "lenient" parses whatever can be interpreted, as stored schemas
+ * need. In a comparison, it is Confluent's LENIENT compatibility policy.
  */
 export type Strictness = "lenient" | "default" | "strict";
 

@@ -1,5 +1,6 @@
 // A topic that is deleted by mistake must come back with its last records, not with those of the
-// last periodic backup. So a deletion first creates a partial backup (docs/design/backup-cut.md).
+// last periodic backup. So a deletion first creates a partial backup
+// (docs/design/backup.md#states).
 
 import { type Failure, failure, isFailure, type Millis, within } from "@sordini/base";
 import { adminOperations } from "@sordini/broker/feature";

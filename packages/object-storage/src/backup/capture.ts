@@ -1,4 +1,4 @@
-// A backup is what a power failure at one instant would have left (docs/design/backup-cut.md).
+// A backup is what a power failure at one instant would have left (docs/design/backup.md#the-cut).
 
 import { isFailure, type Millis, partitionKey, sleep } from "@sordini/base";
 import { internalTimeoutMs, offsetsTopic, transactionStateTopic } from "@sordini/broker/feature";

@@ -1,4 +1,4 @@
-// The leaders' side of a cut (docs/design/backup-cut.md).
+// The leaders' side of a cut (docs/design/backup.md#the-cut).
 
 import {
   backgroundOf,

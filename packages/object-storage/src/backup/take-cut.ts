@@ -1,4 +1,4 @@
-// Finds one instant at which no leader commits anything (docs/design/backup-cut.md).
+// Finds one instant at which no leader commits anything (docs/design/backup.md#the-cut).
 
 import { type Failure, type Millis, type NodeId, randomUuid } from "@sordini/base";
 import type { PeerMethod } from "@sordini/broker/feature";

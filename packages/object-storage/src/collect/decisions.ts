@@ -1,5 +1,5 @@
 // Every decision that deletes something from the store is a row of one of these tables. The first
-// row that applies decides (docs/design/reconciliation.md).
+// row that applies decides (docs/design/object-storage.md#deletion).
 
 import type { Millis } from "@sordini/base";
 import type { FileOrigin } from "../format/index.ts";

@@ -1,5 +1,6 @@
 // A clone of a stopped cluster cannot be told from a restart, and becomes the store's owner. With
-// backups turned off, nothing else keeps the original's records (docs/design/store-ownership.md).
+// backups turned off, nothing else keeps the original's records
+// (docs/design/object-storage.md#ownership).
 
 import { type Millis, partitionKey } from "@sordini/base";
 import {

@@ -10,7 +10,7 @@ type Job = "pass" | "expiry" | "notes";
 
 /**
  * Compares the store with the metadata and the backups, and expires backups. Only the responsible
- * broker does so, and its successor starts from scratch (docs/design/reconciliation.md).
+ * broker does so, and its successor starts from scratch (docs/design/object-storage.md#deletion).
  */
 export class Reconciler {
   deletedObjects = 0;

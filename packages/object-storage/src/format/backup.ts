@@ -1,4 +1,4 @@
-// A backup is plain data, so that it can be restored into any cluster (docs/adr/0111).
+// A backup is plain data, so that it can be restored into any cluster (docs/design/backup.md).
 
 import * as v from "valibot";
 import { quantity } from "./documents.ts";

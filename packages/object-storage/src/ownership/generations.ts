@@ -1,5 +1,6 @@
 // The cluster commits a generation to its metadata before it writes the generation's object, and
-// announces the next one only after it has seen that object (docs/design/store-ownership.md).
+// announces the next one only after it has seen that object
+// (docs/design/object-storage.md#ownership).
 
 import type { Uuid } from "@sordini/base";
 import type { StoreState } from "@sordini/metadata";

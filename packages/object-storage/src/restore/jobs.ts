@@ -1,4 +1,4 @@
-// Restores scheduled jobs and remembered ids (docs/design/scheduler.md).
+// Restores scheduled jobs and remembered ids.
 
 import { chunkBytesMax, type Offset, type TopicId } from "@sordini/base";
 import {

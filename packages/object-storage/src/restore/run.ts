@@ -1,4 +1,5 @@
-// Every step can be repeated, so a restore resumes by running again (docs/design/restore.md).
+// Every step can be repeated, so a restore resumes by running again
+// (docs/design/backup.md#restore).
 
 import { coordinatorPartitionOf, type Offset, type TopicId } from "@sordini/base";
 import {

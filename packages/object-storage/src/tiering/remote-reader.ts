@@ -66,8 +66,9 @@ const tasksMax = 10_000;
 const retryMs: Millis = 1_000;
 
 /**
- * Reads the records of tiered partitions that are no longer on the leader's disk (docs/adr/0110).
- * Downloads outlive the requests that start them, and all errors are retriable.
+ * Reads the records of tiered partitions that are no longer on the leader's disk
+ * (docs/design/object-storage.md#tiering). Downloads outlive the requests that start them, and all
+ * errors are retriable.
  */
 export class RemoteReader {
   /** Lookups that wait for the store must not occupy the queue of the local ones. */

@@ -38,8 +38,8 @@ const jobsMax = 16;
 
 /**
  * Makes the pointers of this broker's leaders follow `remote.storage.enable`, and deletes the
- * records of tiered partitions (docs/adr/0110). A partition runs one job at a time. Total retention
- * reads the store, so it has its own queue, and no job waits for it.
+ * records of tiered partitions (docs/design/object-storage.md#tiering). A partition runs one job at
+ * a time. Total retention reads the store, so it has its own queue, and no job waits for it.
  */
 export class Tiering {
   readonly reader: RemoteReader;

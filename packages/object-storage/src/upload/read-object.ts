@@ -58,8 +58,8 @@ export async function readObject(
 
 /**
  * Returns true if a batch of an earlier leader epoch has a delete horizon, so that the cleaner may
- * have removed a tombstone. The empty batch that replaces a removed one keeps the flag
- * (docs/adr/0029). The current leader keeps its own tombstones until they are uploaded.
+ * have removed a tombstone. The empty batch that replaces a removed one keeps the flag. The current
+ * leader keeps its own tombstones until they are uploaded.
  */
 function* hasDeleteHorizon({ recordSets }: ReadResult, currentEpoch: Epoch): Steps<boolean> {
   for (const bytes of recordSets) {

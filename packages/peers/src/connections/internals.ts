@@ -1,5 +1,5 @@
-// The only module of this package that uses private fields of grpc-js and of Node's sockets
-// (docs/adr/0035). The tests in test/connections/ fail when an upgrade changes the fields.
+// The only module of this package that uses private fields of grpc-js and of Node's sockets. The
+// tests in test/connections/ fail when an upgrade changes the fields.
 
 import type { IncomingHttpHeaders, ServerHttp2Session, ServerHttp2Stream } from "node:http2";
 import type { Duplex } from "node:stream";
@@ -85,9 +85,9 @@ export function releaseDecodedChunks(call: object): boolean {
 }
 
 /**
- * Stops grpc-js from copying the record batches of a call's responses into a new buffer
- * (docs/adr/0071). grpc-js reads only the length of a frame and passes it to the stream's `write`,
- * which must therefore accept a FrameInParts, as StreamGuard's does.
+ * Stops grpc-js from copying the record batches of a call's responses into a new buffer. grpc-js
+ * reads only the length of a frame and passes it to the stream's `write`, which must therefore
+ * accept a FrameInParts, as StreamGuard's does.
  *
  * Returns false, and changes nothing, if this version of grpc-js lacks the expected method.
  */

@@ -6,7 +6,7 @@ const { AuthenticateRequest, AuthenticateResponse } = sordini.security.v1;
 /** The message of the ILLEGAL_SASL_STATE with which a listener without SASL refuses a login. */
 export const saslUnusedMessage = "This listener does not use SASL";
 
-/** Logs a connection in with SASL (docs/adr/0044). Every listener serves it. */
+/** Logs a connection in with SASL. Every listener serves it. */
 export const authenticationService = {
   authenticate: {
     ...bidi,

@@ -22,7 +22,7 @@ export interface OpenChannelOptions {
 /**
  * Opens a channel to a node. It connects on first use and reconnects after a failure. Each new
  * connection performs the TLS handshake and the login that `security` asks for, and calls wait for
- * both in the order in which they were made (docs/adr/0044).
+ * both in the order in which they were made.
  *
  * If a connection cannot be secured, its calls fail without having been executed: `toCallError`
  * gives them the kind "unreachable" and a `securityProblem`. The next call tries again.

@@ -1,6 +1,7 @@
 import { anonymousPrincipal, withoutPort } from "@sordini/base";
 
-// The headers of a relay stream name the user on whose behalf a broker opens it (docs/adr/0056).
+// The headers of a relay stream name the user on whose behalf a broker opens it
+// (docs/design/requests.md#http).
 
 /** The user on whose behalf a broker calls. */
 export interface Delegation {

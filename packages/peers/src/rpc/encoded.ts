@@ -1,6 +1,6 @@
 /**
- * A message that is already encoded, in parts, so that a leader copies only small record batches
- * (docs/adr/0071). grpc-js reads only the length of a serialized message and calls its `copy`;
+ * A message that is already encoded, in parts, so that a leader copies only small record batches.
+ * grpc-js reads only the length of a serialized message and calls its `copy`;
  * test/rpc/pushes.test.ts fails if a new version needs more.
  */
 export class EncodedMessage {

@@ -1,7 +1,7 @@
 import { ByteWriter, utf8Encode } from "@sordini/base";
 import { EncodedMessage } from "./encoded.ts";
 
-/** Values are copied until the writer holds this much, and then referenced (docs/adr/0105). */
+/** Values are copied until the writer holds this much, and then referenced. */
 const copiedBytesMax = 4096;
 
 const varint = 0;

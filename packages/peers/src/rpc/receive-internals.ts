@@ -1,6 +1,6 @@
 // The only module of this package that uses private fields of grpc-js's calls and of Node's HTTP/2
-// streams (docs/adr/0071). It is an optional fast path. test/receive-internals.test.ts fails when
-// an upgrade changes those fields.
+// streams. It is an optional fast path. test/receive-internals.test.ts fails when an upgrade
+// changes those fields.
 
 import type { ClientHttp2Stream } from "node:http2";
 import { Socket } from "node:net";

@@ -4,7 +4,7 @@ import { bidi, codec, path, request, response } from "./method-parts.ts";
 
 const peer = sordini.peer.v1;
 
-/** The stream that carries a Kafka connection on behalf of a user (docs/adr/0056). */
+/** The stream that carries a Kafka connection on behalf of a user. */
 export const relayService = {
   relay: {
     ...bidi,

@@ -19,8 +19,8 @@ export interface ForwardOptions {
 }
 
 /**
- * Serves the Forward call (docs/adr/0034). The forwarding broker has already authorized the client,
- * so the controller only validates the command before it plans it.
+ * Serves the Forward call. The forwarding broker has already authorized the client, so the
+ * controller only validates the command before it plans it.
  */
 export function forwardHandler(
   controller: Pick<Controller, "submit" | "changeVoters" | "planBalance">,

@@ -16,8 +16,8 @@ import {
 } from "@sordini/metadata";
 import { forwardedBytesMax, forwardedValuesMax } from "../limits.ts";
 
-// The JSON encoding of the commands and replies of the Forward call (docs/adr/0034). It is the same
-// for every command, so a new command needs no code here.
+// The JSON encoding of the commands and replies of the Forward call. It is the same for every
+// command, so a new command needs no code here.
 
 export type ForwardedReply = CommandReply | QuorumVoters | PlanBalanceReply;
 

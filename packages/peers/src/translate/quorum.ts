@@ -3,7 +3,7 @@ import type { QuorumDescription, QuorumReplica, QuorumVoters } from "@sordini/me
 import type { quorumService, ReceivedResponseOf } from "../rpc/index.ts";
 
 // Directory ids are shortened before they leave a controller, because a full id would let the
-// receiver impersonate that controller (docs/adr/0021).
+// receiver impersonate that controller (docs/design/requests.md#nodes).
 
 type DescribeQuorum = typeof quorumService.describeQuorum;
 

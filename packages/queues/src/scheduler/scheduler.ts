@@ -48,7 +48,7 @@ const cronTimedOut = failure(
   "The coordinator is busy with checking cron expressions; retry",
 );
 
-/** Stores records, and appends each to its topic when it is due (docs/design/scheduler.md). */
+/** Stores records, and appends each to its topic when it is due. */
 export class Scheduler {
   readonly #options: SchedulerOptions;
   readonly #runtime: CoordinatorRuntime<SchedulerTypes, SchedulerShard>;

@@ -97,7 +97,8 @@ interface Loaded {
 
 /**
  * Runs the window of one share group in a partition that this broker leads. It loads and stores the
- * window, reads its records, fires its timers and writes its dead letters (docs/adr/0106).
+ * window, reads its records, fires its timers and writes its dead letters
+ * (docs/design/queues.md#states).
  */
 export class SharePartition implements ReplicaObserver {
   /** One callback for each session, called when there may be records or this partition closes. */

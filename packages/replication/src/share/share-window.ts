@@ -72,9 +72,9 @@ const tokenMax = 2 ** 31 - 1;
 const neverDelivered = unlocked("ready", 0);
 
 /**
- * The delivery state of one share group in one partition (KIP-932, docs/adr/0106). It consists of
- * `next`, the first offset that was never delivered, and the unfinished records below it. A
- * finished record takes no memory, so one slow record never holds back the others.
+ * The delivery state of one share group in one partition (KIP-932, docs/design/queues.md#states).
+ * It consists of `next`, the first offset that was never delivered, and the unfinished records
+ * below it. A finished record takes no memory, so one slow record never holds back the others.
  */
 export class ShareWindow {
   readonly jobs: WindowJobs;

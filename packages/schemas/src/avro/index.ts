@@ -1,4 +1,4 @@
-// Avro, without a library and without generated code (docs/adr/0058).
+// Avro, without a library and without generated code.
 import { parseJson, stringifyJson } from "../exact-json.ts";
 import type { SchemaFormat } from "../format.ts";
 import { compareAvro } from "./compare.ts";

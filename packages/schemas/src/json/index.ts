@@ -1,4 +1,4 @@
-// JSON Schema in drafts 4, 6, 7, 2019-09 and 2020-12 (docs/adr/0058).
+// JSON Schema in drafts 4, 6, 7, 2019-09 and 2020-12.
 import { isUtf8 } from "node:buffer";
 import { bounded } from "@sordini/base";
 import type { ResolvedSchema, SchemaPair, Strictness } from "@sordini/model/schemas";

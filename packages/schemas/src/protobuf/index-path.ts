@@ -3,7 +3,7 @@
 // The path is a count and the indexes, all as zigzag varints. The usual path [0] is a single 0.
 //
 // Clients disagree on whether the entry types of maps count. As in Confluent's Java client, an
-// entry counts only if the registered text declares it as a message (docs/adr/0088).
+// entry counts only if the registered text declares it as a message.
 import type { DescFile, DescMessage } from "@bufbuild/protobuf";
 import { BinaryReader, BinaryWriter } from "@bufbuild/protobuf/wire";
 import type { DescriptorProto } from "@bufbuild/protobuf/wkt";

@@ -1,4 +1,4 @@
-// Protobuf schemas. A schema is `.proto` text or a base64 FileDescriptorProto (ADR 0058).
+// Protobuf schemas. A schema is `.proto` text or a base64 FileDescriptorProto.
 //
 //   text ───▶ parser.ts ─┐                                           ┌─▶ print.ts
 //                        ├─▶ link.ts ─▶ validate.ts, options.ts ─────┼─▶ compatibility.ts

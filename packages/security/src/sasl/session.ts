@@ -72,8 +72,9 @@ interface Grant {
 const connectionClosed = failure("NETWORK_EXCEPTION", "The connection has been closed");
 
 /**
- * The SASL state of one connection (docs/adr/0043). Every failure ends the session for good, and
- * the session closes its connection itself, so it does not depend on the listener to do so.
+ * The SASL state of one connection (docs/design/requests.md#connections). Every failure ends the
+ * session for good, and the session closes its connection itself, so it does not depend on the
+ * listener to do so.
  */
 export class ServerSession implements SaslSession {
   readonly #context: SessionContext;

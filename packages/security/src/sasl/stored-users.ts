@@ -49,7 +49,7 @@ export function decoyCredential(
  * Returns the one credential against which a clear password is checked, or null if there is none.
  * Kafka's tools change one mechanism at a time, so another credential may hold a revoked password.
  * The result is the most recently set credential among the enabled SCRAM mechanisms. If none is
- * enabled, a credential of either mechanism counts until it is superseded (docs/adr/0084).
+ * enabled, a credential of either mechanism counts until it is superseded.
  */
 export function storedPasswordOf(
   source: { readonly users: ScramUsers; readonly enabledScram: readonly ScramMechanism[] },

@@ -1,7 +1,7 @@
-// This module uses a TLSSocket without a `tls.Server`, and therefore three of its private members
-// (docs/adr/0042). A `tls.Server` discards the intermediate certificates that a client sends, and
-// cannot trust an intermediate CA without its root. Each listener proves at its start that they
-// still refuse a bad certificate (`proveClientVerification`).
+// This module uses a TLSSocket without a `tls.Server`, and therefore three of its private members.
+// A `tls.Server` discards the intermediate certificates that a client sends, and cannot trust an
+// intermediate CA without its root. Each listener proves at its start that they still refuse a bad
+// certificate (`proveClientVerification`).
 
 import type { X509Certificate } from "node:crypto";
 import type { Duplex } from "node:stream";

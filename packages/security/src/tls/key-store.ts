@@ -48,7 +48,8 @@ interface OwnCertificate {
 
 /**
  * Holds the validated contents of one key store and trust store, and reloads them when their files
- * change. Invalid files are logged once and leave the previous contents in force (docs/adr/0042).
+ * change. Invalid files are logged once and leave the previous contents in force
+ * (docs/design/requests.md#connections).
  *
  * It polls because `fs.watch` misses updates of a Kubernetes Secret, which replace a symbolic link.
  */

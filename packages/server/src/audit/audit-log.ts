@@ -27,7 +27,7 @@ export interface AuditLogOptions {
   readonly timers: Timers;
 }
 
-/** Writes audit events as JSON lines (docs/adr/0048). */
+/** Writes audit events as JSON lines. */
 export class AuditLog implements AuditSink {
   readonly #options: AuditLogOptions;
   readonly #aggregator = new EventAggregator(foldLimits);

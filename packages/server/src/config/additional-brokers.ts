@@ -8,7 +8,7 @@ import type { ServerConfig } from "./server-config.ts";
 
 // A server can run several brokers. The first is the configured node, and this module derives the
 // settings of the additional ones. Those settings depend on a broker's index and never on the
-// number of brokers, so that they stay the same when that number changes (docs/adr/0070).
+// number of brokers, so that they stay the same when that number changes.
 
 const portMax = 65_535;
 const portAdvice = "Change sordini.broker.port.step, or the ports of the listeners.";

@@ -7,7 +7,7 @@ import type { Notice } from "./notices.ts";
 import type { Property } from "./properties.ts";
 import type { ServerConfig } from "./server-config.ts";
 
-/** What `sordini kafka storage format` leaves for the first start of a node (docs/adr/0067). */
+/** What `sordini kafka storage format` leaves for the first start of a node. */
 export interface Bootstrap {
   readonly clusterId: string;
   /** The first voters as in `controller.quorum.voters`, or null if the settings decide them. */

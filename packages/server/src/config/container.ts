@@ -7,7 +7,7 @@ import type { Property } from "./properties.ts";
 import type { ServerConfig } from "./server-config.ts";
 
 // This module holds the defaults of the container image that a properties file cannot express,
-// because they depend on other settings or on the container's volumes (docs/adr/0067).
+// because they depend on other settings or on the container's volumes.
 
 /** The Dockerfile sets this variable to `true`. */
 export const containerVariable = "SORDINI_CONTAINER";

@@ -67,9 +67,9 @@ export function ownController(
 }
 
 /**
- * Returns the endpoint that this controller advertises to the others (docs/adr/0031). Returns
- * undefined if the kernel chooses the port, or if this node's voter entry is a local address such
- * as `localhost:9093` while other voters are remote, because they would connect to themselves.
+ * Returns the endpoint that this controller advertises to the others. Returns undefined if the
+ * kernel chooses the port, or if this node's voter entry is a local address such as
+ * `localhost:9093` while other voters are remote, because they would connect to themselves.
  */
 export function advertisedEndpoint(config: {
   readonly voters: readonly Voter[];

@@ -14,7 +14,7 @@ export function servesNodes(config: ServerConfig, listener: string): boolean {
 
 /**
  * Returns whether a TLS listener also accepts anonymous connections in plaintext, because the
- * cluster is migrating to TLS (docs/adr/0045). Returns false for a listener without TLS.
+ * cluster is migrating to TLS. Returns false for a listener without TLS.
  */
 export function isMigratingToTls(config: ServerConfig, listener: string): boolean {
   const protocol = config.security.protocolOf(listener);
@@ -47,7 +47,7 @@ export function clientAuthOf({ security }: ServerConfig, listener: string): Clie
   return value === "required" || value === "requested" ? value : "none";
 }
 
-/** Returns whether credentials that are missing or have expired stop the start (docs/adr/0085). */
+/** Returns whether credentials that are missing or have expired stop the start. */
 export function isStrict(config: ServerConfig): boolean {
   return config.text("sordini.node.authentication") === "strict";
 }

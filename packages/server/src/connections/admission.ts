@@ -14,7 +14,7 @@ export interface ConnectionPools {
   readonly nodeQuota?: ConnectionQuota | undefined;
 }
 
-/** Moves one connection from the stage before authentication to a quota (docs/adr/0083). */
+/** Moves one connection from the stage before authentication to a quota. */
 export interface Admission extends ConnectionAdmission {
   /**
    * Reports that the client has authenticated, or that its listener does not require that. Returns

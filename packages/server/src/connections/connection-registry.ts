@@ -31,7 +31,7 @@ interface OpenConnection extends RegisteredConnection {
 export class ConnectionRegistry implements ConnectionTable {
   readonly #clock: Pick<Clock, "wallMs">;
   readonly #open = new Set<OpenConnection>();
-  /** The open calls that other brokers make on behalf of their HTTP users (docs/adr/0056). */
+  /** The open calls that other brokers make on behalf of their HTTP users. */
   readonly #delegatedCalls = new Set<Delegation & { readonly isEncrypted: boolean }>();
   /** The last connection of each plaintext client, with the oldest first. */
   readonly #closed = new Map<string, ConnectionDescription>();

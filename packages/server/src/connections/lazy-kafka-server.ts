@@ -15,7 +15,7 @@ let requestBudget: Budget<object> | undefined;
 
 /**
  * The Kafka server of one listener, created when its first client connects. Its schemas and
- * handlers are a quarter of all modules, so only a broker loads them earlier (docs/non-obvious.md).
+ * handlers are a quarter of all modules, so only a broker loads them earlier.
  */
 export class LazyKafkaServer {
   readonly #options: KafkaOptions;

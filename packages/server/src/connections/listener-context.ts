@@ -38,7 +38,7 @@ export interface ListenerContext {
   readonly requestBytesMax: number;
 }
 
-/** How this node proves its identity to other nodes, and checks theirs (docs/adr/0045). */
+/** How this node proves its identity to other nodes, and checks theirs. */
 export interface NodeSecurity {
   readonly channelTo: ChannelTo;
   /** Returns null for a PLAINTEXT listener on which every connection may act as a node. */

@@ -27,9 +27,8 @@ import { limitLogIntervalMs } from "./limits.ts";
 type UserPorts = Pick<SaslListenerPorts, "users" | "saltKey">;
 
 /**
- * The mechanisms of a node's SASL_PLAINTEXT and SASL_SSL listeners (docs/adr/0043). A listener is
- * prepared before it opens, so that an invalid setting stops the start. Without such listeners,
- * nothing is loaded.
+ * The mechanisms of a node's SASL_PLAINTEXT and SASL_SSL listeners. A listener is prepared before
+ * it opens, so that an invalid setting stops the start. Without such listeners, nothing is loaded.
  */
 export class ListenerSasl {
   readonly #config: ServerConfig;

@@ -21,7 +21,7 @@ interface AdvertisedHost {
   readonly keyStore: Tls.KeyStore;
 }
 
-/** The key stores and TLS servers of a node's SSL and SASL_SSL listeners (docs/adr/0042). */
+/** The key stores and TLS servers of a node's SSL and SASL_SSL listeners. */
 export class ListenerTls {
   readonly #config: ServerConfig;
   readonly #log: LogSink;

@@ -32,9 +32,10 @@ interface Usage {
 const poolIsFull = "Too many connections are waiting to authenticate";
 
 /**
- * The stage before authentication, for all protocols (docs/adr/0083). Each connection has a
- * deadline and a limit on its bytes. Together they have a pool of memory and file descriptors that
- * authenticated connections do not use, so a flood can displace only other pending connections.
+ * The stage before authentication, for all protocols (docs/design/requests.md#connections). Each
+ * connection has a deadline and a limit on its bytes. Together they have a pool of memory and file
+ * descriptors that authenticated connections do not use, so a flood can displace only other pending
+ * connections.
  */
 export class PendingConnections {
   readonly #connectionsMax: () => number;

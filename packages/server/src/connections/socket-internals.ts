@@ -1,5 +1,5 @@
-// The only module of this package that uses private fields of Node's sockets (docs/adr/0035). It is
-// an optional fast path. test/connections/acceptor.test.ts fails when Node changes those fields.
+// The only module of this package that uses private fields of Node's sockets. It is an optional
+// fast path. test/connections/acceptor.test.ts fails when Node changes those fields.
 
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";

@@ -3,7 +3,7 @@ import { sdkSoftwareName } from "@sordini/wire/sdk-name";
 
 // A client cannot tell a refusal from a restart if its connection is only closed. A node or our SDK
 // therefore gets a few bytes that its transport cannot parse, which lets it report its mistake
-// instead of retrying (docs/adr/0044). Other clients are disconnected without a response.
+// instead of retrying. Other clients are disconnected without a response.
 
 /** Closes a plaintext connection to a TLS listener. Its first bytes must be unread. */
 export function refusePlaintext(stream: Duplex): void {

@@ -18,7 +18,8 @@ interface Share {
 }
 
 /**
- * Serves each relay stream as a Kafka connection of the user that it names (docs/adr/0056).
+ * Serves each relay stream as a Kafka connection of the user that it names
+ * (docs/design/requests.md#http).
  *
  * @param loadServer Resolves to null if the broker cannot serve clients yet.
  */

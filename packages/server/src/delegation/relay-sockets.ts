@@ -34,7 +34,7 @@ export interface RelaySocketsOptions {
 
 /**
  * Gives the SDK relay streams instead of sockets. Each one names a user, so the SDK never gets the
- * rights of the node (docs/adr/0056).
+ * rights of the node (docs/design/requests.md#http).
  */
 export function relaySockets({ user, channels, timers, routeTo }: RelaySocketsOptions): Sockets {
   return {

@@ -5,8 +5,8 @@ import { createRefusalReporter, type RefusalSinks } from "../peers/peer-check.ts
 
 /**
  * Returns the secret that a delegated call to a broker must carry. Only the readers of the metadata
- * log know that broker's incarnation id, and it changes with each start (docs/adr/0021). The id is
- * hashed because it also authorizes ISR changes.
+ * log know that broker's incarnation id, and it changes with each start
+ * (docs/design/requests.md#nodes). The id is hashed because it also authorizes ISR changes.
  */
 export function delegationTokenOf(incarnationId: Uuid): string {
   return createHash("sha256").update(`delegation ${incarnationId}`).digest("base64url");

@@ -20,7 +20,7 @@ export interface UserClientsOptions {
   readonly channelTo: ChannelTo;
 }
 
-/** Creates SDK clients whose calls run as a user of this node (docs/adr/0056). */
+/** Creates SDK clients whose calls run as a user of this node (docs/design/requests.md#http). */
 export class UserClients {
   readonly #options: UserClientsOptions;
   readonly #channels = new SharedChannels((target) => this.#openChannel(target), systemTimers);

@@ -33,8 +33,8 @@ export interface HttpListenerOptions {
 }
 
 /**
- * The HTTP ports of a process (docs/adr/0055). They open before the node starts and stay open while
- * it restarts, so that an orchestrator never mistakes a long recovery for a dead process.
+ * The HTTP ports of a process. They open before the node starts and stay open while it restarts, so
+ * that an orchestrator never mistakes a long recovery for a dead process.
  */
 export class HttpListener {
   /** The addresses that are bound, with port 0 replaced by the actual port. */

@@ -49,9 +49,9 @@ export function parseAuthorization(header: string): Credentials | null {
 }
 
 /**
- * Checks credentials with the SASL mechanisms (docs/adr/0043), which hash passwords off the event
- * loop, delay failures and write the audit log. A connection keeps its session, so a scraper's
- * password is checked again only after the login has expired or the password has been revoked.
+ * Checks credentials with the SASL mechanisms, which hash passwords off the event loop, delay
+ * failures and write the audit log. A connection keeps its session, so a scraper's password is
+ * checked again only after the login has expired or the password has been revoked.
  */
 export class Logins {
   readonly #sasl: SaslListener;

@@ -19,9 +19,9 @@ type Progress =
   | { readonly kind: "ready" };
 
 /**
- * Decides what `/healthz/ready` reports (docs/adr/0055). A rolling update stops the next node as
- * soon as this one is ready, so a broker is ready only once its replicas are in sync. It then stays
- * ready, because the failure of other nodes must not take this one out of service too.
+ * Decides what `/healthz/ready` reports. A rolling update stops the next node as soon as this one
+ * is ready, so a broker is ready only once its replicas are in sync. It then stays ready, because
+ * the failure of other nodes must not take this one out of service too.
  *
  * The state advances only when a probe arrives, so the node does no work for it in between.
  */

@@ -39,8 +39,8 @@ export interface ServedNode {
   readonly audit: AuditSink;
   /**
    * Returns an SDK client whose calls run on every broker with the caller's principal and address
-   * (docs/adr/0056). The first call loads the SDK. Rejects with ServerError once the node stops.
-   * Null on a controller-only node.
+   * (docs/design/requests.md#http). The first call loads the SDK. Rejects with ServerError once the
+   * node stops. Null on a controller-only node.
    *
    * The requests of one principal from one host share a client, so close the producers and
    * consumers that you open, but never the client. It needs no lease: it keeps working for as long

@@ -1,5 +1,5 @@
-// This table defines every metric that a node reports (docs/adr/0054). The writers take names,
-// labels and help texts from it, and `npm run gen` turns it into docs/reference/metrics.md.
+// This table defines every metric that a node reports. The writers take names, labels and help
+// texts from it, and `npm run gen` turns it into docs/reference/metrics.md.
 //
 // A name that starts with `kafka_` is the one that kafka_exporter or Strimzi's rules use, so that
 // their dashboards work. Metrics that neither of them has start with `sordini_`.

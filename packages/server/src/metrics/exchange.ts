@@ -28,8 +28,8 @@ const nothing: Collected = {
 const never = Number.NEGATIVE_INFINITY;
 
 /**
- * Collects offsets from other brokers in the background, so that a scrape never waits for them
- * (docs/adr/0054). It runs one round at a time, and only while this broker is being scraped.
+ * Collects offsets from other brokers in the background, so that a scrape never waits for them. It
+ * runs one round at a time, and only while this broker is being scraped.
  */
 export class OffsetExchange {
   readonly #options: ExchangeOptions;

@@ -24,7 +24,7 @@ export interface HistorySamplerOptions extends RoundOptions {
   readonly image: () => Image | null;
 }
 
-/** Records this broker's traffic, and the lag of the groups that it coordinates (docs/adr/0103). */
+/** Records this broker's traffic, and the lag of the groups that it coordinates. */
 export class HistorySampler {
   readonly #options: HistorySamplerOptions;
   readonly #timers = new Set<Timer>();

@@ -1,4 +1,4 @@
-// The server imports this module only if it has an HTTP listener (docs/adr/0054).
+// The server imports this module only if it has an HTTP listener.
 
 import type { Uuid } from "@sordini/base";
 import type { GroupReport, NodeQuarantine } from "@sordini/broker";

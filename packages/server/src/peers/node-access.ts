@@ -12,8 +12,9 @@ import type { ServerConfig } from "../config/server-config.ts";
 export type NodeAccess = "nodes" | "clusterAction" | "anyone";
 
 /**
- * Decides who may act as a node (docs/adr/0085). A configured listener follows its protocol and the
- * mode. Kafka has no INTER.BROKER listener, so it must not be a way around secure client listeners.
+ * Decides who may act as a node (docs/design/requests.md#nodes). A configured listener follows its
+ * protocol and the mode. Kafka has no INTER.BROKER listener, so it must not be a way around secure
+ * client listeners.
  *
  * @param isStrict Whether the settings or this node's certificate ask for the strict rules.
  */

@@ -1,6 +1,6 @@
 import { randomBytes, timingSafeEqual } from "node:crypto";
 
-/** Lets a node recognize its calls to itself on a PLAINTEXT listener (docs/adr/0085). */
+/** Lets a node recognize its calls to itself on a PLAINTEXT listener. */
 export interface OwnCalls {
   /** These options contain the secret, so only a channel to this node itself may have them. */
   readonly grpcOptions: { readonly "grpc.secondary_user_agent": string };

@@ -16,8 +16,8 @@ export interface PeerAcceptanceOptions {
 const roundPauseMs = 2_000;
 
 /**
- * Keeps a node from being ready while its peers refuse it (docs/adr/0085). It probes them until one
- * has accepted this node, and does nothing after that. An unreachable peer is ignored.
+ * Keeps a node from being ready while its peers refuse it. It probes them until one has accepted
+ * this node, and does nothing after that. An unreachable peer is ignored.
  */
 export class PeerAcceptance {
   readonly #options: PeerAcceptanceOptions;

@@ -9,7 +9,7 @@ import { firstDirectoryOf } from "../node-directories.ts";
 import { ServerError } from "../server-error.ts";
 
 // A node remembers what it has required on each listener. Otherwise an old configuration file, or a
-// migration setting, would silently open a secure cluster again (docs/adr/0045).
+// migration setting, would silently open a secure cluster again.
 
 /** Each line of the file has a requirement and a listener, such as `TLS on CLIENTS`. */
 const fileName = "required-security";

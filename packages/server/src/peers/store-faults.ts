@@ -8,7 +8,8 @@ import {
 } from "@sordini/security/tls";
 
 // This module predicts whether nodes can connect to each other with given stores. Like Kafka, it
-// lets this node's own stores stand in for those of the other nodes (docs/adr/0085).
+// lets this node's own stores stand in for those of the other nodes
+// (docs/design/requests.md#connections).
 
 /** The contents of one node's stores for one listener. */
 export interface NodeStores {

@@ -36,7 +36,7 @@ export interface ExaminedDirectory {
   /** The highest epoch of the node's brokers. */
   readonly brokerEpoch: number;
   readonly salvaged: SalvagedState;
-  /** The node's brokers, including the additional ones (docs/adr/0070). */
+  /** The node's brokers, including the additional ones. */
   readonly brokers: readonly FoundBroker[];
   /** The logs that have a directory. A log may also exist only in its broker's journal. */
   readonly logs: readonly FoundLog[];

@@ -42,8 +42,9 @@ export function isLevelFile(name: string): boolean {
 }
 
 /**
- * Opens or creates a LevelDB store. LevelDB hides some kinds of corruption (docs/non-obvious.md),
- * so callers must verify what they read. Rejects with KeyValueStoreError or FileError.
+ * Opens or creates a LevelDB store. LevelDB hides some kinds of corruption
+ * (docs/design/metadata-quorum.md#voters), so callers must verify what they read. Rejects with
+ * KeyValueStoreError or FileError.
  */
 export async function openLevelStore(
   level: LevelModule,

@@ -51,7 +51,8 @@ export function encodeFrame(batch: readonly KeyValueOperation[], position: numbe
 /**
  * Decodes a file up to its first invalid frame. A crash can tear only the last frame, because each
  * is synced before the next is written. It cannot tear the first, which is renamed into place.
- * Corruption of the last frame looks like a torn write, and the Raft store detects it (ADR 0006).
+ * Corruption of the last frame looks like a torn write, and the Raft store detects it
+ * (docs/design/metadata-quorum.md#voters).
  */
 export function decodeFile(bytes: Uint8Array): DecodedFile {
   const file = { bytes, view: viewOf(bytes) };

@@ -21,7 +21,7 @@ export interface StoreDirectoryOptions {
 /**
  * The directory of the Raft log. Its files decide the format, so that a node never starts with an
  * empty store beside its data. A new store uses LevelDB if the native module can be loaded, and the
- * portable format otherwise (ADR 0090). File system errors may be thrown as FileError.
+ * portable format otherwise. File system errors may be thrown as FileError.
  */
 export class StoreDirectory implements KeyValueStoreLocation {
   readonly #path: string;

@@ -2,8 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import type { LogSink, NodeId } from "@sordini/base";
 import { whenStopped } from "../stop-signals.ts";
 
-// If a server runs several brokers, the supervisor starts, restarts and stops their processes
-// (docs/adr/0070).
+// If a server runs several brokers, the supervisor starts, restarts and stops their processes.
 
 /** One of the supervised brokers. */
 export interface SupervisedBroker {

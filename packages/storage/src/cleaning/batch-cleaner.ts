@@ -48,8 +48,8 @@ const permanentErrors: ReadonlySet<string> = new Set(["INVALID_RECORD", "MESSAGE
  * before the next one.
  *
  * It also resolves transactions: it removes aborted batches, and turns committed ones into plain
- * batches (docs/adr/0040). Each batch is decided on its own, so no transaction state has to carry
- * over from one segment or pass to the next.
+ * batches (docs/design/compaction.md#markers). Each batch is decided on its own, so no transaction
+ * state has to carry over from one segment or pass to the next.
  */
 export class BatchCleaner {
   readonly #ports: StoragePorts;

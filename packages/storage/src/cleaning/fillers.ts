@@ -20,7 +20,8 @@ import type { OffsetRange, ReadResult } from "../types.ts";
 
 // A filler is a batch without records or a producer, which covers offsets whose records are gone.
 // No CRC covers a batch's base offset, but one does cover its number of offsets. In a log without
-// gaps, a batch with a wrong base offset therefore overlaps a neighbour (docs/adr/0078).
+// gaps, a batch with a wrong base offset therefore overlaps a neighbour
+// (docs/design/storage.md#repair).
 
 interface Filler extends OffsetRange {
   readonly epoch: Epoch;

@@ -3,7 +3,7 @@ import { asStorageError } from "../errors.ts";
 import type { SegmentedLog } from "../log/segmented-log.ts";
 import type { StartOptions } from "./start-options.ts";
 
-/** What a directory does while it waits for free space (docs/design/full-disks.md). */
+/** What a directory does while it waits for free space (docs/design/storage.md#full-disks). */
 export class FullDisk {
   readonly #options: Pick<StartOptions, "directory" | "limits" | "reserve">;
   readonly #logger: PersistentProblemLogger;

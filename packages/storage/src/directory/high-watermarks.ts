@@ -13,7 +13,7 @@ const entryBytes = 26 + 8 + 4 + 4;
 const entryWithCrcBytes = entryBytes + 4;
 
 /**
- * Stores the high watermarks of a directory's logs in the background (docs/adr/0080).
+ * Stores the high watermarks of a directory's logs in the background.
  *
  * An entry says that a leader epoch's records below an offset were committed. That stays true
  * whatever happens to the log, so a stale entry is harmless, and a lost one only lowers a lower

@@ -62,8 +62,8 @@ const noRows = new Uint8Array(0);
 const noView = viewOf(noRows);
 
 /**
- * The index of a contiguous part of a segment (docs/design/log-reads.md). It divides the part into
- * blocks of whole batches. A block is either at most `blockBytesMax` long, or a single batch.
+ * The index of a contiguous part of a segment (docs/design/storage.md#reads). It divides the part
+ * into blocks of whole batches. A block is either at most `blockBytesMax` long, or a single batch.
  */
 export class BlockIndex {
   readonly start: IndexPoint;

@@ -20,9 +20,9 @@ type Bounds = Pick<StorageLimits, "directBytesMin" | "directBytesMax">;
 /**
  * Decides whether a log's appends are copied to the journal or synced directly in their segment.
  * The direct path is cheaper if the copy would take longer than the additional syncs
- * (docs/adr/0069). Both costs are estimated from the durations of journal writes: small writes give
- * the time per sync, and large writes give the time per byte. Each estimate is a recent minimum,
- * because a busy event loop inflates most measurements.
+ * (docs/design/storage.md#journal). Both costs are estimated from the durations of journal writes:
+ * small writes give the time per sync, and large writes give the time per byte. Each estimate is a
+ * recent minimum, because a busy event loop inflates most measurements.
  */
 export class WriteCosts {
   readonly #clock: Clock;

@@ -51,7 +51,7 @@ export class AbortedScan {
     const { producerId, baseOffset, isControl, isTransactional, recordCount } = batch.header;
     const firstOffset = this.#open.get(producerId);
     if (firstOffset === undefined) {
-      // As in the producer state, an empty batch opens no transaction (docs/adr/0039).
+      // As in the producer state, an empty batch opens no transaction.
       const opens = isTransactional && !isControl && recordCount > 0;
       if (opens && baseOffset < this.#endMax) this.#open.set(producerId, baseOffset);
     } else if (isControl) {

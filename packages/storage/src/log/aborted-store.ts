@@ -31,9 +31,10 @@ interface IndexedLog {
 }
 
 /**
- * The transaction index files of one log (I79; docs/adr/0079). Only an intact file that matches the
- * log says anything about its range, and any other range is rebuilt from the batches when a reader
- * needs it. The files therefore need no sync, and neither recovery nor replication handles them.
+ * The transaction index files of one log (I79; docs/design/transactions.md#reading). Only an intact
+ * file that matches the log says anything about its range, and any other range is rebuilt from the
+ * batches when a reader needs it. The files therefore need no sync, and neither recovery nor
+ * replication handles them.
  *
  * Jobs run one at a time and as readers of the log, so none overlaps a truncation.
  */

@@ -20,7 +20,7 @@ const candidateCrcsMax = 64;
 
 /**
  * Like `scanSegment`, but yields an indexed batch only if the CRC of its block confirms it. A block
- * that is not confirmed is corrupt as a whole (docs/design/log-reads.md).
+ * that is not confirmed is corrupt as a whole (docs/design/storage.md#reads).
  */
 export async function* scanBlocks(
   segment: ExpectedSegment,

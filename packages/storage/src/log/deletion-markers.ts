@@ -5,8 +5,8 @@ import type { LogId } from "../types.ts";
 import { logDirectoryName } from "./names.ts";
 
 // A full directory cannot write its journal, so it records deletions in marker files beside the
-// logs (docs/design/full-disks.md). They are newer than every journal entry, because the next start
-// removes them before it writes to the journal again.
+// logs (docs/design/storage.md#full-disks). They are newer than every journal entry, because the
+// next start removes them before it writes to the journal again.
 //
 // - `<log>.start-<offset>` is empty. Its name holds the log start offset.
 // - `<log>.state` holds the state of a log whose remaining batches were copied to a new segment.

@@ -22,9 +22,9 @@ export interface Change {
 }
 
 /**
- * The lifecycle of one log, and the scope in which all of its jobs run (docs/adr/0028). A job that
- * was accepted runs to its end before `close` resolves, so it never has to check whether the log's
- * directory still belongs to this log.
+ * The lifecycle of one log, and the scope in which all of its jobs run
+ * (docs/design/storage.md#closing-a-log). A job that was accepted runs to its end before `close`
+ * resolves, so it never has to check whether the log's directory still belongs to this log.
  */
 export class LogLifecycle {
   readonly #name: string;

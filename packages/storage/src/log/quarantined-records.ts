@@ -10,8 +10,9 @@ import type { LogView } from "./log-views.ts";
 import { segmentPath } from "./names.ts";
 
 // Records that a truncation is about to remove are copied into a directory of segment files,
-// `quarantine/<log>.<first offset>-<last offset>.<last epoch>-<status>` (docs/adr/0080). The name
-// identifies the records, so a truncation that is repeated after a crash makes no second copy.
+// `quarantine/<log>.<first offset>-<last offset>.<last epoch>-<status>`
+// (docs/design/replica-lifecycle.md#quarantine). The name identifies the records, so a truncation
+// that is repeated after a crash makes no second copy.
 
 export const quarantineDirectoryName = "quarantine";
 const temporarySuffix = ".tmp";

@@ -320,8 +320,9 @@ export class RangeRepair {
 
   /**
    * Returns how far a source must have compacted its log. A less compacted copy could bring back a
-   * value whose tombstone the other replicas are about to remove (docs/adr/0029), or an aborted
-   * batch that this replica does not know to be aborted (docs/adr/0040).
+   * value whose tombstone the other replicas are about to remove
+   * (docs/design/compaction.md#tombstones), or an aborted batch that this replica does not know to
+   * be aborted (docs/design/compaction.md#markers).
    */
   #requiredCleanedEnd({ batches, nextOffset, isOriginal }: Copy, from: Offset): Offset {
     if (isOriginal || !this.#mayBeCompacted || batches.every(isFiller)) return 0;

@@ -1,5 +1,5 @@
 // The table that decides what a deployment does with one store or `keyBy`. Each row returns null,
-// or its reason with the way forward (docs/design/streams-deployments.md).
+// or its reason with the way forward (docs/design/streams.md#deployments).
 
 import { counted } from "@sordini/base";
 import type { Replay, ReplayRange } from "../contracts/parts.ts";

@@ -1,4 +1,4 @@
-// What a manifest records about options, apart from layouts (docs/design/streams-time.md).
+// What a manifest records about options, apart from layouts.
 
 import type { Plan } from "../contracts/plan.ts";
 import type { DeploymentStep } from "../types/deployment.ts";

@@ -1,5 +1,5 @@
 // The compacted topic `<app>-streams-status` has the app's description, copies of its commits, its
-// state and its last error. It has no secret, so an operator may read it (docs/adr/0102).
+// state and its last error. It has no secret, so an operator may read it.
 
 import {
   type ClientApi,

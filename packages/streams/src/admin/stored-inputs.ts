@@ -1,4 +1,4 @@
-// What a manifest records about the stored form of a part's input (docs/design/streams-tables.md).
+// What a manifest records about the stored form of a part's input.
 
 import type { Plan, PlanNode, StoreDefinition } from "../contracts/plan.ts";
 import { reachable } from "../reachable.ts";

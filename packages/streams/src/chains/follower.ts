@@ -1,6 +1,6 @@
 // One rule carries a watermark across every topic between the producers and the reader: if the
 // topic's writers had committed watermark W before a partition ended at offset E, then a task that
-// has committed E has watermark W (docs/design/streams-chains.md).
+// has committed E has watermark W (docs/design/streams.md#chains).
 
 import { type ChainFields, nothingHeld, sinkFieldOf, type Upstream } from "../contracts/chains.ts";
 import { type Writer, type Writers, writersBefore } from "./writers.ts";

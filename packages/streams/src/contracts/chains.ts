@@ -1,5 +1,5 @@
 // The types with which an app follows the apps that write its sources
-// (docs/design/streams-chains.md). Times are event times, and -1 means "none yet".
+// (docs/design/streams.md#chains). Times are event times, and -1 means "none yet".
 
 import { crc32c, utf8Encode } from "@sordini/base";
 import type { CommitMetadata } from "./commit-metadata.ts";

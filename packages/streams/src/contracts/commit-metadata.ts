@@ -1,5 +1,5 @@
 // A task's progress is in the note beside each committed offset. It is atomic with the results,
-// and any client that may describe the app's group can read it (docs/adr/0102).
+// and any client that may describe the app's group can read it.
 
 import type { EpochStart } from "@sordini/base";
 import { decodeCommitNote, encodeCommitNote } from "@sordini/model";

@@ -1,4 +1,4 @@
-// The parts of a topology, and their positions in its inputs (docs/design/streams-deployments.md).
+// The parts of a topology, and their positions in its inputs (docs/design/streams.md#deployments).
 
 import type { PlanNode, Subtopology } from "./plan.ts";
 import type { SourceTime } from "./time.ts";

@@ -1,5 +1,5 @@
 // State is text. Operators encode keys and values when they write, and decode them when they read,
-// so no object is ever shared between the state and a callback (docs/adr/0063).
+// so no object is ever shared between the state and a callback.
 
 export type StoreEntry = readonly [key: string, value: string];
 

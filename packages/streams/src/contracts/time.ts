@@ -1,4 +1,5 @@
-// The types of watermarks (docs/adr/0098). All times are event times, and -1 means "none yet".
+// The types of watermarks (docs/design/streams.md#time). All times are event times, and -1 means
+// "none yet".
 
 import type { Upstream } from "./chains.ts";
 import type { CommitMetadata } from "./commit-metadata.ts";

@@ -1,4 +1,4 @@
-// Two keys are the same key if they have the same bytes (docs/adr/0099).
+// Two keys are the same key if they have the same bytes.
 
 import { escapedBytesOf, utf8DecodeEscaped } from "@sordini/base";
 import { type Bytes, type Serde, string } from "@sordini/client";

@@ -12,8 +12,8 @@ type Failure = { readonly error: unknown } | null;
 
 /**
  * Publishes whether an instance runs, has closed or has failed, so that an app without instances
- * can be told from one that has crashed (docs/design/streams-status.md). No method rejects, because
- * the status must never stop an instance or replace its error.
+ * can be told from one that has crashed. No method rejects, because the status must never stop an
+ * instance or replace its error.
  */
 export class StateReporter {
   readonly #context: Context;

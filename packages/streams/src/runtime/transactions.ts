@@ -46,7 +46,7 @@ export interface CommittedCheckpoint extends PendingCheckpoint {
 /** An instance that is fenced twice within this time may share its id with another one. */
 const fencedAgainMsMin = 10 * 60_000;
 
-/** Commits checkpoints in one transaction, and repeats it until it succeeds (docs/adr/0063). */
+/** Commits checkpoints in one transaction, and repeats it until it succeeds. */
 export class Transactions {
   readonly #context: InstanceContext;
   readonly #options: TransactionsOptions;

@@ -1,8 +1,7 @@
-// LevelDB skips the corrupt parts of its write-ahead log without an error (docs/adr/0006). To
-// detect that, the write batches are numbered. Batch n adds a key, marker n, whose value is the
-// stamp, and deletes marker n - 1. The first batch also adds marker 0, which is never deleted. If
-// batches are lost and later ones survive, either marker 0 is missing or the marker before the gap
-// remains.
+// LevelDB skips the corrupt parts of its write-ahead log without an error. To detect that, the
+// write batches are numbered. Batch n adds a key, marker n, whose value is the stamp, and deletes
+// marker n - 1. The first batch also adds marker 0, which is never deleted. If batches are lost and
+// later ones survive, either marker 0 is missing or the marker before the gap remains.
 
 import { Buffer } from "node:buffer";
 import { writeFileSync } from "node:fs";

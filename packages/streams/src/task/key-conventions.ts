@@ -1,7 +1,7 @@
 // Equal keys meet only if producers treat them alike, but a task sees only its own partition. So
 // the app pins each of its first keys to the partition, or the order of properties, with which it
 // first appears. Once one rule, such as a partitioner, clearly matches most of those keys, that
-// rule applies to all other keys (docs/adr/0100).
+// rule applies to all other keys.
 
 import type { KeyClaim } from "../contracts/task.ts";
 

@@ -1,5 +1,5 @@
 // The counts of each node of a topology. Their totals are in the commit notes, so they are as exact
-// as the results (docs/design/streams-status.md).
+// as the results.
 
 import { stringHash } from "@sordini/base";
 import type { PlanNode } from "../contracts/plan.ts";

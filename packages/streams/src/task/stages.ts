@@ -3,7 +3,7 @@ import { StreamsError } from "../errors.ts";
 
 /**
  * The stage in which each node receives its messages. Sources are in stage 0, and each `mapAsync`
- * begins a new stage (docs/adr/0063).
+ * begins a new stage.
  */
 export type StageNumbers = ReadonlyMap<PlanNode, number>;
 

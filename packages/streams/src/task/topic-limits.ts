@@ -1,6 +1,6 @@
 // A record that a topic would refuse must fail while its step can still be undone, so tasks check
 // every output and store entry against these limits. The limits may accept too much, because the
-// brokers have the last word: a task whose record they refuse starts again (docs/adr/0100).
+// brokers have the last word: a task whose record they refuse starts again.
 
 import { type Bytes, type HeadersInput, SerializationError, SordiniError } from "@sordini/client";
 import type { CheckedRecord, OriginId, WriteLimit, WriteLimits } from "../contracts/task.ts";

@@ -1,7 +1,7 @@
 // The watermark of an idle partition follows other topics: it is raised to their event time. An
 // operator's watermark may follow only the topics that feed it or that wait for its results,
 // because any other topic could make its records late for no benefit. If the shared scope would
-// follow any other partition, the operator gets its own scope (docs/adr/0098).
+// follow any other partition, the operator gets its own scope.
 
 import { crc32c, utf8Encode } from "@sordini/base";
 import type { PlanNode, SourceNode } from "../contracts/plan.ts";

@@ -1,5 +1,5 @@
 // Decides which joins read the latest version of their table, and what a task must load for them
-// (docs/design/streams-tables.md).
+// (docs/design/streams.md#tables).
 
 import type { PlanNode, SourceNode, Subtopology, TableLoad } from "../contracts/plan.ts";
 import type { Graph, TableJoinNode } from "./graph.ts";

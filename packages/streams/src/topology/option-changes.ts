@@ -1,6 +1,5 @@
 // A store's layout has the options of its own operator. This file adds the options further upstream
-// that its entries depend on, so that a deployment which changes one of them is refused
-// (docs/design/streams-time.md).
+// that its entries depend on, so that a deployment which changes one of them is refused.
 
 import { crc32c, utf8Encode } from "@sordini/base";
 import type {

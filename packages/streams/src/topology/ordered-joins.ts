@@ -1,7 +1,7 @@
 // A task normally delays reading a stream until the source of the joined table has caught up. That
 // is not enough if operators upstream of the table delay results or combine inputs. Then the
-// table's updates and the stream's records both wait in stores for the watermark of those operators
-// (docs/adr/0098).
+// table's updates and the stream's records both wait in stores for the watermark of those
+// operators.
 
 import type { OperatorNode, PlanNode } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";

@@ -15,7 +15,7 @@ interface Listener extends ProxiedListener {
   isOpen: boolean;
 }
 
-/** Implements `cluster.faults` with proxies and with an agent in each node (docs/adr/0082). */
+/** Implements `cluster.faults` with proxies and with an agent in each node. */
 export class FaultInjector implements ClusterFaults {
   readonly #nodes: readonly NodeProcess[];
   readonly #agents = new Map<number, NodeAgent>();

@@ -1,7 +1,7 @@
 import { api } from "../api.ts";
 import { bytes, firstPrivateNumber, int32, string } from "../schema.ts";
 
-/** Runs a method that only Sordini has. "@sordini/model/calls" lists them (docs/adr/0095). */
+/** Runs a method that only Sordini has. "@sordini/model/calls" lists them. */
 export const callApi = api({
   key: firstPrivateNumber,
   name: "Call",

@@ -7,7 +7,7 @@ const outcome = {
   errorMessage: string({ nullable: true, default: null }),
 };
 
-/** Binds a group member of either protocol to this connection (docs/design/sdk-groups.md). */
+/** Binds a group member of either protocol to this connection. */
 export const openMemberSession = api({
   key: firstPrivateNumber + 1,
   name: "OpenMemberSession",

@@ -2,9 +2,10 @@ import { api } from "../api.ts";
 import { firstPrivateNumber, int16, int64, string } from "../schema.ts";
 
 /**
- * Tells the coordinator that a transactional producer is alive (docs/adr/0092). The first request
- * binds the producer to the connection. Each later one waits a few seconds, or until the session
- * ends with an error. The session also ends when the connection closes.
+ * Tells the coordinator that a transactional producer is alive
+ * (docs/design/transactions.md#fencing). The first request binds the producer to the connection.
+ * Each later one waits a few seconds, or until the session ends with an error. The session also
+ * ends when the connection closes.
  */
 export const producerSession = api({
   key: firstPrivateNumber + 3,

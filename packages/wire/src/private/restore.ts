@@ -2,9 +2,9 @@ import { api } from "../api.ts";
 import { bytes, firstPrivateNumber, int16, int32, int64, string, uuid } from "../schema.ts";
 
 /**
- * Appends batches at their offsets to a topic that is being restored (docs/adr/0112). The leader
- * appends them only if they begin at its log end, so a retry is harmless. It needs Alter on the
- * cluster.
+ * Appends batches at their offsets to a topic that is being restored
+ * (docs/design/backup.md#restore). The leader appends them only if they begin at its log end, so a
+ * retry is harmless. It needs Alter on the cluster.
  */
 export const restoreRecords = api({
   key: firstPrivateNumber + 15,

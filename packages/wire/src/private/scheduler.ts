@@ -1,9 +1,10 @@
 import { api } from "../api.ts";
 import { array, bool, bytes, firstPrivateNumber, int16, int32, int64, string } from "../schema.ts";
 
-// The APIs of delayed delivery (docs/adr/0107). One broker coordinates all scheduled records of a
-// topic. A client sends its first request to any broker, which either serves it or responds with
-// NOT_COORDINATOR and `coordinatorId`. After any other retriable error, the client starts over.
+// The APIs of delayed delivery (docs/design/queues.md#scheduler). One broker coordinates all
+// scheduled records of a topic. A client sends its first request to any broker, which either serves
+// it or responds with NOT_COORDINATOR and `coordinatorId`. After any other retriable error, the
+// client starts over.
 
 const routedResponse = {
   throttleTimeMs: int32({ default: 0 }),

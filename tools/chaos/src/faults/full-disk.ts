@@ -6,8 +6,8 @@ import { affectedBy, pickVictim } from "./victims.ts";
 
 /**
  * Fills a node's disk (F11). The log directory rejects all writes after the first failed one (I26).
- * The node would restart by itself once space is free (docs/adr/0018), but `heal` restarts the
- * process so that the run does not have to wait.
+ * The node would restart by itself once space is free (docs/design/storage.md#full-disks), but
+ * `heal` restarts the process so that the run does not have to wait.
  */
 export const fullDisk: FaultKind = {
   name: "full-disk",

@@ -44,7 +44,7 @@ export function checkDisk(
   ];
 }
 
-/** A line of a server log that records an event (docs/adr/0052). */
+/** A line of a server log that records an event. */
 export interface LoggedEvent {
   readonly event: string;
   readonly msg: string;

@@ -1,6 +1,6 @@
-// Performs a rolling upgrade under load, as an operator would (docs/adr/0022). A node exits when it
-// reads an unknown kind of metadata record. If the old nodes stay up and in sync, no new kind of
-// record was written too early.
+// Performs a rolling upgrade under load, as an operator would. A node exits when it reads an
+// unknown kind of metadata record. If the old nodes stay up and in sync, no new kind of record was
+// written too early.
 
 import { Client, SordiniError } from "@sordini/client";
 import type { NodeProcess } from "@sordini/testing";
@@ -138,7 +138,7 @@ async function waitForLoad({ load, nemesis, options }: Roll): Promise<void> {
 
 /**
  * Connects to the broker on the active controller's node. Only that broker is certain to run the
- * controller's version, which forwarding an admin command requires (docs/adr/0034).
+ * controller's version, which forwarding an admin command requires.
  */
 async function clientAtController({ client, cluster }: RunContext): Promise<Client> {
   const { leaderId } = await client.admin().describeQuorum();

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { buildImage, docker, hasEngineFor, imageName, inspect } from "./engine.ts";
 
-// Tests the ways in which users of Kafka's images start and call a container (docs/adr/0067).
+// Tests the ways in which users of Kafka's images start and call a container.
 // `npm run task compat:testcontainers` covers Testcontainers' Kafka modules.
 
 /** Starts a container that is removed after the test, and waits until it is healthy. */

@@ -21,7 +21,7 @@ export function completeReplicas({ isr, elr }: PartitionState): readonly NodeId[
   return elr === undefined ? isr : isr.concat(elr);
 }
 
-/** Returns the replicas whose logs a partition without a leader may wait for (docs/adr/0074). */
+/** Returns the replicas whose logs a partition without a leader may wait for. */
 export function awaitedReplicas(state: PartitionState): readonly NodeId[] {
   const complete = completeReplicas(state);
   return complete.length > 0 ? complete : (state.lastKnownElr ?? originalReplicas(state));

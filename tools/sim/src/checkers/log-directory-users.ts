@@ -5,8 +5,9 @@ import { InvariantViolation } from "./cluster-view.ts";
 const logDirectoryPattern = /^(\/logs\/[\w-]{22}-\d+)(?:\.\d+-\w+|-delete)?$/;
 
 /**
- * NoJobOutlivesItsLog (docs/adr/0028): a log's directory is removed or renamed only when no
- * operation on it is in flight. Such an operation could hit the next log of the same name.
+ * NoJobOutlivesItsLog (docs/design/storage.md#closing-a-log): a log's directory is removed or
+ * renamed only when no operation on it is in flight. Such an operation could hit the next log of
+ * the same name.
  */
 export class LogDirectoryUsers {
   readonly #inFlight = new Set<FileOperation>();

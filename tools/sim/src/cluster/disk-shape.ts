@@ -23,7 +23,7 @@ export function drawStorage(chance: Chance): Partial<StorageLimits> {
 
 /**
  * Lowers the thresholds for one seed in four, so that the simulator's small batches can bypass the
- * journal (docs/adr/0069).
+ * journal (docs/design/storage.md#journal).
  */
 export function drawDirectSyncs(chance: Chance): Partial<StorageLimits> {
   const { directBytesMin, directBytesMax } = defaultLimits;

@@ -172,7 +172,8 @@ function overlaps(a: StoredBatch, b: StoredBatch): boolean {
 
 /**
  * Delays one file operation of a log's job and corrupts that log in the meantime (F10, F15). The
- * broker then has to replace a log whose job is still running (docs/adr/0028).
+ * broker then has to replace a log whose job is still running
+ * (docs/design/storage.md#closing-a-log).
  */
 export const slowJobAndRot: Fault = {
   name: "slow job and rot",

@@ -10,8 +10,8 @@ import { NodePeers } from "../network/node-peers.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
 
-// These faults simulate an attacker that reaches the inter-node listeners (docs/adr/0021). It knows
-// everything that clients can learn, but no directory id.
+// These faults simulate an attacker that reaches the inter-node listeners
+// (docs/design/requests.md#nodes). It knows everything that clients can learn, but no directory id.
 
 const attackMs = 400;
 

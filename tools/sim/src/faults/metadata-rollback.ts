@@ -8,8 +8,8 @@ import type { Nemesis } from "./nemesis.ts";
 /**
  * Restores a controller's directory from an earlier copy, often during a power failure of all
  * nodes. The quorum survives that only if the other copies of the forgotten entries are present
- * (docs/adr/0077). So if another voter lacks some of them, the fault waits until the moment at
- * which all nodes return.
+ * (docs/design/metadata-quorum.md#rolled-back-disks). So if another voter lacks some of them, the
+ * fault waits until the moment at which all nodes return.
  */
 export const metadataRollback: Fault = {
   name: "metadata rolled back",

@@ -52,7 +52,7 @@ const membership: Fault = {
 
 /**
  * Restarts a controller at another address, with its old disk or an empty one (F18). Only its own
- * settings change (docs/adr/0031).
+ * settings change (docs/design/metadata-quorum.md#voters).
  */
 const moved: Fault = {
   name: "controller moves",

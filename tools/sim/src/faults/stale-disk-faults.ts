@@ -10,7 +10,7 @@ import type { Nemesis } from "./nemesis.ts";
 import { loseAllPower } from "./process-faults.ts";
 
 // These faults leave a log directory that looks intact but lacks acknowledged records. Only a
-// comparison with the other replicas can reveal them (docs/adr/0074).
+// comparison with the other replicas can reveal them (docs/design/replication.md#elections).
 
 /** Restores an earlier copy of a log directory, as a snapshot of a volume would. */
 const rollback: Fault = {
@@ -83,7 +83,8 @@ const compactionBans = [
 
 /**
  * Rolls an idle log back to before its compaction, while a setting forbids another pass. The log is
- * complete enough to lead, and only a repair removes its deleted values (docs/adr/0029).
+ * complete enough to lead, and only a repair removes its deleted values
+ * (docs/design/compaction.md#tombstones).
  */
 function undoCompaction(nemesis: Nemesis, target: SimNode, chance: Chance): string {
   const { cluster, budget } = nemesis;

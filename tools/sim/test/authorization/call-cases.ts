@@ -12,7 +12,7 @@ import {
   writes,
 } from "../../src/authorization/index.ts";
 
-// Kafka has no schema registry, so its permissions are those of docs/adr/0057.
+// Kafka has no schema registry, so its permissions are those of docs/limits/schemas.md#permissions.
 
 /** The first version of each target's subject. It is the first schema, so its id is 1. */
 export const targetSchema = { schemaType: "AVRO", schema: '"string"' } as const;

@@ -5,8 +5,9 @@ import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { permanentTopic as name } from "../../src/workload/topics.ts";
 import { clientAddress, errorsIn, GuardedCluster, oneBatch } from "./guarded-cluster.ts";
 
-// These tests cover the requests that the pipeline allows in part (docs/adr/0034). The matrix in
-// ../authorization covers the refusal of every Kafka API and every private request.
+// These tests cover the requests that the pipeline allows in part
+// (docs/design/requests.md#pipeline). The matrix in ../authorization covers the refusal of every
+// Kafka API and every private request.
 
 const topicDenied = ["TOPIC_AUTHORIZATION_FAILED"];
 const groupId = "group";

@@ -5,7 +5,8 @@ import { type FlowEdge, FlowNetwork, type FlowNode } from "./flow-network.ts";
 
 /**
  * Assigns *units*: a unit is one partition number of all the topics in a *class*, which are the
- * topics with the same partition count. The goals are, in this order (docs/adr/0064):
+ * topics with the same partition count. The goals are, in this order
+ * (docs/design/consumer-groups.md#assignors):
  *
  * 1. The members' shares of each class differ by at most one unit.
  * 2. Their totals differ by at most one unit, if all members subscribe to the same topics.

@@ -113,7 +113,7 @@ function isNonMember({ memberId, instanceId, generation }: CommitOffsets): boole
 
 /**
  * Refuses a client's commit that would move an offset of a topic that is being restored, and a
- * restore's commit for any other topic (docs/design/restore.md).
+ * restore's commit for any other topic (docs/design/backup.md#restore).
  */
 function checkRestore(
   draft: Draft,

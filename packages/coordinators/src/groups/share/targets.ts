@@ -8,7 +8,7 @@ import { silentHeartbeatsMax } from "../limits.ts";
 import type { ShareMember } from "./group.ts";
 
 // The target assignments of a share group are only in memory. Each member stores its own when it
-// next sends a heartbeat, and a new coordinator continues from those (docs/design/queues.md).
+// next sends a heartbeat, and a new coordinator continues from those.
 
 type Subscriber = Pick<ShareMember, "subscribedTopicNames" | "assigned">;
 

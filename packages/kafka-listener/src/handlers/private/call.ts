@@ -20,7 +20,7 @@ import { outcomeOf } from "../../translate/outcome.ts";
 import { withTimeout } from "../../translate/timeouts.ts";
 import { handler } from "../handler.ts";
 
-/** Serves the methods that only Sordini has (docs/adr/0095). */
+/** Serves the methods that only Sordini has. */
 export const call = handler({
   api: callApi,
   versions: [0, 0],

@@ -4,7 +4,7 @@ import type { AppEnv } from "./admit.ts";
 import type { ConsoleApp } from "./console-app.ts";
 import { Users, type UsersOptions } from "./users.ts";
 
-/** Serves the console and the schema registry (docs/adr/0062). Each loads on its first request. */
+/** Serves the console and the schema registry. Each loads on its first request. */
 export class Apps {
   readonly #options: UsersOptions;
   readonly #users: Users;

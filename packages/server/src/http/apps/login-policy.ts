@@ -5,7 +5,7 @@ import { requiresAuthentication } from "../../config/listener-security.ts";
 import { isLoopback } from "../../config/machine.ts";
 import type { ServerConfig } from "../../config/server-config.ts";
 
-/** Who may use the console and the schema registry (docs/adr/0062). */
+/** Who may use the console and the schema registry (docs/design/requests.md#http). */
 export type LoginPolicy =
   /** Every request runs as `User:ANONYMOUS`, as on the client listeners. */
   | { readonly kind: "anonymous"; readonly isLoopbackOnly: boolean }

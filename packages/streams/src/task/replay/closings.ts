@@ -1,7 +1,7 @@
 // A watermark does not always say which results are final: a grace period may have changed, or only
 // some of the due windows may have been committed. So each part commits a mark for each store whose
 // final results it receives. Another store may take over from that store only if it would have the
-// same mark (docs/design/streams-deployments.md#final-results).
+// same mark.
 
 import type { Part, Replay } from "../../contracts/parts.ts";
 import type { OperatorNode, PlanNode } from "../../contracts/plan.ts";

@@ -1,4 +1,4 @@
-// Decides what a task replays for its parts that are behind (docs/design/streams-deployments.md).
+// Decides what a task replays for its parts that are behind (docs/design/streams.md#deployments).
 
 import type { Part, Position, Replay, ReplayRange, TaskProgress } from "../../contracts/parts.ts";
 import type { PlanNode, Subtopology } from "../../contracts/plan.ts";

@@ -71,7 +71,7 @@ interface GroupHistory {
  * Decides from snapshots of an app's progress which partitions are idle, and which are too far
  * ahead. No partition is ever left out of a watermark. Instead, the owner of an idle partition
  * raises its watermark to a time that the others had before it was seen to be at its end. That
- * remains true if the owner crashes or a backlog arrives (docs/adr/0098).
+ * remains true if the owner crashes or a backlog arrives (docs/design/streams.md#time).
  */
 export class TimeAdvisor {
   /** The topics that a snapshot must cover. */

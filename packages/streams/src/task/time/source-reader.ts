@@ -17,7 +17,7 @@ import type { ReaderOptions, TimedReader } from "./reader.ts";
 const samplesMax = 50;
 
 /**
- * What a record's time does (docs/design/streams-time.md). It moves the watermark, or it is ahead
+ * What a record's time does (docs/design/streams.md#time). It moves the watermark, or it is ahead
  * of the wall clock or of its timestamp and does not, or it is refused.
  */
 type TimeKind = "counted" | "ahead" | "refused";

@@ -19,7 +19,7 @@ import {
  * The network delays an EndTxn of a version 1 producer, which abandons that connection and retries
  * on another. The delayed copy arrives in the middle of the next transaction, which the producer
  * ends with the opposite result. Kafka applies the copy to the first half (KAFKA-17754), and
- * Sordini does not (ADR 0037).
+ * Sordini does not (docs/design/transactions.md#delayed-requests).
  */
 export const delayedEndTxn: Scenario = {
   name: "delayed-end-txn",

@@ -12,7 +12,7 @@ export class HighWatermarks implements ReplicaRule {
   check(observation: ReplicaObservation): void {
     const { model, nodeId, now, before } = observation;
     const { highWatermark } = now;
-    // A follower that copies a compacted log again starts like a new replica (docs/adr/0029).
+    // A follower that copies a compacted log again starts like a new replica.
     const isCopyingAgain =
       now.role === "follower" && now.logEnd === 0 && observation.log.config.compaction !== null;
     if (before !== null && highWatermark < before.highWatermark && !isCopyingAgain) {

@@ -29,7 +29,7 @@ import { ResetAppDialog } from "./reset-dialog.tsx";
 import { TopologyGraph } from "./topology-graph.tsx";
 import "./apps.css";
 
-/** Shows what a Streams app has published about itself (docs/adr/0102). */
+/** Shows what a Streams app has published about itself. */
 export function AppPage({ app }: ViewProps<"app">) {
   const query = useQuery("apps.describe", { app }, { refreshMs: 3000 });
   const [isResetting, setResetting] = useUrlFlag("reset");

@@ -23,7 +23,7 @@ import {
   recordId,
 } from "./url-state.ts";
 
-/** Browses, tails, searches and produces the records of a topic (docs/adr/0061). */
+/** Browses, tails, searches and produces the records of a topic. */
 export function MessagesPage({ topic }: { topic: string }) {
   const app = useAppOfTopic(topic);
   if (app === null || !topic.endsWith("-metadata"))
