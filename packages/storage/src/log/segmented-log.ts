@@ -304,7 +304,7 @@ export class SegmentedLog implements PartitionLog {
   async close(): Promise<void> {
     await Promise.all([this.#lifecycle.close(), this.#compactor.stop()]);
     await this.#shared.commits.drain();
-    this.#shared.tail.drop(this.contents.tail);
+    this.#shared.tail.forget(this.contents.tail);
   }
 
   #runReader<T>(read: (view: LogView) => Promise<T>): Promise<T> {

@@ -17,6 +17,7 @@ export class TailCache {
   /** The appends of all logs, oldest first. A truncated one stays here until it is the oldest. */
   readonly #appends = new Fifo<QueuedAppend<TailedLog>>();
   #usedBytes = 0;
+  #closedLogCount = 0;
   #slab = new Uint8Array(0);
   #slabUsed = 0;
 
@@ -47,17 +48,21 @@ export class TailCache {
   add(append: QueuedAppend<TailedLog>): void {
     append.log.tail.push(append);
     if (append.isCold) return;
+    this.#charge(append);
+    this.evict();
+  }
+
+  #charge(append: QueuedAppend<TailedLog>): void {
     // Appends that share a buffer are consecutive, so the first is charged for the whole buffer.
     const { buffer } = append.bytes;
     append.tailCharge = this.#appends.last?.bytes.buffer === buffer ? 0 : buffer.byteLength;
     this.#usedBytes += append.tailCharge;
     this.#appends.push(append);
-    this.evict();
   }
 
   /** Evicts the oldest appends until the cache is within its budget or the oldest is unwritten. */
   evict(): void {
-    while (this.#usedBytes > this.#bytesMax) {
+    while (this.#usedBytes > this.#bytesMax || this.#appends.length > appendsMax) {
       const oldest = this.#appends.first;
       if (oldest === undefined) return;
       if (!oldest.isWritten && !oldest.isDropped) return;
@@ -80,6 +85,23 @@ export class TailCache {
       tail.shift();
     }
   }
+
+  /**
+   * Drops the appends of a closed log. Each refers to the whole log, so if they waited for their
+   * eviction, a broker with little traffic would keep thousands of deleted logs in memory.
+   */
+  forget(tail: Fifo<QueuedAppend>): void {
+    this.drop(tail);
+    if (++this.#closedLogCount % closedLogsPerSweep !== 0) return;
+    this.#usedBytes = 0;
+    for (const append of this.#appends.drain()) {
+      if (!append.isDropped) this.#charge(append);
+    }
+  }
 }
 
+/** An append also takes about 250 bytes of heap, which is more than a small one's records. */
+const appendsMax = 65_536;
+/** A sweep visits all appends, which would be too slow for each log of a large topic. */
+const closedLogsPerSweep = 64;
 const slabBytes = 256 * 1024;
