@@ -16,6 +16,14 @@ const files = new NodeFiles();
 /** The number of key-value pairs that an iterator reads from LevelDB in one call. */
 const iteratePairsMax = 1_000;
 
+/** A batch with this many deletions starts a compaction. */
+const compactedDeletionsMin = 100;
+
+/** The types of `level` omit this method, because browsers lack it. */
+interface Compactable {
+  compactRange(first: Uint8Array, last: Uint8Array): Promise<void>;
+}
+
 interface LevelModule {
   readonly Level: typeof Level;
 }
@@ -94,6 +102,7 @@ class LevelStore implements KeyValueStore {
   readonly #typedError: (error: unknown) => Promise<KeyValueStoreError>;
   /** The latest write. Each write waits for the previous one because LevelDB may reorder them. */
   #written: Promise<void> = Promise.resolve();
+  #compacted: Promise<void> = Promise.resolve();
 
   constructor(database: Database, typed: (error: unknown) => Promise<KeyValueStoreError>) {
     this.#database = database;
@@ -127,10 +136,25 @@ class LevelStore implements KeyValueStore {
     const write = () => this.#typed(this.#database.batch(batch, { sync: true }));
     this.#written = this.#written.then(write);
     await this.#written;
+    const deleted = batch.filter(({ type }) => type === "del").map(({ key }) => key);
+    if (deleted.length >= compactedDeletionsMin) this.#compact(deleted);
+  }
+
+  /**
+   * Frees the space of deleted keys in the background. LevelDB by itself would keep them until
+   * several more write buffers have filled. If a compaction fails, so does the next write.
+   */
+  #compact(keys: readonly Uint8Array[]): void {
+    const last = keys.reduce((a, b) => (Buffer.compare(a, b) > 0 ? a : b));
+    const database = this.#database as Database & Compactable;
+    this.#compacted = this.#compacted.then(async () => {
+      if (database.status === "open") await database.compactRange(Uint8Array.of(0), last);
+    });
   }
 
   async close(): Promise<void> {
     await this.#written.catch(() => undefined); // The caller of `batch` has received the error.
+    await this.#compacted;
     await this.#typed(this.#database.close());
   }
 
