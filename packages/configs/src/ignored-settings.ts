@@ -129,11 +129,6 @@ export const ignoredStaticSettings: IgnoredSettings = {
   "log.flush.start.offset.checkpoint.interval.ms": [integer("int", { min: 0 }), "60000", "tuning"],
   "max.incremental.fetch.session.cache.slots": [integer("int", { min: 0 }), "1000", "tuning"],
   "max.request.partition.size.limit": [integer("int", { min: 1 }), "2000", "tuning"],
-  "metadata.log.max.record.bytes.between.snapshots": [
-    integer("long", { min: 1 }),
-    "20971520",
-    "tuning",
-  ],
   "metadata.log.max.snapshot.interval.ms": [integer("long", { min: 0 }), "3600000", "tuning"],
   "metadata.log.segment.bytes": [integer("int", { min: 8388608 }), "1073741824", "tuning"],
   "metadata.log.segment.ms": [integer("long"), "604800000", "tuning"],

@@ -132,6 +132,15 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     doc: "The directory of the controller's Raft log. By default it is inside log.dirs.",
   },
   {
+    key: "sordini.object.store.cleanup.interval.ms",
+    type: integer("int", { min: 120_000 }),
+    defaultValue: "1800000",
+    doc:
+      "How often the cluster lists the object store, to delete unused objects and to find lost " +
+      "ones. A backup fails if it takes more than half of this time. It must be the same on all " +
+      "nodes, or one may delete objects that another's running backup needs.",
+  },
+  {
     key: "sordini.object.store.url",
     type: {
       ...anyText("string"),
@@ -243,6 +252,14 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     doc:
       "A controller starts an election if it receives nothing from the leader for a random time " +
       "between this value and twice this value.",
+  },
+  {
+    key: "metadata.log.max.record.bytes.between.snapshots",
+    type: clamped(integer("long", { min: 1 }), { min: 65_536 }),
+    defaultValue: "4194304",
+    doc:
+      "A controller writes a snapshot and shortens its metadata log after this many bytes of " +
+      "records, or after 10,000 entries. Snapshots of more than 4 MiB are written less often.",
   },
   {
     key: "sordini.controller.heartbeat.interval.ms",

@@ -3,7 +3,7 @@ import type { ClusterView, ControllerClient, MetadataSync } from "@sordini/broke
 import type { BrokerProcess } from "@sordini/metadata";
 import { ObjectStoreError, type WritePorts } from "./format/index.ts";
 
-/** Only tests and the simulator override these values. */
+/** A server sets only `collectGraceMs`. Tests and the simulator override the others too. */
 export const defaultRemoteLimits = {
   /** A partition is uploaded when this much is waiting. Buffers take four times as much. */
   objectBytes: 16 * 1024 * 1024,

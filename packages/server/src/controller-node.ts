@@ -333,6 +333,7 @@ function createController(
       disconnectGraceMs: config.number("sordini.broker.disconnect.grace.ms"),
       rebalanceLeaders: config.boolean("auto.leader.rebalance.enable"),
       rebalanceIntervalMs: config.number("leader.imbalance.check.interval.seconds") * 1000,
+      snapshotIntervalBytes: config.number("metadata.log.max.record.bytes.between.snapshots"),
       autoJoin: config.boolean("controller.quorum.auto.join.enable"),
     },
     planDefaults: { staticConfigs: config.settings },

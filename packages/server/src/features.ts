@@ -6,7 +6,9 @@ import type { ServerConfig } from "./config/server-config.ts";
 import { openObjectStore } from "./object-store/open.ts";
 
 /** Lists the features that a server adds to its broker (docs/design/requests.md#features). */
-export function featuresOf({ objectStoreUrl }: ServerConfig): FeatureFactory[] {
+export function featuresOf(config: ServerConfig): FeatureFactory[] {
+  const { objectStoreUrl } = config;
+  const limits = { collectGraceMs: config.number("sordini.object.store.cleanup.interval.ms") };
   const store = objectStoreUrl === null ? undefined : openObjectStore(objectStoreUrl);
-  return [createQueues, createAppMonitor, objectStorage({ store })];
+  return [createQueues, createAppMonitor, objectStorage({ store, limits })];
 }
