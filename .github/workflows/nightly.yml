@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, simulator, planted-bugs, chaos, containers, clients]
+        part: [tests, simulator, planted-bugs, chaos, long-run, containers, clients]
     # This image includes Chromium, Docker, Go, Helm, Java, Maven and Python.
     runs-on: ubuntu-24.04
     timeout-minutes: 350
@@ -30,7 +30,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install --yes --no-install-recommends fish kcat postgresql prometheus zsh
-      - if: matrix.part == 'tests' || matrix.part == 'chaos'
+      - if: matrix.part == 'tests' || matrix.part == 'chaos' || matrix.part == 'long-run'
         run: |
           conda create --yes --prefix "$RUNNER_TEMP/weed" --override-channels -c conda-forge seaweedfs
           echo "$RUNNER_TEMP/weed/bin" >> "$GITHUB_PATH"
@@ -42,3 +42,10 @@ jobs:
           restore-keys: mutant-seeds-
       - run: npm ci
       - run: npm run test:nightly -- ${{ matrix.part }}
+      - if: always() && matrix.part == 'long-run'
+        uses: actions/upload-artifact@v4
+        with:
+          name: long-run
+          path: |
+            /tmp/sordini-long-run-*/*.*
+            /tmp/sordini-long-run-*/cluster/*/server.log

@@ -138,6 +138,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
     },
     Evidence: {
       "How we test": "how-we-test",
+      "The long run": "long-run",
       "Security tests": "security-tests",
     },
   },

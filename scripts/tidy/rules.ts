@@ -214,6 +214,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "testing",
       "sim",
       "compat",
+      "release",
       "object-storage",
       "cli",
     ],

@@ -41,6 +41,7 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npm run task chaos:restore", needs: `weed version && ${java}` },
     { command: "npm run task chaos:security" },
   ],
+  "long-run": [{ command: "npm run task long-run -- --minutes 300", needs: "weed version" }],
   containers: [
     { command: "npm run chaos:docker", needs: docker },
     { command: "npm run task compat:testcontainers", needs: docker },

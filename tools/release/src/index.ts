@@ -1,1 +1,2 @@
 export { buildTesting } from "./standalone.ts";
+export { buildTarballs } from "./tarballs.ts";

@@ -10,15 +10,25 @@ const kinds = Object.entries(weights).flatMap(([kind, length]) =>
   Array.from({ length }, () => kind as JobKind),
 );
 
+type JobChance = Pick<Chance, "pick" | "between" | "isHit">;
+
+interface JobIds {
+  readonly firstId: number;
+  /** How long the cluster remembers the id of a delayed job. */
+  readonly deduplicateMs?: number;
+}
+
 /** Adds a random mix of jobs at a steady rate, and remembers what was acknowledged. */
 export class JobLoad {
   readonly added: AddedJob[] = [];
   /** The errors of `add` and `cancel`, after which a job may or may not run. */
   readonly failures: string[] = [];
   readonly #queue: Queue<typeof jobsTopic>;
-  readonly #chance: Chance;
+  readonly #chance: JobChance;
+  readonly #ids: JobIds;
 
-  constructor(queue: Queue<typeof jobsTopic>, chance: Chance) {
+  constructor(queue: Queue<typeof jobsTopic>, chance: JobChance, ids: JobIds = { firstId: 0 }) {
+    this.#ids = ids;
     this.#queue = queue;
     this.#chance = chance;
   }
@@ -37,7 +47,9 @@ export class JobLoad {
     await Promise.all(calls);
   }
 
-  async #add(id: number): Promise<void> {
+  async #add(index: number): Promise<void> {
+    const { firstId, ...deduplication } = this.#ids;
+    const id = firstId + index;
     const chance = this.#chance;
     const kind = chance.pick(kinds);
     // The long jobs outlast a change of their leader.
@@ -53,7 +65,7 @@ export class JobLoad {
     const time = chance.isHit(0.5) ? { delayMs } : { at: new Date(dueMs) };
     // Half of the cancellations race with the delivery.
     const marginMs = chance.isHit(0.5) ? chance.between(0, 40) - 20 : chance.between(0, delayMs);
-    await this.#queue.add(job, { id: `job-${id}`, ...time });
+    await this.#queue.add(job, { id: `job-${id}`, ...time, ...deduplication });
     if (kind === "cancelled") await sleep(Math.max(0, dueMs - marginMs - Date.now()));
     const isCancelled = kind === "cancelled" && (await this.#queue.cancel(`job-${id}`));
     this.added.push({ id, kind, dueMs, isCancelled });

@@ -1,6 +1,7 @@
 // The definitions that the queues workload shares with its worker processes.
 
-import { json } from "@sordini/client";
+import { setTimeout as sleep } from "node:timers/promises";
+import { json, type Queue } from "@sordini/client";
 
 /** A failing job succeeds at its third attempt, and a poison job never does. */
 export type JobKind = "immediate" | "delayed" | "cancelled" | "failing" | "poison";
@@ -25,3 +26,21 @@ export const group = "chaos-workers";
 export const jobsTopic = { name: "chaos-jobs", value: json<ChaosJob>() };
 export const deadTopic = { ...jobsTopic, name: "chaos-dead" };
 export const attempts = 6;
+
+/** Runs jobs until the queue is closed, and reports the start and the end of each attempt. */
+export function work(
+  queue: Queue<typeof jobsTopic>,
+  note: (id: number, what: JobEvent["what"]) => void,
+): Promise<void> {
+  return queue.run(
+    async ({ value }, { attempt }) => {
+      const { id, kind, workMs } = value as ChaosJob;
+      note(id, "started");
+      await sleep(workMs);
+      const fails = kind === "poison" || (kind === "failing" && attempt < 3);
+      note(id, fails ? "failed" : "done");
+      if (fails) throw new Error(`Job ${id} fails on purpose`);
+    },
+    { concurrency: 50, retry: { attempts, backoffMs: [100, 1_000] }, deadLetter: deadTopic },
+  );
+}

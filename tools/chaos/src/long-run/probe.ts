@@ -1,0 +1,27 @@
+// The nodes and the application preload this module, which samples their process.
+
+import { readdirSync } from "node:fs";
+import { isMainThread } from "node:worker_threads";
+import { RunLog, sampleIntervalMs } from "./run-log.ts";
+
+const [, nodeId] = /node-(\d+).server\.properties/.exec(process.argv.join(" ")) ?? [];
+const name = nodeId === undefined ? "application" : `node ${nodeId}`;
+const log = new RunLog(import.meta.dirname);
+
+// The other nodes restart too often for a leak to show.
+if (isMainThread && (nodeId ?? "1") === "1") setInterval(sample, sampleIntervalMs).unref();
+
+function sample(): void {
+  const collect = globalThis.gc as NodeJS.GCFunction;
+  collect();
+  // V8 frees array buffers in the background, and the next collection waits for that.
+  collect({ type: "minor" });
+  const { heapUsed, arrayBuffers, rss } = process.memoryUsage();
+  const values = {
+    [`${name}: heap`]: heapUsed,
+    [`${name}: array buffers`]: arrayBuffers,
+    [`${name}: resident memory`]: rss,
+    [`${name}: descriptors`]: readdirSync("/dev/fd").length,
+  };
+  log.write({ kind: "sample", values });
+}
