@@ -3,7 +3,9 @@ export interface Target {
   readonly file: string;
   /** These tests run for each mutant, so they should take a fraction of a second. */
   readonly tests: readonly string[];
-  /** The share of mutants that must be killed. Some cannot be, because they change no behaviour. */
+  /**
+   * The fraction of mutants that must be killed. Some cannot be, because they change no behaviour.
+   */
   readonly percentMin: number;
 }
 

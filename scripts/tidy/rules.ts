@@ -283,7 +283,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   streams: [
     ["runtime", "driver"],
     ["chains"],
-    ["admin", "restore", "queries", "stores", "memory"],
+    ["admin", "hydration", "queries", "stores", "memory"],
     ["topology"],
     ["task"],
     ["operators"],

@@ -99,9 +99,9 @@ class BackgroundScheduler {
 
   readonly #startSlice = (): void => {
     const now = this.#loop.clock.monotonicMs();
-    const shareMs = (now - this.#scheduledAtMs) / foregroundWeight;
+    const portionMs = (now - this.#scheduledAtMs) / foregroundWeight;
     this.#sliceStartMs = now;
-    this.#sliceEndMs = now + Math.min(Math.max(shareMs, sliceMsMin), sliceMsMax);
+    this.#sliceEndMs = now + Math.min(Math.max(portionMs, sliceMsMin), sliceMsMax);
     this.#stepsLeft = stepsPerSliceMax;
     this.#waiting.shift()?.();
   };

@@ -1,13 +1,13 @@
 import { assert } from "./assert.ts";
 import { Fifo } from "./fifo.ts";
 import type { Clock } from "./ports.ts";
-import { principalShare, PrincipalShares, type Share } from "./principal-shares.ts";
+import { principalFraction, PrincipalPortions, type Portion } from "./principal-portions.ts";
 import type { Millis } from "./types.ts";
 
 export interface BudgetOptions<Client> {
   /** The amount that all clients together may use. A function reads a dynamic setting. */
   readonly total: number | (() => number);
-  /** Returns a client's principal, which must never change. Each principal then gets a share. */
+  /** Returns a client's principal, which must never change. Each principal then gets a portion. */
   readonly principalOf?: (client: Client) => string;
   /** The amount that one client may use. Default: `total`. */
   readonly perClient?: number;
@@ -62,7 +62,7 @@ export class Budget<Client = string> {
   readonly #total: BudgetOptions<Client>["total"];
   readonly #perClient: number | undefined;
   readonly #principalOf: BudgetOptions<Client>["principalOf"];
-  readonly #shares = new PrincipalShares();
+  readonly #portions = new PrincipalPortions();
   readonly #reserved: number;
   readonly #eviction: EvictionPolicy | undefined;
   /** Clients that use nothing have no entry. */
@@ -71,7 +71,7 @@ export class Budget<Client = string> {
   readonly #leases = new Set<Lease<Client>>();
   readonly #waiters = new Map<Client, Fifo<() => void>>();
   #used = 0;
-  /** Whether a client may be waiting for other clients to release their share. */
+  /** Whether a client may be waiting for other clients to release their portion. */
   #isContended = false;
 
   constructor(options: BudgetOptions<Client>) {
@@ -97,7 +97,7 @@ export class Budget<Client = string> {
 
   /** The usage of each principal that uses anything. */
   get usedByPrincipal(): ReadonlyMap<string, number> {
-    return this.#shares.usage;
+    return this.#portions.usage;
   }
 
   /** The amount that all clients use together. */
@@ -112,22 +112,22 @@ export class Budget<Client = string> {
   /** Returns whether the client may start more work. */
   hasCapacity(client: Client): boolean {
     const own = this.usedBy(client);
-    return own < this.perClient && (own <= this.#reserved || this.isWithinShare(client));
+    return own < this.perClient && (own <= this.#reserved || this.isWithinPortion(client));
   }
 
-  /** Returns whether the client's principal may use more. Without shares, it checks the total. */
-  isWithinShare(client: Client): boolean {
+  /** Returns whether the client's principal may use more. Without portions, it checks the total. */
+  isWithinPortion(client: Client): boolean {
     const { total } = this;
-    // Below this level, no principal can have reached its share.
-    if (this.#used < total * principalShare) return true;
+    // Below this level, no principal can have reached its portion.
+    if (this.#used < total * principalFraction) return true;
     if (this.#principalOf === undefined) return this.#used < total;
-    const { used, limit } = this.shareOf(this.#principalOf(client));
+    const { used, limit } = this.portionOf(this.#principalOf(client));
     return used < limit;
   }
 
   /** Returns a principal's usage and its current limit. The budget must have `principalOf`. */
-  shareOf(principal: string): Share {
-    return this.#shares.shareOf(principal, this.total);
+  portionOf(principal: string): Portion {
+    return this.#portions.portionOf(principal, this.total);
   }
 
   /** Adds to the client's usage. Amounts are integers, because sums of fractions drift. */
@@ -148,7 +148,7 @@ export class Budget<Client = string> {
     else this.#usedByClient.set(client, left);
     if (this.#waiters.size === 0) return;
     this.#wake(client);
-    if (this.#isContended && this.#used < this.total * wakeAllBelowShare) this.#wakeAll();
+    if (this.#isContended && this.#used < this.total * wakeAllBelowFraction) this.#wakeAll();
   }
 
   /**
@@ -190,7 +190,7 @@ export class Budget<Client = string> {
 
   #add(client: Client, amount: number): void {
     this.#used += amount;
-    if (this.#principalOf !== undefined) this.#shares.add(this.#principalOf(client), amount);
+    if (this.#principalOf !== undefined) this.#portions.add(this.#principalOf(client), amount);
   }
 
   #evictExcess(client: Client, { subject, total, perClient }: EvictionPolicy): void {
@@ -229,7 +229,7 @@ export class Budget<Client = string> {
  * Waiting clients are all woken only when usage drops below this fraction of the total, which
  * avoids a scan on every release.
  */
-const wakeAllBelowShare = 0.75;
+const wakeAllBelowFraction = 0.75;
 
 function maxBy<T>(items: Iterable<T>, sizeOf: (item: T) => number): T {
   let largest: T | undefined;

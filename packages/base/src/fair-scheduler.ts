@@ -2,7 +2,7 @@ import { Fifo } from "./fifo.ts";
 import type { Clock, Timers } from "./ports.ts";
 import type { Millis } from "./types.ts";
 
-const shortSliceShare = 0.1;
+const shortSliceFraction = 0.1;
 
 /** Each limit is optional. At least one queued task starts per tick, if a slot is free. */
 export interface FairSchedulerOptions {
@@ -136,12 +136,13 @@ export class FairScheduler<Client = string> {
   #startTimeSlice({ isForQueue } = { isForQueue: false }): void {
     const { timeSlice } = this.#options;
     if (timeSlice === undefined) return;
-    const share = this.#shortSlicesLeft > 0 ? shortSliceShare : 1;
+    const fraction = this.#shortSlicesLeft > 0 ? shortSliceFraction : 1;
     this.#shortSlicesLeft = Math.max(0, this.#shortSlicesLeft - 1);
     const now = timeSlice.clock.monotonicMs();
     const waitedMs = isForQueue ? now - this.#sliceStartMs : 0;
     this.#sliceStartMs = now;
-    this.#sliceEndMs = now + Math.min(Math.max(timeSlice.ms * share, waitedMs / 2), timeSlice.ms);
+    this.#sliceEndMs =
+      now + Math.min(Math.max(timeSlice.ms * fraction, waitedMs / 2), timeSlice.ms);
   }
 
   readonly #onTick = (): void => {

@@ -2,7 +2,7 @@ export * from "./assert.ts";
 export * from "./background-scheduler.ts";
 export * from "./bounded-map.ts";
 export * from "./budget.ts";
-export { anonymousPrincipal, type Share } from "./principal-shares.ts";
+export { anonymousPrincipal, type Portion } from "./principal-portions.ts";
 export * from "./bytes.ts";
 export * from "./concatenated.ts";
 export * from "./counted.ts";

@@ -21,7 +21,7 @@ test("a waiter is called once, when its client has capacity", () => {
   expect(() => budget.acquire("a", 0.1)).toThrow("non-negative integers");
 });
 
-test("a client that exceeds its share does not block the others", () => {
+test("a client that exceeds its portion does not block the others", () => {
   const budget = new Budget({ total: 100, perClient: 10 });
   budget.acquire("greedy", 50);
   budget.acquire("modest", 5);

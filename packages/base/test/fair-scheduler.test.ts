@@ -80,7 +80,7 @@ test("a shortened tick still makes progress, and later ticks have their whole sl
 test.each([
   { otherMs: 4, expected: ["a1 a2", "a3 a4"] },
   { otherMs: 100, expected: ["a1 a2 a3", "a4"] },
-])("tasks keep a share of a shortened tick with $otherMs ms of handshakes", (each) => {
+])("tasks keep a portion of a shortened tick with $otherMs ms of handshakes", (each) => {
   const { scheduler, clock, enqueue, runTicks } = setUp({ sliceMs: 3 });
   enqueue("a1 a2 a3 a4", { ms: 1 });
   scheduler.shortenTick();

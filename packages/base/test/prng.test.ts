@@ -39,8 +39,8 @@ describe("Prng", () => {
   test("each bit is set in about half of the words", () => {
     const drawn = words(new Prng(7), 20_000);
     for (let bit = 0; bit < 32; bit++) {
-      const share = drawn.filter((word) => ((word >>> bit) & 1) === 1).length / drawn.length;
-      expect(Math.abs(share - 0.5), `bit ${bit}`).toBeLessThan(0.02);
+      const fraction = drawn.filter((word) => ((word >>> bit) & 1) === 1).length / drawn.length;
+      expect(Math.abs(fraction - 0.5), `bit ${bit}`).toBeLessThan(0.02);
     }
   });
 });

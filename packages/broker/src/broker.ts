@@ -192,7 +192,7 @@ export class Broker {
     const logs = await ReplicaLogs.open(this.#options.directories, events, this.#components.clock);
     if (isFailure<ReplicaLogs>(logs)) return logs;
     this.#logs = logs;
-    this.#components.clock.restore(logs);
+    this.#components.clock.load(logs);
     this.#manager = this.#createManager(logs);
     this.#components.active.setVoters(logs.voters);
     this.#session = this.#createSession(logs, this.#manager);
@@ -290,7 +290,7 @@ export class Broker {
 
   /**
    * Performs a controlled shutdown. Waits up to `boundMs` for the controller to move all
-   * leaderships away, then stops and closes the log directories with a clean shutdown marker.
+   * leaderships away, then stops and closes the log directories with a clean shutdown flag.
    */
   async shutdown(boundMs: Millis = shutdownMsMax): Promise<void> {
     await this.#session?.shutdown(boundMs);

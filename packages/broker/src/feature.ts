@@ -10,7 +10,7 @@ import type { Partition } from "./replicas/partition.ts";
 import type { OperationSet } from "./requests/operation.ts";
 import type { RetentionHold } from "./retention-hold.ts";
 
-export type ReportedBudget = Pick<Budget, "used" | "total" | "usedByPrincipal" | "shareOf">;
+export type ReportedBudget = Pick<Budget, "used" | "total" | "usedByPrincipal" | "portionOf">;
 
 /**
  * What a part adds to a broker, and the events that it receives (docs/design/requests.md#features).

@@ -3,8 +3,8 @@
 
 // Shared limits. The listeners use these too.
 
-/** The share of a budget that one connection may use. */
-export const clientShare = 0.25;
+/** The fraction of a budget that one connection may use. */
+export const clientFraction = 0.25;
 /** The bytes that a connection may still use when other connections have exhausted a budget. */
 export const reservedBytes = 64 * 1024;
 /** The approximate memory of one pending append or result, apart from its records. */
@@ -63,8 +63,8 @@ export const limitLogIntervalMs = 10_000;
 
 // Produce
 
-/** The share of the produce budget that one connection may use. */
-export const produceCallerShare = 0.5;
+/** The fraction of the produce budget that one connection may use. */
+export const produceCallerFraction = 0.5;
 /**
  * Produce requests fail above this multiple of the budget, in case a listener ignores `canAccept`.
  */
@@ -84,8 +84,10 @@ export const produceRecordsMax = 1_000_000_000;
 export const producerReplayBytesMax = 64 * 1024 * 1024;
 /** Replaying one batch takes about as long as reading this many more bytes. */
 export const producerReplayOverheadBytes = 4096;
-/** A producer snapshot is delayed until its size is at most this share of the bytes to replay. */
-export const producerSnapshotShareMax = 0.1;
+/**
+ * A producer snapshot is delayed until its size is at most this fraction of the bytes to replay.
+ */
+export const producerSnapshotFractionMax = 0.1;
 /** A log's aborted transactions move from memory to disk when there are this many. */
 export const abortedPerStore = 1024;
 /** Above this number, a log's aborted transactions leave memory even if they are not on disk. */

@@ -1,6 +1,6 @@
 import { Budget } from "@sordini/base";
 import { expect, test } from "vitest";
-import { clientShare, pendingEntriesMax } from "../src/limits.ts";
+import { clientFraction, pendingEntriesMax } from "../src/limits.ts";
 import {
   admitCommand,
   brokerCommandLimits,
@@ -28,7 +28,7 @@ function newLimits(): CommandLimits {
 test("a connection with too many commands in flight is throttled, and others are not", async () => {
   const limits = newLimits();
   const names = Array.from({ length: 1000 }, (_, index) => `t${index}`);
-  for (let cost = 0; cost < pendingEntriesMax * clientShare; cost += 1000) {
+  for (let cost = 0; cost < pendingEntriesMax * clientFraction; cost += 1000) {
     void admitCommand(limits, pending({ names }, "greedy"), never);
   }
   expect(await admitCommand(limits, pending({}, "greedy"), never)).toMatchObject({

@@ -22,7 +22,7 @@ function restartAlone(before: ClusterTime["agreement"], downtimeMs: number) {
   };
   const start = (agreement: ClusterTime["agreement"]) => {
     const clock = new ClusterClock({ nodeId: 1, local, log });
-    clock.restore(store);
+    clock.load(store);
     heartbeat(clock, agreement);
     return clock;
   };

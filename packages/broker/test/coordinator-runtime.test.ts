@@ -314,17 +314,17 @@ test("concurrent lookups create the compacted internal topic once", async () => 
   expect(client.submit.mock.calls[0]?.[0].topics).toMatchObject([{ name: "__counters", configs }]);
 });
 
-test("a takeover restores many keys in several ticks, and serves only afterwards", async () => {
+test("a takeover rebuilds many keys in several ticks, and serves only afterwards", async () => {
   const keys = Array.from({ length: 2 * costPerTickMax + 1 }, (_, i) => `key-${i}`);
   using _keysOf = vi.spyOn(counterMachine, "keysOf").mockReturnValue(keys);
-  using restore = vi.spyOn(counterMachine, "restore");
+  using rebuild = vi.spyOn(counterMachine, "rebuild");
   using wakeAt = vi.spyOn(counterMachine, "wakeAt");
   const fixture = new Fixture();
   fixture.lead();
-  expect(restore).toHaveBeenCalledTimes(1);
+  expect(rebuild).toHaveBeenCalledTimes(1);
   expect(fixture.runtime.shards.get(0)?.isLoading).toBe(true);
   await fixture.time.settle();
   expect(fixture.effects).toEqual(["loaded 0 pending"]);
-  expect(restore.mock.calls.flatMap(([, restored]) => restored)).toEqual(keys);
+  expect(rebuild.mock.calls.flatMap(([, rebuilt]) => rebuilt)).toEqual(keys);
   expect(wakeAt.mock.calls.map(([, key]) => key)).toEqual(keys);
 });

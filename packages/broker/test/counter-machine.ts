@@ -45,7 +45,7 @@ export const counterMachine: StateMachine<CounterTypes> = {
   replay: (image, batches) => [...batches].reduce(replay, image),
   keysOf: ({ totals }) => Object.keys(totals),
   keyOf: ({ key }) => key,
-  restore: ({ image, watchers }, keys) => {
+  rebuild: ({ image, watchers }, keys) => {
     const others = Object.entries(watchers).filter(([key]) => !keys.includes(key));
     return { image, watchers: Object.fromEntries(others) };
   },

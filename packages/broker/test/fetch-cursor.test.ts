@@ -2,7 +2,7 @@ import type { PartitionRef } from "@sordini/metadata";
 import { isFailure, pendingBytesMax } from "@sordini/base";
 import { describe, expect, test } from "vitest";
 import type { CursorResult, FetchCursor, FetchPartition, FetchRound } from "../src/api.ts";
-import { clientShare, costPerTickMax, fetchCursorsMax } from "../src/limits.ts";
+import { clientFraction, costPerTickMax, fetchCursorsMax } from "../src/limits.ts";
 import { callerAt, callFrom, valuesOf } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
@@ -243,7 +243,7 @@ describe("a cursor", () => {
 describe("cursors are bounded", () => {
   test("a caller with too many cursors is refused, and others are not", async () => {
     const { cluster, open } = await start();
-    const cursors = Array.from({ length: fetchCursorsMax * clientShare }, () => open("greedy"));
+    const cursors = Array.from({ length: fetchCursorsMax * clientFraction }, () => open("greedy"));
     const refused = cluster.broker(1).api.openCursor(callerAt("greedy"));
     expect(refused).toMatchObject({ error: "THROTTLING_QUOTA_EXCEEDED" });
     open("other").close();
@@ -264,7 +264,7 @@ describe("cursors are bounded", () => {
     }
     await cluster.time.advance(1000);
     expect(responses.length * batch.length).toBeLessThanOrEqual(
-      pendingBytesMax * clientShare + 2 * batch.length,
+      pendingBytesMax * clientFraction + 2 * batch.length,
     );
     const modest = open("modest");
     modest.assign(fetchAt(at(0)));
@@ -285,7 +285,7 @@ describe("cursors are bounded", () => {
       begin(cursor);
     }
     await cluster.time.settle();
-    expect(reads()).toBe((pendingBytesMax * clientShare) / round.bytesMax);
+    expect(reads()).toBe((pendingBytesMax * clientFraction) / round.bytesMax);
   });
 
   // "sent" covers a paused consumer, which receives its response but requests no more.
@@ -316,7 +316,7 @@ test("a response counts towards the memory limit until it is sent, across rounds
   const cursor = open("greedy");
   cursor.assign(fetchAt(at(0)));
   const responses: number[] = [];
-  for (let count = 0; count < 2 + (pendingBytesMax * clientShare) / 900_000; count++) {
+  for (let count = 0; count < 2 + (pendingBytesMax * clientFraction) / 900_000; count++) {
     await cluster.at(1).produce(at(0), ["x".repeat(900_000)]);
   }
   const next = (): void =>
@@ -327,8 +327,8 @@ test("a response counts towards the memory limit until it is sent, across rounds
   next();
   await cluster.time.settle();
   const heldBytes = responses.reduce((sum, bytes) => sum + bytes, 0);
-  expect(heldBytes).toBeGreaterThanOrEqual(pendingBytesMax * clientShare);
-  expect(heldBytes - (responses.at(-1) ?? 0)).toBeLessThan(pendingBytesMax * clientShare);
+  expect(heldBytes).toBeGreaterThanOrEqual(pendingBytesMax * clientFraction);
+  expect(heldBytes - (responses.at(-1) ?? 0)).toBeLessThan(pendingBytesMax * clientFraction);
   const before = responses.length;
   cursor.sent(responses[0] as number);
   await cluster.time.settle();
@@ -340,7 +340,7 @@ test("the memory of batches is released if their partition then fails", async ()
   const { cluster, at, open } = await start();
   const cursor = open("greedy");
   const size = 900_000;
-  for (let i = 0; i * size <= pendingBytesMax * clientShare; i++) {
+  for (let i = 0; i * size <= pendingBytesMax * clientFraction; i++) {
     const name = `passing-${i}`;
     const passing = await cluster.topic(name);
     cursor.assign(fetchAt(passing));

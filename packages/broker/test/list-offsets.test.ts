@@ -2,7 +2,7 @@ import { createHook } from "node:async_hooks";
 import { describe, expect, test } from "vitest";
 import type { ListedOffset, PartitionFailure } from "../src/api.ts";
 import {
-  clientShare,
+  clientFraction,
   slowRequestsRunningMax,
   timeLookupRequestsMax,
   timeLookupsPerStepMax,
@@ -72,12 +72,12 @@ describe("timestamp lookups", () => {
 
   test("are throttled when too many are queued", async () => {
     const { responses, send, finish } = await slowLookups();
-    for (let i = 0; i < timeLookupRequestsMax * clientShare + 2; i++) send("greedy");
+    for (let i = 0; i < timeLookupRequestsMax * clientFraction + 2; i++) send("greedy");
     await finish();
     const refused = responses.filter(({ listed }) => "error" in listed[0]!);
     expect(refused).toHaveLength(2);
     expect(refused[0]?.listed).toMatchObject([{ error: "THROTTLING_QUOTA_EXCEEDED" }]);
-    expect(responses).toHaveLength(timeLookupRequestsMax * clientShare + 2);
+    expect(responses).toHaveLength(timeLookupRequestsMax * clientFraction + 2);
   });
 
   test("of large requests yield their slots to other requests", async () => {

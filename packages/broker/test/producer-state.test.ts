@@ -101,7 +101,7 @@ describe("at the bound of the producer state", () => {
     expect(logLines(cluster, "Expired idle producers early")).toHaveLength(1);
   });
 
-  test("a deleted topic frees its share", async () => {
+  test("a deleted topic frees its portion", async () => {
     const cluster = await TestCluster.start([1]);
     const [a, b] = [await cluster.topic("a"), await cluster.topic("b")];
     await configure(cluster, "sordini.producer.state.max.entries", 1);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { partitionPushBytesMax as bytes, replicationWindowBytesMax } from "../src/limits.ts";
 import { PushWindow } from "../src/replicate/push-window.ts";
 
-/** Sends a backlog over a link. Returns its share of the link, and the longest queue. */
+/** Sends a backlog over a link. Returns its portion of the link, and the longest queue. */
 function copy(link: { bytesPerMs: number; roundTripMs: number }, isUrgent = false) {
   const { bytesPerMs, roundTripMs } = link;
   let nowMs = 0;
@@ -21,7 +21,7 @@ function copy(link: { bytesPerMs: number; roundTripMs: number }, isUrgent = fals
     nowMs = acknowledgeAtMs[index] as number;
     window.onAcknowledged("orders-0", index + 1);
   }
-  return { share: (pushCount * bytes) / nowMs / bytesPerMs, longestQueueMs };
+  return { fraction: (pushCount * bytes) / nowMs / bytesPerMs, longestQueueMs };
 }
 
 test.each([
@@ -30,15 +30,15 @@ test.each([
   { bytesPerMs: 100_000, roundTripMs: 80 },
   { bytesPerMs: 1_000_000, roundTripMs: 5 },
 ])("a backlog fills a link without a long queue: %o", (link) => {
-  for (const { share, longestQueueMs } of [copy(link), copy(link, true)]) {
-    expect(share).toBeGreaterThan(0.9);
+  for (const { fraction, longestQueueMs } of [copy(link), copy(link, true)]) {
+    expect(fraction).toBeGreaterThan(0.9);
     expect(longestQueueMs).toBeLessThan(600);
   }
 });
 
 test("on a local network, only a backlog that competes with producers queues megabytes", () => {
   const link = { bytesPerMs: 200_000, roundTripMs: 1 };
-  expect(copy(link).share).toBeGreaterThan(0.9);
+  expect(copy(link).fraction).toBeGreaterThan(0.9);
   expect(copy(link).longestQueueMs).toBeLessThan(15);
   expect(copy(link, true).longestQueueMs).toBeGreaterThan(50);
 });

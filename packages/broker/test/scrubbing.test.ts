@@ -342,7 +342,7 @@ test.each([
   expect((await cluster.at(1).read(ref)).join("")).toBe(expected);
 });
 
-test("a salvaged leader restores a lost commit marker before it loads its producers", async () => {
+test("a salvaged leader recovers a lost commit marker before it loads its producers", async () => {
   const topic = await TransactionalTopic.start([1, 2], { "cleanup.policy": "compact" });
   const { cluster, ref } = topic;
   await topic.write(7, "a=1");

@@ -268,21 +268,24 @@ async function startWithRolledBackLeader(paddingCount = 0) {
   return { ...started, mover };
 }
 
-test.each([1, 3])("broker %i hides a restored value once an intact replica is back", async (id) => {
-  const { cluster, ref, mover, contents, rejoin } = await startWithRolledBackLeader();
-  mover.start(ref, [1, 3, 2]);
-  await cluster.time.until(() => cluster.state(ref).isr.includes(3));
-  await rejoin(2);
-  if (id === 3) cluster.killAndFence(1);
-  await cluster.time.advance(backoffMs);
-  expect(await contents(id)).toContain("gone=old");
-  expect(await cluster.at(id).fetch(ref)).toMatchObject({ error: "OFFSET_NOT_AVAILABLE" });
-  await cluster.time.advance(3 * backoffMs);
-  expect(await contents(id)).toEqual(["gone=null"]);
-  expect(await cluster.at(id).fetch(ref)).toMatchObject({ nextOffset: 2 });
-});
+test.each([1, 3])(
+  "broker %i hides a resurrected value once an intact replica is back",
+  async (id) => {
+    const { cluster, ref, mover, contents, rejoin } = await startWithRolledBackLeader();
+    mover.start(ref, [1, 3, 2]);
+    await cluster.time.until(() => cluster.state(ref).isr.includes(3));
+    await rejoin(2);
+    if (id === 3) cluster.killAndFence(1);
+    await cluster.time.advance(backoffMs);
+    expect(await contents(id)).toContain("gone=old");
+    expect(await cluster.at(id).fetch(ref)).toMatchObject({ error: "OFFSET_NOT_AVAILABLE" });
+    await cluster.time.advance(3 * backoffMs);
+    expect(await contents(id)).toEqual(["gone=null"]);
+    expect(await cluster.at(id).fetch(ref)).toMatchObject({ nextOffset: 2 });
+  },
+);
 
-test("a new replica drops a restored value whose tombstone its next leader lacks", async () => {
+test("a new replica drops a resurrected value whose tombstone its next leader lacks", async () => {
   const { cluster, ref, mover, contents, rejoin, logOf } = await startWithRolledBackLeader(20);
   await rejoin(2);
   mover.setRate(100);

@@ -24,7 +24,7 @@ async function quorum(): Promise<QuorumDescription> {
   return JSON.parse(stdout) as QuorumDescription;
 }
 
-test("replacing a controller that lost its disk restores fault tolerance (I14)", async () => {
+test("replacing a controller that lost its disk regains fault tolerance (I14)", async () => {
   await run("topic", "create", "before", "--replication-factor", "3");
   const { leaderId, voters } = await quorum();
   const [lost = 0, other = 0] = [1, 2, 3].filter((nodeId) => nodeId !== leaderId);

@@ -94,8 +94,8 @@ export const overdueProduceMs = 4_000;
 export const slowLinkBytesPerMs = 16;
 /** How much of one pause of the event loop counts towards a deadline. */
 export const countedPauseMsMax = 1_000;
-/** A batch expires with its oldest record, so it takes records for this share of the timeout. */
-export const batchSpanShare = 1 / 20;
+/** A batch expires with its oldest record, so it takes records for this fraction of the timeout. */
+export const batchSpanFraction = 1 / 20;
 /** How long a topic may acknowledge nothing before the memory of its waiting sends is limited. */
 export const stalledTopicMs = 5_000;
 /** The estimated memory of a waiting send, apart from its key, value and headers. */

@@ -260,7 +260,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
 
   position(topicPartition: TopicPartition): number | undefined {
     const { iteration, membership } = this.#running ?? {};
-    if (membership?.isLoop === false) return membership.claims.find(topicPartition)?.offset;
+    if (membership?.isLoop === false) return membership.ownerships.find(topicPartition)?.offset;
     return iteration?.find(topicPartition)?.position;
   }
 

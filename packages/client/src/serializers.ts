@@ -55,7 +55,7 @@ export function json<T = unknown>(): Serde<T>;
  * Returns a serde for JSON that is validated by a synchronous Standard Schema, such as one from
  * zod, Valibot or ArkType. Values are validated when sent, and validated and transformed when
  * received. You send the schema's input type and receive its output type. A Date or bigint needs a
- * schema that restores it, such as `z.coerce.date()`. A `z.strictObject` refuses unknown properties
+ * schema that revives it, such as `z.coerce.date()`. A `z.strictObject` refuses unknown properties
  * when sending, and drops them when receiving. Defaults are filled in when sending, and stored.
  */
 export function json<S extends StandardSchema>(schema: S): Serde<InputOf<S>, OutputOf<S>>;
@@ -112,19 +112,19 @@ const runner: SchemaRunner = {
 /** Returns the JSON of a value for which the schema's output is `sent`. */
 function encode(schema: StandardSchema, value: unknown, sent: unknown): string {
   if (isPlainJson(value)) return JSON.stringify(value);
-  // Any other value is read back once, to see whether the schema restores it.
-  const typesToRestore: string[] = [];
-  const mayBeRestored = (part: unknown) => {
-    typesToRestore.push(typeof part);
+  // Any other value is read back once, to see whether the schema revives it.
+  const typesToRevive: string[] = [];
+  const mayBeRevived = (part: unknown) => {
+    typesToRevive.push(typeof part);
     return typeof part === "bigint" || Number.isFinite(part) || hasToJson(part);
   };
-  refuseChange(findNonJson(value, mayBeRestored));
-  const text = typesToRestore.includes("bigint")
+  refuseChange(findNonJson(value, mayBeRevived));
+  const text = typesToRevive.includes("bigint")
     ? stringifyWithBigints(value)
     : JSON.stringify(value);
   const problem = "the value would not match its schema after a JSON round trip";
   const received = outputOf(read(schema, text), problem);
-  if (typesToRestore.length > 0) refuseChange(findChangedType(sent, received));
+  if (typesToRevive.length > 0) refuseChange(findChangedType(sent, received));
   return text;
 }
 

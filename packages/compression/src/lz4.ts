@@ -104,9 +104,9 @@ function readDescriptor(reader: ByteReader): Descriptor {
 
 /**
  * Returns the decompressed size of a block, which the format does not store. Allocating the frame's
- * maximum block size instead would let a few bytes claim 4 MiB. Throws MalformedError if the block
- * is truncated or a match starts outside it, so that this never depends on a library. Each sequence
- * has literals and then a match, except for the last one.
+ * maximum block size instead would let a few bytes declare 4 MiB. Throws MalformedError if the
+ * block is truncated or a match starts outside it, so that this never depends on a library. Each
+ * sequence has literals and then a match, except for the last one.
  */
 function measureBlock(
   block: Uint8Array,

@@ -2,7 +2,7 @@ import { Budget, type Failure, failure, pendingBytesMax, withoutPort } from "@so
 import type { OpaqueBatch, RecordsQuery, RecordsQueryResult } from "@sordini/records";
 import { InspectorThread } from "./inspector-thread.ts";
 import { queuedBatchesMax, queuedBatchesPerCallerMax } from "./limits.ts";
-import { addJob, createTimeShare, takeJob } from "./time-shares.ts";
+import { addJob, createTimePortion, takeJob } from "./time-portions.ts";
 
 /**
  * A worker thread and its queue. The thread handles one batch at a time, which bounds the memory
@@ -11,7 +11,7 @@ import { addJob, createTimeShare, takeJob } from "./time-shares.ts";
  */
 export class ThreadQueue {
   readonly #thread: InspectorThread;
-  readonly #jobs = createTimeShare<() => Promise<void>>();
+  readonly #jobs = createTimePortion<() => Promise<void>>();
   readonly #batches = new Budget({ total: queuedBatchesMax, perClient: queuedBatchesPerCallerMax });
   readonly #bytes = new Budget({ total: pendingBytesMax });
   #isBusy = false;

@@ -103,7 +103,7 @@ const costPerCompressedByte = { gzip: 2, zstd: 1, snappy: 1 / 2, lz4: 1 / 2 };
 const costPerDecompressedByte = 1 / 16;
 const compressionCost = 16 << 10;
 
-/** A header can claim any record count, but reading stops at the end of the bytes. */
+/** A header can declare any record count, but reading stops at the end of the bytes. */
 function readCostOf({ header, block }: OpaqueBatch): number {
   const { compression: codec, recordCount } = header;
   if (codec === "none") return Math.min(recordCount, block.length / recordBytesMin);

@@ -70,7 +70,7 @@ describe.each(codecs)("%s", (codec) => {
       outcome(() => decompress(codec, compressed.subarray(0, end)), bytes),
     );
     const wrong = outcomes.filter((found) => found !== "malformed");
-    // A xerial stream has no end marker, so its header alone is a valid empty stream.
+    // A xerial stream has no terminator, so its header alone is a valid empty stream.
     expect(wrong).toEqual(codec === "snappy" ? ["other bytes"] : []);
   });
 

@@ -63,14 +63,14 @@ export const groupSettings = {
     doc:
       "The maximum memory that a broker uses for the members, subscriptions and pending " +
       "transactional offsets of all groups that it coordinates. Once three quarters of a " +
-      "principal's share are in use, its new members and transactional offset commits have to " +
+      "principal's portion are in use, its new members and transactional offset commits have to " +
       "wait.",
   }),
   "sordini.group.offsets.max.bytes": clusterWide("536870912", {
     type: integer("long", { min: 1024 * 1024 }),
     doc:
       "The memory for committed offsets that all principals share on each broker. A " +
-      "principal that has used its share can update its offsets, but not add offsets or " +
+      "principal that has used its portion can update its offsets, but not add offsets or " +
       "groups. Anonymous clients count as one principal. The progress of share groups counts too.",
   }),
   "offset.metadata.max.bytes": clusterWide("4096", {

@@ -410,7 +410,7 @@ export class Controller {
   #machine(): StateMachine {
     return {
       apply: (entries) => this.#apply(entries),
-      restore: (payload, { index }) => this.#metadata.restore(payload, index),
+      loadSnapshot: (payload, { index }) => this.#metadata.loadSnapshot(payload, index),
       snapshot: () => this.#metadata.snapshot(),
       onLeading: () => this.#lead(),
       onFollowing: (leader) => this.#follow(leader),

@@ -20,7 +20,7 @@ export const newVoterWaitMs = 10_000;
  * The fraction of the caller's timeout that those waits may use, so that the caller receives the
  * reason for a refusal before it times out.
  */
-export const callerWaitShare = 0.8;
+export const callerWaitFraction = 0.8;
 /**
  * The limits of one part of a snapshot. Each part is encoded in its own event-loop tick, and is
  * typically 256 KiB and 3 ms of work.

@@ -44,7 +44,7 @@ export class MetadataState {
   }
 
   /** Replaces the image with the snapshot that was taken at `index`. */
-  restore(payload: Uint8Array, index: Offset): void {
+  loadSnapshot(payload: Uint8Array, index: Offset): void {
     this.#image = replayAll(emptyImage, decodeRecords(payload));
     this.#checkLevel();
     this.#applied = index;

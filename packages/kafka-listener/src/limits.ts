@@ -1,7 +1,7 @@
 // The limits of the Kafka listener. Shared limits are defined in `base` and `broker`.
 
 export {
-  clientShare,
+  clientFraction,
   metadataCatchUpMsMax,
   partitionsPerReaderMax,
   requestTimeoutMsMax,

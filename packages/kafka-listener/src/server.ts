@@ -41,7 +41,7 @@ export interface KafkaServerOptions extends Pick<LoginOptions, "checkIdentity"> 
 export function createRequestBudget(): Budget<object> {
   return new Budget({
     total: limits.inFlightPauseBytes,
-    perClient: limits.inFlightPauseBytes * limits.clientShare,
+    perClient: limits.inFlightPauseBytes * limits.clientFraction,
     reserved: limits.reservedBytes,
     eviction: {
       subject: "Requests in flight",
@@ -130,7 +130,7 @@ export class KafkaServer {
     const connection: Connection = new Connection({
       transport,
       budgets,
-      share: relayed?.share,
+      portion: relayed?.portion,
       requestBytesMax,
       admission,
       serve: (frame, pipelining) => {

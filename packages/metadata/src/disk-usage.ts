@@ -70,10 +70,10 @@ export class TargetSpace {
   }
 
   /**
-   * Claims the space for the replicas that `target` adds to a partition. Returns
-   * INVALID_REPLICA_ASSIGNMENT, and claims nothing, if one of their brokers is too full.
+   * Reserves the space for the replicas that `target` adds to a partition. Returns
+   * INVALID_REPLICA_ASSIGNMENT, and reserves nothing, if one of their brokers is too full.
    */
-  claim(state: PartitionState, target: readonly NodeId[]): Failure | null {
+  reserve(state: PartitionState, target: readonly NodeId[]): Failure | null {
     const added = target.filter((brokerId) => !state.replicas.includes(brokerId));
     const neededBytes = partitionBytes(this.#disks, state);
     for (const brokerId of added) {

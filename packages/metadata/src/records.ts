@@ -190,7 +190,7 @@ export interface Reassignment {
   readonly adding: readonly NodeId[];
   /** The replicas that are not in the target. They are removed when the move completes. */
   readonly removing: readonly NodeId[];
-  /** The assignment that a cancellation restores. A new target does not change it. */
+  /** The assignment that a cancellation reverts to. A new target does not change it. */
   readonly original: readonly NodeId[];
   /** Why the balancer started the move. It is absent if an operator chose the target. */
   readonly reason?: string;

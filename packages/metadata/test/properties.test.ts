@@ -40,9 +40,9 @@ describe("properties of random histories", () => {
         for (const record of steps.flatMap((step) => step.records)) {
           image = replay(image, record);
           const snapshot = imageToRecords(image);
-          const restored = snapshot.reduce(replay, emptyImage);
-          expect(imageToRecords(restored)).toEqual(snapshot);
-          expect(restored).toEqual(image);
+          const loaded = snapshot.reduce(replay, emptyImage);
+          expect(imageToRecords(loaded)).toEqual(snapshot);
+          expect(loaded).toEqual(image);
         }
       }),
       { numRuns: 40 },
@@ -54,8 +54,8 @@ describe("properties of random histories", () => {
       fc.property(history, (steps) => {
         const image = steps.at(-1)?.after ?? emptyImage;
         const bytes = encodeRecords(imageToRecords(image));
-        const restored = decodeRecords(bytes).reduce(replay, emptyImage);
-        expect(encodeRecords(imageToRecords(restored))).toEqual(bytes);
+        const loaded = decodeRecords(bytes).reduce(replay, emptyImage);
+        expect(encodeRecords(imageToRecords(loaded))).toEqual(bytes);
         for (const recordsMax of [1, 2, 7, 1_000]) {
           const parts = [...encodeImage(image, { recordsMax, bytesMax: 600 })];
           expect(joinBatches(parts)).toEqual(bytes);

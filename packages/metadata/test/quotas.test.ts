@@ -156,10 +156,10 @@ describe("with several entities", () => {
   ];
   const { image } = alter(emptyImage, ...entities.map((each) => alteration(each, { [key]: 1 })));
 
-  test("a snapshot restores every quota", () => {
-    const restored = replayAll(emptyImage, decodeRecords(encodeRecords(imageToRecords(image))));
-    expect(restored.quotas.size).toBe(entities.length);
-    expect(imageToRecords(restored)).toEqual(imageToRecords(image));
+  test("a snapshot keeps every quota", () => {
+    const loaded = replayAll(emptyImage, decodeRecords(encodeRecords(imageToRecords(image))));
+    expect(loaded.quotas.size).toBe(entities.length);
+    expect(imageToRecords(loaded)).toEqual(imageToRecords(image));
   });
 
   test.each<[QuotaFilterComponent[], boolean, number[]]>([

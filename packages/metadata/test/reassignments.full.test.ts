@@ -106,11 +106,11 @@ describe("a move", () => {
     expect(cluster.partition()).toMatchObject({ replicas: [1], isr: [1], leader: 1 });
   });
 
-  test("O7: is replaced by a new target, and a cancellation restores the first assignment", () => {
+  test("O7: is replaced by a new target, and cancelling reverts to the first assignment", () => {
     const cluster = new Cluster("create t assign=0:1,0", "move t-0 to=2,3", "move t-0 to=3,4");
     const reassignment = { adding: [3, 4], removing: [0, 1], original: [1, 0] };
     expect(cluster.partition()).toMatchObject({ replicas: [3, 4, 0, 1], reassignment });
-    cluster.do("restore", "move t-0");
+    cluster.do("reload", "move t-0");
     expect(cluster.partition().replicas).toEqual([1, 0]);
     expect(reassignmentsOf(cluster.image)).toEqual([]);
   });
@@ -266,7 +266,7 @@ describe("in random histories", () => {
     });
   });
 
-  test("O7: the original replicas stay the same until a cancellation restores them", () => {
+  test("O7: the original replicas stay the same until a cancellation reverts to them", () => {
     always((transition) => {
       const { was, now } = transition;
       if (now.reassignment === undefined && !isCancellation(transition)) return;

@@ -12,14 +12,14 @@ const tenant: PermissionChecks = {
   checkTopicId: () => null,
 };
 
-test.each(["true", null])("a tenant cannot set the restore marker to %s", (value) => {
+test.each(["true", null])("a tenant cannot set the restore flag to %s", (value) => {
   const changes = [{ resource: { type: "topic", name: "a" }, key, value }] as const;
   const command = { kind: "alterConfigs", changes, validateOnly: false } as const;
   const decision = alterConfigs.authorize(command, tenant);
   expect(decision).toMatchObject({ response: { results: [denial] } });
 });
 
-test("a tenant cannot create a topic with the restore marker", () => {
+test("a tenant cannot create a topic with the restore flag", () => {
   const plain = { name: "a", partitions: 1, replicationFactor: 1, assignments: [], configs: [] };
   const topics = [plain, { ...plain, name: "b", configs: [{ key, value: "true" }] }];
   const command = { kind: "createTopics", topics, validateOnly: false } as const;

@@ -90,8 +90,8 @@ test("a cluster with the most users refuses a new one, but not a new password", 
 });
 
 test("a snapshot keeps the credentials", () => {
-  const restored = fromSnapshot(withAlice);
-  expect(credentialsOf(restored.scram, "alice")).toEqual(credentialsOf(withAlice.scram, "alice"));
+  const loaded = fromSnapshot(withAlice);
+  expect(credentialsOf(loaded.scram, "alice")).toEqual(credentialsOf(withAlice.scram, "alice"));
 });
 
 const createInitialUsers = {

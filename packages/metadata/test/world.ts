@@ -251,7 +251,7 @@ const verbs: Readonly<Record<string, Verb>> = {
     return topic === undefined ? "no such topic" : renderTopic(topic).join("\n");
   },
   // Simulates a new node that loads the state from a snapshot.
-  restore(world) {
+  reload(world) {
     const records = imageToRecords(world.image);
     world.image = applyBatch(emptyImage, records).image;
     return `${records.length} records`;

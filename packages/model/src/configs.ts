@@ -9,7 +9,7 @@ export interface ConfigResource {
 export interface ConfigChange {
   readonly resource: ConfigResource;
   readonly key: string;
-  /** The new value, or null to restore the default. */
+  /** The new value, or null to revert to the default. */
   readonly value: string | null;
   /** For a list setting, adds or removes the items in `value` instead of replacing the list. */
   readonly items?: "append" | "subtract";

@@ -86,7 +86,7 @@ function withoutFrames(message: string) {
   return { name: "Error", message, stack: message, causes: [] };
 }
 
-/** Gives each section a share of the limit, so that a long stack cannot hide the root cause. */
+/** Gives each section a portion of the limit, so that a long stack cannot hide the root cause. */
 function joinWithinLimit(sections: readonly string[]): string {
   let remaining = errorLengthsMax.stack - sections.length;
   let lengthMax = remaining;

@@ -74,7 +74,7 @@ export interface AuditEvent {
    * is a change that timed out or lost its connection, and may have taken effect.
    */
   readonly result: "success" | "failure" | "denied" | "wouldDeny" | "unknown";
-  /** After a failed login, this is the name that the client claimed, or null if there was none. */
+  /** After a failed login, this is the name that the client declared, or null if there was none. */
   readonly principal: string | null;
   /** The client's `host:port`. */
   readonly address: string;

@@ -14,7 +14,7 @@ async function start() {
   };
 }
 
-test.each(["document", "marker"] as const)(
+test.each(["document", "summary"] as const)(
   "the newest backup has a problem for as long as its %s is missing",
   async (kind) => {
     const { store, time, backUp, settle, progressOf } = await start();

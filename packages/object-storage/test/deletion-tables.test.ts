@@ -57,7 +57,7 @@ const expired: BackupFacts = {
   retentionMs: 100,
   ownRetentionMs: 100,
   isRetentionSettled: false,
-  markerDelayMs: 10,
+  summaryDelayMs: 10,
 };
 
 const backupCases: Record<string, Partial<BackupFacts>[]> = {
@@ -65,7 +65,7 @@ const backupCases: Record<string, Partial<BackupFacts>[]> = {
   "it is within the retention": [{ retentionMs: 101 }],
   "a restore has pinned it": [{ isPinned: true }],
   "the retention may have been shortened by mistake": [{ ownRetentionMs: 101 }],
-  "its marker may still arrive": [{ state: "unfinished", ageMs: 110 }],
+  "its summary may still arrive": [{ state: "unfinished", ageMs: 110 }],
   "it is the newest": [{ state: "incomplete", successor: "none" }],
   "it may be the newest complete one": [
     { successor: "none" },

@@ -163,7 +163,7 @@ export class RestoreFixture {
     const state = { isDone: false };
     const run = async () => {
       await putDocument(ports, backupNamesOf(backup).document, backup);
-      await putDocument(ports, backupNamesOf(backup).marker, summaryOf(backup));
+      await putDocument(ports, backupNamesOf(backup).summary, summaryOf(backup));
       await runRestore(ports, await planRestore(ports, { clusterId: "old", ...request }), events);
     };
     const running = run();

@@ -23,7 +23,7 @@ async function portsWith(...backups: Partial<Backup>[]): Promise<RestorePorts> {
     const backup = { id, createdAtMs, clusterId: "old", topics: [topic], ...rest, ...fields };
     await putDocument(ports, `clusters/${backup.clusterId}`, {});
     await putDocument(ports, backupNamesOf(backup).document, backup);
-    await putDocument(ports, backupNamesOf(backup).marker, summaryOf(backup));
+    await putDocument(ports, backupNamesOf(backup).summary, summaryOf(backup));
   }
   const admin = {
     describeCluster: async () => ({ clusterId: "new", brokers: [{ mode: "active" }] }),

@@ -82,10 +82,10 @@ function jobRecord(id: string, offset: number, more: Partial<StoredJob> = {}) {
   return encodeRecord({ kind: "job", ...keyOf(id, offset), value });
 }
 
-function claimRecord(offsets: number[]) {
+function intentRecord(offsets: number[]) {
   const jobs = offsets.map((offset) => ({ dueMs: 1, offset }));
   const value = { partition: 0, producerId: 7, producerEpoch: 1, fromOffset: 0, jobs };
-  return encodeRecord({ kind: "claim", ...keyOf("0"), value });
+  return encodeRecord({ kind: "intent", ...keyOf("0"), value });
 }
 
 test.each([
@@ -94,7 +94,7 @@ test.each([
     epoch: 0,
     expected: ["schedule sordini.restored.1.0@1 ", "schedule r@1 @daily", "schedule a@5 "],
   },
-])("a claim is restored only if the backup lacks its batch ($epoch)", async (each) => {
+])("an intent is restored only if the backup lacks its batch ($epoch)", async (each) => {
   const f = new RestoreFixture();
   const producer = { id: 7, epoch: each.epoch, baseSequence: 0 };
   await f.addTopic(jobsTopicId, [{ key: null, value: new Uint8Array(1), producer }]);
@@ -103,7 +103,7 @@ test.each([
     jobRecord("r", 1, { cron: "@daily" }),
     encodeRecord({ kind: "timing", ...keyOf("r", 1), value: { dueMs: 1, nextDueMs: 20 } }),
     encodeRecord({ kind: "remembered", ...keyOf("a"), value: { untilMs: 99 } }),
-    claimRecord([0, 1]),
+    intentRecord([0, 1]),
     jobRecord("a", 5, { dueMs: 5 }),
   ]);
   const changes: string[] = [];
@@ -118,13 +118,13 @@ test.each([
   expect(changes).toEqual(["remember a@99 ", ...each.expected]);
 });
 
-test("a lost cancellation revives no job, and a claimed job is scheduled again", async () => {
+test("a lost cancellation revives no job, and an intent's job is scheduled again", async () => {
   const f = await fixtureWith("a");
   const topicId = jobsTopicId;
   await f.addTopic(topicId, []);
   await f.addTopic("__scheduled_records", [
-    jobRecord("claimed", 0),
-    claimRecord([0]),
+    jobRecord("begun", 0),
+    intentRecord([0]),
     jobRecord("cancelled", 2),
     encodeRecord({ kind: "job", ...keyOf("cancelled", 2), value: null }),
   ]);

@@ -9,7 +9,7 @@ import {
 import type { Rejection } from "./connections/stream-guard.ts";
 import type { CallingConnection } from "./gate.ts";
 import type { RegisteredMethod } from "./methods.ts";
-import type { NodeCall, PeerCheck } from "./node-claims.ts";
+import type { NodeCall, PeerCheck } from "./declared-nodes.ts";
 
 /** Returns null if `token` is this broker's secret for delegation, and otherwise the reason. */
 export type TokenCheck = (token: string, call: NodeCall) => string | null;
@@ -43,8 +43,8 @@ export function checkDelegation(
     if (user === undefined && token === undefined) return {};
     return denied("This method of this listener cannot be called on behalf of a user");
   }
-  const claim = { role: "broker", nodeId: null } as const;
-  const nodeCall = { identity, address, method: method.definition, claim };
+  const declared = { role: "broker", nodeId: null } as const;
+  const nodeCall = { identity, address, method: method.definition, declared };
   const refusal = checkPeer?.(nodeCall) ?? checkToken(String(token ?? ""), nodeCall);
   if (refusal !== null) return denied(refusal);
   const delegation = decodeDelegation(String(user ?? ""));

@@ -2,7 +2,7 @@ import { status } from "@grpc/grpc-js";
 import { type ConnectionIdentity, principalOf } from "@sordini/security";
 import type { Rejection } from "./connections/stream-guard.ts";
 import type { RegisteredMethod } from "./methods.ts";
-import { initialClaimOf, type PeerCheck } from "./node-claims.ts";
+import { initialDeclarationOf, type PeerCheck } from "./declared-nodes.ts";
 
 /** The facts about a connection that decide whether it may start a call. */
 export interface CallingConnection {
@@ -30,7 +30,7 @@ export function checkCall(
     identity,
     address,
     method: definition,
-    claim: initialClaimOf(definition),
+    declared: initialDeclarationOf(definition),
   });
   return refusal === null ? null : { code: status.PERMISSION_DENIED, details: refusal };
 }

@@ -2,7 +2,7 @@ export { type Budgets, createBudgets } from "./connections/budgets.ts";
 export type { TokenCheck } from "./delegation-gate.ts";
 export { InputGuard } from "./input-guard.ts";
 export { identify, type NodeIdentity, type NodeRole } from "./identify.ts";
-export type { PeerCheck } from "./node-claims.ts";
+export type { PeerCheck } from "./declared-nodes.ts";
 export type { ChannelTo, NodeAddress } from "./outgoing/channels.ts";
 export { createGrpcPeers, type GrpcPeers } from "./outgoing/grpc-peers.ts";
 export { probeTrust, type TrustProbe } from "./outgoing/probe-trust.ts";

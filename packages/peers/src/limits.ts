@@ -42,8 +42,8 @@ export const openedStreamBytes = 4 << 10;
 export const chunkOverheadBytes = 512;
 /** A chunk below this size is copied if it would keep at least as many other bytes alive. */
 export const pinnedBytesMin = 4 << 10;
-/** Larger chunks are copied while a stream retains this share more than its payload. */
-export const pinnedShareMax = 1 / 8;
+/** Larger chunks are copied while a stream retains this fraction more than its payload. */
+export const pinnedFractionMax = 1 / 8;
 /** A rejected stream whose status has not been sent within this time is reset. */
 export const statusMsMax = 1_000;
 

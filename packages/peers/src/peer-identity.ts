@@ -10,10 +10,10 @@ import {
 
 // Identifies the other end of a stream between nodes. The hello of every controller and follower,
 // and every broker registration, passes through here first (docs/design/requests.md#nodes). On a
-// secure listener, the gate has already checked the claimed id (node-claims.ts). The broker and the
-// controller then decide whether the metadata or the Raft log knows that peer.
+// secure listener, the gate has already checked the declared id (declared-nodes.ts). The broker and
+// the controller then decide whether the metadata or the Raft log knows that peer.
 
-/** The identity that a peer claims, and the node that it expects to reach. */
+/** The identity that a peer declares, and the node that it expects to reach. */
 export interface PeerHello {
   readonly clusterId: string;
   readonly nodeId: number;

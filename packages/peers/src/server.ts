@@ -22,7 +22,7 @@ import {
   messageBytesMax,
   relayService,
   type ServerStream,
-  shareKeyOf,
+  portionKeyOf,
   streamsPerConnectionMax,
 } from "./rpc/index.ts";
 import type { SaslSession } from "@sordini/security";
@@ -45,7 +45,7 @@ import {
   streamsPerPeerMax,
 } from "./limits.ts";
 import { type Audience, type RegisteredMethod, registrationOf } from "./methods.ts";
-import { guardClaims, type PeerCheck } from "./node-claims.ts";
+import { guardDeclaredNodes, type PeerCheck } from "./declared-nodes.ts";
 import { authenticationHandlers } from "./services/authentication.ts";
 
 // The server logs errors itself, so grpc-js must not print them a second time.
@@ -163,7 +163,10 @@ export class GrpcServer {
       const registered = registrationOf(method, audience);
       this.#methods.set(method.path, registered);
       const isChecked = registered.audience === "peers" && checkPeer !== null;
-      return [name, isChecked ? guardClaims(method, handlers[name], checkPeer) : handlers[name]];
+      return [
+        name,
+        isChecked ? guardDeclaredNodes(method, handlers[name], checkPeer) : handlers[name],
+      ];
     });
     const checked = Object.fromEntries(entries) as Handlers<Service>;
     const guarded = this.#inputGuard.guard(service, this.#closeOnError(service, checked));
@@ -219,7 +222,7 @@ export class GrpcServer {
     const caller = { identity, address: connection.address };
     const { delegation, rejection = null } = this.#decide({ method, headers }, caller);
     const client =
-      delegation === undefined ? connection : connection.shareOf(shareKeyOf(delegation));
+      delegation === undefined ? connection : connection.portionOf(portionKeyOf(delegation));
     const bypassesScheduler = isPeerCall && !isDelegated && rejection === null;
     const { received, unread, unaryCalls } = this.#budgets;
     const scheduleInput = (bytes: number, deliver: () => boolean): boolean =>

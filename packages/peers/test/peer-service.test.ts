@@ -69,10 +69,10 @@ test("calls and results cross the stream unchanged", async () => {
     { callId: 1, failure: null },
   ];
   const received: unknown[] = [];
-  const accept = (claimed: PeerHello, stream: CalleeStream): CalleeEvents => ({
+  const accept = (declared: PeerHello, stream: CalleeStream): CalleeEvents => ({
     onCalls: (calls) => {
       if (calls.length === 0) return;
-      received.push({ ...claimed }, ...calls);
+      received.push({ ...declared }, ...calls);
       stream.send(results);
     },
     onClosed: () => undefined,

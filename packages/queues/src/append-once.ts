@@ -1,4 +1,4 @@
-// The side of a partition's leader in the append of a claimed batch
+// The side of a partition's leader in the append of an intent's batch
 // (docs/design/queues.md#scheduler).
 
 import { type Failure, failure, isFailure, type Millis, type Offset } from "@sordini/base";
@@ -18,7 +18,7 @@ import type { PartitionRef } from "@sordini/metadata";
 import { type BatchHeader, iterateBatches, readBatchHeader } from "@sordini/records";
 import * as v from "valibot";
 
-export interface ClaimedBatch {
+export interface IntendedBatch {
   readonly partition: PartitionRef;
   readonly batch: Uint8Array;
   /** No copy of the batch lies below this offset. */
@@ -35,8 +35,8 @@ export type AppendOnceResult = CommittedBatch | Offset | Failure;
 
 type Host = ReplicaLookup & { readonly produce: ProducePath };
 
-export const appendClaimed = peerMethod<ClaimedBatch, CommittedBatch | Offset>({
-  name: "appendClaimed",
+export const appendIntended = peerMethod<IntendedBatch, CommittedBatch | Offset>({
+  name: "appendIntended",
   route: "stream",
   request: v.object({ partition: v.object(partitionFields), batch: bytes, fromOffset: quantity }),
   response: v.union([quantity, v.object({ baseOffset: v.nullable(quantity) })]),
@@ -49,13 +49,13 @@ const lagging = failure("REQUEST_TIMED_OUT", "The partition's replicas are laggi
 const uncommitted = failure("REQUEST_TIMED_OUT", "An earlier copy has not committed yet");
 
 /**
- * Appends a claimed batch unless the log has it. Each batch of a producer has a higher epoch, and
- * is claimed only after the previous one has committed. So the batch is stored exactly if the log
- * has its epoch or a later one.
+ * Appends an intent's batch unless the log has it. Each batch of a producer has a higher epoch, and
+ * gets its intent only after the previous one has committed. So the batch is stored exactly if the
+ * log has its epoch or a later one.
  */
 export async function appendOnce(
   host: Host,
-  { partition, batch, fromOffset }: ClaimedBatch,
+  { partition, batch, fromOffset }: IntendedBatch,
   timeoutMs: Millis,
 ): Promise<AppendOnceResult> {
   const leader = findLeaderReplica(host, { ...partition, leaderEpoch: -1 });
@@ -84,9 +84,9 @@ export async function appendOnce(
 }
 
 /** Calls the partition's leader until its search for an earlier copy has ended. */
-export async function sendClaimed(
-  leaders: { appendOnce(request: ClaimedBatch, timeoutMs: Millis): Promise<AppendOnceResult> },
-  request: ClaimedBatch,
+export async function sendIntended(
+  leaders: { appendOnce(request: IntendedBatch, timeoutMs: Millis): Promise<AppendOnceResult> },
+  request: IntendedBatch,
 ): Promise<CommittedBatch | Failure> {
   for (let { fromOffset } = request; ; ) {
     const result = await leaders.appendOnce({ ...request, fromOffset }, internalTimeoutMs);

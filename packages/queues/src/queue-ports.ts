@@ -1,6 +1,6 @@
 import type { Failure, Millis, Offset } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
-import type { AppendOnceResult, ClaimedBatch } from "./append-once.ts";
+import type { AppendOnceResult, IntendedBatch } from "./append-once.ts";
 
 export type { ShareStateStore } from "@sordini/broker/feature";
 export type {
@@ -15,8 +15,8 @@ export type {
 
 /** Makes one attempt to call the leader of a partition, which may be this broker. */
 export interface PartitionLeaders {
-  /** Appends a claimed batch, unless the partition has it already. */
-  appendOnce(request: ClaimedBatch, timeoutMs: Millis): Promise<AppendOnceResult>;
+  /** Appends an intent's batch, unless the partition has it already. */
+  appendOnce(request: IntendedBatch, timeoutMs: Millis): Promise<AppendOnceResult>;
   offsetsOf(partition: PartitionRef, timeoutMs: Millis): Promise<LogOffsets | Failure>;
 }
 

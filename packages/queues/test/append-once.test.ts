@@ -50,7 +50,7 @@ test("concurrent and late copies are dropped, also after the producer has expire
   expect([await append(2), leader.logEnd]).toEqual([[at(2)], 3]);
 });
 
-test("settings that became stricter after the claim do not block the partition", async () => {
+test("settings that became stricter after the intent do not block the partition", async () => {
   const { leader, append, set } = await start();
   await set("topic", "max.message.bytes", "100");
   await set("topic", "cleanup.policy", "compact");

@@ -19,7 +19,7 @@ import {
   recordBytesOf,
 } from "@sordini/records";
 import { expect, test, vi } from "vitest";
-import type { AppendOnceResult, ClaimedBatch } from "../src/append-once.ts";
+import type { AppendOnceResult, IntendedBatch } from "../src/append-once.ts";
 import { JobSender, type JobSenderOptions } from "../src/scheduler/job-sender.ts";
 import { WaitingJobs } from "../src/scheduler/waiting-jobs.ts";
 import { MemoryLog, VirtualTime } from "@sordini/broker/test-virtual-time";
@@ -50,7 +50,7 @@ function shardWith(content: Partial<JobContent>) {
   const run = (command: SchedulerCommand) => {
     const plan = schedulerMachine.plan(state, command, {
       nextOffset: 0,
-      share: { used: 0, limit: Infinity },
+      portion: { used: 0, limit: Infinity },
     });
     ({ state } = plan);
     return plan.batch?.records ?? [];
@@ -117,7 +117,7 @@ function start(content: Partial<JobContent> = {}, leaders = [0, 0, 0], shard = s
     warnings: new RateLimitedLogger({ log, now: () => 0, pauseMs: 0 }),
     leaders: {
       offsetsOf,
-      appendOnce: ({ partition, batch, fromOffset }: ClaimedBatch) => {
+      appendOnce: ({ partition, batch, fromOffset }: IntendedBatch) => {
         const header = readBatchHeader(batch, 0);
         stamps.push(`${header.producerId}/${header.producerEpoch}@${fromOffset}`);
         return append(`${partition.partition}:${valuesOf(batch)}`);
@@ -200,7 +200,7 @@ test.each([retriable, invalid])(
   },
 );
 
-test("a successor repeats a claim before later jobs, although partitions were added", async () => {
+test("a successor repeats an intent before later jobs, even if partitions were added", async () => {
   const first = start({ partition: -1, key: utf8Encode("k") }, [0]);
   await first.send("a");
   first.holdAppend();
@@ -217,16 +217,16 @@ test("each batch has a new epoch, and the last epoch is followed by a new produc
   expect(stamps).toEqual(["7/32766@3", "7/32767@3", "8/32766@3"]);
 });
 
-test.each(["partition", "shard"])("nothing is claimed while the %s fails", async (failing) => {
+test.each(["partition", "shard"])("no intent is stored while the %s fails", async (failing) => {
   const { send, offsetsOf, shard, batches, retried, waiting, time } = start();
   if (failing === "shard") shard.execute.mockResolvedValue(false);
   else offsetsOf.mockResolvedValue(retriable);
   await send("ab");
   expect(waiting.readyAtMs).toBeGreaterThan(time.monotonicMs());
-  expect([batches(), retried(), shard.schedule().claims.size]).toEqual(["", "ab", 0]);
+  expect([batches(), retried(), shard.schedule().intents.size]).toEqual(["", "ab", 0]);
 });
 
-test("a claim whose end could not be stored is tried again", async () => {
+test("an intent whose end could not be stored is tried again", async () => {
   const { send, holdAppend, shard, retry, delivered } = start();
   const end = holdAppend();
   await send("a");

@@ -90,7 +90,7 @@ function change(call: Call, kind: VoterChange["kind"]): void {
   call.cluster.input(hostOf(call), { kind, peer: { nodeId: Number(nodeId), directoryId } });
 }
 
-/** Builds a message that continues the host's log as a leader would, or claims a longer log. */
+/** Builds a message that continues the host's log as a leader would, or declares a longer log. */
 function forged({ state }: Host, kind: string, term: number): Message {
   assert(state !== null, "the receiver is down");
   const prev = state.log.last;

@@ -47,7 +47,7 @@ export function* iterateRecords(
 
 /** A record header. Headers keep their order, and their keys may repeat. */
 export interface HeaderView {
-  /** A key that is not UTF-8 is escaped, so `escapedBytesOf` restores it. */
+  /** A key that is not UTF-8 is escaped, so `escapedBytesOf` recovers it. */
   readonly key: string;
   readonly value: Uint8Array | null;
 }

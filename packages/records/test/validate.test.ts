@@ -238,7 +238,7 @@ describe("validateRecords", () => {
     expect(found?.message).toContain(message);
   });
 
-  test("rejects fewer records than the offsets they claim, as compaction leaves them", () => {
+  test("rejects fewer records than the offsets they declare, as compaction leaves them", () => {
     const gaps = { ...header, lastOffsetDelta: 4, nextOffset: 5 };
     const found = validateRecords(bytes.subarray(batchOverheadBytes), gaps);
     expect(found?.message).toBe("The batch has 2 records, but its last offset delta is 4");

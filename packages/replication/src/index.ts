@@ -25,5 +25,5 @@ export * from "./share/share-window.ts";
 export type { Delivery } from "./share/delivery.ts";
 export type { RecordRange } from "./share/unfinished-ranges.ts";
 export { pageSpanOf } from "./share/offset-sets.ts";
-export type { LetterClaim } from "./share/letter-claim.ts";
+export type { LetterIntent } from "./share/letter-intent.ts";
 export { only, WindowJobs } from "./share/window-jobs.ts";

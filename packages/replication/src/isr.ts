@@ -102,7 +102,7 @@ function isLagging(leader: Leader, follower: FollowerProgress, now: Millis): boo
  * - be attached in this leader epoch, with the broker epoch that the controller has registered;
  * - be neither fenced nor shutting down, and not degraded unless the ISR is too small without it;
  * - durably have all committed records and all records of earlier leader epochs;
- * - have dropped the records that the leader deleted, or an election would restore them (I43).
+ * - have dropped the records that the leader deleted, or an election would resurrect them (I43).
  */
 export function mayJoin(leader: Leader, follower: FollowerProgress): boolean {
   const { durableEnd } = follower;

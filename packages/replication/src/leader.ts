@@ -136,7 +136,7 @@ export function releaseHighWatermark(leader: Leader): LeaderOutput {
 }
 
 /** Raises the high watermark to an offset that was committed before this broker restarted. */
-export function highWatermarkRestored(leader: Leader, offset: Offset): LeaderOutput {
+export function highWatermarkLoaded(leader: Leader, offset: Offset): LeaderOutput {
   assert(offset <= leader.durableEnd, "I15: the high watermark must be within the log");
   if (offset <= leader.highWatermark) return leaderOutput(false);
   leader.highWatermark = offset;

@@ -146,7 +146,7 @@ export class ProducerTable {
   }
 
   /** Adds an entry of a snapshot. Call it in the snapshot's order, before the first `replay`. */
-  restore(entry: ProducerEntry): void {
+  load(entry: ProducerEntry): void {
     this.#entries.set(entry.producerId, packEntry(entry));
     if (entry.coordinatorEpoch !== -1) this.#hasCoordinatorEpochs = true;
   }

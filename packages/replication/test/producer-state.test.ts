@@ -47,9 +47,9 @@ function feed(table: ProducerTable, texts: string, nowMs = 0): string[] {
   });
 }
 
-function restored(snapshot: ProducerSnapshot | null): ProducerTable {
+function tableFrom(snapshot: ProducerSnapshot | null): ProducerTable {
   const table = new ProducerTable(snapshot?.end);
-  for (const entry of snapshot?.entries() ?? []) table.restore(entry);
+  for (const entry of snapshot?.entries() ?? []) table.load(entry);
   return table;
 }
 
@@ -141,7 +141,7 @@ describe("I28: the table is a function of the log", () => {
     const table = new ProducerTable();
     feed(table, "7/0:0-4", 1_000_000);
     const content = joinBytes([...encodeProducers(table.snapshot(), 1_000_300)]);
-    const loaded = restored(decodeProducers({ content, end: 5 }, 20));
+    const loaded = tableFrom(decodeProducers({ content, end: 5 }, 20));
     expect(loaded.get(7)).toMatchObject({ lastAppendMs: -280, lastTimestamp: 5 });
   });
 
@@ -152,11 +152,11 @@ describe("I28: the table is a function of the log", () => {
     expect(decodeProducers({ content, end: 5 }, 20)).toBeNull();
   });
 
-  test("arbitrary bytes are either refused or can be restored", () => {
+  test("arbitrary bytes are either refused or can be loaded", () => {
     const withHeader = (bytes: Uint8Array) => joinBytes([Uint8Array.of(2, 0, 0, 0, 1), bytes]);
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200, size: "max" }).map(withHeader), (content) => {
-        expect(restored(decodeProducers({ content, end: 5 }, 0)).size).toBeLessThanOrEqual(1);
+        expect(tableFrom(decodeProducers({ content, end: 5 }, 0)).size).toBeLessThanOrEqual(1);
       }),
     );
   });
@@ -200,7 +200,7 @@ describe("I28: the table is a function of the log", () => {
         const first = new ProducerTable();
         for (const one of batches.slice(0, split)) first.replay(one, 0);
         const content = joinBytes([...encodeProducers(first.snapshot(), 0)]);
-        const second = restored(decodeProducers({ content, end: first.end }, 0));
+        const second = tableFrom(decodeProducers({ content, end: first.end }, 0));
         for (const one of batches.slice(split)) second.replay(one, 0);
         expect(second.end).toBe(full.end);
         expect([...second.snapshot().entries()]).toEqual([...full.snapshot().entries()]);

@@ -44,9 +44,9 @@ function encoded(snapshot: ProducerSnapshot): Uint8Array {
   return joinBytes([...encodeProducers(snapshot, 0)]);
 }
 
-function restored(snapshot: ProducerSnapshot | null): ProducerTable {
+function tableFrom(snapshot: ProducerSnapshot | null): ProducerTable {
   const table = new ProducerTable(snapshot?.end, snapshot?.transactions());
-  for (const entry of snapshot?.entries() ?? []) table.restore(entry);
+  for (const entry of snapshot?.entries() ?? []) table.load(entry);
   return table;
 }
 
@@ -117,7 +117,7 @@ describe("the transactions of a log", () => {
       const expected = encoded(live.snapshot());
       live.transactions.aborted.removeBelow(Infinity);
       const decoded = decodeProducers({ content: encoded(snapshot), end: snapshot.end }, 0);
-      const loaded = replayed(log.slice(split), restored(decoded));
+      const loaded = replayed(log.slice(split), tableFrom(decoded));
       expect(encoded(loaded.snapshot())).toEqual(expected);
       expect([...loaded.snapshot().entries()]).toEqual([...live.snapshot().entries()]);
       expect(loaded.transactions.aborted.overlapping(everything)).toEqual(abortedIn(log));
@@ -137,7 +137,7 @@ describe("the transactions of a log", () => {
     expect(Math.max(...chunks.map(({ length }) => length))).toBeLessThanOrEqual(1 << 20);
     const content = joinBytes(chunks);
     expect(content.length).toBeLessThan(32 * 40_000 + 200);
-    const { transactions } = restored(decodeProducers({ content, end: table.end }, 0));
+    const { transactions } = tableFrom(decodeProducers({ content, end: table.end }, 0));
     expect(transactions.aborted.overlapping({ from: 79_998, to: 79_999 })).toEqual([
       { producerId: 1, firstOffset: 79_998, markerOffset: 79_999 },
     ]);

@@ -13,13 +13,13 @@ function write(jobs: WindowJobs, next: number, pages: SharePage[] = []) {
   return jobs.amend({ progress: { start: next, next, counts }, pages });
 }
 
-test("a set of offsets is restored from its pages, and an invalid page is refused", () => {
+test("a set of offsets is loaded from its pages, and an invalid page is refused", () => {
   const sets = new OffsetSets([]);
   for (const offset of [2 ** 40, 0, 7, 1_023, 1_024, 1_025]) sets.add("a", offset);
   expect(sets.delete("a", { from: 1_023, to: 1_025 })).toBe(2);
-  const restored = new OffsetSets(sets.takeChanged());
-  expect([...restored.within("a", all)]).toEqual([0, 7, 1_025, 2 ** 40]);
-  expect(restored.last("a")).toBe(2 ** 40);
+  const loaded = new OffsetSets(sets.takeChanged());
+  expect([...loaded.within("a", all)]).toEqual([0, 7, 1_025, 2 ** 40]);
+  expect(loaded.last("a")).toBe(2 ** 40);
   const page = { index: firstSetPage, content: Uint8Array.of(2, 0, 1) };
   expect(() => new OffsetSets([page])).toThrow("invalid bitmap");
 });
@@ -49,13 +49,13 @@ test("a retried job becomes the first unfinished one, and its page is written fi
   ]);
 });
 
-test("a claim of letters is restored, unless the log has lost one of its jobs", () => {
+test("an intent to append letters is loaded, unless the log has lost one of its jobs", () => {
   const jobs = new WindowJobs(new UnfinishedRanges(), [], 9_000);
   const ids = { topicId: "a", queueTopicId: "b", producerId: 2 ** 40, producerEpoch: 3 };
-  jobs.letterClaim = { ...log, ...ids, fromOffset: 20, hasCopies: true, offsets: [0, 2_000] };
+  jobs.letterIntent = { ...log, ...ids, fromOffset: 20, hasCopies: true, offsets: [0, 2_000] };
   const { pages } = write(jobs, 9_000);
   const load = (end: number) => new WindowJobs(new UnfinishedRanges(), pages, end);
-  expect(load(2_001).letterClaim).toEqual(jobs.letterClaim);
+  expect(load(2_001).letterIntent).toEqual(jobs.letterIntent);
   expect(write(load(2_000), 2_000).pages).toMatchObject([{ content: new Uint8Array() }]);
 });
 

@@ -6,7 +6,7 @@ import { type CertifiedNode, type ConnectionIdentity, principalOf } from "./iden
 // login is never enough, because clients have those too.
 
 /** What a call says about the node at the other end. Null matches any role or id. */
-export interface NodeClaim {
+export interface DeclaredNode {
   readonly role: CertifiedNode["roles"][number] | null;
   readonly nodeId: NodeId | null;
 }
@@ -29,9 +29,9 @@ export interface NodeCaller {
 }
 
 /**
- * Checks that the caller may act as the claimed node. The first rule that applies decides:
+ * Checks that the caller may act as the declared node. The first rule that applies decides:
  *
- * 1. A certificate that names a node must name the claimed id and role.
+ * 1. A certificate that names a node must name the declared id and role.
  * 2. A login with the nodes' own secret passes, and so does a node's call to itself.
  * 3. A principal of the policy passes.
  * 4. Unless the policy is strict, a caller that Kafka would accept passes, even an anonymous one.
@@ -40,7 +40,7 @@ export interface NodeCaller {
  */
 export function checkCallingNode(
   { identity, address }: { readonly identity: ConnectionIdentity; readonly address: string },
-  claim: NodeClaim,
+  declared: DeclaredNode,
   policy: NodePolicy,
 ): string | null {
   const { isEncrypted, certificate, sasl } = identity;
@@ -48,7 +48,7 @@ export function checkCallingNode(
   if (sasl !== null && sasl.login === null) {
     return "The caller has not logged in. Give all nodes the same protocol for this listener.";
   }
-  if (certificate?.node) return checkCertifiedNode(certificate.node, claim);
+  if (certificate?.node) return checkCertifiedNode(certificate.node, declared);
   if (sasl?.login?.isNode || identity.isOwnNode) return null;
   // This avoids `principalOf`, because super.users often lists User:ANONYMOUS.
   const principal = sasl?.login?.principal ?? certificate?.principal;
@@ -73,7 +73,7 @@ export function checkCallingNode(
  */
 export function checkCalledNode(
   found: CertifiedNode | null,
-  expected: NodeClaim,
+  expected: DeclaredNode,
   { mustNameNode }: { readonly mustNameNode: boolean },
 ): string | null {
   if (found !== null) return checkCertifiedNode(found, expected);
@@ -85,9 +85,11 @@ export function checkCalledNode(
   );
 }
 
-/** Returns null if the certificate allows the claim, and otherwise the reason, with the fix. */
-export function checkCertifiedNode(node: CertifiedNode, claim: NodeClaim): string | null {
-  const { nodeId, role } = claim;
+/**
+ * Returns null if the certificate allows the declared node, and otherwise the reason, with the fix.
+ */
+export function checkCertifiedNode(node: CertifiedNode, declared: DeclaredNode): string | null {
+  const { nodeId, role } = declared;
   if (nodeId !== null && node.additionalBrokerIds?.includes(nodeId) === true) {
     if (role !== "controller") return null;
     return `The certificate names node ${nodeId} only as a broker. Give a controller its own.`;

@@ -5,14 +5,14 @@ import {
   checkCallingNode,
   type ConnectionIdentity,
   defaultNodePrincipals,
-  type NodeClaim,
+  type DeclaredNode,
   plaintextIdentity,
   type SaslLogin,
   type SaslSession,
 } from "../src/index.ts";
 
-const anyNode: NodeClaim = { role: null, nodeId: null };
-const broker1: NodeClaim = { role: "broker", nodeId: 1 };
+const anyNode: DeclaredNode = { role: null, nodeId: null };
+const broker1: DeclaredNode = { role: "broker", nodeId: 1 };
 const certifiedBroker1: CertifiedNode = { nodeId: 1, roles: ["broker"] };
 const encrypted = { ...plaintextIdentity, isEncrypted: true };
 
@@ -28,9 +28,9 @@ function from(identity: ConnectionIdentity) {
   return { identity, address: "10.0.0.1:5000" };
 }
 
-function check(identity: ConnectionIdentity, claim: NodeClaim, principals: string[] = []) {
+function check(identity: ConnectionIdentity, declared: DeclaredNode, principals: string[] = []) {
   const policy = { principals: new Set(principals), acceptsPlaintext: false };
-  return checkCallingNode(from(identity), claim, policy);
+  return checkCallingNode(from(identity), declared, policy);
 }
 
 describe("a caller whose certificate names a node", () => {
@@ -41,7 +41,7 @@ describe("a caller whose certificate names a node", () => {
     expect(check(identity, anyNode)).toBeNull();
   });
 
-  test("cannot claim another id or role", () => {
+  test("cannot declare another id or role", () => {
     expect(check(identity, { role: "broker", nodeId: 2 })).toContain("names node 1, not node 2");
     expect(check(identity, { role: "controller", nodeId: 1 })).toContain("lacks the controller");
   });

@@ -35,7 +35,7 @@ import type { ServerConfig } from "./config/server-config.ts";
 import type { ConfigWarnings } from "./config-warnings.ts";
 import {
   clientLimitsOf,
-  descriptorSharesOf,
+  descriptorPortionsOf,
   type ListenerContext,
 } from "./connections/listener-context.ts";
 import { LazyUserClients } from "./delegation/lazy-user-clients.ts";
@@ -355,7 +355,7 @@ async function openDirectory(
     events,
     config: logDefaults(config),
     limits: {
-      openFilesMax: descriptorSharesOf(config).openFilesMax,
+      openFilesMax: descriptorPortionsOf(config).openFilesMax,
       segmentBytesMax: segmentBytesMaxOn(space?.totalBytes ?? 0),
       tailBytesMax: Math.min(defaultLimits.tailBytesMax, Math.floor(memoryLimitBytes() / 16)),
     },

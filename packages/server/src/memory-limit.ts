@@ -17,21 +17,21 @@ const supervisorBytes = 96 << 20;
 /** The number of brokers that share the cgroup of this process. */
 let sharingCount = 1;
 
-/** Makes `memoryLimitBytes` return one broker's share. Call it before any budget is computed. */
-export function shareMemoryLimit(brokerCount: number): void {
+/** Makes `memoryLimitBytes` return one broker's portion. Call it before any budget is computed. */
+export function divideMemoryLimit(brokerCount: number): void {
   sharingCount = brokerCount;
 }
 
 /**
- * Returns this process's share of the cgroup memory limit. Without a limit, the result is Infinity
- * or very large.
+ * Returns this process's portion of the cgroup memory limit. Without a limit, the result is
+ * Infinity or very large.
  */
 export function memoryLimitBytes(): number {
-  return memoryShareBytes(sharingCount);
+  return memoryPortionBytes(sharingCount);
 }
 
 /** Returns the memory that each of a server's brokers may use. */
-export function memoryShareBytes(
+export function memoryPortionBytes(
   brokerCount: number,
   limitBytes = process.constrainedMemory() || Number.POSITIVE_INFINITY,
 ): number {

@@ -11,7 +11,7 @@ import {
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import { NodeFiles } from "./files-node.ts";
 import { systemCrc32c } from "./ports/crc.ts";
-import { descriptorShares } from "./ports/descriptors.ts";
+import { descriptorPortions } from "./ports/descriptors.ts";
 import { systemRng } from "./ports/random.ts";
 
 /** These values are never used because offline tools do not append. */
@@ -63,6 +63,6 @@ export async function openLogsOffline(
     config,
     keepsShutdownState: true,
     ...(isLocked ? { lock: { release: async () => undefined } } : {}),
-    limits: { openFilesMax: Math.ceil(descriptorShares().openFilesMax / directoryCount) },
+    limits: { openFilesMax: Math.ceil(descriptorPortions().openFilesMax / directoryCount) },
   });
 }

@@ -12,7 +12,7 @@ import { ConfigWarnings } from "./config-warnings.ts";
 import { scheduleCompileCacheFlush } from "./flush-compile-cache.ts";
 import { startHeartbeatFile } from "./heartbeat-file.ts";
 import type { HttpListener } from "./http/http-listener.ts";
-import { collectWithinLimit, shareMemoryLimit } from "./memory-limit.ts";
+import { collectWithinLimit, divideMemoryLimit } from "./memory-limit.ts";
 import { tuneProcess } from "./node-flags.ts";
 import { isOperatorError } from "./operator-error.ts";
 import { loadKeepingStrictness } from "./peers/required-security.ts";
@@ -117,7 +117,7 @@ async function runSupervisor(
  */
 async function runNode(node: Omit<ServerRun, "http">): Promise<string | null> {
   const { config, log, stop } = node;
-  shareMemoryLimit(config.number("sordini.broker.count"));
+  divideMemoryLimit(config.number("sordini.broker.count"));
   collectWithinLimit();
   const http = await openHttpListener(config, log);
   const run = () => runOnce({ ...node, http });

@@ -115,7 +115,7 @@ describe("a lock across processes", () => {
     expect(await fs.readdir(directory)).toEqual([".lock"]);
   });
 
-  test("a claim whose process id has been reused does not block the lock", async () => {
+  test("a pid file whose process id has been reused does not block the lock", async () => {
     const { files, directory } = await emptyDirectory();
     await fs.writeFile(path.join(directory, `.lock-${process.ppid}-1`), "");
     const lock = await files.lock(directory);

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { collectWithinLimit, memoryShareBytes, scaledToLimit } from "../src/memory-limit.ts";
+import { collectWithinLimit, memoryPortionBytes, scaledToLimit } from "../src/memory-limit.ts";
 
 // These tests cover only the policy. `npm run chaos:docker` tests it in a real container.
 
@@ -33,8 +33,8 @@ test("a budget shrinks with a memory limit below 1 GiB, and never grows", () => 
   expect(limits.map((limit) => scaledToLimit(64, limit))).toEqual([16, 64, 64]);
 });
 
-test("several brokers divide the limit after the supervisor's share is subtracted", () => {
-  const shareMiB = (count: number) => memoryShareBytes(count, 1 << 30) / 2 ** 20;
-  expect([1, 2, 4].map(shareMiB)).toEqual([1024, 464, 232]);
-  expect(memoryShareBytes(4, Number.POSITIVE_INFINITY)).toBe(Number.POSITIVE_INFINITY);
+test("several brokers divide the limit after the supervisor's portion is subtracted", () => {
+  const portionMiB = (count: number) => memoryPortionBytes(count, 1 << 30) / 2 ** 20;
+  expect([1, 2, 4].map(portionMiB)).toEqual([1024, 464, 232]);
+  expect(memoryPortionBytes(4, Number.POSITIVE_INFINITY)).toBe(Number.POSITIVE_INFINITY);
 });

@@ -13,7 +13,7 @@ const program = `
   console.log(JSON.stringify({ isCompiled, hasSameFlags: cachedDataVersionTag() === before }));
 `;
 
-test("preloadBuiltins uses the precompiled modules and then restores the flags", () => {
+test("preloadBuiltins uses the precompiled modules and then reverts the flags", () => {
   const args = [...serverNodeFlags, "--expose-internals", "--no-warnings", "-e", program];
   const options = { cwd: join(import.meta.dirname, ".."), encoding: "utf8" } as const;
   const output: unknown = JSON.parse(execFileSync(process.execPath, args, options));

@@ -85,8 +85,8 @@ test("a forged leader cannot delete a topic", async () => {
     ...({ kind: "append", term: 1_000, prev: { index: 0, term: 0 }, commit: 1, round: 0 } as const),
     entries: [{ index: 1, term: 1_000, body: { kind: "records", payload } }],
   };
-  for (const claimedId of [9, 1, 2, 3]) {
-    const raft = forgedRaftTransport(claimedId);
+  for (const declaredId of [9, 1, 2, 3]) {
+    const raft = forgedRaftTransport(declaredId);
     for (const to of [1, 2, 3]) {
       const bytes = (directoryId: string | null) =>
         encodeMessage({ to: { nodeId: to, directoryId }, message });

@@ -25,7 +25,7 @@ export interface LogIntegrity {
   /** True if `sordini log repair` has dropped records, until `acceptLosses` is called. */
   readonly isSalvaged: boolean;
   /**
-   * Durably restores the dropped records of a salvaged log, as far as the sources have them. The
+   * Durably recovers the dropped records of a salvaged log, as far as the sources have them. The
    * log must not be in use yet. Rejects on a storage error.
    */
   fillHoles(sources: readonly RangeSource[]): Promise<void>;

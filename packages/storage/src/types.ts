@@ -430,7 +430,7 @@ export interface LogDirectory {
    * vanished without a trace. It is null if the directory's list of logs is known to be complete.
    */
   readonly inventoryLoss: string | null;
-  /** False if the previous process did not write the clean-shutdown marker (I25). */
+  /** False if the previous process did not write the clean-shutdown flag (I25). */
   readonly wasCleanShutdown: boolean;
   /** The bytes that were appended to any log but not yet written. It drives backpressure. */
   readonly queuedBytes: number;
@@ -492,7 +492,7 @@ export interface LogDirectory {
   /** Resolves once everything appended so far is durable. Rejects with DirectoryOfflineError. */
   flush(): Promise<void>;
   /**
-   * Flushes the logs, writes the clean-shutdown marker, closes all files and releases the lock.
+   * Flushes the logs, writes the clean-shutdown flag, closes all files and releases the lock.
    * Further calls wait for the same shutdown.
    */
   close(): Promise<void>;

@@ -86,7 +86,7 @@ function haltAt(files: MemoryFiles, kind: string, name: string): Promise<void> {
 test("a swap that recovery finds unsynced survives a power loss in recovery", async () => {
   for (let seed = 1; seed <= 30; seed++) {
     const { files, opened } = await dirtyLog();
-    await opened.directory.close(); // The journal can then no longer restore the sources.
+    await opened.directory.close(); // The journal can then no longer recover the sources.
     const { directory } = await openUntailed(files, new TestClock());
     const log = directory.get(logId(0)) as PartitionLog;
     log.reconfigure({ ...log.config, compaction });

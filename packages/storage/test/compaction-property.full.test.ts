@@ -20,7 +20,7 @@ type Step =
   | { readonly kind: "append"; readonly records: readonly Keyed[] }
   | {
       readonly kind: "clean";
-      readonly share: number;
+      readonly fraction: number;
       readonly mapBytesMax: number;
       readonly stepsMax: number;
     }
@@ -40,7 +40,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
     weight: 2,
     arbitrary: fc.record({
       kind: fc.constant("clean" as const),
-      share: fc.double({ min: 0, max: 1, noNaN: true }),
+      fraction: fc.double({ min: 0, max: 1, noNaN: true }),
       mapBytesMax: fc.constantFrom(60, 100, 1 << 16),
       stepsMax: fc.oneof(fc.nat(12), fc.constant(1_000_000)),
     }),
@@ -62,7 +62,7 @@ test("compaction keeps the latest value of each key and changes no record", asyn
         written.push(...each.records.map(([name, value]) => ({ name, value })));
       } else {
         await world.directory.flush();
-        committed = Math.max(committed, Math.floor(log.logEnd * each.share));
+        committed = Math.max(committed, Math.floor(log.logEnd * each.fraction));
         let stepsLeft = each.stepsMax;
         const pace = () => Promise.resolve(--stepsLeft > 0);
         const { mapBytesMax } = each;

@@ -88,7 +88,7 @@ describe("on a full disk", () => {
     expect(await readAll(log)).toEqual(kept);
   });
 
-  test("the markers of a deletion do not affect what the next process writes", async () => {
+  test("the files of a deletion do not affect what the next process writes", async () => {
     const { files, opened, log } = await fullLog();
     files.onOperation = undefined;
     await log.raiseLogStart(30);

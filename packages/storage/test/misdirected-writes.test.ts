@@ -116,7 +116,7 @@ test("neither compaction nor a truncation gives a replaced batch a new checksum"
   expect(await verify(truncated.log)).toEqual([]);
 });
 
-test("a repair that rewrites the segment also restores the replaced batches", async () => {
+test("a repair that rewrites the segment also recovers the replaced batches", async () => {
   const { log, misdirect, tear } = await replica({ compaction });
   tear(1);
   tear(2);

@@ -137,9 +137,9 @@ test("a timestamp lookup finds each batch", async () => {
 });
 
 test("a truncation keeps the batches that end at or before its offset", async () => {
-  const check = async (layout: readonly Sparse[], share: number): Promise<void> => {
+  const check = async (layout: readonly Sparse[], fraction: number): Promise<void> => {
     const { files, world, log, batches } = await filled(layout);
-    const offset = Math.floor(log.logEnd * share);
+    const offset = Math.floor(log.logEnd * fraction);
     const kept = batches.filter((batch) => nextOffsetAt(batch, 0) <= offset);
     await log.truncateTo(offset);
     expect(log.logEnd).toBe(kept.length === 0 ? 0 : nextOffsetAt(kept.at(-1)!, 0));
@@ -151,8 +151,8 @@ test("a truncation keeps the batches that end at or before its offset", async ()
       expect(each.epochs.entries).toEqual(log.epochs.entries);
     }
   };
-  const share = fc.double({ min: 0, max: 0.999, noNaN: true });
-  await fc.assert(fc.asyncProperty(sparseLog, share, check), {
+  const fraction = fc.double({ min: 0, max: 0.999, noNaN: true });
+  await fc.assert(fc.asyncProperty(sparseLog, fraction, check), {
     numRuns: 35 * inject("runsFactor"),
   });
 });

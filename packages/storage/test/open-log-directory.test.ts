@@ -157,7 +157,7 @@ test("a second close waits for the first one (I25)", async () => {
 });
 
 // The simulator found this when a corrupt replica was replaced during a shutdown. The new log was
-// journaled after the final checkpoint, whose marker makes the next start skip the journal.
+// journaled after the final checkpoint, whose flag makes the next start skip the journal.
 test("a log created at any point of a shutdown is either kept or refused (I13)", async () => {
   const outcomes = new Set<string>();
   for (let k = 1; k <= 12; k++) {
@@ -181,7 +181,7 @@ test("a log created at any point of a shutdown is either kept or refused (I13)",
   expect([...outcomes]).toContain("refused");
 });
 
-test("without the marker the shutdown was not clean", async () => {
+test("without the flag the shutdown was not clean", async () => {
   const files = memoryFiles();
   const opened = await openOn(files);
   appendMany(await createLog(opened, logId(0)), 3);

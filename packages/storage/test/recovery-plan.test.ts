@@ -2,7 +2,7 @@ import { EpochHistory } from "@sordini/base";
 import { expect, test } from "vitest";
 import type { ReadEntry } from "../src/journal/journal-format.ts";
 import { emptyLogState, type LogState } from "../src/journal/log-state.ts";
-import { planRecovery, withMarkedDeletion } from "../src/recovery/recovery-plan.ts";
+import { planRecovery, withRecordedDeletion } from "../src/recovery/recovery-plan.ts";
 import { logId } from "./world.ts";
 
 const id = logId(0);
@@ -115,20 +115,20 @@ test("a corrupt log keeps its segments", () => {
 test("a deletion on a full disk raises the log start, and its state supersedes the journal", () => {
   const plan = planOf([append(20)]).logs[0]!;
   const state = stateOf(30);
-  expect(withMarkedDeletion(plan, undefined)).toBe(plan);
-  expect(withMarkedDeletion(plan, { logStart: 10, state: null })).toEqual({
+  expect(withRecordedDeletion(plan, undefined)).toBe(plan);
+  expect(withRecordedDeletion(plan, { logStart: 10, state: null })).toEqual({
     ...plan,
     logStart: 10,
   });
-  expect(withMarkedDeletion(plan, { logStart: 10, state })).toEqual({
+  expect(withRecordedDeletion(plan, { logStart: 10, state })).toEqual({
     ...unchanged,
     state,
     logStart: 10,
   });
 });
 
-test("a corrupt marker makes its log corrupt, and no marker makes it intact again", () => {
-  const plan = withMarkedDeletion(unchanged, { logStart: 10, state: "corrupt" });
+test("a corrupt deletion file makes its log corrupt, and none makes it intact again", () => {
+  const plan = withRecordedDeletion(unchanged, { logStart: 10, state: "corrupt" });
   expect(plan.state.corruption).toContain("checksum");
-  expect(withMarkedDeletion(plan, { logStart: 10, state: checkpointed })).toBe(plan);
+  expect(withRecordedDeletion(plan, { logStart: 10, state: checkpointed })).toBe(plan);
 });

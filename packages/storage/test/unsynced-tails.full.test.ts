@@ -75,7 +75,7 @@ function killedBefore(files: MemoryFiles, kind: string, after?: string): Promise
   });
 }
 
-test("a power loss that restores an older checkpoint does not lose its tails", async () => {
+test("a power loss that reverts to an older checkpoint does not lose its tails", async () => {
   for (let seed = 0; seed < 20; seed++) {
     const files = await killedWithManyLogs();
     await openOn(files, { limits });

@@ -28,8 +28,10 @@ class Load {
   readonly #clock = new TestClock();
   readonly #costs = new WriteCosts(this.#clock, defaultLimits);
 
-  /** Runs for 20 s, and returns the share of groups that bypassed the journal in the last 5 s. */
-  directShare(
+  /**
+   * Runs for 20 s, and returns the fraction of groups that bypassed the journal in the last 5 s.
+   */
+  directFraction(
     disk: Disk,
     { sizeBytes = 512 * kibibyte, segmentCount = 1, stallMs = 0 } = {},
   ): number {
@@ -55,12 +57,12 @@ class Load {
 
 describe("a large append", () => {
   test("bypasses the journal if a sync is fast or the disk's bandwidth is low", () => {
-    expect(new Load().directShare(localDisk)).toBeGreaterThan(0.98);
-    expect(new Load().directShare(throttledDisk)).toBeGreaterThan(0.98);
+    expect(new Load().directFraction(localDisk)).toBeGreaterThan(0.98);
+    expect(new Load().directFraction(throttledDisk)).toBeGreaterThan(0.98);
   });
 
   test("is journaled if a sync is slower than the copy, except to refresh an estimate", () => {
-    expect(new Load().directShare(distantDisk)).toBeLessThan(0.02);
+    expect(new Load().directFraction(distantDisk)).toBeLessThan(0.02);
   });
 
   test("is journaled if a slow sync accounts for most of the measured write time", () => {
@@ -73,21 +75,21 @@ describe("a large append", () => {
 
   test("switches paths when the disk's sync time changes", () => {
     const load = new Load();
-    const shares = [localDisk, distantDisk, localDisk].map((disk) => load.directShare(disk));
-    expect(shares.map(Math.round)).toEqual([1, 0, 1]);
+    const fractions = [localDisk, distantDisk, localDisk].map((disk) => load.directFraction(disk));
+    expect(fractions.map(Math.round)).toEqual([1, 0, 1]);
   });
 
   test("bypasses the journal even if event-loop stalls inflate most measurements", () => {
-    expect(new Load().directShare(localDisk, { stallMs: 3 })).toBeGreaterThan(0.98);
+    expect(new Load().directFraction(localDisk, { stallMs: 3 })).toBeGreaterThan(0.98);
   });
 
   test("is always journaled below the lower limit, and never at the upper limit", () => {
-    expect(new Load().directShare(throttledDisk, { sizeBytes: 100 * kibibyte })).toBe(0);
-    expect(new Load().directShare(distantDisk, { sizeBytes: 4 * mebibyte })).toBe(1);
+    expect(new Load().directFraction(throttledDisk, { sizeBytes: 100 * kibibyte })).toBe(0);
+    expect(new Load().directFraction(distantDisk, { sizeBytes: 4 * mebibyte })).toBe(1);
   });
 
   test("is journaled if listing the log's segments would cost more than the copy", () => {
-    expect(new Load().directShare(localDisk, { segmentCount: 5_000 })).toBe(0);
+    expect(new Load().directFraction(localDisk, { segmentCount: 5_000 })).toBe(0);
   });
 });
 

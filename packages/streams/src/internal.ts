@@ -15,7 +15,7 @@ export type {
 } from "./contracts/store.ts";
 export { MemoryStoreProvider } from "./memory/memory-provider.ts";
 export { MemoryStore } from "./memory/memory-store.ts";
-export { LocalState } from "./restore/local-state.ts";
+export { LocalState } from "./hydration/local-state.ts";
 export { type InstanceOptions, startInstance } from "./runtime/instance.ts";
 export { committedNodeCounts } from "./task/node-counts.ts";
 export { planOf } from "./topology/plans.ts";

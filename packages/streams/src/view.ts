@@ -6,7 +6,7 @@ import type { Plan, QueryableTable, Subtopology } from "./contracts/plan.ts";
 import type { CommittedStore, StateAccess, StorePartition } from "./contracts/store.ts";
 import { listed, StreamsError } from "./errors.ts";
 import { MemoryStoreProvider } from "./memory/memory-provider.ts";
-import { LocalState } from "./restore/local-state.ts";
+import { LocalState } from "./hydration/local-state.ts";
 import { type StartContext, startStep } from "./runtime/context.ts";
 import { checkViewArguments, guardedLogger } from "./runtime/options.ts";
 import { openStateDirectory } from "./stores/state-directory.ts";
@@ -29,7 +29,7 @@ export async function openView(
   { table: name, options }: { readonly table: string; readonly options: ViewOptions },
 ): Promise<View<object>> {
   checkViewArguments(client, options);
-  const { stateDir, cacheBytes, onRestore, signal = new AbortController().signal } = options;
+  const { stateDir, cacheBytes, onHydration, signal = new AbortController().signal } = options;
   const logger = options.logger && guardedLogger(options.logger);
   const table = tableOf(plan, name);
   const context = { app: plan.name, clock: systemClock, timers: systemTimers, logger, signal };
@@ -51,7 +51,7 @@ export async function openView(
     partitionCounts: bySubtopology(plan, counts),
     topicTimeoutMs,
     logger,
-    onRestore,
+    onHydration,
     onError: (error) => {
       logger?.warn({ app: plan.name, table: name, err: error }, "A view has stopped");
       access.fail(error);
@@ -107,7 +107,7 @@ class ViewAccess implements StateAccess {
 
   async load(state: LocalState, signal: AbortSignal): Promise<void> {
     const loading = [...this.#counts].map(async ([store, length]) => {
-      // Each restore gets its own signal, because Node warns about many listeners on one.
+      // Each hydration gets its own signal, because Node warns about many listeners on one.
       const follow = (partition: number) =>
         state.follow({ store, partition }, AbortSignal.any([signal]));
       this.#stores.set(store, await Promise.all(Array.from({ length }, (_, i) => follow(i))));

@@ -6,7 +6,7 @@ import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, test, vi } from "vitest";
 import { prepareApp } from "../src/admin/prepare.ts";
 import { resetApp } from "../src/admin/reset.ts";
-import { type RestoreProgress, topology } from "../src/index.ts";
+import { type HydrationProgress, topology } from "../src/index.ts";
 import { encodeTimed, jsonValues, stateKey } from "../src/operators/codecs.ts";
 import { planOf } from "../src/topology/plans.ts";
 
@@ -98,12 +98,12 @@ describe.concurrent("a view", () => {
     });
     await first.close();
     await write({ b: 3 });
-    let restored = 0;
-    const onRestore = ({ isDone, restoredRecords }: RestoreProgress) => {
-      if (isDone) restored += restoredRecords;
+    let hydrated = 0;
+    const onHydration = ({ isDone, hydratedRecords }: HydrationProgress) => {
+      if (isDone) hydrated += hydratedRecords;
     };
-    await using view = await app.view(client, "counts", { stateDir, onRestore });
-    expect([await view.get("a"), await view.get("b"), restored]).toEqual([1, 3, 1]);
+    await using view = await app.view(client, "counts", { stateDir, onHydration });
+    expect([await view.get("a"), await view.get("b"), hydrated]).toEqual([1, 3, 1]);
   });
 
   test("fails its reads once the app is reset, and cannot be opened then", async ({ expect }) => {

@@ -19,9 +19,9 @@ import (
 
 const (
 	// Half of the records are obsolete, but the active segment hides some of their successors.
-	compactedShare = 0.62
-	groupSize      = 5
-	progressPause  = 50 * time.Millisecond
+	compactedFraction = 0.62
+	groupSize         = 5
+	progressPause     = 50 * time.Millisecond
 )
 
 // compact turns compaction on for a filled topic, and counts all records of the log.
@@ -29,7 +29,7 @@ func compact(job Job, measure func(func() int64)) {
 	client := newLightClient(job)
 	// Only the leader is asked for the size, because the topic has one partition and one replica.
 	leader := describeTopic(client, job.Topic).Partitions[0].Leader
-	goal := int64(compactedShare * float64(storedBytes(client, job, leader)))
+	goal := int64(compactedFraction * float64(storedBytes(client, job, leader)))
 	measure(func() int64 {
 		policy := []kadm.AlterConfig{{Name: "cleanup.policy", Value: new("compact")}}
 		responses, err := kadm.NewClient(client).AlterTopicConfigs(context.Background(), policy, job.Topic)

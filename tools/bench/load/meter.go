@@ -138,12 +138,12 @@ func cpuSeconds(path string) float64 {
 	return sumAfter(path, ") ", 11, 12) / ticksPerSecond
 }
 
-// sumAfter adds up fields of a file. The indexes count from the last occurrence of marker.
-func sumAfter(path, marker string, indexes ...int) (sum float64) {
+// sumAfter adds up fields of a file. The indexes count from the last occurrence of label.
+func sumAfter(path, label string, indexes ...int) (sum float64) {
 	content, err := os.ReadFile(path)
 	check("read the kernel's counters", err)
 	text := string(content)
-	fields := strings.Fields(text[strings.LastIndex(text, marker)+len(marker):])
+	fields := strings.Fields(text[strings.LastIndex(text, label)+len(label):])
 	for _, index := range indexes {
 		value, err := strconv.ParseFloat(fields[index], 64)
 		check("parse "+path, err)

@@ -33,7 +33,7 @@ export interface ScaleResults {
   readonly samples: readonly Sample[];
 }
 
-/** The share of its limit that the smallest size must use to serve as the baseline. */
+/** The fraction of its limit that the smallest size must use to serve as the baseline. */
 const saturationMin = 0.8;
 /** If other processes use more cores than this, the table carries a warning. */
 const otherCoresMax = 0.3;

@@ -18,7 +18,7 @@ test("a small run prints the figures of each part, and says that Java is skipped
     partWith("zipf", "whole process"),
     partWith("windows", "whole process"),
     partWith("failover", "slowest takeover"),
-    partWith("state", "restore rate"),
+    partWith("state", "hydration rate"),
   ]);
   expect(stderr).toContain("SKIPPED: Kafka Streams");
 }, 180_000);

@@ -56,13 +56,16 @@ export async function runGroupDemo(parts: DemoGroupParts): Promise<DemoGroupRepo
 /** Injects the faults, and returns the takeover time in milliseconds. */
 async function injectFaults(group: Group, { cluster, client, view, total }: DemoGroupParts) {
   const add = () => group.add("sordini", "consumer");
-  const untilShare = (share: number) =>
-    group.until(`${share * total} flights are processed`, () => group.processed >= share * total);
+  const untilFraction = (fraction: number) =>
+    group.until(
+      `${fraction * total} flights are processed`,
+      () => group.processed >= fraction * total,
+    );
   const [victim] = [add(), add(), add()];
   await group.untilBalanced();
   view.log("\nConsuming the flights with a consumer group of three processes");
 
-  await untilShare(0.4);
+  await untilFraction(0.4);
   view.log(`  kill -9 ${victim.name} after ${group.processed} flights`);
   const crash = { kind: "crash", lineup: "sordini", victim: victim.name } as const;
   const takeoverMs = await group.step(crash, () => victim.kill().then(() => group.untilBalanced()));
@@ -71,7 +74,7 @@ async function injectFaults(group: Group, { cluster, client, view, total }: Demo
   await group.untilBalanced();
   view.log(`  ${name} joined the group and was assigned a partition`);
 
-  await untilShare(0.6);
+  await untilFraction(0.6);
   const node = cluster.node(await findCoordinator(client));
   view.log(
     `  kill -9 node ${node.nodeId}, the group coordinator, after ${group.processed} flights`,

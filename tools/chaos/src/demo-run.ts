@@ -8,7 +8,7 @@ import { DemoScreen } from "./demo-screen.ts";
 import { type DemoTransactionsReport, runTransactionsDemo } from "./demo-transactions.ts";
 import { nodeNames } from "./faults/victims.ts";
 import type { Metrics } from "./metrics.ts";
-import { FlightProducer, indexHeader, type Share } from "./flight-producer.ts";
+import { FlightProducer, indexHeader, type Portion } from "./flight-producer.ts";
 import { type Flight, flightsTopic, isFlight, loadFlights } from "./flights.ts";
 import { openKafkaJs } from "./generators/kafkajs.ts";
 import { openSordini } from "./generators/sordini.ts";
@@ -74,8 +74,8 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
         topic: name,
         partitions,
       });
-      const share = shareOf(index, flights.length);
-      const producer = new FlightProducer({ generator, flights, share, flightsPerSecond, clock });
+      const portion = portionOf(index, flights.length);
+      const producer = new FlightProducer({ generator, flights, portion, flightsPerSecond, clock });
       producers.push(producer);
       const ms = await produceThroughKill({ cluster, clusterView, producer, view, clock }, sender);
       failovers.push({ client: sender.client, ms });
@@ -120,7 +120,7 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   };
 }
 
-function shareOf(index: number, total: number): Share {
+function portionOf(index: number, total: number): Portion {
   const bound = (sender: number): number => Math.floor((total * sender) / senders.length);
   return { from: bound(index), to: bound(index + 1) };
 }
@@ -134,7 +134,7 @@ interface DemoContext {
 }
 
 /**
- * Produces one share of the flights and kills a leader halfway. Returns the failover time in ms.
+ * Produces one portion of the flights and kills a leader halfway. Returns the failover time in ms.
  */
 async function produceThroughKill(
   context: DemoContext,

@@ -9,7 +9,7 @@ import type { RunClock } from "./run-clock.ts";
 export const indexHeader = "flight";
 
 /** Flights [from, to) of the data set. */
-export interface Share {
+export interface Portion {
   readonly from: number;
   readonly to: number;
 }
@@ -17,7 +17,7 @@ export interface Share {
 export interface FlightProducerOptions {
   readonly generator: Generator;
   readonly flights: readonly Flight[];
-  readonly share: Share;
+  readonly portion: Portion;
   readonly flightsPerSecond: number;
   readonly clock: RunClock;
 }
@@ -27,7 +27,7 @@ const tickMs = 10;
  * The producer pauses after this fraction of its flights until the leader is killed, so that some
  * flights are always sent after the kill.
  */
-const shareBeforeFaultMax = 3 / 4;
+const fractionBeforeFaultMax = 3 / 4;
 
 /** Produces a range of the flights in order at a fixed rate, and records a history. */
 export class FlightProducer {
@@ -53,7 +53,7 @@ export class FlightProducer {
 
   /** The number of flights that this producer has to send. */
   get total(): number {
-    const { from, to } = this.#options.share;
+    const { from, to } = this.#options.portion;
     return to - from;
   }
 
@@ -76,7 +76,7 @@ export class FlightProducer {
     while (this.#sent < total) {
       await generator.ready();
       const due = 1 + ((clock.now() - beganMs) / 1000) * flightsPerSecond;
-      const allowed = this.#recovery === undefined ? total * shareBeforeFaultMax : total;
+      const allowed = this.#recovery === undefined ? total * fractionBeforeFaultMax : total;
       while (this.#sent < Math.min(due, allowed) && this.#sendNext());
       await sleep(tickMs);
     }
@@ -91,8 +91,8 @@ export class FlightProducer {
 
   /** Enqueues the next flight. Returns false if the producer's buffer is full. */
   #sendNext(): boolean {
-    const { generator, flights, share, clock } = this.#options;
-    const name = share.from + this.#sent;
+    const { generator, flights, portion, clock } = this.#options;
+    const name = portion.from + this.#sent;
     const flight = flights[name] as Flight;
     const sentAtMs = clock.now();
     const headers = { [indexHeader]: String(name) };
@@ -110,7 +110,7 @@ export class FlightProducer {
     });
     if (!isAccepted) return false;
     this.#sent++;
-    this.history.push({ kind: "sent", atMs: sentAtMs, name, producer: share.from, once: true });
+    this.history.push({ kind: "sent", atMs: sentAtMs, name, producer: portion.from, once: true });
     return true;
   }
 }

@@ -15,9 +15,9 @@ export interface Metrics {
   readonly failoverP99Ms: number | null;
 }
 
-/** Returns the nearest-rank percentile for `share` (0 to 1), or null if `values` is empty. */
-export function percentile(values: readonly number[], share: number): number | null {
+/** Returns the nearest-rank percentile for `fraction` (0 to 1), or null if `values` is empty. */
+export function percentile(values: readonly number[], fraction: number): number | null {
   const sorted = values.toSorted((a, b) => a - b);
-  const value = sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)];
+  const value = sorted[Math.max(0, Math.ceil(fraction * sorted.length) - 1)];
   return value === undefined ? null : Math.round(value);
 }

@@ -15,7 +15,7 @@ test("some flights are held back until the fault, however late it comes", async 
   };
   const flights = new FlightProducer({
     generator,
-    share: { from: 0, to: 100 },
+    portion: { from: 0, to: 100 },
     flightsPerSecond: 1e9,
     flights: Array.from({ length: 100 }, () => flight),
     clock: new RunClock(),

@@ -9,7 +9,7 @@ if [[ $(<$installed/immutable-values) != "$IMMUTABLE_VALUES" ]]; then
   echo "A rolling update cannot make this change, so nothing was changed."
   grep -vxF "$IMMUTABLE_VALUES" $installed/immutable-values | sed 's/^/  installed: /'
   grep -vxFf $installed/immutable-values <<<"$IMMUTABLE_VALUES" | sed 's/^/  requested: /'
-  echo "Restore the installed values. To add capacity, raise broker.replicaCount."
+  echo "Go back to the installed values. To add capacity, raise broker.replicaCount."
   exit 1
 fi
 

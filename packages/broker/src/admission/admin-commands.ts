@@ -1,6 +1,6 @@
 import { Budget, type Failure, failure, type Millis } from "@sordini/base";
 import { partitionsPerPlanMax } from "@sordini/metadata";
-import { clientShare, commandCost, pendingEntriesMax } from "../limits.ts";
+import { clientFraction, commandCost, pendingEntriesMax } from "../limits.ts";
 import { type CallerId, principalOf } from "./caller.ts";
 import { type LargeRequestLimits, runInTimeSlices } from "./large-requests.ts";
 
@@ -23,7 +23,7 @@ export interface PendingCommand {
 export function brokerCommandLimits(largeCommands: LargeRequestLimits): CommandLimits {
   const budget = new Budget({
     total: pendingEntriesMax,
-    perClient: pendingEntriesMax * clientShare,
+    perClient: pendingEntriesMax * clientFraction,
     principalOf,
   });
   return { budget, largeCommands };

@@ -23,7 +23,7 @@ export interface Caller {
 /**
  * The key by which budgets and schedulers tell clients apart: the connection's address, after its
  * principal if it has authenticated. The number of connections is limited, whereas a client could
- * invent any number of client ids, or use up the share of another client by copying its id.
+ * invent any number of client ids, or use up the portion of another client by copying its id.
  */
 export type CallerId = string;
 

@@ -9,7 +9,7 @@ import {
   timeSliceMs,
 } from "@sordini/base";
 import {
-  clientShare,
+  clientFraction,
   costPerTickMax,
   entriesPerStepMax,
   slowRequestsRunningMax,
@@ -71,7 +71,7 @@ export function createLargeRequestLimits(
     timers,
     entries: new Budget({
       total: trackedEntriesMax,
-      perClient: trackedEntriesMax * clientShare,
+      perClient: trackedEntriesMax * clientFraction,
       principalOf,
     }),
     slots: new FairScheduler({ timers, concurrency }),

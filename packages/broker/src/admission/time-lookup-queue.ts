@@ -8,7 +8,7 @@ import {
 } from "@sordini/base";
 import { type Call, callerIdOf, principalOf } from "./caller.ts";
 import {
-  clientShare,
+  clientFraction,
   slowRequestsRunningMax,
   timeLookupRequestsMax,
   timeLookupsPerStepMax,
@@ -34,7 +34,7 @@ export class TimeLookupQueue {
   /** The requests that are queued or running. */
   readonly #requests = new Budget({
     total: timeLookupRequestsMax,
-    perClient: timeLookupRequestsMax * clientShare,
+    perClient: timeLookupRequestsMax * clientFraction,
     principalOf,
   });
   readonly #scheduler: FairScheduler;
@@ -64,7 +64,7 @@ export class TimeLookupQueue {
     }
   }
 
-  /** Runs a few lookups at a time, so that other callers get a share, until the timeout. */
+  /** Runs a few lookups at a time, so that other callers get a portion, until the timeout. */
   async #runInSteps<Item, Result>(
     items: readonly Item[],
     { caller: sender, timeoutMs }: Call,

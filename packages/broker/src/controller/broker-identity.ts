@@ -9,7 +9,7 @@ import {
 } from "@sordini/base";
 import type { Image } from "@sordini/metadata";
 
-/** The identity that a broker claims when it opens a stream to another one. */
+/** The identity that a broker declares when it opens a stream to another one. */
 export interface BrokerHello {
   readonly clusterId: Uuid;
   readonly brokerId: NodeId;

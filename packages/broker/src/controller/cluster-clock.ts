@@ -55,7 +55,7 @@ export class ClusterClock implements Clock {
   }
 
   /** Takes the time that an earlier process stored as a lower bound, and stores later times. */
-  restore(store: TimeStore): void {
+  load(store: TimeStore): void {
     this.#store = store;
     this.#knownOffsetMs = store.clusterTime.wallMs - this.monotonicMs();
     this.#isKnownConfirmed = store.clusterTime.isConfirmed;

@@ -249,15 +249,15 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     const { machine } = this.#options;
     const image = this.#log.committed();
     const keys = machine.keysOf(image);
-    const restore = (slice: readonly string[]): void => {
-      this.#state = machine.restore(this.#state, slice, this.#context());
+    const rebuild = (slice: readonly string[]): void => {
+      this.#state = machine.rebuild(this.#state, slice, this.#context());
       for (const key of slice) this.#ledger.measure(this.#state, key);
     };
     const startTimers = (slice: readonly string[]): void => {
       for (const key of slice) this.#timers.set(key, machine.wakeAt(this.state, key));
     };
     this.#state = { ...machine.emptyState, image };
-    this.#inSlices(keys, restore, () => {
+    this.#inSlices(keys, rebuild, () => {
       this.#ledger.settle(this.#state);
       this.#isLoaded = true;
       this.#inSlices(keys, startTimers);
@@ -293,7 +293,7 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     const { machine } = this.#options;
     const before = this.#state;
     const image = this.#pipeline.plannedState();
-    this.#state = machine.restore({ ...before, image }, keys, this.#context());
+    this.#state = machine.rebuild({ ...before, image }, keys, this.#context());
     this.#ledger.settle(this.#state);
     for (const key of keys) {
       this.#ledger.measure(this.#state, key);

@@ -30,7 +30,7 @@ export interface StateMachine<T extends CoordinatorTypes> extends RecordCodec<T[
    * Rebuilds the in-memory state of `keys` from `state.image` alone. The runtime calls it for all
    * keys after a takeover, and for one key after an append for that key has failed.
    */
-  restore(state: T["state"], keys: readonly string[], context: T["context"]): T["state"];
+  rebuild(state: T["state"], keys: readonly string[], context: T["context"]): T["state"];
   /** Decides what a command does, without side effects. */
   plan(state: T["state"], command: T["command"], context: T["context"]): CoordinatorPlan<T>;
   /** Returns the monotonic time at which to run `wakeCommand` for the key, or Infinity. */

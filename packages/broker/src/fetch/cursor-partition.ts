@@ -25,7 +25,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   result: FetchedPartition | PartitionFailure | null = null;
   /** The offset at which the batches of `result` start. */
   resultStartOffset: Offset = -1;
-  /** The partition's share of the response's size limit, which can exceed `sizeBytes`. */
+  /** The partition's portion of the response's size limit, which can exceed `sizeBytes`. */
   chargedBytes = 0;
   /** The bytes that count towards the round's `minBytes`. */
   availableBytes = 0;

@@ -4,7 +4,7 @@ import type { FetchCursor, FetchPartition } from "../api.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Cursor, type CursorHost, type OpenCursor } from "./fetch-cursor.ts";
 import { FetchReader, type FetchReaderOptions } from "./fetch-reader.ts";
-import { clientShare, costPerTickMax, fetchCursorsMax } from "../limits.ts";
+import { clientFraction, costPerTickMax, fetchCursorsMax } from "../limits.ts";
 import type { Budgets } from "../quotas/budgets.ts";
 
 export interface FetchPathOptions extends FetchReaderOptions {
@@ -46,12 +46,12 @@ export class FetchPath {
   /** Opens a cursor for a consumer with this `client.rack`. Fails if too many are open. */
   openCursor<P extends FetchPartition>(sender: Caller, rack = ""): FetchCursor<P> | Failure {
     const caller = callerIdOf(sender);
-    if (!this.#cursors.hasCapacity(caller) || !this.#cursors.isWithinShare(caller)) {
+    if (!this.#cursors.hasCapacity(caller) || !this.#cursors.isWithinPortion(caller)) {
       return failure(
         "THROTTLING_QUOTA_EXCEEDED",
         `Too many open fetches: ${this.#cursors.usedBy(caller)} on this connection ` +
-          `(limit ${fetchCursorsMax * clientShare}) and ${this.#cursors.used} on this broker ` +
-          `(limit ${fetchCursorsMax}, of which each principal has a share). Close some consumers.`,
+          `(limit ${fetchCursorsMax * clientFraction}) and ${this.#cursors.used} on this broker ` +
+          `(limit ${fetchCursorsMax}, with a portion for each principal). Close some consumers.`,
       );
     }
     this.#cursors.acquire(caller, 1);

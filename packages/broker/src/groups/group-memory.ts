@@ -40,17 +40,17 @@ export class GroupMemory implements Accounting<GroupTypes> {
   }
 
   /**
-   * Returns the principal's shares. It logs a warning well before the limit is reached, because a
+   * Returns the principal's portions. It logs a warning well before the limit is reached, because a
    * rejected JoinGroup cannot tell the client why: its response has no error message.
    */
-  sharesOf(principal: string): Pick<PlanContext, "memberShare" | "offsetShare"> {
+  portionsOf(principal: string): Pick<PlanContext, "memberPortion" | "offsetPortion"> {
     const [members, offsets] = this.budgets;
-    const memberShare = members.shareOf(principal);
-    if (memberShare.used > memberShare.limit / 2) {
+    const memberPortion = members.portionOf(principal);
+    if (memberPortion.used > memberPortion.limit / 2) {
       const logMessage = "Group members use over half of sordini.group.members.max.bytes";
-      const fields = { principal, bytes: memberShare.used, bytesMax: memberShare.limit };
+      const fields = { principal, bytes: memberPortion.used, bytesMax: memberPortion.limit };
       this.#warnings.report("members", { logMessage, fields });
     }
-    return { memberShare, offsetShare: offsets.shareOf(principal) };
+    return { memberPortion, offsetPortion: offsets.portionOf(principal) };
   }
 }

@@ -77,7 +77,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
       cluster: view.image,
       patterns: this.#patterns,
       visibility: this.#permissions,
-      ...memory.sharesOf(principal),
+      ...memory.portionsOf(principal),
     };
   }
 

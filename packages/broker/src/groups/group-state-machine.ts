@@ -16,7 +16,7 @@ import {
   replayAll,
   replayMarker,
   replayPending,
-  restore,
+  rebuild,
   revalidateReply,
 } from "@sordini/coordinators";
 import type { LogBatch } from "../coordinator/batch-codec.ts";
@@ -38,7 +38,7 @@ export const groupStateMachine: StateMachine<GroupTypes> = {
   replay,
   keysOf: groupIdsOf,
   keyOf: ({ groupId }) => groupId,
-  restore,
+  rebuild,
   plan: (state, command, context) => toCoordinatorPlan(plan(state, command, context)),
   wakeAt: ({ liveGroups }, groupId) => liveGroups.get(groupId)?.wakeAt ?? Number.POSITIVE_INFINITY,
   wakeCommand: (groupId) => ({ kind: "wakeGroup", groupId }),

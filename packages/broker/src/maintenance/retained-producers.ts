@@ -19,7 +19,7 @@ export async function retainedProducersOf(
   const retained = new ProducerTable();
   for (const entry of snapshot.entries()) {
     const hasExpired = producers.table?.has(entry.producerId) === false;
-    if (!hasExpired) retained.restore(entry);
+    if (!hasExpired) retained.load(entry);
     if (background.shouldYield()) await background.nextSlice();
   }
   return {

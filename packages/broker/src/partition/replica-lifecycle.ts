@@ -288,7 +288,7 @@ export class ReplicaLifecycle {
 
   /**
    * The holes are filled before the replica takes its role, so that no consumer skips them, no
-   * follower copies them, and the producer state includes the restored batches and markers.
+   * follower copies them, and the producer state includes the recovered batches and markers.
    */
   #fillHoles(partition: ManagedPartition, state: PartitionState): void {
     const { nodeId, view, timers } = this.#options;

@@ -207,7 +207,7 @@ export class ProducePath {
           "Send less data at a time.",
       );
     }
-    if (used < total * produceInFlightOverrunMax || budget.isWithinShare(caller)) return null;
+    if (used < total * produceInFlightOverrunMax || budget.isWithinPortion(caller)) return null;
     return failure(
       "THROTTLING_QUOTA_EXCEEDED",
       `This broker has ${used} bytes waiting to be written; the limit is ${total}. ` +

@@ -1,6 +1,11 @@
 import { Budget, pendingBytesMax } from "@sordini/base";
 import { principalOf } from "../admission/caller.ts";
-import { clientShare, fetchCursorsMax, produceCallerShare, trackedEntriesMax } from "../limits.ts";
+import {
+  clientFraction,
+  fetchCursorsMax,
+  produceCallerFraction,
+  trackedEntriesMax,
+} from "../limits.ts";
 
 type LimitSetting =
   | "sordini.group.members.max.bytes"
@@ -12,13 +17,13 @@ type LimitSetting =
 /** The budgets that clients can keep filled, by the names under which metrics report them. */
 export type Budgets = ReturnType<typeof createBudgets>;
 
-/** Creates a broker's budgets. Each gives every principal a share. */
+/** Creates a broker's budgets. Each gives every principal a portion. */
 export function createBudgets(
   view: { readonly image: object; setting(key: LimitSetting): number },
   produceBytesMax: number,
 ) {
-  const forConnections = (total: number, share = clientShare) =>
-    new Budget({ total, perClient: total * share, principalOf });
+  const forConnections = (total: number, fraction = clientFraction) =>
+    new Budget({ total, perClient: total * fraction, principalOf });
   const forState = (key: LimitSetting) => {
     // Every heartbeat reads the limit, which can change only with the metadata.
     let cached = { image: view.image, total: view.setting(key) };
@@ -28,7 +33,7 @@ export function createBudgets(
     });
   };
   return {
-    produceBytes: forConnections(produceBytesMax, produceCallerShare),
+    produceBytes: forConnections(produceBytesMax, produceCallerFraction),
     fetchBytes: forConnections(pendingBytesMax),
     fetchSessions: forConnections(fetchCursorsMax),
     fetchPartitions: forConnections(trackedEntriesMax),

@@ -1,5 +1,5 @@
 import type { Offset } from "@sordini/base";
-import { highWatermarkRestored, isUnderMinIsr } from "@sordini/replication";
+import { highWatermarkLoaded, isUnderMinIsr } from "@sordini/replication";
 import type { PartitionLog } from "@sordini/storage";
 import type { LeaderReplica } from "./leader-replica.ts";
 
@@ -20,7 +20,7 @@ export interface DeletableEnd {
 export function prepareDeletion(leader: LeaderReplica, log: PartitionLog): DeletableEnd {
   if (isEndStalled(leader) && log.config.compaction === null) {
     const stored = Math.min(log.committedEnd, leader.state.durableEnd);
-    leader.applyOutput(highWatermarkRestored(leader.state, stored));
+    leader.applyOutput(highWatermarkLoaded(leader.state, stored));
   }
   return { end: leader.highWatermark, isEndStalled: isEndStalled(leader) };
 }

@@ -14,7 +14,7 @@ import { detachedBelowLogStart, logStartPolled } from "@sordini/replication";
 import type { DeletedRecords, DeleteRecordsPartition, PartitionFailure } from "../api.ts";
 import { type Call, type CallerId, callerIdOf, principalOf } from "../admission/caller.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
-import { clientShare, pendingEntriesMax, requestTimeoutMsMax, slowRetryMs } from "../limits.ts";
+import { clientFraction, pendingEntriesMax, requestTimeoutMsMax, slowRetryMs } from "../limits.ts";
 import { type DeletableEnd, prepareDeletion } from "./deletable-end.ts";
 import { findLeaderReplica, type ReplicaLookup } from "./find-leader.ts";
 import type { PendingDeletion, LeaderReplica } from "./leader-replica.ts";
@@ -39,7 +39,7 @@ export class RecordDeleter {
   readonly #polled = new Set<LeaderReplica>();
   readonly #pending = new Budget({
     total: pendingEntriesMax,
-    perClient: pendingEntriesMax * clientShare,
+    perClient: pendingEntriesMax * clientFraction,
     principalOf,
   });
 

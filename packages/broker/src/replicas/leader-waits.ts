@@ -13,7 +13,7 @@ import { type Call, type CallerId, callerIdOf, principalOf } from "../admission/
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { Conditions } from "../admission/conditions.ts";
-import { clientShare, fencingWaitMsMax, pendingEntriesMax } from "../limits.ts";
+import { clientFraction, fencingWaitMsMax, pendingEntriesMax } from "../limits.ts";
 import type { PartitionWithEpoch, ReplicaLookup } from "./find-leader.ts";
 
 export interface LeaderWaitsOptions extends ReplicaLookup {
@@ -46,7 +46,7 @@ export class LeaderWaits {
   readonly #waits = new Map<PartitionKey, Map<CallerId, Set<Wait>>>();
   readonly #budget = new Budget({
     total: pendingEntriesMax,
-    perClient: pendingEntriesMax * clientShare,
+    perClient: pendingEntriesMax * clientFraction,
     principalOf,
   });
   /** Partitions whose waits are checked at the end of this event-loop tick. */

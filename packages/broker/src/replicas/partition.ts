@@ -132,7 +132,7 @@ export abstract class Partition implements ReplicaView {
 
   /**
    * Returns true if a read at `offset` must wait for the cleaner, because a rollback of any disk
-   * may have restored values whose tombstones the other replicas no longer have
+   * may have resurrected values whose tombstones the other replicas no longer have
    * (docs/design/compaction.md#tombstones).
    */
   needsCleaningAt(offset: Offset): boolean {

@@ -29,7 +29,7 @@ export interface ProducerBudgetOptions {
  * followers may exceed the bound because they must accept every replicated batch.
  *
  * A pair is charged to the principal that added it on this leader. Batches name no principal, so
- * replicated and recovered pairs count as anonymous, and reduce the shares of all principals.
+ * replicated and recovered pairs count as anonymous, and reduce the portions of all principals.
  */
 export class ProducerBudget {
   readonly #options: ProducerBudgetOptions;
@@ -87,8 +87,8 @@ export class ProducerBudget {
   checkCapacity(partition: string, principal: string): Failure | null {
     const { budget } = this.#options;
     const countMax = this.#countMax;
-    if (!budget.isWithinShare(principal)) this.#expireEarly(principal);
-    const { used, limit } = budget.shareOf(principal);
+    if (!budget.isWithinPortion(principal)) this.#expireEarly(principal);
+    const { used, limit } = budget.portionOf(principal);
     if (used < limit) return null;
     const refused = this.#refusals.add(1, this.#options.clock.monotonicMs());
     if (refused !== null) {
@@ -141,12 +141,12 @@ export class ProducerBudget {
     if (this.#exhausted.has(principal)) return;
     const idleMs = settings.setting("sordini.producer.id.early.expiration.ms");
     const whole = { used: budget.used, limit: budget.total };
-    const { used, limit } = principal === undefined ? whole : budget.shareOf(principal);
+    const { used, limit } = principal === undefined ? whole : budget.portionOf(principal);
     const excess = Math.max(1, used - Math.floor(limit * 0.99));
     const wanted = Math.min(excess, producersExpiredPerTickMax);
     let count = 0;
     for (const [partition, { byPrincipal }] of this.#partitions) {
-      // A principal that reaches its share leaves the partitions of other principals alone.
+      // A principal that reaches its portion leaves the partitions of other principals alone.
       const isOwn = principal === undefined || byPrincipal.has(principal);
       if (!isOwn && !byPrincipal.has(anonymousPrincipal) && whole.used < whole.limit) continue;
       if (count < wanted) count += partition.expire({ idleMs, countMax: wanted - count });

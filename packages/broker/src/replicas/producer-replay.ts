@@ -65,7 +65,7 @@ export async function replayProducers(log: PartitionLog, job: ReplayJob): Promis
       const stored = await log.loadSnapshot({ ahead: !job.asLeader });
       if (job.isCancelled()) return;
       if (stored !== null && stored.end > log.logEnd) return job.onLogTooShort(stored.end);
-      const table = (await restore(stored, log, job)) ?? new ProducerTable(log.logStart);
+      const table = (await loadTable(stored, log, job)) ?? new ProducerTable(log.logStart);
       replay = { table, snapshotEnd: table.end, replayedBytes: 0 };
     } else if (replay.table.end >= job.end()) {
       return job.onReplayed(replay);
@@ -95,7 +95,7 @@ export async function rewindProducers(
   for (const entry of decodeProducers(stored, nowMs)?.entries() ?? []) {
     const batches = entry.batches.filter(({ nextOffset }) => nextOffset <= logStart);
     const end = entry.end <= logStart ? entry.end : batches.at(-1)?.nextOffset;
-    if (end !== undefined) table.restore({ ...entry, end, batches });
+    if (end !== undefined) table.load({ ...entry, end, batches });
     count += 1;
     if (count % itemsPerTickMax === 0) await yieldToEventLoop(timers);
   }
@@ -156,7 +156,7 @@ function codecOf(header: BatchHeader): number {
 /** No produced batch has this codec, so the CRC of a compacted batch is never compared. */
 const compactedCodec = -1;
 
-async function restore(
+async function loadTable(
   stored: LogSnapshot | null,
   log: PartitionLog,
   job: ReplayJob,
@@ -174,7 +174,7 @@ async function restore(
   });
   let count = 0;
   for (const entry of snapshot.entries()) {
-    table.restore(entry);
+    table.load(entry);
     count += 1;
     if (count % itemsPerTickMax === 0) await yieldToEventLoop(job.timers);
   }

@@ -23,7 +23,7 @@ import {
   maintenanceDelayMsMax,
   producerReplayBytesMax,
   producerReplayOverheadBytes,
-  producerSnapshotShareMax,
+  producerSnapshotFractionMax,
 } from "../limits.ts";
 import { AbortedBatches } from "./aborted-batches.ts";
 import { dropExcessAborted, nextSpanToStore } from "./aborted-eviction.ts";
@@ -260,7 +260,7 @@ export class ProducerStateManager {
     const hasRolled = this.#log.activeSegmentBase > this.#snapshot.end;
     const isDue = hasRolled || this.#replayBytes >= producerReplayBytesMax;
     // Without this, a large table would be rewritten for every tiny segment.
-    const isCheap = snapshotBytesOf(this.#table) <= this.#replayBytes * producerSnapshotShareMax;
+    const isCheap = snapshotBytesOf(this.#table) <= this.#replayBytes * producerSnapshotFractionMax;
     return this.#snapshotIf(isDue && isCheap);
   }
 
@@ -378,8 +378,8 @@ function withIdleTimesOf(live: ProducerTable, replayed: ProducerSnapshot): Produ
   const merged = new ProducerTable(replayed.end, transactions);
   for (const entry of replayed.entries()) {
     const current = live.get(entry.producerId);
-    if (current !== undefined) merged.restore({ ...entry, lastAppendMs: current.lastAppendMs });
-    else if (transactions.open.has(entry.producerId)) merged.restore(entry);
+    if (current !== undefined) merged.load({ ...entry, lastAppendMs: current.lastAppendMs });
+    else if (transactions.open.has(entry.producerId)) merged.load(entry);
   }
   return merged.snapshot();
 }

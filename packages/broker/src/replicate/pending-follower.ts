@@ -16,7 +16,7 @@ import { pendingUpdatesMax } from "../limits.ts";
 
 export interface PendingFollowerOptions {
   readonly timers: Timers;
-  /** Bounds the buffered positions, in total and for each claimed follower id. */
+  /** Bounds the buffered positions, in total and for each declared follower id. */
   readonly positions: Budget;
   /** Called when the follower is admitted, is refused or disconnects. */
   readonly onEnd: (follower: PendingFollower) => void;

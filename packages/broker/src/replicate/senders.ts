@@ -120,7 +120,7 @@ export class ReplicationSenders {
   }
 
   #checkHello(hello: ReplicationHello): "known" | "ahead" | Failure {
-    const claim = { ...hello, brokerId: hello.followerId, toBrokerId: hello.leaderId };
-    return checkBrokerHello(claim, this.#options);
+    const declared = { ...hello, brokerId: hello.followerId, toBrokerId: hello.leaderId };
+    return checkBrokerHello(declared, this.#options);
   }
 }

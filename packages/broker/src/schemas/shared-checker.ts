@@ -11,7 +11,7 @@ import {
 import type { Schema, SchemaChecker } from "@sordini/model/schemas";
 import { jsonBytesOf } from "@sordini/coordinators/schemas";
 import type { Call } from "../admission/caller.ts";
-import { clientShare, schemaCheckBytesMax, schemaCheckOverheadBytes } from "../limits.ts";
+import { clientFraction, schemaCheckBytesMax, schemaCheckOverheadBytes } from "../limits.ts";
 
 export interface SharedCheckerOptions {
   readonly checker: SchemaChecker;
@@ -27,7 +27,7 @@ export interface RequestChecker extends SchemaChecker {
 /**
  * Shares one `SchemaChecker` between all clients. It runs one call at a time, round robin between
  * users, so a user with many or slow schemas delays each call of another by at most one. A check
- * can take seconds, so opening more connections must not enlarge a user's share. Only anonymous
+ * can take seconds, so opening more connections must not enlarge a user's portion. Only anonymous
  * clients are told apart by their connections.
  */
 export class SharedChecker {
@@ -36,7 +36,7 @@ export class SharedChecker {
   /** The schemas of the requests that are in progress. */
   readonly #bytes = new Budget({
     total: schemaCheckBytesMax,
-    perClient: schemaCheckBytesMax * clientShare,
+    perClient: schemaCheckBytesMax * clientFraction,
   });
 
   constructor(options: SharedCheckerOptions) {

@@ -63,7 +63,7 @@ export class RegistryStore {
         createHandler: () => ({
           context: (nextOffset, principal) => ({
             ...this.context(nextOffset),
-            share: this.budget.shareOf(principal),
+            portion: this.budget.portionOf(principal),
           }),
           onLoaded: () => undefined,
           onStopped: () => undefined,

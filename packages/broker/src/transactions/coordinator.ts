@@ -269,8 +269,8 @@ export class TransactionCoordinator implements TransactionsApi {
       isClockSuspect: clock.isSuspect,
       settings: this.#settings.current,
       takeProducerId,
-      openShare: budgets.openTransactions.shareOf(principal),
-      bytesShare: budgets.transactionalIdBytes.shareOf(principal),
+      openPortion: budgets.openTransactions.portionOf(principal),
+      bytesPortion: budgets.transactionalIdBytes.portionOf(principal),
     };
   }
 }

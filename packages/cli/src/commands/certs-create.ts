@@ -99,7 +99,7 @@ async function issueAll(
   directory: CertificateDirectory,
   { nodes, clients, days }: Request,
 ): Promise<{ report: string; advice: string[] }> {
-  // A certificate is useless once its CA has expired, so it should not claim a later date.
+  // A certificate is useless once its CA has expired, so it should not state a later date.
   const caExpiryMs = new X509Certificate(directory.ca.cert).validToDate.getTime();
   const notAfter = new Date(Math.min(Date.now() + days * dayMs, caExpiryMs));
   const ca = join(directory.path, "ca.key");

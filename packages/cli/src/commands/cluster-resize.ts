@@ -23,7 +23,7 @@ export function clusterResize(context: Context): Command {
     summary:
       "Grow or shrink the cluster to the given brokers, while you start and stop the processes.\n" +
       "Waits until these brokers are up, drains all others, unregisters them once they have " +
-      "stopped, and starts balancing if a broker has less than half of its share of replicas. " +
+      "stopped, and starts balancing if a broker has less than half of its portion of replicas. " +
       "The quorum's voters do not change. The command is safe to repeat.",
     examples: ["sordini cluster resize 1,2,3 --prepare", "sordini cluster resize 1,2,3"],
   })
@@ -141,10 +141,10 @@ async function waitForBroker({ context, admin }: Resize, nodeId: number, event: 
   }
 }
 
-/** Like the automatic balancer, this looks for a broker with less than half of its share. */
+/** Like the automatic balancer, this looks for a broker with less than half of its portion. */
 function hasNearlyEmptyBroker(brokers: readonly BrokerDescription[]): boolean {
-  const share = brokers.reduce((sum, { partitions }) => sum + partitions, 0) / brokers.length;
-  return brokers.some(({ partitions }) => partitions < share / 2);
+  const portion = brokers.reduce((sum, { partitions }) => sum + partitions, 0) / brokers.length;
+  return brokers.some(({ partitions }) => partitions < portion / 2);
 }
 
 function report({ context }: Resize, line: string): Promise<void> {

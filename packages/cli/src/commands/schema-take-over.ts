@@ -32,7 +32,7 @@ export function schemaTakeOver(context: Context): Command {
     });
 }
 
-/** The REST API does not report other writers, so the command would claim that there are none. */
+/** The REST API does not report other writers, so the command would report that there are none. */
 function withBuiltInRegistry(context: Context): Context {
   return {
     ...context,

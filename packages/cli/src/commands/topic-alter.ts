@@ -49,7 +49,7 @@ export function topicAlter(context: Context): Command {
     )
     .option(
       "--reset-config <key>",
-      "Restore a setting's default; repeatable",
+      "Reset a setting to its default; repeatable",
       collected((key) => key),
     )
     .option("--yes", "Add partitions even if that stops a Streams app")

@@ -55,7 +55,7 @@ test("starts no drain if too few of the registered brokers would remain", async 
   });
 });
 
-test("a refused drain restores the modes of the other brokers", async () => {
+test("a refused drain reverts the modes of the other brokers", async () => {
   const brokers: Broker[] = [one, { nodeId: 2, mode: "maintenance" }, { nodeId: 3 }];
   expect(await resize([brokers], "1", "--prepare")).toMatchObject({
     changes: ["drain 2", "cancel 2", "maintenance 2"],

@@ -46,7 +46,7 @@ test("sordini config set --group targets a consumer group", async () => {
   expect(stdout).toBe("changed a of group billing\n");
 });
 
-test("sordini config delete restores the default", async () => {
+test("sordini config delete reverts to the default", async () => {
   const { requested } = await changes("delete", "--topic", "t", "retention.ms");
   const change = { resource: { type: "topic", name: "t" }, key: "retention.ms", value: null };
   expect(requested).toEqual([[[change], { validateOnly: false }]]);

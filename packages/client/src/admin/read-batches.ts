@@ -31,7 +31,7 @@ type Routed = RoutedQuery<BatchPosition>;
 interface LeaderRead {
   readonly address: Address;
   readonly routed: readonly Routed[];
-  /** Each partition's share of `bytesMax`. */
+  /** Each partition's portion of `bytesMax`. */
   readonly partitionMaxBytes: number;
   readonly readCommitted: boolean;
 }
@@ -77,7 +77,7 @@ function checkPositions(positions: readonly BatchPosition[]): void {
 }
 
 /**
- * Only the first batch of a response may exceed its partition's share, so the partitions that got
+ * Only the first batch of a response may exceed its partition's portion, so the partitions that got
  * nothing are fetched again while bytes are left. Rejects if nothing arrives at all.
  */
 async function readFromLeader(context: LeadersContext, read: LeaderRead): Promise<Received[]> {

@@ -63,7 +63,7 @@ export class Connections {
   open(address: Address, events: ConnectionEvents = {}): BrokerConnection {
     if (this.#isClosed) throw clientClosed();
     const peer = this.#peerAt(address);
-    const knownFailure = peer.backoff.claimAttempt();
+    const knownFailure = peer.backoff.takeAttempt();
     let awaitsFirstResponse = false;
     const connection: BrokerConnection = new BrokerConnection({
       ...this.#options,

@@ -20,8 +20,8 @@ export class ReconnectBackoff {
     this.#runtime = runtime;
   }
 
-  /** Claims the next attempt and returns null, or returns the last failure if it is too early. */
-  claimAttempt(): ConnectError | null {
+  /** Takes the next attempt and returns null, or returns the last failure if it is too early. */
+  takeAttempt(): ConnectError | null {
     const outage = this.#outage;
     if (outage === null) return null;
     const nowMs = this.#runtime.clock.monotonicMs();

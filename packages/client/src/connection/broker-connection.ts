@@ -57,9 +57,9 @@ interface Pending {
 const negotiationVersion = 3;
 /** The body of ApiVersions. The version is the revision of the private fields and APIs. */
 export const sdkSoftware = { clientSoftwareName: sdkSoftwareName, clientSoftwareVersion: "1" };
-/** The shares of a login's lifetime after which it is renewed, and after which requests wait. */
-const renewalShare = 0.75;
-const expiryShare = 0.95;
+/** The fractions of a login's lifetime after which it is renewed, and after which requests wait. */
+const renewalFraction = 0.75;
+const expiryFraction = 0.95;
 /** A broker closes a connection that renews its login more often than this. */
 const renewalIntervalMsMin = 1_100;
 
@@ -211,8 +211,8 @@ export class BrokerConnection {
     if (this.#state === "ready") this.#state = "loggingIn";
     const lifetimeMs = (await logIn(this.#exchange, login)) || Infinity;
     const nowMs = clock.monotonicMs();
-    this.#renewAtMs = nowMs + Math.max(lifetimeMs * renewalShare, renewalIntervalMsMin);
-    this.#expiresAtMs = Math.max(nowMs + lifetimeMs * expiryShare, this.#renewAtMs);
+    this.#renewAtMs = nowMs + Math.max(lifetimeMs * renewalFraction, renewalIntervalMsMin);
+    this.#expiresAtMs = Math.max(nowMs + lifetimeMs * expiryFraction, this.#renewAtMs);
     if (this.#state === "loggingIn") this.#state = "ready";
   }
 

@@ -178,7 +178,7 @@ export class FetchLoop {
     return this.#unreadBytes + this.#responseBytes > this.#options.bufferBytes;
   }
 
-  /** Limits each partition to an equal share, and evicts the rest if a partition has nothing. */
+  /** Limits each partition to an equal portion, and evicts the rest if a partition has nothing. */
   #divideBuffer(): void {
     const { bufferBytes, events } = this.#options;
     const { partitions } = this;

@@ -1,6 +1,6 @@
 import type { Clock, Millis } from "@sordini/base";
 import { Notifier } from "../notifier.ts";
-import type { Work } from "./claim.ts";
+import type { Work } from "./ownership.ts";
 
 /** Tracks the records and batches that the application is currently processing. */
 export class ActiveWork {
@@ -8,7 +8,7 @@ export class ActiveWork {
   /** Start times, oldest first. Infinity marks work that is waiting for the SDK. */
   readonly #since = new Map<Work, Millis>();
   readonly #changes = new Notifier();
-  /** When a claim was last released, or work on a released claim last ended. */
+  /** When an ownership was last released, or work on a released ownership last ended. */
   lastReleaseMs: Millis;
 
   constructor(clock: Clock, previous: ActiveWork | null) {
@@ -39,14 +39,14 @@ export class ActiveWork {
 
   end(work: Work): void {
     this.#since.delete(work);
-    if (work.claim.isReleased) this.onReleased();
+    if (work.ownership.isReleased) this.onReleased();
     this.#changes.notify();
   }
 
   /** Resolves once no active work satisfies `matters`. Work on lost partitions is ignored. */
   without(matters: (work: Work) => boolean): Promise<void> {
     return this.#changes.until(() =>
-      this.all.every((work) => work.claim.isReleased || !matters(work)),
+      this.all.every((work) => work.ownership.isReleased || !matters(work)),
     );
   }
 

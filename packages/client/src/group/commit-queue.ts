@@ -1,10 +1,10 @@
 import { splitIntoRequests } from "../cluster/offset-commits.ts";
 import type { SordiniError } from "../errors.ts";
-import type { Claim, Progress } from "./claim.ts";
+import type { Ownership, Progress } from "./ownership.ts";
 
 export interface CommitEntry {
-  readonly claim: Claim;
-  /** An explicit offset. By default, the claim's progress at the time of sending is used. */
+  readonly ownership: Ownership;
+  /** An explicit offset. By default, the ownership's progress at the time of sending is used. */
   readonly given?: Progress;
   readonly metadata?: string;
 }
@@ -57,11 +57,11 @@ export class CommitQueue implements Commits {
       const settle: Commit["settle"] = (rejection) => {
         this.#queued.delete(queued);
         if (rejection !== null) return queued.reject(rejection);
-        for (const { claim, progress } of due) claim.committed(progress);
+        for (const { ownership, progress } of due) ownership.committed(progress);
         queued.resolve();
       };
-      const gone = due.find(({ claim }) => claim.isReleased);
-      if (gone !== undefined) settle(gone.claim.released.signal.reason as SordiniError);
+      const gone = due.find(({ ownership }) => ownership.isReleased);
+      if (gone !== undefined) settle(gone.ownership.released.signal.reason as SordiniError);
       else if (due.length === 0) settle(null);
       else return { offsets: due.map(offsetOf), settle };
     }
@@ -76,15 +76,15 @@ export class CommitQueue implements Commits {
 
 /** Returns the entries that have something to commit, with their current progress. */
 export function dueOf(entries: readonly CommitEntry[]) {
-  return entries.flatMap(({ claim, given, metadata = "" }) => {
-    const progress = given ?? claim.uncommitted;
-    return progress === null ? [] : [{ claim, progress, metadata }];
+  return entries.flatMap(({ ownership, given, metadata = "" }) => {
+    const progress = given ?? ownership.uncommitted;
+    return progress === null ? [] : [{ ownership, progress, metadata }];
   });
 }
 
 /** Returns an entry of `dueOf` as it appears in a request. */
-export function offsetOf({ claim, progress, metadata }: ReturnType<typeof dueOf>[number]) {
-  const { topic, topicId, partition, position, leaderEpoch, epochs } = claim.assigned;
+export function offsetOf({ ownership, progress, metadata }: ReturnType<typeof dueOf>[number]) {
+  const { topic, topicId, partition, position, leaderEpoch, epochs } = ownership.assigned;
   const { offset } = progress;
   // Omit the epoch for an unread offset. A wrong one looks like truncation to Kafka's clients.
   return {

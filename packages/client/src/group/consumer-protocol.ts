@@ -5,7 +5,7 @@ import type { Response } from "../connection/request.ts";
 import type { SordiniError } from "../errors.ts";
 import { coordinatorCallMs, heartbeatMsMax, sessionTimeoutMsDefault } from "../limits.ts";
 import type { MemberIdentity } from "../types/group.ts";
-import type { GroupPartition } from "./claim.ts";
+import type { GroupPartition } from "./ownership.ts";
 import type { CoordinatorChannel } from "./coordinator-channel.ts";
 import { type GroupProtocol, type ProtocolHost, rebalanceTimeoutMsOf } from "./protocol.ts";
 

@@ -62,8 +62,8 @@ export class CoordinatorChannel {
   /** How long a request waits. The rest of the session is left for another connection. */
   get timeoutMs(): number {
     const { sessionTimeoutMs, brokers } = this.#options;
-    const shareMs = Math.ceil((sessionTimeoutMs?.() ?? sessionTimeoutMsDefault) / 3);
-    return Math.max(coordinatorCallMs, Math.min(shareMs, brokers.requestTimeoutMs));
+    const portionMs = Math.ceil((sessionTimeoutMs?.() ?? sessionTimeoutMsDefault) / 3);
+    return Math.max(coordinatorCallMs, Math.min(portionMs, brokers.requestTimeoutMs));
   }
 
   /** A second connection for JoinGroup and SyncGroup, which would block heartbeats and commits. */

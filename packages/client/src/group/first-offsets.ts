@@ -7,7 +7,7 @@ import { flattenTopics } from "../cluster/topic-partitions.ts";
 import type { SordiniError } from "../errors.ts";
 import { isFatal } from "../fatal-errors.ts";
 import type { MemberIdentity } from "../types/group.ts";
-import type { GroupPartition } from "./claim.ts";
+import type { GroupPartition } from "./ownership.ts";
 import { fetchCommitted } from "./committed-offsets.ts";
 import type { GroupSettings } from "./settings.ts";
 

@@ -1,5 +1,5 @@
 import type { TopicPartition } from "../types/topic.ts";
-import type { Work } from "./claim.ts";
+import type { Work } from "./ownership.ts";
 import type { Membership } from "./membership.ts";
 
 type SpanOf<Item> = (item: Item) => Pick<Work, "offset" | "nextOffset">;
@@ -34,7 +34,7 @@ async function* deliver<Item extends TopicPartition>(
   items: AsyncIterator<Item>,
   spanOf: SpanOf<Item>,
 ): AsyncGenerator<Item, undefined> {
-  const { iteration, claims, activeWork, changes } = membership;
+  const { iteration, ownerships, activeWork, changes } = membership;
   try {
     await membership.join();
     for (;;) {
@@ -42,21 +42,21 @@ async function* deliver<Item extends TopicPartition>(
       while (!membership.mayDeliver && !iteration.isOver) await changes.next();
       const next = await items.next();
       if (next.done === true) break;
-      const claim = claims.find(next.value);
+      const ownership = ownerships.find(next.value);
       const span = spanOf(next.value);
-      if (claim === undefined) continue;
+      if (ownership === undefined) continue;
       // Skip the item if a seek happened after it left the buffer.
-      if (claim.assigned.position !== span.nextOffset) continue;
+      if (ownership.assigned.position !== span.nextOffset) continue;
       // The position must not stay past an undelivered item: the application may commit it.
-      if (claim.isRevoked || !membership.mayDeliver) {
-        iteration.putBack(claim.assigned, span.offset);
+      if (ownership.isRevoked || !membership.mayDeliver) {
+        iteration.putBack(ownership.assigned, span.offset);
         continue;
       }
-      const work = claim.open(span);
+      const work = ownership.open(span);
       activeWork.begin(work);
       try {
         yield next.value;
-        claim.finish(work);
+        ownership.finish(work);
       } finally {
         activeWork.end(work);
       }

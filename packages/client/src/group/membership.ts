@@ -14,7 +14,7 @@ import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { inSeconds, pause, withinDeadline } from "../waiting.ts";
 import { type Stuck, WaitReporter } from "../wait-reporter.ts";
-import { Claims, notOwned } from "./claims.ts";
+import { Ownerships, notOwned } from "./ownerships.ts";
 import { type CommitEntry, CommitQueue, type Commits, dueOf, offsetOf } from "./commit-queue.ts";
 import { Hooks } from "./hooks.ts";
 import { ActiveWork } from "./active-work.ts";
@@ -38,7 +38,7 @@ export interface MembershipOptions extends Omit<IterationContext, "provider"> {
 /** A consumer's membership in its group, from the first requested record until it leaves. */
 export class Membership {
   readonly iteration: BatchIteration;
-  readonly claims: Claims;
+  readonly ownerships: Ownerships;
   readonly activeWork: ActiveWork;
   /** Notified whenever the ability to deliver records may have changed. */
   readonly changes = new Notifier();
@@ -87,24 +87,25 @@ export class Membership {
       // The coordinator revokes a deleted topic, so the fetcher need not time out.
       settings: { ...settings, topicTimeoutMs: Infinity },
       provider: {
-        isComplete: () => settings.stopAtEnd && this.claims.isComplete && !this.hasBacklog(),
-        firstUnfinished: (assigned) => this.claims.find(assigned)?.offset,
+        isComplete: () => settings.stopAtEnd && this.ownerships.isComplete && !this.hasBacklog(),
+        firstUnfinished: (assigned) => this.ownerships.find(assigned)?.offset,
         onMoved: (assigned) => {
-          this.claims.find(assigned)?.moveTo(assigned.position);
+          this.ownerships.find(assigned)?.moveTo(assigned.position);
           this.changes.notify();
         },
         onReset: (assigned) => {
           // An aborted transaction rewinds to the committed offset, which must not undo the reset.
-          const claim = this.claims.find(assigned);
-          if (claim !== undefined && options.transactions !== undefined) this.claims.restart(claim);
+          const ownership = this.ownerships.find(assigned);
+          if (ownership !== undefined && options.transactions !== undefined)
+            this.ownerships.restart(ownership);
         },
-        onSkipped: (assigned) => this.claims.find(assigned)?.skipTo(assigned.position),
+        onSkipped: (assigned) => this.ownerships.find(assigned)?.skipTo(assigned.position),
         onOver: () => this.changes.notify(),
       },
       // The consumer can start another iteration only after the member has left.
       onEnd: () => {},
     });
-    this.claims = new Claims({
+    this.ownerships = new Ownerships({
       ...options,
       iteration: this.iteration,
       starts: this.#starts,
@@ -125,15 +126,15 @@ export class Membership {
       needsSettled: settings.stopAtEnd,
       commits,
       metadata: options.offsets.metadata,
-      owned: () => this.claims.owned,
+      owned: () => this.ownerships.owned,
       preferred: () => this.#preferred(),
       onAssignment: (assignment) => {
-        this.claims.assign(assignment);
+        this.ownerships.assign(assignment);
         this.changes.notify();
       },
-      onFenced: (reason) => this.claims.lose(reason),
+      onFenced: (reason) => this.ownerships.lose(reason),
     });
-    this.#reconcileLoop = this.claims.reconcile();
+    this.#reconcileLoop = this.ownerships.reconcile();
   }
 
   get member(): MemberIdentity | undefined {
@@ -151,7 +152,7 @@ export class Membership {
 
   /** Whether a record may be delivered now. Recheck after `changes` is notified. */
   get mayDeliver(): boolean {
-    return !this.claims.isExclusive && this.#nowMs < this.#session.leaseUntilMs;
+    return !this.ownerships.isExclusive && this.#nowMs < this.#session.leaseUntilMs;
   }
 
   /** Starts to join the group once `ready` has resolved. Any error fails the iteration. */
@@ -188,12 +189,12 @@ export class Membership {
     if (offsets !== undefined) checkArray(offsets, "offsets to commit");
     else if (this.#hooks.running === null) this.#throwIfWorkWasLost();
     for (const work of isLoop ? this.activeWork.all : []) {
-      work.claim.released.signal.throwIfAborted();
-      if (offsets === undefined) work.claim.finish(work);
+      work.ownership.released.signal.throwIfAborted();
+      if (offsets === undefined) work.ownership.finish(work);
     }
     const entries =
       offsets?.map((offset) => this.#entryOf(offset)) ??
-      this.claims.held.map((claim) => ({ claim }));
+      this.ownerships.held.map((ownership) => ({ ownership }));
     const { requestTimeoutMs } = context.brokers;
     if (await withinDeadline(this.#runtime, this.#commits.add(entries), requestTimeoutMs)) return;
     throw this.#timedOut("The commit was not acknowledged", requestTimeoutMs);
@@ -213,14 +214,14 @@ export class Membership {
     return this.toGroupOffsets(dueOf(offsets.map((offset) => this.#entryOf(offset))));
   }
 
-  /** Binds offsets for a transaction to this member and to its current claims. */
+  /** Binds offsets for a transaction to this member and to its current ownerships. */
   toGroupOffsets(due: ReturnType<typeof dueOf>): GroupOffsets {
     return {
       groupId: this.#options.group.group,
       member: this.member,
       instanceId: this.#options.group.instanceId,
       offsets: due.map(offsetOf),
-      claims: due.map(({ claim }) => claim),
+      ownerships: due.map(({ ownership }) => ownership),
     };
   }
 
@@ -230,7 +231,7 @@ export class Membership {
    */
   throwIfNotSeekable({ topic, partition }: TopicPartition): void {
     if (this.#options.transactions === undefined) return;
-    if (this.claims.find({ topic, partition })?.isAccepted !== true) return;
+    if (this.ownerships.find({ topic, partition })?.isAccepted !== true) return;
     const message =
       `Cannot seek ${topic}-${partition}: a run with a transactionalId can seek a partition only ` +
       "in the onAssigned call that announces it. Await the seek there.";
@@ -263,7 +264,7 @@ export class Membership {
     const ms = timeoutMs ?? this.#options.offsets.brokers.requestTimeoutMs;
     this.#left ??= this.#leave();
     if (await withinDeadline(this.#runtime, this.#left, ms)) return;
-    if (this.claims.held.length > 0) {
+    if (this.ownerships.held.length > 0) {
       this.#abandon(this.#timedOut("Handlers, hooks and the final commit did not finish", ms));
     }
     this.#overdue.resolve();
@@ -275,7 +276,7 @@ export class Membership {
     // Do not wait for the loop's current record, because the loop body may be awaiting this call.
     this.#hasDroppedWork = this.isLoop && this.activeWork.all.length > 0;
     if (this.isLoop) for (const work of this.activeWork.all) this.activeWork.end(work);
-    this.claims.leave();
+    this.ownerships.leave();
     await Promise.race([this.#reconcileLoop, this.#overdue.promise]);
     this.#isDone = true;
     this.#session.leave({ keepsAssignment: !this.#isHanging });
@@ -295,7 +296,7 @@ export class Membership {
   #abandon(reason: unknown): void {
     if (this.#isDone) return;
     this.fail(reason);
-    this.claims.lose(reason);
+    this.ownerships.lose(reason);
     void this.leave();
   }
 
@@ -326,8 +327,8 @@ export class Membership {
   }
 
   async #autoCommit(): Promise<void> {
-    const due = this.claims.held.filter(({ uncommitted }) => uncommitted !== null);
-    if (due.length > 0) await this.claims.autoCommit(due);
+    const due = this.ownerships.held.filter(({ uncommitted }) => uncommitted !== null);
+    if (due.length > 0) await this.ownerships.autoCommit(due);
   }
 
   /** Reports slow work to `onWaiting`. Throws if the application exceeds `maxProcessingMs`. */
@@ -361,12 +362,12 @@ export class Membership {
     const { work, sinceMs = Infinity } = this.activeWork.oldest ?? {};
     if (hook !== null && hook.sinceMs < sinceMs) return { ...hook, isWaitedFor: true };
     if (work === undefined) return null;
-    const { claim, offset } = work;
+    const { ownership, offset } = work;
     return {
       name: `offset ${offset}`,
-      topicPartition: claim,
+      topicPartition: ownership,
       sinceMs,
-      isWaitedFor: claim.isRevoked,
+      isWaitedFor: ownership.isRevoked,
     };
   }
 
@@ -381,7 +382,8 @@ export class Membership {
       throw new SordiniError("CLIENT_CLOSED", message);
     }
     const { all } = this.activeWork;
-    if (all.every(({ claim }) => claim.isReleased)) all[0]?.claim.released.signal.throwIfAborted();
+    if (all.every(({ ownership }) => ownership.isReleased))
+      all[0]?.ownership.released.signal.throwIfAborted();
   }
 
   #throwIfTransactional(method: string): void {
@@ -392,9 +394,9 @@ export class Membership {
 
   #entryOf(given: OffsetToCommit): CommitEntry {
     const { offset, metadata } = checkOffsetToCommit(given);
-    const claim = this.claims.find(given);
-    if (claim === undefined) throw notOwned(given);
-    return { claim, given: { offset, round: claim.round }, metadata };
+    const ownership = this.ownerships.find(given);
+    if (ownership === undefined) throw notOwned(given);
+    return { ownership, given: { offset, round: ownership.round }, metadata };
   }
 
   #timedOut(subject: string, afterMs: number): TimeoutError {

@@ -2,7 +2,7 @@ import type { SordiniError } from "../errors.ts";
 import { requestTimeoutMsMax, revocationMarginMs } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { MemberIdentity } from "../types/group.ts";
-import type { GroupPartition } from "./claim.ts";
+import type { GroupPartition } from "./ownership.ts";
 import type { CoordinatorChannel } from "./coordinator-channel.ts";
 import type { GroupTopics } from "./group-topics.ts";
 import type { PreferredPartitions } from "./preferences.ts";

@@ -7,7 +7,7 @@ import type { StartPosition } from "../types/consumer.ts";
 import type { StoredOffset } from "../types/group.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { abortable, inSeconds, withinDeadline } from "../waiting.ts";
-import type { GroupPartition } from "./claim.ts";
+import type { GroupPartition } from "./ownership.ts";
 import type { GroupSettings } from "./settings.ts";
 
 /**

@@ -11,7 +11,7 @@ import type { ConsumerSettings } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import { throwIfFatal } from "../fatal-errors.ts";
 import { abortable } from "../waiting.ts";
-import { Claim, type GroupPartition } from "./claim.ts";
+import { Ownership, type GroupPartition } from "./ownership.ts";
 import { fetchCommitted } from "./committed-offsets.ts";
 import { commitFirstOffsets, type FirstOffsets } from "./first-offsets.ts";
 import { type GroupSettings, onStartsCommitted } from "./settings.ts";
@@ -28,7 +28,7 @@ export interface StartsOptions {
 export interface StartSearch {
   /** Returns the partitions that are still assigned and have no start offset yet. */
   readonly left: () => readonly GroupPartition[];
-  readonly onFound: (claims: readonly Claim[]) => void;
+  readonly onFound: (ownerships: readonly Ownership[]) => void;
 }
 
 /** Finds the start offsets of a member's newly assigned partitions. */
@@ -123,11 +123,11 @@ export class Starts {
       stopAtEnd: settings.stopAtEnd,
       outOfRange: settings.outOfRange,
       onFound: (found) => {
-        const claims = found.flatMap((assigned) => {
+        const ownerships = found.flatMap((assigned) => {
           const known = committed.get(partitionName(assigned));
-          return known?.topicId === assigned.topicId ? [new Claim(assigned, known.offset)] : [];
+          return known?.topicId === assigned.topicId ? [new Ownership(assigned, known.offset)] : [];
         });
-        onFound(claims);
+        onFound(ownerships);
       },
     });
   }

@@ -5,7 +5,7 @@ import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";
 import type { Metadata, StopListening, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
-import { batchSpanShare, senderTickMs } from "../limits.ts";
+import { batchSpanFraction, senderTickMs } from "../limits.ts";
 import { withWaitsLogged } from "../logger.ts";
 import type { ProducerSettings } from "../options.ts";
 import type { Framing } from "../preparation/framing.ts";
@@ -118,7 +118,7 @@ export class Accumulator {
     this.#queueContext = {
       clock: runtime.clock,
       runningClock,
-      batchSpanMs: Math.max(settings.lingerMs, settings.deliveryTimeoutMs * batchSpanShare),
+      batchSpanMs: Math.max(settings.lingerMs, settings.deliveryTimeoutMs * batchSpanFraction),
       builders: new BuilderPool(settings.batchBytes),
       compression: settings.compression,
       space,

@@ -93,7 +93,7 @@ function regroup(
       );
     part.batch.deliveriesFor(owner.forParts()).add(onDelivery);
   }
-  shareSpace(batch, [...parts.values()]);
+  divideSpace(batch, [...parts.values()]);
   // Report failures last, so that an exception above leaves the original batch untouched.
   for (const fail of failed) fail();
   return [...parts.values()];
@@ -112,11 +112,11 @@ function beginPart({ createdMs }: Batch, topicPartition: TopicPartition): Part {
   return { batch: new Batch(topicPartition, createdMs), builder };
 }
 
-function shareSpace({ bufferedBytes, count }: Batch, parts: readonly Part[]): void {
+function divideSpace({ bufferedBytes, count }: Batch, parts: readonly Part[]): void {
   let left = bufferedBytes;
   for (const [index, { batch }] of parts.entries()) {
-    const share = Math.floor((bufferedBytes * batch.count) / count);
-    batch.bufferedBytes = index === parts.length - 1 ? left : share;
+    const portion = Math.floor((bufferedBytes * batch.count) / count);
+    batch.bufferedBytes = index === parts.length - 1 ? left : portion;
     left -= batch.bufferedBytes;
   }
 }

@@ -1,6 +1,6 @@
 import { Fifo } from "@sordini/base";
 import type { FetchedBatch, FetchedRecord, RecordIterator } from "../consumer/record.ts";
-import type { Claim, Work } from "../group/claim.ts";
+import type { Ownership, Work } from "../group/ownership.ts";
 import { openRecordsMax } from "../limits.ts";
 import type { RunSettings } from "./settings.ts";
 
@@ -30,7 +30,7 @@ interface HeldBatch {
 
 /** Holds one partition's records that are waiting for a handler, and enforces their order. */
 export class Backlog {
-  readonly claim: Claim;
+  readonly ownership: Ownership;
   readonly topic: string;
   isQueued = false;
   /** Set while `Backlogs.gather` takes the records of each batch as it is added. */
@@ -46,16 +46,16 @@ export class Backlog {
   readonly #ready = new Fifo<Task>();
   #round: number;
 
-  constructor(claim: Claim, orderBy: RunSettings["orderBy"]) {
-    this.claim = claim;
-    this.topic = claim.topic;
+  constructor(ownership: Ownership, orderBy: RunSettings["orderBy"]) {
+    this.ownership = ownership;
+    this.topic = ownership.topic;
     this.#orderBy = orderBy;
-    this.#round = claim.round;
+    this.#round = ownership.round;
   }
 
   /** False while tasks from before a seek remain, because they still block their order keys. */
   get isEmpty(): boolean {
-    return this.#unread === null && this.claim.openCount === 0 && this.#queuesByKey.size === 0;
+    return this.#unread === null && this.ownership.openCount === 0 && this.#queuesByKey.size === 0;
   }
 
   get hasUnread(): boolean {
@@ -88,7 +88,7 @@ export class Backlog {
    */
   extend(task: Task): { readonly record: FetchedRecord; readonly bytes: number } | null {
     const batch = this.#unread;
-    if (batch === null || task.round !== this.claim.round) return null;
+    if (batch === null || task.round !== this.ownership.round) return null;
     if (batch.leaderEpoch !== task.batch.leaderEpoch) return null;
     const { value: record } = batch.records.next();
     if (batch.records.isDone) this.clear();
@@ -117,7 +117,7 @@ export class Backlog {
       this.end(task);
     }
     const openMax = this.#orderBy === "partition" ? 1 : openRecordsMax;
-    while (this.claim.openCount < openMax) {
+    while (this.ownership.openCount < openMax) {
       const task = this.#nextTask();
       if (task === null || task.orderKey === null) return task;
       if (!this.#queuesByKey.has(task.orderKey)) {
@@ -141,7 +141,7 @@ export class Backlog {
       return null;
     }
     batch.waiting += 1;
-    const work = this.claim.open({ offset: record.offset, nextOffset: record.offset + 1 });
+    const work = this.ownership.open({ offset: record.offset, nextOffset: record.offset + 1 });
     const orderKey = this.#orderKeyOf(record);
     return { backlog: this, batch, record, work, orderKey, round: this.#round };
   }
@@ -159,8 +159,8 @@ export class Backlog {
   }
 
   #forgetIfMoved(): void {
-    if (this.#round === this.claim.round) return;
-    this.#round = this.claim.round;
+    if (this.#round === this.ownership.round) return;
+    this.#round = this.ownership.round;
     this.clear();
   }
 }

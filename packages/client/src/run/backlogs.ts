@@ -93,7 +93,7 @@ export class Backlogs {
         bytes += next.bytes;
         this.#startedBytes += next.bytes;
       }
-      if (!backlog.hasUnread) membership.iteration.setBusy(backlog.claim.assigned, false);
+      if (!backlog.hasUnread) membership.iteration.setBusy(backlog.ownership.assigned, false);
       this.#demand.notify();
     };
     backlog.onAdded();
@@ -115,19 +115,19 @@ export class Backlogs {
     return this.#whole.bytes >= this.#options.bytesMax;
   }
 
-  get #shareBytes(): number {
+  get #portionBytes(): number {
     return this.#options.bytesMax / this.#options.membership.iteration.partitionCount;
   }
 
   get #wantsBatch(): boolean {
     if (!this.#isFull) return true;
-    // A head has at least one record, so large records can exceed the sum of the shares.
+    // A head has at least one record, so large records can exceed the sum of the portions.
     return this.#isSlow && (this.#heads.bytes < this.#options.bytesMax || this.#ready.isEmpty);
   }
 
   #takeFrom(backlog: Backlog): Task | null {
     const { membership, bytesMax, orderBy } = this.#options;
-    const { assigned, isRevoked } = backlog.claim;
+    const { assigned, isRevoked } = backlog.ownership;
     if (isRevoked) {
       backlog.clear();
       if (this.#backlogs.get(assigned) === backlog) this.#backlogs.delete(assigned);
@@ -138,7 +138,7 @@ export class Backlogs {
     // If records wait for their keys, the next batch may have other keys.
     const wantsMore =
       !backlog.hasUnread &&
-      (backlog.bytes < this.#shareBytes / 2 || this.#whole.bytes < bytesMax / 2);
+      (backlog.bytes < this.#portionBytes / 2 || this.#whole.bytes < bytesMax / 2);
     if (wantsMore) membership.iteration.setBusy(assigned, false);
     if (task === null) return null;
     this.#startedBytes += task.batch.records.bytesPerRecord;
@@ -148,15 +148,15 @@ export class Backlogs {
 
   #add(batch: FetchedBatch): void {
     const { membership, orderBy } = this.#options;
-    const { claims, iteration } = membership;
-    const claim = claims.find(batch);
-    if (claim === undefined || iteration.isOver) return;
-    const { assigned } = claim;
-    const backlog = this.#backlogs.get(assigned) ?? new Backlog(claim, orderBy);
+    const { ownerships, iteration } = membership;
+    const ownership = ownerships.find(batch);
+    if (ownership === undefined || iteration.isOver) return;
+    const { assigned } = ownership;
+    const backlog = this.#backlogs.get(assigned) ?? new Backlog(ownership, orderBy);
     this.#backlogs.set(assigned, backlog);
     iteration.setBusy(assigned, true);
     if (this.#isFull) {
-      const head = batch.head(this.#shareBytes);
+      const head = batch.head(this.#portionBytes);
       backlog.add(head, this.#heads);
       if (head.nextOffset < batch.nextOffset) iteration.putBackRest(assigned, head.nextOffset);
     } else {

@@ -3,7 +3,7 @@ import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts"
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { ProducerFencedError, SordiniError, TransactionOutcomeUnknownError } from "../errors.ts";
-import type { Claim, Work } from "../group/claim.ts";
+import type { Ownership, Work } from "../group/ownership.ts";
 import { type Commits, dueOf } from "../group/commit-queue.ts";
 import type { Membership } from "../group/membership.ts";
 import { fetchCommitted } from "../group/committed-offsets.ts";
@@ -41,15 +41,15 @@ interface QueuedOutput {
 }
 
 /** For each partition, the offset of its first record whose output is not known to be committed. */
-type Sources = Map<Claim, number>;
+type Sources = Map<Ownership, number>;
 
 /**
  * Commits the output of handlers together with the offsets of their records
  * (docs/design/sdk.md#transactions).
  *
- * A record's output is queued at the moment when its claim's offset moves past it. The queue and
- * the claims' offsets therefore always match, and a transaction may end at any time by taking both
- * at once. It never waits for a handler, and handlers keep running while it commits.
+ * A record's output is queued at the moment when its ownership's offset moves past it. The queue
+ * and the ownerships' offsets therefore always match, and a transaction may end at any time by
+ * taking both at once. It never waits for a handler, and handlers keep running while it commits.
  */
 export class ExactlyOnce implements Processor<Output>, Commits {
   readonly membership: Membership;
@@ -91,8 +91,8 @@ export class ExactlyOnce implements Processor<Output>, Commits {
 
   async handle(record: FetchedRecord, { attempt, signal }: HandlerContext): Promise<Output> {
     const { handler, cluster, producer } = this.#options;
-    const claim = this.membership.claims.find(record);
-    if (claim !== undefined) this.#refusals.check({ claim, offset: record.offset });
+    const ownership = this.membership.ownerships.find(record);
+    if (ownership !== undefined) this.#refusals.check({ ownership, offset: record.offset });
     const tx = new Outbox(cluster.runtime.clock, producer.transactionalId);
     try {
       await handler(record, { attempt, signal, tx });
@@ -107,24 +107,25 @@ export class ExactlyOnce implements Processor<Output>, Commits {
     const { deadLetters, cluster, producer } = this.#options;
     if (deadLetters === null) throw failure.error;
     const tx = new Outbox(cluster.runtime.clock, producer.transactionalId);
-    const claim = this.membership.claims.find(record);
+    const ownership = this.membership.ownerships.find(record);
     const omitsStack =
-      claim !== undefined && this.#refusals.hasOversizedLetter({ claim, offset: record.offset });
+      ownership !== undefined &&
+      this.#refusals.hasOversizedLetter({ ownership, offset: record.offset });
     tx.send(deadLetters.topic, deadLetters.letterFor(record, { ...failure, omitsStack }));
     return { records: Outbox.close(tx), isDeadLetter: true };
   }
 
   finish(work: Work, { records, isDeadLetter }: Output): void {
-    const { claim, offset } = work;
-    if (claim.isReleased) return;
+    const { ownership, offset } = work;
+    if (ownership.isReleased) return;
     work.onPassed = () => {
-      if (!this.#sources.has(claim)) this.#sources.set(claim, offset);
-      const input = { claim, offset, isDeadLetter };
+      if (!this.#sources.has(ownership)) this.#sources.set(ownership, offset);
+      const input = { ownership, offset, isDeadLetter };
       if (records.length > 0) this.#queue.push({ records, input });
       for (const { sizeBytes } of records) this.#queuedBytes += sizeBytes;
       this.#changes.notify();
     };
-    claim.finish(work);
+    ownership.finish(work);
   }
 
   drain(): boolean {
@@ -194,10 +195,12 @@ export class ExactlyOnce implements Processor<Output>, Commits {
   }
 
   async #commit(tx: ProducerTransaction): Promise<void> {
-    const { claims } = this.membership;
+    const { ownerships } = this.membership;
     // Nothing may be awaited between here and the start of `#sendQueue`, which takes the queue.
     const requests = [...this.#requests];
-    const due = dueOf(claims.held.flatMap((claim) => (claim.isAccepted ? [{ claim }] : [])));
+    const due = dueOf(
+      ownerships.held.flatMap((ownership) => (ownership.isAccepted ? [{ ownership }] : [])),
+    );
     this.#isDue = false;
     this.#committing = this.#sources;
     this.#sources = new Map();
@@ -205,9 +208,9 @@ export class ExactlyOnce implements Processor<Output>, Commits {
     if (due.length > 0) void tx.sendGroupOffsets(this.membership.toGroupOffsets(due));
     await this.#sendQueue(tx);
     await tx.commit();
-    for (const { claim, progress } of due) {
-      claim.committed(progress);
-      this.#refusals.onCommitted(claim, progress.offset);
+    for (const { ownership, progress } of due) {
+      ownership.committed(progress);
+      this.#refusals.onCommitted(ownership, progress.offset);
     }
     this.#committing = new Map();
     for (const request of requests) {
@@ -250,17 +253,17 @@ export class ExactlyOnce implements Processor<Output>, Commits {
    */
   async #rewind(): Promise<void> {
     const { cluster, groupId } = this.#options;
-    const { claims, iteration } = this.membership;
-    const partitions = claims.held;
+    const { ownerships, iteration } = this.membership;
+    const partitions = ownerships.held;
     const context = { ...cluster, signal: this.#closing.signal };
     const query = { groupId, partitions, requireStable: true };
     const committed = indexByPartition(await fetchCommitted(context, query));
-    for (const [claim, firstOffset] of new Map([...this.#sources, ...this.#committing])) {
-      if (claim.isReleased) continue;
-      const found = committed.get(partitionName(claim));
-      const committedOffset = found?.topicId === claim.topicId ? found.offset : -1;
+    for (const [ownership, firstOffset] of new Map([...this.#sources, ...this.#committing])) {
+      if (ownership.isReleased) continue;
+      const found = committed.get(partitionName(ownership));
+      const committedOffset = found?.topicId === ownership.topicId ? found.offset : -1;
       // A lower offset may be out of range, and another reset to "latest" would skip records.
-      iteration.moveTo(claim.assigned, Math.max(committedOffset, firstOffset));
+      iteration.moveTo(ownership.assigned, Math.max(committedOffset, firstOffset));
     }
     this.#sources = new Map();
     this.#committing = new Map();

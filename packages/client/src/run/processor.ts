@@ -1,5 +1,5 @@
 import type { FetchedRecord } from "../consumer/record.ts";
-import type { Work } from "../group/claim.ts";
+import type { Work } from "../group/ownership.ts";
 import type { HandlerContext, PartitionRecords } from "../types/group.ts";
 import type { Producer } from "../types/producer.ts";
 import type { DeadLetters, HandlerFailure } from "./dead-letters.ts";
@@ -55,7 +55,7 @@ export class AtLeastOnce implements Processor<unknown> {
   }
 
   finish(work: Work): void {
-    work.claim.finish(work);
+    work.ownership.finish(work);
   }
 
   drain(): boolean {

@@ -1,12 +1,12 @@
 import type { Metadata } from "../cluster/metadata.ts";
 import { isUnknownTopic, NonRetriableError, SerializationError, SordiniError } from "../errors.ts";
-import type { Claim } from "../group/claim.ts";
+import type { Ownership } from "../group/ownership.ts";
 import { recordErrors } from "../producer/rejections.ts";
 import { isTooLarge } from "./dead-letters.ts";
 
 /** Identifies the record for which a handler has sent output. */
 export interface Input {
-  readonly claim: Claim;
+  readonly ownership: Ownership;
   readonly offset: number;
   /** True if the output is the record's dead letter. */
   readonly isDeadLetter?: boolean;
@@ -20,9 +20,9 @@ export interface Input {
 export class Refusals {
   readonly #metadata: Metadata;
   /** The error of each refused record, by offset. */
-  readonly #errors = new WeakMap<Claim, Map<number, SordiniError>>();
+  readonly #errors = new WeakMap<Ownership, Map<number, SordiniError>>();
   /** The offsets of the records whose dead letters were too large with their stacks. */
-  readonly #oversized = new WeakMap<Claim, Set<number>>();
+  readonly #oversized = new WeakMap<Ownership, Set<number>>();
   /** The first send that reported the latest failure. The later ones were discarded with it. */
   #first: { readonly failure: unknown; readonly input: Input } | null = null;
 
@@ -45,8 +45,8 @@ export class Refusals {
     if (input === null || !(cause instanceof SordiniError)) return false;
     if (input.isDeadLetter) {
       if (!isTooLarge(cause) || this.hasOversizedLetter(input)) return false;
-      const offsets = this.#oversized.get(input.claim) ?? new Set<number>();
-      this.#oversized.set(input.claim, offsets.add(input.offset));
+      const offsets = this.#oversized.get(input.ownership) ?? new Set<number>();
+      this.#oversized.set(input.ownership, offsets.add(input.offset));
       return true;
     }
     // With `useLatest`, a serde may refuse a record when it adds the schema id.
@@ -66,27 +66,27 @@ export class Refusals {
   }
 
   #remember(input: Input, cause: SordiniError): true {
-    const errors = this.#errors.get(input.claim) ?? new Map<number, SordiniError>();
-    this.#errors.set(input.claim, errors.set(input.offset, cause));
+    const errors = this.#errors.get(input.ownership) ?? new Map<number, SordiniError>();
+    this.#errors.set(input.ownership, errors.set(input.offset, cause));
     return true;
   }
 
   /** Throws NonRetriableError if the record's output has been refused. */
-  check({ claim, offset }: Input): void {
-    const cause = this.#errors.get(claim)?.get(offset);
+  check({ ownership, offset }: Input): void {
+    const cause = this.#errors.get(ownership)?.get(offset);
     if (cause === undefined) return;
     const message = `The handler's output cannot be stored: ${cause.message}`;
     throw new NonRetriableError(message, { cause });
   }
 
   /** Returns whether the record's dead letter must omit its stack. */
-  hasOversizedLetter({ claim, offset }: Input): boolean {
-    return this.#oversized.get(claim)?.has(offset) === true;
+  hasOversizedLetter({ ownership, offset }: Input): boolean {
+    return this.#oversized.get(ownership)?.has(offset) === true;
   }
 
-  /** Forgets the records below the claim's committed offset. */
-  onCommitted(claim: Claim, committedOffset: number): void {
-    for (const refused of [this.#errors.get(claim), this.#oversized.get(claim)]) {
+  /** Forgets the records below the ownership's committed offset. */
+  onCommitted(ownership: Ownership, committedOffset: number): void {
+    for (const refused of [this.#errors.get(ownership), this.#oversized.get(ownership)]) {
       if (refused === undefined) continue;
       for (const offset of refused.keys()) if (offset < committedOffset) refused.delete(offset);
     }

@@ -1,6 +1,6 @@
 import type { FetchedRecord } from "../consumer/record.ts";
 import { NonRetriableError, SerializationError } from "../errors.ts";
-import type { Claim } from "../group/claim.ts";
+import type { Ownership } from "../group/ownership.ts";
 import type { Membership } from "../group/membership.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { PartitionRecords } from "../types/group.ts";
@@ -82,8 +82,8 @@ export class Runner<Output> {
     const { membership, backlogBytesMax, concurrency } = this.#options;
     const bytes = backlogBytesMax / concurrency;
     const batch = await this.#backlogs.gather(task, { records, bytes });
-    await membership.changes.until(() => task.work.claim.isRevoked || membership.mayDeliver);
-    const { topic, topicId, partition } = task.work.claim;
+    await membership.changes.until(() => task.work.ownership.isRevoked || membership.mayDeliver);
+    const { topic, topicId, partition } = task.work.ownership;
     const { leaderEpoch } = task.batch;
     const nextOffset = (batch.at(-1) ?? task.record).offset + 1;
     return { topic, topicId, partition, leaderEpoch, records: batch, nextOffset };
@@ -96,11 +96,11 @@ export class Runner<Output> {
   ): Promise<void> {
     const { runtime, groupId, membership, processor, attempts, deadLetter, onError } =
       this.#options;
-    const { claim } = work;
-    for (let attempt = 1; !claim.isRevoked && claim.round === round; attempt++) {
+    const { ownership } = work;
+    for (let attempt = 1; !ownership.isRevoked && ownership.round === round; attempt++) {
       membership.activeWork.begin(work);
       try {
-        const context = claim.contextOf(attempt);
+        const context = ownership.contextOf(attempt);
         const event = { group: groupId, record, attempt };
         const handle = () => processor.handle(record, context, batch);
         return processor.finish(work, await traced(event, handle));
@@ -112,7 +112,7 @@ export class Runner<Output> {
         // The work is still active here, so a hanging `onError` is detected like a handler.
         if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
         membership.activeWork.stopTimer(work);
-        if (claim.isReleased || claim.round !== round) return;
+        if (ownership.isReleased || ownership.round !== round) return;
         if (isLast) {
           if (deadLetter === undefined) throw error;
           // During shutdown, handlers often fail on closed resources. The record is not to blame.
@@ -121,8 +121,8 @@ export class Runner<Output> {
           return processor.finish(work, await processor.deadLetter(record, failure));
         }
       }
-      await this.#backOff(claim, attempt);
-      while (!claim.isRevoked) {
+      await this.#backOff(ownership, attempt);
+      while (!ownership.isRevoked) {
         if (!membership.mayDeliver) await membership.changes.next();
         else if (membership.slice.hasTime()) break;
         else await membership.slice.ended;
@@ -131,12 +131,12 @@ export class Runner<Output> {
   }
 
   /** Waits until the next attempt is due or the partition is revoked. */
-  async #backOff(claim: Claim, attempt: number): Promise<void> {
+  async #backOff(ownership: Ownership, attempt: number): Promise<void> {
     const { runtime, backoffMsFirst, backoffMsMax } = this.#options;
     const delayMs = Math.min(backoffMsFirst * 2 ** Math.min(attempt - 1, 53), backoffMsMax);
-    await pause(runtime, withJitter(runtime.rng, delayMs), claim.revoked.signal).catch(
+    await pause(runtime, withJitter(runtime.rng, delayMs), ownership.revoked.signal).catch(
       (error: unknown) => {
-        if (!claim.isRevoked) throw error;
+        if (!ownership.isRevoked) throw error;
       },
     );
   }

@@ -58,9 +58,9 @@ export function abortedError(cause: unknown): TransactionAbortedError {
   return new TransactionAbortedError(`The transaction was aborted: ${cause.message}`, details);
 }
 
-/** Throws if the consumer no longer holds all of the claims that a transaction depends on. */
-export function throwIfReleased(claims: Iterable<{ readonly isReleased: boolean }>): void {
-  if ([...claims].some(({ isReleased }) => isReleased)) throw partitionsLost();
+/** Throws if the consumer no longer holds all of the ownerships that a transaction depends on. */
+export function throwIfReleased(ownerships: Iterable<{ readonly isReleased: boolean }>): void {
+  if ([...ownerships].some(({ isReleased }) => isReleased)) throw partitionsLost();
 }
 
 /** Returns the error for a transaction whose input will be, or has been, processed again. */

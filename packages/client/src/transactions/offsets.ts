@@ -20,10 +20,10 @@ export interface GroupOffsets {
   readonly member: MemberIdentity | undefined;
   /** The `group.instance.id` of a static member (KIP-345). */
   readonly instanceId?: string | null | undefined;
-  /** The member's claims on the partitions. */
-  readonly claims: readonly {
+  /** The member's ownerships of the partitions. */
+  readonly ownerships: readonly {
     readonly isReleased: boolean;
-    readonly earlierClaimsEndedMs: Millis;
+    readonly earlierOwnershipsEndedMs: Millis;
   }[];
   readonly offsets: readonly {
     readonly topic: string;
@@ -73,7 +73,7 @@ export class OffsetSender {
     const checked = offsets.map(checkOffsetToCommit);
     return this.#inOrder(async () => {
       const resolved = await Promise.all(checked.map((offset) => this.#withTopicId(offset)));
-      await this.#send({ groupId: group, member: undefined, claims: [], offsets: resolved });
+      await this.#send({ groupId: group, member: undefined, ownerships: [], offsets: resolved });
     });
   }
 
@@ -87,7 +87,9 @@ export class OffsetSender {
    */
   #sendOwned(offsets: GroupOffsets): Promise<void> {
     const { firstWriteMs } = this.#options;
-    const isRegained = offsets.claims.some((claim) => firstWriteMs <= claim.earlierClaimsEndedMs);
+    const isRegained = offsets.ownerships.some(
+      (ownership) => firstWriteMs <= ownership.earlierOwnershipsEndedMs,
+    );
     if (isRegained) throw partitionsLost();
     return this.send(offsets);
   }
@@ -98,7 +100,7 @@ export class OffsetSender {
   }
 
   async #send(group: GroupOffsets): Promise<void> {
-    const { groupId, claims, offsets: all } = group;
+    const { groupId, ownerships, offsets: all } = group;
     const { manager, brokers, metadata, signal } = this.#options;
     if (all.length === 0) return;
     // An unanswered request could arrive after this one, and overwrite the newer offsets.
@@ -136,7 +138,7 @@ export class OffsetSender {
     }
     // From now on, the next owner waits for these offsets. Until now, this member could rejoin with
     // the same epoch and start from the old offsets, which the coordinator cannot detect.
-    throwIfReleased(claims);
+    throwIfReleased(ownerships);
   }
 
   #requestFor({ groupId, member, instanceId, offsets }: GroupOffsets) {

@@ -121,7 +121,7 @@ export interface ConfigEntry {
   readonly readOnly: boolean;
   /** All values that apply to the setting, in order of precedence. The first is effective. */
   readonly synonyms: readonly Pick<ConfigEntry, "key" | "value" | "source">[];
-  /** If a topic or group sets the value itself, the one that a reset would restore. */
+  /** If a topic or group sets the value itself, the one that a reset would revert to. */
   readonly overriddenValue?: string;
 }
 

@@ -20,7 +20,7 @@ export interface QuotaLimits {
   readonly producerByteRate?: number;
   /** The bytes per second that consumers may receive (`consumer_byte_rate`). */
   readonly consumerByteRate?: number;
-  /** The share of a broker's event loop that requests may use (`request_percentage`). */
+  /** The fraction of a broker's event loop that requests may use (`request_percentage`). */
   readonly requestPercentage?: number;
   /** The partitions per second that may be created or deleted (`controller_mutation_rate`). */
   readonly controllerMutationRate?: number;

@@ -88,7 +88,7 @@ async function knownAfter(
 }
 
 // A deposed leader would report offsets that its successor has served as out of range.
-test("a lagging broker cannot restore a deposed leader of a missing topic", async () => {
+test("a lagging broker cannot reinstate a deposed leader of a missing topic", async () => {
   const topic = await knownAfter([
     { metadataOffset: 20, topicId: "first", leaderEpoch: 2 },
     { metadataOffset: 30 },

@@ -18,23 +18,25 @@ test("cooperative-sticky balances in two rounds, and moves only released partiti
         ownerIds.flatMap((owner, partition) => (owner === id ? [partition] : [])),
       ),
     );
-    const first = [...assign(cooperativeSticky, members, () => ownerIds.length).shares];
-    for (const [id, [, share]] of first.entries()) {
-      const before = share.map(({ partition }) => ownerIds[partition] ?? id);
+    const first = [...assign(cooperativeSticky, members, () => ownerIds.length).portions];
+    for (const [id, [, portion]] of first.entries()) {
+      const before = portion.map(({ partition }) => ownerIds[partition] ?? id);
       expect(before.filter((owner) => owner !== id && owner < length)).toEqual([]);
     }
     const rejoined = first.map(([each, owned]) => ({ ...each, owned }));
-    const shares = [...assign(cooperativeSticky, rejoined, () => ownerIds.length).shares.values()];
-    const sizes = shares.map((share) => share.length);
-    expect(shares.flat()).toHaveLength(ownerIds.length);
+    const portions = [
+      ...assign(cooperativeSticky, rejoined, () => ownerIds.length).portions.values(),
+    ];
+    const sizes = portions.map((portion) => portion.length);
+    expect(portions.flat()).toHaveLength(ownerIds.length);
     expect(Math.max(...sizes) - Math.min(...sizes)).toBeLessThanOrEqual(1);
   });
   fc.assert(property);
 });
 
-test("a claim from a later generation wins", () => {
-  const { shares } = assign(cooperativeSticky, [member(0, [0], 5), member(1, [0], 4)], () => 1);
-  expect([...shares.values()].map(({ length }) => length)).toEqual([1, 0]);
+test("an owner from a later generation wins", () => {
+  const { portions } = assign(cooperativeSticky, [member(0, [0], 5), member(1, [0], 4)], () => 1);
+  expect([...portions.values()].map(({ length }) => length)).toEqual([1, 0]);
 });
 
 test("the generation of an older Java member is read from its user data", () => {

@@ -172,7 +172,7 @@ test("a member falls back to classic in a group that cannot be converted", async
   const assignedPartitions = [{ topic: group, partitions: [0] }];
   const memberAssignment = Buffer.from(consumerAssignment.encode({ assignedPartitions, userData }));
   const metadata = Buffer.from(consumerSubscription.encode({ topics: [group], userData }, 0));
-  // On Sordini, a subscription with fewer fields than its version claims does.
+  // On Sordini, a subscription with fewer fields than its version declares does.
   if (kafkaVersion === undefined) metadata.writeInt16BE(1);
   let memberCount = 0;
   const custom: PartitionAssigner = () => ({

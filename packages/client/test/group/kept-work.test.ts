@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
 import { AssignedPartition } from "../../src/consumer/assigned-partition.ts";
-import { Claim } from "../../src/group/claim.ts";
+import { Ownership } from "../../src/group/ownership.ts";
 
-function claimAt({ topicId = "a", offset = 10, endOffset = Infinity } = {}): Claim {
+function ownershipAt({ topicId = "a", offset = 10, endOffset = Infinity } = {}): Ownership {
   const start = { definition: undefined, topicId, offset, endOffset };
-  return new Claim(new AssignedPartition({ topic: "orders", partition: 0 }, start), offset);
+  return new Ownership(new AssignedPartition({ topic: "orders", partition: 0 }, start), offset);
 }
 
-/** The claim has committed 10, and has finished 10 to 14 and 16. */
-function lostClaim(): Claim {
-  const lost = claimAt();
+/** The ownership has committed 10, and has finished 10 to 14 and 16. */
+function lostOwnership(): Ownership {
+  const lost = ownershipAt();
   lost.assigned.noteEpoch(3, 10);
   lost.assigned.position = 17;
   lost.finish(lost.open({ offset: 10, nextOffset: 15 }));
@@ -18,12 +18,12 @@ function lostClaim(): Claim {
   return lost;
 }
 
-test("a claim continues at the first unfinished record, with the epochs that were read", () => {
-  const claim = claimAt();
-  claim.keepWorkOf(lostClaim());
-  expect(claim.uncommitted?.offset).toBe(15);
-  expect(claim.assigned).toMatchObject({ position: 15, leaderEpoch: 3 });
-  expect(claim.assigned.epochs.entries).toEqual([{ epoch: 3, start: 10 }]);
+test("an ownership resumes at the first unfinished record, with the epochs that were read", () => {
+  const ownership = ownershipAt();
+  ownership.keepWorkOf(lostOwnership());
+  expect(ownership.uncommitted?.offset).toBe(15);
+  expect(ownership.assigned).toMatchObject({ position: 15, leaderEpoch: 3 });
+  expect(ownership.assigned.epochs.entries).toEqual([{ epoch: 3, start: 10 }]);
 });
 
 test.each([
@@ -32,14 +32,14 @@ test.each([
   ["the topic was recreated", { topicId: "b" }],
   ["the log has become shorter", { endOffset: 12 }],
 ])("no work is kept if %s", (_, start) => {
-  const claim = claimAt(start);
-  claim.keepWorkOf(lostClaim());
-  expect(claim.uncommitted).toBeNull();
+  const ownership = ownershipAt(start);
+  ownership.keepWorkOf(lostOwnership());
+  expect(ownership.uncommitted).toBeNull();
 });
 
 test("an uncommitted seek is not kept", () => {
-  const [claim, lost] = [claimAt(), lostClaim()];
+  const [ownership, lost] = [ownershipAt(), lostOwnership()];
   lost.moveTo(100);
-  claim.keepWorkOf(lost);
-  expect(claim.offset).toBe(10);
+  ownership.keepWorkOf(lost);
+  expect(ownership.offset).toBe(10);
 });

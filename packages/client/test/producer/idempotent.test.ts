@@ -245,7 +245,7 @@ describe("on Kafka 3", () => {
     expect(stamps()).toEqual(["0/0:0", "0/0:1"]);
   });
 
-  test("the rejection of a retry does not claim that the record was not stored", async () => {
+  test("the rejection of a retry does not say that the record was not stored", async () => {
     const left: ProduceVerdict[] = ["appendAndDrop", { error: "INVALID_TIMESTAMP" }];
     cluster.onProduce = () => left.shift() ?? "append";
     const failure = { code: "REQUEST_TIMED_OUT", cause: { code: "INVALID_TIMESTAMP" } };

@@ -17,7 +17,7 @@ export interface Assets {
 export async function buildAssets(onModule?: (path: string) => void): Promise<Assets> {
   const [main, theme, layout, icon] = await Promise.all([
     bundle(new URL("../ui/main.tsx", import.meta.url)),
-    bundle(new URL("../ui/restore-theme.ts", import.meta.url)),
+    bundle(new URL("../ui/apply-theme.ts", import.meta.url)),
     bundle(new URL("../ui/graph-layout.ts", import.meta.url), "esm"),
     readFile(new URL("../ui/shell/logo.svg", import.meta.url), "utf8"),
   ]);

@@ -36,7 +36,7 @@ describeConsole("the cluster pages", { brokers: 3, secure: true }, (fixture) => 
     await expect.poll(() => brokerOf(fixture, 2)).toMatchObject({ mode: "active" });
   });
 
-  test("a config can be overridden for one broker, restored, and set for all", async () => {
+  test("a config can be overridden for one broker, reverted, and set for all", async () => {
     const page = await fixture.open(`/ui/cluster/brokers/1?defaults=shown&filter=${throttleKey}`);
     await click(page, `Edit ${throttleKey}`);
     await page.getByLabel("Value").fill("5000");

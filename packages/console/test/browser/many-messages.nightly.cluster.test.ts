@@ -40,8 +40,8 @@ describeConsole("the Messages page of large topics", {}, (fixture) => {
       const offsets = (await countOffsets(fixture, "fast")) - startOffsets;
       const seconds = (performance.now() - startMs) / 1000;
       const status = (await page.locator(".messages-status").innerText()).replaceAll("\n", " | ");
-      const [median, slow, slowest] = [0.5, 0.99, 1].map((share) =>
-        frames[Math.floor(share * (frames.length - 1))]?.toFixed(1),
+      const [median, slow, slowest] = [0.5, 0.99, 1].map((fraction) =>
+        frames[Math.floor(fraction * (frames.length - 1))]?.toFixed(1),
       );
       process.stderr.write(`At ${Math.round(offsets / seconds)} records a second, a frame took `);
       process.stderr.write(`${median} ms (median), ${slow} ms (p99) and at most ${slowest} ms. `);

@@ -214,8 +214,8 @@ export class Balancer {
 }
 
 /**
- * Returns true if an available broker has less than half of its share of the replicas, as a new one
- * does. Restarts, new topics and an operator's occasional moves do not get that far.
+ * Returns true if an available broker has less than half of its portion of the replicas, as a new
+ * one does. Restarts, new topics and an operator's occasional moves do not get that far.
  */
 function hasUnderusedBroker({ brokers }: BalancePlan): boolean {
   const available = brokers.filter(({ status }) => status === "available");

@@ -28,7 +28,7 @@ import {
 import type { AddressBook } from "./address-book.ts";
 import { wouldRejoin } from "./auto-join.ts";
 import { resolvePeer } from "./directories.ts";
-import { callerWaitShare, newVoterWaitMs, voterChangeWaitMs } from "../limits.ts";
+import { callerWaitFraction, newVoterWaitMs, voterChangeWaitMs } from "../limits.ts";
 import { inDoubt, notLeading, throttled } from "../plan/replies.ts";
 import type { ChangeResult } from "../raft-node/pending-requests.ts";
 
@@ -122,7 +122,7 @@ function matches(expected: Endpoint, advertised: Endpoint): boolean {
 
 /** Returns how long to keep retrying after this refusal. */
 function retryLimitMsOf({ reason }: Refusal, { timeoutMs }: VoterChangeOptions): Millis {
-  const longest = timeoutMs * callerWaitShare;
+  const longest = timeoutMs * callerWaitFraction;
   switch (reason) {
     case "busy":
     case "notReady":

@@ -62,7 +62,7 @@ export interface StateMachine {
   /** Applies committed entries. Each index is delivered exactly once and without gaps. */
   apply(entries: readonly Entry[]): void;
   /** Replaces the state with a payload that `snapshot()` produced at `at` on any node. */
-  restore(payload: Uint8Array, at: LogId): void;
+  loadSnapshot(payload: Uint8Array, at: LogId): void;
   /** Encodes the current state in steps. Entries applied between the steps are not included. */
   snapshot(): Steps<Uint8Array>;
   /** This node is the leader and has applied all entries of earlier terms (B24). */
@@ -170,13 +170,13 @@ export class RaftNode {
     this.#quarantine = new EntryQuarantine(parts, opened.store.commit);
   }
 
-  /** Restores the state machine from the snapshot and starts the node. */
+  /** Loads the state machine from the snapshot and starts the node. */
   start(): void {
     const { opened, machine, log } = this.#options;
     if (opened.reason !== null) log.error(opened.reason);
     const { snapshot } = opened.recovered;
     if (snapshot !== null && opened.snapshotPayload !== null) {
-      machine.restore(opened.snapshotPayload, snapshot);
+      machine.loadSnapshot(opened.snapshotPayload, snapshot);
     }
     this.#handle({ kind: "tick" });
   }
@@ -440,7 +440,7 @@ export class RaftNode {
     // If entries beyond the snapshot were applied in the meantime, it is not loaded.
     if (snapshot.index > this.#applied) {
       try {
-        this.#options.machine.restore(payload, snapshot);
+        this.#options.machine.loadSnapshot(payload, snapshot);
       } catch (error) {
         this.#fail(error);
         return;

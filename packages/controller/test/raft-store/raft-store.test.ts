@@ -303,7 +303,7 @@ describe("corruption of synced entries is reported and disables voting (I13)", (
 });
 
 describe("the slots", () => {
-  test("either slot is restored from the store if it is lost or corrupt (B42)", async () => {
+  test("either slot is recovered from the store if it is lost or corrupt (B42)", async () => {
     for (const slot of ["raft-state-0", "raft-state-1"]) {
       for (const corrupt of ["lose", "flip"]) {
         const disk = newDisk();

@@ -34,7 +34,7 @@ export interface TopicNamePartitions {
 /**
  * Returns the subscribed topics sorted by name, or null if the bytes cannot be parsed. Like Kafka,
  * it reads only the fields of version 0, with which every version begins, because some clients send
- * fewer fields than their version number claims.
+ * fewer fields than their version number declares.
  */
 export function subscribedTopics(subscription: Uint8Array): readonly string[] | null {
   return nullIfMalformed(() =>

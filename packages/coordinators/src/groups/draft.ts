@@ -1,4 +1,4 @@
-import { assert, type Failure, type Millis, type Rng, type Share } from "@sordini/base";
+import { assert, type Failure, type Millis, type Rng, type Portion } from "@sordini/base";
 import type { ClusterEvent, TransactionRef } from "@sordini/model";
 import type { Image as ClusterImage } from "@sordini/metadata";
 import type { CallId, GroupReply } from "./commands.ts";
@@ -67,10 +67,10 @@ export interface PlanContext {
   readonly patterns: TopicPatterns;
   /** Undefined if the broker has no authorizer, so that every member may see every topic. */
   readonly visibility?: TopicVisibility | undefined;
-  /** The principal's share of the broker's memory for `memberBytesOf`. */
-  readonly memberShare: Share;
-  /** The principal may use this share of the memory for `offsetBytesOf`. Default: no limit. */
-  readonly offsetShare?: Share | undefined;
+  /** The principal's portion of the broker's memory for `memberBytesOf`. */
+  readonly memberPortion: Portion;
+  /** The principal may use this portion of the memory for `offsetBytesOf`. Default: no limit. */
+  readonly offsetPortion?: Portion | undefined;
 }
 
 /** Resolves subscription patterns (RE2 syntax). Matching can be slow, so it runs outside plans. */

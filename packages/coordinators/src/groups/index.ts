@@ -26,7 +26,7 @@ export * from "./replay.ts";
 export * from "./live-group.ts";
 export * from "./settings.ts";
 export * from "./state.ts";
-export * from "./restore.ts";
+export * from "./rebuild.ts";
 export { shareGroupsOfDeletedTopics } from "./share/cleanup.ts";
 export type * from "./share/commands.ts";
 export * from "./share/describe.ts";

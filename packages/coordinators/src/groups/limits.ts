@@ -21,9 +21,9 @@ export const memberIdPrefixLengthMax = 255;
  */
 export const rebalanceTimeoutMsMin = 1_000;
 /**
- * The share of member memory that new members may fill. The rest lets existing groups rebalance.
+ * The fraction of member memory that new members may fill. The rest lets existing groups rebalance.
  */
-export const newMembersShareMax = 0.75;
+export const newMembersFractionMax = 0.75;
 /**
  * The largest total size of the record keys of a consumer group's members. It is enough for 10,000
  * typical members. One plan may write each key four times and must fit in a 10 MB batch.

@@ -7,7 +7,7 @@ import { rebalanceTimeoutMsMin } from "./limits.ts";
 
 /**
  * The state of a group that exists only in the coordinator's memory: sessions, deadlines and
- * waiting requests. `restore` rebuilds it from the image after a takeover or a failed append.
+ * waiting requests. `rebuild` derives it from the image after a takeover or a failed append.
  */
 export type LiveGroup = ClassicMembership | ConsumerSessions;
 
@@ -46,7 +46,7 @@ export interface LiveMember {
   readonly clientHost: string;
   readonly sessionTimeoutMs: Millis;
   readonly rebalanceTimeoutMs: Millis;
-  /** The supported protocols, most preferred first. A member restored from the log has only one. */
+  /** The supported protocols, most preferred first. A member rebuilt from the log has only one. */
   readonly protocols: readonly Protocol[];
   /** When the session expires. It is Infinity while the member waits for a response. */
   readonly deadline: Millis;

@@ -8,7 +8,7 @@ import type {
 } from "./commands.ts";
 import type { PlanContext } from "./draft.ts";
 import { entryBytes } from "./footprint.ts";
-import { newMembersShareMax } from "./limits.ts";
+import { newMembersFractionMax } from "./limits.ts";
 import { type CoordinatorState, isMember, membershipOf } from "./state.ts";
 import type { ShareHeartbeat } from "./share/commands.ts";
 
@@ -35,19 +35,19 @@ export function memberBytesOf(state: CoordinatorState, groupId: string): number 
 export function checkMemberMemory(
   command: GroupCommand,
   { before, after }: { readonly before: CoordinatorState; readonly after: CoordinatorState },
-  { memberShare: { used, limit } }: PlanContext,
+  { memberPortion: { used, limit } }: PlanContext,
 ): Failure | null {
   if (!isLimited(command)) return null;
   const addedBytes = memberBytesOf(after, command.groupId) - memberBytesOf(before, command.groupId);
   if (addedBytes <= 0) return null;
-  const share =
-    command.kind !== "commitOffsets" && isMember(before, command) ? 1 : newMembersShareMax;
-  const bytesMax = Math.floor(limit * share);
+  const fraction =
+    command.kind !== "commitOffsets" && isMember(before, command) ? 1 : newMembersFractionMax;
+  const bytesMax = Math.floor(limit * fraction);
   if (used + addedBytes <= bytesMax) return null;
   return failure(
     "COORDINATOR_NOT_AVAILABLE",
-    `Group members use ${used} of ${bytesMax} bytes in this principal's share, and this request ` +
-      `needs ${addedBytes} more. Retry later, or raise sordini.group.members.max.bytes.`,
+    `Group members use ${used} of ${bytesMax} bytes in this principal's portion, and this ` +
+      `request needs ${addedBytes} more. Retry later, or raise sordini.group.members.max.bytes.`,
   );
 }
 

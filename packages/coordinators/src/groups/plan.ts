@@ -49,7 +49,7 @@ const shareGroupErrors: Partial<Record<GroupCommand["kind"], ErrorName>> = {
 /**
  * Decides what `command` does to `state`, without side effects. The state must include all earlier
  * plans. The caller sends the replies only after the records have committed. If they do not,
- * it fails those requests and rebuilds the group with `restore`.
+ * it fails those requests and calls `rebuild` for the group.
  */
 export function plan(state: CoordinatorState, command: GroupCommand, context: PlanContext): Plan {
   const draft = new Draft(state, command.groupId, context);

@@ -1,4 +1,4 @@
-import { type Failure, failure, type Millis, type Share } from "@sordini/base";
+import { type Failure, failure, type Millis, type Portion } from "@sordini/base";
 import type {
   AlterSchedule,
   ChangeResult,
@@ -7,7 +7,7 @@ import type {
   SchedulerReply,
 } from "./commands.ts";
 import type { Draft } from "./draft.ts";
-import { findJob, isClaimed, type Job, jobBytesOf, unclaimedDueMsOf } from "./image.ts";
+import { findJob, hasIntent, type Job, jobBytesOf, waitingDueMsOf } from "./image.ts";
 import { rememberedBytesOf } from "./remembered-ids.ts";
 
 /** The stored form of the result of a change. */
@@ -33,28 +33,28 @@ const writersReserved = 100;
 export function alter(
   draft: Draft,
   command: AlterSchedule,
-  share: Share,
+  portion: Portion,
 ): SchedulerReply | Failure {
   const { writerId, sequence, changes, nowMs } = command;
   const before = draft.schedule;
   const last = before.writers.get({ id: writerId });
   if (last?.sequence === sequence && last.outcomes.length === changes.length) {
-    return { results: resultsOf(changes, last.outcomes, share) };
+    return { results: resultsOf(changes, last.outcomes, portion) };
   }
   if (last !== undefined && sequence <= last.sequence) {
     const message = `Request ${sequence} of this writer arrived after its request ${last.sequence}`;
     return failure("OUT_OF_ORDER_SEQUENCE_NUMBER", message);
   }
-  const bytesMax = before.memoryBytes + share.limit - share.used;
+  const bytesMax = before.memoryBytes + portion.limit - portion.used;
   const outcomes = changes.map((each) => apply(draft, each, { bytesMax, nowMs })).join("");
   const { memoryBytes, writers, byId } = draft.schedule;
-  const hasCapacity = share.used < share.limit || memoryBytes < before.memoryBytes;
+  const hasCapacity = portion.used < portion.limit || memoryBytes < before.memoryBytes;
   const isReserved = writers.size < writersReserved + byId.size / 4;
-  if (last === undefined && !hasCapacity && !isReserved) return full(share);
+  if (last === undefined && !hasCapacity && !isReserved) return full(portion);
   // Even a request that changed nothing is stored, because its duplicate could change something.
   draft.write("writer", { id: writerId }, { sequence, outcomes });
   return {
-    results: resultsOf(changes, outcomes, share),
+    results: resultsOf(changes, outcomes, portion),
     added: draft.added,
     removed: draft.removed,
   };
@@ -77,7 +77,7 @@ function apply(draft: Draft, change: ScheduleChange, scope: Scope): Outcome {
     cancel(draft, job);
     return outcome.removed;
   }
-  const isDue = job.dueMs <= scope.nowMs || isClaimed(schedule, job);
+  const isDue = job.dueMs <= scope.nowMs || hasIntent(schedule, job);
   if (!isDue) draft.setTiming(job, { dueMs: scope.nowMs });
   return outcome.promoted;
 }
@@ -101,19 +101,19 @@ function store(draft: Draft, { kind, id, job }: NewJob, { bytesMax, nowMs }: Sco
   const { cron, timeZone } = replaced.repeat ?? {};
   const keepsTick = kind !== "import" && cron === job.cron && timeZone === job.timeZone;
   cancel(draft, replaced);
-  draft.addJob(id, keepsTick ? { ...job, dueMs: unclaimedDueMsOf(schedule, replaced) } : job);
+  draft.addJob(id, keepsTick ? { ...job, dueMs: waitingDueMsOf(schedule, replaced) } : job);
   return outcome.removed;
 }
 
-/** Removes a job. If a tick of it is claimed, that becomes its last. */
+/** Removes a job. If an intent has a tick of it, that becomes its last. */
 function cancel(draft: Draft, job: Job): void {
-  if (isClaimed(draft.schedule, job)) draft.setTiming(job, { nextDueMs: -1 });
+  if (hasIntent(draft.schedule, job)) draft.setTiming(job, { nextDueMs: -1 });
   else draft.removeJob(job);
 }
 
-function resultsOf(changes: readonly ScheduleChange[], outcomes: string, share: Share) {
+function resultsOf(changes: readonly ScheduleChange[], outcomes: string, portion: Portion) {
   return changes.map((change, i): ChangeResult => {
-    if (outcomes[i] === outcome.full) return full(share);
+    if (outcomes[i] === outcome.full) return full(portion);
     if (outcomes[i] !== outcome.invalid) {
       return {
         isRemoved: outcomes[i] === outcome.removed,
@@ -126,7 +126,7 @@ function resultsOf(changes: readonly ScheduleChange[], outcomes: string, share: 
   });
 }
 
-function full({ limit }: Share): Failure {
+function full({ limit }: Portion): Failure {
   return failure(
     "POLICY_VIOLATION",
     `Too many scheduled records and remembered ids: this principal may use ${limit} bytes of ` +

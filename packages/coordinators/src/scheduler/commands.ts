@@ -1,6 +1,6 @@
-import type { Failure, Millis, Offset, Share, TopicId } from "@sordini/base";
+import type { Failure, Millis, Offset, Portion, TopicId } from "@sordini/base";
 import type { Job } from "./image.ts";
-import type { Claim, JobContent, StoredJob } from "./records.ts";
+import type { AppendIntent, JobContent, StoredJob } from "./records.ts";
 
 export type ScheduleChange =
   | NewJob
@@ -36,17 +36,17 @@ export interface LoadedJob {
   readonly nextDueMs: Millis;
 }
 
-/** Claims those of the jobs that are still claimable, unless the partition has a claim. */
-export interface ClaimJobs {
-  readonly kind: "claim";
+/** Stores an intent for the jobs that are still waiting, unless the partition has one. */
+export interface StoreIntent {
+  readonly kind: "intent";
   readonly topicId: TopicId;
-  readonly batch: Omit<Claim, "jobs">;
+  readonly batch: Omit<AppendIntent, "jobs">;
   readonly jobs: readonly LoadedJob[];
   readonly nowMs: Millis;
 }
 
-/** Ends the claim of a partition, in which its batch has committed. */
-export interface FinishClaim {
+/** Ends the intent of a partition, in which its batch has committed. */
+export interface FinishIntent {
   readonly kind: "finish";
   readonly topicId: TopicId;
   readonly partition: number;
@@ -74,8 +74,8 @@ export interface DropTopic {
 
 export type SchedulerCommand =
   | AlterSchedule
-  | ClaimJobs
-  | FinishClaim
+  | StoreIntent
+  | FinishIntent
   | ExpireIds
   | ExpireWriters
   | DropTopic;
@@ -96,6 +96,6 @@ export interface SchedulerReply {
 export interface SchedulerContext {
   /** The offset at which the plan's batch will start. */
   readonly nextOffset: Offset;
-  /** The principal's share of `sordini.scheduler.max.bytes` on this broker. */
-  readonly share: Share;
+  /** The principal's portion of `sordini.scheduler.max.bytes` on this broker. */
+  readonly portion: Portion;
 }

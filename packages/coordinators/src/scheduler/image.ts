@@ -1,7 +1,7 @@
 import type { Millis, Offset, TopicId } from "@sordini/base";
 import { compareText, PersistentMap } from "@sordini/metadata";
 import type {
-  Claim,
+  AppendIntent,
   DuePosition,
   JobContent,
   LastRequest,
@@ -41,9 +41,9 @@ export interface Schedule {
   /** Jobs with the same id are ordered from the newest to the oldest. */
   readonly byId: SortedSet<JobKey, Job>;
   readonly byDue: DueJobs;
-  readonly claims: SortedSet<Pick<Claim, "partition">, Claim>;
-  /** The jobs of all claims. They may be in the topic, whereas the others certainly are not. */
-  readonly claimed: SortedSet<DuePosition, DuePosition>;
+  readonly intents: SortedSet<Pick<AppendIntent, "partition">, AppendIntent>;
+  /** The jobs of all intents. They may be in the topic, whereas the others certainly are not. */
+  readonly intendedJobs: SortedSet<DuePosition, DuePosition>;
   readonly remembered: RememberedIds;
   readonly writers: SortedSet<Identified, Writer>;
   /** An estimate of the memory that the jobs, the remembered ids and the writers use. */
@@ -71,8 +71,8 @@ export const emptyImage: SchedulerImage = PersistentMap.empty();
 export const emptySchedule: Schedule = {
   byId: SortedSet.empty((a, b) => compareIds(a, b) || b.offset - a.offset),
   byDue: SortedSet.empty(compareDue),
-  claims: SortedSet.empty((a, b) => a.partition - b.partition),
-  claimed: SortedSet.empty(compareDue),
+  intents: SortedSet.empty((a, b) => a.partition - b.partition),
+  intendedJobs: SortedSet.empty(compareDue),
   remembered: RememberedIds.empty,
   writers: SortedSet.empty(compareIds),
   memoryBytes: 0,
@@ -84,32 +84,32 @@ export function compareDue(a: DuePosition, b: DuePosition): number {
 }
 
 /** Returns whether some coordinator may have delivered the job. */
-export function isClaimed({ claimed }: Schedule, job: Job): boolean {
-  return claimed.get(job) !== undefined;
+export function hasIntent({ intendedJobs }: Schedule, job: Job): boolean {
+  return intendedJobs.get(job) !== undefined;
 }
 
-/** Returns false if the job has been cancelled, replaced, promoted or claimed. */
-export function isClaimable(schedule: Schedule, job: Job): boolean {
-  return schedule.byDue.get(job) !== undefined && !isClaimed(schedule, job);
+/** Returns false if the job has been cancelled, replaced or promoted, or has an intent. */
+export function isWaiting(schedule: Schedule, job: Job): boolean {
+  return schedule.byDue.get(job) !== undefined && !hasIntent(schedule, job);
 }
 
-/** Returns the due time of the job's first run that is not claimed, or -1 if it has none. */
-export function unclaimedDueMsOf(schedule: Schedule, job: Job): Millis {
-  return isClaimed(schedule, job) ? (job.nextDueMs ?? -1) : job.dueMs;
+/** Returns the due time of the job's first run that has no intent, or -1 if it has none. */
+export function waitingDueMsOf(schedule: Schedule, job: Job): Millis {
+  return hasIntent(schedule, job) ? (job.nextDueMs ?? -1) : job.dueMs;
 }
 
 /** Returns the newest job with this id that can still be cancelled. */
 export function findJob(schedule: Schedule, id: string): Job | undefined {
   for (const job of schedule.byId.after({ id, offset: Infinity })) {
     if (job.id !== id) break;
-    if (unclaimedDueMsOf(schedule, job) >= 0) return job;
+    if (waitingDueMsOf(schedule, job) >= 0) return job;
   }
   return undefined;
 }
 
-/** Returns the jobs of a claim, in the order of its batch. */
-export function jobsOf({ byDue }: Schedule, claim: Claim): Job[] {
-  return claim.jobs.flatMap((position) => byDue.get(position) ?? []);
+/** Returns the jobs of an intent, in the order of its batch. */
+export function jobsOf({ byDue }: Schedule, intent: AppendIntent): Job[] {
+  return intent.jobs.flatMap((position) => byDue.get(position) ?? []);
 }
 
 /** Counts the jobs in logarithmic time. */
@@ -127,7 +127,7 @@ export function contentBytesOf({ key, value, headers }: JobContent): number {
 
 /** Returns the image with one schedule replaced. */
 export function withSchedule(image: SchedulerImage, topicId: TopicId, schedule: Schedule) {
-  const isEmpty = schedule.memoryBytes === 0 && schedule.claims.size === 0;
+  const isEmpty = schedule.memoryBytes === 0 && schedule.intents.size === 0;
   return isEmpty ? image.delete(topicId) : image.set(topicId, schedule);
 }
 
@@ -140,7 +140,7 @@ export function applyRecord(schedule: Schedule, record: SchedulerRecord, offset:
     const job = schedule.byId.get(record);
     return job && value ? withJob(schedule, job, { ...job, ...value }) : schedule;
   }
-  if (kind === "claim") return withClaim(schedule, Number(id), value);
+  if (kind === "intent") return withIntent(schedule, Number(id), value);
   let { writers, remembered, memoryBytes } = schedule;
   if (kind === "writer") {
     const writer = value && { id, sequence: value.sequence, outcomes: value.outcomes, offset };
@@ -175,12 +175,13 @@ function withJob(schedule: Schedule, key: JobKey, job: Job | null): Schedule {
   return { ...schedule, byId, byDue, memoryBytes };
 }
 
-function withClaim(schedule: Schedule, partition: number, claim: Claim | null): Schedule {
-  let { claims, claimed } = schedule;
-  for (const job of claims.get({ partition })?.jobs ?? []) claimed = claimed.without(job);
-  for (const job of claim?.jobs ?? []) claimed = claimed.with(job);
-  claims = claim === null ? claims.without({ partition }) : claims.with(claim);
-  return { ...schedule, claims, claimed };
+function withIntent(schedule: Schedule, partition: number, intent: AppendIntent | null): Schedule {
+  let { intents, intendedJobs } = schedule;
+  for (const job of intents.get({ partition })?.jobs ?? [])
+    intendedJobs = intendedJobs.without(job);
+  for (const job of intent?.jobs ?? []) intendedJobs = intendedJobs.with(job);
+  intents = intent === null ? intents.without({ partition }) : intents.with(intent);
+  return { ...schedule, intents, intendedJobs };
 }
 
 /** Returns the memory of a job. It is more than its id will need once that is remembered. */

@@ -7,8 +7,8 @@ export {
   type DueJobs,
   emptySchedule,
   findJob,
-  isClaimable,
-  isClaimed,
+  isWaiting,
+  hasIntent,
   jobsOf,
   type Job,
   type Schedule,
@@ -16,7 +16,7 @@ export {
 } from "./image.ts";
 export * from "./machine.ts";
 export type {
-  Claim,
+  AppendIntent,
   DuePosition,
   JobContent,
   Repeat,

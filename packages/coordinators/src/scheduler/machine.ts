@@ -1,9 +1,9 @@
 import { type Failure, isFailure, type Millis, type Offset } from "@sordini/base";
 import { alter } from "./alter.ts";
 import type {
-  ClaimJobs,
+  StoreIntent,
   ExpireIds,
-  FinishClaim,
+  FinishIntent,
   LoadedJob,
   SchedulerCommand,
   SchedulerContext,
@@ -15,7 +15,7 @@ import {
   emptyImage,
   emptySchedule,
   findJob,
-  isClaimable,
+  isWaiting,
   jobsOf,
   type SchedulerImage,
   withSchedule,
@@ -43,7 +43,7 @@ const tombstonesPerPlanMax = 1_000;
 
 /**
  * The state machine of delayed delivery, keyed by topic id (docs/design/queues.md#scheduler). It
- * sets no timers, because the broker claims jobs at the pace at which the topic accepts records.
+ * sets no timers, because the broker takes jobs at the pace at which the topic accepts records.
  */
 export const schedulerMachine = {
   emptyState: { image: emptyImage } as SchedulerState,
@@ -53,7 +53,7 @@ export const schedulerMachine = {
   plan,
   keysOf: (image: SchedulerImage) => image.keys().toSorted(),
   keyOf: (command: SchedulerCommand) => command.topicId,
-  restore: (state: SchedulerState) => state,
+  rebuild: (state: SchedulerState) => state,
   wakeAt: () => Number.POSITIVE_INFINITY,
   wakeCommand: (topicId: string): ExpireIds => ({ kind: "expireIds", topicId, nowMs: -1 }),
 };
@@ -75,14 +75,14 @@ function replay(before: SchedulerImage, batches: Iterable<Batch>): SchedulerImag
 function plan(
   state: SchedulerState,
   command: SchedulerCommand,
-  { nextOffset, share }: SchedulerContext,
+  { nextOffset, portion }: SchedulerContext,
 ): SchedulerPlan {
   const { kind, topicId } = command;
   const draft = new Draft(topicId, state.image.get(topicId) ?? emptySchedule, nextOffset);
   let reply: SchedulerReply | Failure = {};
   let isPartial = false;
-  if (kind === "alter") reply = alter(draft, command, share);
-  else if (kind === "claim") reply = claim(draft, command);
+  if (kind === "alter") reply = alter(draft, command, portion);
+  else if (kind === "intent") reply = storeIntent(draft, command);
   else if (kind === "finish") reply = finish(draft, command);
   else if (kind === "expireIds") expireIds(draft, command.nowMs);
   else {
@@ -96,13 +96,13 @@ function plan(
   return { state: { image }, batch: { kind: "data", records }, reply, isPartial };
 }
 
-function claim(draft: Draft, { batch, jobs, nowMs }: ClaimJobs): SchedulerReply {
-  if (draft.schedule.claims.get(batch) !== undefined) return {};
-  const claimable = jobs.flatMap((each) =>
-    isClaimable(draft.schedule, each.job) ? each : takeTickBack(draft, each),
+function storeIntent(draft: Draft, { batch, jobs, nowMs }: StoreIntent): SchedulerReply {
+  if (draft.schedule.intents.get(batch) !== undefined) return {};
+  const waiting = jobs.flatMap((each) =>
+    isWaiting(draft.schedule, each.job) ? each : takeTickBack(draft, each),
   );
-  if (claimable.length === 0) return {};
-  for (const { job, nextDueMs } of claimable) {
+  if (waiting.length === 0) return {};
+  for (const { job, nextDueMs } of waiting) {
     const { id, deduplicateMs } = job;
     if (nextDueMs >= 0) draft.setTiming(job, { nextDueMs });
     if (deduplicateMs === 0) continue;
@@ -111,19 +111,19 @@ function claim(draft: Draft, { batch, jobs, nowMs }: ClaimJobs): SchedulerReply 
       draft.write("remembered", { id }, { untilMs });
     }
   }
-  const positions = claimable.map(({ job }) => ({ dueMs: job.dueMs, offset: job.offset }));
-  draft.write("claim", { id: `${batch.partition}` }, { ...batch, jobs: positions });
+  const positions = waiting.map(({ job }) => ({ dueMs: job.dueMs, offset: job.offset }));
+  draft.write("intent", { id: `${batch.partition}` }, { ...batch, jobs: positions });
   return { added: draft.added, removed: draft.removed };
 }
 
 /**
  * Lets a repeating job run its due tick although it was registered again after the broker read it.
- * The result is as if the claim had come first. Otherwise frequent registrations would always win.
+ * The result is as if the intent had come first. Otherwise frequent registrations would always win.
  */
 function takeTickBack(draft: Draft, { job, content, nextDueMs }: LoadedJob): LoadedJob[] {
   const { id, dueMs, deduplicateMs, repeat } = job;
   const successor = findJob(draft.schedule, id);
-  if (!repeat || successor?.dueMs !== dueMs || !isClaimable(draft.schedule, successor)) return [];
+  if (!repeat || successor?.dueMs !== dueMs || !isWaiting(draft.schedule, successor)) return [];
   const { cron, timeZone } = successor.repeat ?? {};
   if (cron !== repeat.cron || timeZone !== repeat.timeZone) return [];
   draft.advance(successor, nextDueMs);
@@ -132,10 +132,10 @@ function takeTickBack(draft: Draft, { job, content, nextDueMs }: LoadedJob): Loa
   return [{ job: stored, content, nextDueMs: -1 }];
 }
 
-function finish(draft: Draft, { partition }: FinishClaim): SchedulerReply {
-  const finished = draft.schedule.claims.get({ partition });
+function finish(draft: Draft, { partition }: FinishIntent): SchedulerReply {
+  const finished = draft.schedule.intents.get({ partition });
   if (finished === undefined) return {};
-  draft.write("claim", { id: `${partition}` }, null);
+  draft.write("intent", { id: `${partition}` }, null);
   for (const job of jobsOf(draft.schedule, finished)) draft.advance(job, job.nextDueMs ?? -1);
   return { added: draft.added };
 }
@@ -155,9 +155,9 @@ function expireWriters(draft: Draft, belowOffset: Offset): void {
 }
 
 function dropTopic(draft: Draft): void {
-  for (const { partition } of draft.schedule.claims) {
+  for (const { partition } of draft.schedule.intents) {
     if (isFull(draft)) return;
-    draft.write("claim", { id: `${partition}` }, null);
+    draft.write("intent", { id: `${partition}` }, null);
   }
   for (const job of draft.schedule.byId) {
     if (isFull(draft)) return;

@@ -21,24 +21,24 @@ export interface Repeat {
 
 export interface StoredJob extends JobContent, Repeat {
   readonly dueMs: Millis;
-  /** How long the id is remembered once the job is claimed. */
+  /** How long the id is remembered once the job has an intent. */
   readonly deduplicateMs: Millis;
 }
 
 /** Overrides the due time of a job that has been promoted, or that repeats. */
 export interface Timing {
   readonly dueMs: Millis;
-  /** While a repeating job is claimed, its next tick. Otherwise, or if it is cancelled, -1. */
+  /** While a repeating job has an intent, its next tick. Otherwise, or if it is cancelled, -1. */
   readonly nextDueMs: Millis;
 }
 
 /** A batch that must be appended exactly once. A partition has at most one at a time. */
-export interface Claim {
+export interface AppendIntent {
   readonly partition: number;
   /** The id and the epoch identify the batch, whose base sequence is always 0. */
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** A high watermark of the partition from before the claim. The batch cannot lie below it. */
+  /** A high watermark of the partition from before the intent. The batch cannot lie below it. */
   readonly fromOffset: Offset;
   readonly jobs: readonly DuePosition[];
 }
@@ -59,11 +59,11 @@ export interface LastRequest {
 interface RecordOf<Kind, Value> {
   readonly kind: Kind;
   readonly topicId: TopicId;
-  /** The id of the job or of the writer. For a claim, it is the partition. */
+  /** The id of the job or of the writer. For an intent, it is the partition. */
   readonly id: string;
   /**
    * The offset of the job, or -1 for the other kinds. It is part of the key, so that compaction
-   * keeps a claimed job when a later one takes its id.
+   * keeps the job of an intent when a later one takes its id.
    */
   readonly offset: Offset;
   readonly value: Value | null;
@@ -72,7 +72,7 @@ interface RecordOf<Kind, Value> {
 export type SchedulerRecord =
   | RecordOf<"job", StoredJob>
   | RecordOf<"timing", Timing>
-  | RecordOf<"claim", Claim>
+  | RecordOf<"intent", AppendIntent>
   | RecordOf<"remembered", { readonly untilMs: Millis }>
   | RecordOf<"writer", LastRequest>;
 
@@ -82,7 +82,7 @@ interface EncodedRecord {
 }
 
 /** The index of a kind is stored in the key. */
-const kinds = ["job", "claim", "writer", "timing", "remembered"] as const;
+const kinds = ["job", "intent", "writer", "timing", "remembered"] as const;
 const format = { versions: [1, 1], flexibleSince: 0 } as const;
 
 const keyData = data({
@@ -107,9 +107,9 @@ const valueData = {
     },
   }),
   timing: data({ ...format, name: "JobTiming", fields: { dueMs: int64(), nextDueMs: int64() } }),
-  claim: data({
+  intent: data({
     ...format,
-    name: "SchedulerClaim",
+    name: "SchedulerIntent",
     fields: {
       partition: int32(),
       producerId: int64(),

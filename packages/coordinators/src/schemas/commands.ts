@@ -1,4 +1,4 @@
-import { type Failure, type Offset, type Share } from "@sordini/base";
+import { type Failure, type Offset, type Portion } from "@sordini/base";
 import type { RegistryRequest, RegistryResponse } from "@sordini/model/schemas";
 import type { RegistryImage } from "./image.ts";
 import { keyOf, type RegistryRecord } from "./records.ts";
@@ -36,8 +36,8 @@ export interface RegistryContext {
   readonly nextOffset: Offset;
   /** `sordini.schema.registry.max.bytes`, or less on a broker with little memory. */
   readonly bytesMax: number;
-  /** The share of `bytesMax` that the caller's principal has. Default: all of it. */
-  readonly share?: Share;
+  /** The portion of `bytesMax` that the caller's principal has. Default: all of it. */
+  readonly portion?: Portion;
   /** Says why `_schemas` cannot store a registry safely, or is null if it can. */
   readonly topicProblem: string | null;
 }

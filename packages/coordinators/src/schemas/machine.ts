@@ -1,4 +1,4 @@
-import { assert, type Failure, isFailure, type Share, unreachable } from "@sordini/base";
+import { assert, type Failure, isFailure, type Portion, unreachable } from "@sordini/base";
 import { type RegistryDescription, schemasTopic } from "@sordini/model/schemas";
 import type { Change, RegistryCommand, RegistryContext, ReplyTo } from "./commands.ts";
 import { deleteSubject, deleteVersion } from "./delete.ts";
@@ -47,7 +47,7 @@ export const registryStateMachine = {
   replay,
   keysOf: () => [],
   keyOf: () => registryKey,
-  restore: (state: RegistryState) => state,
+  rebuild: (state: RegistryState) => state,
   plan,
   wakeAt: () => Number.POSITIVE_INFINITY,
   wakeCommand(): never {
@@ -74,10 +74,10 @@ function plan(
   if (imageBytes(image) > Math.max(context.bytesMax, imageBytes(state.image))) {
     return withoutChange(registryFull(context));
   }
-  const { share } = context;
+  const { portion } = context;
   const addedBytes = imageBytes(image) - imageBytes(state.image);
-  if (share !== undefined && addedBytes > 0 && share.used + addedBytes > share.limit) {
-    return withoutChange(shareUsedUp(share));
+  if (portion !== undefined && addedBytes > 0 && portion.used + addedBytes > portion.limit) {
+    return withoutChange(portionUsedUp(portion));
   }
   return { state: { image }, batch: { kind: "data", records }, reply };
 }
@@ -133,7 +133,7 @@ function registryFull({ bytesMax }: RegistryContext): Failure {
   );
 }
 
-function shareUsedUp({ used, limit }: Share): Failure {
+function portionUsedUp({ used, limit }: Portion): Failure {
   return notPermitted(
     `The schema registry is full for this principal, which uses ${used} of its ${limit} bytes. ` +
       "Delete schemas permanently, or raise sordini.schema.registry.max.bytes.",

@@ -99,7 +99,7 @@ function chooseVersion(image: RegistryImage, command: RegisterCommand): number |
     const message = `The next version of subject ${quoted(subject)} is ${next}, not ${version}`;
     return failure("INVALID_SCHEMA", message);
   }
-  // An import may restore a soft-deleted version, but only with the same id.
+  // An import may resurrect a soft-deleted version, but only with the same id.
   const replaced = findVersion(image, { subject, version });
   if (replaced === undefined || replaced.id === id) return version;
   return notPermitted(`Version ${version} of subject ${quoted(subject)} has another schema`);

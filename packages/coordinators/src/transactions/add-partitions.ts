@@ -83,16 +83,16 @@ function checkLimits(
         `transaction of ${quoted(transactionalId)} and split it into smaller ones.`,
     );
   }
-  const { openShare, bytesShare } = context;
-  if (before.state !== "Ongoing" && openShare.used >= openShare.limit) {
+  const { openPortion, bytesPortion } = context;
+  if (before.state !== "Ongoing" && openPortion.used >= openPortion.limit) {
     return failure(
       "TRANSACTION_ABORTABLE",
       `Too many open transactions: the coordinator of ${quoted(transactionalId)} allows ` +
-        `${openShare.limit} for this principal (sordini.transactions.max.open). ` +
+        `${openPortion.limit} for this principal (sordini.transactions.max.open). ` +
         "Abort and try again later.",
     );
   }
   const addedBytes = usageOf(transactionalId, after).bytes - usageOf(transactionalId, before).bytes;
-  if (bytesShare.used + addedBytes <= bytesShare.limit) return null;
+  if (bytesPortion.used + addedBytes <= bytesPortion.limit) return null;
   return outOfMemory("TRANSACTION_ABORTABLE", context);
 }

@@ -1,4 +1,4 @@
-import type { Millis, Share } from "@sordini/base";
+import type { Millis, Portion } from "@sordini/base";
 
 /** The inputs of a plan other than the state and the command. */
 export interface TransactionContext {
@@ -16,10 +16,10 @@ export interface TransactionContext {
    * request more ids. The abort of a transaction that has timed out is retried after a backoff.
    */
   takeProducerId(): number | null;
-  /** The principal's share of `sordini.transactions.max.open` on this broker. */
-  readonly openShare: Share;
-  /** The principal may use this share of `sordini.transactional.ids.max.bytes` on this broker. */
-  readonly bytesShare: Share;
+  /** The principal's portion of `sordini.transactions.max.open` on this broker. */
+  readonly openPortion: Portion;
+  /** The principal may use this portion of `sordini.transactional.ids.max.bytes` on this broker. */
+  readonly bytesPortion: Portion;
 }
 
 /** The broker's transaction settings. */

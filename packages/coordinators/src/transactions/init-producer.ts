@@ -4,7 +4,7 @@ import type { InitProducer, ReplyTo } from "./commands.ts";
 import { decideWithNewEpoch } from "./decide.ts";
 import type { Draft } from "./draft.ts";
 import { isPrepared, type TransactionMetadata, usageOf } from "./image.ts";
-import { newIdsShareMax } from "./limits.ts";
+import { newIdsFractionMax } from "./limits.ts";
 import { noPartitions } from "./partition-set.ts";
 import {
   bumpEpoch,
@@ -76,8 +76,8 @@ function createId(draft: Draft, command: InitProducer): ReplyTo<InitProducer> {
     startedAtMs: -1,
     updatedAtMs: draft.wallMs,
   };
-  const bytes = context.bytesShare.used + usageOf(transactionalId, metadata).bytes;
-  if (bytes > newIdsShareMax * context.bytesShare.limit) {
+  const bytes = context.bytesPortion.used + usageOf(transactionalId, metadata).bytes;
+  if (bytes > newIdsFractionMax * context.bytesPortion.limit) {
     return outOfMemory("POLICY_VIOLATION", context);
   }
   const producerId = context.takeProducerId();

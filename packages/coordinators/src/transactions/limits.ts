@@ -9,5 +9,5 @@ export const partitionsPerTransactionMax = 10_000;
  * connection that has been forgotten is merely challenged again.
  */
 export const challengedConnectionsMax = 8;
-/** The share of the memory that new ids may fill. The rest is for open transactions. */
-export const newIdsShareMax = 0.75;
+/** The fraction of the memory that new ids may fill. The rest is for open transactions. */
+export const newIdsFractionMax = 0.75;

@@ -12,7 +12,7 @@ import { decodeRecord, encodeRecord, type TransactionRecord } from "./records.ts
 import { replay } from "./replay.ts";
 import {
   emptyState,
-  restore,
+  rebuild,
   type TransactionCoordinatorState,
   type TransactionPlan,
 } from "./state.ts";
@@ -39,7 +39,7 @@ export const transactionStateMachine = {
   replay: (image: TransactionImage, batches: Iterable<Batch>) => replay(image, recordsOf(batches)),
   keysOf: ({ ids }: TransactionImage) => ids.keys(),
   keyOf: ({ transactionalId }: TransactionCommand) => transactionalId,
-  restore,
+  rebuild,
   plan,
   wakeAt: ({ live }: TransactionCoordinatorState, transactionalId: string): Millis =>
     live.get(transactionalId)?.wakeAt ?? Number.POSITIVE_INFINITY,

@@ -23,11 +23,14 @@ export function idNotFound(transactionalId: string): Failure {
 }
 
 /** Returns `error` with the message for a coordinator at its memory limit. */
-export function outOfMemory(error: Failure["error"], { bytesShare }: TransactionContext): Failure {
+export function outOfMemory(
+  error: Failure["error"],
+  { bytesPortion }: TransactionContext,
+): Failure {
   return failure(
     error,
     "The coordinator has no memory left for transactional ids. Reuse ids, lower " +
       "transactional.id.expiration.ms, or raise sordini.transactional.ids.max.bytes " +
-      `(this principal's share is ${bytesShare.limit}).`,
+      `(this principal's portion is ${bytesPortion.limit}).`,
   );
 }

@@ -51,13 +51,13 @@ export const emptyState: TransactionCoordinatorState = {
  * coordinator runs changes nothing. If the log's time lies in the future or the clock is suspect,
  * the id gets one full period and no more.
  */
-export function restore(
+export function rebuild(
   { image, live }: TransactionCoordinatorState,
   transactionalIds: readonly string[],
   context: TransactionContext,
 ): TransactionCoordinatorState {
   let kept = live;
-  const restored: [string, LiveTransaction][] = [];
+  const rebuilt: [string, LiveTransaction][] = [];
   for (const transactionalId of transactionalIds) {
     const metadata = image.ids.get(transactionalId);
     if (metadata === undefined) {
@@ -67,9 +67,9 @@ export function restore(
     const sinceMs = metadata.state === "Ongoing" ? metadata.startedAtMs : metadata.updatedAtMs;
     const ageMs = context.isClockSuspect === true ? 0 : Math.max(0, context.wallMs - sinceMs);
     const enteredAt = context.now - ageMs;
-    restored.push([transactionalId, liveStateOf(metadata, enteredAt, context)]);
+    rebuilt.push([transactionalId, liveStateOf(metadata, enteredAt, context)]);
   }
-  return { image, live: kept.setAll(restored) };
+  return { image, live: kept.setAll(rebuilt) };
 }
 
 /** Returns the in-memory state of an id that entered its state at the monotonic `enteredAt`. */

@@ -19,7 +19,7 @@ import {
   replay,
   replayMarker,
   replayPending,
-  restore,
+  rebuild,
 } from "../../src/groups/index.ts";
 import { smallCluster, withPartition } from "./cluster.ts";
 import { checkPlan } from "./invariants.ts";
@@ -95,7 +95,7 @@ export class Coordinator {
       settings,
       cluster,
       patterns,
-      memberShare: { used: memberBytes, limit: settings.memberBytesMax },
+      memberPortion: { used: memberBytes, limit: settings.memberBytesMax },
     };
   }
 
@@ -118,7 +118,7 @@ export class Coordinator {
     const producerId = planned.transaction?.producerId;
     if (!isLost)
       this.log.push(...planned.records.map((each) => ({ ...encodeRecord(each), producerId })));
-    else if (!planned.survivesFailedAppend) this.#restore(groupId);
+    else if (!planned.survivesFailedAppend) this.#rebuild(groupId);
     // As in the runtime, a command cannot postpone a timer that is already due.
     const isDue =
       (this.timers.get(groupId) ?? Infinity) <= this.now && request.kind !== "wakeGroup";
@@ -141,8 +141,8 @@ export class Coordinator {
     return entries;
   }
 
-  #restore(groupId: string): void {
-    this.state = restore(this.state, [groupId], this.context);
+  #rebuild(groupId: string): void {
+    this.state = rebuild(this.state, [groupId], this.context);
     for (const [call, waitsIn] of this.waiting) {
       if (waitsIn !== groupId) continue;
       this.waiting.delete(call);
@@ -180,7 +180,7 @@ export class Coordinator {
     for (const call of lost) this.replies.set(call, null);
     this.waiting.clear();
     this.timers.clear();
-    this.state = restore({ ...emptyState, image }, groupIdsOf(image), this.context);
+    this.state = rebuild({ ...emptyState, image }, groupIdsOf(image), this.context);
     for (const [groupId, { wakeAt }] of this.state.liveGroups) this.timers.set(groupId, wakeAt);
     return lost;
   }

@@ -49,7 +49,7 @@ function assign(counts: Record<string, number>, members: readonly MemberSpec[]):
   return [...copartitioned(inputOf(counts, members)).values()].map(Object.fromEntries);
 }
 
-test("the members get equal shares of each class, and take turns at the remainders", () => {
+test("the members get equal portions of each class, and take turns at the remainders", () => {
   const sizes = assign({ a: 3, b: 3, c: 4, d: 5 }, [{}, {}, {}]).map((target) =>
     Object.values(target).map(({ length }) => length),
   );
@@ -164,7 +164,7 @@ test("no balanced assignment moves fewer units, or as few and follows more prefe
   fc.assert(property, { numRuns: 65 * inject("runsFactor") });
 });
 
-test("one more member in a group of 500 takes only its share of 5,000 units", () => {
+test("one more member in a group of 500 takes only its portion of 5,000 units", () => {
   const members = Array.from({ length: 501 }, (_, i) => ({ preferred: { a: [i, i + 1] } }));
   const topics = { a: 3_000, b: 3_000, c: 2_000 };
   const before = copartitioned(inputOf(topics, members.slice(0, -1)));

@@ -7,7 +7,7 @@ import {
   groupIdsOf,
   plan,
   replay,
-  restore,
+  rebuild,
 } from "../../src/groups/index.ts";
 import {
   emptyMembership,
@@ -28,7 +28,7 @@ const context = {
   settings: defaultSettings,
   cluster: smallCluster,
   patterns: patternsOf(smallCluster),
-  memberShare: { used: 0, limit: 256 << 20 },
+  memberPortion: { used: 0, limit: 256 << 20 },
 };
 
 function stateWith({ groups, members }: { groups: number; members: number }) {
@@ -53,7 +53,7 @@ function stateWith({ groups, members }: { groups: number; members: number }) {
     };
     image = replay(image, { kind: "groupMetadata", key: { group: `g${group}` }, value });
   }
-  return restore({ ...emptyState, image }, groupIdsOf(image), context);
+  return rebuild({ ...emptyState, image }, groupIdsOf(image), context);
 }
 
 /** Counts the objects in `after` that are not in `before`. A Map counts once for each entry. */
@@ -115,7 +115,7 @@ function consumerStateWith(members: number) {
     const value = { ...child, ...nothing };
     image = replay(image, { kind: "consumerGroupCurrentMemberAssignment", key: ofMember, value });
   }
-  return restore({ ...emptyState, image }, groupIdsOf(image), context);
+  return rebuild({ ...emptyState, image }, groupIdsOf(image), context);
 }
 
 test.each([4, 3_000])("a heartbeat costs the same in a consumer group of %i members", (members) => {

@@ -63,7 +63,7 @@ test("a group exists from the first join, before its member has an id", () => {
   expect(play(newWorld(), "join g anna", "list")).toContain("g Empty");
 });
 
-test("a subscription that is shorter than its version claims names only its own topics", () => {
+test("a subscription that is shorter than its version declares names only its own topics", () => {
   const world = shortRetention();
   play(world, `${join} version=3`, "sync g anna", commitBoth);
   const deleted = play(world, "delete-offsets g flights-0 trains-0");

@@ -38,10 +38,10 @@ test.each([
   play(world, "settings memberBytesMax=50000");
   const commands = Array.from({ length: 50 }, (__, i) => command(i));
   expect(play(world, ...commands)).toContain("sordini.group.members.max.bytes");
-  expect(coordinator.context.memberShare.used).toBeGreaterThan(15_000);
-  expect(coordinator.context.memberShare.used).toBeLessThanOrEqual(50_000);
+  expect(coordinator.context.memberPortion.used).toBeGreaterThan(15_000);
+  expect(coordinator.context.memberPortion.used).toBeLessThanOrEqual(50_000);
   play(world, "wait 600");
-  expect(coordinator.context.memberShare.used).toBe(0);
+  expect(coordinator.context.memberPortion.used).toBe(0);
   expect(play(world, command(50))).not.toContain("COORDINATOR_NOT_AVAILABLE");
 });
 

@@ -42,12 +42,12 @@ function start(limit: number) {
           ? undefined
           : { producerId, producerEpoch: 0, version: 2 as const, transactionalId: "t" },
     } as const;
-    state = plan(state, command, { ...context, offsetShare: { used: used(), limit } }).state;
+    state = plan(state, command, { ...context, offsetPortion: { used: used(), limit } }).state;
     return used();
   };
 }
 
-test("no order of commits and markers exceeds the share", () => {
+test("no order of commits and markers exceeds the portion", () => {
   const property = fc.property(fc.array(fc.oneof(commits, markers), { minLength: 15 }), (steps) => {
     const apply = start(5_000);
     for (const step of steps) expect(apply(step)).toBeLessThanOrEqual(5_000);

@@ -34,12 +34,12 @@ const preferred = [{ topic: "flights", partitions: [1, 2] }];
 test("a preference writes no record, and its memory is counted until the member leaves", () => {
   const world = newWorld();
   heartbeat(world, {});
-  const bytes = world.coordinator.context.memberShare.used;
+  const bytes = world.coordinator.context.memberPortion.used;
   const { records, reply } = heartbeat(world, { memberEpoch: 1, preferred });
   expect([records, reply]).toMatchObject([[], { memberEpoch: 1 }]);
-  expect(world.coordinator.context.memberShare.used).toBeGreaterThan(bytes);
+  expect(world.coordinator.context.memberPortion.used).toBeGreaterThan(bytes);
   heartbeat(world, { memberEpoch: -1 });
-  expect(world.coordinator.context.memberShare.used).toBe(0);
+  expect(world.coordinator.context.memberPortion.used).toBe(0);
 });
 
 test("partitions that do not exist or that exceed the limit are ignored", () => {
@@ -56,7 +56,7 @@ test("partitions that do not exist or that exceed the limit are ignored", () => 
 test("when memory is short, the preference is dropped and the heartbeat succeeds", () => {
   const world = newWorld();
   heartbeat(world, {});
-  play(world, `settings memberBytesMax=${world.coordinator.context.memberShare.used}`);
+  play(world, `settings memberBytesMax=${world.coordinator.context.memberPortion.used}`);
   expect(heartbeat(world, { memberEpoch: 1, preferred }).reply).toMatchObject({ memberEpoch: 1 });
   expect(preferenceOf(world)).toBeUndefined();
 });

@@ -243,11 +243,11 @@ describe("progress", () => {
   test("a full budget refuses new groups, members and partitions, but no write", () => {
     const state = loaded();
     const full = { used: 1, limit: 1 };
-    const replyTo = (command: GroupCommand, share = "offsetShare") =>
+    const replyTo = (command: GroupCommand, share = "offsetPortion") =>
       plan(coordinator.state, command, { ...coordinator.context, [share]: full }).reply;
     const refused = { error: "COORDINATOR_NOT_AVAILABLE" };
     expect(replyTo(heartbeat(0, { groupId: "new" }))).toMatchObject(refused);
-    expect(replyTo(heartbeat(0, { memberId: "b" }), "memberShare")).toMatchObject(refused);
+    expect(replyTo(heartbeat(0, { memberId: "b" }), "memberPortion")).toMatchObject(refused);
     expect(replyTo(loading({ partition: { topicId, partition: 1 } }))).toMatchObject(refused);
     for (const command of [write(state), loading(), heartbeat(1), heartbeat(-1)])
       expect(replyTo(command)).not.toHaveProperty("error");

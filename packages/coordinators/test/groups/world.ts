@@ -316,7 +316,7 @@ function protocolsOf(options: ReadonlyMap<string, string>): readonly Protocol[] 
   const owned = options.get("owned");
   const ownedPartitions = owned === undefined ? [] : topicPartitionsFrom(owned);
   const metadata = consumerSubscription.encode({ topics, userData: null, ownedPartitions }, 1);
-  metadata[1] = Number(options.get("version") ?? 1); // may claim more fields than there are
+  metadata[1] = Number(options.get("version") ?? 1); // may declare more fields than there are
   const names = (options.get("protocols") ?? "range").split(",").filter(Boolean);
   return names.map((name) => ({ name, metadata }));
 }

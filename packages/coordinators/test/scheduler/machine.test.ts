@@ -42,8 +42,8 @@ class Coordinator {
   }
 
   run(command: SchedulerCommand) {
-    const share = { used: this.schedule.memoryBytes, limit: this.limit };
-    const plan = machine.plan(this.state, command, { nextOffset: this.#nextOffset, share });
+    const portion = { used: this.schedule.memoryBytes, limit: this.limit };
+    const plan = machine.plan(this.state, command, { nextOffset: this.#nextOffset, portion });
     for (const record of plan.batch?.records ?? []) {
       const encoded = machine.encodeRecord(record);
       const entry = { offset: this.#nextOffset++, record: machine.decodeRecord(encoded) };
@@ -71,16 +71,16 @@ class Coordinator {
     return Array.from(this.schedule.byDue, ({ id, dueMs }) => `${id}@${dueMs}`).join(" ");
   }
 
-  /** Tries to claim the due jobs, and returns the ids in the partition's claim. */
-  claim(partition = 0, candidates = [...this.schedule.byDue]): string[] {
+  /** Tries to store an intent for the due jobs, and returns the ids in the partition's intent. */
+  storeIntent(partition = 0, candidates = [...this.schedule.byDue]): string[] {
     const { nowMs } = this;
     const jobs = candidates
       .filter(({ dueMs }) => dueMs <= nowMs)
       .map((job) => ({ job, content, nextDueMs: job.repeat ? nowMs + 10 : -1 }));
     const batch = { partition, producerId: 1, producerEpoch: 0, fromOffset: 0 };
-    this.run({ kind: "claim", topicId, batch, jobs, nowMs });
-    const claim = this.schedule.claims.get(batch);
-    return claim ? jobsOf(this.schedule, claim).map(({ id }) => id) : [];
+    this.run({ kind: "intent", topicId, batch, jobs, nowMs });
+    const intent = this.schedule.intents.get(batch);
+    return intent ? jobsOf(this.schedule, intent).map(({ id }) => id) : [];
   }
 
   finish(): void {
@@ -97,47 +97,47 @@ function textOf({ image }: SchedulerState): string {
   return JSON.stringify([memoryBytes, Object.values(sets).map((each) => [...each])]);
 }
 
-test("a job has at most one claim, and so has a partition", () => {
+test("a job has at most one intent, and so has a partition", () => {
   const coordinator = new Coordinator();
   coordinator.alter([put("c", 20), put("b"), put("a"), put("d", 21)]);
-  expect(coordinator.claim()).toEqual(["b", "a"]);
+  expect(coordinator.storeIntent()).toEqual(["b", "a"]);
   coordinator.nowMs = 20;
-  expect([coordinator.claim(), coordinator.claim(1)]).toEqual([["b", "a"], ["c"]]);
+  expect([coordinator.storeIntent(), coordinator.storeIntent(1)]).toEqual([["b", "a"], ["c"]]);
   expect(countsOf(coordinator.schedule, 15)).toEqual({ scheduled: 4, overdue: 2, nextDueMs: 10 });
 });
 
-test("only a job that is not claimed can be cancelled", () => {
+test("only a job that has no intent can be cancelled", () => {
   const coordinator = new Coordinator();
-  coordinator.alter([put("claimed"), put("later", 20)]);
-  coordinator.claim();
+  coordinator.alter([put("begun"), put("later", 20)]);
+  coordinator.storeIntent();
   coordinator.alter([put("earlier", 5)]);
-  const ids = ["claimed", "later", "earlier", "later"];
+  const ids = ["begun", "later", "earlier", "later"];
   expect(coordinator.alter(ids.map(cancel))).toEqual([false, true, true, false]);
-  expect([...coordinator.schedule.byId]).toMatchObject([{ id: "claimed" }]);
+  expect([...coordinator.schedule.byId]).toMatchObject([{ id: "begun" }]);
 });
 
 test("a job that replaces one during its delivery is delivered too", () => {
   const coordinator = new Coordinator();
   coordinator.alter([put("a")]);
-  coordinator.claim();
+  coordinator.storeIntent();
   expect(coordinator.alter([put("a")])).toEqual([false]);
   expect(coordinator.jobs).toBe("a@10 a@10");
   coordinator.finish();
-  expect(coordinator.claim()).toEqual(["a"]);
+  expect(coordinator.storeIntent()).toEqual(["a"]);
 });
 
-test("a job that was replaced after the broker read it is not claimed", () => {
+test("a job that was replaced after the broker read it gets no intent", () => {
   const coordinator = new Coordinator();
   coordinator.alter([put("a"), put("b")]);
   const read = [...coordinator.schedule.byDue];
   coordinator.alter([put("a")]);
-  expect(coordinator.claim(0, read)).toEqual(["b"]);
+  expect(coordinator.storeIntent(0, read)).toEqual(["b"]);
 });
 
-test("an id is a duplicate while its job is scheduled, claimed or remembered", () => {
+test("an id is a duplicate while its job is scheduled, being appended or remembered", () => {
   const coordinator = new Coordinator();
   expect(coordinator.alter([add("a"), add("a")])).toEqual([false, "duplicate"]);
-  coordinator.claim();
+  coordinator.storeIntent();
   expect(coordinator.alter([put("a", 50, { deduplicateMs: 1 })])).toEqual(["duplicate"]);
   coordinator.finish();
   coordinator.nowMs = 109;
@@ -158,7 +158,7 @@ test("an id is a duplicate while its job is scheduled, claimed or remembered", (
 test("registering again keeps the tick, unless the expression has changed", () => {
   const coordinator = new Coordinator();
   expect(coordinator.alter([repeat(10), repeat(20), add("r", 0)])?.at(-1)).toBe("duplicate");
-  expect(coordinator.claim()).toEqual(["r"]);
+  expect(coordinator.storeIntent()).toEqual(["r"]);
   coordinator.alter([repeat(10), repeat(30)]);
   coordinator.finish();
   expect(coordinator.jobs).toBe("r@20");
@@ -170,24 +170,24 @@ test.each([
   ["registered again", repeat(20), { ids: ["r"], left: "r@20" }],
   ["given another expression", repeat(10, "every 5"), { ids: [], left: "r@10" }],
   ["cancelled", cancel("r"), { ids: [], left: "" }],
-])("a tick is claimed at most once if its job is %s meanwhile", (_, change, { ids, left }) => {
+])("a tick gets at most one intent if its job is %s meanwhile", (_, change, { ids, left }) => {
   const coordinator = new Coordinator();
   coordinator.alter([repeat(10)]);
   const read = [...coordinator.schedule.byDue];
   coordinator.alter([change]);
-  expect([coordinator.claim(0, read), coordinator.claim(1, read)]).toEqual([ids, []]);
+  expect([coordinator.storeIntent(0, read), coordinator.storeIntent(1, read)]).toEqual([ids, []]);
   coordinator.alter([change]);
   coordinator.finish();
   expect(coordinator.jobs).toBe(left);
 });
 
-test("a promoted job keeps repeating, and a cancellation ends it even during a claim", () => {
+test("a promoted job keeps repeating, and a cancellation ends it despite an intent", () => {
   const coordinator = new Coordinator();
   expect(coordinator.alter([repeat(20), { kind: "promote", id: "r" }])).toEqual([false, true]);
-  expect(coordinator.claim()).toEqual(["r"]);
+  expect(coordinator.storeIntent()).toEqual(["r"]);
   coordinator.finish();
   coordinator.nowMs = 20;
-  expect(coordinator.claim()).toEqual(["r"]);
+  expect(coordinator.storeIntent()).toEqual(["r"]);
   expect(coordinator.alter([cancel("r"), cancel("r")])).toEqual([true, false]);
   coordinator.finish();
   expect([coordinator.jobs, coordinator.log.size]).toEqual(["", 1]);
@@ -217,7 +217,7 @@ test("the limit refuses new ids and endless writers, but not replacing or cancel
 test("nothing remains once the jobs are delivered and the writers have expired", () => {
   const coordinator = new Coordinator();
   coordinator.alter([add("a")]);
-  coordinator.claim();
+  coordinator.storeIntent();
   coordinator.finish();
   coordinator.run({ kind: "expireIds", topicId, nowMs: 110 });
   coordinator.run({ kind: "expireWriters", topicId, belowOffset: 1 });
@@ -229,7 +229,7 @@ test("nothing remains once the jobs are delivered and the writers have expired",
 test("a topic is dropped in bounded steps", () => {
   const coordinator = new Coordinator();
   coordinator.alter(Array.from({ length: 600 }, (_, i) => add(`${i}`)));
-  expect(coordinator.claim()).toHaveLength(600);
+  expect(coordinator.storeIntent()).toHaveLength(600);
   expect(coordinator.run({ kind: "dropTopic", topicId }).isPartial).toBe(true);
   expect(coordinator.run({ kind: "dropTopic", topicId }).isPartial).toBe(false);
   expect([coordinator.log.size, coordinator.state.image.size]).toEqual([0, 0]);

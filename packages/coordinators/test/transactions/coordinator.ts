@@ -36,11 +36,11 @@ export class Coordinator {
       wallMs: this.wallOffsetMs + this.now,
       settings: this.settings,
       takeProducerId: () => (this.hasProducerIds ? this.#nextProducerId++ : null),
-      openShare: {
+      openPortion: {
         used: this.state.image.usage.openTransactions,
         limit: this.settings.openTransactionsMax,
       },
-      bytesShare: { used: this.state.image.usage.bytes, limit: this.settings.idBytesMax },
+      bytesPortion: { used: this.state.image.usage.bytes, limit: this.settings.idBytesMax },
     };
   }
 
@@ -64,14 +64,14 @@ export class Coordinator {
   runWithFailedAppend(command: TransactionCommand): void {
     const { state } = machine.plan(this.state, command, this.context);
     const reverted = { ...state, image: this.state.image };
-    this.state = machine.restore(reverted, [command.transactionalId], this.context);
+    this.state = machine.rebuild(reverted, [command.transactionalId], this.context);
   }
 
   /** Replaces the coordinator with one that has only the log. */
   takeOver(): void {
     const image = imageOf(this.log);
     const keys = machine.keysOf(image);
-    this.state = machine.restore({ ...machine.emptyState, image }, keys, this.context);
+    this.state = machine.rebuild({ ...machine.emptyState, image }, keys, this.context);
   }
 
   /** Advances the time, and wakes the ids that are then due. */

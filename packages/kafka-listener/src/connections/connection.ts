@@ -67,8 +67,10 @@ export interface Budgets {
 export interface ConnectionOptions {
   readonly transport: Transport;
   readonly budgets: Budgets;
-  /** The budgets treat all connections with the same share as one. Default: a share of its own. */
-  readonly share?: object | undefined;
+  /**
+   * The budgets treat all connections with the same portion as one. Default: a portion of its own.
+   */
+  readonly portion?: object | undefined;
   readonly requestBytesMax: number;
   /** Is charged instead of the budgets until the client has authenticated. */
   readonly admission: ConnectionAdmission;
@@ -110,7 +112,7 @@ const noBytes = new Uint8Array(0);
  */
 export class Connection {
   readonly #options: ConnectionOptions;
-  readonly #share: object;
+  readonly #portion: object;
   readonly #frames: FrameReader;
   readonly #received: Lease<object>;
   readonly #inFlight: Lease<object>;
@@ -138,10 +140,10 @@ export class Connection {
 
   constructor(options: ConnectionOptions) {
     this.#options = options;
-    this.#share = options.share ?? this;
+    this.#portion = options.portion ?? this;
     this.#frames = new FrameReader(options.requestBytesMax);
     const evict = (reason: string): void => this.reject(reason);
-    const lease = () => createLease(this.#share, evict);
+    const lease = () => createLease(this.#portion, evict);
     [this.#received, this.#inFlight, this.#unread] = [lease(), lease(), lease()];
   }
 
@@ -241,9 +243,9 @@ export class Connection {
     this.#next = frame;
     this.#exclusive?.onNextArrived?.();
     const { inbound } = this.#options.budgets;
-    this.#isAdmitted = inbound.tryStart(this.#share, frame.length);
+    this.#isAdmitted = inbound.tryStart(this.#portion, frame.length);
     if (this.#isAdmitted) return true;
-    inbound.enqueue(this.#share, () => {
+    inbound.enqueue(this.#portion, () => {
       inbound.charge(frame.length);
       this.#isAdmitted = true;
       this.#advance();
@@ -282,8 +284,8 @@ export class Connection {
   }
 
   #hasCapacity(budget: Budget<object>): boolean {
-    if (budget.hasCapacity(this.#share)) return true;
-    this.#waitForCapacity((callback) => budget.onceAvailable(this.#share, callback));
+    if (budget.hasCapacity(this.#portion)) return true;
+    this.#waitForCapacity((callback) => budget.onceAvailable(this.#portion, callback));
     return false;
   }
 

@@ -11,7 +11,7 @@ export interface RelayedUser {
   /** The listener of the other broker at which the user authenticated. */
   readonly listener: string;
   /** The same object for all connections of the user, which share one connection's budgets. */
-  readonly share: object;
+  readonly portion: object;
 }
 
 export interface LoginOptions extends Pick<Caller, "address" | "listener" | "connectedAtMs"> {

@@ -38,7 +38,7 @@ export const metadata = handler({
     await awaitBrokers(context);
     const { unreachableLeaderId = -1 } = request;
     if (unreachableLeaderId >= 0) await broker.awaitFencing(unreachableLeaderId);
-    // The offset is read first, so that it never claims newer metadata than the response has.
+    // The offset is read first, so that it never implies newer metadata than the response has.
     const { metadataOffset } = broker.metadata;
     let topics = await describeTopics(request, context);
     if (request.allowAutoTopicCreation) topics = await createMissing(topics, request, context);

@@ -117,6 +117,6 @@ function describeFullDisks(layout: Layout): string[] {
     const disk = `The disk of broker ${broker.brokerId} will be ${percent}% full`;
     if (limits.isOverfull(broker)) return `${disk}, and no other broker can take its replicas.`;
     if (most - broker.replicaCount < 2 || limits.accepts(broker, 0)) return [];
-    return `${disk}, so it cannot take its share of the replicas.`;
+    return `${disk}, so it cannot take its portion of the replicas.`;
   });
 }

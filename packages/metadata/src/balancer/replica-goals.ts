@@ -48,7 +48,7 @@ interface ReplicaSet {
 }
 
 /** One broker's part of a replica set. */
-interface Share {
+interface Portion {
   readonly broker: Broker;
   count: number;
   readonly movable: Partition[];
@@ -66,11 +66,11 @@ function* evenOut(layout: Layout, limits: DiskLimits, set: ReplicaSet): Steps<vo
   const counts = layout.available.map(set.countOn);
   if (layout.shouldYield(counts.length)) yield;
   if (Math.max(...counts) - Math.min(...counts) < 2) return;
-  const shares = yield* sharesOf(layout, set);
-  for (let from = shares.at(-1); from !== undefined; from = shares.at(-1)) {
-    const to = emptiestFor(from, shares, limits);
+  const portions = yield* portionsOf(layout, set);
+  for (let from = portions.at(-1); from !== undefined; from = portions.at(-1)) {
+    const to = emptiestFor(from, portions, limits);
     if (to === undefined) {
-      shares.pop();
+      portions.pop();
       continue;
     }
     const [source, target] = [from.broker, to.broker];
@@ -88,54 +88,58 @@ function* evenOut(layout: Layout, limits: DiskLimits, set: ReplicaSet): Steps<vo
       `(${to.count} versus ${from.count})`;
     layout.move({ partition, source, target }, reason);
     to.movable.push(partition);
-    shares.pop();
-    shares.splice(shares.indexOf(to), 1);
+    portions.pop();
+    portions.splice(portions.indexOf(to), 1);
     from.count -= 1;
     to.count += 1;
-    insertSorted(shares, from);
-    insertSorted(shares, to);
+    insertSorted(portions, from);
+    insertSorted(portions, to);
   }
 }
 
 /** A move takes about as long as visiting this many partitions. */
 const moveCost = 10;
 
-/** Returns a share for each available broker, sorted from the smallest to the largest. */
-function* sharesOf(layout: Layout, { partitions, countOn }: ReplicaSet): Steps<Share[]> {
-  const shares = new Map<Broker, Share>();
+/** Returns a portion for each available broker, sorted from the smallest to the largest. */
+function* portionsOf(layout: Layout, { partitions, countOn }: ReplicaSet): Steps<Portion[]> {
+  const portions = new Map<Broker, Portion>();
   for (const broker of layout.available) {
     const count = countOn(broker);
-    shares.set(broker, { broker, count, movable: [], cursor: 0, rejectedBy: null });
+    portions.set(broker, { broker, count, movable: [], cursor: 0, rejectedBy: null });
   }
   for (const partition of partitions) {
     if (layout.shouldYield()) yield;
     if (!partition.isMovable) continue;
-    for (const broker of partition.replicas) shares.get(broker)?.movable.push(partition);
+    for (const broker of partition.replicas) portions.get(broker)?.movable.push(partition);
   }
-  return [...shares.values()].sort(compareShares);
+  return [...portions.values()].sort(comparePortions);
 }
 
 /** Ties are broken by the total, so that evening out the topics also evens out the totals. */
-function compareShares(a: Share, b: Share): number {
+function comparePortions(a: Portion, b: Portion): number {
   return a.count - b.count || a.broker.replicaCount - b.broker.replicaCount;
 }
 
-function insertSorted(shares: Share[], share: Share): void {
+function insertSorted(portions: Portion[], portion: Portion): void {
   let low = 0;
-  let high = shares.length;
+  let high = portions.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (compareShares(shares[middle] as Share, share) <= 0) low = middle + 1;
+    if (comparePortions(portions[middle] as Portion, portion) <= 0) low = middle + 1;
     else high = middle;
   }
-  shares.splice(low, 0, share);
+  portions.splice(low, 0, portion);
 }
 
-function emptiestFor(from: Share, shares: readonly Share[], limits: DiskLimits): Share | undefined {
-  for (const share of shares) {
-    if (from.count - share.count < 2) break;
-    if (from.rejectedBy?.has(share.broker) !== true && limits.accepts(share.broker, 0)) {
-      return share;
+function emptiestFor(
+  from: Portion,
+  portions: readonly Portion[],
+  limits: DiskLimits,
+): Portion | undefined {
+  for (const portion of portions) {
+    if (from.count - portion.count < 2) break;
+    if (from.rejectedBy?.has(portion.broker) !== true && limits.accepts(portion.broker, 0)) {
+      return portion;
     }
   }
   return undefined;
@@ -143,14 +147,14 @@ function emptiestFor(from: Share, shares: readonly Share[], limits: DiskLimits):
 
 /** Removes and returns the next partition that may move to the target, if there is one. */
 function takeFrom(
-  share: Share,
+  portion: Portion,
   target: Broker,
   { allows }: ReplicaSet,
 ): { readonly partition?: Partition; readonly isRackAllowed: boolean } {
-  const { movable, broker: source } = share;
+  const { movable, broker: source } = portion;
   let isRackAllowed = false;
   for (let step = 0; step < movable.length; step++) {
-    const index = (share.cursor + step) % movable.length;
+    const index = (portion.cursor + step) % movable.length;
     const partition = movable[index] as Partition;
     const move = { partition, source, target };
     if (isPreventedByRack(move)) continue;
@@ -158,7 +162,7 @@ function takeFrom(
     if (!allows(move)) continue;
     movable[index] = movable.at(-1) as Partition;
     movable.pop();
-    share.cursor = index + 1;
+    portion.cursor = index + 1;
     return { partition, isRackAllowed };
   }
   return { isRackAllowed };

@@ -41,7 +41,7 @@ import {
 /**
  * Registers a broker process with a new, unique broker epoch (KIP-903). A retry by the same
  * incarnation gets the same epoch. Another process with the same id gets
- * DUPLICATE_BROKER_REGISTRATION until the old process is fenced, unless the clean shutdown marker
+ * DUPLICATE_BROKER_REGISTRATION until the old process is fenced, unless the clean shutdown flag
  * in the same directories proves that the old process has exited.
  */
 export function* planRegisterBroker(

@@ -11,7 +11,7 @@ import { Draft, type Plan } from "./draft.ts";
 
 /**
  * Creates the users of `sordini.initial.users` if the cluster has never had a user. Only the active
- * controller submits this command. Repeating it neither restores a deleted user nor resets a
+ * controller submits this command. Repeating it neither resurrects a deleted user nor resets a
  * changed password.
  */
 export interface CreateInitialUsers {

@@ -46,7 +46,7 @@ export class MoveBatch {
       const message = `At most ${reassignmentsMax} partitions can move at once: retry later`;
       return failure("POLICY_VIOLATION", message);
     }
-    const tooFull = this.#space.claim(state, targetReplicas(next));
+    const tooFull = this.#space.reserve(state, targetReplicas(next));
     if (tooFull !== null) return tooFull;
     this.#movingCount = movingCount;
     if (!haveSameAssignment(state, next)) {

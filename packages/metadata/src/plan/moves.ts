@@ -97,13 +97,13 @@ export function cancelMove(
     return failure("NO_REASSIGNMENT_IN_PROGRESS", "The partition is not being reassigned");
   }
   const { original } = state.reassignment;
-  const restored = withLeaderInIsr(image, restrictTo(state, original));
-  if (holdersOf(state).every((id) => original.includes(id))) return restored;
+  const reverted = withLeaderInIsr(image, restrictTo(state, original));
+  if (holdersOf(state).every((id) => original.includes(id))) return reverted;
   const needed = Math.min(minInSyncReplicas(image, state, context), original.length);
   // The ISR may still list a broker that is shutting down or has just been fenced.
-  const available = restored.isr.filter((id) => isLive(image.brokers.get(id)));
-  if (available.length >= needed) return restored;
-  if (available.length > 0 && uncleanAllowed(image, state, context)) return restored;
+  const available = reverted.isr.filter((id) => isLive(image.brokers.get(id)));
+  if (available.length >= needed) return reverted;
+  if (available.length > 0 && uncleanAllowed(image, state, context)) return reverted;
   return failure(
     "INVALID_REPLICA_ASSIGNMENT",
     `Cannot cancel the move: the partition needs ${needed} of its original replicas ` +

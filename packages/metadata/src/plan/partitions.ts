@@ -104,7 +104,7 @@ function addChange(draft: Draft, change: PartitionChange, context: PlanContext):
  * The leader epoch is incremented even if the leader stays the same. Acknowledgements from the
  * corrupt log, or a proposal that includes this replica, may still be in flight, and the new epoch
  * invalidates both (I17, I18). An ISR change alone does not increment the epoch, so the plan sets
- * the leader to -1 first and then restores it.
+ * the leader to -1 first and then reinstates it.
  */
 function resign(
   draft: Draft,

@@ -172,7 +172,7 @@ export interface QueueFacts {
   readonly topics: readonly {
     readonly name: string;
     readonly oldestAgeMs: Millis;
-    /** The backlog's share of the age or size at which retention removes jobs. 1 is the limit. */
+    /** The backlog's portion of the age or size at which retention removes jobs. 1 is the limit. */
     readonly retentionUsed: number;
     /** True if the group is a job queue, and has lost unfinished jobs within the last hour. */
     readonly hasRecentLoss: boolean;

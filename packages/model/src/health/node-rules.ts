@@ -40,7 +40,7 @@ function noActiveController(): Finding[] {
 function checkVoters(quorum: QuorumFacts): Finding[] {
   const { voters } = quorum;
   const silent = voters.filter(isDown);
-  // A node with a new disk is running, and `voters-missing` says how to restore its vote.
+  // A node with a new disk is running, and `voters-missing` says how to regain its vote.
   const down = idsOf(silent.filter((voter) => !hasNewDisk(voter, quorum)));
   const lagging = idsOf(voters.filter((voter) => isLagging(voter, quorum)));
   const up = `${voters.length - silent.length} of ${voters.length} voters are up`;
@@ -70,7 +70,7 @@ function checkVoterCount(quorum: QuorumFacts, wanted: number | undefined): Findi
   if (problem === null) return [];
   return finding("voters-missing", wholeCluster, {
     message: problem.problem,
-    advice: `To restore the quorum: ${problem.fix}.`,
+    advice: `To regain the quorum: ${problem.fix}.`,
   });
 }
 

@@ -10,8 +10,8 @@ export const scheduleOverdueMs: Millis = 60_000;
 /** A queue without workers is reported once a job has waited this long. */
 const unattendedMs: Millis = 5 * 60_000;
 
-/** Jobs are about to expire once a backlog has reached this share of a retention limit. */
-const expiringShare = 0.8;
+/** Jobs are about to expire once a backlog has reached this fraction of a retention limit. */
+const expiringFraction = 0.8;
 
 /** Says so if the facts cover fewer queues than the brokers coordinate. */
 export function skippedQueues(
@@ -41,7 +41,7 @@ export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
       const topic = topics.find(matches);
       return topic === undefined ? null : `topic ${topic.name}`;
     });
-  const expiring = sampleTopics(({ retentionUsed }) => retentionUsed > expiringShare);
+  const expiring = sampleTopics(({ retentionUsed }) => retentionUsed > expiringFraction);
   const lost = sampleTopics(({ hasRecentLoss }) => hasRecentLoss);
   const expired = sample((queue) => (queue.expired > 0 ? `${queue.expired} removed` : null));
   const unattended = sample(({ workers, waiting, topics }) => {

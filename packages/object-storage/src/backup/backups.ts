@@ -159,7 +159,7 @@ export class Backups {
       throw new BackupError("The backup took so long that its objects may have been deleted");
     }
     const summary = summaryOf(backup);
-    await putDocument(context, names.marker, summary);
+    await putDocument(context, names.summary, summary);
     if (onlyTopics !== undefined) return { ...summary, gaps: backup.gaps };
     await updateStoreState(context, (state) =>
       isSameStore(state) ? withBackup(state, summary) : state,

@@ -57,12 +57,14 @@ function positionsOf(image: CoordinatorState["image"], cluster: Image): GroupBac
     return { groupId, offsets, shares: [] };
   });
   const queues = [...image.groups].flatMap(([groupId, group]) =>
-    group.type === "share" ? [{ groupId, offsets: [], shares: [...sharesOf(group, cluster)] }] : [],
+    group.type === "share"
+      ? [{ groupId, offsets: [], shares: [...portionsOf(group, cluster)] }]
+      : [],
   );
   return [...consumers, ...queues];
 }
 
-function* sharesOf(group: ShareGroup, cluster: Image): Generator<ShareBackup> {
+function* portionsOf(group: ShareGroup, cluster: Image): Generator<ShareBackup> {
   for (const [topicId, initialCount] of group.topics) {
     const count = cluster.topics.get(topicId)?.partitions.size ?? initialCount;
     for (let partition = 0; partition < count; partition++) {

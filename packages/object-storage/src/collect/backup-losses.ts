@@ -134,8 +134,8 @@ export async function correctLastComplete(
   const { backupAtMs, validFrom } = recorded;
   let completeAtMs: Millis | null = null;
   for (const entry of entries.toReversed()) {
-    const { id, createdAtMs, isMarked, hasDocument } = entry;
-    if (!isMarked || !hasDocument || withLosses({ id, problems: [] }, report).problems.length > 0)
+    const { id, createdAtMs, hasSummary, hasDocument } = entry;
+    if (!hasSummary || !hasDocument || withLosses({ id, problems: [] }, report).problems.length > 0)
       continue;
     if (createdAtMs !== backupAtMs && createdAtMs > (recorded.completeAtMs ?? -1)) continue;
     if (createdAtMs !== recorded.completeAtMs) {

@@ -64,7 +64,7 @@ export interface BackupFacts {
   readonly ageMs: Millis;
   readonly isClockSuspect: boolean;
   readonly isPinned: boolean;
-  /** `unfinished` has no marker, and `partial` has only topics that were about to be deleted. */
+  /** `unfinished` has no summary, and `partial` has only topics that were about to be deleted. */
   readonly state: "complete" | "incomplete" | "unreadable" | "partial" | "unfinished";
   /** The best of the later backups of the whole cluster. */
   readonly successor: "complete" | "incomplete" | "none";
@@ -73,8 +73,8 @@ export interface BackupFacts {
   readonly ownRetentionMs: Millis;
   /** Whether `retentionMs` is known to have been in force for a day. */
   readonly isRetentionSettled: boolean;
-  /** How long after its backup began a marker can arrive. */
-  readonly markerDelayMs: Millis;
+  /** How long after its backup began a summary can arrive. */
+  readonly summaryDelayMs: Millis;
 }
 
 /** Decides whether a backup expires. */
@@ -88,9 +88,9 @@ export const backupTable: readonly Row<BackupFacts>[] = [
       !isRetentionSettled && ageMs <= ownRetentionMs,
   ),
   keep(
-    "its marker may still arrive",
-    ({ state, ageMs, retentionMs, markerDelayMs }) =>
-      state === "unfinished" && ageMs <= retentionMs + markerDelayMs,
+    "its summary may still arrive",
+    ({ state, ageMs, retentionMs, summaryDelayMs }) =>
+      state === "unfinished" && ageMs <= retentionMs + summaryDelayMs,
   ),
   keep(
     "it is the newest",

@@ -48,7 +48,8 @@ export class BackupExpiry {
     const { ownership, store, view, clock, limits } = this.#context;
     // Every broker follows the retention, so that a failover does not start the delay again.
     const { retentionMs } = this.#readRetention();
-    // A deletion claims the store, which a clone must not do before its running original.
+    // A deletion takes ownership of the store, which a clone must not do before its running
+    // original.
     const readyAtMs = this.#startedAtMs + Math.min(retentionMs, 2 * limits.ownershipCheckMs);
     if (!ownership.isResponsible || clock.monotonicMs() < readyAtMs) return;
     const expired = (await this.#findCandidates()).filter((each) => this.#hasExpired(each, false));
@@ -61,8 +62,8 @@ export class BackupExpiry {
       }
       for (const backup of expired.splice(0, backupsPerCheckMax)) {
         if (!this.#hasExpired(backup, pinned.has(backup.id))) continue;
-        const { marker, document } = backupNamesOf(backup);
-        await store.delete(marker, callOptionsFor());
+        const { summary, document } = backupNamesOf(backup);
+        await store.delete(summary, callOptionsFor());
         await store.delete(document, callOptionsFor());
       }
     }
@@ -92,7 +93,7 @@ export class BackupExpiry {
       isPinned,
       ageMs: this.#nowMs - backup.createdAtMs,
       isClockSuspect: clock.isSuspect,
-      markerDelayMs: 2 * limits.collectGraceMs,
+      summaryDelayMs: 2 * limits.collectGraceMs,
     });
     return action === "delete";
   }
@@ -125,7 +126,7 @@ export class BackupExpiry {
   }
 
   async #summaryOf(entry: BackupEntry): Promise<BackupSummary | null> {
-    if (!entry.isMarked) return null;
+    if (!entry.hasSummary) return null;
     if (!entry.hasDocument) return getBackupSummary(this.#context, entry);
     const summary = this.#summaries.get(entry.id) ?? (await getBackupSummary(this.#context, entry));
     if (summary !== null && !isUnreadable(summary)) this.#summaries.set(entry.id, summary);

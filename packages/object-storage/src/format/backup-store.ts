@@ -1,5 +1,5 @@
 // A backup has two objects. Its document pins manifests from the moment at which it exists, and its
-// marker says that the document was stored before the reconciler could have deleted any of them.
+// summary says that the document was stored before the reconciler could have deleted any of them.
 
 import { type Millis, type Rng, type Uuid } from "@sordini/base";
 import type { BackupSummary } from "@sordini/model";
@@ -17,12 +17,12 @@ export interface BackupRef extends Pick<Backup, "clusterId" | "id"> {
 /** What the names in the store say about a backup. */
 export interface BackupEntry extends BackupRef {
   readonly createdAtMs: Millis;
-  readonly isMarked: boolean;
+  readonly hasSummary: boolean;
   readonly hasDocument: boolean;
 }
 
 const namePattern = /^(\d{13,16}-[\da-f]{8})\.(backup|done)$/;
-const unreadableProblem = "Its marker and its document are corrupt, so it cannot be restored";
+const unreadableProblem = "Its summary and its document are corrupt, so it cannot be restored";
 const noDocumentProblem = "Its document is missing, so it cannot be restored";
 const summaryProblemsMax = 10;
 const concurrentReadsMax = 16;
@@ -36,7 +36,7 @@ export function newBackupId(createdAtMs: Millis, rng: Rng): string {
 /** Returns the full names of a backup's two objects. */
 export function backupNamesOf({ clusterId, id }: BackupRef) {
   const stem = backupsPrefixOf(clusterId) + id;
-  return { document: `${stem}.backup`, marker: `${stem}.done` };
+  return { document: `${stem}.backup`, summary: `${stem}.done` };
 }
 
 /** Lists a cluster's backups, oldest first, including unfinished ones. It downloads nothing. */
@@ -56,15 +56,15 @@ export async function* iterateBackupEntries(
   for await (const { name, sizeBytes: documentBytes } of listAll(ports.store, prefix)) {
     const [, id, kind] = namePattern.exec(name.slice(prefix.length)) ?? [];
     if (id === undefined) continue;
-    const isMarked = kind === "done";
-    // The marker's name sorts after that of the document.
+    const hasSummary = kind === "done";
+    // The summary's name sorts after that of the document.
     if (entry?.id === id) {
-      entry = { ...entry, isMarked };
+      entry = { ...entry, hasSummary };
       continue;
     }
     if (entry !== undefined) yield entry;
     const createdAtMs = Number.parseInt(id, 10);
-    entry = { clusterId, id, createdAtMs, documentBytes, isMarked, hasDocument: !isMarked };
+    entry = { clusterId, id, createdAtMs, documentBytes, hasSummary, hasDocument: !hasSummary };
   }
   if (entry !== undefined) yield entry;
 }
@@ -76,8 +76,8 @@ export async function listBackups(
   limit = Infinity,
 ): Promise<BackupSummary[]> {
   const entries = await listBackupEntries(ports, clusterId);
-  const marked = entries.filter(({ isMarked }) => isMarked);
-  const unread = marked.toReversed().slice(0, limit);
+  const finished = entries.filter(({ hasSummary }) => hasSummary);
+  const unread = finished.toReversed().slice(0, limit);
   const summaries: (BackupSummary | null)[] = [];
   while (unread.length > 0) {
     const reads = unread.splice(0, concurrentReadsMax).map((each) => getBackupSummary(ports, each));
@@ -88,14 +88,14 @@ export async function listBackups(
 }
 
 /**
- * Reads a backup's summary from its marker, or from its document if the marker is corrupt. Returns
+ * Reads a backup's summary, or computes it from its document if the stored one is corrupt. Returns
  * null if the backup has been deleted.
  */
 export function getBackupSummary(
   ports: ReadPorts,
   ref: BackupEntry,
 ): Promise<BackupSummary | null> {
-  return getDocument<BackupSummary>(ports, backupNamesOf(ref).marker, backupSummarySchema)
+  return getDocument<BackupSummary>(ports, backupNamesOf(ref).summary, backupSummarySchema)
     .then((summary) => (ref.hasDocument ? summary : { ...summary, problems: [noDocumentProblem] }))
     .catch(async (error: unknown) => {
       if (!isCorruption(error)) throw error;
@@ -120,7 +120,7 @@ export function getBackup(ports: ReadPorts, ref: BackupRef): Promise<Backup> {
   return getDocument(ports, object, backupSchema);
 }
 
-/** Returns the content of a backup's marker. */
+/** Returns the summary that completes a backup. */
 export function summaryOf(backup: Backup): BackupSummary {
   const { id, clusterId, createdAtMs, retentionMs, isPartial, topics, groups } = backup;
   const problems = backup.problems.slice(0, summaryProblemsMax);

@@ -136,7 +136,7 @@ export const backupSchema = v.object({
   ),
 });
 
-/** The content of a completion marker. It has only the first few problems. */
+/** The summary that completes a backup. It has only the first few problems. */
 export const backupSummarySchema = v.object({
   ...headerEntries,
   topicCount: quantity,

@@ -101,8 +101,8 @@ async function findNewest(ports: SourcePorts, clusterId: string, choice: BackupC
 /** Lists the finished backups with the chosen id or time, newest first. */
 async function listMatching(ports: SourcePorts, clusterId: string, choice: BackupChoice) {
   const { backupId, atMs = Infinity } = choice;
-  const matches = ({ id, isMarked, createdAtMs }: BackupEntry) =>
-    isMarked && (backupId === undefined ? createdAtMs <= atMs : id === backupId);
+  const matches = ({ id, hasSummary, createdAtMs }: BackupEntry) =>
+    hasSummary && (backupId === undefined ? createdAtMs <= atMs : id === backupId);
   const entries = await withRetries(ports, () => listBackupEntries(ports, clusterId));
   return entries.filter(matches).reverse();
 }

@@ -3,7 +3,7 @@
 import { chunkBytesMax, type Offset, type TopicId } from "@sordini/base";
 import {
   applyRecord,
-  type Claim,
+  type AppendIntent,
   contentBytesOf,
   decodeRecord,
   emptySchedule,
@@ -66,11 +66,11 @@ async function* changesOf(source: StoredPartition, scope: Scope): AsyncGenerator
   }
   const appended = new Set<Offset>();
   for (const [topicId, topic] of scope.topics) {
-    const { claims, remembered } = scheduleOf(topicId);
-    for (const claim of claims) {
+    const { intents, remembered } = scheduleOf(topicId);
+    for (const intent of intents) {
       await scope.problems.attempt([topic.name], async () => {
-        if (!(await isAppended(topic, claim, scope))) return;
-        for (const { offset } of claim.jobs) appended.add(offset);
+        if (!(await isAppended(topic, intent, scope))) return;
+        for (const { offset } of intent.jobs) appended.add(offset);
       });
     }
     for (const { id, untilMs } of remembered) {
@@ -91,7 +91,8 @@ async function* changesOf(source: StoredPartition, scope: Scope): AsyncGenerator
 
 /**
  * A restored job replaces one with the same id, so that a second run adds nothing. A job that its
- * id no longer finds, such as the claimed last tick of a cancelled one, therefore gets its own id.
+ * id no longer finds, such as a cancelled one whose last tick has an intent, therefore gets its own
+ * id.
  */
 function restoredOf(schedule: Schedule, job: Job, stored: StoredJob) {
   if (findJob(schedule, job.id) === job) return { ...stored, id: job.id };
@@ -104,9 +105,15 @@ function restoredOf(schedule: Schedule, job: Job, stored: StoredJob) {
   };
 }
 
-/** Returns whether the backup has a claim's batch. The restored copy has no producer id to tell. */
-async function isAppended(topic: CreatedTopic, claim: Claim, { problems, partitionsOf }: Scope) {
-  const { partition, producerId, producerEpoch, fromOffset } = claim;
+/**
+ * Returns whether the backup has an intent's batch. The restored copy has no producer id to tell.
+ */
+async function isAppended(
+  topic: CreatedTopic,
+  intent: AppendIntent,
+  { problems, partitionsOf }: Scope,
+) {
+  const { partition, producerId, producerEpoch, fromOffset } = intent;
   const source = partitionsOf(topic)[partition];
   for await (const block of source === undefined ? [] : readPartition(source, fromOffset)) {
     if (isLost(block)) {

@@ -40,8 +40,8 @@ export class Connection {
   readonly #accepted: Accepted;
   /** The functions that start the queued unary calls, in the order of arrival. */
   readonly #queuedUnaryCalls = new Set<() => void>();
-  /** The shares of the users that have a delegated call open on this connection. */
-  readonly #shares = new Map<string, Connection>();
+  /** The portions of the users that have a delegated call open on this connection. */
+  readonly #portions = new Map<string, Connection>();
   #runningUnaryCalls = 0;
   #openCalls = 0;
   #isWaitingForCapacity = false;
@@ -59,20 +59,20 @@ export class Connection {
   }
 
   /**
-   * Returns the share of one user of a connection that carries delegated calls. Budgets and
+   * Returns the portion of one user of a connection that carries delegated calls. Budgets and
    * schedulers treat it as a connection of its own, so that users do not wait for each other. The
    * caller must open a call on it, and it is forgotten when its last call closes.
    */
-  shareOf(user: string): Connection {
-    const known = this.#shares.get(user);
+  portionOf(user: string): Connection {
+    const known = this.#portions.get(user);
     if (known !== undefined) return known;
     const onIdle = (isIdle: boolean): void => {
-      if (isIdle) this.#shares.delete(user);
+      if (isIdle) this.#portions.delete(user);
     };
     const accepted = { ...this.#accepted, onIdle };
-    const share = new Connection(this.#session, this.#budgets, accepted);
-    this.#shares.set(user, share);
-    return share;
+    const portion = new Connection(this.#session, this.#budgets, accepted);
+    this.#portions.set(user, portion);
+    return portion;
   }
 
   /** Refuses new calls, and ends the open ones after a status has had time to be sent. */

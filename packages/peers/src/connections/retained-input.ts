@@ -1,5 +1,5 @@
 import { Fifo } from "@sordini/base";
-import { chunkOverheadBytes, pinnedBytesMin, pinnedShareMax } from "../limits.ts";
+import { chunkOverheadBytes, pinnedBytesMin, pinnedFractionMax } from "../limits.ts";
 
 interface RetainedBuffer {
   readonly buffer: ArrayBufferLike;
@@ -65,6 +65,6 @@ export class RetainedInput {
     if (buffer.byteLength - length < pinnedBytesMin) return false;
     if (length < pinnedBytesMin) return true;
     const payloadBytes = this.#receivedPosition - this.#releasedPosition;
-    return this.#bytes - payloadBytes > buffer.byteLength + payloadBytes * pinnedShareMax;
+    return this.#bytes - payloadBytes > buffer.byteLength + payloadBytes * pinnedFractionMax;
   }
 }

@@ -43,6 +43,6 @@ export function decodeDelegation(value: string): Delegation | null {
  * Returns the key under which a user's calls share the limits of a connection between brokers.
  * Anonymous users are told apart by their host.
  */
-export function shareKeyOf({ principal, address }: Delegation): string {
+export function portionKeyOf({ principal, address }: Delegation): string {
   return principal === anonymousPrincipal ? `${principal} ${withoutPort(address)}` : principal;
 }

@@ -150,8 +150,8 @@ function openSession(
   sink: SessionSink,
 ): SessionHandle | null {
   const { clusterId, brokerId: nodeId, directoryIds } = registration;
-  const claim = { clusterId, nodeId, directoryIds, toNodeId: null };
-  const peer = identifyPeer(claim, { clusterId: null, nodeId: null });
+  const declared = { clusterId, nodeId, directoryIds, toNodeId: null };
+  const peer = identifyPeer(declared, { clusterId: null, nodeId: null });
   if (!isFailure(peer)) return controller.openSession(registration, sink);
   sink.rejected({ ...peer, controllerId: -1 });
   return null;

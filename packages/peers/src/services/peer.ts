@@ -65,8 +65,8 @@ function serveExchange(
   function accept(hello: ReceivedRequestOf<Exchange>["hello"]): CalleeEvents | Failure {
     if (hello === null) return failure("INVALID_REQUEST", "The first message must carry a hello");
     const { clusterId, brokerId, directoryIds, toBrokerId } = hello;
-    const claim = { clusterId, nodeId: brokerId, directoryIds, toNodeId: toBrokerId };
-    const peer = identifyPeer(claim, { clusterId: null, nodeId: null });
+    const declared = { clusterId, nodeId: brokerId, directoryIds, toNodeId: toBrokerId };
+    const peer = identifyPeer(declared, { clusterId: null, nodeId: null });
     if (isFailure(peer)) return peer;
     return broker.acceptPeerStream(hello, {
       send: (results) => void stream.write({ results: results.map(toResultMessage) }),

@@ -39,8 +39,8 @@ export function raftHandlers(options: RaftServiceOptions): Handlers<typeof raftS
       stream.on("data", ({ hello, message, wallMs }) => {
         if (hello !== null && from === null) {
           const { fromNodeId, fromDirectoryId, toNodeId } = hello;
-          const claim = { nodeId: fromNodeId, directoryIds: [fromDirectoryId], toNodeId };
-          const peer = identifyPeer({ clusterId: hello.clusterId, ...claim }, options);
+          const declared = { nodeId: fromNodeId, directoryIds: [fromDirectoryId], toNodeId };
+          const peer = identifyPeer({ clusterId: hello.clusterId, ...declared }, options);
           if (isFailure(peer)) {
             refuseWith(stream, peer);
             return;

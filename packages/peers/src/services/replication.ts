@@ -66,8 +66,8 @@ function serveReplicate(
       return null;
     }
     const { followerId, leaderId, clusterId, brokerEpoch, directoryIds } = hello;
-    const claim = { clusterId, nodeId: followerId, directoryIds, toNodeId: leaderId };
-    const peer = identifyPeer(claim, { clusterId: null, nodeId: null });
+    const declared = { clusterId, nodeId: followerId, directoryIds, toNodeId: leaderId };
+    const peer = identifyPeer(declared, { clusterId: null, nodeId: null });
     if (isFailure(peer)) {
       refuse(peer);
       return null;

@@ -30,7 +30,7 @@ const timers: Timers = {
 
 /**
  * Serves `server` with SASL until the test ends. PLAIN knows alice and bob, and SCRAM-SHA-256 knows
- * alice. All connections claim the same remote address.
+ * alice. All connections report the same remote address.
  */
 export async function servingSasl(
   server: GrpcServer,

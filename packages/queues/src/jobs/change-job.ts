@@ -2,7 +2,7 @@ import { escapedBytesOf, type Failure, failure, isFailure, type Offset } from "@
 import { type JobChange, type JobEntry, type LetterPosition, parseJobId } from "@sordini/model";
 import { BatchBuilder, iterateRecords, readBatchHeader, recordBytesOf } from "@sordini/records";
 import { only } from "@sordini/replication";
-import { sendClaimed } from "../append-once.ts";
+import { sendIntended } from "../append-once.ts";
 import { compressToFit } from "../share/letter-batches.ts";
 import { checkNoRedrive, forgetRedriven, readDead } from "./dead-jobs.ts";
 import type { ReadEntries } from "./entries.ts";
@@ -36,7 +36,9 @@ async function remove(scope: PartitionScope, offset: Offset): Promise<boolean | 
   return result === "full" ? tooManyRemoved : result;
 }
 
-/** Retries a dead job whose letter is unconfirmed. If that is claimed, it will count as spent. */
+/**
+ * Retries a dead job whose letter is unconfirmed. If that has an intent, it will count as spent.
+ */
 function retryPending(scope: PartitionScope, offset: Offset): boolean | Failure {
   const { window } = scope;
   if (!window.needsDeadLetter(offset)) return false;
@@ -53,14 +55,15 @@ async function changeDead(
 ): Promise<boolean | Failure> {
   const { jobs } = scope.window;
   if (!jobs.isDead(letter)) return false;
-  // A claimed copy may be in the log already, so its retry is finished whatever the action is.
-  const isClaimed = claimOf(scope, letter) !== undefined;
-  if (!isClaimed) {
+  // A copy with an intent may be in the log already, so its retry is finished whatever the action
+  // is.
+  const hasIntent = intentOf(scope, letter) !== undefined;
+  if (!hasIntent) {
     const running = await checkNoRedrive(scope, letter);
     const failed = running ?? (await forgetRedriven(scope, { requireStable: true }));
     if (failed !== null) return failed;
   }
-  const isRetry = isClaimed || action === "retry";
+  const isRetry = hasIntent || action === "retry";
   if (!jobs.isDead(letter)) return false;
   const wanted = { offsets: [letter.offset], bytesMax: 1, isWhole: isRetry };
   const read = await readDead(scope, letter, wanted);
@@ -70,7 +73,7 @@ async function changeDead(
   if (isRetry) {
     const original = await readRecord(scope, job.offset);
     if (isFailure<ReadEntries>(original)) return original;
-    if (!isClaimed && canRevive(scope, { job, original: original.jobs[0] })) {
+    if (!hasIntent && canRevive(scope, { job, original: original.jobs[0] })) {
       jobs.revive(job.offset);
     } else {
       const refused = await appendCopy(scope, letter, job);
@@ -78,16 +81,16 @@ async function changeDead(
     }
   }
   jobs.spend(letter);
-  return action === "retry" || !isClaimed;
+  return action === "retry" || !hasIntent;
 }
 
 /** Returns the retries that an error or a failover has interrupted, and those that are running. */
-export function copyClaimsOf({ window, leader }: PartitionScope) {
-  return window.jobs.copyClaims.filter(({ topicId }) => topicId === leader.ref.topicId);
+export function copyIntentsOf({ window, leader }: PartitionScope) {
+  return window.jobs.copyIntents.filter(({ topicId }) => topicId === leader.ref.topicId);
 }
 
-function claimOf(scope: PartitionScope, { topic, partition, offset }: LetterPosition) {
-  return copyClaimsOf(scope).find(
+function intentOf(scope: PartitionScope, { topic, partition, offset }: LetterPosition) {
+  return copyIntentsOf(scope).find(
     ({ letter }) =>
       letter.topic === topic && letter.partition === partition && letter.offset === offset,
   );
@@ -131,16 +134,17 @@ async function appendCopy(
   const { host, leader, window } = scope;
   if (job.isOmitted) return noContent;
   const { topicId, partition } = leader.ref;
-  const claim = claimOf(scope, letter);
-  const producer = claim ?? (await host.producerIds.init(null));
+  const intent = intentOf(scope, letter);
+  const producer = intent ?? (await host.producerIds.init(null));
   if ("error" in producer) return producer;
   const { producerId } = producer;
   const batch = await buildCopy(scope, job, producerId);
   if (isFailure<Uint8Array>(batch)) return batch;
-  const fromOffset = claim?.fromOffset ?? leader.highWatermark;
-  if (!window.jobs.claimCopy({ letter, topicId, producerId, fromOffset })) return tooManyRemoved;
+  const fromOffset = intent?.fromOffset ?? leader.highWatermark;
+  if (!window.jobs.addCopyIntent({ letter, topicId, producerId, fromOffset }))
+    return tooManyRemoved;
   const request = { partition: { topicId, partition }, batch, fromOffset };
-  const result = (await scope.commit()) ?? (await sendClaimed(host.calls, request));
+  const result = (await scope.commit()) ?? (await sendIntended(host.calls, request));
   return "error" in result ? result : null;
 }
 

@@ -130,16 +130,16 @@ export async function checkNoRedrive(
 }
 
 /** Waits until the window knows its letters in a log so far, or fails with a retriable error. */
-export async function awaitClaimedLetters(
+export async function awaitLetterIntent(
   scope: PartitionScope,
   log: LetterLog,
 ): Promise<Failure | null> {
   const { jobs } = scope.window;
-  const claim = jobs.letterClaim;
-  if (claim === null || compareLogs(claim, log) !== 0) return null;
-  await waitBriefly(scope, () => jobs.letterClaim !== claim);
+  const intent = jobs.letterIntent;
+  if (intent === null || compareLogs(intent, log) !== 0) return null;
+  await waitBriefly(scope, () => jobs.letterIntent !== intent);
   const message = `The queue is still appending dead letters to ${log.topic}; retry`;
-  return jobs.letterClaim === claim ? failure("UNSTABLE_OFFSET_COMMIT", message) : null;
+  return jobs.letterIntent === intent ? failure("UNSTABLE_OFFSET_COMMIT", message) : null;
 }
 
 async function waitBriefly({ host }: PartitionScope, isDone: () => boolean): Promise<void> {

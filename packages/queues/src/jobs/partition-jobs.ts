@@ -26,8 +26,8 @@ import {
   readLetters,
   type RequestOf,
 } from "./calls.ts";
-import { changeJob, copyClaimsOf } from "./change-job.ts";
-import { awaitClaimedLetters, forgetRedriven, listDead } from "./dead-jobs.ts";
+import { changeJob, copyIntentsOf } from "./change-job.ts";
+import { awaitLetterIntent, forgetRedriven, listDead } from "./dead-jobs.ts";
 import { letterEntryOf, readEntries } from "./entries.ts";
 import { listRecords } from "./list-records.ts";
 import type { JobsHost, PartitionScope } from "./scope.ts";
@@ -105,7 +105,7 @@ export class PartitionJobs {
 
   /** Finishes the interrupted retries, whose jobs may be both in the topic and in the dead list. */
   async #finishCopies(scope: PartitionScope): Promise<Failure | null> {
-    for (const { letter } of copyClaimsOf(scope)) {
+    for (const { letter } of copyIntentsOf(scope)) {
       const id = formatJobId({ kind: "dead", partition: scope.leader.ref.partition, letter });
       const result = await this.#changeInTurn(scope, { action: "retry", id });
       if (typeof result !== "boolean") return result;
@@ -119,7 +119,7 @@ export class PartitionJobs {
       // These changes may have started before the redrive joined its group.
       await Promise.all(this.#changesOf(scope));
       const unfinished =
-        (await this.#finishCopies(scope)) ?? (await awaitClaimedLetters(scope, letter));
+        (await this.#finishCopies(scope)) ?? (await awaitLetterIntent(scope, letter));
       if (unfinished !== null) return unfinished;
       const failed = await forgetRedriven(scope, { requireStable: true });
       // The open transaction of an interrupted redrive must not hold back the next one.

@@ -8,8 +8,8 @@ import {
 } from "@sordini/base";
 import { internalTimeoutMs, type ReadableReplica, slowRetryMs } from "@sordini/broker/feature";
 import {
-  type Claim,
-  isClaimable,
+  type AppendIntent,
+  isWaiting,
   type Job,
   type JobContent,
   jobsOf,
@@ -48,7 +48,7 @@ interface Destination {
 }
 
 interface Attempt {
-  readonly claim: Claim;
+  readonly intent: AppendIntent;
   readonly failures: number;
 }
 
@@ -59,22 +59,22 @@ const appendWaitMs = 20;
 const missing = failure("CORRUPT_MESSAGE", "The record is missing from the scheduler's log");
 
 /**
- * Appends due jobs to their topic exactly once. For each partition, it commits a claim that
- * describes one batch, sends that batch until it has committed, and then finishes the claim.
+ * Appends due jobs to their topic exactly once. For each partition, it commits an intent that
+ * describes one batch, sends that batch until it has committed, and then finishes the intent.
  */
 export class JobSender {
   readonly #options: JobSenderOptions;
   /** The identity of each partition's latest batch. A new coordinator takes new producer ids. */
   readonly #producers = new Map<number, ProducerIdentity>();
-  /** The claims that wait for another attempt, each with its monotonic time. */
+  /** The intents that wait for another attempt, each with its monotonic time. */
   readonly #retries = new Map<Attempt, Millis>();
   #lastPartition = -1;
 
   constructor(options: JobSenderOptions) {
     this.#options = options;
-    for (const claim of options.schedule().claims) {
-      options.waiting.onAppendStarted(claim.partition);
-      this.#retries.set({ claim, failures: 0 }, 0);
+    for (const intent of options.schedule().intents) {
+      options.waiting.onAppendStarted(intent.partition);
+      this.#retries.set({ intent, failures: 0 }, 0);
     }
   }
 
@@ -83,13 +83,13 @@ export class JobSender {
     return [...this.#retries.values()].reduce((a, b) => Math.min(a, b), Infinity);
   }
 
-  /** Repeats the appends that have failed, and those that an earlier coordinator has claimed. */
+  /** Repeats the appends that have failed, and those that an earlier coordinator has begun. */
   retry(topic: TopicImage): void {
     const { clock, source, schedule, inFlightBytes } = this.#options;
     for (const [attempt, atMs] of this.#retries) {
       if (atMs > clock.monotonicMs() || !inFlightBytes.hasCapacity(topic.topicId)) continue;
       this.#retries.delete(attempt);
-      const jobs = jobsOf(schedule(), attempt.claim);
+      const jobs = jobsOf(schedule(), attempt.intent);
       const work = readJobs(source, jobs).then((read) => this.#complete(topic, attempt, read));
       void this.#holding(topic, jobs, work);
     }
@@ -97,7 +97,7 @@ export class JobSender {
 
   /**
    * Reads the jobs, which must be due and in order, and starts one batch for each of their
-   * partitions. The jobs that it does not claim return to `waiting`.
+   * partitions. The jobs that get no intent return to `waiting`.
    */
   async send(topic: TopicImage, jobs: readonly Job[], nowMs: Millis): Promise<void> {
     const { view, clock, timers, source, waiting } = this.#options;
@@ -106,7 +106,7 @@ export class JobSender {
     const loaded: LoadedJob[] = [];
     for (const job of jobs) {
       if (job.repeat !== undefined) await yieldToEventLoop(timers);
-      // The claim decides about a repeating job that has been replaced since it was read.
+      // The intent decides about a repeating job that has been replaced since it was read.
       if (!this.#isWanted(job) && !(job.repeat && contents.has(job.offset))) continue;
       const result = load(job, { contents, rules, nowMs });
       if (isFailure<LoadedJob>(result)) this.#refuse(topic, job, result);
@@ -133,7 +133,7 @@ export class JobSender {
     await within(this.#options, done.promise, appendWaitMs);
   }
 
-  readonly #isWanted = (job: Job): boolean => isClaimable(this.#options.schedule(), job);
+  readonly #isWanted = (job: Job): boolean => isWaiting(this.#options.schedule(), job);
 
   /** Chooses the partition for this round's records without a key, preferably a healthy one. */
   #choosePartition({ partitions }: TopicImage): number {
@@ -163,22 +163,25 @@ export class JobSender {
     waiting.onAppendStarted(partition);
     const batch = await this.#nextBatch(destination);
     if (isFailure(batch)) this.#warn(topic, batch);
-    else await execute({ kind: "claim", topicId: topic.topicId, batch, jobs, nowMs });
-    const unclaimed = jobs.filter(({ job }) => this.#isWanted(job));
-    for (const { job } of unclaimed) waiting.add(partition, job);
-    const claim = schedule().claims.get({ partition });
-    if (claim === undefined) {
-      const hasFailed = unclaimed.length > 0;
+    else await execute({ kind: "intent", topicId: topic.topicId, batch, jobs, nowMs });
+    const leftOut = jobs.filter(({ job }) => this.#isWanted(job));
+    for (const { job } of leftOut) waiting.add(partition, job);
+    const intent = schedule().intents.get({ partition });
+    if (intent === undefined) {
+      const hasFailed = leftOut.length > 0;
       return waiting.onAppendEnded(partition, { hasFailed, nowMs: clock.monotonicMs() });
     }
     const contents = new Map(jobs.map(({ job, content }) => [job.offset, content]));
-    const storedAgain = jobsOf(schedule(), claim).filter(({ offset }) => !contents.has(offset));
+    const storedAgain = jobsOf(schedule(), intent).filter(({ offset }) => !contents.has(offset));
     const all = new Map([...contents, ...(await readJobs(source, storedAgain))]);
-    await this.#complete(topic, { claim, failures: 0 }, all);
+    await this.#complete(topic, { intent, failures: 0 }, all);
   }
 
   /** Fails if the partition is unavailable, whose jobs can then still be cancelled or rerouted. */
-  async #nextBatch({ topic, partition }: Destination): Promise<Omit<Claim, "jobs"> | Failure> {
+  async #nextBatch({
+    topic,
+    partition,
+  }: Destination): Promise<Omit<AppendIntent, "jobs"> | Failure> {
     const { leaders, producerIds } = this.#options;
     const offsets = await leaders.offsetsOf(
       { topicId: topic.topicId, partition },
@@ -195,27 +198,27 @@ export class JobSender {
     return { ...producer, partition, fromOffset: offsets.highWatermark };
   }
 
-  /** Appends and finishes a claim. No error abandons it, because a copy may still be stored. */
-  async #complete(topic: TopicImage, { claim, failures }: Attempt, contents: Contents) {
+  /** Appends and finishes an intent. No error abandons it, because a copy may still be stored. */
+  async #complete(topic: TopicImage, { intent, failures }: Attempt, contents: Contents) {
     const { clock, waiting, execute } = this.#options;
-    const { partition } = claim;
-    const result = await this.#append(topic, claim, contents);
+    const { partition } = intent;
+    const result = await this.#append(topic, intent, contents);
     if (result === null && (await execute({ kind: "finish", topicId: topic.topicId, partition }))) {
       return waiting.onAppendEnded(partition, { hasFailed: false, nowMs: clock.monotonicMs() });
     }
     if (typeof result === "number") {
-      this.#retries.set({ claim: { ...claim, fromOffset: result }, failures }, 0);
+      this.#retries.set({ intent: { ...intent, fromOffset: result }, failures }, 0);
       return;
     }
     if (result !== null) this.#warn(topic, result);
     const delayMs = Math.min(slowRetryMs, (failures + 1) * retryBackoffMs);
-    this.#retries.set({ claim, failures: failures + 1 }, clock.monotonicMs() + delayMs);
+    this.#retries.set({ intent, failures: failures + 1 }, clock.monotonicMs() + delayMs);
   }
 
-  async #append({ topicId }: TopicImage, claim: Claim, contents: Contents) {
+  async #append({ topicId }: TopicImage, intent: AppendIntent, contents: Contents) {
     const { clock, crc32c, leaders, schedule } = this.#options;
-    const { partition, producerId, producerEpoch, fromOffset } = claim;
-    const jobs = jobsOf(schedule(), claim);
+    const { partition, producerId, producerEpoch, fromOffset } = intent;
+    const jobs = jobsOf(schedule(), intent);
     // The topic has been deleted, or the shard has stopped.
     if (jobs.length === 0) return null;
     const builder = new BatchBuilder({ bytesMax: Infinity });

@@ -16,7 +16,7 @@ export class SchedulerShard implements ShardHandler<SchedulerTypes> {
   }
 
   context(nextOffset: Offset, principal: string): SchedulerContext {
-    return { nextOffset, share: this.#options.budgets.scheduledBytes.shareOf(principal) };
+    return { nextOffset, portion: this.#options.budgets.scheduledBytes.portionOf(principal) };
   }
 
   onLoaded(): void {

@@ -94,7 +94,7 @@ export class TopicDelivery {
 
   /** Returns the time until a round has something to do. */
   #idleMs(): Millis {
-    // A restore adds overdue jobs in any order. Claiming some before it has finished would deliver
+    // A restore adds overdue jobs in any order. Sending some before it has finished would deliver
     // them ahead of jobs that were due earlier.
     const { view, clock } = this.#options;
     if (isImporting(view.image, view.topicName(this.#topicId) ?? "")) return Infinity;
@@ -172,8 +172,8 @@ export class TopicDelivery {
 
   /**
    * Runs a command on the shard. If it fails, this resolves to null and delays the next round. A
-   * failed claim may still commit, but this leadership then ends, and the next leader delivers the
-   * claimed jobs.
+   * failed intent may still commit, but this leadership then ends, and the next leader delivers the
+   * intent's jobs.
    */
   async #execute(command: SchedulerCommand): Promise<SchedulerReply | null> {
     const reply = await this.#options.shard.execute(command);

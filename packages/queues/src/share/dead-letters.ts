@@ -27,8 +27,8 @@ import {
   recordBytesOf,
   type RecordView,
 } from "@sordini/records";
-import type { Delivery, LetterClaim, RecordRange, ShareWindow } from "@sordini/replication";
-import { sendClaimed } from "../append-once.ts";
+import type { Delivery, LetterIntent, RecordRange, ShareWindow } from "@sordini/replication";
+import { sendIntended } from "../append-once.ts";
 import { deadLetterHeadersMax } from "../limits.ts";
 import type { PartitionLeaders } from "../queue-ports.ts";
 import {
@@ -71,7 +71,7 @@ type Content = Pick<Chunk, "to" | "batches">;
 type ReadOptions = DeadLetterOptions & Pick<Target, "hasCopies">;
 type Death = Pick<Delivery, "deliveryCount" | "reason">;
 
-/** Stands in for a claimed job that has since succeeded or been removed. */
+/** Stands in for an intent's job that has since succeeded or been removed. */
 const ended: Death = { deliveryCount: 1, reason: null };
 export const kafkaPrefix = "__dlq.errors.";
 /** Stands in for an error that exceeded the limits of the window or of its stored page. */
@@ -82,7 +82,7 @@ const unknownReason = {
 
 /**
  * Copies failed records to the dead-letter topic (KIP-1191) exactly once, and returns the last
- * error. A record that the topic refuses stays pending, and holds back no other. If a claim is
+ * error. A record that the topic refuses stays pending, and holds back no other. If an intent is
  * open, it only resumes that (docs/design/queues.md).
  */
 export async function writeDeadLetters(
@@ -90,7 +90,7 @@ export async function writeDeadLetters(
   options: DeadLetterOptions,
 ): Promise<Failure | null> {
   const { view, groupId, window, onFinished } = options;
-  if (window.jobs.letterClaim !== null) return resume(window.jobs.letterClaim, options);
+  if (window.jobs.letterIntent !== null) return resume(window.jobs.letterIntent, options);
   const topic = view.shareGroupSettings(groupId).deadLetterTopic;
   const refused = topic !== null && (await prepareDeadLetterTopic(topic, options));
   if (refused) return refused;
@@ -251,19 +251,19 @@ async function append(
   let lastError = valid.length < letters.length ? failure("INVALID_RECORD", message) : null;
   for (const batch of splitLetters(valid, target.batchBytesMax)) {
     if (mustStop(lastError, options)) break;
-    lastError = (await claimAndSend(batch, target, options)) ?? lastError;
+    lastError = (await storeIntentAndSend(batch, target, options)) ?? lastError;
   }
   return lastError;
 }
 
 function mustStop(last: Failure | null, { window, isClosed }: DeadLetterOptions): boolean {
   return (
-    isClosed() || window.jobs.letterClaim !== null || (last !== null && isRetriable(last.error))
+    isClosed() || window.jobs.letterIntent !== null || (last !== null && isRetriable(last.error))
   );
 }
 
-/** Claims nothing if the partition is unavailable or the batch is too large for it. */
-async function claimAndSend(
+/** Stores no intent if the partition is unavailable or the batch is too large for it. */
+async function storeIntentAndSend(
   letters: readonly DeadLetter[],
   { log, batchBytesMax, hasCopies }: Target,
   options: DeadLetterOptions,
@@ -275,7 +275,7 @@ async function claimAndSend(
   if (isFailure(producer)) return producer;
   const batch = await buildLetters(letters, { ...producer, batchBytesMax }, options);
   if (isFailure<Uint8Array>(batch)) return batch;
-  const claim = {
+  const intent = {
     ...log,
     ...producer,
     queueTopicId: leader.ref.topicId,
@@ -283,50 +283,53 @@ async function claimAndSend(
     hasCopies,
     offsets: letters.map(({ offset }) => offset),
   };
-  window.jobs.letterClaim = claim;
-  return (await commit()) ?? send(claim, { letters, batch }, options);
+  window.jobs.letterIntent = intent;
+  return (await commit()) ?? send(intent, { letters, batch }, options);
 }
 
-/** Builds and sends a claimed batch again, after an error or a failover. */
-async function resume(claim: LetterClaim, options: DeadLetterOptions): Promise<Failure | null> {
+/** Builds and sends an intent's batch again, after an error or a failover. */
+async function resume(intent: LetterIntent, options: DeadLetterOptions): Promise<Failure | null> {
   const { view, leader, window } = options;
-  if (claim.queueTopicId !== leader.ref.topicId || view.topicName(claim.topicId) !== claim.topic) {
+  if (
+    intent.queueTopicId !== leader.ref.topicId ||
+    view.topicName(intent.topicId) !== intent.topic
+  ) {
     // A topic was deleted or restored. The jobs are still pending, and get new letters.
-    window.jobs.letterClaim = null;
+    window.jobs.letterIntent = null;
     return null;
   }
   // A job that has ended keeps its place, because any copy of the batch may be the stored one.
-  const pending = new Map(claim.offsets.map((at) => [at, window.jobs.deliveryOf(at) ?? ended]));
+  const pending = new Map(intent.offsets.map((at) => [at, window.jobs.deliveryOf(at) ?? ended]));
   const letters: DeadLetter[] = [];
   while (pending.size > 0) {
-    const read = await readLetters(pending, { ...options, hasCopies: claim.hasCopies });
+    const read = await readLetters(pending, { ...options, hasCopies: intent.hasCopies });
     if (isFailure<DeadLetter[]>(read)) return read;
     letters.push(...read);
   }
   const build = (batchBytesMax: number) =>
-    buildLetters(letters, { ...claim, batchBytesMax }, options);
-  let batch = await build(view.topicSetting(claim.topic, "max.message.bytes"));
-  // A limit that was lowered after the claim does not apply.
+    buildLetters(letters, { ...intent, batchBytesMax }, options);
+  let batch = await build(view.topicSetting(intent.topic, "max.message.bytes"));
+  // A limit that was lowered after the intent does not apply.
   if (isFailure<Uint8Array>(batch) && !isRetriable(batch.error)) batch = await build(Infinity);
-  return isFailure<Uint8Array>(batch) ? batch : send(claim, { letters, batch }, options);
+  return isFailure<Uint8Array>(batch) ? batch : send(intent, { letters, batch }, options);
 }
 
-/** Appends a claimed batch, and then ends the claim and finishes its jobs in one step. */
+/** Appends an intent's batch, and then ends the intent and finishes its jobs in one step. */
 async function send(
-  claim: LetterClaim,
+  intent: LetterIntent,
   { letters, batch }: { readonly letters: readonly DeadLetter[]; readonly batch: Uint8Array },
   { leaders, view, groupId, window, onFinished }: DeadLetterOptions,
 ): Promise<Failure | null> {
-  const { topic, partition, fromOffset } = claim;
-  const result = await sendClaimed(leaders, { partition: refOf(claim), batch, fromOffset });
+  const { topic, partition, fromOffset } = intent;
+  const result = await sendIntended(leaders, { partition: refOf(intent), batch, fromOffset });
   if (isFailure(result)) {
     // Neither an invalid batch nor a topic that the group has left may hold back other letters.
     const isRefused = result.error === "MESSAGE_TOO_LARGE" || result.error === "INVALID_RECORD";
     const hasLeft = view.shareGroupSettings(groupId).deadLetterTopic !== topic;
-    if (isRefused || hasLeft) window.jobs.letterClaim = null;
+    if (isRefused || hasLeft) window.jobs.letterIntent = null;
     return result;
   }
-  window.jobs.letterClaim = null;
+  window.jobs.letterIntent = null;
   // This leader has been fenced, or the coordinator has lost writes. The jobs stay pending.
   if (result.baseOffset === null) return null;
   const lost = letters.filter((each) => each.isRecordLost && window.needsDeadLetter(each.offset));
@@ -335,7 +338,7 @@ async function send(
     // Only a letter that copies its record sets a key, even if that is null.
     window.jobs.onLetterWritten(offset, letter, { hasCopy: "key" in content });
   }
-  onFinished(claim.offsets, lost.length);
+  onFinished(intent.offsets, lost.length);
   return null;
 }
 

@@ -17,7 +17,7 @@ import {
 } from "@sordini/broker/feature";
 import { partitionOf, type PartitionRef } from "@sordini/metadata";
 import * as v from "valibot";
-import { appendClaimed, appendOnce, type ClaimedBatch } from "../append-once.ts";
+import { appendIntended, appendOnce, type IntendedBatch } from "../append-once.ts";
 import type {
   LoadedShareState,
   LoadShareState,
@@ -97,7 +97,7 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
   readonly peerCalls = [
     serving(loadShareState, (request, ms) => this.#options.groups.loadShareState(request, ms)),
     serving(writeShareState, (request, ms) => this.#options.groups.writeShareState(request, ms)),
-    serving(appendClaimed, (request, ms) => appendOnce(this.#options, request, ms)),
+    serving(appendIntended, (request, ms) => appendOnce(this.#options, request, ms)),
     serving(readOffsets, ({ partition }) => this.#readOffsets(partition)),
   ];
   readonly #options: QueueCallsOptions;
@@ -114,8 +114,8 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
     return this.callCoordinator(writeShareState, request, timeoutMs);
   }
 
-  appendOnce(request: ClaimedBatch, timeoutMs: Millis) {
-    return this.callLeader(appendClaimed, request, timeoutMs);
+  appendOnce(request: IntendedBatch, timeoutMs: Millis) {
+    return this.callLeader(appendIntended, request, timeoutMs);
   }
 
   offsetsOf(partition: PartitionRef, timeoutMs: Millis) {

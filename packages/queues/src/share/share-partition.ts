@@ -281,7 +281,7 @@ export class SharePartition implements ReplicaObserver {
       now: clock.monotonicMs(),
       settings: view.shareGroupSettings(groupId),
       delayMsMax: retentionMs < 0 || cleanupPolicy === "compact" ? Infinity : retentionMs / 2,
-      unfinishedMax: memory.isWithinShare(principal) ? shareUnfinishedMax : shareCosts.window,
+      unfinishedMax: memory.isWithinPortion(principal) ? shareUnfinishedMax : shareCosts.window,
     };
   }
 
@@ -456,7 +456,7 @@ export class SharePartition implements ReplicaObserver {
 }
 
 function owesLetters({ counts, jobs }: ShareWindow): boolean {
-  return counts.deadLettering > 0 || jobs.letterClaim !== null;
+  return counts.deadLettering > 0 || jobs.letterIntent !== null;
 }
 
 const unloaded = failure(

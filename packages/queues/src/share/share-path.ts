@@ -259,7 +259,7 @@ export class SharePath {
   ): ShareSession | Failure {
     const counts = this.#sessionCounts;
     const caller = callerIdOf(connection.caller);
-    if (!counts.hasCapacity(caller) || !counts.isWithinShare(caller)) {
+    if (!counts.hasCapacity(caller) || !counts.isWithinPortion(caller)) {
       return failure(
         "SHARE_SESSION_LIMIT_REACHED",
         `This broker has ${counts.used} share sessions, ${counts.usedBy(caller)} of them on this ` +
@@ -310,7 +310,7 @@ export class SharePath {
     if (isFailure<LeaderReplica>(leader)) return leader;
     const importing = checkImported(leader);
     if (importing !== null) return importing;
-    if (!this.#host.memory.isWithinShare(principal)) return noMemory;
+    if (!this.#host.memory.isWithinPortion(principal)) return noMemory;
     const onClosed = () => this.#partitions.delete(key);
     const share = new SharePartition(this.#host, { groupId, leader, principal, onClosed });
     this.#partitions.set(key, share);

@@ -150,7 +150,7 @@ export function released(delivery: Delivery): Delivery {
  * counts however late it is. Any other must be for the record's latest delivery, so that a
  * repeated failure cannot use a second attempt.
  */
-export function claimedBy(
+export function acknowledgedState(
   member: string,
   delivery: Delivery,
   { type, source }: TypedSpan,

@@ -32,7 +32,7 @@ export class OffsetSets {
   readonly #changed = new Set<Bitmap>();
   #nextNumber = 0;
 
-  /** Restores the sets from all pages of a window. Throws MalformedError if one is invalid. */
+  /** Loads the sets from all pages of a window. Throws MalformedError if one is invalid. */
   constructor(pages: readonly SharePage[]) {
     const own = pages.filter(({ index }) => index >= firstSetPage);
     for (const page of own.sort((a, b) => a.index - b.index)) this.#insert(decode(page));

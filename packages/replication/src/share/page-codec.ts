@@ -1,4 +1,4 @@
-// A stored page is `formatMarker` and a sequence of ranges. Numbers are unsigned varints.
+// A stored page is `formatTag` and a sequence of ranges. Numbers are unsigned varints.
 //
 //   every range     first offset within the page, length, state, delivery count, losses, losses
 //                   while alone, token XOR that of the previous range, kind of lock
@@ -34,10 +34,10 @@ export interface DecodeOptions extends Instant {
   readonly lockDurationMs: Millis;
 }
 
-/** The first format had no marker, and began with a number below `offsetsPerSharePage`. */
-const formatMarker = offsetsPerSharePage + 2;
+/** The first format had no tag, and began with a number below `offsetsPerSharePage`. */
+const formatTag = offsetsPerSharePage + 2;
 /** The time that a worker gets to find the new leader, even if its lock had almost ended. */
-const restoredLockMsMin = 5_000;
+const loadedLockMsMin = 5_000;
 const unknownTime = -1;
 const storedStates: readonly RecordState[] = ["ready", "retrying", "deadLettering", "active"];
 const storedLocks: readonly Delivery["lock"][] = [null, "worker", "alone"];
@@ -47,7 +47,7 @@ const textBytesMax = { worker: Infinity, retrying: 2_048, deadLettering: 4_096, 
 /** Encodes the ranges of one page, which must be in offset order. No ranges give no bytes. */
 export function encodePage(ranges: readonly RecordRange[], { now, wallMs }: Instant): Uint8Array {
   if (ranges.length === 0) return new Uint8Array(0);
-  const writer = new ByteWriter(64).uvarint(formatMarker);
+  const writer = new ByteWriter(64).uvarint(formatTag);
   const writeText = textWriter(writer);
   let previousToken = 0;
   for (const { from, to, delivery } of ranges) {
@@ -91,7 +91,7 @@ function textWriter(writer: ByteWriter) {
 export function decodePage({ index, content }: SharePage, options: DecodeOptions): RecordRange[] {
   const reader = new ByteReader(content);
   const base = index * offsetsPerSharePage;
-  if (content.length > 0 && reader.uvarint() !== formatMarker) {
+  if (content.length > 0 && reader.uvarint() !== formatTag) {
     throw new MalformedError(`The stored share state at offset ${base} has an unknown format`);
   }
   const ranges: RecordRange[] = [];
@@ -131,7 +131,7 @@ function readDelivery(
   let untilMs = Infinity;
   if (state === "active") {
     // The time since the write does not count, because there may have been no leader to renew at.
-    const remainingMs = Math.max(reader.uvarint(), restoredLockMsMin);
+    const remainingMs = Math.max(reader.uvarint(), loadedLockMsMin);
     untilMs = now + Math.min(remainingMs, lockDurationOf({ losses }, lockDurationMs));
   }
   if (state === "retrying") untilMs = now + readDelayMs(reader, wallMs);

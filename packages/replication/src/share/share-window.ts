@@ -14,7 +14,7 @@ import {
 } from "./acknowledgements.ts";
 import {
   acknowledged,
-  claimedBy,
+  acknowledgedState,
   type Delivery,
   type DeliveryContext,
   isSuccess,
@@ -24,7 +24,7 @@ import {
   returned,
   unlocked,
 } from "./delivery.ts";
-import { letterClaimPage } from "./letter-claim.ts";
+import { letterIntentPage } from "./letter-intent.ts";
 import { type DecodeOptions, decodePage, encodePage, type Instant } from "./page-codec.ts";
 import { type RecordRange, UnfinishedRanges } from "./unfinished-ranges.ts";
 import { WindowJobs } from "./window-jobs.ts";
@@ -58,7 +58,7 @@ export interface StoredWindow {
   readonly pages: readonly SharePage[];
 }
 
-export interface RestoreOptions extends DecodeOptions {
+export interface LoadOptions extends DecodeOptions {
   /** The offset up to which the stored state describes the log. */
   readonly end: Offset;
   /** The random number of this load, from which the tokens of new records are derived. */
@@ -98,10 +98,10 @@ export class ShareWindow {
   #round: { from: Offset; readonly to: Offset } | null = null;
 
   /**
-   * Restores a stored window. Its state from `end` on is dropped, because the log no longer has
+   * Loads a stored window. Its state from `end` on is dropped, because the log no longer has
    * those records. Throws MalformedError if a page is invalid.
    */
-  constructor({ progress, pages }: StoredWindow, options: RestoreOptions) {
+  constructor({ progress, pages }: StoredWindow, options: LoadOptions) {
     this.#token = (options.stateEpoch % tokenMax) + 1;
     this.#takenNext = progress.next;
     this.#next = Math.min(progress.next, options.end);
@@ -109,7 +109,7 @@ export class ShareWindow {
     this.#expiredCount = progress.counts.expired;
     this.jobs = new WindowJobs(this.#ranges, pages, options.end);
     for (const page of pages.toSorted((a, b) => a.index - b.index)) {
-      if (page.index >= letterClaimPage) break;
+      if (page.index >= letterIntentPage) break;
       for (const range of decodePage(page, options)) this.#ranges.append(range, range.delivery);
     }
     this.#ranges.takeChanged();
@@ -251,8 +251,8 @@ export class ShareWindow {
   }
 
   /**
-   * Applies each of a worker's acknowledgements that is not stale (see `claimedBy`), and returns
-   * the offsets of the others in order. They must have passed `checkAcknowledgements`.
+   * Applies each of a worker's acknowledgements that is not stale (see `acknowledgedState`), and
+   * returns the offsets of the others in order. They must have passed `checkAcknowledgements`.
    */
   acknowledgeAsWorker(
     member: string,
@@ -271,7 +271,7 @@ export class ShareWindow {
       for (const range of isAllowed ? this.#ranges.within(delivered) : []) {
         if (!isSuccess(span.type)) addSpan(stale, { from, to: range.from });
         from = range.to;
-        const held = claimedBy(member, range.delivery, span);
+        const held = acknowledgedState(member, range.delivery, span);
         if (held === null) {
           addSpan(stale, range);
           continue;

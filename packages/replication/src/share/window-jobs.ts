@@ -8,7 +8,7 @@ import {
 } from "@sordini/model";
 import type { OffsetSpan } from "../aborted-index.ts";
 import { type Delivery, type RecordState, released, unlocked } from "./delivery.ts";
-import { decodeLetterClaim, encodeLetterClaim, type LetterClaim } from "./letter-claim.ts";
+import { decodeLetterIntent, encodeLetterIntent, type LetterIntent } from "./letter-intent.ts";
 import { OffsetSets, pageSpanOf } from "./offset-sets.ts";
 import type { RecordRange, UnfinishedRanges } from "./unfinished-ranges.ts";
 
@@ -23,13 +23,13 @@ const deadIn = ({ topic, partition }: LetterLog) => `dead ${topic} ${partition}`
 const spentIn = ({ topic, partition }: LetterLog) => `spent ${topic} ${partition}`;
 /** The letters of dead jobs that have no copy of their job, which a redrive cannot send. */
 const bareIn = ({ topic, partition }: LetterLog) => `bare ${topic} ${partition}`;
-/** A claim is stored as a set whose only offset is its `fromOffset`. */
-const claimOf = ({ letter, topicId, producerId }: CopyClaim) =>
+/** An intent is stored as a set whose only offset is its `fromOffset`. */
+const intentOf = ({ letter, topicId, producerId }: CopyIntent) =>
   `copy ${letter.topic} ${letter.partition} ${letter.offset} ${topicId} ${producerId}`;
 const everything = { from: 0, to: Infinity };
 
 /** A retry that appends a copy of its job. Every attempt uses the same producer id. */
-export interface CopyClaim {
+export interface CopyIntent {
   readonly letter: LetterPosition;
   /** The queue's topic. In a restored topic, the producer id may be someone else's. */
   readonly topicId: string;
@@ -49,7 +49,7 @@ interface Changes {
  */
 export class WindowJobs {
   /** The letters that are being appended. The next write stores a change. */
-  letterClaim: LetterClaim | null;
+  letterIntent: LetterIntent | null;
   readonly #ranges: UnfinishedRanges;
   readonly #sets: OffsetSets;
   /** The jobs that have stopped being dead since the window was loaded. */
@@ -62,7 +62,7 @@ export class WindowJobs {
   readonly #revivedPages = new Set<number>();
   /** The pages of the jobs whose letters were confirmed since the last write. */
   readonly #letteredPages = new Set<number>();
-  #takenClaim: LetterClaim | null;
+  #takenIntent: LetterIntent | null;
 
   /** From `end` on, the log has other records than those that the stored pages describe. */
   constructor(ranges: UnfinishedRanges, pages: readonly SharePage[], end: Offset) {
@@ -71,12 +71,12 @@ export class WindowJobs {
     this.#sets.delete(removed, { from: end, to: Infinity });
     this.#removedCount = this.#sets.count(removed, everything);
     this.#lastRemoved = this.#sets.last(removed);
-    const claim = (this.#takenClaim = decodeLetterClaim(pages));
-    this.letterClaim = claim?.offsets.every((offset) => offset < end) ? claim : null;
+    const intent = (this.#takenIntent = decodeLetterIntent(pages));
+    this.letterIntent = intent?.offsets.every((offset) => offset < end) ? intent : null;
   }
 
   get hasChanges(): boolean {
-    return this.#sets.hasChanged || this.letterClaim !== this.#takenClaim;
+    return this.#sets.hasChanged || this.letterIntent !== this.#takenIntent;
   }
 
   get pageCount(): number {
@@ -97,7 +97,7 @@ export class WindowJobs {
   }
 
   /** The retries whose copy may have been appended, although their job is still dead. */
-  get copyClaims(): CopyClaim[] {
+  get copyIntents(): CopyIntent[] {
     return this.#sets.names.flatMap((name) => {
       const match = /^copy (\S+) (\d{1,9}) (\d{1,15}) (\S+) (\d{1,16})$/.exec(name);
       if (match === null) return [];
@@ -107,9 +107,9 @@ export class WindowJobs {
     });
   }
 
-  /** Keeps a claim until its job is no longer dead. Returns false at `setPagesMax`. */
-  claimCopy(claim: CopyClaim): boolean {
-    return this.#add(claimOf(claim), claim.fromOffset);
+  /** Keeps an intent until its job is no longer dead. Returns false at `setPagesMax`. */
+  addCopyIntent(intent: CopyIntent): boolean {
+    return this.#add(intentOf(intent), intent.fromOffset);
   }
 
   rangesFrom(from: Offset, state: RecordState): RecordRange[] {
@@ -206,8 +206,8 @@ export class WindowJobs {
   amend(changes: Changes): Changes {
     if (this.#sets.pageCount + this.#noLongerDeadCount === 0 && !this.hasChanges) return changes;
     const { progress, pages } = changes;
-    for (const claim of this.hasChanges ? this.copyClaims : []) {
-      if (!this.isDead(claim.letter)) this.#sets.delete(claimOf(claim), everything);
+    for (const intent of this.hasChanges ? this.copyIntents : []) {
+      if (!this.isDead(intent.letter)) this.#sets.delete(intentOf(intent), everything);
     }
     // A removal is forgotten only after a `next` beyond it has been stored.
     this.#removedCount -= this.#sets.delete(removed, { from: 0, to: this.#takenNext });
@@ -220,10 +220,10 @@ export class WindowJobs {
     };
     // A large write takes several requests, and a crash can end it after any of them. In this
     // order, a job is ready before it stops being dead, and dead before it is finished.
-    // A claim ends first, or a successor would take its finished jobs for removed ones. Those jobs
-    // come early, so that the same request finishes them.
-    const claim =
-      this.letterClaim === this.#takenClaim ? [] : [encodeLetterClaim(this.letterClaim)];
+    // An intent ends first, or a successor would take its finished jobs for removed ones. Those
+    // jobs come early, so that the same request finishes them.
+    const intent =
+      this.letterIntent === this.#takenIntent ? [] : [encodeLetterIntent(this.letterIntent)];
     const {
       revived = [],
       lettered = [],
@@ -232,10 +232,10 @@ export class WindowJobs {
       if (this.#revivedPages.has(index)) return "revived";
       return this.#letteredPages.has(index) ? "lettered" : "others";
     });
-    this.#takenClaim = this.letterClaim;
+    this.#takenIntent = this.letterIntent;
     this.#revivedPages.clear();
     this.#letteredPages.clear();
-    const ordered = [...claim, ...revived, ...this.#sets.takeChanged(), ...lettered, ...others];
+    const ordered = [...intent, ...revived, ...this.#sets.takeChanged(), ...lettered, ...others];
     return { progress: { ...progress, counts }, pages: ordered };
   }
 

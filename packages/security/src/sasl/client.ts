@@ -45,7 +45,7 @@ export interface LoginExchange {
   /**
    * Processes a message of the server and returns the next one to send, or null if the login is
    * complete. Only null proves that a SCRAM server knows the password, so the caller must not stop
-   * earlier, whatever the server claims. Rejects with a LoginError.
+   * earlier, whatever the server declares. Rejects with a LoginError.
    */
   step(serverMessage: Uint8Array): Promise<Uint8Array | null>;
 }

@@ -38,7 +38,7 @@ export interface StoredPassword {
 
 export interface Refused {
   readonly kind: "refused";
-  /** The name that the client claimed, if its message had one. */
+  /** The name that the client declared, if its message had one. */
   readonly user: string | null;
   /** The reason that the client is told. */
   readonly reason: string;

@@ -34,8 +34,8 @@ interface Grant {
 /** Reuses a token for half of its lifetime, and for all of it while the provider is down. */
 function cached(request: () => Promise<Grant>): TokenSource {
   let last: (Grant & { readonly receivedMs: number }) | null = null;
-  const tokenWithin = (share: number): string | null =>
-    last !== null && performance.now() - last.receivedMs < share * last.lifetimeMs
+  const tokenWithin = (fraction: number): string | null =>
+    last !== null && performance.now() - last.receivedMs < fraction * last.lifetimeMs
       ? last.token
       : null;
   return async () => {

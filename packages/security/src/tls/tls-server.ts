@@ -42,7 +42,7 @@ export interface TlsFailure {
   readonly kind: "certificate" | "handshake";
   readonly reason: string;
   readonly advice: string;
-  /** The subject that the client's certificate claims, if there is one. */
+  /** The subject that the client's certificate declares, if there is one. */
   readonly subject: string | null;
 }
 

@@ -75,9 +75,11 @@ export class EventAggregator {
 
   #sourceOf({ sources, otherSources }: Category, event: AuditEvent): Source {
     const { type, result, address, principal } = event;
-    // After a failed login, the principal is only a claim.
-    const isClaim = type === "authentication" && result !== "success";
-    const identity = isClaim ? { type, result, address } : { type, result, principal, address };
+    // After a failed login, the principal is not verified.
+    const isUnverified = type === "authentication" && result !== "success";
+    const identity = isUnverified
+      ? { type, result, address }
+      : { type, result, principal, address };
     const key = JSON.stringify(identity);
     const known = sources.get(key);
     if (known !== undefined) return known;

@@ -1,10 +1,10 @@
 export { limitLogIntervalMs } from "@sordini/broker";
 
 /**
- * The share of connections that clients must leave to other nodes. By default, one address must
- * leave the same share to other addresses.
+ * The fraction of connections that clients must leave to other nodes. By default, one address must
+ * leave the same fraction to other addresses.
  */
-export const reservedConnectionShare = 0.25;
+export const reservedConnectionFraction = 0.25;
 /** The most connections that other nodes can have, however many file descriptors there are. */
 export const peerConnectionsMax = 2_048;
 /** A new connection may replace one that has been idle for this long. */

@@ -5,14 +5,14 @@ import { emptyImage, serverConfigValue } from "@sordini/metadata";
 import type { NodePolicy } from "@sordini/security";
 import { systemClock } from "@sordini/platform/system";
 import type { ServerConfig } from "../config/server-config.ts";
-import { type DescriptorShares, descriptorShares } from "../ports/descriptors.ts";
+import { type DescriptorPortions, descriptorPortions } from "../ports/descriptors.ts";
 import { AddressLimits } from "./address-limits.ts";
 import { type ConnectionLimits, ConnectionQuota } from "./connection-quota.ts";
 import { ListenerSasl } from "./listener-sasl.ts";
 import { ConnectionRegistry } from "./connection-registry.ts";
 import type { ListenerTls } from "./listener-tls.ts";
 import { LoginAudit } from "./login-audit.ts";
-import { peerConnectionsMax, pendingConnectionsMin, reservedConnectionShare } from "./limits.ts";
+import { peerConnectionsMax, pendingConnectionsMin, reservedConnectionFraction } from "./limits.ts";
 import { PendingConnections } from "./pending-connections.ts";
 
 /** The quotas, budgets and settings that all listeners of a process share. */
@@ -130,17 +130,17 @@ export function clientLimitsOf(
 }
 
 function defaultPerAddressMax(connectionsMax: number): number {
-  return Math.ceil(connectionsMax * (1 - reservedConnectionShare));
+  return Math.ceil(connectionsMax * (1 - reservedConnectionFraction));
 }
 
 /** Divides the file descriptors, with room for the `max.connections` that the node starts with. */
-export function descriptorSharesOf(config: ServerConfig): DescriptorShares {
-  if (!config.settings.has("max.connections")) return descriptorShares();
-  return descriptorShares(config.number("max.connections") + peerConnectionsMax);
+export function descriptorPortionsOf(config: ServerConfig): DescriptorPortions {
+  if (!config.settings.has("max.connections")) return descriptorPortions();
+  return descriptorPortions(config.number("max.connections") + peerConnectionsMax);
 }
 
 function socketLimits(config: ServerConfig) {
-  const socketsMax = descriptorSharesOf(config).connectionsMax;
-  const peersMax = Math.min(peerConnectionsMax, Math.ceil(socketsMax * reservedConnectionShare));
+  const socketsMax = descriptorPortionsOf(config).connectionsMax;
+  const peersMax = Math.min(peerConnectionsMax, Math.ceil(socketsMax * reservedConnectionFraction));
   return { socketsMax, peersMax };
 }

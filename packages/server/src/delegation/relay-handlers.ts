@@ -4,7 +4,7 @@ import {
   type Handlers,
   type relayService,
   type ServerStream,
-  shareKeyOf,
+  portionKeyOf,
   toStatusError,
   writeRelayed,
 } from "@sordini/peers/rpc";
@@ -13,7 +13,7 @@ import { plaintextIdentity } from "@sordini/security";
 type RelayStream = ServerStream<typeof relayService.relay>;
 
 /** The streams of one user, which the Kafka listener's budgets treat as one connection. */
-interface Share {
+interface Portion {
   streamCount: number;
 }
 
@@ -26,7 +26,7 @@ interface Share {
 export function relayHandlers(
   loadServer: () => Promise<Pick<KafkaServer, "serve"> | null>,
 ): Handlers<typeof relayService> {
-  const shares = new Map<string, Share>();
+  const portions = new Map<string, Portion>();
 
   async function serve(stream: RelayStream): Promise<void> {
     const user = stream.delegation;
@@ -34,23 +34,23 @@ export function relayHandlers(
     const transport = new RelayTransport(stream);
     const server = await loadServer();
     if (server === null || transport.isClosed) return transport.destroy();
-    const key = shareKeyOf(user);
-    const share = shares.get(key) ?? { streamCount: 0 };
-    shares.set(key, share);
-    share.streamCount += 1;
+    const key = portionKeyOf(user);
+    const portion = portions.get(key) ?? { streamCount: 0 };
+    portions.set(key, portion);
+    portion.streamCount += 1;
     const connection = server.serve({
       transport,
       address: user.address,
       // The connection gets neither the certificate nor the SASL session of the calling node.
       identity: plaintextIdentity,
-      relayed: { principal: user.principal, listener: user.listener, share },
+      relayed: { principal: user.principal, listener: user.listener, portion },
       onIdle: () => undefined,
     });
     stream.on("data", ({ data }) => connection.receive(data));
     await transport.closed;
     connection.closed();
-    share.streamCount -= 1;
-    if (share.streamCount === 0) shares.delete(key);
+    portion.streamCount -= 1;
+    if (portion.streamCount === 0) portions.delete(key);
   }
 
   return { relay: (stream) => void serve(stream) };

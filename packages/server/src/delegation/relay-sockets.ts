@@ -10,7 +10,7 @@ import {
   isDeniedCall,
   openStream,
   relayService,
-  shareKeyOf,
+  portionKeyOf,
   toCallError,
   writeRelayed,
 } from "@sordini/peers/rpc";
@@ -47,7 +47,7 @@ export function relaySockets({ user, channels, timers, routeTo }: RelaySocketsOp
       // The route is looked up for each stream, because a restart changes a broker's token.
       const route = routeTo(address);
       if (route === null) throw new ConnectError(null, "no registered broker has this address");
-      const slot = channels.acquire(route.target, shareKeyOf(user), () => socket.closeIfIdle());
+      const slot = channels.acquire(route.target, portionKeyOf(user), () => socket.closeIfIdle());
       if (slot instanceof CallError) throw new ConnectError(null, slot.message);
       const headers = {
         [delegationHeader]: encodeDelegation(user),

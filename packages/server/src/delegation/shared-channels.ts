@@ -38,7 +38,7 @@ interface Pool<C> {
 
 /**
  * The connections on which a node makes the calls of all its users. They carry no replication and
- * no heartbeats. Their number does not grow with the users, and one user can fill only a share.
+ * no heartbeats. Their number does not grow with the users, and one user can fill only a portion.
  */
 export class SharedChannels<C extends Pick<Channel, "close"> = Channel> {
   readonly #open: (target: Target) => C;

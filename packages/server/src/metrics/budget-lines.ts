@@ -12,18 +12,18 @@ export function* budgetLines(budgets: BrokerStatistics["budgets"]): Lines {
   }));
   yield* family("sordini_budget_used", rows, ({ budget }) => budget.used);
   yield* family("sordini_budget_limit", rows, ({ budget }) => budget.total);
-  const shares = rows.flatMap(({ labels, budget }) =>
+  const portions = rows.flatMap(({ labels, budget }) =>
     [...budget.usedByPrincipal]
       .sort(([, left], [, right]) => right - left)
       .slice(0, principalsPerBudgetMax)
       .map(([principal]) => ({
         labels: withLabels(labels, { principal }),
-        ...budget.shareOf(principal),
+        ...budget.portionOf(principal),
       })),
   );
   yield* family(
-    "sordini_budget_share_used_ratio",
-    shares,
+    "sordini_budget_portion_used_ratio",
+    portions,
     ({ used, limit }) => used / Math.max(1, limit),
   );
 }

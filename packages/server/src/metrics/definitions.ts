@@ -184,8 +184,8 @@ const replication = {
     ["budget"],
   ),
   sordini_budget_limit: gauge("The size of the budget.", ["budget"]),
-  sordini_budget_share_used_ratio: gauge(
-    "The fraction of its share that a principal uses, for the budget's five largest principals.",
+  sordini_budget_portion_used_ratio: gauge(
+    "The fraction of its portion that a principal uses, for the budget's five largest principals.",
     ["budget", "principal"],
   ),
   sordini_broker_controller_connected: gauge(

@@ -5,7 +5,7 @@ import type { OpenChannelOptions } from "@sordini/peers/rpc";
 import {
   checkCalledNode,
   checkCertifiedNode,
-  type NodeClaim,
+  type DeclaredNode,
   type OwnIdentity,
   type TlsOptions,
 } from "@sordini/security";
@@ -54,7 +54,7 @@ export interface NodeCertificates {
   /** Returns the options for a new connection, from the current contents of the stores. */
   readonly tlsOptions: () => TlsOptions;
   /** Returns the check for the certificate of a node that this one connects to. */
-  readonly checkFor: (expected: NodeClaim) => OpenChannelOptions["checkCertificate"];
+  readonly checkFor: (expected: DeclaredNode) => OpenChannelOptions["checkCertificate"];
   /** Returns how another node with the same settings sees this node's current certificate. */
   readonly ownIdentity: () => OwnIdentity;
   /** Calls `listener` after each reload of that certificate. */
@@ -73,8 +73,8 @@ export async function openNodeCertificates(
   const { config, listener, accepting, dialing } = options;
   const settings = config.security.forListener(listener);
   const current = () => ({ accepting: accepting.current(), dialing: dialing.current() });
-  const wrongClaim = checkClaims(current(), options);
-  if (wrongClaim !== null) throw new TlsConfigError(wrongClaim);
+  const wrongNode = checkDeclaredNode(current(), options);
+  if (wrongNode !== null) throw new TlsConfigError(wrongNode);
   const isStrict = identifiesNodes(config) || nodeIn(dialing.current()) !== null;
   if (isStrict && config.security.protocolOf(listener) === "SSL") {
     validateMutualTls(current(), settings);
@@ -160,7 +160,7 @@ function demandsOf(options: NodeCertificatesOptions, rules: IdentityRules): Peer
   return {
     host: verifiesHosts(settings) ? host : null,
     clientCertificate: needsPrincipal ? "required" : byClientAuth[clientAuth],
-    checkClaims: (stores) => checkClaims(stores, options),
+    checkDeclaredNode: (stores) => checkDeclaredNode(stores, options),
     checkPrincipal,
   };
 }
@@ -170,7 +170,7 @@ function verifiesHosts(settings: ScopedSettings): boolean {
 }
 
 /** Returns null unless a certificate names another node, or lacks one of this node's roles. */
-function checkClaims(
+function checkDeclaredNode(
   stores: NodeStores,
   { config: { nodeId }, acceptingRole, dialingRoles }: NodeCertificatesOptions,
 ): string | null {

@@ -23,8 +23,8 @@ export function createPeerCheck(
 ): PeerCheck {
   const report = createRefusalReporter(listener, sinks);
   return (call) => {
-    const { identity, claim } = call;
-    const reason = checkCallingNode(call, claim, policy);
+    const { identity, declared } = call;
+    const reason = checkCallingNode(call, declared, policy);
     if (reason === null) return null;
     const list = policy.hasClusterAction ? "super.users" : "sordini.node.principals";
     const rule = identity.certificate?.node ? "node certificate" : list;

@@ -95,7 +95,7 @@ export async function checkRequiredSecurity(
     });
   } else if (dropped.length > 0 && !allowsDowngrade) {
     throw new ServerError(
-      `This node has required ${dropped.join(", ")} before, and these settings do not. Restore ` +
+      `This node has required ${dropped.join(", ")} before, and these settings do not. Put back ` +
         "them and leave sordini.tls.migration unset, or start once with " +
         "sordini.security.allow.downgrade=true if that is intended.",
     );

@@ -24,12 +24,12 @@ export interface PeerDemands {
   /** An optional certificate must be trusted if it is presented. */
   readonly clientCertificate: "ignored" | "optional" | "required";
   /** Returns null unless a certificate names a node other than this one. */
-  readonly checkClaims: (stores: NodeStores) => string | null;
+  readonly checkDeclaredNode: (stores: NodeStores) => string | null;
   /** Returns null if the settings say that the certificate belongs to a node. */
   readonly checkPrincipal: (stores: NodeStores) => string | null;
 }
 
-type FaultKind = "serverTrust" | "clientTrust" | "host" | "claims" | "principal";
+type FaultKind = "serverTrust" | "clientTrust" | "host" | "node" | "principal";
 
 /** Returns a sentence for each reason why nodes with these stores would refuse each other. */
 export async function findFaults(
@@ -59,7 +59,7 @@ export async function findFaults(
   }
   for (const [kind, fault] of [
     ["host", checkHost(stores, demands)],
-    ["claims", demands.checkClaims(stores)],
+    ["node", demands.checkDeclaredNode(stores)],
     ["principal", demands.checkPrincipal(stores)],
   ] as const) {
     if (fault !== null) faults.set(kind, fault);

@@ -9,9 +9,10 @@ export interface DirectoryLock {
 }
 
 const lockFile = ".lock";
-const claimPrefix = ".lock-";
+const pidFilePrefix = ".lock-";
 /**
- * The directories that this process has locked. Kernel locks and claims only stop other processes.
+ * The directories that this process has locked. Kernel locks and pid files only stop other
+ * processes.
  */
 const heldByThisProcess = new Set<string>();
 
@@ -21,18 +22,18 @@ const heldByThisProcess = new Set<string>();
  * The lock is a kernel lock on the file `.lock`. It is released when the process exits, and it also
  * excludes containers that share the file system but cannot see each other's processes.
  *
- * The holder also writes a claim: a file named after its process id and start time. The claim
+ * The holder also writes a pid file: a file named after its process id and start time. The pid file
  * identifies the holder in error messages, and it is the only protection on a file system without
- * locks. There, each process writes its claim and then gives up if it finds a claim of another live
- * process. If two processes race, at least one sees the other, and no stale lock is ever taken
- * over. The start time distinguishes a dead process from a new one with the same id.
+ * locks. There, each process writes its pid file and then gives up if it finds a pid file of
+ * another live process. If two processes race, at least one sees the other, and no stale lock is
+ * ever taken over. The start time distinguishes a dead process from a new one with the same id.
  *
  * This function is synchronous because it runs before the server starts. Throws `fs` errors.
  */
 export function lockDirectory(lockedPath: string): DirectoryLock | { readonly heldBy: string } {
   const directory = fs.realpathSync(lockedPath);
   if (heldByThisProcess.has(directory)) return { heldBy: "this process" };
-  const own = `${claimPrefix}${process.pid}-${startTimeOf(process.pid) ?? "0"}`;
+  const own = `${pidFilePrefix}${process.pid}-${startTimeOf(process.pid) ?? "0"}`;
   const path = `${directory}/${lockFile}`;
   const found = fs.statSync(path, { throwIfNoEntry: false });
   // Opening a pipe would block, and SQLite cannot lock a file that contains other data.
@@ -51,12 +52,12 @@ export function lockDirectory(lockedPath: string): DirectoryLock | { readonly he
       `${directory}/${own}`,
       `${holderPrefix}process ${process.pid} on ${hostname()}`,
     );
-    const [other] = kernelLock === null ? liveClaims(directory, own) : [];
+    const [other] = kernelLock === null ? livePidFiles(directory, own) : [];
     if (other !== undefined) {
       giveUp();
-      return { heldBy: describeClaim(directory, other) };
+      return { heldBy: describePidFile(directory, other) };
     }
-    removeStaleClaims(directory, own);
+    removeStalePidFiles(directory, own);
   } catch (error) {
     giveUp();
     throw error;
@@ -77,22 +78,22 @@ function release(
   }
 }
 
-/** A claim contains this text, followed by the holder's process id and host name. */
+/** A pid file contains this text, followed by the holder's process id and host name. */
 const holderPrefix = "locked by ";
 
-function liveClaims(directory: string, own: string): string[] {
-  return claimsIn(directory).filter((name) => name !== own && isLiveClaim(name));
+function livePidFiles(directory: string, own: string): string[] {
+  return pidFilesIn(directory).filter((name) => name !== own && isLivePidFile(name));
 }
 
-function describeClaim(directory: string, name: string): string {
-  return `process ${parseClaim(name)?.processId} (see ${directory}/${name})`;
+function describePidFile(directory: string, name: string): string {
+  return `process ${parsePidFile(name)?.processId} (see ${directory}/${name})`;
 }
 
 /** Describes the holder of the kernel lock, which may be a process in another container. */
 function describeHolder(directory: string, own: string): string {
-  const [visible] = liveClaims(directory, own);
-  if (visible !== undefined) return describeClaim(directory, visible);
-  for (const name of claimsIn(directory)) {
+  const [visible] = livePidFiles(directory, own);
+  if (visible !== undefined) return describePidFile(directory, visible);
+  for (const name of pidFilesIn(directory)) {
     const content = contentOf(`${directory}/${name}`);
     if (!content.startsWith(holderPrefix)) continue;
     return `${content.slice(holderPrefix.length)}, another container (see ${directory}/${name})`;
@@ -100,8 +101,8 @@ function describeHolder(directory: string, own: string): string {
   return `another process (see ${directory}/${lockFile})`;
 }
 
-function claimsIn(directory: string): string[] {
-  return fs.readdirSync(directory).filter((name) => parseClaim(name) !== undefined);
+function pidFilesIn(directory: string): string[] {
+  return fs.readdirSync(directory).filter((name) => parsePidFile(name) !== undefined);
 }
 
 function contentOf(path: string): string {
@@ -112,27 +113,27 @@ function contentOf(path: string): string {
   }
 }
 
-function parseClaim(name: string): { processId: number; startTime: string } | undefined {
+function parsePidFile(name: string): { processId: number; startTime: string } | undefined {
   const match = /^\.lock-(\d+)-(\d+)$/.exec(name);
   if (match === null) return undefined;
   return { processId: Number(match[1]), startTime: match[2] as string };
 }
 
-function isLiveClaim(name: string): boolean {
-  const claim = parseClaim(name);
-  if (claim === undefined) return false;
+function isLivePidFile(name: string): boolean {
+  const pidFile = parsePidFile(name);
+  if (pidFile === undefined) return false;
   const hasStartTimes = startTimeOf(process.pid) !== null;
-  if (hasStartTimes) return startTimeOf(claim.processId) === claim.startTime;
+  if (hasStartTimes) return startTimeOf(pidFile.processId) === pidFile.startTime;
   try {
-    process.kill(claim.processId, 0);
+    process.kill(pidFile.processId, 0);
     return true;
   } catch (error) {
     return error instanceof Error && "code" in error && error.code === "EPERM";
   }
 }
 
-function removeStaleClaims(directory: string, own: string): void {
-  for (const name of claimsIn(directory)) {
-    if (name !== own && !isLiveClaim(name)) fs.rmSync(`${directory}/${name}`, { force: true });
+function removeStalePidFiles(directory: string, own: string): void {
+  for (const name of pidFilesIn(directory)) {
+    if (name !== own && !isLivePidFile(name)) fs.rmSync(`${directory}/${name}`, { force: true });
   }
 }

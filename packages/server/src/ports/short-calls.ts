@@ -1,7 +1,7 @@
 import { Fifo } from "@sordini/base";
 
 /** The time budget for short calls in one event-loop tick, measured from the first call. */
-const shareMs = 3;
+const portionMs = 3;
 
 /**
  * Runs system calls that are faster than a round trip to the thread pool (40 us), such as opening a
@@ -27,7 +27,7 @@ export class ShortCalls {
 
   #hasTime(): boolean {
     if (this.#endMs !== null) return this.#nowMs() < this.#endMs;
-    this.#endMs = this.#nowMs() + shareMs;
+    this.#endMs = this.#nowMs() + portionMs;
     setImmediate(() => {
       this.#endMs = null;
       while (this.#waiting.length > 0 && this.#hasTime()) this.#waiting.shift()?.();

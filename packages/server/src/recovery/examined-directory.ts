@@ -130,7 +130,7 @@ async function readOwner(directory: string): Promise<MetaProperties | null> {
   throw new ServerError(
     `${directory} contains partition logs, but no valid meta.properties that names their broker. ` +
       (found === null ? "" : `${found.message}. `) +
-      "To restore a lost file, write version=1, sordini.format=2, " +
+      "To recreate a lost file, write version=1, sordini.format=2, " +
       "cluster.id, node.id, directory.id and " +
       "broker.epoch, set to the highest value on any broker.",
   );

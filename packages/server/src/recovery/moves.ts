@@ -4,14 +4,15 @@ import { replaceFile } from "@sordini/storage";
 import { NodeFiles, withFileErrors } from "../files-node.ts";
 import { ServerError } from "../server-error.ts";
 
-// This module moves the files of a quorum recovery in a crash-safe way. A marker file in each
-// directory describes the moves. The marker in the chosen directory is written last and removed
+// This module moves the files of a quorum recovery in a crash-safe way. A moves file in each
+// directory describes the moves. The moves file in the chosen directory is written last and removed
 // last, and writing it commits the recovery: nothing is moved before, and any later run finishes
-// the moves. A controller refuses to start in a directory that has a marker. Paths in a marker are
-// relative, so finishing the recovery in a copy of the directories never touches the originals.
+// the moves. A controller refuses to start in a directory that has a moves file. Paths in a moves
+// file are relative, so finishing the recovery in a copy of the directories never touches the
+// originals.
 
-/** The name of the marker file in a metadata directory. */
-export const recoveryMarker = "recovery-under-way";
+/** The name of the moves file in a metadata directory. */
+export const movesFileName = "recovery-under-way";
 
 /** The moves of a recovery and their progress. */
 export interface RecoveryMoves {
@@ -29,8 +30,8 @@ export interface RecoveryMoves {
   readonly step: "out" | "in";
 }
 
-/** The JSON in a marker file. Its keys are part of the on-disk format. */
-interface StoredMarker extends Pick<RecoveryMoves, "chosen" | "nodeId" | "step"> {
+/** The JSON in a moves file. Its keys are part of the on-disk format. */
+interface StoredMoves extends Pick<RecoveryMoves, "chosen" | "nodeId" | "step"> {
   readonly folders: readonly string[];
   readonly made: string;
   readonly aside: string;
@@ -68,7 +69,7 @@ function refuseIncomplete(
   if (absent.length === 0) return;
   throw new ServerError(
     `${candidate} is part of an interrupted recovery, but ${absent.join(", ")} is missing or was ` +
-      "replaced. Restore the directories to their original layout, then finish the recovery.",
+      "replaced. Return the directories to their original layout, then finish the recovery.",
   );
 }
 
@@ -81,7 +82,9 @@ export function checkNoUnfinishedRecovery(metadata: string): void {
   );
 }
 
-/** Writes the markers and moves the files. After a FileError, a later run can finish the moves. */
+/**
+ * Writes the moves files and moves the files. After a FileError, a later run can finish the moves.
+ */
 export async function beginMoves(moves: RecoveryMoves): Promise<void> {
   const others = moves.directories.filter((directory) => directory !== moves.chosen);
   for (const directory of [...others, moves.chosen]) await writeMarker(directory, moves);
@@ -89,8 +92,9 @@ export async function beginMoves(moves: RecoveryMoves): Promise<void> {
 }
 
 /**
- * Continues from the step recorded in `moves`, which must be the newest marker. It is idempotent.
- * Returns false if the recovery had not been committed, in which case nothing was moved.
+ * Continues from the step recorded in `moves`, which must be the newest moves file. It is
+ * idempotent. Returns false if the recovery had not been committed, in which case nothing was
+ * moved.
  */
 export async function finishMoves(moves: RecoveryMoves): Promise<boolean> {
   const files = new NodeFiles();
@@ -107,7 +111,7 @@ export async function finishMoves(moves: RecoveryMoves): Promise<boolean> {
   await files.remove(join(chosen, stagingName));
   const others = directories.filter((directory) => directory !== chosen);
   for (const directory of [...others, chosen]) {
-    await files.remove(join(directory, recoveryMarker));
+    await files.remove(join(directory, movesFileName));
     await files.syncDirectory(directory);
   }
   return isCommitted;
@@ -115,15 +119,15 @@ export async function finishMoves(moves: RecoveryMoves): Promise<boolean> {
 
 function readMarker(directory: string): RecoveryMoves | null {
   try {
-    const text = fs.readFileSync(join(directory, recoveryMarker), "utf8");
-    const { folders, made, aside, ...rest } = JSON.parse(text) as StoredMarker;
+    const text = fs.readFileSync(join(directory, movesFileName), "utf8");
+    const { folders, made, aside, ...rest } = JSON.parse(text) as StoredMoves;
     const moves = { ...rest, directories: folders, stagingName: made, backupName: aside };
     const base = fs.realpathSync(directory);
     return withPaths(moves, (path) => resolve(base, path));
   } catch (error) {
     const code = error instanceof Error && "code" in error ? error.code : undefined;
     if (code === "ENOENT" || code === "ENOTDIR") return null;
-    throw new ServerError(`Cannot read ${join(directory, recoveryMarker)}: ${String(error)}`);
+    throw new ServerError(`Cannot read ${join(directory, movesFileName)}: ${String(error)}`);
   }
 }
 
@@ -135,14 +139,14 @@ async function writeMarker(directory: string, moves: RecoveryMoves): Promise<voi
       return withPaths(moves, (path) => relative(base, fs.realpathSync(path)));
     },
   );
-  const stored: StoredMarker = {
+  const stored: StoredMoves = {
     ...rest,
     folders: directories,
     made: stagingName,
     aside: backupName,
   };
   const bytes = new TextEncoder().encode(`${JSON.stringify(stored)}\n`);
-  await replaceFile(new NodeFiles(), { directory, name: recoveryMarker, bytes });
+  await replaceFile(new NodeFiles(), { directory, name: movesFileName, bytes });
 }
 
 function withPaths(moves: RecoveryMoves, change: (path: string) => string): RecoveryMoves {

@@ -179,8 +179,9 @@ async function writeAndMove(plan: RecoveryPlan, log: LogSink): Promise<string[]>
 }
 
 /**
- * Removes the output of a recovery that was interrupted before it wrote a marker. Its source files
- * still exist and nothing refers to it. A recovery that has a marker is finished before this runs.
+ * Removes the output of a recovery that was interrupted before it wrote a moves file. Its source
+ * files still exist and nothing refers to it. A recovery that has a moves file is finished before
+ * this runs.
  */
 async function removeUncommitted(metadata: string): Promise<void> {
   const files = new NodeFiles();

@@ -9,7 +9,7 @@ import { supports } from "@sordini/platform";
 import { adviceFor, FileError } from "@sordini/storage";
 import type { RawSettings } from "../config/read.ts";
 import type { ServerConfig } from "../config/server-config.ts";
-import { memoryShareBytes } from "../memory-limit.ts";
+import { memoryPortionBytes } from "../memory-limit.ts";
 import { serverNodeFlags } from "../node-flags.ts";
 import { checkRequiredSecurity, requiredSecurityOf } from "../peers/required-security.ts";
 import { ServerError } from "../server-error.ts";
@@ -78,11 +78,11 @@ async function refuseDowngrade(config: ServerConfig): Promise<void> {
 }
 
 /**
- * Returns the flag that limits a broker's heap to half of its memory share, if one is needed. By
+ * Returns the flag that limits a broker's heap to half of its memory portion, if one is needed. By
  * default, V8 sizes each heap as if its process had the container's memory to itself.
  */
 function heapFlags(brokerCount: number): string[] {
-  const heapBytes = memoryShareBytes(brokerCount) / 2;
+  const heapBytes = memoryPortionBytes(brokerCount) / 2;
   const isGiven = process.env.NODE_OPTIONS?.includes("--max-old-space-size") === true;
   if (isGiven || heapBytes >= getHeapStatistics().heap_size_limit) return [];
   return [`--max-old-space-size=${Math.floor(heapBytes / 2 ** 20)}`];

@@ -24,7 +24,7 @@ function setUp() {
   return { open, channels, acquire, slotOf, fill, closeIfIdle };
 }
 
-test("a user that has used up its share does not keep others out", () => {
+test("a user that has used up its portion does not keep others out", () => {
   const { acquire, slotOf, fill } = setUp();
   const [first] = fill("ada");
   expect(acquire("ada")).toMatchObject({ kind: "unreachable" });

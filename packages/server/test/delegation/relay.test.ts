@@ -87,8 +87,8 @@ test("a stream has its user's principal and share, and not the node's identity",
   const { far } = await open("User:ada");
   const relayed = { principal: "User:ada", listener: "HTTP" };
   expect(far).toMatchObject({ relayed, address: "192.0.2.1:1", identity: plaintextIdentity });
-  expect((await open("User:ada")).far.relayed?.share).toBe(far.relayed?.share);
-  expect((await open("User:bob")).far.relayed?.share).not.toBe(far.relayed?.share);
+  expect((await open("User:ada")).far.relayed?.portion).toBe(far.relayed?.portion);
+  expect((await open("User:bob")).far.relayed?.portion).not.toBe(far.relayed?.portion);
 });
 
 test("a refused token never reaches the Kafka listener", async () => {

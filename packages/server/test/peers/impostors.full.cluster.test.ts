@@ -38,7 +38,7 @@ interface PeerMethod {
   readonly listener: "CONTROLLER" | "PLAINTEXT";
   /** The role that may call the method, or null for both. */
   readonly role: "broker" | "controller" | null;
-  /** A request that claims to come from node 1, if the method's requests name their sender. */
+  /** A request that pretends to come from node 1, if the method's requests name their sender. */
   readonly asNode1?: object;
   /** Why even a real node is refused, if the method needs more than a node's identity. */
   readonly refusalOfNode?: string;
@@ -140,7 +140,7 @@ describe.each(peerMethods.map((each) => [each.method.path, each] as const))("%s"
     expect(await refusalOf(peer, credentials)).toMatch(/is not a node/);
   });
 
-  test("S28: node 2 cannot claim to be node 1, even with the nodes' password", async () => {
+  test("S28: node 2 cannot pretend to be node 1, even with the nodes' password", async () => {
     const credentials = { certificate: await nodeCertificate(2), sasl: nodeLogin };
     const expected = "The certificate names node 2, not node 1. Give each node its own.";
     expect(await refusalOf(peer, credentials)).toBe(

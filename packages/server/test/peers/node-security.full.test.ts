@@ -112,8 +112,10 @@ describe("a client on a listener between nodes", () => {
     nodes.useMetadata("controller", { image: emptyImage, isCaughtUp });
     const policy = nodes.policyOf("CONTROLLER");
     const identity = { isEncrypted: true, certificate: null, sasl: null };
-    const claim = { role: "broker", nodeId: 2 } as const;
-    return policy && checkCallingNode({ identity, address: "10.0.0.2:1" }, claim, policy) === null;
+    const declared = { role: "broker", nodeId: 2 } as const;
+    return (
+      policy && checkCallingNode({ identity, address: "10.0.0.2:1" }, declared, policy) === null
+    );
   }
 
   test.each<[Settings, boolean]>([

@@ -14,7 +14,7 @@ import {
   findInterrupted,
   finishMoves,
   isRaftFile,
-  recoveryMarker,
+  movesFileName,
 } from "../../src/recovery/moves.ts";
 
 // These tests cover directories that are copied or moved during a recovery, and its backups.
@@ -44,7 +44,7 @@ async function interrupt(name: string, renames: number): Promise<readonly string
   }
   let left = renames;
   vi.spyOn(NodeFiles.prototype, "rename").mockImplementation(async (at) => {
-    if (!at.to.endsWith(recoveryMarker) && left-- <= 0) throw new Error("killed");
+    if (!at.to.endsWith(movesFileName) && left-- <= 0) throw new Error("killed");
     fs.renameSync(at.from, at.to);
   });
   const rest = { backupName: "before-recovery-now", stagingName: "recovered-now", nodeId: 1 };
@@ -80,14 +80,14 @@ test.each([1, 2, 3, 5])(
 
 test.each([
   ["was moved away", (chosen: string) => fs.renameSync(chosen, `${chosen}-moved`)],
-  ["was replaced", (chosen: string) => fs.rmSync(join(chosen, recoveryMarker))],
+  ["was replaced", (chosen: string) => fs.rmSync(join(chosen, movesFileName))],
 ])(
   "the recovery is neither finished nor discarded if the chosen directory %s",
   async (_, change) => {
     const [chosen = "", other = ""] = await interrupt("original", 3);
     change(chosen);
-    expect(() => findInterrupted([other])).toThrow(/Restore the directories to their original/);
-    expect(fs.existsSync(join(other, recoveryMarker))).toBe(true);
+    expect(() => findInterrupted([other])).toThrow(/Return the directories to their original/);
+    expect(fs.existsSync(join(other, movesFileName))).toBe(true);
   },
 );
 

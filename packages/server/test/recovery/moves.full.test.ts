@@ -84,10 +84,10 @@ test("a killed recovery either changes nothing or is finished by the next run", 
     vi.restoreAllMocks();
     const found = findInterrupted(moves.directories);
     if (found === null) {
-      outcomes.add(`no marker, ${state(moves).join()}`);
+      outcomes.add(`no moves file, ${state(moves).join()}`);
       continue;
     }
-    assert(!isOver, "a completed recovery must remove its markers");
+    assert(!isOver, "a completed recovery must remove its moves files");
     expect(() => moves.directories.forEach(checkNoUnfinishedRecovery)).toThrow(/Finish it with/);
     // The run that finishes the recovery may be killed too.
     killAt(3);
@@ -107,7 +107,7 @@ test("a killed recovery either changes nothing or is finished by the next run", 
   expect([...outcomes].toSorted()).toEqual([
     "finished, new/old",
     "finished, old/none",
-    `no marker, ${recovered.join()}`,
-    `no marker, ${untouched.join()}`,
+    `no moves file, ${recovered.join()}`,
+    `no moves file, ${untouched.join()}`,
   ]);
 });

@@ -168,7 +168,7 @@ export class CleaningPass<Segment extends PassSegment> {
     await this.#scan(rewrite, (found) =>
       whenReady(this.#batches.clean(found, rewrite.rules), (kept) => {
         const { header } = found;
-        // The writer would restore a single filler, but it may merge two.
+        // The writer would recreate a single filler, but it may merge two.
         const isSame = kept === "unchanged" || (isFiller(header) && !followsFiller);
         if (!isSame || header.baseOffset !== end) return false;
         followsFiller = isFiller(header);

@@ -16,8 +16,8 @@ const offsetsMax = 0xffff_ffff;
 /** What the map knows about the record at an offset. A latest tombstone counts as unknown. */
 const states = { unknown: 0, latestValue: 1, superseded: 3 } as const;
 const statesPerByte = 4;
-/** The states take at most this share of the memory: 32 million offsets at the default size. */
-const stateShareMax = 1 / 16;
+/** The states take at most this fraction of the memory: 32 million offsets at the default size. */
+const stateFractionMax = 1 / 16;
 
 /** The records of one batch from index `start` up to `end`. */
 export interface RecordRange {
@@ -47,7 +47,7 @@ export class KeyMap {
   /** Creates a map for the records in a range. A small range gets a small map. */
   constructor({ from, to, bytesMax }: OffsetRange & { readonly bytesMax: number }) {
     const offsets = Math.max(0, to - from);
-    const stateBytes = Math.ceil(Math.min(offsets / statesPerByte, bytesMax * stateShareMax));
+    const stateBytes = Math.ceil(Math.min(offsets / statesPerByte, bytesMax * stateFractionMax));
     const slotsMax = Math.floor((bytesMax - stateBytes) / slotBytes);
     const slotCount = Math.max(2, Math.min(Math.ceil(offsets / loadFactorMax) + 1, slotsMax));
     this.#slots = new Int32Array(slotCount * slotWords);

@@ -423,8 +423,8 @@ export class DiskLogDirectory implements LogDirectory {
   }
 
   /**
-   * Writes the clean-shutdown marker. The logs and the journal must be closed first, because the
-   * next start skips recovery for a directory that has the marker (I13).
+   * Writes the clean-shutdown flag. The logs and the journal must be closed first, because the
+   * next start skips recovery for a directory that has the flag (I13).
    */
   async #closeCleanly(): Promise<void> {
     await this.#shared.commits.close();

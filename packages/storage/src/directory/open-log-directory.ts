@@ -6,7 +6,7 @@ import type { Salt } from "../journal/journal-format.ts";
 import { emptyUnusedFiles, scanJournal, syncLastGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, encodeLogState, type LogState } from "../journal/log-state.ts";
 import { defaultLimits, concurrentLogJobsMax, type StorageLimits } from "../limits.ts";
-import { readDeletionMarkers, removeDeletionMarkers } from "../log/deletion-markers.ts";
+import { readDeletionFiles, removeDeletionFiles } from "../log/deletion-files.ts";
 import {
   logDirectoryName,
   parseCleanedByAll,
@@ -38,7 +38,7 @@ import {
   fullySynced,
 } from "../recovery/log-recovery.ts";
 import { observedFiles } from "../recovery/observed-files.ts";
-import { planRecovery, withMarkedDeletion } from "../recovery/recovery-plan.ts";
+import { planRecovery, withRecordedDeletion } from "../recovery/recovery-plan.ts";
 import { journalUnsyncedTails, removeOldTailJournals } from "../recovery/unsynced-tails.ts";
 import type { LogConfig, LogDirectory, LogDirectoryEvents, LogId } from "../types.ts";
 import { highWatermarksFileName } from "./high-watermarks.ts";
@@ -72,7 +72,7 @@ export interface LogDirectoryOptions {
   readonly lock?: FileLock;
   /**
    * True for an offline tool. If the broker had crashed, `close` then writes no clean-shutdown
-   * marker, because the broker must still report that crash when it registers (I25).
+   * flag, because the broker must still report that crash when it registers (I25).
    */
   readonly keepsShutdownState?: boolean;
 }
@@ -211,7 +211,7 @@ async function removeObsoleteFiles(
   logs: readonly RecoveredLog[],
 ): Promise<void> {
   const entries = await context.files.list(context.directory);
-  await removeDeletionMarkers(context, entries);
+  await removeDeletionFiles(context, entries);
   const known = new Set(logs.map(({ state }) => logDirectoryName(state.id)));
   const unknownLogs = logIdsOf(entries).filter((id) => !known.has(logDirectoryName(id)));
   await clearLeftovers(context, unknownLogs, leftoversOf(context));
@@ -309,10 +309,10 @@ async function recoverLogs(
   const journalFiles = { files, directory, fileCount: limits.journalFileCount };
   const { groups, corruption } = await scanJournal(journalFiles, checkpoint);
   const planned = planRecovery(checkpoint, groups);
-  const markers = await readDeletionMarkers(context, entries);
+  const deletionFiles = await readDeletionFiles(context, entries);
   const plans = planned.logs
     .filter(({ id }) => !removed.has(logDirectoryName(id)))
-    .map((plan) => withMarkedDeletion(plan, markers.get(logDirectoryName(plan.id))));
+    .map((plan) => withRecordedDeletion(plan, deletionFiles.get(logDirectoryName(plan.id))));
   log.info("Recovering logs", { logs: plans.length, groups: groups.length });
   if (corruption !== null) {
     return { logs: allLogsCorrupt(entries, corruption), wasClean: false, corruption };

@@ -21,7 +21,7 @@ export interface StartOptions {
   readonly wasClean: boolean;
   /** Whether the file with the stored high watermarks exists. */
   readonly hasHighWatermarks: boolean;
-  /** Whether `close` writes the clean-shutdown marker. */
+  /** Whether `close` writes the clean-shutdown flag. */
   readonly marksCleanShutdown: boolean;
   /** The recovered logs. Each is synced and checkpointed, except for a journaled tail. */
   readonly logs: readonly Omit<RecoveredLog, "unsyncedTail">[];

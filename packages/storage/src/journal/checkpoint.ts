@@ -10,7 +10,7 @@ import { type LogState, readLogState } from "./log-state.ts";
  * The file is replaced atomically.
  */
 export interface Checkpoint extends JournalBounds {
-  /** The clean-shutdown marker. If it is set, nothing was written after this checkpoint (I25). */
+  /** The clean-shutdown flag. If it is set, nothing was written after this checkpoint (I25). */
   readonly isClean: boolean;
   readonly logs: readonly LogState[];
 }

@@ -129,7 +129,7 @@ export class Checkpointer {
 
   /**
    * Takes the final checkpoint, unless an earlier one has failed. `isClean` sets the clean-shutdown
-   * marker. Appends must have stopped.
+   * flag. Appends must have stopped.
    */
   async runLast({ isClean }: { readonly isClean: boolean }): Promise<void> {
     await this.#running;

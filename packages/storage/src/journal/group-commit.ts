@@ -169,7 +169,7 @@ export class GroupCommit<Log extends CommittedLog> {
   /**
    * Stops all writing permanently and fails the queued operations (I26). This also applies to a
    * full disk, although space may be freed later: after a failed sync the page cache may differ
-   * from the device, and only recovery, which rewrites the data, can restore a known state.
+   * from the device, and only recovery, which rewrites the data, can reach a known state.
    */
   goOffline(error: FileError): void {
     const isFirst = this.#outage === null;

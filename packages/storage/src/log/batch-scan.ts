@@ -64,14 +64,14 @@ export async function* scanBatches(
     position += at;
     length = chunkBytesMax;
     if (at > 0) continue;
-    length = claimedSize(bytes); // Either the batch is larger than the window, or it is invalid.
+    length = declaredSize(bytes); // Either the batch is larger than the window, or it is invalid.
     if (length <= window.length || position + length > from.end) return;
     if (length > 2 * recordBatchBytesMax) return; // No topic accepts such a batch.
   }
 }
 
 /** Returns the size that the first batch in `bytes` declares, or 0 if its length is missing. */
-export function claimedSize(bytes: Uint8Array): number {
+export function declaredSize(bytes: Uint8Array): number {
   if (bytes.length < batchLengthEndsAtByte) return 0;
   return viewOf(bytes).getInt32(batchLengthAtByte) + batchLengthEndsAtByte;
 }

@@ -10,7 +10,7 @@ import {
   magicAtByte,
 } from "@sordini/records";
 import { type Blocks, type IndexPoint, rangeOf } from "../indexes/block-index.ts";
-import { claimedSize, type ScannedBatch, type ScannedFile } from "./batch-scan.ts";
+import { declaredSize, type ScannedBatch, type ScannedFile } from "./batch-scan.ts";
 import { type CorruptBytes, type ExpectedSegment, scanSegment } from "./segment-scan.ts";
 
 type Found = ScannedBatch | CorruptBytes;
@@ -102,7 +102,7 @@ async function crcsAfter(
 function crcFromHeaders(bytes: Uint8Array, seed: number): number | null {
   let crc = seed;
   for (let rest = bytes; rest.length > 0; ) {
-    const sizeBytes = claimedSize(rest);
+    const sizeBytes = declaredSize(rest);
     if (sizeBytes < batchOverheadBytes || sizeBytes > rest.length) return null;
     crc = expectedCrcAfter(rest, 0, crc);
     rest = rest.subarray(sizeBytes);

@@ -1,7 +1,7 @@
 import { assert, type Offset } from "@sordini/base";
 import type { RetentionOptions } from "../retention-options.ts";
 import type { PartitionLog } from "../types.ts";
-import { markLogStart } from "./deletion-markers.ts";
+import { recordLogStart } from "./deletion-files.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import { retentionStart } from "./retention.ts";
@@ -76,7 +76,7 @@ export class LogRetention {
     const { id, durableEnd, logStart: previous } = this.#contents;
     const offset = Math.min(wanted, durableEnd);
     if (offset <= previous) return [];
-    await markLogStart(this.#shared, { id, offset, previous });
+    await recordLogStart(this.#shared, { id, offset, previous });
     return this.#raise(offset);
   }
 

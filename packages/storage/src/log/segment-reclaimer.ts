@@ -1,7 +1,7 @@
 import { SegmentWriter, type WrittenSegment } from "../cleaning/segment-writer.ts";
 import { LogCorruptError } from "../errors.ts";
 import { scanBatches } from "./batch-scan.ts";
-import { prepareStateMarker } from "./deletion-markers.ts";
+import { prepareStateFile } from "./deletion-files.ts";
 import type { LogCompactor } from "./log-compactor.ts";
 import type { LogContents } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
@@ -50,23 +50,23 @@ export class SegmentReclaimer {
     const { contents, reader, views } = this.#log;
     const { logStart, durableEnd, segments } = contents;
     if (!contents.owner.acceptsDeletions || logStart > durableEnd) return;
-    if (logStart === durableEnd) return this.#swap(null, await this.#prepareMarker(null));
+    if (logStart === durableEnd) return this.#swap(null, await this.#prepareStateFile(null));
     const from = await reader.locateBatch(views.current(), logStart);
     const keptBytes = segments.all.reduce((sum, each) => sum + each.writtenBytes, -from.position);
     if (keptBytes >= from.position) return;
     if (keptBytes + freeBytesMin > (await this.#shared.files.freeBytes(segments.path))) return;
-    // Until the marker exists, the generation makes recovery remove the file as a leftover.
+    // Until the deletion file exists, the generation makes recovery remove the file as a leftover.
     const name = { baseOffset: from.offset, generation: 1 };
     const path = this.#log.compactor.pathOf(name);
     const { createdMs } = from.segment;
     const writer = await SegmentWriter.begin(this.#shared, { ...name, path, createdMs });
-    const commitMarker = await this.#copy(from, writer)
-      .then(() => this.#prepareMarker(writer.state))
+    const commitStateFile = await this.#copy(from, writer)
+      .then(() => this.#prepareStateFile(writer.state))
       .catch(async (error: unknown) => {
         await writer.discard();
         throw error;
       });
-    await this.#swap(writer.state, commitMarker);
+    await this.#swap(writer.state, commitStateFile);
   }
 
   async #copy(from: BatchLocation, writer: SegmentWriter): Promise<void> {
@@ -87,9 +87,9 @@ export class SegmentReclaimer {
     await this.#shared.files.syncDirectory(segments.path);
   }
 
-  #prepareMarker(copy: WrittenSegment | null): Promise<() => Promise<void>> {
+  #prepareStateFile(copy: WrittenSegment | null): Promise<() => Promise<void>> {
     const { contents } = this.#log;
-    return prepareStateMarker(this.#shared, {
+    return prepareStateFile(this.#shared, {
       ...contents.writtenState(),
       endOffset: contents.durableEnd,
       epochs: contents.epochs.truncateTo(contents.durableEnd + 1),
@@ -97,11 +97,11 @@ export class SegmentReclaimer {
     });
   }
 
-  async #swap(copy: WrittenSegment | null, commitMarker: () => Promise<void>): Promise<void> {
+  async #swap(copy: WrittenSegment | null, commitStateFile: () => Promise<void>): Promise<void> {
     const { contents } = this.#log;
     const { segments, durableEnd, epochs } = contents;
     contents.isChangeUnfinished = true;
-    await commitMarker();
+    await commitStateFile();
     contents.isChangeUnfinished = false;
     contents.setEnd(durableEnd, epochs.truncateTo(durableEnd + 1));
     await segments.unlink(segments.takeAll(copy));

@@ -18,7 +18,7 @@ import {
 } from "@sordini/records";
 import { ioBytesMin, scanBytes } from "../limits.ts";
 import type { OffsetRange } from "../types.ts";
-import { batchAt, claimedSize, type ScannedBatch, type ScannedFile } from "./batch-scan.ts";
+import { batchAt, declaredSize, type ScannedBatch, type ScannedFile } from "./batch-scan.ts";
 import type { IndexPoint } from "../indexes/block-index.ts";
 
 /** A segment file, and what its log knows about it without reading it. */
@@ -60,7 +60,7 @@ export async function readIntactBatches(
   const read = (length: number) =>
     segment.file.read({ position: start.position, length: Math.min(length, leftBytes) });
   let bytes = await read(scanBytes);
-  const firstBytes = claimedSize(bytes);
+  const firstBytes = declaredSize(bytes);
   // A batch that is larger than the first read is read again, with the next batch's base offset.
   const isPossible = firstBytes <= Math.min(leftBytes, 2 * recordBatchBytesMax);
   if (isPossible && firstBytes + batchLengthAtByte > scanBytes) {
@@ -154,7 +154,7 @@ async function offsetAt({ file, end }: ExpectedSegment, position: number): Promi
 async function nextIntactBatch(segment: ExpectedSegment, corrupt: IndexPoint): Promise<IndexPoint> {
   const { file, end } = segment;
   const offset = corrupt.offset + 1;
-  const size = claimedSize(await file.read({ ...corrupt, length: batchOverheadBytes }));
+  const size = declaredSize(await file.read({ ...corrupt, length: batchOverheadBytes }));
   if (size >= batchOverheadBytes) {
     const next = await intactBatchAt(segment, { offset, position: corrupt.position + size });
     if (next !== null) return next;

@@ -169,7 +169,7 @@ export class Segment implements CommittedSegment {
     this.corruptBytes = [];
   }
 
-  /** Restores the original bytes of a corrupt range. The caller must sync the segment. */
+  /** Rewrites the original bytes of a corrupt range. The caller must sync the segment. */
   async overwrite({ position }: CorruptBytes, bytes: Uint8Array): Promise<void> {
     await this.write([bytes], position);
     this.isDirty = true;

@@ -4,7 +4,7 @@ import type { Checkpoint } from "../journal/checkpoint.ts";
 import type { ReadEntry } from "../journal/journal-format.ts";
 import type { ScannedGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, type PendingTruncation, type LogState } from "../journal/log-state.ts";
-import type { MarkedDeletion } from "../log/deletion-markers.ts";
+import type { RecordedDeletion } from "../log/deletion-files.ts";
 import type { JournaledRemoval } from "../log/removed-logs.ts";
 import type { LogId, QuarantineReason } from "../types.ts";
 
@@ -74,7 +74,7 @@ export function planRecovery(
 }
 
 /** Adds what was deleted from a log after a full disk had stopped the journal. */
-export function withMarkedDeletion(plan: LogPlan, marked: MarkedDeletion | undefined): LogPlan {
+export function withRecordedDeletion(plan: LogPlan, marked: RecordedDeletion | undefined): LogPlan {
   if (marked === undefined || plan.state.corruption !== null) return plan;
   const { state } = marked;
   if (state === "corrupt") {

@@ -18,7 +18,7 @@ interface JournalFiles {
 /**
  * Journals the unsynced tails of `logs`, and returns the bounds of the new journal. The caller must
  * sync the directory. No existing file is changed, because another recovery may need it until the
- * new checkpoint is durable, for example after a power loss restores the old checkpoint.
+ * new checkpoint is durable, for example after a power loss reverts to the old checkpoint.
  */
 export async function journalUnsyncedTails(
   { files, directory, fileCount }: JournalFiles,

@@ -85,9 +85,9 @@ export async function* salvageBatches(
 }
 
 /** Clamps a batch's epoch between those of its neighbours, because no CRC covers it. */
-function epochBetween(before: Epoch, claimed: Epoch, after: Epoch): Epoch {
-  if (before < 0 && after < 0) return claimed; // There is no neighbour to compare with.
-  return Math.max(before, Math.min(claimed, after));
+function epochBetween(before: Epoch, declared: Epoch, after: Epoch): Epoch {
+  if (before < 0 && after < 0) return declared; // There is no neighbour to compare with.
+  return Math.max(before, Math.min(declared, after));
 }
 
 class BatchReader {
@@ -105,7 +105,7 @@ class BatchReader {
 
   /** Returns a copy of the batch at `position` if its CRC is valid. */
   async intactBatchAt(position: number): Promise<Uint8Array | undefined> {
-    const size = await this.#claimedSize(position);
+    const size = await this.#declaredSize(position);
     if (size === undefined) return undefined;
     const bytes = (await this.#bytes(position, size)).slice();
     return isBatchIntact(bytes, 0, this.#crc32c) ? bytes : undefined;
@@ -123,7 +123,7 @@ class BatchReader {
    * first, because a record's value may itself look like a batch.
    */
   async skipCorruption(position: number, expected: Offset): Promise<number> {
-    const size = await this.#claimedSize(position);
+    const size = await this.#declaredSize(position);
     if (size !== undefined) {
       const isEnd = position + size === this.#sizeBytes;
       if (isEnd || (await this.intactBatchAt(position + size)) !== undefined)
@@ -155,7 +155,7 @@ class BatchReader {
     return baseOffset - expected <= segmentOffsetsLimit ? baseOffset : expected;
   }
 
-  async #claimedSize(position: number): Promise<number | undefined> {
+  async #declaredSize(position: number): Promise<number | undefined> {
     if (position + batchOverheadBytes > this.#sizeBytes) return undefined;
     const head = await this.#bytes(position, batchOverheadBytes);
     const size = viewOf(head).getInt32(batchLengthAtByte) + batchLengthEndsAtByte;

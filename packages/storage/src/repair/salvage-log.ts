@@ -155,7 +155,7 @@ class Salvage {
     return head.length < batchOverheadBytes ? -1 : leaderEpochAt(head, 0);
   }
 
-  /** Restores the latest epoch if it wrote nothing, in which case no batch records it (B29). */
+  /** Recovers the latest epoch if it wrote nothing, in which case no batch records it (B29). */
   #beginLastEpoch(): void {
     const last = this.#options.state.epochs.entries.at(-1);
     if (last === undefined || last.start !== this.#next) return;

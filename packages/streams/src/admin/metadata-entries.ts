@@ -5,7 +5,7 @@
 import { type EntryTopicIds, streamsEntryFormat } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import * as v from "valibot";
-import type { KeyClaim } from "../contracts/task.ts";
+import type { KeyPin } from "../contracts/task.ts";
 import { StreamsError } from "../errors.ts";
 import { findPart, type Manifest, manifestSchema } from "./manifest.ts";
 import type { SourceStart } from "./start-offsets.ts";
@@ -14,10 +14,10 @@ export type MetadataEntry =
   /** The first entry. It marks the topic as the app's own. */
   | { readonly kind: "header"; readonly app: string; readonly secret: string }
   /** Written before topics are created, so that they are known to be the app's after a crash. */
-  | { readonly kind: "claim"; readonly topics: readonly string[] }
+  | { readonly kind: "reserve"; readonly topics: readonly string[] }
   | ManifestEntry
   /** Written before the records with these keys are committed. */
-  | { readonly kind: "keys"; readonly claims: readonly KeyClaim[] }
+  | { readonly kind: "keys"; readonly pins: readonly KeyPin[] }
   /** Written after the first commit of source partitions, which are named like `orders-0`. */
   | { readonly kind: "started"; readonly partitions: readonly string[] };
 
@@ -36,7 +36,7 @@ export interface AppMetadata {
   /** Authenticates the queries between instances. */
   readonly secret: string;
   /** The internal topics that the app has created or was about to create. */
-  readonly claimed: ReadonlySet<string>;
+  readonly reserved: ReadonlySet<string>;
   /** The number of accepted manifests. */
   readonly revision: number;
   readonly manifest: Manifest | null;
@@ -46,8 +46,8 @@ export interface AppMetadata {
   readonly sourceStarts: readonly SourceStart[];
   /** The source partitions for which the app has committed an offset. */
   readonly started: ReadonlySet<string>;
-  /** The claims in log order, including those that contradict an earlier one and are ignored. */
-  readonly keyClaims: readonly KeyClaim[];
+  /** The pins in log order, including those that contradict an earlier one and are ignored. */
+  readonly keyPins: readonly KeyPin[];
 }
 
 const formatVersion = 2;
@@ -82,13 +82,13 @@ export function initialMetadata({ app, secret }: Pick<AppMetadata, "app" | "secr
   return {
     app,
     secret,
-    claimed: new Set(),
+    reserved: new Set(),
     revision: 0,
     manifest: null,
     topicIds: new Map(),
     sourceStarts: [],
     started: new Set(),
-    keyClaims: [],
+    keyPins: [],
   };
 }
 
@@ -96,12 +96,12 @@ export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMeta
   switch (entry.kind) {
     case "header":
       return metadata;
-    case "claim":
-      return { ...metadata, claimed: new Set([...metadata.claimed, ...entry.topics]) };
+    case "reserve":
+      return { ...metadata, reserved: new Set([...metadata.reserved, ...entry.topics]) };
     case "manifest":
       return entry.revision === metadata.revision + 1 ? applyManifest(metadata, entry) : metadata;
     case "keys":
-      return { ...metadata, keyClaims: [...metadata.keyClaims, ...entry.claims] };
+      return { ...metadata, keyPins: [...metadata.keyPins, ...entry.pins] };
     case "started":
       return { ...metadata, started: new Set([...metadata.started, ...entry.partitions]) };
   }
@@ -117,7 +117,7 @@ function applyManifest(metadata: AppMetadata, entry: ManifestEntry): AppMetadata
     ...metadata,
     revision,
     manifest,
-    claimed: new Set([...metadata.claimed].filter(isKept)),
+    reserved: new Set([...metadata.reserved].filter(isKept)),
     topicIds: new Map([...topicIds, ...Object.entries(entry.topicIds)]),
     sourceStarts: [...metadata.sourceStarts, ...entry.sourceStarts],
     started: new Set([...metadata.started].filter((name) => isKept(name.replace(/-\d+$/, "")))),
@@ -130,7 +130,7 @@ function isEntry(app: string, entry: Fields): entry is Fields & MetadataEntry {
   switch (entry.kind) {
     case "header":
       return entry.app === app && isText(entry.secret);
-    case "claim":
+    case "reserve":
       return isListOf(entry.topics, (topic) => isInternalName(app, topic));
     case "manifest":
       return (
@@ -141,7 +141,7 @@ function isEntry(app: string, entry: Fields): entry is Fields & MetadataEntry {
         isListOf(entry.sourceStarts, isSourceStart)
       );
     case "keys":
-      return isListOf(entry.claims, isKeyClaim);
+      return isListOf(entry.pins, isKeyPin);
     case "started":
       return isListOf(entry.partitions, isText);
     default:
@@ -156,12 +156,12 @@ function isManifest(app: string, manifest: unknown): boolean {
   );
 }
 
-function isKeyClaim(claim: unknown): boolean {
+function isKeyPin(pin: unknown): boolean {
   return (
-    isObject(claim) &&
-    [claim.subject, claim.key, claim.value].every(Number.isSafeInteger) &&
-    isListOf(claim.rules, isText) &&
-    (claim.rules as string[]).length > 0
+    isObject(pin) &&
+    [pin.subject, pin.key, pin.value].every(Number.isSafeInteger) &&
+    isListOf(pin.rules, isText) &&
+    (pin.rules as string[]).length > 0
   );
 }
 

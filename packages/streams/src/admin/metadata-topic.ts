@@ -81,11 +81,11 @@ export async function rereadMetadata(client: ClientApi, app: string): Promise<Ap
 }
 
 /**
- * Maps each of `topics` that another app also claims to the name of that app. For example, app "a"
- * with store "b-c" and app "a-b" with store "c" have the same changelog topic. An app whose
+ * Maps each of `topics` that another app also reserves to the name of that app. For example, app
+ * "a" with store "b-c" and app "a-b" with store "c" have the same changelog topic. An app whose
  * metadata the client may not read is not found.
  */
-export async function findConflictingClaims(
+export async function findConflictingReservations(
   client: ClientApi,
   app: string,
   topics: readonly string[],
@@ -100,7 +100,7 @@ export async function findConflictingClaims(
       recoverFrom("TOPIC_AUTHORIZATION_FAILED", "UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID"),
     );
     if (typeof metadata !== "object") continue;
-    for (const topic of candidates) if (metadata.claimed.has(topic)) conflicts.set(topic, other);
+    for (const topic of candidates) if (metadata.reserved.has(topic)) conflicts.set(topic, other);
   }
   return conflicts;
 }

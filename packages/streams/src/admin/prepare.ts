@@ -1,7 +1,7 @@
 // Any number of instances may run these steps at the same time, and may crash after any of them:
 //
 // 1. Create the metadata topic, and write its header.
-// 2. Claim the internal topics that are new.
+// 2. Reserve the internal topics that are new.
 // 3. Create them.
 // 4. Record the manifest, their ids and the start offsets of new sources. No instance processes a
 //    record before that.
@@ -31,7 +31,7 @@ import {
 import type { AppMetadata } from "./metadata-entries.ts";
 import {
   appendEntry,
-  findConflictingClaims,
+  findConflictingReservations,
   metadataTopicOf,
   openMetadata,
   readMetadata,
@@ -240,7 +240,7 @@ async function recordManifest(
 
   const created = new Set(internalTopicsOf(app, current.manifest).map(({ name }) => name));
   const topics = internalTopicsOf(app, wanted).filter(({ name }) => !created.has(name));
-  await claimTopics(client, current, { topics, existing });
+  await reserveTopics(client, current, { topics, existing });
   const absent = topics
     .filter(({ name }) => !existing.has(name))
     .map(({ name, kind, partitions }) => ({ name, partitions, config: settingsOf(kind) }));
@@ -261,14 +261,14 @@ async function recordManifest(
 }
 
 /** Records that `topics` belong to the app. Rejects if one of them belongs to anything else. */
-async function claimTopics(
+async function reserveTopics(
   client: ClientApi,
-  { app, claimed }: AppMetadata,
+  { app, reserved }: AppMetadata,
   { topics, existing }: { topics: readonly InternalTopic[]; existing: ReadonlyMap<string, number> },
 ): Promise<void> {
   const names = topics.map(({ name }) => name);
-  const unclaimed = names.filter((name) => !claimed.has(name));
-  const taken = unclaimed.find((name) => existing.has(name));
+  const unreserved = names.filter((name) => !reserved.has(name));
+  const taken = unreserved.find((name) => existing.has(name));
   if (taken !== undefined) {
     throw new StreamsError(
       "INVALID_INTERNAL_TOPIC",
@@ -276,9 +276,11 @@ async function claimTopics(
         "another app. Rename the app, the store or the keyBy, or delete the topic if it is unused.",
     );
   }
-  if (unclaimed.length > 0) await appendEntry(client, app, { kind: "claim", topics: unclaimed });
-  // Each app writes its claim before it reads the other's, so at least one sees the collision.
-  const [collision] = await findConflictingClaims(client, app, names);
+  if (unreserved.length > 0)
+    await appendEntry(client, app, { kind: "reserve", topics: unreserved });
+  // Each app writes its reservation before it reads the other's, so at least one sees the
+  // collision.
+  const [collision] = await findConflictingReservations(client, app, names);
   if (collision === undefined) return;
   const [topic, other] = collision;
   throw new StreamsError(

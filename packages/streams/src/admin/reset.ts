@@ -20,7 +20,7 @@ import {
 import type { AppMetadata } from "./metadata-entries.ts";
 import {
   appendEntry,
-  findConflictingClaims,
+  findConflictingReservations,
   metadataTopicOf,
   readMetadata,
 } from "./metadata-topic.ts";
@@ -129,7 +129,7 @@ async function resetStores(
 
   await checkMayDelete(client, app, [...(await findTopics(client, topics)).keys()]);
   // These writes change nothing, but need the same permissions as those after the deletion.
-  await appendEntry(client, app, { kind: "claim", topics: [] });
+  await appendEntry(client, app, { kind: "reserve", topics: [] });
   const description = await readDescription(client, app);
   if (description !== null) await writeDescription(client, app, description);
   // The brokers also delete the group's offsets in these topics.
@@ -188,13 +188,13 @@ async function findOwnTopics(client: ClientApi, metadata: AppMetadata): Promise<
   const recorded = internalTopicsOf(metadata.app, metadata.manifest).map(({ name }) => name);
   const own = [...(await findTopics(client, recorded)).keys()];
 
-  // The app has never written to a topic that it has claimed but not recorded. If such a topic has
-  // records or another claim, it was created by something else.
+  // The app has never written to a topic that it has reserved but not recorded. If such a topic has
+  // records or another reservation, it was created by something else.
   const existing = await listTopics(client);
-  const pending = [...metadata.claimed].filter(
+  const pending = [...metadata.reserved].filter(
     (name) => existing.has(name) && !recorded.includes(name),
   );
-  const conflicts = await findConflictingClaims(client, metadata.app, pending);
+  const conflicts = await findConflictingReservations(client, metadata.app, pending);
   for (const name of pending) {
     const ends = await client.admin().listOffsets([name], "latest");
     if (!conflicts.has(name) && ends.every(({ offset }) => offset === 0)) own.push(name);

@@ -23,7 +23,7 @@ const requiredSettings: Readonly<Record<TopicKind, Settings>> = {
 const initialSettings: Settings = {
   ...neverExpires,
   "max.message.bytes": `${32 * mebibyte}`,
-  // Only closed segments are compacted or deleted, so large ones would make restores slow.
+  // Only closed segments are compacted or deleted, so large ones would make hydrations slow.
   "segment.bytes": `${64 * mebibyte}`,
   "delete.retention.ms": `${24 * 3_600_000}`,
   "message.timestamp.before.max.ms": longMax,
@@ -73,7 +73,7 @@ export function checkSettings(
   const retentionMs = Number(valueOf(entries, "delete.retention.ms"));
   if (kind === "changelog" && retentionMs < deleteRetentionMsMin) {
     problems.push(
-      `Topic "${name}" has delete.retention.ms=${retentionMs}, so a restore or a standby could ` +
+      `Topic "${name}" has delete.retention.ms=${retentionMs}, so a hydration or a standby could ` +
         `miss deletions. Set delete.retention.ms to at least ${deleteRetentionMsMin}.`,
     );
   }

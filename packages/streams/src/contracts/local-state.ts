@@ -1,6 +1,6 @@
 import type { Clock, Timers } from "@sordini/base";
 import type { ClientApi, ClientLogger, TopicPartition } from "@sordini/client";
-import type { RestoreProgress } from "../types/app.ts";
+import type { HydrationProgress } from "../types/app.ts";
 import type { Subtopology } from "./plan.ts";
 import type { LocalStore, StorePartition, StoreProvider } from "./store.ts";
 
@@ -20,7 +20,7 @@ export interface LocalStateOptions {
   readonly acceptableLag?: number | undefined;
   /** How long a changelog may be unknown to the brokers before it counts as deleted. */
   readonly topicTimeoutMs?: number | undefined;
-  readonly onRestore?: ((progress: RestoreProgress) => void) | undefined;
+  readonly onHydration?: ((progress: HydrationProgress) => void) | undefined;
   readonly logger?: ClientLogger | undefined;
   /**
    * Called at most once, when a store or a changelog has become unusable. The instance must stop
@@ -34,7 +34,7 @@ export interface TaskStores {
   /** Opens the copies that an earlier run has left. Call it once, before anything else. */
   start(): Promise<void>;
   /**
-   * Appends a barrier record to the changelog, restores the store up to that record, and makes the
+   * Appends a barrier record to the changelog, hydrates the store up to that record, and makes the
    * caller its only writer.
    *
    * Call it only after the task's stable committed offsets have been fetched. It retries while
@@ -42,13 +42,13 @@ export interface TaskStores {
    */
   acquire(target: StorePartition, signal: AbortSignal): Promise<LocalStore>;
   /**
-   * Ends the use of a store, or cancels its restore. It does nothing if the store is not acquired.
-   * Later calls of `apply` are ignored, because the changelog has those changes. The store may be
-   * acquired again at once.
+   * Ends the use of a store, or cancels its hydration. It does nothing if the store is not
+   * acquired. Later calls of `apply` are ignored, because the changelog has those changes. The
+   * store may be acquired again at once.
    */
   release(target: StorePartition): void;
   /** Returns the source partitions of the tasks whose local stores are nearly up to date. */
   warmPartitions(): TopicPartition[];
-  /** Cancels all restores, waits for running writes and closes the copies. */
+  /** Cancels all hydrations, waits for running writes and closes the copies. */
   close(): Promise<void>;
 }

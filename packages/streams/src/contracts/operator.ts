@@ -32,7 +32,7 @@ export interface SourceMessage extends Message {
 
 /**
  * Implements one node of a topology in one task. An operator is synchronous and keeps all of its
- * state in its store, so the task can undo a record that fails, and a restored task continues
+ * state in its store, so the task can undo a record that fails, and a hydrated task continues
  * exactly where it stopped.
  */
 export interface Operator {

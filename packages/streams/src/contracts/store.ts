@@ -48,7 +48,7 @@ export interface StoreProvider {
 
 /** Affects only the speed and the memory of a copy. */
 export interface OpenHints {
-  readonly expectsLongRestore: boolean;
+  readonly expectsLongHydration: boolean;
 }
 
 /** An open copy. After an error of the disk, all of its reads and writes fail. */

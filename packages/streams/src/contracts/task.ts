@@ -20,7 +20,7 @@ export interface TaskOptions {
   readonly subtopology: Subtopology;
   readonly partition: number;
   readonly partitionCount: number;
-  /** The restored stores, by name. */
+  /** The hydrated stores, by name. */
   readonly stores: ReadonlyMap<string, CommittedStore>;
   /** The committed offset of each source topic. */
   readonly offsets: ReadonlyMap<string, number>;
@@ -165,10 +165,10 @@ export interface KeyCheck {
 }
 
 /** States in which partition, or with which order of properties, a key has appeared. */
-export interface KeyClaim {
+export interface KeyPin {
   /** A hash of the topics of a `KeyGroup` and, for an order, of the names of the properties. */
   readonly subject: number;
-  /** A hash of the key. In a claim about the order of properties, they are sorted first. */
+  /** A hash of the key. In a pin about the order of properties, they are sorted first. */
   readonly key: number;
   /** The partition, or a hash of the order. */
   readonly value: number;

@@ -41,7 +41,7 @@ export function driverWallMs(): number {
   return Date.now() + yearMs;
 }
 
-/** Does for one task what the runtime and the brokers do: feeds it, commits it and restores it. */
+/** Does for one task what the runtime and the brokers do: feeds it, commits it and hydrates it. */
 export class MemoryTask {
   readonly #options: MemoryTaskOptions;
   readonly #parts: readonly Part[];

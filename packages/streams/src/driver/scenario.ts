@@ -29,7 +29,7 @@ export interface Scenario {
 
 /**
  * The default scenario of `testDriver`. A task commits only when it has nothing left to process,
- * and restores its stores in full at each restart.
+ * and hydrates its stores in full at each restart.
  */
 export const noFaults: Scenario = {
   stepsMax: Number.POSITIVE_INFINITY,
@@ -37,7 +37,7 @@ export const noFaults: Scenario = {
   openStore: () => new MemoryStore(),
 };
 
-/** Crashes end after this many, because each one restores the task's stores in full. */
+/** Crashes end after this many, because each one hydrates the task's stores in full. */
 const crashesMax = 20;
 
 /** Returns a scenario in which tasks interleave, fetch, commit and crash as the seed decides. */

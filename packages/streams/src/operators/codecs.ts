@@ -17,7 +17,7 @@ export interface Codec {
 }
 
 /** Begins the text of an original value. Neither JSON nor Base64 can begin with it. */
-export const originalMarker = "'";
+export const originalPrefix = "'";
 
 export const jsonValues: Codec = {
   description: "JSON values",
@@ -41,7 +41,7 @@ export function valueCodecOf(serde: AnySerde | undefined): Codec {
 /**
  * The codec for a serde of the schema registry. A payload without its schema id would be misread
  * once the schema changes, so this stores the fields by name. A value passes through the serde in
- * both directions, which validates it, adds the defaults of new fields and restores its class.
+ * both directions, which validates it, adds the defaults of new fields and revives its class.
  */
 function schemaValues(serde: AnySerde): Codec {
   const deserialize = (bytes: Bytes) => serde.deserialize(new Uint8Array(bufferOf(bytes)));
@@ -94,7 +94,7 @@ export function decodeTimed(codec: Codec, text: string): Timed {
   const space = text.indexOf(" ");
   if (space === -1) return { timeMs: Number(text), value: null };
   const encoded = text.slice(space + 1);
-  const original = encoded.startsWith(originalMarker) ? encoded : undefined;
+  const original = encoded.startsWith(originalPrefix) ? encoded : undefined;
   return { timeMs: Number(text.slice(0, space)), value: codec.decode(encoded), original };
 }
 

@@ -6,23 +6,23 @@ import { types } from "node:util";
 
 type Fields = Record<string, unknown>;
 
-const marker = "~";
+const prefix = "~";
 /** This limit also ends the walk through a value that contains itself. */
 const depthMax = 500;
 
 /** Returns one line of well-formed text. Throws if parsing it would not return an equal value. */
 export function stringifyExtended(value: unknown): string {
   if (isPlainJson(value, 0)) return JSON.stringify(value);
-  return marker + JSON.stringify(tagged(value, 0));
+  return prefix + JSON.stringify(tagged(value, 0));
 }
 
 export function parseExtended(text: string): unknown {
-  return text.startsWith(marker) ? untagged(JSON.parse(text.slice(1))) : JSON.parse(text);
+  return text.startsWith(prefix) ? untagged(JSON.parse(text.slice(1))) : JSON.parse(text);
 }
 
 /** Returns the text as valid JSON, in which the objects for special values remain. */
-export function withoutMarker(text: string): string {
-  return text.startsWith(marker) ? text.slice(marker.length) : text;
+export function withoutPrefix(text: string): string {
+  return text.startsWith(prefix) ? text.slice(prefix.length) : text;
 }
 
 function isPlainJson(value: unknown, depth: number): boolean {

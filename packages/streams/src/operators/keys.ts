@@ -26,7 +26,7 @@ export const losslessText: Serde<string> = {
 };
 
 /** Precedes a text key that is stored in hex. Unicode reserves this character for internal use. */
-const hexMarker = "\u{10ffff}";
+const hexPrefix = "\u{10ffff}";
 
 export const textKeys: KeyCodec = {
   description: "text keys",
@@ -38,12 +38,12 @@ export const textKeys: KeyCodec = {
   },
   encode(keyed) {
     const bytes = textKeys.serialize(keyed);
-    if (typeof bytes === "string" && !bytes.startsWith(hexMarker)) return bytes;
-    return hexMarker + bufferOf(bytes).toString("hex");
+    if (typeof bytes === "string" && !bytes.startsWith(hexPrefix)) return bytes;
+    return hexPrefix + bufferOf(bytes).toString("hex");
   },
   decode(text) {
-    if (!text.startsWith(hexMarker)) return keyedBy(text);
-    return keyedBy(losslessText.deserialize(Buffer.from(text.slice(hexMarker.length), "hex")));
+    if (!text.startsWith(hexPrefix)) return keyedBy(text);
+    return keyedBy(losslessText.deserialize(Buffer.from(text.slice(hexPrefix.length), "hex")));
   },
 };
 

@@ -15,7 +15,7 @@ import {
 } from "@sordini/client";
 import type { InputRecord } from "../contracts/plan.ts";
 import type { WriterSchemas } from "../contracts/schemas.ts";
-import { type AnySerde, bufferOf, type Codec, originalMarker, valueCodecOf } from "./codecs.ts";
+import { type AnySerde, bufferOf, type Codec, originalPrefix, valueCodecOf } from "./codecs.ts";
 
 export interface OriginalValue {
   readonly topic: string;
@@ -33,7 +33,7 @@ const schemaPattern = /^[^"']*'([\w.-]+:[\w-]+)/;
 
 /** Takes the text of a stored value apart. Returns null if it is not the value of a record. */
 export function parseOriginal(text: string): OriginalValue | null {
-  if (!text.startsWith(originalMarker)) return null;
+  if (!text.startsWith(originalPrefix)) return null;
   const end = headEndOf(text);
   const head = text.slice(1, end);
   const [topic = "", id = "", header = "", fallback = ""] = head.includes(":")
@@ -109,7 +109,7 @@ export class OriginalValues implements WriterSchemas {
         return isMerged ? withFallback(text, changed.encode(value)) : text;
       },
       decode: (text) => {
-        if (!text.startsWith(originalMarker)) return changed.decode(text);
+        if (!text.startsWith(originalPrefix)) return changed.decode(text);
         return this.#parseJson(text) ?? this.#decode(parseOriginal(text) as OriginalValue, changed);
       },
     };
@@ -148,7 +148,7 @@ export class OriginalValues implements WriterSchemas {
     const bytes = bufferOf(record.rawValue as Uint8Array);
     const preparation = this.#decoders && this.#serdes.get(record.topic)?.preparation;
     const id = preparation?.schemaIdOf(bytes, record.headers, "value") ?? null;
-    let head = originalMarker + record.topic;
+    let head = originalPrefix + record.topic;
     if (id !== null) {
       head += `:${formatId(id)}:${base64Of(record.headers.getAll(idHeader).at(-1) ?? "")}`;
     }

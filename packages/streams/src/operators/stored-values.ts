@@ -3,7 +3,7 @@
 import type { StoreFormat } from "../contracts/plan.ts";
 import type { WindowBounds } from "../types/stream.ts";
 import { type Codec, decodeTimed, jsonValues } from "./codecs.ts";
-import { withoutMarker } from "./extended-json.ts";
+import { withoutPrefix } from "./extended-json.ts";
 import { parseOriginal } from "./original-values.ts";
 import { parseSessions } from "./sessions.ts";
 
@@ -42,7 +42,7 @@ function bytesOf(text: string, format: StoreFormat): Pick<StoredValue, "bytes" |
   const original = parseOriginal(text);
   if (original !== null) return { bytes: original.bytes, schemaIdHeader: original.schemaIdHeader };
   const bytes = format.hasJsonValues
-    ? Buffer.from(withoutMarker(text))
+    ? Buffer.from(withoutPrefix(text))
     : Buffer.from(text, "base64");
   return { bytes, schemaIdHeader: null };
 }

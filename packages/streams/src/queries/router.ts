@@ -145,11 +145,11 @@ export class QueryRouter implements StateAccess {
       if (isFatal(error)) throw error;
       return `Its owner could not be looked up: ${(error as Error).message}.`;
     }
-    if (owner === undefined) return "No instance has restored it yet.";
+    if (owner === undefined) return "No instance has hydrated it yet.";
     const address = formatEndpoint(owner);
     const moving =
       `Its last owner, ${address}, does not run its task, which is probably being moved or ` +
-      "restored. During a deployment, the store may also be catching up, or that instance's " +
+      "hydrated. During a deployment, the store may also be catching up, or that instance's " +
       `version may lack it.${loopbackAdvice(owner)}`;
     if (isSameEndpoint(owner, self)) return moving;
 

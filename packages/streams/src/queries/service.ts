@@ -23,7 +23,9 @@ export interface QueryServiceOptions {
   /** Without them, queries do not wait for a keyBy that is being filled. */
   readonly lives?: PartLives;
   readonly listener?: QueryListenerOptions | undefined;
-  /** Returns a store only while its task runs here: not during its restore, or once it is lost. */
+  /**
+   * Returns a store only while its task runs here: not during its hydration, or once it is lost.
+   */
   readonly local: LocalStores;
 }
 

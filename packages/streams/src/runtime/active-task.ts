@@ -241,7 +241,7 @@ export class ActiveTask {
 
   /**
    * Writes a committed checkpoint to the stores. After `close`, they may belong to another task,
-   * which restores these changes from the changelogs.
+   * which hydrates these changes from the changelogs.
    */
   async apply(
     checkpoint: PositionedCheckpoint,

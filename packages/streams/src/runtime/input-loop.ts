@@ -124,8 +124,8 @@ export class InputLoop {
 
   #isFull(task: ActiveTask, topic: string): boolean {
     const { min, max } = partitionQueueBytes;
-    const shareBytes = queuedBytesMax / this.#options.tasks.inputCount;
-    return task.queuedBytes(topic) >= Math.max(min, Math.min(shareBytes, max));
+    const portionBytes = queuedBytesMax / this.#options.tasks.inputCount;
+    return task.queuedBytes(topic) >= Math.max(min, Math.min(portionBytes, max));
   }
 
   /**

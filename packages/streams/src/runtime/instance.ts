@@ -5,7 +5,7 @@ import { readStartMs } from "../admin/status-topic.ts";
 import type { Plan } from "../contracts/plan.ts";
 import type { QueryService } from "../contracts/queries.ts";
 import type { CommittedStore, StorePartition, StoreProvider } from "../contracts/store.ts";
-import { LocalState } from "../restore/local-state.ts";
+import { LocalState } from "../hydration/local-state.ts";
 import type { App, RecordCounts, StartOptions, TaskStatus } from "../types/app.ts";
 import { type InstanceContext, repeat, startStep } from "./context.ts";
 import {

@@ -12,11 +12,11 @@ export interface AgreementOptions {
 }
 
 /** Keeps an entry far below the default size limit of a record. */
-const claimsPerEntryMax = 1_000;
+const pinsPerEntryMax = 1_000;
 
 /**
  * Makes all instances agree on the partition and the encoding of each key. An instance records its
- * claims in the metadata topic before it commits the records that have made them.
+ * pins in the metadata topic before it commits the records that have made them.
  */
 export class KeyAgreement {
   readonly checker = new KeyChecker();
@@ -34,7 +34,7 @@ export class KeyAgreement {
     const { client, hasState, onConflict } = this.#options;
     if (!hasState) return;
     const metadata = await readMetadata(client, app, signal);
-    if (metadata !== null && !this.checker.conventions.adopt(metadata.keyClaims)) onConflict();
+    if (metadata !== null && !this.checker.conventions.adopt(metadata.keyPins)) onConflict();
   }
 
   /** Resolves once the records that tasks have accepted so far may be committed. */
@@ -42,13 +42,13 @@ export class KeyAgreement {
     const { app, signal } = this.#context;
     const { conventions } = this.checker;
     while (conventions.pending.length > 0 && !signal.aborted) {
-      const claims = conventions.pending.slice(0, claimsPerEntryMax);
+      const pins = conventions.pending.slice(0, pinsPerEntryMax);
       // A repeated entry is harmless, so the producer does not need a producer id.
       const producer = this.#options.client.producer({ idempotent: false });
       const close = () => void producer.close({ timeoutMs: 0 });
       signal.addEventListener("abort", close);
       try {
-        await sendEntry(producer, app, { kind: "keys", claims });
+        await sendEntry(producer, app, { kind: "keys", pins });
       } finally {
         signal.removeEventListener("abort", close);
         close();

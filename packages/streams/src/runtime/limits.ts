@@ -14,7 +14,9 @@ export const retryDelays = { minMs: quickRetryMs, maxMs: 1_000 } as const;
 /** How long a step of the start is repeated after its first unexpected error. */
 export const startRetryMs = 10_000;
 
-/** The decompressed size of all queued input. Each partition gets an equal share, within bounds. */
+/**
+ * The decompressed size of all queued input. Each partition gets an equal portion, within bounds.
+ */
 export const queuedBytesMax = 64 << 20;
 export const partitionQueueBytes = { min: 64 << 10, max: 4 << 20 } as const;
 /** How long the consumer waits for space in a full queue before it pauses that partition. */

@@ -13,7 +13,7 @@ const text = v.message(v.pipe(v.string(), v.nonEmpty()), "a string that is not e
 const sharedFields = {
   stateDir: text,
   cacheBytes: integer(0),
-  onRestore: v.function("a function"),
+  onHydration: v.function("a function"),
   logger: whole(
     v.object({ debug: v.function(), info: v.function(), warn: v.function() }),
     "an object with debug, info and warn methods",

@@ -5,30 +5,30 @@ import type { TemporaryStore } from "../task/replay/scratch-store.ts";
 import type { StartOptions } from "../types/app.ts";
 import type { InstanceContext } from "./context.ts";
 
-export interface ReplaySupport extends Pick<StartOptions, "onRestore"> {
+export interface ReplaySupport extends Pick<StartOptions, "onHydration"> {
   readonly stores: StoreProvider;
 }
 
 /** Gives the replays of one task their scratch space, and reports their progress. */
 export function replayOptionsOf(
   context: InstanceContext,
-  { stores, onRestore }: ReplaySupport,
+  { stores, onHydration }: ReplaySupport,
   partition: number,
 ): Pick<ReplayingTaskOptions, "openTemporary" | "onReplayed"> {
   const { app, logger } = context;
   let last: ReplayStep | undefined;
-  let restoredRecords = 0;
+  let hydratedRecords = 0;
   const onReplayed = (step: ReplayStep): void => {
     const parts = step.replay.targets.filter(holdsRecords).map(({ name }) => name);
     if (parts.length === 0) return;
     const offsets = offsetsOf(step);
     const fields = { app, parts, partition, ...offsets };
     if (step.replay !== last?.replay) {
-      restoredRecords = 0;
+      hydratedRecords = 0;
       logger?.info(fields, "Replaying input for the parts of a task that are behind");
     }
     last = step;
-    restoredRecords += step.recordCount;
+    hydratedRecords += step.recordCount;
     const { skipped, isDone } = step;
     if (skipped.length > 0) {
       logger?.warn(
@@ -38,7 +38,7 @@ export function replayOptionsOf(
     }
     if (isDone) logger?.info(fields, "Finished a replay");
     for (const store of parts)
-      onRestore?.({ store, partition, ...offsets, restoredRecords, isDone });
+      onHydration?.({ store, partition, ...offsets, hydratedRecords, isDone });
   };
   return { onReplayed, openTemporary: () => openTemporary(context, stores) };
 }

@@ -53,7 +53,7 @@ interface Assignment {
   readonly lastCommits: Map<string, CommitMetadata>;
   state:
     | { readonly kind: "incomplete" }
-    | { readonly kind: "restoring"; readonly cancel: AbortController }
+    | { readonly kind: "hydrating"; readonly cancel: AbortController }
     | { readonly kind: "running"; readonly task: ActiveTask };
 }
 
@@ -86,7 +86,7 @@ export class TaskManager {
   get statuses(): TaskStatus[] {
     return this.#all.flatMap((assignment) => {
       const { subtopology, partition } = assignment;
-      const state = taskOf(assignment)?.isReplaying ? "restoring" : assignment.state.kind;
+      const state = taskOf(assignment)?.isReplaying ? "hydrating" : assignment.state.kind;
       const topics = subtopology.sources.map(({ topicName }) => topicName);
       return state === "incomplete" ? [] : [{ topics, partition, state }];
     });
@@ -199,7 +199,7 @@ export class TaskManager {
     const { subtopology, partition } = assignment;
     const cancel = new AbortController();
     const { signal } = cancel;
-    assignment.state = { kind: "restoring", cancel };
+    assignment.state = { kind: "hydrating", cancel };
     // The consumer drops lost partitions shortly before `onLost` aborts the signal.
     const isObsolete = () => signal.aborted || !ownsAll(consumer, partitionsOf(assignment));
     try {
@@ -301,7 +301,7 @@ export class TaskManager {
     const { subtopology, partition, offsets, state } = assignment;
     if (state.kind === "incomplete") return;
     assignment.state = { kind: "incomplete" };
-    if (state.kind === "restoring") {
+    if (state.kind === "hydrating") {
       state.cancel.abort();
     } else {
       state.task.close();

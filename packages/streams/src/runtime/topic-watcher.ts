@@ -14,7 +14,7 @@ export interface TopicWatcherOptions {
 
 /**
  * Stops the instance if one of its sources or internal topics is deleted or recreated. The group
- * would silently unassign a deleted topic, and a recreated changelog would restore an empty store.
+ * would silently unassign a deleted topic, and a recreated changelog would hydrate an empty store.
  */
 export class TopicWatcher {
   readonly #context: InstanceContext;

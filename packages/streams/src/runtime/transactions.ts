@@ -66,7 +66,7 @@ export class Transactions {
 
   /**
    * Aborts any transaction that an earlier run of this instance has left open, because it would
-   * delay the restore. A predecessor that is still running may fence this instance in turn.
+   * delay the hydration. A predecessor that is still running may fence this instance in turn.
    */
   async fencePredecessor(): Promise<void> {
     try {

@@ -22,7 +22,7 @@ const advice: readonly (readonly [RegExp, string])[] = [
 
 const otherAdvice =
   "Check the disk. It is safe to delete the directory while the instance is stopped, because " +
-  "the state is restored from the changelogs.";
+  "the state is hydrated from the changelogs.";
 
 /** Converts an error of the file system or of LevelDB to one that says what to do. */
 export function unusableError(path: string, error: unknown): StreamsError {

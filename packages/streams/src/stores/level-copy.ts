@@ -1,7 +1,8 @@
 // LevelDB skips the corrupt parts of its write-ahead log without an error. To detect that, the
-// write batches are numbered. Batch n adds a key, marker n, whose value is the stamp, and deletes
-// marker n - 1. The first batch also adds marker 0, which is never deleted. If batches are lost and
-// later ones survive, either marker 0 is missing or the marker before the gap remains.
+// write batches are numbered. Batch n adds stamp key n, whose value is the stamp, and deletes
+// stamp key n - 1. The first batch also adds stamp key 0, which is never deleted. If batches are
+// lost and later ones survive, either stamp key 0 is missing or the stamp key before the gap
+// remains.
 
 import { Buffer } from "node:buffer";
 import { writeFileSync } from "node:fs";
@@ -44,8 +45,10 @@ export interface LevelCopyOptions {
 const blockCacheBytes = 512 << 10;
 /** A file with this name makes the next start rebuild the store. */
 const corruptFlag = "CORRUPT";
-/** This byte never occurs in UTF-8, so markers sort after all keys and cannot collide with one. */
-const markerPrefix = 0xff;
+/**
+ * This byte never occurs in UTF-8, so stamp keys sort after all keys and cannot collide with one.
+ */
+const stampKeyPrefix = 0xff;
 const binaryKey = { keyEncoding: "buffer" } as const;
 
 /** One store partition in one LevelDB database. Writes are not synced: the changelog is durable. */
@@ -113,9 +116,9 @@ export class LevelCopy implements StoreCopy {
         if (value === null) batch.del(key);
         else batch.put(key, addChecksum(key, value));
       }
-      if (number === 1) batch.put(markerOf(0), "", binaryKey);
-      else batch.del(markerOf(number - 1), binaryKey);
-      batch.put(markerOf(number), addChecksum(`${number}`, JSON.stringify(stamp)), binaryKey);
+      if (number === 1) batch.put(stampKeyOf(0), "", binaryKey);
+      else batch.del(stampKeyOf(number - 1), binaryKey);
+      batch.put(stampKeyOf(number), addChecksum(`${number}`, JSON.stringify(stamp)), binaryKey);
       await batch.write();
     } catch (error) {
       throw this.#fail(error);
@@ -176,23 +179,24 @@ function checkFiles(names: readonly string[]): void {
 }
 
 async function readLastBatch(database: Database): Promise<LastBatch> {
-  const range = { ...binaryKey, gte: markerOf(0), limit: 3 };
-  const markers = await database.iterator<Buffer, string>(range).all();
-  if (markers.length === 0 && (await database.keys({ limit: 1 }).all()).length === 0) {
+  const range = { ...binaryKey, gte: stampKeyOf(0), limit: 3 };
+  const stampKeys = await database.iterator<Buffer, string>(range).all();
+  if (stampKeys.length === 0 && (await database.keys({ limit: 1 }).all()).length === 0) {
     return { number: 0, stamp: null };
   }
-  const [first, last, extra] = markers;
-  if (!first?.[0].equals(markerOf(0)) || last === undefined || extra !== undefined) {
+  const [first, last, extra] = stampKeys;
+  if (!first?.[0].equals(stampKeyOf(0)) || last === undefined || extra !== undefined) {
     throw new CorruptStoreError("its numbered batches have a gap, so writes were lost");
   }
   const [key, stored] = last;
-  if (key.length !== first[0].length) throw new CorruptStoreError("its last marker is unreadable");
+  if (key.length !== first[0].length)
+    throw new CorruptStoreError("its last stamp key is unreadable");
   const number = key.readUIntBE(1, 6);
   return { number, stamp: JSON.parse(verifyChecksum(`${number}`, stored)) as CopyStamp };
 }
 
-function markerOf(number: number): Buffer {
-  const key = Buffer.alloc(7, markerPrefix);
+function stampKeyOf(number: number): Buffer {
+  const key = Buffer.alloc(7, stampKeyPrefix);
   key.writeUIntBE(number, 1, 6);
   return key;
 }

@@ -154,11 +154,11 @@ class StateDirectory implements StoreProvider {
 }
 
 /**
- * A larger memtable saves compactions, which dominate a long restore, but it makes every insertion
- * slower. To bound the memory, the size also falls with the number of open stores.
+ * A larger memtable saves compactions, which dominate a long hydration, but it makes every
+ * insertion slower. To bound the memory, the size also falls with the number of open stores.
  */
 function memtableBytesOf(openStoreCount: number, hints: OpenHints | undefined): number {
-  if (hints?.expectsLongRestore && openStoreCount < 8) return 16 << 20;
+  if (hints?.expectsLongHydration && openStoreCount < 8) return 16 << 20;
   return openStoreCount < 16 ? 4 << 20 : 1 << 20;
 }
 

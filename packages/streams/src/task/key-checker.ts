@@ -45,7 +45,7 @@ export class KeyChecker implements KeyCheck {
     if (rules.length === 0) {
       throw wrongPartition(group, record, "no default partitioner chooses that partition");
     }
-    if (this.conventions.claim({ subject, key: hashOf(key), value: partition, rules })) return;
+    if (this.conventions.propose({ subject, key: hashOf(key), value: partition, rules })) return;
     throw wrongPartition(group, record, "earlier records place its key in another partition");
   }
 
@@ -59,8 +59,8 @@ export class KeyChecker implements KeyCheck {
     if (this.conventions.ruleOf(subject) === String(value)) return;
     const sortedBytes = copied(serializeWith(serde, sorted));
     const hasCapacity = this.conventions.has(subject) || this.conventions.size < conventionsMax;
-    const claim = { subject, key: hashOf(sortedBytes), value, rules: [String(value)] };
-    if (hasCapacity && this.conventions.claim(claim)) return;
+    const pin = { subject, key: hashOf(sortedBytes), value, rules: [String(value)] };
+    if (hasCapacity && this.conventions.propose(pin)) return;
     // The order has no effect in a format such as Protobuf.
     const reversed = reordered(sorted, (names) => names.reverse());
     if (haveSameBytes(sortedBytes, serializeWith(serde, reversed))) return;
@@ -115,7 +115,7 @@ function shapeOf(value: unknown): string {
   return `{${properties.join()}}`;
 }
 
-/** Returns a hash of 53 bits, which keeps claims small and keys out of the metadata topic. */
+/** Returns a hash of 53 bits, which keeps pins small and keys out of the metadata topic. */
 export function hashOf(content: Bytes): number {
   const bytes = typeof content === "string" ? bufferOf(content) : content;
   return crc32(bytes) * 2 ** 21 + (fnv1a(bytes) >>> 11);

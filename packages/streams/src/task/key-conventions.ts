@@ -3,17 +3,17 @@
 // first appears. Once one rule, such as a partitioner, clearly matches most of those keys, that
 // rule applies to all other keys.
 
-import type { KeyClaim } from "../contracts/task.ts";
+import type { KeyPin } from "../contracts/task.ts";
 
 /** A rule is chosen once it explains this many more keys than any other rule. */
 const leadMin = 16;
 /** With this many keys, the best rule is chosen whatever its lead is. */
 const pinsMax = 128;
 
-/** The conventions of an app, which follow from the claims of its instances in their order. */
+/** The conventions of an app, which follow from the pins of its instances in their order. */
 export class KeyConventions {
-  /** The accepted claims that the metadata topic does not have yet. */
-  pending: KeyClaim[] = [];
+  /** The accepted pins that the metadata topic does not have yet. */
+  pending: KeyPin[] = [];
   #bySubject = new Map<number, Convention>();
 
   get size(): number {
@@ -24,42 +24,42 @@ export class KeyConventions {
     return this.#bySubject.has(subject);
   }
 
-  /** Returns the rule that applies to all keys of a subject, or null if a key needs a claim. */
+  /** Returns the rule that applies to all keys of a subject, or null if a key needs a pin. */
   ruleOf(subject: number): string | null {
     const convention = this.#bySubject.get(subject);
     return convention?.exceptions.length === 0 ? convention.rule : null;
   }
 
-  /** Returns false if the claim contradicts earlier ones. Otherwise later ones must match it. */
-  claim(claim: KeyClaim): boolean {
-    const convention = this.#bySubject.get(claim.subject) ?? new Convention();
-    this.#bySubject.set(claim.subject, convention);
-    const verdict = convention.allows(claim);
+  /** Returns false if the pin contradicts earlier ones. Otherwise later ones must match it. */
+  propose(pin: KeyPin): boolean {
+    const convention = this.#bySubject.get(pin.subject) ?? new Convention();
+    this.#bySubject.set(pin.subject, convention);
+    const verdict = convention.allows(pin);
     if (verdict !== null) return verdict;
-    convention.pin(claim);
-    this.pending.push(claim);
+    convention.pin(pin);
+    this.pending.push(pin);
     return true;
   }
 
   /**
-   * Continues from the recorded claims of all instances. Returns false if these contradict a key
+   * Continues from the recorded pins of all instances. Returns false if these contradict a key
    * that this instance may have accepted. Its uncommitted work must then be discarded.
    */
-  adopt(recorded: readonly KeyClaim[]): boolean {
+  adopt(recorded: readonly KeyPin[]): boolean {
     const before = this.#bySubject;
     const { pending } = this;
     this.#replay(recorded);
     const isCompatible =
-      pending.every((claim) => this.claim(claim)) &&
+      pending.every((pin) => this.propose(pin)) &&
       [...before].every(([subject, old]) => this.#bySubject.get(subject)?.keepsRuleOf(old));
     if (!isCompatible) this.#replay(recorded);
     return isCompatible;
   }
 
-  #replay(recorded: readonly KeyClaim[]): void {
+  #replay(recorded: readonly KeyPin[]): void {
     this.#bySubject = new Map();
     this.pending = [];
-    for (const claim of recorded) this.claim(claim);
+    for (const pin of recorded) this.propose(pin);
     this.pending = [];
   }
 }
@@ -68,20 +68,20 @@ export class KeyConventions {
 class Convention {
   rule: string | null = null;
   /** The pinned keys that the rule does not explain. */
-  exceptions: readonly KeyClaim[] = [];
-  readonly #pins = new Map<number, KeyClaim>();
+  exceptions: readonly KeyPin[] = [];
+  readonly #pins = new Map<number, KeyPin>();
   readonly #votes = new Map<string, number>();
 
   /** Returns null if nothing has been decided for the key. */
-  allows({ key, value, rules }: KeyClaim): boolean | null {
+  allows({ key, value, rules }: KeyPin): boolean | null {
     const pinned = this.#pins.get(key);
     if (pinned !== undefined) return pinned.value === value;
     return this.rule === null ? null : rules.includes(this.rule);
   }
 
-  pin(claim: KeyClaim): void {
-    this.#pins.set(claim.key, claim);
-    for (const rule of claim.rules) this.#votes.set(rule, (this.#votes.get(rule) ?? 0) + 1);
+  pin(pin: KeyPin): void {
+    this.#pins.set(pin.key, pin);
+    for (const rule of pin.rules) this.#votes.set(rule, (this.#votes.get(rule) ?? 0) + 1);
     const [best, second] = [...this.#votes].sort((a, b) => b[1] - a[1]);
     const [rule, votes] = best as [string, number];
     if (votes - (second?.[1] ?? 0) < leadMin && this.#pins.size < pinsMax) return;
@@ -92,6 +92,6 @@ class Convention {
   /** Whether this allows every key that `old` has allowed because of its rule. */
   keepsRuleOf(old: Convention): boolean {
     if (old.rule === null) return true;
-    return this.rule === old.rule && this.exceptions.every((claim) => old.allows(claim));
+    return this.rule === old.rule && this.exceptions.every((pin) => old.allows(pin));
   }
 }

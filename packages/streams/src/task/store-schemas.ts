@@ -5,7 +5,7 @@ const schemasKey = "!schemas";
 
 /**
  * Lists in each store the registered schemas that its values may have been written with, so that a
- * restored task can load them without reading the whole store.
+ * hydrated task can load them without reading the whole store.
  */
 export class StoreSchemas {
   readonly #options: TaskOptions;

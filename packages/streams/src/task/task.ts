@@ -27,7 +27,7 @@ import { assignStages, outputStage } from "./stages.ts";
 import { StoreSchemas } from "./store-schemas.ts";
 import { type LoadingFeed, TablesFirstFeed } from "./tables-first.ts";
 
-/** Creates a task that continues from its committed offsets and its restored stores. */
+/** Creates a task that continues from its committed offsets and its hydrated stores. */
 export function createTask(options: TaskOptions): Task {
   return new StagedTask(options);
 }
@@ -38,7 +38,7 @@ const heldBytesMax = 16 * 1024 * 1024;
 /**
  * Moves jobs through a pipeline of stages. Without `mapAsync` there is only one. Jobs never
  * overtake each other, so every stage has run all finished jobs before any unfinished one. A
- * checkpoint contains exactly the finished jobs, and a task that is restored from it repeats the
+ * checkpoint contains exactly the finished jobs, and a task that is hydrated from it repeats the
  * others with the same results.
  */
 class StagedTask implements Task {

@@ -47,8 +47,8 @@ export interface StartOptions extends ProcessingOptions {
     TransactionalProducerOptions,
     "compression" | "batchBytes" | "bufferBytes" | "transactionTimeoutMs"
   >;
-  /** Called when the restore of a store partition begins, once a second, and when it ends. */
-  readonly onRestore?: (progress: RestoreProgress) => void;
+  /** Called when the hydration of a store partition begins, once a second, and when it ends. */
+  readonly onHydration?: (progress: HydrationProgress) => void;
   /** Receives the instance's log messages. Without it, warnings are discarded. */
   readonly logger?: ClientLogger;
 }
@@ -68,14 +68,14 @@ export interface QueryListenerOptions {
   readonly timeoutMs?: number;
 }
 
-/** How far one partition of a store has been restored from its changelog. */
-export interface RestoreProgress {
+/** How far one partition of a store has been hydrated from its changelog. */
+export interface HydrationProgress {
   readonly store: string;
   readonly partition: number;
   readonly startOffset: number;
   readonly offset: number;
   readonly endOffset: number;
-  readonly restoredRecords: number;
+  readonly hydratedRecords: number;
   readonly isDone: boolean;
 }
 
@@ -97,7 +97,7 @@ export interface RecordCounts extends Readonly<Record<DropReason, number>> {
 export interface TaskStatus {
   readonly topics: readonly string[];
   readonly partition: number;
-  readonly state: "restoring" | "running";
+  readonly state: "hydrating" | "running";
 }
 
 /** A running instance of a topology. */
@@ -130,7 +130,7 @@ export interface ViewOptions {
   /** Aborts the wait for the copy to catch up. It has no effect on a view that is open. */
   readonly signal?: AbortSignal;
   /** Receives the progress of each partition while the copy catches up. */
-  readonly onRestore?: (progress: RestoreProgress) => void;
+  readonly onHydration?: (progress: HydrationProgress) => void;
   /** Receives the view's log messages. */
   readonly logger?: ClientLogger;
 }

@@ -61,7 +61,7 @@ export interface TestDriver<Tables> {
    * without input.
    */
   advanceTime(byMs: number): Promise<void>;
-  /** Discards all tasks and local stores, and restores them from the changelogs. */
+  /** Discards all tasks and local stores, and hydrates them from the changelogs. */
   crash(): Promise<void>;
   /**
    * Replaces the topology by another version of the same app, whose stores are kept, filled or

@@ -41,12 +41,12 @@ describe("metadata entries", () => {
     sourceStarts,
   } as const;
 
-  test("keep the first secret, the first manifest of a revision, and all claims and starts", () => {
+  test("keep the first secret, a revision's first manifest, all reservations and starts", () => {
     const start = initialMetadata({ app: "a", secret: "first" });
     const entries: MetadataEntry[] = [
       { kind: "header", app: "a", secret: "second" },
-      { kind: "claim", topics: [totals.topic] },
-      { kind: "claim", topics: [byUser.topic] },
+      { kind: "reserve", topics: [totals.topic] },
+      { kind: "reserve", topics: [byUser.topic] },
       manifest,
       { ...manifest, manifest: { ...recorded, parts: [] }, topicIds: { [byUser.topic]: "other" } },
       { ...manifest, revision: 2, topicIds: {}, sourceStarts: [] },
@@ -56,7 +56,7 @@ describe("metadata entries", () => {
     expect(entries.map((entry) => decodeEntry("a", encodeEntry(entry)))).toMatchObject(entries);
     expect(entries.reduce(applyEntry, start)).toEqual({
       ...start,
-      claimed: new Set([totals.topic, byUser.topic]),
+      reserved: new Set([totals.topic, byUser.topic]),
       revision: 2,
       manifest: recorded,
       topicIds: new Map([[byUser.topic, "id"]]),
@@ -71,8 +71,8 @@ describe("metadata entries", () => {
     '{"kind":"header","app":"a","secret":"s"}',
     encodeEntry({ kind: "header", app: "other", secret: "s" }),
     encodeEntry({ kind: "header", app: "a", secret: "" }),
-    encodeEntry({ kind: "claim", topics: ["orders"] }),
-    encodeEntry({ kind: "claim", topics: ["b-totals-changelog"] }),
+    encodeEntry({ kind: "reserve", topics: ["orders"] }),
+    encodeEntry({ kind: "reserve", topics: ["b-totals-changelog"] }),
     encodeEntry({ ...manifest, revision: 0.5 }),
     encodeEntry(manifest).replace("[0,7]", "[0,-7]"),
     encodeEntry(manifest).replace(totals.topic, "a-orders"),
@@ -83,14 +83,14 @@ describe("metadata entries", () => {
 
   test("forget the topic of a part that was reset", () => {
     const entries: MetadataEntry[] = [
-      { kind: "claim", topics: [byUser.topic] },
+      { kind: "reserve", topics: [byUser.topic] },
       manifest,
       { kind: "started", partitions: ["orders-0", `${byUser.topic}-10`] },
       { ...manifest, revision: 2, manifest: { ...recorded, parts: [] }, topicIds: {} },
     ];
     const start = initialMetadata({ app: "a", secret: "s" });
-    const { claimed, topicIds, started } = entries.reduce(applyEntry, start);
-    expect([...claimed, ...topicIds, ...started]).toEqual(["orders-0"]);
+    const { reserved, topicIds, started } = entries.reduce(applyEntry, start);
+    expect([...reserved, ...topicIds, ...started]).toEqual(["orders-0"]);
   });
 
   test.each([1, 3])("of format %i are refused, not skipped", (version) => {

@@ -217,7 +217,7 @@ describe.concurrent("prepareApp", () => {
     await resetApp(client, "a-b");
     await prepare(first);
 
-    // The first app now crashes after it has claimed the topic, but before it has created it.
+    // The first app now crashes after it has reserved the topic, but before it has created it.
     await resetApp(client, "a");
     await expect(prepare(first, {}, crashingAt(4))).rejects.toThrow("crashed");
     await expect(prepare(second)).rejects.toMatchObject(collision);

@@ -1,5 +1,5 @@
 // The bounds on memory that only a real instance applies: its uncommitted work, its input queues,
-// and the steps of a restore.
+// and the steps of a hydration.
 
 import { Prng, randomBelow } from "@sordini/base";
 import { Client } from "@sordini/client";
@@ -27,7 +27,7 @@ const versionWith = (...stores: string[]) =>
     return Object.fromEntries(stores.map((name) => [name, tableOf(name)]));
   });
 
-test("I139 holds if a backlog, a restore and a replay exceed an instance's buffers", async () => {
+test("I139 holds if a backlog, a hydration and a replay exceed an instance's buffers", async () => {
   const cluster = await startCluster({ brokers: 1 });
   onTestFinished(() => cluster.close());
   await using client = new Client({ bootstrap: cluster.bootstrap });
@@ -51,8 +51,8 @@ test("I139 holds if a backlog, a restore and a replay exceed an instance's buffe
       stateDir: stateDirectory(),
       commitIntervalMs: 10_000,
       queries: { timeoutMs: 300_000 },
-      onRestore({ store, restoredRecords }) {
-        if (store === "kept" && restoredRecords > 50_000) reached.add("long restore");
+      onHydration({ store, hydratedRecords }) {
+        if (store === "kept" && hydratedRecords > 50_000) reached.add("long hydration");
       },
     });
   await using first = await start("kept");
@@ -67,5 +67,5 @@ test("I139 holds if a backlog, a restore and a replay exceed an instance's buffe
     expect(entries.length).toBe(expected.size);
     expect(entries.find(({ key, value }) => expected.get(key) !== value)).toBeUndefined();
   }
-  expect([...reached].sort()).toEqual(["commit", "long restore", "queue", "replay step"]);
+  expect([...reached].sort()).toEqual(["commit", "long hydration", "queue", "replay step"]);
 });

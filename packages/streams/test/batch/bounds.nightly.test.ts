@@ -101,8 +101,8 @@ const cases: Record<string, Partial<History> & { readonly reaches: readonly Boun
 };
 
 test("each bound has a case", () => {
-  const claimed = Object.values(cases).flatMap(({ reaches }) => reaches);
-  expect(claimed.sort()).toEqual(reachedBounds);
+  const declared = Object.values(cases).flatMap(({ reaches }) => reaches);
+  expect(declared.sort()).toEqual(reachedBounds);
 });
 
 test.each(Object.entries(cases))("I139 holds if %s", async (_, { reaches, ...own }) => {

@@ -54,7 +54,7 @@ export type DiskState = (typeof diskStates)[number];
 export interface FaultPlan {
   /** Decides the positions of commits, and how long calls, scans and writes take. */
   readonly seed: number;
-  /** The share of actions that advance a commit. A whole commit takes at least three. */
+  /** The fraction of actions that advance a commit. A whole commit takes at least three. */
   readonly commitPercent: number;
   readonly scanLimit: number;
   /** The numbers of the actions at which the running task crashes. */

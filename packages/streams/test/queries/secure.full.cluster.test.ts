@@ -113,7 +113,7 @@ test("instances with minimal ACLs query each other, and others need the secret",
   await expect(queryWith("a guess")).rejects.toThrow("does not have the app's secret");
   await expect(queryWith(secret)).resolves.toBeUndefined();
 
-  // A query waits while the tasks of a stopped instance move and are restored.
+  // A query waits while the tasks of a stopped instance move and are hydrated.
   await first.close();
   expect(await countsAt(second)).toEqual(words.map(() => 10));
   const trimmed = { topic: repartition.resourceName, partition: 0, beforeOffset: 0 };

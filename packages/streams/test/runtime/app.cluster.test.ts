@@ -2,7 +2,7 @@ import { Client, json, string } from "@sordini/client";
 import { avro } from "@sordini/client/avro";
 import { startCluster, startRegistry, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type RestoreProgress, topology, tumbling } from "../../src/index.ts";
+import { type HydrationProgress, topology, tumbling } from "../../src/index.ts";
 import {
   collect,
   createTopics,
@@ -97,12 +97,12 @@ test("shares tasks with a second instance, and a restart reads only the tail", a
   await producer.send(words, { value: "w0" });
   await until(async () => (await second.tables.counts.get("w0")) === 11);
   await second.close();
-  const restores: RestoreProgress[] = [];
-  await using again = await app.start(client, { stateDir, onRestore: (p) => restores.push(p) });
+  const hydrations: HydrationProgress[] = [];
+  await using again = await app.start(client, { stateDir, onHydration: (p) => hydrations.push(p) });
   await until(() => runningTasks(again) === 4);
   expect(await again.tables.counts.get("w0")).toBe(11);
-  const done = restores.filter(({ isDone }) => isDone);
-  expect(done.reduce((sum, { restoredRecords }) => sum + restoredRecords, 0)).toBe(1);
+  const done = hydrations.filter(({ isDone }) => isDone);
+  expect(done.reduce((sum, { hydratedRecords }) => sum + hydratedRecords, 0)).toBe(1);
   expect(await readAtLeast(client, counts, 101)).toHaveLength(101);
 });
 

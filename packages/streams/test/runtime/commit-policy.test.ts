@@ -16,7 +16,7 @@ test("commits at once when all input is processed or the buffer is full", () => 
   expect(policy.dueAtMs({ ...work, bytes: uncommittedBytesMax, isCaughtUp: false })).toBe(1_000);
 });
 
-test("a steady trickle costs two commits per interval, and a pause restores early commits", () => {
+test("a steady trickle costs two commits per interval, and a pause re-enables early ones", () => {
   const policy = new CommitPolicy(100);
   let commits = 0;
   for (let nowMs = 0, sinceMs = 0; nowMs < 10_000; nowMs++) {

@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs";
 import { Client, string } from "@sordini/client";
 import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type RestoreProgress, topology, tumbling } from "../../src/index.ts";
+import { type HydrationProgress, topology, tumbling } from "../../src/index.ts";
 import { createTopics, readAtLeast, runningTasks, stateDirectory, until } from "./support.ts";
 
 let cluster: TestCluster;
@@ -133,16 +133,16 @@ test("queries and views never show a store that is behind, even after a group re
 
   const opened = Promise.withResolvers<void>();
   gate = opened.promise;
-  const progress: RestoreProgress[] = [];
-  const onRestore = (each: RestoreProgress) => void progress.push(each);
-  await using third = await counting.start(client, { ...options(), onRestore });
+  const progress: HydrationProgress[] = [];
+  const onHydration = (each: HydrationProgress) => void progress.push(each);
+  await using third = await counting.start(client, { ...options(), onHydration });
   await until(() => progress.at(-1)?.endOffset === 12);
-  expect(third.tasks).toMatchObject([{ state: "restoring" }]);
+  expect(third.tasks).toMatchObject([{ state: "hydrating" }]);
   const [queried, opening] = [countsOf(third.tables.counts), counting.view(client, "counts")];
   opened.resolve();
   await using later = await opening;
   expect([...(await queried), ...(await countsOf(later))]).toEqual(Array(8).fill(3));
-  expect(progress.at(-1)).toMatchObject({ startOffset: 4, restoredRecords: 8, isDone: true });
+  expect(progress.at(-1)).toMatchObject({ startOffset: 4, hydratedRecords: 8, isDone: true });
   await reaches(view, 3);
 });
 

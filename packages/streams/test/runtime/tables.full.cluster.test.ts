@@ -40,7 +40,7 @@ test.each<[string, Serde<unknown>, Serde<unknown>]>([
   ["protobuf", proto(""), proto("int32 discount = 2;")],
   ["json", jsonSchema(row), jsonSchema(row.extend({ discount: z.int().default(0) }))],
 ])(
-  "I135: restored %s rows gain a field, and lose it in a rollback",
+  "I135: hydrated %s rows gain a field, and lose it in a rollback",
   async (name, before, after) => {
     const [orders, out] = [text(`${name}-orders`), text(`${name}-out`)];
     const customers = (value: Serde<unknown>) => ({ name, key: string, value });

@@ -1,12 +1,12 @@
 import { expect, test, vi } from "vitest";
 import type { StoreProvider } from "../../src/contracts/store.ts";
 import { MemoryStoreProvider } from "../../src/memory/memory-provider.ts";
-import { CopyWriter } from "../../src/restore/copy-writer.ts";
+import { CopyWriter } from "../../src/hydration/copy-writer.ts";
 
 test.each([
   { endOffset: 1_000, hints: [undefined] },
-  { endOffset: 1_000_000, hints: [undefined, { expectsLongRestore: true }] },
-])("a new copy is opened again only for a long restore ($endOffset)", async (expected) => {
+  { endOffset: 1_000_000, hints: [undefined, { expectsLongHydration: true }] },
+])("a new copy is opened again only for a long hydration ($endOffset)", async (expected) => {
   const stores: StoreProvider = new MemoryStoreProvider("instance");
   const open = vi.spyOn(stores, "open");
   const writer = new CopyWriter(stores, { store: "totals", partition: 0 });

@@ -202,8 +202,8 @@ describe("a corrupt store", () => {
   test("is replaced if it was written without checksums", async () => {
     const { stateDir, path } = await createStore();
     const database = new Level<Buffer>(path, { keyEncoding: "buffer" });
-    const [lastMarker] = await database.keys({ reverse: true, limit: 1 }).all();
-    await database.put(lastMarker as Buffer, JSON.stringify(stampAt(100)));
+    const [lastStampKey] = await database.keys({ reverse: true, limit: 1 }).all();
+    await database.put(lastStampKey as Buffer, JSON.stringify(stampAt(100)));
     await database.close();
     await expectRebuilt(stateDir, "does not match its checksum");
   });

@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import type { KeyClaim } from "../../src/contracts/task.ts";
+import type { KeyPin } from "../../src/contracts/task.ts";
 import { KeyConventions } from "../../src/task/key-conventions.ts";
 
 /** One rule puts every key into partition 0, and the other one into partition 1. */
-const claimOf = (key: number, value: number): KeyClaim => {
+const pinOf = (key: number, value: number): KeyPin => {
   return { subject: 1, key, value, rules: [`rule ${value}`] };
 };
 
@@ -18,22 +18,22 @@ const batch = fc.record({
 
 test("instances never commit one key in two partitions", () => {
   const property = fc.property(fc.array(batch, { maxLength: 30, size: "max" }), (batches) => {
-    const log: KeyClaim[] = [];
+    const log: KeyPin[] = [];
     const committed = new Map<number, number>();
     const instances = Array.from({ length: 3 }, () => {
-      return { conventions: new KeyConventions(), accepted: [] as KeyClaim[] };
+      return { conventions: new KeyConventions(), accepted: [] as KeyPin[] };
     });
     for (const { instance, first, length, value, commits } of batches) {
       const { conventions, accepted } = instances[instance]!;
-      const claims = Array.from({ length }, (_, index) => claimOf(first + index, value));
-      accepted.push(...claims.filter((claim) => conventions.claim(claim)));
+      const pins = Array.from({ length }, (_, index) => pinOf(first + index, value));
+      accepted.push(...pins.filter((pin) => conventions.propose(pin)));
       if (!commits) continue;
       log.push(...conventions.pending);
       if (conventions.pending.length > 0 && !conventions.adopt(log)) accepted.length = 0;
       expect(conventions.pending).toEqual([]);
-      for (const claim of accepted.splice(0)) {
-        if ((committed.get(claim.key) ?? claim.value) !== claim.value) return false;
-        committed.set(claim.key, claim.value);
+      for (const pin of accepted.splice(0)) {
+        if ((committed.get(pin.key) ?? pin.value) !== pin.value) return false;
+        committed.set(pin.key, pin.value);
       }
     }
     return true;
@@ -41,8 +41,8 @@ test("instances never commit one key in two partitions", () => {
   fc.assert(property, { numRuns: 300 });
 });
 
-test("the number of claims is bounded even if no rule takes the lead", () => {
+test("the number of pins is bounded even if no rule takes the lead", () => {
   const conventions = new KeyConventions();
-  for (let key = 0; key < 1_000; key++) conventions.claim(claimOf(key, key % 2));
+  for (let key = 0; key < 1_000; key++) conventions.propose(pinOf(key, key % 2));
   expect(conventions.pending).toHaveLength(128);
 });

@@ -31,7 +31,7 @@ export const describeConfigs = api({
         synonyms: array({ name: string(), value: string({ nullable: true }), source: int8() }),
         configType: int8({ since: 3 }),
         documentation: string({ since: 3, nullable: true }),
-        /** The value that a reset would restore. */
+        /** The value that a reset would revert to. */
         overriddenValue: privateField(1, string({ nullable: true })),
       }),
     }),

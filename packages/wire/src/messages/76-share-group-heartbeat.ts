@@ -12,7 +12,7 @@ export const shareGroupHeartbeat = api({
     memberEpoch: int32(),
     rackId: string({ nullable: true, default: null }),
     subscribedTopicNames: array(string, { nullable: true, default: null }),
-    /** Asks for all partitions of the topics, instead of a share of them. */
+    /** Asks for all partitions of the topics, instead of a portion of them. */
     wantsAllPartitions: privateField(0, bool()),
   },
   response: {

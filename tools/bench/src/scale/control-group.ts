@@ -23,7 +23,7 @@ type Controller = "cpu" | "memory";
 const MOUNT = "/sys/fs/cgroup";
 /** With the default of 100 ms, a process with a tenth of a core would stand still for 90 ms. */
 const PERIOD_MICROS = 20_000;
-/** This multiple of the default weight lets a group get its share even beside a busy client. */
+/** This multiple of the default weight lets a group get its portion even beside a busy client. */
 const WEIGHT = 50;
 const REMOVAL_WAIT_MS = 5000;
 /** These files exist only if the kernel accounts for swap. */

@@ -150,7 +150,7 @@ const entryBytes = 1_000;
 /** The input, the changelog, the output and the store each hold all of the state. */
 const diskBytesPerEntry = 5 * entryBytes;
 
-/** Builds 2 GB of state, restarts the instance with it, and then restores it from the changelog. */
+/** Builds 2 GB of state, restarts the instance with it, and then hydrates it from the changelog. */
 export async function measureState({ client, directory, scale }: Setup): Promise<Result[]> {
   const keyCount = Math.ceil(2_000_000 * scale);
   await checkFreeSpace(directory, keyCount * diskBytesPerEntry);
@@ -180,14 +180,18 @@ export async function measureState({ client, directory, scale }: Setup): Promise
       unit: "MB",
     });
     await rm(app.stateDirOf("a"), { recursive: true });
-    const restoreMs = await timeUntilRunning(app, async () => {
+    const hydrationMs = await timeUntilRunning(app, async () => {
       pid = app.start("a");
     });
     details.push(
-      { what: "start with an empty directory", measured: restoreMs / 1000, unit: "s" },
+      { what: "start with an empty directory", measured: hydrationMs / 1000, unit: "s" },
       { what: "its CPU time", measured: cpuSecondsOf(pid), unit: "s" },
-      { what: "restore rate", measured: (keyCount * entryBytes) / 1000 / restoreMs, unit: "MB/s" },
-      ...memoryOf(pid, "after the restore"),
+      {
+        what: "hydration rate",
+        measured: (keyCount * entryBytes) / 1000 / hydrationMs,
+        unit: "MB/s",
+      },
+      ...memoryOf(pid, "after the hydration"),
     );
   });
   await app.caughtUp();

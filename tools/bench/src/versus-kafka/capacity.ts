@@ -4,7 +4,7 @@
 import { markdownTable } from "@sordini/sim/markdown-table";
 import { type Metrics, type Results, summarize } from "./results.ts";
 
-/** The share of its cores that a machine should use at most, which leaves time for bursts. */
+/** The fraction of its cores that a machine should use at most, which leaves time for bursts. */
 const utilization = 0.7;
 const replicationFactor = 3;
 
@@ -16,7 +16,7 @@ export interface Cost {
   /** The rate that one fully busy core handles, in `unit`. */
   readonly perCore: number;
   readonly unit: "MB/s" | "requests/s";
-  readonly mainThreadShare: number;
+  readonly mainThreadFraction: number;
 }
 
 /** Returns the costs of Sordini's default mode. Throws if the model lacks one that it needs. */
@@ -28,15 +28,15 @@ export function costsOf(results: Results) {
   };
   const perGb = (workload: string, label: string): Cost => {
     const seconds = medianOf(workload, "cpuSPerGb");
-    const mainThreadShare = medianOf(workload, "mainThreadShare");
+    const mainThreadFraction = medianOf(workload, "mainThreadFraction");
     const measured = `${rough(seconds)} s per GB`;
-    return { label, measured, perCore: 1000 / seconds, unit: "MB/s", mainThreadShare };
+    return { label, measured, perCore: 1000 / seconds, unit: "MB/s", mainThreadFraction };
   };
   const perRequest = (workload: string, label: string): Cost => {
     const microseconds = medianOf(workload, "cpuUsPerRequest");
-    const mainThreadShare = medianOf(workload, "mainThreadShare");
+    const mainThreadFraction = medianOf(workload, "mainThreadFraction");
     const measured = `${rough(microseconds)} µs per request`;
-    return { label, measured, perCore: 1e6 / microseconds, unit: "requests/s", mainThreadShare };
+    return { label, measured, perCore: 1e6 / microseconds, unit: "requests/s", mainThreadFraction };
   };
   // The model does not use the costs of compression and TLS, so they are listed only if measured.
   const optional = (workload: string, label: string): Readonly<Record<string, Cost>> => {
@@ -74,8 +74,8 @@ export function machinesFor(neededCores: number, { cores }: Machines): number {
 
 /** Returns how many brokers can keep a machine's cores busy, given that each has one event loop. */
 export function brokersFor({ cores }: Machines, costs: Costs): number {
-  const share = Math.max(costs.large.mainThreadShare, costs.shared.mainThreadShare);
-  return Math.ceil(cores * share);
+  const fraction = Math.max(costs.large.mainThreadFraction, costs.shared.mainThreadFraction);
+  return Math.ceil(cores * fraction);
 }
 
 /** Returns a table of the measured costs. */
@@ -125,8 +125,8 @@ It sends ${rough(sentMbPerS)} MB/s, or ${rough((sentMbPerS * 8) / 1000)} Gbit/s.
  * leader does at least a third of the work of the three replicas, and at most all of it.
  */
 export function describePartitionLimit({ large, shared }: Costs): string {
-  const rangeOf = ({ perCore, mainThreadShare, unit }: Cost): string => {
-    const low = perCore / mainThreadShare;
+  const rangeOf = ({ perCore, mainThreadFraction, unit }: Cost): string => {
+    const low = perCore / mainThreadFraction;
     return `${rough(low)} to ${rough(low * replicationFactor)} ${unit}`;
   };
   return (

@@ -14,7 +14,7 @@ const resultsFile = "tools/bench/results/kafka.json";
 
 /**
  * Returns the correct content of each file that shows benchmark results, by its path from the
- * repository's `root`. Throws if the results are incomplete or a document lacks its markers.
+ * repository's `root`. Throws if the results are incomplete or a document lacks its delimiters.
  * Results that `checkPublishable` refuses give no chart, and the pages show the reasons instead.
  */
 export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
@@ -47,7 +47,7 @@ export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
   return new Map([...pages, ["docs/images/versus-kafka.svg", chartOf(results)]]);
 }
 
-/** Replaces the text between each section's markers. Throws if a section has no markers. */
+/** Replaces the text between each section's delimiters. Throws if a section has no delimiters. */
 export function replaceSections(
   { path, text }: { readonly path: string; readonly text: string },
   sections: Readonly<Record<string, string>>,

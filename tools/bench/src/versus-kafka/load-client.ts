@@ -174,10 +174,10 @@ async function runClient(
 }
 
 /**
- * The minimum share of the backlog that must be read from disk. The rest may come from a broker's
- * own cache of its latest batches.
+ * The minimum fraction of the backlog that must be read from disk. The rest may come from a
+ * broker's own cache of its latest batches.
  */
-const diskReadShareMin = 0.8;
+const diskReadFractionMin = 0.8;
 
 /** Derives rates and costs. Throws if `catch-up` did not read its backlog from the disk. */
 export function metricsOf(load: Load, report: ClientReport): Metrics {
@@ -201,14 +201,14 @@ export function metricsOf(load: Load, report: ClientReport): Metrics {
     ...(p50Ms === undefined || p99Ms === undefined ? {} : { p50Ms, p99Ms }),
     cpuSPerGb: brokerCpuSeconds / (bytes / 1e9),
     cpuUsPerRequest: (brokerCpuSeconds * 1e6) / report.requests,
-    mainThreadShare: brokerCpuSeconds > 0 ? report.mainThreadCpuSeconds / brokerCpuSeconds : 0,
+    mainThreadFraction: brokerCpuSeconds > 0 ? report.mainThreadCpuSeconds / brokerCpuSeconds : 0,
     ...cores,
   };
   if (load.mode !== "catch-up") return metrics;
-  const diskReadShare = report.diskReadBytes / bytes;
-  if (diskReadShare >= diskReadShareMin) return { ...metrics, diskReadShare };
+  const diskReadFraction = report.diskReadBytes / bytes;
+  if (diskReadFraction >= diskReadFractionMin) return { ...metrics, diskReadFraction };
   throw new Error(
-    `The brokers read only ${Math.round(diskReadShare * 100)} % of the backlog from the disk. ` +
+    `The brokers read only ${Math.round(diskReadFraction * 100)} % of the backlog from the disk. ` +
       `Raise --scale, or set TMPDIR to a directory on a disk instead of ${tmpdir()}.`,
   );
 }

@@ -17,8 +17,8 @@ export interface Metrics {
   /** The CPU time of all three brokers, for each GB and for each request of the client. */
   readonly cpuSPerGb?: number;
   readonly cpuUsPerRequest?: number;
-  /** The share of the brokers' CPU time that their main threads used, from 0 to 1. */
-  readonly mainThreadShare?: number;
+  /** The fraction of the brokers' CPU time that their main threads used, from 0 to 1. */
+  readonly mainThreadFraction?: number;
   /** A shape's rate and the brokers' CPU time, in its own unit. Its MB include batch headers. */
   readonly unitsPerS?: number;
   readonly cpuUsPerUnit?: number;
@@ -32,7 +32,7 @@ export interface Metrics {
    */
   readonly otherCores?: number;
   /** In `catch-up`, the bytes that the brokers read from the disk for each byte of the values. */
-  readonly diskReadShare?: number;
+  readonly diskReadFraction?: number;
   /** The figures of the workload `partitions`, which many-partitions.ts defines. */
   readonly creationS?: number;
   readonly idleMb?: number;

@@ -12,7 +12,7 @@ import { loads } from "../../src/versus-kafka/workloads.ts";
 import { resultsOf, runsOf } from "./fixtures.ts";
 
 describe("the capacity model", () => {
-  const metrics = { cpuSPerGb: 10, cpuUsPerRequest: 200, mainThreadShare: 0.5 };
+  const metrics = { cpuSPerGb: 10, cpuUsPerRequest: 200, mainThreadFraction: 0.5 };
   const costs = costsOf(resultsOf(...loads.map(({ name }) => runsOf(name, "sordini", metrics))));
 
   test("the throughput of a core is the inverse of a cost", () => {
@@ -24,7 +24,7 @@ describe("the capacity model", () => {
     expect([0.1, 14, 14.1].map((needed) => machinesFor(needed, { cores: 10 }))).toEqual([3, 3, 4]);
   });
 
-  test("the number of brokers depends on the main thread's share of the CPU time", () => {
+  test("the number of brokers depends on the main thread's fraction of the CPU time", () => {
     expect(brokersFor({ cores: 8 }, costs)).toBe(4);
     expect(describePartitionLimit(costs)).toContain("200 to 600 MB/s");
   });
@@ -48,7 +48,7 @@ describe("the capacity model", () => {
   });
 });
 
-test("only the text between a section's markers is replaced", () => {
+test("only the text between a section's delimiters is replaced", () => {
   const pageWith = (content: string): string =>
     `Before\n<!-- npm run gen: a -->\n\n${content}\n\n<!-- end of a -->\nAfter`;
   const page = { path: "page.md", text: pageWith("old") };

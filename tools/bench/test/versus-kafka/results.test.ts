@@ -74,11 +74,11 @@ describe("the client's report", () => {
       mbPerS: 500,
       cpuSPerGb: 2.5,
       cpuUsPerRequest: 2500,
-      mainThreadShare: 0.8,
+      mainThreadFraction: 0.8,
       brokerCores: 1.25,
       clientCores: 0.25,
       otherCores: 0.25,
-      diskReadShare: 1,
+      diskReadFraction: 1,
     });
   });
 

@@ -19,7 +19,7 @@ export interface AttackResult extends Usage {
   readonly name: string;
   readonly ticks: TickStats | null;
   /** The attacker's CPU use as a fraction of one core. It shares the machine with the node. */
-  readonly attackerCpuShare: number;
+  readonly attackerCpuFraction: number;
   readonly outcome: string;
   readonly before: P99;
   readonly during: P99;
@@ -201,10 +201,10 @@ async function runAttacker(name: string, target: Target): Promise<AttackerResult
     ({ stdout }) => stdout,
     (error: Error) => `the attacker exited: ${error.message.split("\n").at(-2) ?? ""}`,
   );
-  return { outcome, attackerCpuShare: watch.stop().cpuShare };
+  return { outcome, attackerCpuFraction: watch.stop().cpuFraction };
 }
 
-type AttackerResult = Pick<AttackResult, "outcome" | "attackerCpuShare">;
+type AttackerResult = Pick<AttackResult, "outcome" | "attackerCpuFraction">;
 
 function logged(cluster: Cluster, attacked: NodeProcess) {
   const count = (...texts: string[]): number =>

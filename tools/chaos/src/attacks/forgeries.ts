@@ -55,7 +55,8 @@ export const garbageRaft: Attack = {
 
 export const forgedHello: Attack = {
   name: "forged-hello",
-  description: "a fake follower on the client port claims a higher broker epoch and a complete log",
+  description:
+    "a fake follower on the client port declares a higher broker epoch and a complete log",
   run: async (target) => {
     const statuses: (string | null)[] = [];
     for (const followerId of [1, 2, 3].filter((nodeId) => nodeId !== target.nodeId)) {
@@ -63,8 +64,8 @@ export const forgedHello: Attack = {
       const call = connection?.call(methods.replicate);
       if (connection === undefined || call === undefined) continue;
       const { clusterId, nodeId } = target;
-      const claims = [integer(2, followerId), integer(3, 2 ** 40), integer(4, nodeId)];
-      const hello = field(1, Buffer.concat([field(1, clusterId), ...claims]));
+      const declarations = [integer(2, followerId), integer(3, 2 ** 40), integer(4, nodeId)];
+      const hello = field(1, Buffer.concat([field(1, clusterId), ...declarations]));
       const positions = target.partitions.map((partition) => {
         const topicPartition = [field(1, target.topicId), integer(2, partition), integer(3, 0)];
         const ends = [integer(4, 1), integer(5, 2 ** 40), integer(6, 2 ** 40), integer(7, 0)];

@@ -6,7 +6,7 @@ import type { NodeProcess } from "@sordini/testing";
 export interface Usage {
   readonly rssMiBMax: number;
   /** The average CPU use as a fraction of one core. */
-  readonly cpuShare: number;
+  readonly cpuFraction: number;
 }
 
 const sampleMs = 50;
@@ -35,7 +35,7 @@ export class NodeWatch {
     this.#sample();
     const seconds = (performance.now() - this.#startMs) / 1000;
     const used = (this.#lastTicks - this.#startTicks) / ticksPerSecond;
-    return { rssMiBMax: Math.round(this.#rssBytesMax / 2 ** 20), cpuShare: used / seconds };
+    return { rssMiBMax: Math.round(this.#rssBytesMax / 2 ** 20), cpuFraction: used / seconds };
   }
 
   #sample(): void {

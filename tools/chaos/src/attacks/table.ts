@@ -47,7 +47,7 @@ export function describeRow(result: AttackResult): string {
   const cells = [
     result.name,
     `${result.rssMiBMax} MiB`,
-    `${percent(result.cpuShare)}, ${percent(result.attackerCpuShare)}`,
+    `${percent(result.cpuFraction)}, ${percent(result.attackerCpuFraction)}`,
     ticks === null ? "unknown" : `${ticks.p99Ms}, ${ticks.msMax}, ${ticks.cpuMsMax} ms`,
     `${before.producerMs}, ${during.producerMs} ms`,
     `${before.consumerMs}, ${during.consumerMs} ms`,
@@ -65,6 +65,6 @@ function verdictOf(result: AttackResult): string {
   return floodsLog(result) ? "log flood" : "ok";
 }
 
-function percent(share: number): string {
-  return `${Math.round(share * 100)} %`;
+function percent(fraction: number): string {
+  return `${Math.round(fraction * 100)} %`;
 }

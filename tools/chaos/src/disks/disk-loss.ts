@@ -55,7 +55,7 @@ async function takeSnapshot(node: Machine): Promise<string> {
   return snapshot;
 }
 
-/** Inverts the middle of each segment, and of each journal file that could restore it. */
+/** Inverts the middle of each segment, and of each journal file that could recover it. */
 function corruptSegments(directory: string): string {
   const journals = filesIn(directory, /journal/);
   const paths = [...segmentsIn(directory), ...journals];

@@ -21,7 +21,7 @@ const copyAttemptsMax = 5;
 const fillerName = "filler";
 const markText = "written just before the power was lost";
 
-/** What a power loss did to the two marker files that were written just before it. */
+/** What a power loss did to the two probe files that were written just before it. */
 export interface PowerLoss {
   /** True if the unsynced file lost its content, which proves that the page cache was dropped. */
   readonly lostUnsynced: boolean;
@@ -71,7 +71,7 @@ export class LoopDisk {
     await rm(join(this.mountPoint, fillerName), { force: true });
   }
 
-  /** Writes one synced and one unsynced marker file. Call it just before killing the node. */
+  /** Writes one synced and one unsynced probe file. Call it just before killing the node. */
   async mark(): Promise<void> {
     const { synced: syncedPath, unsynced } = this.#marks;
     const synced = await open(syncedPath, "w");
@@ -106,7 +106,7 @@ export class LoopDisk {
     return loss;
   }
 
-  /** The marker paths differ for each power loss, so that an old marker is never misread. */
+  /** The probe paths differ for each power loss, so that an old marker is never misread. */
   get #marks(): { readonly synced: string; readonly unsynced: string } {
     const path = (name: string): string => join(this.mountPoint, `${name}.${this.#generation}`);
     return { synced: path("synced"), unsynced: path("unsynced") };

@@ -47,8 +47,8 @@ export class Group implements AsyncDisposable {
 
   /** The current assignment, formatted for display. */
   get assignment(): string {
-    const shareOf = (name: string) => this.#owners.partitionsOf(name).join(",") || "none";
-    return this.running.map(({ name }) => `${name}: ${shareOf(name)}`).join("    ");
+    const portionOf = (name: string) => this.#owners.partitionsOf(name).join(",") || "none";
+    return this.running.map(({ name }) => `${name}: ${portionOf(name)}`).join("    ");
   }
 
   /** From now on, inspects the cluster with `client`, and starts members with `credentials`. */
@@ -144,9 +144,11 @@ export class Group implements AsyncDisposable {
 
   #isBalanced(): boolean {
     const { partitions } = this.#options;
-    const shares = this.running.map(({ name }) => this.#owners.partitionsOf(name));
-    const isEven = shares.every(({ length }) => Math.abs(length - partitions / shares.length) < 1);
-    const owned = shares.flat();
+    const portions = this.running.map(({ name }) => this.#owners.partitionsOf(name));
+    const isEven = portions.every(
+      ({ length }) => Math.abs(length - partitions / portions.length) < 1,
+    );
+    const owned = portions.flat();
     return isEven && owned.length === partitions && new Set(owned).size === partitions;
   }
 

@@ -26,8 +26,8 @@ export const groupSettings = {
 
 /**
  * Runs a consumer group under load while injecting faults into its members, its coordinator and
- * other brokers. Each lineup of clients gets an equal share of the time. Throws if the cluster does
- * not start.
+ * other brokers. Each lineup of clients gets an equal portion of the time. Throws if the cluster
+ * does not start.
  */
 export function runGroups(options: GroupsOptions, view: LiveView): Promise<GroupsReport> {
   checkInstalled(options.lineups.flat());

@@ -40,7 +40,7 @@ export class Network {
     return link;
   }
 
-  /** Restores normal conditions on all links. */
+  /** Returns to normal conditions on all links. */
   heal(): void {
     for (const link of this.#links.values()) link.set({});
   }

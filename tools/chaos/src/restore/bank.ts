@@ -17,7 +17,7 @@ export const bankTopics = [
 
 const customerCount = 8;
 const initialBalance = 1_000_000;
-const abortedShare = 0.2;
+const abortedFraction = 0.2;
 
 /** The accounts of one customer, as the committed transfers have left them. */
 export interface Customer {
@@ -68,7 +68,7 @@ export async function transferUntil(client: Client, customer: Customer, signal: 
       // A failed send makes the commit fail.
       await Promise.allSettled([tx.send(topic, { key, value: String(value) })]);
     }
-    if (Math.random() < abortedShare) await tx.abort();
+    if (Math.random() < abortedFraction) await tx.abort();
     else if (await commit(tx)) {
       Object.assign(customer, balances, { transferCount: customer.transferCount + 1 });
     }

@@ -44,6 +44,6 @@ export async function measureLatency(seaweed: Seaweed): Promise<void> {
 
 function describe(latenciesMs: readonly number[]): string {
   return Object.entries({ median: 0.5, p99: 0.99, maximum: 1 })
-    .map(([name, share]) => `${name} ${percentile(latenciesMs, share)} ms`)
+    .map(([name, fraction]) => `${name} ${percentile(latenciesMs, fraction)} ms`)
     .join(", ");
 }

@@ -5,14 +5,14 @@ import type { TopicDescription } from "@sordini/client";
 import type { NodeProcess } from "@sordini/testing";
 
 /** What one broker holds, over all topics including the internal ones. */
-export interface BrokerShare {
+export interface BrokerPortion {
   readonly nodeId: number;
   readonly partitions: number;
   readonly leaders: number;
 }
 
 /** Checks that no broker has two replicas, or two leaders, more than another. */
-export function checkEven(brokers: readonly BrokerShare[]): string[] {
+export function checkEven(brokers: readonly BrokerPortion[]): string[] {
   const countsByName = {
     replicas: brokers.map(({ partitions }) => partitions),
     leaders: brokers.map(({ leaders }) => leaders),

@@ -6,7 +6,7 @@ import type { RunContext } from "../load-run.ts";
 import type { Workload } from "../timed/workload.ts";
 import { until } from "../waiting.ts";
 import { isPartlyCopied } from "./ballast.ts";
-import { type BrokerShare, checkDisk, checkEven } from "./checks.ts";
+import { type BrokerPortion, checkDisk, checkEven } from "./checks.ts";
 
 export interface ScalerParts extends RunContext {
   readonly group: Group;
@@ -19,7 +19,7 @@ export interface Resize {
   readonly durationMs: number;
   readonly kill: MoveKill;
   /** The brokers afterwards. */
-  readonly brokers: readonly BrokerShare[];
+  readonly brokers: readonly BrokerPortion[];
 }
 
 /** A kill, with the move that was running both before and after it. */
@@ -104,7 +104,7 @@ export class Scaler {
     const startedMs = clock.now();
     const kill = await change();
     await this.untilHealthy();
-    let brokers: readonly BrokerShare[] = [];
+    let brokers: readonly BrokerPortion[] = [];
     await this.#untilPasses("replicas and leaders are even", async () => {
       ({ brokers } = await this.#admin.describeCluster());
       return checkEven(brokers);

@@ -150,7 +150,7 @@ async function killBoth(demo: Demo): Promise<void> {
     return `${victim.name} (pid ${victim.pid})`;
   });
   await app.untilBalanced();
-  view.log("  The other instances restored its open hours from the changelog:");
+  view.log("  The other instances hydrated its open hours from the changelog:");
   await logAssignments(demo);
   await killAfter(demo, killsAfter.broker, async () => {
     const [first] = await new ClusterView(client.admin(), flightsTopic.name).partitions();

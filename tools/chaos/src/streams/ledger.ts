@@ -106,7 +106,7 @@ export class Ledger {
 }
 
 /**
- * Returns how each update differs from the previous one of its account. A total that was restored
+ * Returns how each update differs from the previous one of its account. A total that was hydrated
  * wrongly thus shows in the next update, although the order of an account's payments is not known.
  */
 export function* updatesIn(output: Iterable<OutputRecord<Total>>): Generator<Result> {

@@ -54,7 +54,7 @@ export class StreamsNemesis implements AsyncDisposable {
     while (counts.instanceKills + counts.brokerKills < kills) {
       const round = this.#faults();
       while (round.length > 0) {
-        // This pause is short, so that some faults hit a rebalance or a restore.
+        // This pause is short, so that some faults hit a rebalance or a hydration.
         await sleep(chance.between(0, calmMsMax));
         const startedMs = clock.now();
         const description = await round.splice(chance.between(0, round.length - 1), 1)[0]?.();

@@ -39,7 +39,7 @@ export async function measure(product: Product, scenario: Scenario): Promise<Mea
   const writeError = await errorMessageOf(() => untilWritten(probe, 20));
   const timesMs = [...probe.acknowledged.values()].filter((atMs) => atMs > startMs);
   const secondsWithoutWrites = secondsInGaps([startMs, ...timesMs, performance.now()]);
-  const leaderError = await errorMessageOf(() => restoreLeader(context));
+  const leaderError = await errorMessageOf(() => moveLeaderBack(context));
   let lost: number | null = null;
   let readError: string | null = null;
   for (let attempt = 0; attempt < 20; attempt++) {
@@ -87,7 +87,7 @@ async function prepare(
   await probe.start(ordered.map(({ nodeId }) => nodeId));
   await untilWritten(probe, recordsBeforeFault);
   const context = { leader, follower, controller, probe, system, network };
-  await restoreLeader(context);
+  await moveLeaderBack(context);
   return context;
 }
 
@@ -99,7 +99,7 @@ function untilWritten({ acknowledged }: Probe, count: number): Promise<void> {
 }
 
 /** Makes the first leader lead again if it runs, so that its copy is the one that is read. */
-async function restoreLeader({ probe, leader, follower }: ScenarioContext): Promise<void> {
+async function moveLeaderBack({ probe, leader, follower }: ScenarioContext): Promise<void> {
   if (leader.pid === undefined) return;
   await until({ what: "the first leader leads a full ISR", maxMs }, async () => {
     const { leaderId, isrNodes } = probe.partition;

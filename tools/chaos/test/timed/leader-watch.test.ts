@@ -19,7 +19,7 @@ function fakeCluster() {
   return { state, watch };
 }
 
-test("a calm-phase change is a failover unless it restores the preferred leader", async () => {
+test("a calm-phase change is a failover unless it reinstates the preferred leader", async () => {
   const { state, watch } = fakeCluster();
   watch.start();
   await watch.beginCalm();

@@ -220,7 +220,7 @@ function transactionOperations(options: Options): Adapter {
       // The library also uses this as the transaction timeout.
       timeout: 60_000,
     });
-    // By default the library claims producer id 0, which is fenced if the id has been used before.
+    // By default the library uses producer id 0, which is fenced if the id has been used before.
     return producer.beginTransaction({ producerId: -1n, producerEpoch: -1 });
   };
   return {

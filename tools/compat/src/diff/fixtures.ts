@@ -69,27 +69,27 @@ export async function untilServed(session: Session, name: string, count: number)
   });
 }
 
-const markers = new WeakMap<Session, { readonly topic: Topic; value: number }>();
+const probes = new WeakMap<Session, { readonly topic: Topic; value: number }>();
 
 /**
  * Waits until the broker has applied every metadata change that was acknowledged so far. It changes
- * a config of a marker topic and waits to see the new value. Kafka shows a change before it has
+ * a config of a probe topic and waits to see the new value. Kafka shows a change before it has
  * finished applying it, so only a second change proves that the first is complete.
  */
 export async function awaitMetadata(session: Session): Promise<void> {
-  const marker = markers.get(session) ?? {
+  const probe = probes.get(session) ?? {
     topic: await createTopic(session, { alias: "marker" }),
     value: 0,
   };
-  markers.set(session, marker);
+  probes.set(session, probe);
   for (let round = 0; round < 2; round++) {
-    marker.value += 1;
-    const value = String(marker.value);
+    probe.value += 1;
+    const value = String(probe.value);
     const configs = [{ name: "retention.bytes", configOperation: 0, value }];
-    const resources = [{ ...topicResource(marker.topic), configs }];
+    const resources = [{ ...topicResource(probe.topic), configs }];
     await session.send(apis.incrementalAlterConfigs, { resources, validateOnly: false });
     await session.until("the broker has applied the metadata", async () => {
-      const request = describeConfigsRequest(marker.topic, ["retention.bytes"]);
+      const request = describeConfigsRequest(probe.topic, ["retention.bytes"]);
       const { results } = await session.send(apis.describeConfigs, request);
       return results[0]?.configs[0]?.value === value;
     });

@@ -82,7 +82,7 @@ export const shareDifferences: readonly AcceptedDifference[] = [
     sordini:
       "The same, with another wording of the message. A copy also has the record's own headers " +
       "and `sordini.dead-letter.*`",
-    reason: "A redrive must be able to restore the record.",
+    reason: "A redrive must be able to recreate the record.",
     patterns: [
       "Fetch v17 | dead letter * | headers.__dlq.errors.message: Offset * -> The *",
       "Fetch v17 | dead letter *, copy true | headers.sordini.dead-letter.*: absent -> *",

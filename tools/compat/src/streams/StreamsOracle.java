@@ -174,7 +174,7 @@ public class StreamsOracle {
     return group(streams.get(node.input(0)).filter((key, value) -> value != null || !dropsNulls));
   }
 
-  /** Restores the plain key. `selectKey` would make Kafka add repartition topics downstream. */
+  /** Recovers the plain key. `selectKey` would make Kafka add repartition topics downstream. */
   @SuppressWarnings({"unchecked", "rawtypes"})
   KStream<String, String> withoutWindows(Node node, KTable<Windowed<String>, ?> table) {
     FixedKeyProcessorSupplier supplier = () -> new ContextualFixedKeyProcessor() {

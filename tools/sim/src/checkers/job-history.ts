@@ -30,7 +30,7 @@ export class JobHistory {
     this.#retried.set(id, value);
   }
 
-  /** Called before a purge, which may end these jobs, and forgets the open claims. */
+  /** Called before a purge, which may end these jobs, and forgets the open intents. */
   onPurgeStarted(values: readonly string[]): void {
     for (const value of values) this.mayEnd(value);
     this.#removedAtMs.clear();

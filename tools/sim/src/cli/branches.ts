@@ -20,8 +20,8 @@ const decidingPaths = [
 /** The files whose branches `--branches loss` counts. */
 export const decidingFiles = new RegExp(`/packages/(${decidingPaths.join("|")})`);
 
-/** A branch is rare if at most this share of the runs reach it. */
-const rareShare = 0.02;
+/** A branch is rare if at most this fraction of the runs reach it. */
+const rareFraction = 0.02;
 
 export interface Branch {
   /** The file within the repository and the line, such as `packages/raft/src/step.ts:40`. */
@@ -73,7 +73,7 @@ export class BranchTally {
       const { source, runs, starts } = this.#countsOf(url);
       const path = relative(repository, fileURLToPath(url));
       return [...starts]
-        .filter((at) => (runs[at] ?? 0) <= this.#runs * rareShare)
+        .filter((at) => (runs[at] ?? 0) <= this.#runs * rareFraction)
         .toSorted((a, b) => a - b)
         .map((at) => ({
           location: `${path}:${source.slice(0, at).split("\n").length}`,

@@ -123,7 +123,7 @@ const activities: Readonly<Record<string, string>> = {
   "Streams instances closed": "Streams instances closed",
   "Streams instances that lost unsynced state": "Streams instances hit by power loss",
   "Streams instances that lost their disk": "Streams instances hit by lost disk",
-  "changelog records restored": "changelog records restored",
+  "changelog records hydrated": "changelog records hydrated",
   "repartition topics trimmed": "repartition topics trimmed",
   "moves started": "moves started",
   "moves redirected": "moves redirected",

@@ -18,7 +18,7 @@ export class Timeline {
     if (this.#last.length >= 2 * this.#linesMax) this.#trim();
   }
 
-  /** Returns the kept lines in order, with a marker where lines were omitted. */
+  /** Returns the kept lines in order, with a note where lines were omitted. */
   lines(): readonly string[] {
     this.#trim();
     if (this.#leftOut === 0) return [...this.#landmarks, ...this.#last];

@@ -43,7 +43,7 @@ export interface Shape extends MoveShape, StoreShape {
   readonly replicaLagMs: Millis;
   readonly produceInFlightBytes: number;
   readonly network: NetworkConfig;
-  /** The share of Raft messages that are dropped on a healthy connection. */
+  /** The fraction of Raft messages that are dropped on a healthy connection. */
   readonly raftLoss: number;
   readonly pushesInFlightMax: number;
   readonly syncMs: SyncMs;
@@ -105,8 +105,8 @@ export interface Shape extends MoveShape, StoreShape {
   readonly expiresTransactionalIds: boolean;
   /** True if the transactional producers start a few epochs before the last one. */
   readonly exhaustsEpochs: boolean;
-  /** The share of the brokers' verifications and markers that arrive after their retries. */
-  readonly delayedCallShare: number;
+  /** The fraction of the brokers' verifications and markers that arrive after their retries. */
+  readonly delayedCallFraction: number;
   /** True if the brokers enforce ACLs, logins and quotas, which an administrator keeps changing. */
   readonly isSecure: boolean;
   /** The number of clients that change the schema registry. With 0 the run does not use it. */
@@ -280,7 +280,7 @@ function drawValues(chance: Chance): Omit<Shape, DrawnLast> {
     transactionTimeoutMs: chance.pick([500, 1_000, 2_000]),
     expiresTransactionalIds: chance.isHit(0.2),
     exhaustsEpochs: chance.isHit(0.25),
-    delayedCallShare: chance.pick([0, 0.03, 0.15]),
+    delayedCallFraction: chance.pick([0, 0.03, 0.15]),
     isSecure: chance.isHit(0.3),
     ...drawMoveShape(chance),
     registryWriters: chance.isHit(0.125) ? 3 : 0,

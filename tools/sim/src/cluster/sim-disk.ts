@@ -36,7 +36,7 @@ export interface SyncMs {
 
 /** How long opens, reads, writes, truncations and listings take. */
 export interface IoMs {
-  /** The share of operations that are delayed. The others complete within the current event. */
+  /** The fraction of operations that are delayed. The others complete within the current event. */
   readonly probability: number;
   readonly max: Millis;
   /** The duration of an occasional slow operation, which all others overtake. */

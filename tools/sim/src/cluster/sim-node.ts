@@ -342,7 +342,7 @@ export class SimNode implements NodeView {
           this.sessionSinceMs = isOpen ? this.#host.world.nowMs : Number.POSITIVE_INFINITY;
         },
         pushesInFlightMax: shape.pushesInFlightMax,
-        delayedCallShare: shape.delayedCallShare,
+        delayedCallFraction: shape.delayedCallFraction,
         onDelayed: () => this.#host.counts.add("markers and verifications delayed"),
       }),
       rng: this.#rng("broker"),

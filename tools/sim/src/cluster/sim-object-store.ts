@@ -26,8 +26,8 @@ const latenessMsMax: Millis = 4_000;
 export class SimObjectStore {
   readonly objects: Map<string, Uint8Array>;
   listener: BucketListener | null = null;
-  /** The share of the calls that have a fault. A few of those begin an outage. */
-  faultShare = 0;
+  /** The fraction of the calls that have a fault. A few of those begin an outage. */
+  faultFraction = 0;
   /** The time by which all failed calls have taken effect. */
   settledAtMs: Millis = 0;
   readonly #world: World;
@@ -141,9 +141,9 @@ export class SimObjectStore {
 
   #drawFault(): StoreFault {
     const [world, chance] = [this.#world, this.#chance];
-    if (this.faultShare === 0) return null;
+    if (this.faultFraction === 0) return null;
     if (world.nowMs < this.#outageEndMs) return chance.pick(["error", "error", "hang", "late"]);
-    if (!chance.isHit(this.faultShare)) return null;
+    if (!chance.isHit(this.faultFraction)) return null;
     if (chance.isHit(0.03)) {
       this.#outageEndMs = world.nowMs + chance.between(200, 2_500);
       world.note(`FAULT the object store is down until ${this.#outageEndMs.toFixed(0)}`);

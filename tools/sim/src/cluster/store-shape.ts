@@ -6,8 +6,8 @@ import type { Chance } from "../chance.ts";
 export interface StoreShape {
   /** True if the brokers have an object store. The other fields matter only then. */
   readonly hasStore: boolean;
-  /** The share of the store's calls that have a fault while the faults last. */
-  readonly storeFaultShare: number;
+  /** The fraction of the store's calls that have a fault while the faults last. */
+  readonly storeFaultFraction: number;
   readonly objectBytes: number;
   readonly uploadDelayMs: Millis;
   readonly remoteCacheBytes: number;
@@ -26,7 +26,7 @@ interface Speeds {
 export function drawStoreShape(chance: Chance, hasStreamsApp: boolean): StoreShape {
   return {
     hasStore: chance.isHit(1 / 8) && !hasStreamsApp,
-    storeFaultShare: chance.pick([0, 0.03, 0.1, 0.2]),
+    storeFaultFraction: chance.pick([0, 0.03, 0.1, 0.2]),
     objectBytes: chance.pick([600, 4_000]),
     uploadDelayMs: chance.pick([200, 1_000]),
     remoteCacheBytes: chance.pick([4_000, 1 << 20]),

@@ -39,7 +39,7 @@ export class DisasterStore {
   }
 
   startFaults(): void {
-    this.#store.faultShare = this.#run.cluster.shape.storeFaultShare;
+    this.#store.faultFraction = this.#run.cluster.shape.storeFaultFraction;
   }
 
   /** Runs `sordini object-store adopt` until the store accepts the recovered cluster. */
@@ -60,7 +60,7 @@ export class DisasterStore {
   /** Ends the faults, and waits for an upload of the current leader (L19). */
   async awaitUpload(): Promise<void> {
     const run = this.#run;
-    this.#store.faultShare = 0;
+    this.#store.faultFraction = 0;
     const { leaderEpoch } = run.state;
     await run.until("an upload", () => (this.#copy?.lastEpoch ?? -1) >= leaderEpoch);
   }

@@ -27,7 +27,7 @@ export const degradations = {
 export type Degradation = keyof typeof degradations;
 export const degradationNames = Object.keys(degradations) as Degradation[];
 
-/** Restores the victim's disk and all links. */
+/** Heals the victim's disk and all links. */
 export function endDegradation(cluster: SimCluster, { nodeId }: Victim): void {
   cluster.node(nodeId).disk.recover();
   cluster.network.unblockAll();

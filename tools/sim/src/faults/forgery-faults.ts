@@ -57,13 +57,13 @@ function acknowledgeAll(
     network: cluster.network,
     listeners: cluster,
     onMetadata: () => undefined,
-    delayedCallShare: 0,
+    delayedCallFraction: 0,
     pushesInFlightMax: 16,
   });
   const target = { host: "leader", port: hello.leaderId };
   const stream = peers.openReplication(target, hello, {
     onPushes: (pushes) => {
-      const positions = pushes.filter(({ error }) => error === "NONE").map(claimOf);
+      const positions = pushes.filter(({ error }) => error === "NONE").map(forgedPositionOf);
       stream.send({ positions, detach: [], creditBytes: 1 << 20 });
     },
     onClosed: () => undefined,
@@ -76,8 +76,8 @@ function acknowledgeAll(
   return stream;
 }
 
-/** Returns a position that claims that the pushed records are already durable. */
-function claimOf({ recordSets, baseOffset, ...push }: ReplicaPush): ReplicaPosition {
+/** Returns a position that says that the pushed records are already durable. */
+function forgedPositionOf({ recordSets, baseOffset, ...push }: ReplicaPush): ReplicaPosition {
   let end = baseOffset;
   for (const recordSet of recordSets)
     for (const { header } of iterateBatches(recordSet)) end = header.nextOffset;

@@ -59,13 +59,13 @@ export async function injectFaults(
   await world.run(world.nowMs + scenario.faultsMs);
 }
 
-/** The share of all fault kinds that a run uses: either many kinds, or a few more often. */
-const kindShares = [0.2, 0.5, 0.5];
+/** The fraction of all fault kinds that a run uses: either many kinds, or a few more often. */
+const kindFractions = [0.2, 0.5, 0.5];
 
 /** Draws a subset of the fault kinds, and a schedule of faults of those kinds. */
 export function drawActions(chance: Chance, horizonMs: Millis): Action[] {
-  const share = chance.pick(kindShares);
-  const kinds = faults.filter(() => chance.isHit(share));
+  const fraction = chance.pick(kindFractions);
+  const kinds = faults.filter(() => chance.isHit(fraction));
   return scatter(chance, kinds, { meanMs: chance.pick([40, 100, 300]), horizonMs });
 }
 

@@ -162,7 +162,7 @@ function cut(nemesis: Nemesis, chance: Chance, links: readonly Pair[]): void {
 export function blockFor(nemesis: Nemesis, links: readonly Pair[], durationMs: Millis): void {
   const { network } = nemesis.cluster;
   for (const [from, to] of links) network.block(from, to);
-  nemesis.later(durationMs, "links are restored", () => {
+  nemesis.later(durationMs, "links are healed", () => {
     for (const [from, to] of links) network.unblock(from, to);
   });
 }

@@ -21,8 +21,8 @@ const cutOff: Fault = {
     void topics.createAndDelete();
     // The command may be in flight or waiting for the quorum.
     nemesis.later(chance.within(0, 8 * shape.network.latencyMs.max), "a cut", () => {
-      const restore = blockLinks(nemesis, active, { blocksInbound: true, blocksOutbound });
-      nemesis.later(forMs, "controller links are restored", restore);
+      const unblock = blockLinks(nemesis, active, { blocksInbound: true, blocksOutbound });
+      nemesis.later(forMs, "controller links are unblocked", unblock);
     });
     for (let commands = chance.between(0, 2); commands > 0; commands--) {
       nemesis.later(chance.within(0, forMs), "administration", () => void topics.createAndDelete());
@@ -72,7 +72,7 @@ function crash(
   how: { readonly afterMs: Millis; readonly blocksOutbound: boolean; readonly downMs: Millis },
 ): void {
   const { incarnation } = leader;
-  const restore = blockLinks(nemesis, leader, {
+  const unblock = blockLinks(nemesis, leader, {
     blocksInbound: false,
     blocksOutbound: how.blocksOutbound,
   });
@@ -84,12 +84,12 @@ function crash(
       nemesis.cluster.kill(leader);
       nemesis.startLater(leader, how.downMs);
     }
-    restore();
+    unblock();
   });
 }
 
 /**
- * Blocks the links between one controller and the others. Returns a function that restores them.
+ * Blocks the links between one controller and the others. Returns a function that unblocks them.
  */
 function blockLinks(
   { cluster }: Nemesis,

@@ -12,7 +12,7 @@ export const streamsFocus = {
     partitions: 1,
     streamsHosts: 3,
     deploysStreams: false,
-    delayedCallShare: 0.15,
+    delayedCallFraction: 0.15,
   },
   faults: ["reset", "slow links", "late messages"],
   intervalMs: 500,

@@ -56,8 +56,8 @@ export interface NodePeersOptions {
   readonly onSession?: (isOpen: boolean) => void;
   /** The number of pushes in flight above which a stream reports that it is full. */
   readonly pushesInFlightMax: number;
-  /** The share of verifications and markers that arrive after their stream has broken. */
-  readonly delayedCallShare: number;
+  /** The fraction of verifications and markers that arrive after their stream has broken. */
+  readonly delayedCallFraction: number;
   readonly onDelayed?: () => void;
 }
 

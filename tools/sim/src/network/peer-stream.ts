@@ -10,8 +10,8 @@ export interface PeerStreamOptions {
   readonly network: Network;
   readonly listeners: Listeners;
   readonly target: NodeId;
-  /** The share of messages that the network holds back. */
-  readonly delayedCallShare: number;
+  /** The fraction of messages that the network holds back. */
+  readonly delayedCallFraction: number;
   readonly onDelayed?: () => void;
 }
 
@@ -28,7 +28,7 @@ export function openPeerStream(
   hello: PeerHello,
   events: CallerEvents,
 ): CallerStream {
-  const { process, network, listeners, target, delayedCallShare } = options;
+  const { process, network, listeners, target, delayedCallFraction } = options;
   const chance = network.chance(process.nodeId, target);
   const later = (deliver: () => void) =>
     network.world.after(chance.within(0, chance.pick(delaysMsMax)), "held calls go on", deliver);
@@ -49,7 +49,7 @@ export function openPeerStream(
     const accepted = listeners.brokerAt(target)?.acceptPeerStream(hello, {
       send: (results) => {
         const deliver = () => connection.deliver("client", () => caller?.onResults(results));
-        if (chance.isHit(delayedCallShare)) later(deliver);
+        if (chance.isHit(delayedCallFraction)) later(deliver);
         else deliver();
       },
       close: (reason) => connection.break(reason.message),
@@ -66,7 +66,7 @@ export function openPeerStream(
         const name = request.kind === "call" ? request.method : request.kind;
         connection.delayNext("server", network.onPeerCall(name));
       }
-      isHeld = chance.isHit(delayedCallShare);
+      isHeld = chance.isHit(delayedCallFraction);
       if (!isHeld) return deliver();
       process.soon(() => caller?.onClosed("timed out"));
       later(() => {

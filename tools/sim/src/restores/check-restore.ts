@@ -53,7 +53,7 @@ function drawTargetShape({ cluster: { shape }, chance }: RestoreRun): Shape {
     brokers: chance.isHit(0.15) ? shape.brokers : 1,
     controllers: 1,
     combined: true,
-    delayedCallShare: 0,
+    delayedCallFraction: 0,
   });
 }
 

@@ -49,11 +49,11 @@ async function backUpDuringFaults(run: RestoreRun, scenario: RestoreScenario): P
       run.refreshCopies();
     }
   };
-  store.faultShare = cluster.shape.storeFaultShare;
+  store.faultFraction = cluster.shape.storeFaultFraction;
   const requests = requestBackups();
   await injectFaults(nemesis, scenario);
   cluster.world.note("HEAL");
   nemesis.end();
-  store.faultShare = 0;
+  store.faultFraction = 0;
   await run.complete("the response to a backup request", requests);
 }

@@ -22,8 +22,8 @@ const lostObjects: StoreAccident = {
   async inject(run) {
     const { store, chance } = run;
     await run.takeBackup();
-    const share = chance.pick([0.02, 0.2, 0.5]);
-    for (const name of store.objects.keys()) if (chance.isHit(share)) store.objects.delete(name);
+    const fraction = chance.pick([0.02, 0.2, 0.5]);
+    for (const name of store.objects.keys()) if (chance.isHit(fraction)) store.objects.delete(name);
     return awaitReconciliation(run);
   },
 };
@@ -38,9 +38,9 @@ const corruptObjects: StoreAccident = {
     const [tiered] = await operator.retry(() =>
       operator.admin.describeTopics([topics.tiered.name]),
     );
-    const share = chance.pick([0.05, 0.3]);
+    const fraction = chance.pick([0.05, 0.3]);
     for (const [name, bytes] of store.objects) {
-      if (!name.includes(`/${tiered?.topicId}/`) || !chance.isHit(share)) continue;
+      if (!name.includes(`/${tiered?.topicId}/`) || !chance.isHit(fraction)) continue;
       const at = chance.rng.uint32() % bytes.length;
       const flipped = bytes.map((byte, index) => (index === at ? byte ^ 1 : byte));
       store.objects.set(name, chance.pick([flipped, bytes.slice(0, at)]));

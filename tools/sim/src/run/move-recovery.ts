@@ -123,7 +123,7 @@ export class MoveRecovery {
       return setClusterConfig(throttleKey, `${unthrottledBytesPerSecond}`);
     }
     const brokers = brokersOf(image);
-    // A cancellation can restore a replication factor for which a drain leaves too few brokers.
+    // A cancellation can revert to a replication factor for which a drain leaves too few brokers.
     const canDrain = largestReplicationFactor(image) <= this.#targets().length;
     const held = brokers.find(
       ({ mode }) => mode === "maintenance" || (mode === "draining" && !canDrain),

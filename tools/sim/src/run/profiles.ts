@@ -100,7 +100,7 @@ function drawSmallCluster(chance: Chance): ShapeOverrides {
   };
 }
 
-/** Power failures and bad disks. Two kinds of run get their own share, since a mix hides them. */
+/** Power failures and bad disks. Two kinds of run get their own portion, since a mix hides them. */
 function drawLog(chance: Chance): Ingredients {
   if (chance.isHit(0.7)) return drawMixedDiskFaults(chance);
   const shape = { idempotent: 1, thinkMs: 40 };
@@ -200,7 +200,7 @@ function drawWorkers(chance: Chance): Ingredients {
       retention: keepsAll,
       messageBytesMax: 1 << 20,
       produceInFlightBytes: 1 << 20,
-      delayedCallShare: 0,
+      delayedCallFraction: 0,
       network: { ...defaultNetwork, latencyMs: { min: 0.05, max: chance.pick([0.3, 8]) } },
       syncMs: { ...fastSync, spikeProbability: 0.01 },
       ioMs: instantIo,
@@ -251,7 +251,7 @@ function drawRestore(chance: Chance): Ingredients {
   return {
     shape: {
       hasStore: true,
-      storeFaultShare: chance.pick([0, 0, 0.01, 0.03]),
+      storeFaultFraction: chance.pick([0, 0, 0.01, 0.03]),
       objectBytes: 4_000,
       backupRetentionMs: chance.pick([4_000, 60_000]),
       streamsHosts: chance.pick([0, 1]),
@@ -262,7 +262,7 @@ function drawRestore(chance: Chance): Ingredients {
       produceInFlightBytes: 1 << 20,
       checksConnectionsStrictly: true,
       expiresTransactionalIds: false,
-      delayedCallShare: chance.pick([0, 0.03]),
+      delayedCallFraction: chance.pick([0, 0.03]),
       network: defaultNetwork,
       syncMs: { ...fastSync, spikeProbability: 0.01 },
       ioMs: instantIo,
@@ -276,7 +276,9 @@ function drawRestore(chance: Chance): Ingredients {
   };
 }
 
-/** Returns the names of about this share of the faults. A few kinds interact more than many do. */
-function someOf(chance: Chance, share: number, faults: readonly Fault[]): string[] {
-  return faults.filter(() => chance.isHit(share)).map(({ name }) => name);
+/**
+ * Returns the names of about this fraction of the faults. A few kinds interact more than many do.
+ */
+function someOf(chance: Chance, fraction: number, faults: readonly Fault[]): string[] {
+  return faults.filter(() => chance.isHit(fraction)).map(({ name }) => name);
 }

@@ -116,7 +116,7 @@ function shapeOf(brokers: number): Shape {
     partitions: 1,
     durability: "fsync",
     racks: 0,
-    delayedCallShare: 0,
+    delayedCallFraction: 0,
     compression: "producer",
     timestampMsMax: { before: Number.MAX_SAFE_INTEGER, after: Number.MAX_SAFE_INTEGER },
     produceInFlightBytes: 64 << 20,

@@ -29,7 +29,7 @@ export function noWork(): Work {
  */
 export class WorkMeter implements StateChecker {
   readonly name = "work meter";
-  readonly #restorers: (() => void)[] = [];
+  readonly #unwrappers: (() => void)[] = [];
   #byNode = new Map<NodeId, Work>();
   #running = noWork();
   #ended = noWork();
@@ -56,9 +56,9 @@ export class WorkMeter implements StateChecker {
     });
   }
 
-  /** Restores the wrapped methods. */
+  /** Unwraps the wrapped methods. */
   close(): void {
-    for (const restore of this.#restorers.splice(0)) restore();
+    for (const unwrap of this.#unwrappers.splice(0)) unwrap();
   }
 
   /** Returns the work of each node since the previous call. */
@@ -99,7 +99,7 @@ export class WorkMeter implements StateChecker {
       onCall(this, args);
       return Reflect.apply(original as () => unknown, this, args);
     } as T[K];
-    this.#restorers.push(() => (owner[method] = original));
+    this.#unwrappers.push(() => (owner[method] = original));
   }
 }
 

@@ -29,7 +29,7 @@ const recordErrors: ReadonlySet<ErrorName> = new Set(["MESSAGE_TOO_LARGE", "INVA
 
 /** The probability of resending an acknowledged batch, as a slow network might. */
 const resendProbability = 0.3;
-/** The share of those repeated batches that are built again with other timestamps. */
+/** The fraction of those repeated batches that are built again with other timestamps. */
 const rebuiltProbability = 0.3;
 /** The probability of bumping the epoch and restarting the sequence before a batch. */
 const nextEpochProbability = 0.1;

@@ -58,8 +58,8 @@ const corruptions: readonly Corruption[] = [
   (view) => setCount(view, 2 ** 31 - 1),
   (_, bytes) => (bytes[offsetDeltaAtByte] = 2 * 5),
   (_, bytes) => (bytes[batchOverheadBytes] = 2 * 60),
-  (view) => view.setInt16(attributesAtByte, 1), // Claims gzip for uncompressed records.
-  (view) => view.setInt16(attributesAtByte, 0x20), // Claims to be a control batch.
+  (view) => view.setInt16(attributesAtByte, 1), // Declares gzip for uncompressed records.
+  (view) => view.setInt16(attributesAtByte, 0x20), // Declares a control batch.
 ];
 
 /** The first record's offset delta follows its length, attributes and timestamp delta. */

@@ -225,7 +225,7 @@ describe("on a SASL listener, a Kafka request closes the connection and changes 
       }
     }));
 
-  test("without a login, from a client that claims to be the SDK", () =>
+  test("without a login, from a client that pretends to be the SDK", () =>
     expectNoChange(async () => {
       for (const each of privateCases.filter(({ api }) => !publicApis.has(api))) {
         const session = openSession();

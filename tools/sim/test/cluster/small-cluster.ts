@@ -20,7 +20,7 @@ const defaults: Partial<Shape> = {
   partitions: 1,
   durability: "fsync",
   raftLoss: 0,
-  delayedCallShare: 0,
+  delayedCallFraction: 0,
   moveIntervalMs: 0,
   syncMs: { min: 0.1, max: 0.5, spike: 0, spikeProbability: 0 },
   ioMs: instantIo,

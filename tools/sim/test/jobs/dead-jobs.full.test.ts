@@ -40,7 +40,7 @@ test("a retry during a redrive waits for it, so that the job runs once", () =>
 type Fixture = Parameters<Parameters<typeof withQueue>[1]>[0];
 
 /** Fails two jobs, and loses the responses to their letters' append until the spy is restored. */
-async function openClaim({ sdk, add, until }: Fixture, { isAppended = true } = {}) {
+async function openIntent({ sdk, add, until }: Fixture, { isAppended = true } = {}) {
   const original = Reflect.get(QueueCalls.prototype, "appendOnce");
   const append = vi.spyOn(QueueCalls.prototype, "appendOnce");
   append.mockImplementation(async function (this: QueueCalls, ...request) {
@@ -62,7 +62,7 @@ test.each([
 ] as const)("a redrive waits for unconfirmed letters, and respects a %s", (action, ready) =>
   withQueue({}, async (fixture) => {
     const { sdk, process, queue, values } = fixture;
-    using append = await openClaim(fixture);
+    using append = await openIntent(fixture);
     const reading = Promise.withResolvers<void>();
     const redriving = redrive(sdk, { ...failed, onRecord: () => reading.resolve() });
     await reading.promise;
@@ -74,10 +74,10 @@ test.each([
   }),
 );
 
-test.each([true, false])("a successor finishes claimed letters (appended: %s)", (isAppended) =>
+test.each([true, false])("a successor finishes an intent's letters (appended: %s)", (isAppended) =>
   withQueue({ shape: threeBrokers }, async (fixture) => {
     const { sdk, queue, values, leader, work } = fixture;
-    using append = await openClaim(fixture, { isAppended });
+    using append = await openIntent(fixture, { isAppended });
     await queue.remove("0:0");
     leader().kill();
     append.mockRestore();
@@ -88,10 +88,10 @@ test.each([true, false])("a successor finishes claimed letters (appended: %s)", 
   }),
 );
 
-test.each(["recreated", "changed", "limited"])("a claim ends although its topic is %s", (how) =>
+test.each(["recreated", "changed", "limited"])("an intent ends although its topic is %s", (how) =>
   withQueue({}, async (fixture) => {
     const { sdk, admin, process, values, work } = fixture;
-    using append = await openClaim(fixture, { isAppended: false });
+    using append = await openIntent(fixture, { isAppended: false });
     const topic = how === "changed" ? "other" : "failed";
     if (how === "recreated") await admin.deleteTopics([topic]);
     if (how === "limited") {
@@ -185,7 +185,7 @@ test("a redrive sends a deleted topic's job, although a removed job has the same
 
 test("jobs that are only in the object store are listed, removed and retried", () =>
   withQueue(
-    { shape: { hasStore: true, storeFaultShare: 0 }, topic: { config: tieredConfigs } },
+    { shape: { hasStore: true, storeFaultFraction: 0 }, topic: { config: tieredConfigs } },
     async ({ cluster, process, queue, add, work, values, leader, until }) => {
       const [, removed] = await add("bad-1", "removed", "good");
       await process.sleep(1_000);

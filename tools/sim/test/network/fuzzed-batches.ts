@@ -40,7 +40,7 @@ const record = fc.record({
 
 /** Header values that are drawn independently of the actual records. */
 const count = fc.constantFrom(0, 1, 4, 2 ** 31 - 1);
-const claims = fc.record({
+const declarations = fc.record({
   recordCount: count,
   lastOffsetDelta: count,
   maxTimestamp: fc.constantFrom(-1, 0, baseTimeMs + 4, Number.MAX_SAFE_INTEGER),
@@ -56,9 +56,9 @@ export const fuzzedRecords = fc
     codec: fc.nat(compressionCodecs.length - 1),
     beforeCompression: flips,
     afterCompression: flips,
-    claimed: fc.oneof(fc.constant(null), claims),
+    declared: fc.oneof(fc.constant(null), declarations),
   })
-  .map(({ records, codec, beforeCompression, afterCompression, claimed }) => {
+  .map(({ records, codec, beforeCompression, afterCompression, declared }) => {
     const builder = new BatchBuilder({ bytesMax: 1 << 20 });
     for (const { timestamp, ...each } of records) builder.append(each, baseTimeMs + timestamp);
     const valid = builder.build({ crc32c });
@@ -66,11 +66,11 @@ export const fuzzedRecords = fc
     const compressed = nodeCompression.compress(compressionCodecs[codec] ?? "none", plain);
     const header = Uint8Array.from(valid.subarray(0, batchOverheadBytes));
     header[attributesAtByte + 1] = codec;
-    if (claimed !== null) {
+    if (declared !== null) {
       const view = viewOf(header);
-      view.setInt32(recordCountAtByte, claimed.recordCount);
-      view.setInt32(lastOffsetDeltaAtByte, claimed.lastOffsetDelta);
-      view.setBigInt64(maxTimestampAtByte, BigInt(claimed.maxTimestamp));
+      view.setInt32(recordCountAtByte, declared.recordCount);
+      view.setInt32(lastOffsetDeltaAtByte, declared.lastOffsetDelta);
+      view.setBigInt64(maxTimestampAtByte, BigInt(declared.maxTimestamp));
     }
     return sealed(Buffer.concat([header, flipped(compressed, afterCompression)]));
   });

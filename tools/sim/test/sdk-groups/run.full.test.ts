@@ -100,12 +100,12 @@ describe("consumer.run", () => {
         [{ message: "attempt 3" }, { topic: "orders", offset: 1, attempt: 3, isLast: false }],
         [{ message: "attempt 4" }, { attempt: 4, isLast: true }],
       ]);
-      const shares = [100, 200, 300].map(
+      const fractions = [100, 200, 300].map(
         (ms, at) => ((times[at + 1] ?? 0) - (times[at] ?? 0)) / ms,
       );
-      expect(Math.min(...shares)).toBeGreaterThanOrEqual(0.75);
-      expect(Math.max(...shares)).toBeLessThanOrEqual(1.01);
-      expect(new Set(shares.map((share) => share.toFixed(2))).size).toBeGreaterThan(1);
+      expect(Math.min(...fractions)).toBeGreaterThanOrEqual(0.75);
+      expect(Math.max(...fractions)).toBeLessThanOrEqual(1.01);
+      expect(new Set(fractions.map((fraction) => fraction.toFixed(2))).size).toBeGreaterThan(1);
       expect(await fixture.committed()).toEqual([1]);
     }),
   );

@@ -70,7 +70,7 @@ test(
     await elect(2);
     await write("x", "y", "z");
     await f.process.sleep(3_000);
-    // The pause keeps the old claim from fetching, so that only the new one can notice.
+    // The pause keeps the old ownership from fetching, so that only the new one can notice.
     consumer.pause(consumer.assignment);
     process.resume();
     await f.until(() => hookCalls.length === 3);

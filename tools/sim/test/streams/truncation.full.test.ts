@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import { type GroupFixture, withCluster } from "../sdk-groups/fixture.ts";
 import { counts, runs, start } from "./instance-fixture.ts";
-import { changelog, entriesOf, never, RestoreFixture, target } from "./restore-fixture.ts";
+import { changelog, entriesOf, never, HydrationFixture, target } from "./hydration-fixture.ts";
 
 function stateOf(f: GroupFixture, topic: string) {
   return topicByName(f.small.cluster.image, topic)!.partitions.get(0)!;
@@ -25,7 +25,7 @@ test.each([
   { election: "clean", added: ["a"], kept: ["first", "second"] },
 ])("a resumed store equals its changelog ($election election, then $added)", (each) =>
   withCluster(1, async (f) => {
-    const restores = new RestoreFixture(f);
+    const hydrations = new HydrationFixture(f);
     const { cluster } = f.small;
     const isUnclean = each.election === "unclean";
     const assignments = [0, 1].map((partition) => ({ partition, replicas: [1, 2] }));
@@ -36,14 +36,14 @@ test.each([
     if (isUnclean) cluster.kill(cluster.node(2));
     await f.until(() => stateOf(f, changelog.name).isr.length === (isUnclean ? 1 : 2));
     await write("second");
-    await restores.restore();
+    await hydrations.hydrate();
 
     cluster.kill(cluster.node(1));
     if (isUnclean) cluster.node(2).start();
     await f.until(() => stateOf(f, changelog.name).leader === 2);
     for (const key of each.added) await write(key);
-    expect(Object.keys(await restores.restore())).toEqual([...each.added, ...each.kept]);
-    expect([restores.rebuilds, restores.errors]).toEqual([isUnclean ? [truncated] : [], []]);
+    expect(Object.keys(await hydrations.hydrate())).toEqual([...each.added, ...each.kept]);
+    expect([hydrations.rebuilds, hydrations.errors]).toEqual([isUnclean ? [truncated] : [], []]);
   })(),
 );
 
@@ -82,13 +82,13 @@ async function electAfter(
 test(
   "a view is rebuilt if its truncated changelog ends at its stored offset",
   withCluster(1, async (f) => {
-    const restores = new RestoreFixture(f);
+    const hydrations = new HydrationFixture(f);
     const assignments = [0, 1].map((partition) => ({ partition, replicas: [1, 2] }));
     await f.sdk.admin().createTopics([{ name: changelog.name, assignments, config }]);
     const producer = f.sdk.producer({ idempotent: false });
     const write = (key: string) => producer.send(changelog, { key, value: "1", partition: 0 });
     const view = async () => {
-      const state = await restores.start();
+      const state = await hydrations.start();
       const entries = await entriesOf(await state.follow(target, never));
       await state.close();
       return Object.keys(entries);
@@ -97,7 +97,7 @@ test(
     await electAfter(f, { topic: changelog.name, isUnclean: true }, () => write("lost").then(view));
     await write("new");
     expect(await view()).toEqual(["kept", "new"]);
-    expect([restores.rebuilds, restores.errors]).toEqual([[truncated], []]);
+    expect([hydrations.rebuilds, hydrations.errors]).toEqual([[truncated], []]);
   }),
 );
 

@@ -37,7 +37,7 @@ describe("during a simulation", () => {
     expect(await withoutRealWorld(async () => ({}) instanceof Date)).toBe(false);
   });
 
-  test("the globals are restored afterwards, even after an error", async () => {
+  test("the globals are put back afterwards, even after an error", async () => {
     const before = [Date, setTimeout, setImmediate, queueMicrotask, Math.random];
     expect(await withoutRealWorld(async () => 7)).toBe(7);
     await expect(withoutRealWorld(() => Promise.reject(new Error("no")))).rejects.toThrow("no");

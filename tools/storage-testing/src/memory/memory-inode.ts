@@ -103,7 +103,7 @@ export class MemoryInode {
     for (const generation of generations) {
       for (const [sector, bytes] of generation) {
         if (kept.has(sector)) continue;
-        if (randomBelow(rng, 100) < lossPercent) survivor.#restore(sector, bytes);
+        if (randomBelow(rng, 100) < lossPercent) survivor.#revert(sector, bytes);
         else kept.add(sector);
       }
     }
@@ -136,7 +136,7 @@ export class MemoryInode {
     }
   }
 
-  #restore(sector: number, bytes: Uint8Array): void {
+  #revert(sector: number, bytes: Uint8Array): void {
     const start = sector * sectorBytes;
     this.#grow(start + sectorBytes);
     this.#bytes.fill(0, start, start + sectorBytes);

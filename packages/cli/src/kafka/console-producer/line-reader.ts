@@ -24,24 +24,24 @@ export class LineReader {
 
   /** Throws UsageError if the properties are invalid. */
   constructor(properties: Properties) {
-    const markers = {
+    const delimiters = {
       "key.separator": properties.text("key.separator") ?? "\t",
       "headers.delimiter": properties.text("headers.delimiter") ?? "\t",
       "headers.separator": properties.text("headers.separator") ?? ",",
       "headers.key.separator": properties.text("headers.key.separator") ?? ":",
       "null.marker": properties.text("null.marker"),
     };
-    for (const [a, b] of distinctMarkers) {
-      if (markers[a] === markers[b]) throw new UsageError(`${a} and ${b} may not be equal`);
+    for (const [a, b] of distinctDelimiters) {
+      if (delimiters[a] === delimiters[b]) throw new UsageError(`${a} and ${b} may not be equal`);
     }
     this.#parsesKey = properties.boolean("parse.key") ?? false;
     this.#parsesHeaders = properties.boolean("parse.headers") ?? false;
     this.#ignoresErrors = properties.boolean("ignore.error") ?? false;
-    this.#keySeparator = markers["key.separator"];
-    this.#headersDelimiter = markers["headers.delimiter"];
-    this.#headersSeparator = separatorPattern(markers["headers.separator"]);
-    this.#headerKeySeparator = markers["headers.key.separator"];
-    const nullMarker = markers["null.marker"];
+    this.#keySeparator = delimiters["key.separator"];
+    this.#headersDelimiter = delimiters["headers.delimiter"];
+    this.#headersSeparator = separatorPattern(delimiters["headers.separator"]);
+    this.#headerKeySeparator = delimiters["headers.key.separator"];
+    const nullMarker = delimiters["null.marker"];
     this.#nullMarker = nullMarker === undefined ? null : Buffer.from(nullMarker);
   }
 
@@ -96,7 +96,7 @@ export class LineReader {
 }
 
 /** The pairs of properties whose values must differ, because a line would be ambiguous. */
-const distinctMarkers = [
+const distinctDelimiters = [
   ["headers.delimiter", "headers.separator"],
   ["headers.delimiter", "headers.key.separator"],
   ["headers.separator", "headers.key.separator"],

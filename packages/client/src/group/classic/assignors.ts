@@ -14,7 +14,7 @@ export interface Subscriber {
 }
 
 export interface GroupAssignment {
-  readonly shares: ReadonlyMap<Subscriber, readonly TopicPartition[]>;
+  readonly portions: ReadonlyMap<Subscriber, readonly TopicPartition[]>;
   /** False if partitions stay unassigned until their owners have released them (KIP-429). */
   readonly isComplete: boolean;
 }
@@ -50,17 +50,17 @@ export function assign(
   const previous = previousOwners(assignor === cooperativeSticky ? ordered : []);
   // Without previous owners, the sticky assignor deals the partitions out in round-robin order.
   const owners = assignor === "range" ? range(topics) : sticky(topics, previous);
-  const shares = new Map(members.map((member) => [member, [] as TopicPartition[]]));
+  const portions = new Map(members.map((member) => [member, [] as TopicPartition[]]));
   let isComplete = true;
   for (const [partition, owner] of owners) {
     const isFree = (previous.get(partitionName(partition)) ?? owner) === owner;
-    if (isFree) shares.get(owner)?.push(partition);
+    if (isFree) portions.get(owner)?.push(partition);
     else isComplete = false;
   }
-  return { shares, isComplete };
+  return { portions, isComplete };
 }
 
-/** If several members claim a partition, the latest generation counts. */
+/** If several members report that they own a partition, the latest generation counts. */
 function previousOwners(members: readonly Subscriber[]): ReadonlyMap<string, Subscriber> {
   return new Map(
     members

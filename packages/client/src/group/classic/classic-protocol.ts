@@ -208,7 +208,7 @@ export class ClassicProtocol implements GroupProtocol {
     const { topics, subscription, group } = this.#host;
     const { protocolName, leader, memberId } = joined;
     const result = leader === memberId ? await this.#lead(channel, joined) : null;
-    const assignments = [...(result?.shares ?? [])].map(([member, partitions]) => ({
+    const assignments = [...(result?.portions ?? [])].map(([member, partitions]) => ({
       memberId: member.memberId,
       assignment: encodeAssignment(partitions),
     }));

@@ -37,7 +37,7 @@ export function decodeSubscriber({
   groupInstanceId,
   metadata,
 }: JoinedMember): Subscriber {
-  // Some clients send fewer fields than their version number claims.
+  // Some clients send fewer fields than their version number declares.
   const decoded =
     nullIfMalformed(() => consumerSubscription.decode(metadata)) ??
     nullIfMalformed(() => subscriptionPrefix.decode(metadata));

@@ -63,7 +63,7 @@ export const topicEndpoints = {
     await admin.createTopics([{ ...topic, config: Object.fromEntries(configs) }]);
   }),
 
-  /** A value of null restores the default. */
+  /** A value of null reverts to the default. */
   "topics.setConfig": change(
     v.object({ topic: v.string(), key: v.string(), value: v.nullable(v.string()) }),
     ({ topic, key, value }, { admin }) =>

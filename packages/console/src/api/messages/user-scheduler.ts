@@ -5,7 +5,7 @@ const timers = { soon: (callback: () => void) => void setImmediate(callback) };
 
 /**
  * Shares something scarce between users. Each user runs one task at a time, and users are served
- * round robin, so more requests do not give a user a larger share. `Calls` bounds the queue.
+ * round robin, so more requests do not give a user a larger portion. `Calls` bounds the queue.
  */
 export class UserScheduler {
   readonly #scheduler: FairScheduler;

@@ -2,7 +2,7 @@
 // with the browser's own rules (`required`, `min`, `max` and `pattern`) before it submits.
 //
 // All fields listen to `input`, not `change`. A form may render again on `input`, which would
-// restore the old value before the later `change` event could read the new one.
+// revert to the old value before the later `change` event could read the new one.
 
 import { Search } from "lucide-preact";
 import type { ComponentChildren } from "preact";

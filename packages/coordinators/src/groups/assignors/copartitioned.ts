@@ -8,7 +8,7 @@ import { type FlowEdge, FlowNetwork, type FlowNode } from "./flow-network.ts";
  * topics with the same partition count. The goals are, in this order
  * (docs/design/consumer-groups.md#assignors):
  *
- * 1. The members' shares of each class differ by at most one unit.
+ * 1. The members' portions of each class differ by at most one unit.
  * 2. Their totals differ by at most one unit, if all members subscribe to the same topics.
  * 3. As few units as possible change their owner.
  * 4. As many of the other units as possible go to a member that prefers them.
@@ -77,13 +77,13 @@ interface ClassRoutes {
 }
 
 /**
- * Expresses the goals as a minimum-cost flow. Each unit flows into one member's share of its class,
- * either directly or through the class's pool. A share passes the rounded-down average to the sink
- * for free. It can pass one extra unit through its member's node. Each extra unit of a member costs
- * more than its previous one, which spreads them evenly.
+ * Expresses the goals as a minimum-cost flow. Each unit flows into one member's portion of its
+ * class, either directly or through the class's pool. A portion passes the rounded-down average to
+ * the sink for free. It can pass one extra unit through its member's node. Each extra unit of a
+ * member costs more than its previous one, which spreads them evenly.
  *
- *     source ─▶ unit ─┬─────────▶ share ─┬───────────▶ sink
- *                     └─▶ pool ─▶        └─▶ member ─▶
+ *     source ─▶ unit ─┬─────────▶ portion ─┬───────────▶ sink
+ *                     └─▶ pool ─▶          └─▶ member ─▶
  */
 class AssignmentNetwork {
   readonly #network = new FlowNetwork();
@@ -107,18 +107,18 @@ class AssignmentNetwork {
     });
     const direct = unitNodes.map((): Route[] => []);
     const pooled = subscribers.map((member) => {
-      const share = this.#addShare(member, Math.floor(units / subscribers.length));
+      const portion = this.#addPortion(member, Math.floor(units / subscribers.length));
       const owned = unitsIn(member.target, topicIds);
       for (const unit of new Set([...owned, ...unitsIn(member.preferred, topicIds)])) {
         const node = unitNodes[unit];
         if (node === undefined) continue;
-        const edge = network.addEdge(node, share, {
+        const edge = network.addEdge(node, portion, {
           capacity: 1,
           cost: owned.has(unit) ? 0 : move,
         });
         direct[unit]?.push({ member, edge });
       }
-      return { member, edge: network.addEdge(pool, share, { capacity: units, cost: 0 }) };
+      return { member, edge: network.addEdge(pool, portion, { capacity: units, cost: 0 }) };
     });
     return { topicIds, direct, pooled };
   }
@@ -127,17 +127,17 @@ class AssignmentNetwork {
     this.#network.solve();
   }
 
-  #addShare(member: AssignorMember, averageUnits: number): FlowNode {
+  #addPortion(member: AssignorMember, averageUnits: number): FlowNode {
     const network = this.#network;
     const total = this.#members.get(member) ?? { node: network.addNode(), extras: 0 };
     this.#members.set(member, total);
     total.extras += 1;
     const extraCost = total.extras * this.#costs.extra;
-    const share = network.addNode();
-    network.addEdge(share, network.sink, { capacity: averageUnits, cost: 0 });
-    network.addEdge(share, total.node, { capacity: 1, cost: 0 });
+    const portion = network.addNode();
+    network.addEdge(portion, network.sink, { capacity: averageUnits, cost: 0 });
+    network.addEdge(portion, total.node, { capacity: 1, cost: 0 });
     network.addEdge(total.node, network.sink, { capacity: 1, cost: extraCost });
-    return share;
+    return portion;
   }
 }
 

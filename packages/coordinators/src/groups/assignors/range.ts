@@ -55,12 +55,12 @@ function coPartitioned(
 /** Divides the partition numbers. If they do not divide evenly, the first members get one more. */
 function divide(subscribers: readonly AssignorMember[], topics: readonly AssignorTopic[]) {
   const count = topics[0]?.partitions ?? 0;
-  const shares = subscribers.map((member, i) => {
+  const portions = subscribers.map((member, i) => {
     const quota = Math.floor(count / subscribers.length) + (i < count % subscribers.length ? 1 : 0);
     return { member, quota, numbers: [] as number[] };
   });
   const free = new Set(Array.from({ length: count }, (_, number) => number));
-  const fill = ({ quota, numbers }: (typeof shares)[number], offered: Set<number>): void => {
+  const fill = ({ quota, numbers }: (typeof portions)[number], offered: Set<number>): void => {
     for (const number of offered) {
       if (numbers.length === quota) return;
       if (free.delete(number)) numbers.push(number);
@@ -68,9 +68,9 @@ function divide(subscribers: readonly AssignorMember[], topics: readonly Assigno
     }
   };
   const byRack = numbersByRack(free, topics);
-  for (const share of shares) fill(share, byRack.get(share.member.rack) ?? new Set());
-  for (const share of shares) fill(share, free);
-  return shares;
+  for (const portion of portions) fill(portion, byRack.get(portion.member.rack) ?? new Set());
+  for (const portion of portions) fill(portion, free);
+  return portions;
 }
 
 /**

@@ -3,7 +3,7 @@ import { type Assignment, assignmentOf } from "../assignment.ts";
 import type { AssignorInput, AssignorMember, AssignorTopic, Targets } from "./assignor.ts";
 
 /** A member's assignment while it is being computed. */
-interface Share {
+interface Portion {
   readonly member: AssignorMember;
   readonly partitions: Map<TopicId, number[]>;
   size: number;
@@ -16,10 +16,10 @@ interface Share {
  * can make it.
  */
 export function uniform({ members, topics }: AssignorInput): Targets {
-  const shares = members.map((member) => shareOf(member, topics));
+  const portions = members.map((member) => portionOf(member, topics));
   const subscribers = new Map(
     [...topics.keys()].map((topicId) => {
-      return [topicId, shares.filter(({ member }) => member.topics.has(topicId))];
+      return [topicId, portions.filter(({ member }) => member.topics.has(topicId))];
     }),
   );
   for (const [topicId, topic] of topics) {
@@ -36,16 +36,16 @@ export function uniform({ members, topics }: AssignorInput): Targets {
     }
   }
   return new Map(
-    shares.map(({ member, partitions }) => [member.memberId, toAssignment(partitions)]),
+    portions.map(({ member, partitions }) => [member.memberId, toAssignment(partitions)]),
   );
 }
 
 /**
- * Returns a member's initial share: the partitions of its previous target that still exist and that
- * it still subscribes to.
+ * Returns a member's initial portion: the partitions of its previous target that still exist and
+ * that it still subscribes to.
  */
-function shareOf(member: AssignorMember, topics: AssignorInput["topics"]): Share {
-  const partitions: Share["partitions"] = new Map();
+function portionOf(member: AssignorMember, topics: AssignorInput["topics"]): Portion {
+  const partitions: Portion["partitions"] = new Map();
   let size = 0;
   for (const [topicId, numbers] of member.target) {
     const end = member.topics.has(topicId) ? (topics.get(topicId)?.partitions ?? 0) : 0;
@@ -56,7 +56,7 @@ function shareOf(member: AssignorMember, topics: AssignorInput["topics"]): Share
   return { member, partitions, size };
 }
 
-function toAssignment(partitions: Share["partitions"]): Assignment {
+function toAssignment(partitions: Portion["partitions"]): Assignment {
   return assignmentOf(
     [...partitions].map(([topicId, numbers]) => ({ topicId, partitions: numbers })),
   );
@@ -71,32 +71,35 @@ interface FreePartitions {
 /**
  * Gives a topic's unassigned partitions to the least loaded members, matching racks if possible.
  */
-function assignFree(subscribers: readonly Share[], { topicId, topic, free }: FreePartitions): void {
-  const recipients = new Map<string | null, Share[]>();
-  for (const share of recipientsFor(subscribers, free.length)) {
-    const { rack } = share.member;
+function assignFree(
+  subscribers: readonly Portion[],
+  { topicId, topic, free }: FreePartitions,
+): void {
+  const recipients = new Map<string | null, Portion[]>();
+  for (const portion of recipientsFor(subscribers, free.length)) {
+    const { rack } = portion.member;
     const inRack = recipients.get(rack);
-    if (inRack === undefined) recipients.set(rack, [share]);
-    else inRack.push(share);
+    if (inRack === undefined) recipients.set(rack, [portion]);
+    else inRack.push(portion);
   }
   const offRack: number[] = [];
   for (const partition of free) {
     const rack = topic.racksOf(partition).find((each) => (recipients.get(each)?.length ?? 0) > 0);
     if (rack === undefined) offRack.push(partition);
-    else give(recipients.get(rack)?.shift() as Share, topicId, partition);
+    else give(recipients.get(rack)?.shift() as Portion, topicId, partition);
   }
-  for (const [i, share] of [...recipients.values()].flat().entries()) {
-    give(share, topicId, offRack[i] as number);
+  for (const [i, portion] of [...recipients.values()].flat().entries()) {
+    give(portion, topicId, offRack[i] as number);
   }
 }
 
 /** Picks a recipient for each of the next `count` partitions, always the least loaded member. */
-function recipientsFor(subscribers: readonly Share[], count: number): Share[] {
+function recipientsFor(subscribers: readonly Portion[], count: number): Portion[] {
   const ordered = subscribers.toSorted((a, b) => a.size - b.size);
   const sizes = ordered.map(({ size }) => size);
-  const recipients: Share[] = [];
+  const recipients: Portion[] = [];
   for (let i = 0; recipients.length < count; ) {
-    recipients.push(ordered[i] as Share);
+    recipients.push(ordered[i] as Portion);
     const size = (sizes[i] as number) + 1;
     sizes[i] = size;
     // The members up to `i` have equal loads, so move on only once they exceed the next member.
@@ -105,22 +108,22 @@ function recipientsFor(subscribers: readonly Share[], count: number): Share[] {
   return recipients;
 }
 
-function give(share: Share, topicId: TopicId, partition: number): void {
-  const partitions = share.partitions.get(topicId);
-  if (partitions === undefined) share.partitions.set(topicId, [partition]);
+function give(portion: Portion, topicId: TopicId, partition: number): void {
+  const partitions = portion.partitions.get(topicId);
+  if (partitions === undefined) portion.partitions.set(topicId, [partition]);
   else partitions.push(partition);
-  share.size += 1;
+  portion.size += 1;
 }
 
 /**
  * Moves a topic's partitions from the most to the least loaded members. Returns whether any moved.
  */
-function balance(subscribers: readonly Share[], topicId: TopicId, topic: AssignorTopic): boolean {
+function balance(subscribers: readonly Portion[], topicId: TopicId, topic: AssignorTopic): boolean {
   const small = subscribers.toSorted((a, b) => a.size - b.size);
-  const large = small.filter((share) => heldBy(share, topicId).length > 0).reverse();
+  const large = small.filter((portion) => heldBy(portion, topicId).length > 0).reverse();
   // Each giver's partitions are sorted only once. That is enough because members join one at a
   // time, so there is usually only one taker.
-  const sorted = new Set<Share>();
+  const sorted = new Set<Portion>();
   let [to, from, moves] = [0, 0, 0];
   for (;;) {
     const [taker, giver] = [small[to], large[from]];
@@ -145,15 +148,15 @@ function balance(subscribers: readonly Share[], topicId: TopicId, topic: Assigno
 function sortByGain(
   held: number[],
   topic: AssignorTopic,
-  { giver, taker }: { readonly giver: Share; readonly taker: Share },
+  { giver, taker }: { readonly giver: Portion; readonly taker: Portion },
 ): void {
   if (giver.member.rack === taker.member.rack) return;
-  const locality = ({ member: { rack } }: Share, partition: number): number =>
+  const locality = ({ member: { rack } }: Portion, partition: number): number =>
     rack !== null && topic.racksOf(partition).includes(rack) ? 1 : 0;
   const gains = new Map(held.map((each) => [each, locality(taker, each) - locality(giver, each)]));
   held.sort((a, b) => (gains.get(a) as number) - (gains.get(b) as number));
 }
 
-function heldBy({ partitions }: Share, topicId: TopicId): number[] {
+function heldBy({ partitions }: Portion, topicId: TopicId): number[] {
   return partitions.get(topicId) ?? [];
 }

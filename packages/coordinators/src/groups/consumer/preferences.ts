@@ -9,7 +9,7 @@ import {
 import type { PreferredPartitions } from "../commands.ts";
 import type { Draft } from "../draft.ts";
 import { footprintOfAssignment } from "../footprint.ts";
-import { newMembersShareMax } from "../limits.ts";
+import { newMembersFractionMax } from "../limits.ts";
 
 /**
  * Replaces the partitions that a member prefers, for the next target assignment. They are only a
@@ -25,8 +25,8 @@ export function setPreference(
   if (before.size === 0 && requested.length === 0) return;
   const preferred = existingPartitions(context.cluster, requested);
   const addedBytes = footprintOfAssignment(preferred) - footprintOfAssignment(before);
-  const bytesMax = context.memberShare.limit * newMembersShareMax;
-  const fits = addedBytes <= 0 || context.memberShare.used + addedBytes <= bytesMax;
+  const bytesMax = context.memberPortion.limit * newMembersFractionMax;
+  const fits = addedBytes <= 0 || context.memberPortion.used + addedBytes <= bytesMax;
   if (!fits) return setPreference(draft, memberId, []);
   draft.setLive({
     ...sessions,

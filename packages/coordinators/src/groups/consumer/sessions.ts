@@ -37,7 +37,7 @@ export function endSession(draft: Draft, memberId: string): void {
 
 /**
  * Returns the members whose session or rebalance timeout has expired. It first starts a session for
- * each member that has none, which is the case after `restore`.
+ * each member that has none, which is the case after `rebuild`.
  */
 export function expiredMembers(draft: Draft): readonly string[] {
   const members = draft.consumerGroup?.members.keys() ?? [];

@@ -44,7 +44,7 @@ interface Converted {
    * The partitions that the member reported as owned when it last joined. A cooperative member may
    * still be revoking some of them, because it rejoins only after it has done so.
    */
-  readonly claimed: Assignment;
+  readonly declared: Assignment;
 }
 
 /** Converts a classic member. Returns null if its subscription or assignment cannot be parsed. */
@@ -71,7 +71,7 @@ function converted({ group, membership, context }: Draft, member: LiveMember): C
       classicMemberMetadata,
     },
     owned: withIds(context.cluster, owned),
-    claimed: withIds(context.cluster, subscription.ownedPartitions),
+    declared: withIds(context.cluster, subscription.ownedPartitions),
   };
 }
 
@@ -97,9 +97,9 @@ function convert(draft: Draft, members: readonly Converted[]): void {
     return free;
   };
   const owners = members.map((each) => ({ ...each, assigned: take(each.owned) }));
-  for (const { member, assigned, claimed } of owners) {
+  for (const { member, assigned, declared } of owners) {
     const { memberId } = member;
-    const revoking = take(claimed);
+    const revoking = take(declared);
     const state = revoking.size > 0 ? "unrevoked" : "stable";
     writeMember(draft, memberId, member);
     if (assigned !== noPartitions) writeTarget(draft, memberId, assigned);

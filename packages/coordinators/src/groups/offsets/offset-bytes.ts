@@ -24,20 +24,21 @@ export function offsetBytesOf(image: Image, groupId: string): number {
   return (image.offsetBytes.get(groupId) ?? 0) + entries * entryBytes + 2 * length;
 }
 
-/** Rejects new groups and offsets that exceed the principal's share. Updates still succeed. */
+/** Rejects new groups and offsets that exceed the principal's portion. Updates still succeed. */
 export function checkOffsetMemory(
   command: GroupCommand,
   change: Change,
-  { offsetShare }: PlanContext,
+  { offsetPortion }: PlanContext,
 ): Failure | null {
-  if (offsetShare === undefined) return null;
-  const { used, limit } = offsetShare;
+  if (offsetPortion === undefined) return null;
+  const { used, limit } = offsetPortion;
   const addedBytes = addedBytesOf(command, change);
   if (addedBytes <= 0 || used + addedBytes <= limit) return null;
   return failure(
     command.kind === "commitOffsets" ? "INVALID_COMMIT_OFFSET_SIZE" : "COORDINATOR_NOT_AVAILABLE",
-    `Committed offsets use ${used} of ${limit} bytes in this principal's share, and this request ` +
-      `needs ${addedBytes} more. Delete unused groups, or raise sordini.group.offsets.max.bytes.`,
+    `Committed offsets use ${used} of ${limit} bytes in this principal's portion, and this ` +
+      `request needs ${addedBytes} more. Delete unused groups, or raise ` +
+      "sordini.group.offsets.max.bytes.",
   );
 }
 

@@ -26,7 +26,7 @@ export interface SecureOptions {
 /**
  * The credentials of one channel that uses TLS, SASL or both. grpc-js creates a connector for each
  * address that the host name resolves to, and reduces a connector's errors to text. `interceptor`
- * restores the cause in the status of each call that failed for that reason.
+ * puts the cause back in the status of each call that failed for that reason.
  */
 export class SecureCredentials extends ChannelCredentials {
   readonly #options: SecureOptions;

@@ -16,10 +16,10 @@ export interface LoginOptions {
   readonly client: () => Client;
 }
 
-/** A login is renewed after this share of its lifetime. */
-const renewalShare = 0.75;
-/** A failed renewal is repeated after this share of the lifetime. */
-const retryShare = 0.05;
+/** A login is renewed after this fraction of its lifetime. */
+const renewalFraction = 0.75;
+/** A failed renewal is repeated after this fraction of the lifetime. */
+const retryFraction = 0.05;
 /** A server closes a connection that renews its login more often than this. */
 const delayMsMin = 1_000;
 /** Node's timers overflow after 24 days. */
@@ -64,18 +64,18 @@ export class ConnectionLogin {
   async #logIn(): Promise<ConnectError | null> {
     const result = await logIn(this.#socket, this.#options);
     if (result instanceof ConnectError) return result;
-    if (result.lifetimeMs > 0) this.#scheduleRenewal(result.lifetimeMs, renewalShare);
+    if (result.lifetimeMs > 0) this.#scheduleRenewal(result.lifetimeMs, renewalFraction);
     return null;
   }
 
   /** Failed attempts are repeated until the connection closes or `forget` is called. */
-  #scheduleRenewal(lifetimeMs: number, share: number): void {
+  #scheduleRenewal(lifetimeMs: number, fraction: number): void {
     this.#cancelRenewal();
     if (this.#socket.destroyed) return;
     const renew = async (): Promise<void> => {
-      if ((await this.#logIn()) !== null) this.#scheduleRenewal(lifetimeMs, retryShare);
+      if ((await this.#logIn()) !== null) this.#scheduleRenewal(lifetimeMs, retryFraction);
     };
-    const delayMs = Math.min(Math.max(lifetimeMs * share, delayMsMin), delayMsMax);
+    const delayMs = Math.min(Math.max(lifetimeMs * fraction, delayMsMin), delayMsMax);
     this.#renewal = setTimeout(() => void renew(), delayMs).unref();
   }
 

@@ -42,17 +42,17 @@ function findBadShare(group: ConsumerGroup): string | null {
   const assignments = group.assignments.values().map(({ assigned }) => assigned);
   const classes = Map.groupBy(group.topics.values(), ({ partitions }) => partitions);
   for (const [count, topics] of classes) {
-    const shares: (readonly number[])[] = [];
+    const portions: (readonly number[])[] = [];
     for (const assignment of assignments) {
       const ofTopics = topics.map(({ topicId }) => numbersOf(assignment, topicId));
       if (new Set(ofTopics.map(String)).size > 1) {
         return `a member has ${JSON.stringify(ofTopics)} of the topics with ${count} partitions`;
       }
-      shares.push(ofTopics[0] ?? []);
+      portions.push(ofTopics[0] ?? []);
     }
-    const sizes = shares.map(({ length }) => length);
-    if (new Set(shares.flat()).size < count || Math.max(...sizes) - Math.min(...sizes) > 1) {
-      return `the topics with ${count} partitions are divided into ${JSON.stringify(shares)}`;
+    const sizes = portions.map(({ length }) => length);
+    if (new Set(portions.flat()).size < count || Math.max(...sizes) - Math.min(...sizes) > 1) {
+      return `the topics with ${count} partitions are divided into ${JSON.stringify(portions)}`;
     }
   }
   return null;

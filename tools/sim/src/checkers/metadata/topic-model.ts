@@ -9,7 +9,7 @@ export type TopicCall =
   | { readonly kind: "delete"; readonly name: string }
   /** `count` is the new total. */
   | { readonly kind: "grow"; readonly name: string; readonly count: number }
-  /** Changes several configs at once. A null value restores the default. */
+  /** Changes several configs at once. A null value reverts to the default. */
   | {
       readonly kind: "configure";
       readonly name: string;

@@ -25,8 +25,8 @@ export class AppliedImages implements RaftRule {
       this.#images.delete(applied - imagesMax);
       return;
     }
-    const isRestored = before === null || log.base > before.applied;
-    if (!isRestored && applied % comparedEvery !== 0) return;
+    const isLoaded = before === null || log.base > before.applied;
+    if (!isLoaded && applied % comparedEvery !== 0) return;
     if (isSameImage(known, image)) return;
     throw new InvariantViolation("I7", `the image of ${name} after entry ${applied} is different`);
   }

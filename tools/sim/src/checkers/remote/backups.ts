@@ -5,7 +5,7 @@ import { type Bucket, copiesOf } from "./bucket.ts";
 import { type RemoteHistory, storeGroup, storeTopics } from "./history.ts";
 import { findDifference } from "./records.ts";
 
-/** Checks that a backup has exactly the committed records of the offsets that it claims (I99). */
+/** Checks that a backup has exactly the committed records of the offsets that it declares (I99). */
 export function checkBackupRecords(backup: Backup, bucket: Bucket, history: RemoteHistory): void {
   for (const copy of copiesOf(backup)) {
     const { topic, partition, logStart: from, end: to } = copy;

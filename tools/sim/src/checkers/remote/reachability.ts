@@ -29,7 +29,7 @@ export class Reachability {
     }
     if (!name.endsWith(".done")) return;
     const document = documentOf(name);
-    // A marker can arrive after its backup has expired.
+    // A summary can arrive after its backup has expired.
     if (!bucket.objects.has(document) && mayHaveExpired(bucket.backupAt(name).createdAtMs)) return;
     const backup = bucket.backupAt(document);
     this.backups.set(document, backup);

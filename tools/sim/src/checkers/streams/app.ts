@@ -95,7 +95,7 @@ export interface Reading {
 }
 
 /** The checkers write a key that is not UTF-8 as a store does: in hex, after this character. */
-export const binaryKeyMarker = "\u{10ffff}";
+export const binaryKeyPrefix = "\u{10ffff}";
 
 /** An input value that cannot be decoded starts with this text. */
 export const malformedPrefix = "malformed";

@@ -2,7 +2,7 @@
 // it spells out the formats of store entries and repartition records.
 
 import {
-  binaryKeyMarker,
+  binaryKeyPrefix,
   type Chain,
   type ChainedReading,
   malformedPrefix,
@@ -137,8 +137,8 @@ function encodeReading(reading: ChainedReading): string {
 }
 
 function keyInCallbacks(key: string): string {
-  if (!key.startsWith(binaryKeyMarker)) return key;
-  const bytes = Buffer.from(key.slice(binaryKeyMarker.length), "hex");
+  if (!key.startsWith(binaryKeyPrefix)) return key;
+  const bytes = Buffer.from(key.slice(binaryKeyPrefix.length), "hex");
   return String.fromCharCode(...Array.from(bytes, (byte) => (byte < 0x80 ? byte : 0xdc00 + byte)));
 }
 

@@ -12,7 +12,7 @@ export default {
   edits: [
     {
       file: "packages/storage/src/log/log-retention.ts",
-      fragment: "await markLogStart(this.#shared, { id, offset, previous });",
+      fragment: "await recordLogStart(this.#shared, { id, offset, previous });",
       replacement: "",
     },
   ],

@@ -20,7 +20,7 @@ export default {
   breaks: ["I39"],
   edits: [
     {
-      file: "packages/coordinators/src/groups/restore.ts",
+      file: "packages/coordinators/src/groups/rebuild.ts",
       fragment: "const deadline = now + member.sessionTimeoutMs;",
       replacement: "const deadline = now;",
     },

@@ -20,8 +20,8 @@ export default {
   edits: [
     {
       file: "packages/client/src/group/classic/assignors.ts",
-      fragment: "if (isFree) shares",
-      replacement: "if (true) shares",
+      fragment: "if (isFree) portions",
+      replacement: "if (true) portions",
     },
   ],
 } satisfies Mutant;

@@ -6,7 +6,7 @@ export default {
   breaks: ["I41"],
   edits: [
     {
-      file: "packages/client/src/group/claim.ts",
+      file: "packages/client/src/group/ownership.ts",
       fragment: "work.isFinished = true;",
       replacement: "for (const each of this.#open) each.isFinished ||= each.offset <= work.offset;",
     },

@@ -8,7 +8,7 @@ export default {
     {
       file: "packages/client/src/group/group-loop.ts",
       fragment: "activeWork.begin(work);",
-      replacement: "activeWork.begin(work); claim.finish(work);",
+      replacement: "activeWork.begin(work); ownership.finish(work);",
     },
   ],
 } satisfies Mutant;

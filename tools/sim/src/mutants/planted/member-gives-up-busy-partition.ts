@@ -6,7 +6,7 @@ export default {
   breaks: ["I39"],
   edits: [
     {
-      file: "packages/client/src/group/claims.ts",
+      file: "packages/client/src/group/ownerships.ts",
       fragment: "await activeWork.without(",
       replacement: "void activeWork.without(",
     },

@@ -11,7 +11,7 @@ export default {
   breaks: ["I41"],
   edits: [
     {
-      file: "packages/client/src/group/claim.ts",
+      file: "packages/client/src/group/ownership.ts",
       fragment: "const { offset } = lost;",
       replacement: "const offset = lost.assigned.position;",
     },

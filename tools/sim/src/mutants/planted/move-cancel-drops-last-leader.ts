@@ -22,8 +22,8 @@ export default {
   edits: [
     {
       file: "packages/metadata/src/plan/moves.ts",
-      fragment: "if (available.length >= needed) return restored;",
-      replacement: "if (restored.isr.length > 0) return restored;",
+      fragment: "if (available.length >= needed) return reverted;",
+      replacement: "if (reverted.isr.length > 0) return reverted;",
     },
   ],
 } satisfies Mutant;

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "producer-snapshot-ahead-of-the-log",
-  what: "A producer snapshot claims to cover more of the log than it does.",
+  what: "A producer snapshot says that it covers more of the log than it does.",
   focus: {
     shape: { idempotent: 2, thinkMs: 20, segmentBytes: 300, partitions: 1 },
     faults: ["late messages", "disk stall"],

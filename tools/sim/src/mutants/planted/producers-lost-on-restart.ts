@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicas/producer-replay.ts",
-      fragment: "(await restore(stored, log, job)) ?? new ProducerTable(log.logStart)",
+      fragment: "(await loadTable(stored, log, job)) ?? new ProducerTable(log.logStart)",
       replacement: "new ProducerTable(log.logEnd)",
     },
   ],

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-snapshot-beyond-commit",
-  what: "A snapshot claims the log end although it only covers the applied entries.",
+  what: "A snapshot declares the log end although it only covers the applied entries.",
   breaks: ["I9", "I7"],
   edits: [
     {

@@ -3,7 +3,7 @@ import { schedulerFocus } from "../scheduler-focus.ts";
 
 export default {
   name: "scheduler-trusts-expired-producer",
-  what: "A leader whose producer state has expired appends a claimed batch without a search.",
+  what: "A leader whose producer state has expired appends an intent's batch without a search.",
   focus: {
     shape: { ...schedulerFocus.shape, replicationFactor: 1, expiresProducers: true },
     faults: ["one-way cut", "isolate"],

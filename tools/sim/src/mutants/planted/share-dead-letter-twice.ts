@@ -3,13 +3,13 @@ import { shareFocus } from "../share-focus.ts";
 
 export default {
   name: "share-dead-letter-twice",
-  what: "After an error or a failover, claimed dead letters are appended as a new batch.",
+  what: "After an error or a failover, an intent's dead letters are appended as a new batch.",
   focus: shareFocus,
   breaks: ["I89"],
   edits: [
     {
       file: "packages/queues/src/share/dead-letters.ts",
-      fragment: "claim.queueTopicId !== leader.ref.topicId",
+      fragment: "intent.queueTopicId !== leader.ref.topicId",
       replacement: "true",
     },
   ],

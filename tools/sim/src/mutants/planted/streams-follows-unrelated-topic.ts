@@ -8,7 +8,7 @@ export default {
   // The raised watermarks must be committed while the input is silent.
   focus: {
     ...streamsFocus,
-    shape: { ...streamsFocus.shape, syncMs: fastSync, delayedCallShare: 0 },
+    shape: { ...streamsFocus.shape, syncMs: fastSync, delayedCallFraction: 0 },
   },
   breaks: ["I82", "L15"],
   edits: [

@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/streams/src/operators/keys.ts",
-      fragment: 'return hexMarker + bufferOf(bytes).toString("hex");',
+      fragment: 'return hexPrefix + bufferOf(bytes).toString("hex");',
       replacement: "return bufferOf(bytes).toString();",
     },
   ],

@@ -15,7 +15,7 @@ export default {
       thinkMs: 80,
       transactionalWriters: 2,
       copier: "none",
-      delayedCallShare: 0.15,
+      delayedCallFraction: 0.15,
       controller: { disconnectGraceMs: 10 },
     },
     faults: ["kill", "reset"],

@@ -15,7 +15,7 @@ export default {
       transactionalWriters: 2,
       hasSdkWriter: false,
       copier: "none",
-      delayedCallShare: 0.15,
+      delayedCallFraction: 0.15,
       replicationFactor: 1,
     },
     faults: ["reset"],

@@ -22,7 +22,7 @@ export default {
   edits: [
     {
       file: "packages/client/src/run/exactly-once.ts",
-      fragment: "iteration.moveTo(claim.assigned, Math.max(committedOffset, firstOffset));",
+      fragment: "iteration.moveTo(ownership.assigned, Math.max(committedOffset, firstOffset));",
       replacement: "",
     },
   ],

@@ -140,7 +140,7 @@ export class GroupAdmin extends LoadLoop {
     const membership = this.#membership;
     const offset = this.#group.client.chance.pick(this.#offsets);
     if (membership === null || !(await this.#commitAsMember(offset))) return;
-    // A failover restores a member whose removal had not been committed.
+    // A failover resurrects a member whose removal had not been committed.
     if (this.partition?.leaderEpoch !== membership.leaderEpoch) return;
     this.#fail(`${event} while ${membership.member.memberId} was a member of ${groupId}`);
   }

@@ -30,13 +30,13 @@ export class SdkMember {
   readonly #options: SdkMemberOptions;
   readonly #tenures = new Map<number, Tenure & { busy: number }>();
   readonly #stop = new AbortController();
-  /** The share of records whose processing is slow. */
-  readonly #slowShare: number;
+  /** The fraction of records whose processing is slow. */
+  readonly #slowFraction: number;
 
   constructor(options: SdkMemberOptions) {
     const { cluster, groupId, chance } = options;
     this.#options = options;
-    this.#slowShare = chance.pick([0.02, 0.3]);
+    this.#slowFraction = chance.pick([0.02, 0.3]);
     this.process = cluster.newClient();
     this.consumer = createSdk(cluster, this.process, {
       requestTimeoutMs: 2_000,
@@ -109,7 +109,7 @@ export class SdkMember {
     const tenure = this.#tenureOf(partition);
     tenure.busy += 1;
     try {
-      if (chance.isHit(this.#slowShare)) await this.#processSlowly(partition);
+      if (chance.isHit(this.#slowFraction)) await this.#processSlowly(partition);
     } finally {
       tenure.busy -= 1;
     }

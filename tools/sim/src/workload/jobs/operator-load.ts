@@ -83,11 +83,11 @@ export class JobOperatorLoad {
   async #run(): Promise<void> {
     const { chance, process } = this.#client;
     const adding: Promise<void>[] = [];
-    const redriveShare = chance.pick([0, 0.1, 0.3]);
-    const purgeShare = chance.pick([0, 0, 0.4]);
+    const redriveFraction = chance.pick([0, 0.1, 0.3]);
+    const purgeFraction = chance.pick([0, 0, 0.4]);
     while (!this.#isStopped) {
-      if (chance.isHit(purgeShare)) await this.#purge();
-      if (chance.isHit(redriveShare)) this.#redriving ??= this.#redrive();
+      if (chance.isHit(purgeFraction)) await this.#purge();
+      if (chance.isHit(redriveFraction)) this.#redriving ??= this.#redrive();
       adding.push(this.#add(chance.between(1, 6)));
       if (this.#worker === null && chance.isHit(0.5)) void this.#runWorker();
       else if (chance.isHit(0.1)) this.#killWorker();

@@ -95,7 +95,7 @@ export class StoreLoad {
 
   start(): void {
     this.#phase = "running";
-    this.#setFaultShare(this.#client.cluster.shape.storeFaultShare);
+    this.#setFaultFraction(this.#client.cluster.shape.storeFaultFraction);
     this.#reader.start();
     this.#admin.start();
     void this.#requestBackups();
@@ -108,7 +108,7 @@ export class StoreLoad {
   }
 
   endFaults(): void {
-    this.#setFaultShare(0);
+    this.#setFaultFraction(0);
   }
 
   /** Resolves once uploads, a backup, a restore and the collector have finished (L19). */
@@ -127,9 +127,9 @@ export class StoreLoad {
     if (!this.#isAnyLost) cluster.counts.add("remote runs checked to the end");
   }
 
-  #setFaultShare(share: number): void {
-    this.#store.faultShare = share;
-    this.#restorer.store.faultShare = share;
+  #setFaultFraction(fraction: number): void {
+    this.#store.faultFraction = fraction;
+    this.#restorer.store.faultFraction = fraction;
   }
 
   #onBackup(backup: Backup): void {

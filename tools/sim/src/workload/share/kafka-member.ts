@@ -47,7 +47,7 @@ export class KafkaMember extends LoadLoop {
     super();
     this.#client = new ClusterClient(cluster);
     this.#kafka = new KafkaClient(this.#client, {
-      delayedShare: cluster.shape.delayedCallShare / 5,
+      delayedFraction: cluster.shape.delayedCallFraction / 5,
       usesPrivateFields: true,
     });
     this.#group = group;

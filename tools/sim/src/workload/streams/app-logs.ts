@@ -12,7 +12,7 @@ import {
   appName,
   appPartitions,
   appTopics,
-  binaryKeyMarker,
+  binaryKeyPrefix,
   changelogOf,
   optionalStores,
   repartitionTopics,
@@ -113,7 +113,7 @@ function storedRecordOf(record: NumberedRecord): StoredRecord {
   return {
     offset,
     timestampMs: record.timestamp,
-    key: isUtf8(key) ? utf8Decode(key) : binaryKeyMarker + hexEncode(key),
+    key: isUtf8(key) ? utf8Decode(key) : binaryKeyPrefix + hexEncode(key),
     value: value && utf8Decode(value),
     trace: trace ? utf8Decode(trace) : undefined,
   };

@@ -131,7 +131,7 @@ export class Host {
     const { cluster, chance } = this.#options;
     const { world, network } = cluster;
     for (const [from, to] of links) network.block(from, to);
-    world.after(chance.within(0, outageMsMax), "links are restored", () => {
+    world.after(chance.within(0, outageMsMax), "links are healed", () => {
       for (const [from, to] of links) network.unblock(from, to);
     });
   }

@@ -121,8 +121,8 @@ export class AppInstance {
       standby: chance.isHit(0.3),
       commitIntervalMs: chance.pick([20, 100, 300]),
       idlePartitionMs: chance.pick([250, 500]),
-      onRestore: ({ isDone, restoredRecords }) => {
-        if (isDone) cluster.counts.add("changelog records restored", restoredRecords);
+      onHydration: ({ isDone, hydratedRecords }) => {
+        if (isDone) cluster.counts.add("changelog records hydrated", hydratedRecords);
       },
       logger: this.#newLogger(),
     };

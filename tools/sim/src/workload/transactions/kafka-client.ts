@@ -40,23 +40,23 @@ const movedErrors = new Set<ErrorName>(["NOT_COORDINATOR", "COORDINATOR_NOT_AVAI
  * The connections of one Kafka client to the production listeners. As in Kafka's clients, each
  * starts with ApiVersions, and is abandoned when a request on it times out. Nothing is retried.
  *
- * The network holds back a share of the requests (F8). The client sees a timeout, and the request
- * arrives on the abandoned connection between two of the client's later requests.
+ * The network holds back a fraction of the requests (F8). The client sees a timeout, and the
+ * request arrives on the abandoned connection between two of the client's later requests.
  */
 export class KafkaClient {
   readonly client: ClusterClient;
   /** True once the client has given up on a request to a coordinator. */
   hasUnansweredRequests = false;
-  readonly #delayedShare: number;
+  readonly #delayedFraction: number;
   readonly #usesPrivateFields: boolean;
   readonly #sockets = new Map<NodeId, KafkaSocket>();
   readonly #coordinators = new Map<CoordinatorKey, NodeId>();
   readonly #delayed = new Set<Delayed>();
   #socketCount = 0;
 
-  constructor(client: ClusterClient, { delayedShare = 0, usesPrivateFields = false } = {}) {
+  constructor(client: ClusterClient, { delayedFraction = 0, usesPrivateFields = false } = {}) {
     this.client = client;
-    this.#delayedShare = delayedShare;
+    this.#delayedFraction = delayedFraction;
     this.#usesPrivateFields = usesPrivateFields;
   }
 
@@ -72,7 +72,7 @@ export class KafkaClient {
       requests.map(({ api, version, body }) => socket.request(api, version, body)),
     );
     const api: Api | undefined = requests[0]?.api;
-    if (chance.isHit(this.#delayedShare * (unsequencedApis.has(api) ? 4 : 1))) {
+    if (chance.isHit(this.#delayedFraction * (unsequencedApis.has(api) ? 4 : 1))) {
       this.#sockets.delete(brokerId);
       const deliver = () => void this.#exchange(socket, responses).then(() => socket.close());
       this.#delay({ api, brokerId, socket }, deliver);

@@ -54,8 +54,8 @@ export class KafkaService extends Service {
   #startInstance(): void {
     const { cluster } = this;
     const { chance } = this.supervisor;
-    const delayedShare = chance.pick([0, 0.05, 0.12]);
-    const kafka = new KafkaClient(new ClusterClient(cluster), { delayedShare });
+    const delayedFraction = chance.pick([0, 0.05, 0.12]);
+    const kafka = new KafkaClient(new ClusterClient(cluster), { delayedFraction });
     // Only version 2 can refuse a delayed batch after the partition has forgotten its producer.
     const version = cluster.shape.expiresProducers ? 2 : chance.pick([1, 2] as const);
     cluster.world.note(

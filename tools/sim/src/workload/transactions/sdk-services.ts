@@ -83,7 +83,7 @@ abstract class SdkService extends Service {
     const { chance } = this.supervisor;
     const [from, to] = chance.isHit(0.7) ? [nodeId, brokerId] : [brokerId, nodeId];
     network.block(from, to);
-    world.after(chance.within(500, 3_000), "a link is restored", () => network.unblock(from, to));
+    world.after(chance.within(500, 3_000), "a link is healed", () => network.unblock(from, to));
   }
 
   #startProcess(): void {

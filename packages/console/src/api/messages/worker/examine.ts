@@ -68,7 +68,7 @@ const smallWindowBytes = 128 << 10;
 
 /**
  * Examines the batches of each partition, and renders the matches that fit the capacity. Records
- * are decoded only if a condition needs that, or to be rendered. It stops early when its share of
+ * are decoded only if a condition needs that, or to be rendered. It stops early when its portion of
  * the worker is used up, but always makes progress.
  */
 export function examine(request: ExamineRequest, codecs: Codecs): Examined {

@@ -16,7 +16,7 @@ import { MessageTable, MissingRecords } from "./message-table.tsx";
 import { hasConditions, type View } from "./url-state.ts";
 
 const rowsMax = 1_000;
-/** The rate and the share of the sample are averaged over this many events. */
+/** The rate and the fraction of the sample are averaged over this many events. */
 const recentEventsMax = 8;
 /** The node sends a few events a second, even for an idle topic, unless it is overloaded. */
 const behindAfterMs = 2_500;
@@ -105,7 +105,7 @@ function Activity({ tail, view, isOpen }: { tail: Tail; view: View; isOpen: bool
   const arrived = sumOf(events, "newOffsets");
   const skipped = sumOf(events, "skippedOffsets");
   const oneIn = arrived / Math.max(1, arrived - skipped);
-  const share =
+  const fraction =
     oneIn < 2 ? `${Math.floor(100 / oneIn)}% of the` : `1 in ${formatNumber(Math.round(oneIn))}`;
   return (
     <>
@@ -119,7 +119,7 @@ function Activity({ tail, view, isOpen }: { tail: Tail; view: View; isOpen: bool
       )}
       {skipped > 0 && (
         <Badge tone="warning">
-          Sampling: {hasConditions(view) ? "searching" : "showing"} {share} records
+          Sampling: {hasConditions(view) ? "searching" : "showing"} {fraction} records
         </Badge>
       )}
     </>

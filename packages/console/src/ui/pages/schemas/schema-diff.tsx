@@ -22,8 +22,8 @@ export function SchemaDiff({ older, newer }: Record<"older" | "newer", SchemaVer
     return <Notice tone="warning">These versions differ too much to be compared here.</Notice>;
   }
   if (lines.length === 0) return <Notice>These versions have the same schema.</Notice>;
-  const [added, removed] = ["+", "-"].map((marker) =>
-    formatCount(lines.filter((line) => line.startsWith(marker)).length, "line"),
+  const [added, removed] = ["+", "-"].map((prefix) =>
+    formatCount(lines.filter((line) => line.startsWith(prefix)).length, "line"),
   );
   return (
     <>

@@ -4,8 +4,8 @@
 // least time.
 
 /** A node of the tree. Only leaves hold jobs. */
-export interface TimeShare<Job> {
-  readonly children: Map<string, TimeShare<Job>>;
+export interface TimePortion<Job> {
+  readonly children: Map<string, TimePortion<Job>>;
   readonly jobs: Job[];
   /** The number of jobs in this subtree. */
   queuedCount: number;
@@ -15,7 +15,7 @@ export interface TimeShare<Job> {
 }
 
 /** Returns an empty tree. */
-export function createTimeShare<Job>(): TimeShare<Job> {
+export function createTimePortion<Job>(): TimePortion<Job> {
   return { children: new Map(), jobs: [], queuedCount: 0, usedMs: 0, virtualTimeMs: 0 };
 }
 
@@ -23,11 +23,11 @@ export function createTimeShare<Job>(): TimeShare<Job> {
  * Queues a job under a path of names. All paths of one tree must have the same length. A name that
  * had no jobs starts at its parent's virtual time, so it cannot save up time by being idle.
  */
-export function addJob<Job>(root: TimeShare<Job>, path: readonly string[], job: Job): void {
+export function addJob<Job>(root: TimePortion<Job>, path: readonly string[], job: Job): void {
   let node = root;
   node.queuedCount += 1;
   for (const name of path) {
-    const child = node.children.get(name) ?? createTimeShare<Job>();
+    const child = node.children.get(name) ?? createTimePortion<Job>();
     node.children.set(name, child);
     if (child.queuedCount === 0) child.usedMs = Math.max(child.usedMs, node.virtualTimeMs);
     child.queuedCount += 1;
@@ -41,14 +41,14 @@ export function addJob<Job>(root: TimeShare<Job>, path: readonly string[], job: 
  * job, it forgets all usage and returns null.
  */
 export function takeJob<Job>(
-  root: TimeShare<Job>,
+  root: TimePortion<Job>,
 ): { readonly job: Job; readonly charge: (ms: number) => void } | null {
   if (root.queuedCount === 0) {
     root.children.clear();
     return null;
   }
-  const path: TimeShare<Job>[] = [];
-  for (let node: TimeShare<Job> | null = root; node !== null; node = nextChild(node)) {
+  const path: TimePortion<Job>[] = [];
+  for (let node: TimePortion<Job> | null = root; node !== null; node = nextChild(node)) {
     node.queuedCount -= 1;
     path.push(node);
   }
@@ -59,8 +59,8 @@ export function takeJob<Job>(
 }
 
 /** Returns the child with jobs that has used the least time. Among equals, the oldest wins. */
-function nextChild<Job>(node: TimeShare<Job>): TimeShare<Job> | null {
-  let next: TimeShare<Job> | null = null;
+function nextChild<Job>(node: TimePortion<Job>): TimePortion<Job> | null {
+  let next: TimePortion<Job> | null = null;
   for (const [name, child] of node.children) {
     if (child.queuedCount === 0) {
       if (child.usedMs <= node.virtualTimeMs) node.children.delete(name);

@@ -2,9 +2,9 @@ import type { Mutant } from "../mutant.ts";
 import { schedulerFocus } from "../scheduler-focus.ts";
 
 export default {
-  name: "scheduler-forgets-claimed-records",
-  what: "A new coordinator does not deliver the records that its predecessor has claimed.",
-  // Without replication, a partition stays offline for longer, and its records stay claimed.
+  name: "scheduler-forgets-intents",
+  what: "A new coordinator does not deliver the records of its predecessor's intents.",
+  // Without replication, a partition stays offline for longer, and its intents stay open.
   focus: {
     shape: { ...schedulerFocus.shape, replicationFactor: 1 },
     faults: ["kill"],
@@ -14,7 +14,7 @@ export default {
   edits: [
     {
       file: "packages/queues/src/scheduler/job-sender.ts",
-      fragment: "this.#retries.set({ claim, failures: 0 }, 0);",
+      fragment: "this.#retries.set({ intent, failures: 0 }, 0);",
       replacement: "",
     },
   ],

@@ -148,7 +148,7 @@ async function startCommitting() {
 test.each([
   ["a", 0.75 * (1 << 20)],
   [anonymousPrincipal, 1 << 20],
-])("no commit takes %s beyond its share", async (principal, limit) => {
+])("no commit takes %s beyond its portion", async (principal, limit) => {
   const { commit, usedBy } = await startCommitting();
   for (let i = 0; i < 40; i++) await commit(principal, { group: `${i}`.padEnd(10_000, "x") });
   expect(usedBy(principal)).toBeGreaterThan(0.9 * limit);

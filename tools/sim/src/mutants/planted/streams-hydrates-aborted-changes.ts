@@ -2,13 +2,13 @@ import type { Mutant } from "../mutant.ts";
 import { streamsFocus } from "../streams-focus.ts";
 
 export default {
-  name: "streams-restores-aborted-changes",
-  what: "A restore also reads the changes of aborted transactions.",
+  name: "streams-hydrates-aborted-changes",
+  what: "A hydration also reads the changes of aborted transactions.",
   focus: streamsFocus,
   breaks: ["I67", "I68"],
   edits: [
     {
-      file: "packages/streams/src/restore/changelog-reader.ts",
+      file: "packages/streams/src/hydration/changelog-reader.ts",
       fragment: 'isolation: "read_committed"',
       replacement: 'isolation: "read_uncommitted"',
     },

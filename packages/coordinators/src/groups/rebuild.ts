@@ -13,29 +13,29 @@ import {
 } from "./live-group.ts";
 import type { CoordinatorState } from "./state.ts";
 
-type RestoreContext = Pick<PlanContext, "now" | "settings">;
+type RebuildContext = Pick<PlanContext, "now" | "settings">;
 
 /**
  * Rebuilds the live state of the groups from the image alone. A new coordinator calls it for all
  * groups, and a running coordinator calls it for a group whose records failed to commit. Every
  * member gets a full session timeout, because the interruption was not the member's fault.
  */
-export function restore(
+export function rebuild(
   { image, liveGroups }: CoordinatorState,
   groupIds: readonly string[],
-  context: RestoreContext,
+  context: RebuildContext,
 ): CoordinatorState {
   let kept = liveGroups;
-  const restored: [string, LiveGroup][] = [];
+  const rebuilt: [string, LiveGroup][] = [];
   for (const groupId of groupIds) {
     const exists = image.groups.has(groupId) || hasOffsets(image, groupId);
-    if (exists) restored.push([groupId, restoreGroup(image, groupId, context)]);
+    if (exists) rebuilt.push([groupId, rebuildGroup(image, groupId, context)]);
     else kept = kept.delete(groupId);
   }
-  return { image, liveGroups: kept.setAll(restored) };
+  return { image, liveGroups: kept.setAll(rebuilt) };
 }
 
-function restoreGroup(image: Image, groupId: string, { now, settings }: RestoreContext): LiveGroup {
+function rebuildGroup(image: Image, groupId: string, { now, settings }: RebuildContext): LiveGroup {
   const group = image.groups.get(groupId);
   const expiryCheckAt = now + settings.offsetsRetentionCheckIntervalMs;
   const idle = { ...emptyMembership, expiryCheckAt, wakeAt: expiryCheckAt };
@@ -45,13 +45,13 @@ function restoreGroup(image: Image, groupId: string, { now, settings }: RestoreC
       // The immediate wake starts the members' sessions and catches up with topic changes.
       return { ...asConsumer(idle), wakeAt: now };
     case "classic":
-      return group.members.size === 0 ? idle : restoreMembers(group, now);
+      return group.members.size === 0 ? idle : rebuildMembers(group, now);
     case undefined:
       return idle;
   }
 }
 
-function restoreMembers(group: ClassicGroup, now: Millis): ClassicMembership {
+function rebuildMembers(group: ClassicGroup, now: Millis): ClassicMembership {
   const { protocolType, protocol, members, settledAt } = group;
   let membership: ClassicMembership = { ...emptyMembership, protocolType };
   for (const { subscription, assignment: _, ...member } of members.values()) {

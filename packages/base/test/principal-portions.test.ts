@@ -7,7 +7,7 @@ const createBudget = () =>
 /** Takes one unit on each of many connections, and returns how many the principal got. */
 function fill(budget: Budget, principal: string): number {
   let count = 0;
-  while (budget.isWithinShare(principal)) budget.acquire(`${principal}/${count++}`, 1);
+  while (budget.isWithinPortion(principal)) budget.acquire(`${principal}/${count++}`, 1);
   return count;
 }
 
@@ -28,7 +28,7 @@ test("any number of principals uses at most twice the total", () => {
   expect(budget.used).toBeLessThanOrEqual(2048);
 });
 
-test("a connection resumes when another one of its principal releases the share", () => {
+test("a connection resumes when another one of its principal releases the portion", () => {
   const budget = createBudget();
   fill(budget, "a");
   let hasResumed = false;

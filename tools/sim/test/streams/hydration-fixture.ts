@@ -18,7 +18,7 @@ export const hourMs = 3_600_000;
 type Entries = Record<string, string | null>;
 
 /** A changelog with two partitions on three real brokers, in virtual time. */
-export class RestoreFixture {
+export class HydrationFixture {
   readonly cluster: GroupFixture;
   readonly stores = new MemoryStoreProvider("instance");
   /** The reason of each rebuild. */
@@ -68,8 +68,8 @@ export class RestoreFixture {
     return state;
   }
 
-  /** Starts an instance, restores partition 0, and returns its entries after closing again. */
-  async restore(options: Partial<LocalStateOptions> = {}, layout?: string): Promise<Entries> {
+  /** Starts an instance, hydrates partition 0, and returns its entries after closing again. */
+  async hydrate(options: Partial<LocalStateOptions> = {}, layout?: string): Promise<Entries> {
     const state = await this.start(options, layout);
     const entries = await entriesOf(await state.acquire(target, never));
     await state.close();
@@ -130,11 +130,11 @@ export async function entriesOf(store: CommittedStore): Promise<Entries> {
 }
 
 export function withChangelog(
-  body: (fixture: RestoreFixture) => Promise<void>,
+  body: (fixture: HydrationFixture) => Promise<void>,
   settings: Record<string, string> = {},
 ) {
   return withCluster(1, async (cluster) => {
-    const fixture = new RestoreFixture(cluster);
+    const fixture = new HydrationFixture(cluster);
     await fixture.create(settings);
     await body(fixture);
   });

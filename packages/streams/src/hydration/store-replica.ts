@@ -12,7 +12,7 @@ import { StreamsError } from "../errors.ts";
 import type { ChangelogReader, Follower, Priority } from "./changelog-reader.ts";
 import { type Changelog, type Changelogs, deletedError } from "./changelogs.ts";
 import { CopyWriter } from "./copy-writer.ts";
-import { Restore } from "./restore.ts";
+import { Hydration } from "./hydration.ts";
 import { checkStamp } from "./stamps.ts";
 
 export interface ReplicaContext extends LocalStateOptions {
@@ -21,16 +21,16 @@ export interface ReplicaContext extends LocalStateOptions {
   readonly reader: ChangelogReader;
 }
 
-/** A task writes its store after the restore. A view keeps following the changelog instead. */
+/** A task writes its store after the hydration. A view keeps following the changelog instead. */
 export type User = "task" | "view";
 
 /** The use of a store, from `acquire` to `release`. */
 interface Lease {
   readonly user: User;
   readonly released: AbortController;
-  readonly restored: PromiseWithResolvers<void>;
-  /** Null until the offset at which the restore ends is known. */
-  restore: Restore | null;
+  readonly hydrated: PromiseWithResolvers<void>;
+  /** Null until the offset at which the hydration ends is known. */
+  hydration: Hydration | null;
 }
 
 /** How long an unused copy is kept, like `state.cleanup.delay.ms` in Kafka Streams. */
@@ -90,12 +90,12 @@ export class StoreReplica implements Follower {
     this.#stopping.signal.throwIfAborted();
     assert(this.#lease === null, "The store is already acquired");
     const released = new AbortController();
-    const lease: Lease = { user, released, restored: Promise.withResolvers(), restore: null };
+    const lease: Lease = { user, released, hydrated: Promise.withResolvers(), hydration: null };
     this.#lease = lease;
     const onAbort = (): void => this.#endLease(lease, signal.reason);
     signal.addEventListener("abort", onAbort, { once: true });
     try {
-      await this.#restore(lease);
+      await this.#hydrate(lease);
       return this.#storeFor(lease);
     } catch (error) {
       this.#endLease(lease, error);
@@ -123,20 +123,20 @@ export class StoreReplica implements Follower {
   }
 
   /**
-   * The app keeps writing while a view is restored. Compaction may then remove a key's record in
-   * favor of one beyond the restore's end, but never beyond the last stable offset. The view must
+   * The app keeps writing while a view is hydrated. Compaction may then remove a key's record in
+   * favor of one beyond the hydration's end, but never beyond the last stable offset. The view must
    * read that far, or it would lack the key.
    */
   onFetched(lastStableOffset: number): void {
     const lease = this.#lease;
-    if (lease?.user === "view" && !this.#isRestored) lease.restore?.extendTo(lastStableOffset);
+    if (lease?.user === "view" && !this.#isHydrated) lease.hydration?.extendTo(lastStableOffset);
   }
 
   onAdvanced(recordCount: number): void {
     const lease = this.#lease;
-    if (!lease?.restore || lease.restore.hasReachedEnd) return;
-    lease.restore.advance(this.#stamp.nextOffset, recordCount);
-    this.#onRestoreChanged(lease);
+    if (!lease?.hydration || lease.hydration.hasReachedEnd) return;
+    lease.hydration.advance(this.#stamp.nextOffset, recordCount);
+    this.#onHydrationChanged(lease);
   }
 
   onInterrupted(): void {
@@ -152,11 +152,11 @@ export class StoreReplica implements Follower {
     return this.writer.stamp as CopyStamp;
   }
 
-  get #isRestored(): boolean {
-    return this.#lease?.restore?.hasReachedEnd === true;
+  get #isHydrated(): boolean {
+    return this.#lease?.hydration?.hasReachedEnd === true;
   }
 
-  async #restore(lease: Lease): Promise<void> {
+  async #hydrate(lease: Lease): Promise<void> {
     const { signal } = lease.released;
     if (this.#nextCheck === null) this.#scheduleCheck(checkIntervalMs);
     await abortable(this.writer.open(), signal);
@@ -167,23 +167,23 @@ export class StoreReplica implements Follower {
         ? await this.#context.changelogs.writeBarrier(this.changelog, signal)
         : changelog.endOffset;
     signal.throwIfAborted();
-    this.#beginRestore(lease, endOffset);
-    await abortable(lease.restored.promise, signal);
+    this.#beginHydration(lease, endOffset);
+    await abortable(lease.hydrated.promise, signal);
     await abortable(this.writer.flush(), signal);
     signal.throwIfAborted();
-    lease.restore?.finish();
+    lease.hydration?.finish();
   }
 
-  #beginRestore(lease: Lease, endOffset: number): void {
+  #beginHydration(lease: Lease, endOffset: number): void {
     const range = { ...this.#target, startOffset: this.#stamp.nextOffset, endOffset };
-    lease.restore?.cancel();
-    lease.restore = new Restore(this.#context, range);
-    lease.restore.start();
-    this.#onRestoreChanged(lease);
+    lease.hydration?.cancel();
+    lease.hydration = new Hydration(this.#context, range);
+    lease.hydration.start();
+    this.#onHydrationChanged(lease);
   }
 
-  #onRestoreChanged(lease: Lease): void {
-    if (lease.restore?.hasReachedEnd) lease.restored.resolve();
+  #onHydrationChanged(lease: Lease): void {
+    if (lease.hydration?.hasReachedEnd) lease.hydrated.resolve();
     this.#updateReader();
   }
 
@@ -226,7 +226,7 @@ export class StoreReplica implements Follower {
     if (this.#lease !== lease) return;
     this.#lease = null;
     this.#unusedSinceMs = this.#context.clock.monotonicMs();
-    lease.restore?.cancel();
+    lease.hydration?.cancel();
     lease.released.abort(reason);
     this.#updateReader();
   }
@@ -241,9 +241,9 @@ export class StoreReplica implements Follower {
   get #priority(): Priority | null {
     if (this.#checked === null || this.#stopping.signal.aborted) return null;
     const lease = this.#lease;
-    if (!lease?.restore) return this.#context.standby ? "background" : null;
-    if (this.#isRestored) return lease.user === "view" ? "normal" : null;
-    const { startOffset, endOffset } = lease.restore.range;
+    if (!lease?.hydration) return this.#context.standby ? "background" : null;
+    if (this.#isHydrated) return lease.user === "view" ? "normal" : null;
+    const { startOffset, endOffset } = lease.hydration.range;
     return endOffset - startOffset > this.#context.acceptableLag ? "urgent" : "normal";
   }
 
@@ -297,13 +297,13 @@ export class StoreReplica implements Follower {
   }
 
   #checkStamp(stamp: CopyStamp, changelog: Changelog): string | null {
-    if (this.#isRestored && stamp.topicId !== changelog.topicId) {
+    if (this.#isHydrated && stamp.topicId !== changelog.topicId) {
       throw deletedError(this.changelog.topic);
     }
     // A task's store is the source of the changelog's records, so it cannot have missed any.
     // If it has diverged, the task restarts after its next commit.
-    if (this.#isRestored && this.#lease?.user === "task") return null;
-    // A restore that takes longer than the retention would otherwise start over forever.
+    if (this.#isHydrated && this.#lease?.user === "task") return null;
+    // A hydration that takes longer than the retention would otherwise start over forever.
     const floorMs = this.#priority === null ? 0 : deleteRetentionMsMin;
     const deleteRetentionMs = Math.max(changelog.deleteRetentionMs, floorMs);
     const reason = checkStamp(stamp, this.#layout, { ...changelog, deleteRetentionMs });
@@ -313,7 +313,7 @@ export class StoreReplica implements Follower {
 
   #reset(changelog: Changelog, reason: string | null): void {
     const { reader, logger, onError } = this.#context;
-    if (this.#isRestored) throw staleViewError(this.changelog, reason);
+    if (this.#isHydrated) throw staleViewError(this.changelog, reason);
     if (reason !== null) {
       logger?.warn({ ...this.#target, reason }, "A local store will be rebuilt from its changelog");
     }
@@ -322,10 +322,10 @@ export class StoreReplica implements Follower {
     reader.remove(this);
     this.writer.reset(changelog, this.#layout).catch(onError);
     const lease = this.#lease;
-    if (!lease?.restore) return;
+    if (!lease?.hydration) return;
     // A task's barrier still applies, unless it was written to a topic that has been deleted.
     const keepsEnd = lease.user === "task" && !isRecreated;
-    this.#beginRestore(lease, keepsEnd ? lease.restore.range.endOffset : changelog.endOffset);
+    this.#beginHydration(lease, keepsEnd ? lease.hydration.range.endOffset : changelog.endOffset);
   }
 }
 

@@ -4,7 +4,7 @@ import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts"
 import type { BatchIteration } from "../consumer/batch-iteration.ts";
 import { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { type Claim, type GroupPartition } from "./claim.ts";
+import { type Ownership, type GroupPartition } from "./ownership.ts";
 import type { Commits } from "./commit-queue.ts";
 import type { HookName, Hooks } from "./hooks.ts";
 import type { ActiveWork } from "./active-work.ts";
@@ -12,7 +12,7 @@ import type { Assignment } from "./protocol.ts";
 import type { GroupSettings } from "./settings.ts";
 import type { Starts } from "./starts.ts";
 
-export interface ClaimsOptions {
+export interface OwnershipsOptions {
   readonly group: GroupSettings;
   readonly iteration: BatchIteration;
   readonly starts: Starts;
@@ -35,7 +35,7 @@ export interface ClaimsOptions {
 /** A partition in the member's target assignment. */
 interface Target extends GroupPartition {
   /** Null until the start offset is known. */
-  claim: Claim | null;
+  ownership: Ownership | null;
 }
 
 /**
@@ -43,28 +43,28 @@ interface Target extends GroupPartition {
  * time. To avoid repeating or skipping records, a revocation always follows this order: stop new
  * work, finish active work, call `onRevoked`, commit, and only then notify the coordinator.
  */
-export class Claims {
-  readonly #options: ClaimsOptions;
+export class Ownerships {
+  readonly #options: OwnershipsOptions;
   readonly #changes = new Notifier();
   /** Keyed by topic id and partition. */
   #targets = new Map<string, Target>();
   /** The partitions that were announced to the application, keyed by `partitionName`. */
-  readonly #held = new Map<string, Claim>();
+  readonly #held = new Map<string, Ownership>();
   /** Lost partitions for which `onLost` has not been called yet. */
-  readonly #lost: Claim[] = [];
-  /** The last claim on each lost partition that has not come back, keyed by `partitionName`. */
-  readonly #previous = new Map<string, Claim>();
+  readonly #lost: Ownership[] = [];
+  /** The last ownership of each lost partition that has not come back, keyed by `partitionName`. */
+  readonly #previous = new Map<string, Ownership>();
   #isSettled = false;
   #isIdle = false;
   #isLeaving = false;
   /** While true, no record of any partition may be delivered. */
   isExclusive = false;
 
-  constructor(options: ClaimsOptions) {
+  constructor(options: OwnershipsOptions) {
     this.#options = options;
   }
 
-  get held(): readonly Claim[] {
+  get held(): readonly Ownership[] {
     return [...this.#held.values()];
   }
 
@@ -78,7 +78,7 @@ export class Claims {
     return this.#isSettled && this.#isIdle && this.#held.size === this.#targets.size;
   }
 
-  find(topicPartition: TopicPartition): Claim | undefined {
+  find(topicPartition: TopicPartition): Ownership | undefined {
     return this.#held.get(partitionName(topicPartition));
   }
 
@@ -86,15 +86,15 @@ export class Claims {
     if (this.#isLeaving) return;
     const before = this.#targets;
     const targets = partitions.map(
-      (each) => before.get(partitionKey(each)) ?? { ...each, claim: null },
+      (each) => before.get(partitionKey(each)) ?? { ...each, ownership: null },
     );
     this.#targets = new Map(targets.map((target) => [partitionKey(target), target]));
     this.#isSettled = isSettled;
     const added = targets.filter((target) => !before.has(partitionKey(target)));
     if (added.length > 0) this.#search(added);
-    for (const [key, { claim }] of before) {
+    for (const [key, { ownership }] of before) {
       if (this.#targets.has(key)) continue;
-      if (claim !== null && this.find(claim) === claim) this.#revoke(claim);
+      if (ownership !== null && this.find(ownership) === ownership) this.#revoke(ownership);
       else this.#options.onReleased();
     }
     this.#wake();
@@ -105,10 +105,10 @@ export class Claims {
     const { commits, activeWork, keepsWork } = this.#options;
     this.#targets = new Map();
     this.#isSettled = false;
-    for (const claim of this.held) {
-      if (keepsWork) this.#previous.set(partitionName(claim), claim);
-      this.#lost.push(claim);
-      this.#drop(claim, reason);
+    for (const ownership of this.held) {
+      if (keepsWork) this.#previous.set(partitionName(ownership), ownership);
+      this.#lost.push(ownership);
+      this.#drop(ownership, reason);
     }
     commits.failAll(reason);
     activeWork.onLost();
@@ -134,38 +134,39 @@ export class Claims {
   }
 
   /** Commits finished work, unless auto-commit is disabled. */
-  async autoCommit(claims: readonly Claim[]): Promise<void> {
+  async autoCommit(ownerships: readonly Ownership[]): Promise<void> {
     const { group, commits } = this.#options;
-    const due = group.autoCommitMs === false ? [] : claims.filter(({ isAccepted }) => isAccepted);
+    const due =
+      group.autoCommitMs === false ? [] : ownerships.filter(({ isAccepted }) => isAccepted);
     try {
       // Even an empty commit waits for the commits that the application requested earlier.
-      await commits.add(due.map((claim) => ({ claim })));
+      await commits.add(due.map((ownership) => ({ ownership })));
     } catch (error) {
       // Lost partitions are reported through `onLost` instead.
-      if (!claims.some((claim) => claim.isReleased)) throw error;
+      if (!ownerships.some((ownership) => ownership.isReleased)) throw error;
     }
   }
 
-  /** Delivers no record of the claim until its current offset is committed. */
-  restart(claim: Claim): void {
-    this.#options.iteration.pause(claim.assigned, "rebalance");
-    this.#start([claim]).catch(this.#options.onFailed);
+  /** Delivers no record of the ownership until its current offset is committed. */
+  restart(ownership: Ownership): void {
+    this.#options.iteration.pause(ownership.assigned, "rebalance");
+    this.#start([ownership]).catch(this.#options.onFailed);
   }
 
   #nextStep(): Promise<void> | null {
     const { hooks, activeWork } = this.#options;
     if (this.#lost.length > 0) return hooks.call("onLost", this.#lost.splice(0));
-    const revoked = this.held.filter((claim) => claim.isRevoked);
+    const revoked = this.held.filter((ownership) => ownership.isRevoked);
     if (revoked.length > 0) return this.#release(revoked);
-    const found = [...this.#targets.values()].flatMap(({ claim }) =>
-      claim === null || this.find(claim) === claim ? [] : [claim],
+    const found = [...this.#targets.values()].flatMap(({ ownership }) =>
+      ownership === null || this.find(ownership) === ownership ? [] : [ownership],
     );
     if (found.length === 0) return null;
     this.isExclusive = this.#stopsLoop("onAssigned");
-    // A handler from a lost claim must finish first, or it could commit for the new claim.
-    const busy = indexByPartition(activeWork.all.map(({ claim }) => claim));
-    const free = found.filter((claim) =>
-      this.isExclusive ? busy.size === 0 : !busy.has(partitionName(claim)),
+    // A handler from a lost ownership must finish first, or it could commit for the new ownership.
+    const busy = indexByPartition(activeWork.all.map(({ ownership }) => ownership));
+    const free = found.filter((ownership) =>
+      this.isExclusive ? busy.size === 0 : !busy.has(partitionName(ownership)),
     );
     if (free.length > 0) return this.#take(free);
     return Promise.race([activeWork.changed(), this.#changes.next()]);
@@ -180,8 +181,8 @@ export class Claims {
   }
 
   /** Calls the hook, then lets the loop resume without waiting for the commit that follows. */
-  async #callHook(hook: HookName, claims: readonly Claim[]): Promise<void> {
-    await this.#options.hooks.call(hook, claims);
+  async #callHook(hook: HookName, ownerships: readonly Ownership[]): Promise<void> {
+    await this.#options.hooks.call(hook, ownerships);
     this.isExclusive = false;
     this.#options.onChanged();
   }
@@ -191,11 +192,11 @@ export class Claims {
     // Compare by identity: if a partition left and returned, its committed offset may differ.
     const left = () =>
       targets.filter(
-        (each) => each.claim === null && this.#targets.get(partitionKey(each)) === each,
+        (each) => each.ownership === null && this.#targets.get(partitionKey(each)) === each,
       );
-    const onFound = (claims: readonly Claim[]): void => {
-      const found = new Map(claims.map((claim) => [partitionKey(claim), claim]));
-      for (const target of left()) target.claim = found.get(partitionKey(target)) ?? null;
+    const onFound = (ownerships: readonly Ownership[]): void => {
+      const found = new Map(ownerships.map((ownership) => [partitionKey(ownership), ownership]));
+      for (const target of left()) target.ownership = found.get(partitionKey(target)) ?? null;
       this.#wake();
     };
     iteration
@@ -205,56 +206,56 @@ export class Claims {
       });
   }
 
-  async #take(claims: readonly Claim[]): Promise<void> {
+  async #take(ownerships: readonly Ownership[]): Promise<void> {
     const { iteration, activeWork } = this.#options;
-    for (const claim of claims) {
-      const name = partitionName(claim);
+    for (const ownership of ownerships) {
+      const name = partitionName(ownership);
       const previous = this.#previous.get(name);
-      if (previous !== undefined) claim.keepWorkOf(previous);
+      if (previous !== undefined) ownership.keepWorkOf(previous);
       this.#previous.delete(name);
-      this.#held.set(name, claim);
-      claim.earlierClaimsEndedMs = activeWork.lastReleaseMs;
-      claim.assigned.pauses.add("rebalance");
+      this.#held.set(name, ownership);
+      ownership.earlierOwnershipsEndedMs = activeWork.lastReleaseMs;
+      ownership.assigned.pauses.add("rebalance");
     }
-    iteration.add(claims.map(({ assigned }) => assigned));
-    await this.#callHook("onAssigned", claims);
-    for (const claim of claims) claim.isAccepted = true;
-    await this.#start(claims);
+    iteration.add(ownerships.map(({ assigned }) => assigned));
+    await this.#callHook("onAssigned", ownerships);
+    for (const ownership of ownerships) ownership.isAccepted = true;
+    await this.#start(ownerships);
   }
 
   /** Commits the start offsets first, because "latest" would be a later offset after a crash. */
-  async #start(claims: readonly Claim[]): Promise<void> {
+  async #start(ownerships: readonly Ownership[]): Promise<void> {
     const { iteration } = this.#options;
-    await this.autoCommit(claims);
-    for (const { isRevoked, assigned } of claims) {
+    await this.autoCommit(ownerships);
+    for (const { isRevoked, assigned } of ownerships) {
       if (!isRevoked) iteration.resume(assigned, "rebalance");
     }
   }
 
-  #revoke(claim: Claim): void {
-    claim.revoked.abort();
-    this.#options.iteration.pause(claim.assigned, "rebalance");
+  #revoke(ownership: Ownership): void {
+    ownership.revoked.abort();
+    this.#options.iteration.pause(ownership.assigned, "rebalance");
   }
 
-  async #release(claims: readonly Claim[]): Promise<void> {
+  async #release(ownerships: readonly Ownership[]): Promise<void> {
     const { activeWork, onReleased } = this.#options;
-    const kept = () => claims.filter((claim) => !claim.isReleased);
+    const kept = () => ownerships.filter((ownership) => !ownership.isReleased);
     this.isExclusive = this.#stopsLoop("onRevoked");
     try {
-      await activeWork.without(({ claim }) => this.isExclusive || claim.isRevoked);
+      await activeWork.without(({ ownership }) => this.isExclusive || ownership.isRevoked);
       await this.#callHook("onRevoked", kept());
-      await this.autoCommit(claims);
+      await this.autoCommit(ownerships);
     } finally {
-      for (const claim of kept()) this.#drop(claim, notOwned(claim));
+      for (const ownership of kept()) this.#drop(ownership, notOwned(ownership));
       onReleased();
     }
   }
 
-  #drop(claim: Claim, reason: unknown): void {
-    this.#held.delete(partitionName(claim));
-    this.#options.iteration.remove(claim.assigned);
-    claim.revoked.abort();
-    claim.released.abort(reason);
+  #drop(ownership: Ownership, reason: unknown): void {
+    this.#held.delete(partitionName(ownership));
+    this.#options.iteration.remove(ownership.assigned);
+    ownership.revoked.abort();
+    ownership.released.abort(reason);
     this.#options.activeWork.onReleased();
   }
 

@@ -14,11 +14,11 @@ import {
   peerStreamService,
   type UnaryHandler,
 } from "./rpc/index.ts";
-import type { ConnectionIdentity, NodeClaim } from "@sordini/security";
+import type { ConnectionIdentity, DeclaredNode } from "@sordini/security";
 
-// This module knows which node a call between nodes claims to come from
-// (docs/design/requests.md#nodes). The gate checks the role when the call starts, and `guardClaims`
-// checks each message with a sender id.
+// This module knows which node a call between nodes declares as its sender
+// (docs/design/requests.md#nodes). The gate checks the role when the call starts, and
+// `guardDeclaredNodes` checks each message with a sender id.
 
 /** A call, or one message of a call, that only a node may send. */
 export interface NodeCall {
@@ -26,15 +26,15 @@ export interface NodeCall {
   /** The caller's `host:port`. */
   readonly address: string;
   readonly method: Method;
-  readonly claim: NodeClaim;
+  readonly declared: DeclaredNode;
 }
 
-/** Returns null if the caller may act as the claimed node, and otherwise the reason. */
+/** Returns null if the caller may act as the declared node, and otherwise the reason. */
 export type PeerCheck = (call: NodeCall) => string | null;
 
 interface Sender {
   /** The role that calls the method, or null if both do. */
-  readonly role: NodeClaim["role"];
+  readonly role: DeclaredNode["role"];
   /** Returns the node id that a message gives as its sender's, if it gives one. */
   readonly nodeIdIn: (message: never) => NodeId | undefined;
 }
@@ -61,14 +61,14 @@ const senders = new Map<Method, Sender>([
 
 function row<M extends Method>(
   method: M,
-  role: NodeClaim["role"],
+  role: DeclaredNode["role"],
   nodeIdIn: (message: ReceivedRequestOf<M>) => NodeId | undefined,
 ): [Method, Sender] {
   return [method, { role, nodeIdIn }];
 }
 
-/** Returns what a call claims before any of its messages has been read. */
-export function initialClaimOf(method: Method): NodeClaim {
+/** Returns what a call declares before any of its messages has been read. */
+export function initialDeclarationOf(method: Method): DeclaredNode {
   return { role: senderOf(method).role, nodeId: null };
 }
 
@@ -77,13 +77,17 @@ export function initialClaimOf(method: Method): NodeClaim {
  * than the caller. A stream must also pass through `InputGuard`, which stops delivering messages as
  * soon as the stream has failed.
  */
-export function guardClaims(method: Method, handler: unknown, checkPeer: PeerCheck): unknown {
+export function guardDeclaredNodes(
+  method: Method,
+  handler: unknown,
+  checkPeer: PeerCheck,
+): unknown {
   const { role, nodeIdIn } = senderOf(method);
   const refusalOf = (message: unknown, origin: Origin): Error | null => {
     const nodeId = nodeIdIn(message as never);
     if (nodeId === undefined) return null;
     const caller = { identity: origin.identity, address: origin.getPeer() };
-    const reason = checkPeer({ ...caller, method, claim: { role, nodeId } });
+    const reason = checkPeer({ ...caller, method, declared: { role, nodeId } });
     return reason === null ? null : toStatusError("PERMISSION_DENIED", reason);
   };
   if (method.requestStream) {

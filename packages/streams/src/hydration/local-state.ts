@@ -10,7 +10,7 @@ import { cleanupDelayMs, StoreReplica } from "./store-replica.ts";
 const topicTimeoutMsDefault = 30_000;
 const acceptableLagDefault = 10_000;
 
-/** The local copies of an app's stores, which it restores, follows and deletes when unused. */
+/** The local copies of an app's stores, which it hydrates, follows and deletes when unused. */
 export class LocalState implements TaskStores {
   readonly #options: LocalStateOptions;
   readonly #reader: ChangelogReader;
@@ -66,7 +66,10 @@ export class LocalState implements TaskStores {
   }
 
   release(target: StorePartition): void {
-    const reason = new StreamsError("APP_CLOSED", `The restore of ${nameOf(target)} was cancelled`);
+    const reason = new StreamsError(
+      "APP_CLOSED",
+      `The hydration of ${nameOf(target)} was cancelled`,
+    );
     this.#replicaOf(target).release(reason);
   }
 

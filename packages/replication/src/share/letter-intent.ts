@@ -5,48 +5,48 @@ import type { LetterLog, ProducerIdentity, SharePage } from "@sordini/model";
 import { firstSetPage } from "./offset-sets.ts";
 
 /** The page between those of the records and those of the sets. */
-export const letterClaimPage = firstSetPage - 1;
+export const letterIntentPage = firstSetPage - 1;
 
 /** A batch of dead letters that may have been appended. A window has at most one. */
-export interface LetterClaim extends LetterLog, ProducerIdentity {
+export interface LetterIntent extends LetterLog, ProducerIdentity {
   readonly topicId: string;
   /** In a restored topic, which has another id, the producer id may be someone else's. */
   readonly queueTopicId: string;
   /** The batch cannot be below this offset. */
   readonly fromOffset: Offset;
-  /** Whether the group copied its records into the letters at the time of the claim. */
+  /** Whether the group copied its records into the letters at the time of the intent. */
   readonly hasCopies: boolean;
   /** The job of each letter, in ascending order. */
   readonly offsets: readonly Offset[];
 }
 
-/** Encodes a claim. Null gives an empty page, which deletes the stored one. */
-export function encodeLetterClaim(claim: LetterClaim | null): SharePage {
+/** Encodes an intent. Null gives an empty page, which deletes the stored one. */
+export function encodeLetterIntent(intent: LetterIntent | null): SharePage {
   const writer = new ByteWriter(256);
-  if (claim !== null) {
-    for (const text of [claim.topic, claim.topicId, claim.queueTopicId]) {
+  if (intent !== null) {
+    for (const text of [intent.topic, intent.topicId, intent.queueTopicId]) {
       const bytes = utf8Encode(text);
       writer.uvarint(bytes.length).raw(bytes);
     }
-    writer.varlong(claim.partition).varlong(claim.producerId).varlong(claim.producerEpoch);
-    writer.varlong(claim.fromOffset).varlong(Number(claim.hasCopies));
-    for (const offset of claim.offsets) writer.varlong(offset);
+    writer.varlong(intent.partition).varlong(intent.producerId).varlong(intent.producerEpoch);
+    writer.varlong(intent.fromOffset).varlong(Number(intent.hasCopies));
+    for (const offset of intent.offsets) writer.varlong(offset);
   }
-  return { index: letterClaimPage, content: new Uint8Array(writer.written) };
+  return { index: letterIntentPage, content: new Uint8Array(writer.written) };
 }
 
-/** Finds the claim among a window's pages. Throws MalformedError if it is invalid. */
-export function decodeLetterClaim(pages: readonly SharePage[]): LetterClaim | null {
-  const page = pages.find(({ index }) => index === letterClaimPage);
+/** Finds the intent among a window's pages. Throws MalformedError if it is invalid. */
+export function decodeLetterIntent(pages: readonly SharePage[]): LetterIntent | null {
+  const page = pages.find(({ index }) => index === letterIntentPage);
   if (page === undefined) return null;
   const reader = new ByteReader(page.content);
   const text = () => reader.string(reader.uvarint());
   const number = (min = 0, max = Number.MAX_SAFE_INTEGER) => {
     const value = reader.varlong();
     if (value >= min && value <= max) return value;
-    throw new MalformedError("The stored share state has an invalid claim of dead letters");
+    throw new MalformedError("The stored share state has an invalid intent to append dead letters");
   };
-  const claim = {
+  const intent = {
     topic: text(),
     topicId: text(),
     queueTopicId: text(),
@@ -57,6 +57,6 @@ export function decodeLetterClaim(pages: readonly SharePage[]): LetterClaim | nu
     hasCopies: number() === 1,
     offsets: [number()],
   };
-  while (reader.remaining > 0) claim.offsets.push(number((claim.offsets.at(-1) ?? 0) + 1));
-  return claim;
+  while (reader.remaining > 0) intent.offsets.push(number((intent.offsets.at(-1) ?? 0) + 1));
+  return intent;
 }

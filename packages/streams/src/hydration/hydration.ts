@@ -1,11 +1,11 @@
 import type { Timer } from "@sordini/base";
 import type { LocalStateOptions } from "../contracts/local-state.ts";
 import type { StorePartition } from "../contracts/store.ts";
-import type { RestoreProgress } from "../types/app.ts";
+import type { HydrationProgress } from "../types/app.ts";
 
-type Context = Pick<LocalStateOptions, "clock" | "timers" | "logger" | "onRestore" | "onError">;
+type Context = Pick<LocalStateOptions, "clock" | "timers" | "logger" | "onHydration" | "onError">;
 
-export interface RestoreRange extends StorePartition {
+export interface HydrationRange extends StorePartition {
   readonly startOffset: number;
   readonly endOffset: number;
 }
@@ -13,16 +13,16 @@ export interface RestoreRange extends StorePartition {
 const reportIntervalMs = 1_000;
 const reportsPerLogLine = 10;
 
-/** Reports the progress of one restore: at its start, once a second, and at its end. */
-export class Restore {
+/** Reports the progress of one hydration: at its start, once a second, and at its end. */
+export class Hydration {
   readonly #context: Context;
   readonly #startedAtMs: number;
-  range: RestoreRange;
+  range: HydrationRange;
   #offset: number;
-  #restoredRecords = 0;
+  #hydratedRecords = 0;
   #timer: Timer | null = null;
 
-  constructor(context: Context, range: RestoreRange) {
+  constructor(context: Context, range: HydrationRange) {
     this.#context = context;
     this.#startedAtMs = context.clock.monotonicMs();
     this.range = range;
@@ -39,7 +39,7 @@ export class Restore {
 
   advance(offset: number, recordCount: number): void {
     this.#offset = offset;
-    this.#restoredRecords += recordCount;
+    this.#hydratedRecords += recordCount;
   }
 
   extendTo(endOffset: number): void {
@@ -51,7 +51,7 @@ export class Restore {
     this.cancel();
     const durationMs = Math.round(clock.monotonicMs() - this.#startedAtMs);
     const progress = this.#report({ isDone: true });
-    logger?.info({ ...progress, durationMs }, "Restored a store");
+    logger?.info({ ...progress, durationMs }, "Hydrated a store");
   }
 
   cancel(): void {
@@ -62,14 +62,14 @@ export class Restore {
     const { timers, logger } = this.#context;
     this.#timer = timers.after(reportIntervalMs, () => this.#reportPeriodically(count + 1));
     const progress = this.#report({ isDone: false });
-    if (count % reportsPerLogLine === 0) logger?.info({ ...progress }, "Restoring a store");
+    if (count % reportsPerLogLine === 0) logger?.info({ ...progress }, "Hydrating a store");
   }
 
-  #report({ isDone }: { readonly isDone: boolean }): RestoreProgress {
+  #report({ isDone }: { readonly isDone: boolean }): HydrationProgress {
     const offset = Math.min(this.#offset, this.range.endOffset);
-    const progress = { ...this.range, offset, restoredRecords: this.#restoredRecords, isDone };
+    const progress = { ...this.range, offset, hydratedRecords: this.#hydratedRecords, isDone };
     try {
-      this.#context.onRestore?.(progress);
+      this.#context.onHydration?.(progress);
     } catch (error) {
       this.#context.onError(error);
     }

@@ -9,8 +9,8 @@ import type {
 import type { Changelog } from "./changelogs.ts";
 import { hasAllTombstones } from "./stamps.ts";
 
-/** A restore counts as long if its changelog spans at least this many offsets. */
-const longRestoreOffsets = 50_000;
+/** A hydration counts as long if its changelog spans at least this many offsets. */
+const longHydrationOffsets = 50_000;
 
 /**
  * The only writer of one copy. Its methods update `stamp` immediately and queue their disk writes
@@ -60,12 +60,12 @@ export class CopyWriter {
   /** Empties the open copy, and sets its offset to the start of `changelog`. */
   reset({ topicId, startOffset, endOffset, atMs }: Changelog, layout: string): Promise<void> {
     this.#replaceStamp({ topicId, layout, nextOffset: startOffset, currentAtMs: atMs });
-    const expectsLongRestore = endOffset - startOffset >= longRestoreOffsets;
+    const expectsLongHydration = endOffset - startOffset >= longHydrationOffsets;
     return this.#enqueue(async () => {
       // A copy that is already empty is opened again only to pass the hint.
-      if (this.copy.stamp === null && !expectsLongRestore) return;
+      if (this.copy.stamp === null && !expectsLongHydration) return;
       await this.#deleteCopy();
-      this.#copy = await this.#stores.open(this.#target, { expectsLongRestore });
+      this.#copy = await this.#stores.open(this.#target, { expectsLongHydration });
     });
   }
 
@@ -109,7 +109,7 @@ export class CopyWriter {
 
   /** Writes the changes of a task's commit. */
   apply(changes: StoreChanges, nextOffset: number, leaderEpoch?: number): Promise<void> {
-    assert(this.#staged.size === 0, "A task writes to a store that is being restored");
+    assert(this.#staged.size === 0, "A task writes to a store that is being hydrated");
     this.advance(nextOffset, leaderEpoch);
     return this.#write(changes);
   }

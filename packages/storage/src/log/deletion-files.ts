@@ -4,29 +4,31 @@ import { type DirectoryEntry, type Files, readWhole, withFile } from "../ports/f
 import type { LogId } from "../types.ts";
 import { logDirectoryName } from "./names.ts";
 
-// A full directory cannot write its journal, so it records deletions in marker files beside the
+// A full directory cannot write its journal, so it records deletions in files beside the
 // logs (docs/design/storage.md#full-disks). They are newer than every journal entry, because the
 // next start removes them before it writes to the journal again.
 //
 // - `<log>.start-<offset>` is empty. Its name holds the log start offset.
 // - `<log>.state` holds the state of a log whose remaining batches were copied to a new segment.
 
-const markerPattern = /^([\w-]{22}-\d+)\.(?:start-(\d+)|(state)|state\.tmp)$/;
+const namePattern = /^([\w-]{22}-\d+)\.(?:start-(\d+)|(state)|state\.tmp)$/;
 
 interface DataDirectory {
   readonly files: Files;
   readonly directory: string;
 }
 
-/** What the markers of one log say. */
-export interface MarkedDeletion {
-  /** It is 0 if the log has no start marker. */
+/** What the deletion files of one log say. */
+export interface RecordedDeletion {
+  /** It is 0 if the log has no start file. */
   logStart: Offset;
   state: LogState | "corrupt" | null;
 }
 
-/** Durably records a log start, and removes the marker of `previous`. Rejects with FileError. */
-export async function markLogStart(
+/**
+ * Durably records a log start, and removes the deletion file of `previous`. Rejects with FileError.
+ */
+export async function recordLogStart(
   { files, directory }: DataDirectory,
   { id, offset, previous }: { id: LogId; offset: Offset; previous: Offset },
 ): Promise<void> {
@@ -37,10 +39,10 @@ export async function markLogStart(
 }
 
 /**
- * Writes a state marker under a temporary name, which recovery ignores. The returned function makes
+ * Writes a state file under a temporary name, which recovery ignores. The returned function makes
  * it take effect durably. Both reject with FileError.
  */
-export async function prepareStateMarker(
+export async function prepareStateFile(
   { files, directory }: DataDirectory,
   state: LogState,
 ): Promise<() => Promise<void>> {
@@ -56,33 +58,33 @@ export async function prepareStateMarker(
   };
 }
 
-/** Reads the markers among `entries`, by the name of their log. Rejects with FileError. */
-export async function readDeletionMarkers(
+/** Reads the deletion files among `entries`, by the name of their log. Rejects with FileError. */
+export async function readDeletionFiles(
   { files, directory }: DataDirectory,
   entries: readonly DirectoryEntry[],
-): Promise<ReadonlyMap<string, MarkedDeletion>> {
-  const found = new Map<string, MarkedDeletion>();
+): Promise<ReadonlyMap<string, RecordedDeletion>> {
+  const found = new Map<string, RecordedDeletion>();
   for (const { name } of entries) {
-    const [, logName, start = 0, state] = markerPattern.exec(name) ?? [];
+    const [, logName, start = 0, state] = namePattern.exec(name) ?? [];
     if (logName === undefined) continue;
     const marked = found.get(logName) ?? { logStart: 0, state: null };
     found.set(logName, marked);
     marked.logStart = Math.max(marked.logStart, Number(start));
     if (state !== undefined) marked.state = decode(await readWhole(files, `${directory}/${name}`));
   }
-  // A killed process may not have synced a marker, and recovery deletes files because of it.
+  // A killed process may not have synced a deletion file, and recovery deletes files because of it.
   if (found.size > 0) await files.syncDirectory(directory);
   return found;
 }
 
-/** Durably removes the markers once a checkpoint covers them. Rejects with FileError. */
-export async function removeDeletionMarkers(
+/** Durably removes the deletion files once a checkpoint covers them. Rejects with FileError. */
+export async function removeDeletionFiles(
   { files, directory }: DataDirectory,
   entries: readonly DirectoryEntry[],
 ): Promise<void> {
-  const markers = entries.filter(({ name }) => markerPattern.test(name));
-  for (const { name } of markers) await files.remove(`${directory}/${name}`);
-  if (markers.length > 0) await files.syncDirectory(directory);
+  const deletionFiles = entries.filter(({ name }) => namePattern.test(name));
+  for (const { name } of deletionFiles) await files.remove(`${directory}/${name}`);
+  if (deletionFiles.length > 0) await files.syncDirectory(directory);
 }
 
 function decode(bytes: Uint8Array): LogState | "corrupt" {

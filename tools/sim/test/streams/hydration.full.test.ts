@@ -1,35 +1,35 @@
 import { topicByName } from "@sordini/metadata";
-import type { RestoreProgress } from "@sordini/streams";
+import type { HydrationProgress } from "@sordini/streams";
 import { MemoryStoreProvider } from "@sordini/streams/internal";
 import { describe, expect, test } from "vitest";
-import { changelog, entriesOf, hourMs, never, target, withChangelog } from "./restore-fixture.ts";
+import { changelog, entriesOf, hourMs, never, target, withChangelog } from "./hydration-fixture.ts";
 
 const first = { topic: changelog.name, partition: 0 };
 
-describe("a restore", () => {
+describe("a hydration", () => {
   test(
     "skips markers and aborted records, waits for an open transaction, and later reads the tail",
     withChangelog(async (f) => {
       await f.commit({ a: "1", b: "2" });
       await (await f.begin({ a: "aborted" })).transaction.abort();
       const { transaction } = await f.begin({ b: null, c: "3", d: "é" });
-      const reports: RestoreProgress[] = [];
-      const onRestore = (progress: RestoreProgress) => void reports.push(progress);
-      const restoring = f.restore({ onRestore });
+      const reports: HydrationProgress[] = [];
+      const onHydration = (progress: HydrationProgress) => void reports.push(progress);
+      const hydrating = f.hydrate({ onHydration });
       await f.cluster.until(() => reports.length === 2);
       await transaction.commit();
-      expect(await restoring).toEqual({ a: "1", c: "3", d: "é" });
+      expect(await hydrating).toEqual({ a: "1", c: "3", d: "é" });
       const range = { ...target, startOffset: 0, endOffset: 8 };
       expect(reports).toEqual([
-        { ...range, offset: 0, restoredRecords: 0, isDone: false },
-        { ...range, offset: 5, restoredRecords: 2, isDone: false },
-        { ...range, offset: 8, restoredRecords: 5, isDone: true },
+        { ...range, offset: 0, hydratedRecords: 0, isDone: false },
+        { ...range, offset: 5, hydratedRecords: 2, isDone: false },
+        { ...range, offset: 8, hydratedRecords: 5, isDone: true },
       ]);
 
       await f.commit({ a: "5" });
       await (await f.begin({ a: "aborted" })).transaction.abort();
-      expect(await f.restore({ onRestore })).toEqual({ a: "5", c: "3", d: "é" });
-      expect(reports.at(-1)).toMatchObject({ restoredRecords: 1, isDone: true });
+      expect(await f.hydrate({ onHydration })).toEqual({ a: "5", c: "3", d: "é" });
+      expect(reports.at(-1)).toMatchObject({ hydratedRecords: 1, isDone: true });
       expect([f.rebuilds, f.errors]).toEqual([[], []]);
     }),
   );
@@ -44,12 +44,12 @@ describe("a restore", () => {
         const admin = f.cluster.sdk.admin();
         const resource = { type: "cluster", name: "" } as const;
         await admin.alterConfigs([{ resource, key: "log.cleaner.backoff.ms", value: "100" }]);
-        const reports: RestoreProgress[] = [];
-        const onRestore = (progress: RestoreProgress) => void reports.push(progress);
-        while (reports.at(-1)?.restoredRecords !== 1) {
+        const reports: HydrationProgress[] = [];
+        const onHydration = (progress: HydrationProgress) => void reports.push(progress);
+        while (reports.at(-1)?.hydratedRecords !== 1) {
           await f.sleep(1_000);
           const stores = new MemoryStoreProvider("new");
-          expect(await f.restore({ stores, onRestore })).toEqual({ a: "4" });
+          expect(await f.hydrate({ stores, onHydration })).toEqual({ a: "4" });
         }
       },
       { "max.compaction.lag.ms": "500", "delete.retention.ms": "500" },
@@ -64,10 +64,10 @@ describe("a restore", () => {
       const { replicas = [] } = topicByName(cluster.image, changelog.name)?.partitions.get(0) ?? {};
       const brokers = replicas.map((id) => cluster.node(id));
       for (const broker of brokers) cluster.kill(broker);
-      const restoring = f.restore();
+      const hydrating = f.hydrate();
       await f.sleep(35_000);
       for (const broker of brokers) broker.start();
-      expect(await restoring).toEqual({ a: "1" });
+      expect(await hydrating).toEqual({ a: "1" });
       expect([f.rebuilds, f.errors]).toEqual([[], []]);
     }),
   );
@@ -150,14 +150,14 @@ describe("a copy is rebuilt", () => {
     "if its changelog was recreated, or its layout differs",
     withChangelog(async (f) => {
       await f.commit({ old: "1" });
-      await f.restore();
-      expect(await f.restore({}, "window")).toEqual({ old: "1" });
+      await f.hydrate();
+      expect(await f.hydrate({}, "window")).toEqual({ old: "1" });
       await f.cluster.sdk.admin().deleteTopics([changelog.name]);
       await f.create();
       await f.sleep(1_000);
       const records = ["a", "b", "c"].map((key) => ({ key, value: "2", partition: 0 }));
       await f.cluster.sdk.producer().sendMany(changelog, records);
-      expect(await f.restore({}, "window")).toEqual({ a: "2", b: "2", c: "2" });
+      expect(await f.hydrate({}, "window")).toEqual({ a: "2", b: "2", c: "2" });
       expect(f.rebuilds).toEqual([
         'it was written with the layout "count", not "window"',
         "the changelog was deleted and created again",
@@ -173,11 +173,11 @@ describe("a copy is rebuilt", () => {
         const state = await f.start();
         await (await state.acquire(target, never)).apply(new Map([["lost", "1"]]), 99);
         await state.close();
-        expect(await f.restore()).toEqual({ a: "1" });
+        expect(await f.hydrate()).toEqual({ a: "1" });
         await f.commit({ b: "2" });
         const beforeOffset = (await f.commit({ c: "3" })) - 1;
         await f.cluster.sdk.admin().deleteRecords([{ ...first, beforeOffset }]);
-        expect(await f.restore()).toEqual({ c: "3" });
+        expect(await f.hydrate()).toEqual({ c: "3" });
         expect(f.rebuilds).toEqual([
           expect.stringContaining("offset 99 is outside the changelog"),
           expect.stringContaining(`is outside the changelog (${beforeOffset} to`),
@@ -191,16 +191,16 @@ describe("a copy is rebuilt", () => {
     "if it lags and is older than delete.retention.ms, but not for its age alone",
     withChangelog(async (f) => {
       await f.commit({ a: "1" });
-      await f.restore();
+      await f.hydrate();
       f.skippedMs += 25 * hourMs;
-      await f.restore();
+      await f.hydrate();
       await f.commit({ b: "2" });
       f.skippedMs += 23 * hourMs;
-      await f.restore();
+      await f.hydrate();
       expect(f.rebuilds).toEqual([]);
       await f.commit({ a: null });
       f.skippedMs += 25 * hourMs;
-      expect(await f.restore()).toEqual({ b: "2" });
+      expect(await f.hydrate()).toEqual({ b: "2" });
       expect(f.rebuilds).toEqual([expect.stringContaining("may have missed tombstones")]);
     }),
   );
@@ -236,13 +236,13 @@ test(
     expect(state.warmPartitions()).toEqual([{ topic: "orders", partition: 0 }]);
     await state.close();
     await f.commit({ b: "2" });
-    expect(await f.restore()).toEqual({ a: "1", b: "2" });
+    expect(await f.hydrate()).toEqual({ a: "1", b: "2" });
     expect([f.rebuilds, f.errors]).toEqual([[], []]);
   }),
 );
 
 test(
-  "a copy that lags far behind is not warm, and its restore comes before the standbys",
+  "a copy that lags far behind is not warm, and its hydration comes before the standbys",
   withChangelog(async (f) => {
     await f.commit({ a: "1", b: "2", c: "3", d: "4" });
     await f.stores.open(target);
@@ -253,14 +253,14 @@ test(
 
     const { transaction } = await f.begin({ e: "5", f: "6", g: "7", last: "1" });
     const state = await f.start({ standby: true, acceptableLag: 3 });
-    const restoring = state.acquire(target, never);
+    const hydrating = state.acquire(target, never);
     await f.sleep(500);
     await f.cluster.sdk.producer().send(changelog, { key: "b", value: "2", partition: 1 });
     await f.sleep(500);
     const standby = await f.stores.open({ ...target, partition: 1 });
     expect(standby.get("b")).toBeUndefined();
     await transaction.commit();
-    expect((await restoring).get("last")).toBe("1");
+    expect((await hydrating).get("last")).toBe("1");
     await f.cluster.until(() => standby.get("b") === "2");
     expect(state.warmPartitions()).toHaveLength(2);
   }),

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { addJob, createTimeShare, takeJob } from "../src/time-shares.ts";
+import { addJob, createTimePortion, takeJob } from "../src/time-portions.ts";
 
 /** Each job is named `host:port` after its path. */
 function setUp() {
-  const root = createTimeShare<string>();
+  const root = createTimePortion<string>();
   const add = (...names: string[]): void => {
     for (const name of names) addJob(root, name.split(":"), name);
   };
@@ -21,7 +21,7 @@ function setUp() {
   return { add, run };
 }
 
-test("a host gets one share, however many connections it has", () => {
+test("a host gets one portion, however many connections it has", () => {
   const { add, run } = setUp();
   add("a:1", "a:2", "a:3", "b:1", "b:1");
   expect(run((name) => (name === "b:1" ? 1 : 90))).toEqual(["a:1", "b:1", "b:1", "a:2", "a:3"]);

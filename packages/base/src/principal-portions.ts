@@ -2,12 +2,12 @@
 export const anonymousPrincipal = "User:ANONYMOUS";
 
 /** A principal may use this fraction of what the other principals leave. */
-export const principalShare = 0.75;
+export const principalFraction = 0.75;
 /** An authenticated principal may use this fraction of the total even if nothing is left. */
-const guaranteedShare = 1 / 64;
+const guaranteedFraction = 1 / 64;
 
 /** What one principal uses of a budget, and how much it may use now. */
-export interface Share {
+export interface Portion {
   readonly used: number;
   readonly limit: number;
 }
@@ -17,7 +17,7 @@ export interface Share {
  * free capacity, as in Choudhury and Hahne's dynamic thresholds, so it needs no list of tenants and
  * always leaves something for the next one.
  */
-export class PrincipalShares {
+export class PrincipalPortions {
   /** Principals that use nothing have no entry. */
   readonly #usage = new Map<string, number>();
   #used = 0;
@@ -34,14 +34,14 @@ export class PrincipalShares {
     this.#used += amount;
   }
 
-  shareOf(principal: string, total: number): Share {
+  portionOf(principal: string, total: number): Portion {
     const used = this.#usage.get(principal) ?? 0;
     const byOthers = this.#used - used;
-    const limit = Math.max(0, Math.ceil((total - byOthers) * principalShare));
+    const limit = Math.max(0, Math.ceil((total - byOthers) * principalFraction));
     // Without authentication, there is no other principal to protect.
     if (principal === anonymousPrincipal) return { used, limit: byOthers === 0 ? total : limit };
     // A broker can inherit more than its total from other brokers, which it must not refuse.
-    const guaranteed = Math.floor(total * guaranteedShare);
+    const guaranteed = Math.floor(total * guaranteedFraction);
     const isGuaranteed = limit < guaranteed && this.#usedUpTo(guaranteed) < total;
     return { used, limit: isGuaranteed ? guaranteed : limit };
   }

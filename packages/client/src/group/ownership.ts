@@ -10,12 +10,12 @@ export interface GroupPartition extends TopicPartition {
 
 /** A record or batch that was handed to the application. */
 export interface Work {
-  readonly claim: Claim;
+  readonly ownership: Ownership;
   readonly offset: number;
   /** Where processing continues after this work. It moves past skipped batches that follow. */
   nextOffset: number;
   isFinished: boolean;
-  /** Called when the claim's offset moves past this work, which never happens after a seek. */
+  /** Called when the ownership's offset moves past this work, which never happens after a seek. */
   onPassed: (() => void) | null;
 }
 
@@ -28,10 +28,10 @@ export interface Progress {
 
 /**
  * A member's ownership of one partition, with the offset up to which processing has finished. A
- * partition that is reassigned to the member gets a new claim, so that work from the old claim is
- * committed only if `keepWorkOf` finds that safe.
+ * partition that is reassigned to the member gets a new ownership, so that work from the old
+ * ownership is committed only if `keepWorkOf` finds that safe.
  */
-export class Claim implements GroupPartition {
+export class Ownership implements GroupPartition {
   readonly topic: string;
   readonly topicId: string;
   readonly partition: number;
@@ -42,8 +42,8 @@ export class Claim implements GroupPartition {
   readonly released = new AbortController();
   /** Whether `onAssigned` has returned. Until then, the application may still seek. */
   isAccepted = false;
-  /** Output from this time or earlier may belong to an earlier claim on the partition. */
-  earlierClaimsEndedMs: Millis = Number.NEGATIVE_INFINITY;
+  /** Output from this time or earlier may belong to an earlier ownership of the partition. */
+  earlierOwnershipsEndedMs: Millis = Number.NEGATIVE_INFINITY;
   readonly #firstAttempt: HandlerContext = { attempt: 1, signal: this.released.signal };
   /** Work in offset order. The first entry is always unfinished. */
   readonly #open = new Fifo<Work>();
@@ -103,11 +103,11 @@ export class Claim implements GroupPartition {
   }
 
   /**
-   * Continues after the finished work of a lost claim, if the partition is untouched. For example,
-   * the member had committed 10 and finished 14. If the group is still at 10, it continues at 15.
-   * Call it before the partition is fetched.
+   * Continues after the finished work of a lost ownership, if the partition is untouched. For
+   * example, the member had committed 10 and finished 14. If the group is still at 10, it continues
+   * at 15. Call it before the partition is fetched.
    */
-  keepWorkOf(lost: Claim): void {
+  keepWorkOf(lost: Ownership): void {
     const { assigned } = this;
     const { offset: committed, round } = lost.#committed;
     const { offset } = lost;
@@ -123,7 +123,7 @@ export class Claim implements GroupPartition {
   }
 
   open({ offset, nextOffset }: Pick<Work, "offset" | "nextOffset">): Work {
-    const work = { claim: this, offset, nextOffset, isFinished: false, onPassed: null };
+    const work = { ownership: this, offset, nextOffset, isFinished: false, onPassed: null };
     this.#open.push(work);
     return work;
   }
