@@ -55,23 +55,13 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   replication: { purity: "pure", imports: ["base", "model"] },
   coordinators: { purity: "pure", imports: ["base", "model", "metadata", "wire"] },
   storage: { purity: "ported", imports: ["base", "model", "records"] },
-  pipeline: { purity: "ported", imports: ["base", "model"] },
   controller: {
     purity: "ported",
-    imports: ["base", "model", "records", "raft", "metadata", "storage", "pipeline"],
+    imports: ["base", "model", "records", "raft", "metadata", "storage"],
   },
   broker: {
     purity: "ported",
-    imports: [
-      "base",
-      "model",
-      "records",
-      "metadata",
-      "replication",
-      "storage",
-      "pipeline",
-      "coordinators",
-    ],
+    imports: ["base", "model", "records", "metadata", "replication", "storage", "coordinators"],
   },
   queues: {
     purity: "ported",

@@ -1,5 +1,5 @@
 import { type Failure, failure, type FairScheduler, Fifo, type Offset } from "@sordini/base";
-import type { AppendOutcome, Refused, ReplicatedLog } from "@sordini/pipeline";
+import type { AppendOutcome, Refused, ReplicatedLog } from "@sordini/base/pipeline";
 import { iterateBatches } from "@sordini/records";
 import type { ReadResult } from "@sordini/storage";
 import { coordinatorReplayBytesPerTick } from "../limits.ts";

@@ -8,7 +8,7 @@ import {
   unreachable,
 } from "@sordini/base";
 import type { TransactionMarker } from "@sordini/model";
-import { CommandPipeline, type Decision, type Outcome } from "@sordini/pipeline";
+import { CommandPipeline, type Decision, type Outcome } from "@sordini/base/pipeline";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import {

@@ -19,7 +19,7 @@ import {
   CommandPipeline,
   type Refused,
   type ReplicatedLog,
-} from "@sordini/pipeline";
+} from "@sordini/base/pipeline";
 import type { Refusal } from "@sordini/raft";
 import { commandBytesMax, commandsInFlightMax } from "../limits.ts";
 import type { ProposeResult, ReadResult } from "../raft-node/pending-requests.ts";

@@ -1,6 +1,6 @@
 import { failure, type NodeId, unreachable } from "@sordini/base";
 import type { CommandReply, Redirect } from "@sordini/metadata";
-import type { Outcome } from "@sordini/pipeline";
+import type { Outcome } from "@sordini/base/pipeline";
 import { commandBytesMax } from "../limits.ts";
 
 /** Converts the outcome of a command to the reply of controller `nodeId`. */

@@ -6,7 +6,7 @@ export default {
   breaks: ["I12"],
   edits: [
     {
-      file: "packages/pipeline/src/command-pipeline.ts",
+      file: "packages/base/src/pipeline/command-pipeline.ts",
       fragment: "const end = await this.#append(command, entry, changes);",
       replacement:
         "void this.#append(command, entry, changes);\n    " +

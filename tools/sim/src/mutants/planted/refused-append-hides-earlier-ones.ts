@@ -26,7 +26,7 @@ export default {
   breaks: ["I62"],
   edits: [
     {
-      file: "packages/pipeline/src/command-pipeline.ts",
+      file: "packages/base/src/pipeline/command-pipeline.ts",
       fragment: "if (this.#inFlight.has(item)) this.#lastAppend = end;",
       replacement: "this.#lastAppend = this.#inFlight.has(item) ? end : null;",
     },

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
-import { type Outcome, CommandPipeline } from "../src/index.ts";
+import { type Outcome, CommandPipeline } from "../../src/pipeline/index.ts";
 import { type Add, ledger, refused, ScriptedLog, settled } from "./ledger.ts";
 
 type Event =

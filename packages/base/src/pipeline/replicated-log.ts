@@ -1,4 +1,4 @@
-import type { NodeId } from "@sordini/base";
+import type { NodeId } from "../types.ts";
 
 /**
  * A log that this node leads, as a `CommandPipeline` sees it: the controller's metadata log or a

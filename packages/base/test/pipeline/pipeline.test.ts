@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
-import { type Outcome, CommandPipeline } from "../src/index.ts";
+import { type Outcome, CommandPipeline } from "../../src/pipeline/index.ts";
 import { type Add, ledger, refused, ScriptedLog, settled } from "./ledger.ts";
 
 const limits = { entryBytesMax: 100, commandsInFlightMax: 3, bytesInFlightMax: 1_000 };

@@ -1,4 +1,7 @@
-import { assert, type Failure, isFailure, type Steps, type Timers } from "@sordini/base";
+import { assert } from "../assert.ts";
+import { type Failure, isFailure } from "../errors.ts";
+import type { Timers } from "../ports.ts";
+import type { Steps } from "../steps.ts";
 import type { AppendOutcome, InDoubt, Refused, ReplicatedLog } from "./replicated-log.ts";
 
 /** The pure part of a replicated state machine. */

@@ -1,5 +1,5 @@
-import { assert, failure, type NodeId } from "@sordini/base";
-import type { AppendOutcome, Core, Refused, ReplicatedLog } from "../src/index.ts";
+import { assert, failure, type NodeId } from "../../src/index.ts";
+import type { AppendOutcome, Core, Refused, ReplicatedLog } from "../../src/pipeline/index.ts";
 
 // A minimal state machine that detects a stale plan: each change records the total that it was
 // planned on, and replay asserts that total.
