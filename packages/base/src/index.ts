@@ -14,6 +14,7 @@ export * from "./fair-scheduler.ts";
 export * from "./fifo.ts";
 export { default as Heap } from "tinyqueue";
 export * from "./hex.ts";
+export * from "./in-parallel.ts";
 export * from "./java-order.ts";
 export * from "./json.ts";
 export * from "./limits.ts";

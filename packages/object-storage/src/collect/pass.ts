@@ -1,4 +1,10 @@
-import { backgroundOf, isFailure, partitionKey, type TopicId } from "@sordini/base";
+import {
+  backgroundOf,
+  isFailure,
+  partitionKey,
+  type TopicId,
+  startInParallel,
+} from "@sordini/base";
 import { type Image, partitionOf, type PartitionRef, remotePointerOf } from "@sordini/metadata";
 import { asStoreError } from "../context.ts";
 import {
@@ -260,15 +266,13 @@ export class Pass {
     while (this.#surplus.length > 0) {
       const names = this.#surplus.splice(0, deletionsPerCheckMax).values();
       if (!(await ownership.mayDelete())) continue;
-      const work = async (): Promise<void> => {
-        for (const name of names) {
-          if (!isCurrent()) return;
-          await store
-            .delete(name, callOptionsFor())
-            .then(onDeleted, (error: unknown) => this.#onError(error));
-        }
-      };
-      await Promise.all(Array.from({ length: concurrentCallsMax }, work));
+      const deletions = startInParallel(names, concurrentCallsMax, async (name) => {
+        if (!isCurrent()) return;
+        await store
+          .delete(name, callOptionsFor())
+          .then(onDeleted, (error: unknown) => this.#onError(error));
+      });
+      await Promise.all(deletions);
     }
   }
 

@@ -1,7 +1,7 @@
 // A backup has two objects. Its document pins manifests from the moment at which it exists, and its
 // summary says that the document was stored before the reconciler could have deleted any of them.
 
-import { type Millis, type Rng, type Uuid } from "@sordini/base";
+import { type Millis, type Rng, type Uuid, startInParallel } from "@sordini/base";
 import type { BackupSummary } from "@sordini/model";
 import { type Backup, backupSchema, backupSummarySchema } from "./backup.ts";
 import { getDocument, type ReadPorts } from "./documents.ts";
@@ -79,10 +79,10 @@ export async function listBackups(
   const finished = entries.filter(({ hasSummary }) => hasSummary);
   const unread = finished.toReversed().slice(0, limit);
   const summaries: (BackupSummary | null)[] = [];
-  while (unread.length > 0) {
-    const reads = unread.splice(0, concurrentReadsMax).map((each) => getBackupSummary(ports, each));
-    summaries.push(...(await Promise.all(reads)));
-  }
+  const reads = startInParallel(unread.entries(), concurrentReadsMax, async ([index, entry]) => {
+    summaries[index] = await getBackupSummary(ports, entry);
+  });
+  await Promise.all(reads);
   const report = await getLossReport(ports, clusterId);
   return summaries.filter((each) => each !== null).map((each) => withLosses(each, report));
 }

@@ -1,4 +1,4 @@
-import type { Failure, Offset } from "@sordini/base";
+import { type Failure, type Offset, startInParallel } from "@sordini/base";
 import type { ReadableReplica } from "@sordini/broker/feature";
 import { decodeRecord, type Job, type JobContent } from "@sordini/coordinators/scheduler";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
@@ -23,11 +23,8 @@ export async function readJobs(
     if (range && offset - (range.at(-1) as Offset) <= nearbyOffsets) range.push(offset);
     else ranges.push([offset]);
   }
-  const remaining = ranges.values();
-  const work = async (): Promise<void> => {
-    for (const range of remaining) await readRange(log, range, contents);
-  };
-  await Promise.all(Array.from({ length: Math.min(readsMax, ranges.length) }, work));
+  const read = (range: Offset[]) => readRange(log, range, contents);
+  await Promise.all(startInParallel(ranges.values(), Math.min(readsMax, ranges.length), read));
   return contents;
 }
 

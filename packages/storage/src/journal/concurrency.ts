@@ -1,3 +1,4 @@
+import { startInParallel } from "@sordini/base";
 import { FileError, isExhaustion } from "../ports/files.ts";
 
 // Both functions wait for all of their work even if some of it fails, so that no file operation is
@@ -25,17 +26,5 @@ export async function inParallel<T>(
   countMax: number,
   action: (item: T) => Promise<void>,
 ): Promise<void> {
-  let hasFailed = false;
-  const workers = Array.from({ length: countMax }, async () => {
-    try {
-      for (const item of items) {
-        if (hasFailed) return;
-        await action(item);
-      }
-    } catch (error) {
-      hasFailed = true;
-      throw error;
-    }
-  });
-  await allEndedOrThrow(workers);
+  await allEndedOrThrow(startInParallel(items, countMax, action));
 }
