@@ -15,7 +15,7 @@ export const registrySettings = {
     type: boolean(),
     doc:
       "By default, the schema registry gives the verdicts of Confluent's registry. If this is " +
-      "true, a new schema must also follow its format's specification, and a change is " +
-      "compatible only if the reader can be proved to read all data of the writer.",
+      "true, a new schema must also follow its format's specification, and some more " +
+      "changes of Avro and Protobuf schemas are refused, such as another scale of a decimal.",
   }),
 };

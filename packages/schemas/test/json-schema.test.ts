@@ -16,7 +16,6 @@ const compare = (writer: unknown, reader: unknown) =>
   jsonFormat.compare({
     reader: resolved("JSON", reader),
     writer: resolved("JSON", writer),
-    strictness: "strict",
   });
 const open = (properties: object, rest = {}) => ({ type: "object", properties, ...rest });
 const closed = (properties: object, rest = {}) =>

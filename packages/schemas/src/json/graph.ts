@@ -16,7 +16,7 @@ import {
   type SchemaNode,
   valueKeywords,
 } from "./keywords.ts";
-import { checkPattern, compilePattern, type Pattern } from "./patterns.ts";
+import { checkPattern, compilePattern } from "./patterns.ts";
 
 /**
  * Holds translated schemas and the targets of their references. Ajv sees only these translations,
@@ -24,14 +24,7 @@ import { checkPattern, compilePattern, type Pattern } from "./patterns.ts";
  */
 export class SchemaGraph {
   readonly #definitions = new Map<string, SchemaNode>();
-  readonly #patterns = new Map<string, Pattern>();
-  readonly #mayBacktrack: boolean;
   #ajv: Ajv2020 | null = null;
-
-  /** `mayBacktrack` says how to match the patterns that RE2 does not support. */
-  constructor({ mayBacktrack }: { readonly mayBacktrack: boolean }) {
-    this.#mayBacktrack = mayBacktrack;
-  }
 
   /** Translates a schema and returns its root. Throws SchemaError if it is invalid. */
   add(schema: ResolvedSchema, strictness: Strictness = "lenient"): SchemaNode {
@@ -48,25 +41,19 @@ export class SchemaGraph {
     for (const { key, source } of targets.values()) {
       this.#definitions.set(key, translate(source, { documents, define }));
     }
-    if (strictness === "strict") this.checkLoops();
+    if (strictness === "strict") this.#checkLoops();
     this.#ajv = null;
     return this.target(rootKey);
   }
 
   /** Throws SchemaError if the validation of a value might never end. */
-  checkLoops(): void {
+  #checkLoops(): void {
     const finished = new Set<SchemaNode>();
     for (const node of this.#definitions.values()) this.#checkProgress(node, finished, 0);
   }
 
   target(reference: string): SchemaNode {
     return this.#definitions.get(reference) as SchemaNode;
-  }
-
-  pattern(source: string): Pattern {
-    const pattern = this.#patterns.get(source) ?? compilePattern(source, this.#mayBacktrack);
-    this.#patterns.set(source, pattern);
-    return pattern;
   }
 
   /** Compiles a node on its first use. */
@@ -76,8 +63,8 @@ export class SchemaGraph {
   }
 
   #createAjv(): Ajv2020 {
-    this.checkLoops();
-    const regExp = Object.assign((source: string) => this.pattern(source), { code: "pattern" });
+    this.#checkLoops();
+    const regExp = Object.assign((source: string) => compilePattern(source), { code: "pattern" });
     const ajv = new Ajv2020({
       strict: false,
       logger: false,
@@ -167,7 +154,7 @@ function hasIgnoredKeywords({ schema, draft }: Source): boolean {
   return draft < 2019 && isRecord(schema) && typeof schema["$ref"] === "string";
 }
 
-/** Replaces keywords with equivalent ones that are easier to compare. */
+/** Replaces keywords with simpler ones that are equivalent. */
 function simplify(node: Keywords): SchemaNode {
   if (Object.keys(node).length === 0) return true;
   if (node.not === true || node.enum?.length === 0) return false;

@@ -1,13 +1,11 @@
 // JSON Schema in drafts 4, 6, 7, 2019-09 and 2020-12.
 import { isUtf8 } from "node:buffer";
 import { bounded } from "@sordini/base";
-import type { ResolvedSchema, SchemaPair, Strictness } from "@sordini/model/schemas";
+import type { ResolvedSchema, Strictness } from "@sordini/model/schemas";
 import type { ErrorObject } from "ajv";
 import { parseFirstJson, parseJson, sortKeys, stringifyJson } from "../exact-json.ts";
 import { describePath, incompatibility, joinPath } from "../field-path.ts";
 import { SchemaError, type SchemaFormat } from "../format.ts";
-import { Comparison } from "./compare/comparison.ts";
-import type { Problem } from "./compare/context.ts";
 import { SchemaGraph } from "./graph.ts";
 import { sampleJson } from "./sample.ts";
 import { StructuralComparison } from "./structural/comparison.ts";
@@ -15,14 +13,19 @@ import { rootShapeOf } from "./structural/shapes.ts";
 
 export const jsonFormat: SchemaFormat = {
   parse(schema, { strictness = "default" } = {}) {
-    new SchemaGraph({ mayBacktrack: false }).add(schema, strictness);
+    new SchemaGraph().add(schema, strictness);
     const parse = strictness === "strict" ? parseJson : parseFirstJson;
     const json = parse(schema.schema, "The JSON schema");
     return { canonical: stringifyJson(json), normalized: stringifyJson(sortKeys(json)) };
   },
 
-  compare(pair) {
-    const all = findProblems(pair).map(({ path, reason }) => incompatibility(path, reason));
+  compare({ reader, writer, strictness }) {
+    const comparison = new StructuralComparison({ isLenient: strictness === "lenient" });
+    const problems = comparison.compare({
+      reader: rootShapeOf(reader),
+      writer: rootShapeOf(writer),
+    });
+    const all = problems.map(({ path, reason }) => incompatibility(path, reason));
     return [...new Map(all.map((found) => [found.message, found])).values()];
   },
 
@@ -55,7 +58,7 @@ export function jsonValidator(
   schema: ResolvedSchema,
   strictness: Strictness = "lenient",
 ): (value: unknown) => void {
-  const graph = new SchemaGraph({ mayBacktrack: true });
+  const graph = new SchemaGraph();
   const root = graph.add(schema, strictness);
   return (value) => {
     const validate = graph.validator(root);
@@ -70,15 +73,4 @@ export function jsonValidator(
       `The value does not match its JSON schema at ${describePath(path)}: ${bounded(message)}`,
     );
   };
-}
-
-function findProblems({ reader, writer, strictness }: SchemaPair): readonly Problem[] {
-  if (strictness !== "strict") {
-    const comparison = new StructuralComparison({ isLenient: strictness === "lenient" });
-    return comparison.compare({ reader: rootShapeOf(reader), writer: rootShapeOf(writer) });
-  }
-  const graph = new SchemaGraph({ mayBacktrack: false });
-  const [written, read] = [graph.add(writer), graph.add(reader)];
-  graph.checkLoops();
-  return new Comparison(graph).compare([written], read);
 }

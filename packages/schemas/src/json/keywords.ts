@@ -1,5 +1,5 @@
 // Schemas of every draft are translated to this subset of draft 2020-12, which has no annotations
-// and no identifiers. Validation and comparison therefore need to know only one draft.
+// and no identifiers. Validation and sampling therefore need to know only one draft.
 
 /** `true` accepts every value, and `false` accepts none. */
 export type SchemaNode = boolean | Keywords;

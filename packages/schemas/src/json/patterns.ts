@@ -10,13 +10,6 @@ export interface Pattern {
   test(text: string): boolean;
 }
 
-/** Thrown when a pattern with a lookaround or a backreference would have to be matched. */
-export class BacktrackingError extends Error {
-  constructor(source: string) {
-    super(`the pattern ${quoted(source)} needs backtracking, so the schemas cannot be compared`);
-  }
-}
-
 /** Throws SchemaError for an invalid pattern. A strict check also needs to be able to match it. */
 export function checkPattern(source: string, strictness: Strictness): void {
   if (strictness === "lenient") return;
@@ -33,16 +26,13 @@ export function checkPattern(source: string, strictness: Strictness): void {
 
 /**
  * Returns a matcher that takes linear time. If RE2 does not support the pattern, the matcher uses
- * JavaScript's engine if `mayBacktrack` is true, and otherwise throws BacktrackingError. A pattern
- * that neither engine can compile restricts nothing.
+ * JavaScript's engine. A pattern that neither engine can compile restricts nothing.
  */
-export function compilePattern(source: string, mayBacktrack: boolean): Pattern {
+export function compilePattern(source: string): Pattern {
   let compiled: Pattern | null = null;
   return {
     test(text) {
-      compiled ??= compileLinear(source);
-      if (mayBacktrack) compiled ??= compileNative(source) ?? { test: () => true };
-      if (compiled === null) throw new BacktrackingError(source);
+      compiled ??= compileLinear(source) ?? compileNative(source) ?? { test: () => true };
       return compiled.test(text);
     },
     // Ajv uses this as the key of its pattern cache.

@@ -6,7 +6,7 @@ import { samplePattern } from "./sample-pattern.ts";
 
 /** Returns a value that matches the schema, or else one that is close enough to be corrected. */
 export function sampleJson(schema: ResolvedSchema, nowMs: number): unknown {
-  const graph = new SchemaGraph({ mayBacktrack: true });
+  const graph = new SchemaGraph();
   const root = graph.add(schema);
   const validate = graph.validator(root);
   // Optional properties may exclude each other, so the second attempt leaves them out.

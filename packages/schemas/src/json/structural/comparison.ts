@@ -1,5 +1,5 @@
 import { incompatibilitiesMax } from "../../format.ts";
-import { checkEffort, type Problem, problem } from "../compare/context.ts";
+import { checkEffort, type Problem, problem } from "./problems.ts";
 import { type Pair, rulesByKind, type ShapeComparer } from "./rules.ts";
 import type { Shape } from "./shapes.ts";
 

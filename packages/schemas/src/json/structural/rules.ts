@@ -1,11 +1,9 @@
 // The rules for two shapes of the same kind. A keyword that no rule reads may change freely.
 import { bounded, quoted } from "@sordini/base";
 import { parseJson, sortKeys, stringifyJson } from "../../exact-json.ts";
-import { below, type Problem, problem } from "../compare/context.ts";
-import { reasons } from "../compare/objects.ts";
-import { isWhole, stricter } from "../compare/scalars.ts";
 import { isRecord } from "../keywords.ts";
 import { compilePattern } from "../patterns.ts";
+import { below, type Problem, problem } from "./problems.ts";
 import type { Shape } from "./shapes.ts";
 
 export interface Pair {
@@ -141,7 +139,7 @@ function compareProperties(pair: Pair, comparer: ShapeComparer): Problem[] {
 /** An object with patterns counts as closed for the names that match none of them. */
 function undeclaredSchema(shape: Shape, name: string): unknown {
   const patterns = [...entriesOf(shape, "patternProperties")];
-  const matching = patterns.find(([pattern]) => compilePattern(pattern, true).test(name));
+  const matching = patterns.find(([pattern]) => compilePattern(pattern).test(name));
   if (matching !== undefined) return matching[1];
   const rest = ["additionalProperties", "unevaluatedProperties"].map((key) =>
     shape.keywords.get(key),
@@ -194,4 +192,22 @@ function childrenOf({ reader, writer }: Pair, { read = true, written = true }: V
 
 function entriesOf({ keywords }: Shape, key: string): Map<string, unknown> {
   return new Map(Object.entries(keywords.get(key) ?? {}));
+}
+
+const reasons = {
+  newlyRequired: "the reader requires the property and has no default, but the writer may omit it",
+  removedFromClosed: "the writer may write the property, but the reader does not allow it",
+  closed: "the writer allows additional properties, but the reader does not",
+  addedToOpen:
+    "the reader restricts a property for which the writer allows any value, " +
+    'because its object is open (it lacks "additionalProperties": false)',
+};
+
+/** Allows for rounding, because 0.3 / 0.1 is 2.9999999999999996. */
+function isWhole(ratio: number): boolean {
+  return Math.abs(ratio - Math.round(ratio)) <= ratio * 4 * Number.EPSILON;
+}
+
+function stricter(key: string, value: number | boolean | undefined): Problem {
+  return problem(`the reader has "${key}": ${value}, which the writer does not guarantee`);
 }

@@ -1,7 +1,7 @@
-// Ajv validates the original schemas here, so these tests check the translation too.
 import { Ajv } from "ajv";
 import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
+import { SchemaGraph } from "../src/json/graph.ts";
 import { jsonFormat } from "../src/json/index.ts";
 import { resolved } from "./schemas.ts";
 
@@ -65,22 +65,15 @@ function merge(parts: readonly object[]): object {
   return Object.assign({}, ...parts) as object;
 }
 
-test("a reader that is reported as compatible accepts every value of the writer", () => {
+test("a schema is compatible with itself, and its translation accepts the same values", () => {
   const ajv = new Ajv({ strict: false, validateSchema: false, code: { optimize: false } });
   const values = fc.sample(value, 400);
-  let compatible = 0;
-  const pairs = fc.tuple(keywords(2), keywords(2), keyword(2));
-  const property = fc.property(pairs, ([shared, writerOnly, readerOnly]) => {
-    const writer = merge([...shared, ...writerOnly]);
-    const reader = merge([...shared, readerOnly]);
-    const pair = { writer: resolved("JSON", writer), reader: resolved("JSON", reader) };
-    expect(jsonFormat.compare({ ...pair, reader: pair.writer })).toEqual([]);
-    expect(jsonFormat.compare({ ...pair, reader: pair.writer, strictness: "strict" })).toEqual([]);
-    if (jsonFormat.compare({ ...pair, strictness: "strict" }).length > 0) return;
-    compatible++;
-    const [writes, reads] = [ajv.compile(writer), ajv.compile(reader)];
-    expect(values.filter((it) => writes(it) && !reads(it))).toEqual([]);
+  const property = fc.property(keywords(2).map(merge), (original) => {
+    const schema = resolved("JSON", original);
+    expect(jsonFormat.compare({ reader: schema, writer: schema })).toEqual([]);
+    const graph = new SchemaGraph();
+    const [expected, actual] = [ajv.compile(original), graph.validator(graph.add(schema))];
+    expect(values.filter((it) => expected(it) !== actual(it))).toEqual([]);
   });
-  fc.assert(property, { numRuns: 165 * inject("runsFactor") });
-  expect(compatible).toBeGreaterThan(16);
+  fc.assert(property, { numRuns: 50 * inject("runsFactor") });
 });
