@@ -28,4 +28,14 @@ describe("the dialect rule", () => {
     "accepts %s",
     (text) => expect(violationsIn("a.ts", `// ${text}`)).toEqual([]),
   );
+
+  test.each([
+    ["NodeClaim", "subjectClaim"],
+    ["clientShare", "describeShareGroup"],
+    ["onRestore", "planRestore"],
+    ["readDeletionMarkers", "writeMarkers"],
+  ])("refuses %s, but accepts %s", (retired, kept) => {
+    expect(violationsIn("a.ts", retired)).toHaveLength(1);
+    expect(violationsIn("a.ts", kept)).toEqual([]);
+  });
 });

@@ -37,6 +37,24 @@ const dialectWords: readonly BannedWord[] = [
     pattern: word("whoever", "somebody", "anybody", "everybody", "nobody"),
     instead: "the name of the component that acts",
   },
+  // Four words have one meaning each: a JWT's claim, a share group, the restore of a backup, and a
+  // transaction marker. These names gave them other meanings.
+  {
+    pattern: /(?:[nN]ode|[kK]ey|[lL]etter|[cC]opy|is|class |interface )Claim|\bclaimed[A-Z]\w*/g,
+    instead: "ownership, intent, declared, reserved or pin",
+  },
+  {
+    pattern: /\b(?!canShare|restored?Share)\w+Shares?(?:Max|Min)?\b|\bshares?Of\b/g,
+    instead: "portion (of a budget) or fraction",
+  },
+  {
+    pattern: /\bonRestore\b|\bRestoreProgress\b|\b(?:machine|table)\.restore\b/g,
+    instead: "hydrate (a store), rebuild (live state) or load (a snapshot)",
+  },
+  {
+    pattern: /(?:deletion|recovery|shutdown|completion|format|state|hex)[ -]?marker/gi,
+    instead: "flag, file, summary or prefix",
+  },
 ];
 
 /** These files use a dialect word as a key or file name on disk, where it must not change. */
