@@ -65,7 +65,7 @@ async function backUpWhileFilling(client: Client, stateDir: string): Promise<voi
   let filled = 0;
   await using _app = await version.start(client, {
     stateDir,
-    onHydration({ store, restoredRecords }) {
+    onHydration({ store, hydratedRecords }) {
       if (store === "filling") filled = Math.max(filled, restoredRecords);
     },
   });

@@ -260,7 +260,7 @@ describe("late records", () => {
   /** Runs an app until it has dropped two records, and returns the process warnings. */
   async function dropTwo(name: string, options: Pick<StartOptions, "logger">) {
     const emitWarning = vi.spyOn(process, "emitWarning").mockReturnValue();
-    onTestFinished(() => emitWarning.mockHydration());
+    onTestFinished(() => emitWarning.mockRestore());
     const input = { name: `${name}-in`, value: string } as const;
     await createTopics(client, 1, [input]);
     const windows = tumbling({ sizeMs: 100, graceMs: 0 });

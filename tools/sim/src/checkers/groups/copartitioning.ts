@@ -28,7 +28,7 @@ export function checkCopartitioning(groupId: string, log: CommittedLog): number 
     const group = consumerGroupOf(state.image, groupId);
     if (group === undefined || group === before) continue;
     const isStable = stateOf(state, groupId) === "Stable";
-    const violation = findNeedlessMove(before, group) ?? (isStable ? findBadShare(group) : null);
+    const violation = findNeedlessMove(before, group) ?? (isStable ? findBadPortion(group) : null);
     if (violation !== null) {
       throw new InvariantViolation("I66", `${groupId} in epoch ${group.epoch}: ${violation}`);
     }
@@ -38,7 +38,7 @@ export function checkCopartitioning(groupId: string, log: CommittedLog): number 
 }
 
 /** Returns how the members' partitions are separated, unbalanced or incomplete, or null. */
-function findBadShare(group: ConsumerGroup): string | null {
+function findBadPortion(group: ConsumerGroup): string | null {
   const assignments = group.assignments.values().map(({ assigned }) => assigned);
   const classes = Map.groupBy(group.topics.values(), ({ partitions }) => partitions);
   for (const [count, topics] of classes) {
