@@ -120,19 +120,19 @@ test("source files that the contributor documentation mentions exist", () => {
 });
 
 test("every page and section of docs/ that a file names exists", () => {
-  const search = ["grep", "-IoE", "[[:alnum:]_./:-]*docs/[[:alnum:]_./#-]+"];
-  const mentions = execFileSync("git", search, { cwd: root, encoding: "utf8" }).trim().split("\n");
+  // The archive names a deleted file on purpose.
+  const search = ["grep", "-IF", "docs/", "--", ":!docs/adr/README.md"];
+  const lines = execFileSync("git", search, { cwd: root, encoding: "utf8" }).split("\n");
+  // This leaves out other directories and web sites of that name, and the dot after a sentence.
+  const mention = /(?<=[^\w/.-]|\.\.\/|\/main\/)docs\/[\w./#-]*\w/g;
   const exists = (target: string): boolean => {
     const [file = "", anchor] = target.split("#");
     if (anchor === undefined) return existsSync(join(root, file));
     return pages.some(({ path, anchors }) => path === file && anchors.includes(anchor));
   };
-  const broken = mentions.filter((mention) => {
-    // Other directories and web sites with this name do not count, and a final dot ends a sentence.
-    const target = /(?::|\.\.\/|\/main\/)(docs\/[^:]*?)\.*$/.exec(mention)?.[1];
-    const isHistory = mention.startsWith("docs/adr/README.md:");
-    return target !== undefined && !isHistory && !target.endsWith(".ts") && !exists(target);
-  });
+  const broken = lines.filter((line) =>
+    line.match(mention)?.some((target) => !target.endsWith(".ts") && !exists(target)),
+  );
   expect(broken).toEqual([]);
 });
 

@@ -1,5 +1,5 @@
 // This file describes the architecture as data. A rule cannot be suppressed for one file. To make
-// an exception, change the table here and the description in ARCHITECTURE.md.
+// an exception, change the table here. A new package also belongs in ARCHITECTURE.md.
 
 /**
  * - Pure code computes values from values and is never `async`.
