@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.
-# Digest: 15a254c86ed71406
+# Digest: a3a8668eee63e317
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.
@@ -12,7 +12,7 @@ metadata:
   labels:
     app.kubernetes.io/name: sordini
     app.kubernetes.io/instance: "sordini"
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "1.0.0-rc.1"
 spec:
   maxUnavailable: 1
   selector:
@@ -30,7 +30,7 @@ metadata:
   labels:
     app.kubernetes.io/name: sordini
     app.kubernetes.io/instance: "sordini"
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "1.0.0-rc.1"
 automountServiceAccountToken: false
 ---
 # Source: sordini/templates/configmaps.yaml
@@ -42,7 +42,7 @@ metadata:
   labels:
     app.kubernetes.io/name: sordini
     app.kubernetes.io/instance: "sordini"
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "1.0.0-rc.1"
 data:
   server.properties: |
     controller.listener.names=CONTROLLER
@@ -85,7 +85,7 @@ metadata:
   labels:
     app.kubernetes.io/name: sordini
     app.kubernetes.io/instance: "sordini"
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "1.0.0-rc.1"
 data:
   cluster.json: |
     {
@@ -109,7 +109,7 @@ metadata:
   labels:
     app.kubernetes.io/name: sordini
     app.kubernetes.io/instance: "sordini"
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "1.0.0-rc.1"
 spec:
   clusterIP: None
   selector:
@@ -130,7 +130,7 @@ metadata:
   labels:
     app.kubernetes.io/name: sordini
     app.kubernetes.io/instance: "sordini"
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "1.0.0-rc.1"
     app.kubernetes.io/component: nodes
 spec:
   clusterIP: None
@@ -154,7 +154,7 @@ metadata:
   labels:
     app.kubernetes.io/name: sordini
     app.kubernetes.io/instance: "sordini"
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "1.0.0-rc.1"
 spec:
   type: ClusterIP
   # A login exists only on the broker that accepted it.
@@ -175,7 +175,7 @@ metadata:
   labels:
     app.kubernetes.io/name: sordini
     app.kubernetes.io/instance: "sordini"
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "1.0.0-rc.1"
 spec:
   replicas: 3
   # The number in a pod's name is its node id.
@@ -226,7 +226,7 @@ spec:
                     sordini/node: "true"
       containers:
         - name: sordini
-          image: ghcr.io/sordini/sordini:0.2.0
+          image: ghcr.io/sordini/sordini:1.0.0-rc.1
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

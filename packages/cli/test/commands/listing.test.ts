@@ -339,7 +339,7 @@ describe("errors", () => {
     expect([help.exitCode, help.stderr]).toEqual([0, ""]);
     expect(help.stdout).toContain("Administration:");
     const version = await runIn({}, ["--version"]);
-    expect(version.stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
+    expect(version.stdout).toMatch(/^\d+\.\d+\.\d+(-[a-z]+\.\d+)?\n$/);
   });
 });
 

@@ -1,0 +1,91 @@
+# A tag such as v1.2.3 publishes the image, the chart and the packages, once all tests have passed.
+# tools/release/README.md explains how to make and rehearse a release.
+name: Release
+
+on:
+  push:
+    tags: ["v[0-9]*"]
+
+permissions:
+  contents: read
+
+concurrency: publish
+
+env:
+  NPM_REGISTRY: https://registry.npmjs.org
+  OCI_REGISTRY: ghcr.io/sordini
+
+jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+
+  # A release repeats the nightly tests of what it publishes.
+  test-artifacts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24, cache: npm }
+      - uses: azure/setup-helm@v4
+      - run: npm ci
+      - run: npm run task chaos:kubernetes # Without a cluster, it checks how the chart renders.
+      - run: npm run task test:packed
+      - run: npm run chaos:docker
+
+  # Each architecture is built on its own machine, because the build runs the server.
+  image:
+    needs: [ci, test-artifacts]
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 20
+    environment: release
+    permissions: { contents: read, packages: write }
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24 }
+      - uses: docker/login-action@v3
+        with:
+          registry: ghcr.io
+          username: ${{ github.actor }}
+          password: ${{ github.token }}
+      - run: npm run task release:publish -- image --tag "$GITHUB_REF_NAME" --registry "$OCI_REGISTRY"
+
+  chart:
+    needs: image
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    environment: release
+    permissions: { contents: read, packages: write }
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24 }
+      - uses: azure/setup-helm@v4
+      - uses: docker/login-action@v3
+        with:
+          registry: ghcr.io
+          username: ${{ github.actor }}
+          password: ${{ github.token }}
+      - run: npm run task release:publish -- chart --tag "$GITHUB_REF_NAME" --registry "$OCI_REGISTRY"
+
+  # The packages come last, because npm never lets a version be published a second time.
+  packages:
+    needs: chart
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    environment: release
+    permissions: { contents: read, id-token: write }
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24, registry-url: "${{ env.NPM_REGISTRY }}" }
+      - run: npm ci
+      - env:
+          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
+        run: >
+          npm run task release:publish -- packages --tag "$GITHUB_REF_NAME"
+          --registry "$NPM_REGISTRY" --provenance "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"

@@ -1,0 +1,48 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { root } from "../src/checkout.ts";
+import { isPublished } from "../src/publish/commands.ts";
+import { channelOf, filesAtVersion, version } from "../src/version.ts";
+
+test("everything has one version; if not, run `npm run task release:version`", () => {
+  expect([...filesAtVersion(version).keys()]).toEqual([]);
+});
+
+test("a new version reaches each workspace in the lock file, and no library", () => {
+  const text = filesAtVersion("99.0.0-rc.7").get(join(root, "package-lock.json")) ?? "";
+  const { packages } = JSON.parse(text) as { packages: Record<string, { version?: string }> };
+  const paths = Object.keys(packages);
+  expect(paths.filter((path) => packages[path]?.version === "99.0.0-rc.7")).toEqual(
+    paths.filter((path) => path !== "" && !path.includes("node_modules")),
+  );
+});
+
+test("the changelog has a section for the version", () => {
+  expect(readFileSync(join(root, "CHANGELOG.md"), "utf8")).toContain(`\n## ${version}\n`);
+});
+
+test("a prerelease is not published as the latest version", () => {
+  expect(["1.0.0-rc.1", "1.0.0"].map(channelOf)).toEqual(["next", "latest"]);
+});
+
+test.each([
+  ["packages --tag v0.0.1 --registry http://127.0.0.1:1", `--tag must be v${version}`],
+  [`packages --tag v${version}`, "--registry must be a URL"],
+  [`chart --tag v${version}`, "--registry must be HOST/PATH"],
+  [`image --tag v${version} --registry acme/images`, "--registry must be HOST/PATH"],
+])("publishing refuses `%s`", (line, message) => {
+  const args = [join(root, "tools/release/src/publish/main.ts"), ...line.split(" ")];
+  // Without a PATH, a broken check still cannot publish anything.
+  const result = spawnSync(process.execPath, args, { encoding: "utf8", env: { PATH: "" } });
+  expect(result.stderr).toContain(message);
+  expect(result.status).toBe(1);
+});
+
+test("an outage of a registry does not count as a missing version", () => {
+  const failWith = (code: string) =>
+    isPublished("sordini", [process.execPath, "-e", `throw "${code}"`], /E404/);
+  expect(failWith("E404")).toBe(false);
+  expect(() => failWith("E503")).toThrow("Cannot find out whether sordini is published");
+});
