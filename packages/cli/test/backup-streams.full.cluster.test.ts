@@ -66,7 +66,7 @@ async function backUpWhileFilling(client: Client, stateDir: string): Promise<voi
   await using _app = await version.start(client, {
     stateDir,
     onHydration({ store, hydratedRecords }) {
-      if (store === "filling") filled = Math.max(filled, restoredRecords);
+      if (store === "filling") filled = Math.max(filled, hydratedRecords);
     },
   });
   await expect.poll(() => filled, patient).toBeGreaterThan(0);
