@@ -194,7 +194,7 @@ function findServer(): string {
   try {
     return createRequire(import.meta.url).resolve("@sordini/server/main");
   } catch (cause) {
-    const message = '@sordini/testing cannot find the package "sordini". Install its tarball too.';
+    const message = '@sordini/testing cannot find the package "sordini". Install it too.';
     throw new Error(message, { cause });
   }
 }
