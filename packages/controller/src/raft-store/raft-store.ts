@@ -34,7 +34,7 @@ export class RaftStore {
   readonly #chain: Chain;
   #state: StoreState;
   /** Settles when all snapshot writes in progress have finished. */
-  #snapshots: Promise<unknown> = Promise.resolve();
+  #snapshots: Promise<void> = Promise.resolve();
   /** The names of the snapshots being written. Compaction must not remove them. */
   readonly #unverifiedSnapshots = new Set<string>();
   /** The names of the snapshots that a compaction has made obsolete, until they are removed. */
@@ -146,7 +146,8 @@ export class RaftStore {
    */
   writeSnapshotFile(id: LogId, bytes: Uint8Array): Promise<Uint8Array> {
     const written = this.#writeSnapshotFile(id, bytes);
-    this.#snapshots = Promise.allSettled([this.#snapshots, written]);
+    // The results are dropped, because they would keep every snapshot's payload in memory.
+    this.#snapshots = Promise.allSettled([this.#snapshots, written]).then(() => undefined);
     return written;
   }
 
