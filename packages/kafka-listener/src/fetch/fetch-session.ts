@@ -1,4 +1,4 @@
-import { type Failure, isFailure, type Offset } from "@sordini/base";
+import { assert, type Failure, isFailure, type Offset } from "@sordini/base";
 import type {
   ClientCursor,
   CursorResult,
@@ -74,7 +74,8 @@ interface CachedPartition {
  * changes when the client says so. The session therefore assigns such partitions again.
  */
 export class FetchSession {
-  #resolve: ResolvePartition;
+  /** Null while detached, because it would keep a closed connection and its buffers in memory. */
+  #resolve: ResolvePartition | null = null;
   readonly #partitions = new Map<string, CachedPartition>();
   /** Every stale partition. `update` drops the entries that are no longer stale. */
   #stale: CachedPartition[] = [];
@@ -85,10 +86,6 @@ export class FetchSession {
   #isIncremental = false;
   /** Completes the read that is in progress. */
   #complete: ((response: SessionResponse) => void) | null = null;
-
-  constructor(resolve: ResolvePartition) {
-    this.#resolve = resolve;
-  }
 
   get size(): number {
     return this.#partitions.size;
@@ -116,6 +113,7 @@ export class FetchSession {
   detach(): void {
     this.#cursor?.close();
     this.#cursor = null;
+    this.#resolve = null;
     this.#stale = [...this.#partitions.values()];
     for (const cached of this.#stale) {
       cached.assigned = null;
@@ -208,6 +206,7 @@ export class FetchSession {
 
   #assign(cached: CachedPartition, cursor: ClientCursor<AssignedPartition>): void {
     const { wanted, rank } = cached;
+    assert(this.#resolve !== null, "A session with a cursor is attached");
     const topicId = this.#resolve(wanted);
     // The name may now belong to another topic, or to none.
     if (cached.assigned !== null && cached.assigned.topicId !== topicId)

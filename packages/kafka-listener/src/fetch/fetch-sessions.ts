@@ -82,7 +82,7 @@ export class FetchSessions implements SessionOwner {
   #openFull(request: SessionRequest, { wanted }: Change): OpenSession {
     const previous = this.#cache.get(request.sessionId, this.#login.caller.principal);
     if (previous !== undefined) this.#cache.remove(previous);
-    const session = new FetchSession(this.#resolve);
+    const session = new FetchSession();
     this.#attach(session, request);
     this.#update(session, { wanted, forgotten: [] });
     if (request.sessionEpoch === finalEpoch || !mayBeKept(session)) return { id: 0, session };
