@@ -4,7 +4,7 @@ import { plotsOf } from "../src/long-run/plots.ts";
 import { activities, type Entry, sampleIntervalMs } from "../src/long-run/run-log.ts";
 import { measures, verdictOf } from "../src/long-run/verdict.ts";
 
-const heap = "node 1: heap";
+const heap = "node 1: heap without code";
 
 /** Returns a steady run of 90 minutes, in which one value follows `valueAt`. */
 function runWith(name: string, valueAt: (minute: number) => number | undefined): Entry[] {

@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { buildTarballs } from "@sordini/release";
 import type * as Testing from "@sordini/testing";
 import { build } from "rolldown";
@@ -16,10 +17,13 @@ export async function installProject(directory: string): Promise<typeof Testing>
   writeFileSync(manifest, "{}");
   const paths = tarballs.map(({ path }) => path);
   execFileSync("npm", ["install", "--no-audit", "--prefix", directory, ...paths]);
-  const programs = { application: "application/main.ts", probe: "probe.ts" };
+  const programs = {
+    application: new URL("./application/main.ts", import.meta.url),
+    probe: new URL("./probe.ts", import.meta.url),
+  };
   for (const [name, source] of Object.entries(programs)) {
     await build({
-      input: join(import.meta.dirname, source),
+      input: fileURLToPath(source),
       platform: "node",
       external: /^@sordini\//,
       output: { file: join(directory, `${name}.mjs`) },

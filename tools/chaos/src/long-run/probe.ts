@@ -1,6 +1,7 @@
 // The nodes and the application preload this module, which samples their process.
 
 import { readdirSync } from "node:fs";
+import { getHeapSpaceStatistics } from "node:v8";
 import { isMainThread } from "node:worker_threads";
 import { RunLog, sampleIntervalMs } from "./run-log.ts";
 
@@ -17,7 +18,10 @@ function sample(): void {
   // V8 frees array buffers in the background, and the next collection waits for that.
   collect({ type: "minor" });
   const { heapUsed, arrayBuffers, rss } = process.memoryUsage();
+  // V8 goes on compiling rarely used functions for hours. Its trusted spaces hold the bytecode.
+  const data = getHeapSpaceStatistics().filter((space) => !/code|trusted/.test(space.space_name));
   const values = {
+    [`${name}: heap without code`]: data.reduce((sum, space) => sum + space.space_used_size, 0),
     [`${name}: heap`]: heapUsed,
     [`${name}: array buffers`]: arrayBuffers,
     [`${name}: resident memory`]: rss,

@@ -54,7 +54,7 @@ export async function run(directory: string, minutes: number): Promise<void> {
   await using application = await startApplication(cluster, directory);
   log.write({ kind: "start", minutes });
   await Promise.all([
-    log.every(11_000, "A health check", () => operator.checkHealth()),
+    log.every(13_000, "A health check", () => operator.checkHealth()),
     log.every(75_000, "A restart or move", (round) => operator.act(round)),
     log.every(sampleIntervalMs, "A sample", () => sampler.sample()),
     log.every(60_000, "The application", () => application.check()),

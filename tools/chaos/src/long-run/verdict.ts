@@ -9,7 +9,8 @@ export interface Measure {
 
 /** What rises and falls with each deletion has a noisier mean than memory, and may differ more. */
 export const measures: readonly Measure[] = [
-  { name: "node 1: heap", unit: "MB", percentMax: 3 },
+  { name: "node 1: heap", unit: "MB", percentMax: 5 },
+  { name: "node 1: heap without code", unit: "MB", percentMax: 3 },
   { name: "node 1: array buffers", unit: "MB", percentMax: 3 },
   { name: "node 1: descriptors", unit: "", percentMax: 10 },
   { name: "node 1: disk", unit: "MB", percentMax: 3 },
@@ -20,7 +21,8 @@ export const measures: readonly Measure[] = [
   { name: "cluster: groups and transactional ids", unit: "", percentMax: 10 },
   { name: "bucket: size", unit: "MB", percentMax: 10 },
   { name: "bucket: objects", unit: "", percentMax: 10 },
-  { name: "application: heap", unit: "MB", percentMax: 3 },
+  { name: "application: heap", unit: "MB", percentMax: 5 },
+  { name: "application: heap without code", unit: "MB", percentMax: 3 },
   { name: "application: array buffers", unit: "MB", percentMax: 10 },
   { name: "application: descriptors", unit: "", percentMax: 10 },
 ];

@@ -25,7 +25,7 @@ export async function runQueue({ client, log }: Context): Promise<void> {
       (topic === deadTopic.name ? seen.deadIds : seen.appendedIds).push(value?.id ?? -1);
     }
   });
-  await log.every(30_000, "A round of jobs", async (round) => {
+  await log.every(45_000, "A round of jobs", async (round) => {
     const firstId = round * idsPerRound;
     const load = new JobLoad(queue, chance, { firstId, deduplicateMs: 150_000 });
     await load.run(20, AbortSignal.timeout(1_000));

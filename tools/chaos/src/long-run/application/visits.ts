@@ -15,7 +15,7 @@ const recordCount = 2 * keys.length;
 export async function runVisits(context: Context): Promise<void> {
   const { client, access, log } = context;
   const admin = client.admin();
-  await log.every(12_000, "A visit", async (round) => {
+  await log.every(14_000, "A visit", async (round) => {
     const name = `visit-${round}`;
     await admin.createTopics([{ name, partitions: 2 }]);
     // Half of the visits use the long-lived client, which must forget them too.
