@@ -48,7 +48,7 @@ export const sdkSubjects: Readonly<Record<string, Subject>> = {
     title: "Queues",
     summary: "`client.queue()` adds jobs and runs workers.",
     sections: {
-      "Job queues": ["types/queue.ts", "types/jobs.ts", "redrive/dead-jobs.ts"],
+      "Job queues": ["types/queue.ts", "types/jobs.ts"],
       "Queue administration": ["types/queue-admin.ts"],
     },
   },
@@ -112,7 +112,7 @@ export const sdkSubjects: Readonly<Record<string, Subject>> = {
     summary: "The admin client reports a cluster's health, events and connections.",
     sections: {
       "Health and lag": ["types/health-admin.ts"],
-      Events: ["types/event-admin.ts", "types/batch-admin.ts", "types/traffic-admin.ts"],
+      Events: ["types/event-admin.ts"],
       Connections: ["types/connection-admin.ts"],
     },
   },
@@ -153,5 +153,4 @@ export const testingSections: Sections = {
   Security: ["security.ts"],
   Nodes: ["node-process.ts"],
   Faults: ["faults/types.ts"],
-  "Proxies and ports": ["proxy.ts", "ports.ts"],
 };

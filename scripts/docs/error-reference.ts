@@ -1,6 +1,6 @@
 // Generates docs/reference/errors.md from the error codes and the text in error-advice.ts.
 
-import { errorCode } from "@sordini/base";
+import { errorCode, type ErrorName } from "@sordini/base";
 import { type ErrorCode, SordiniError } from "@sordini/client";
 import { errorAdvice } from "./error-advice.ts";
 import { code, generatedNote, table } from "./markdown.ts";
@@ -25,14 +25,18 @@ export function errorsPage(): string {
   return [intro, generatedNote("scripts/docs/error-advice.ts"), table(titles, rows)].join("\n");
 }
 
-function describeCode(name: ErrorCode): string {
-  const isSdkOnly =
+export function isSdkOnly(name: ErrorCode): name is Exclude<ErrorCode, ErrorName> {
+  return (
     name === "CLIENT_CLOSED" ||
     name === "CLIENT_FAULT" ||
     name === "PROCESSING_TIMED_OUT" ||
     name === "TLS_HANDSHAKE_FAILED" ||
     name === "TRANSACTION_ABORTED" ||
-    name === "TRANSACTION_OUTCOME_UNKNOWN";
-  const number = isSdkOnly ? "SDK only" : errorCode(name);
+    name === "TRANSACTION_OUTCOME_UNKNOWN"
+  );
+}
+
+function describeCode(name: ErrorCode): string {
+  const number = isSdkOnly(name) ? "SDK only" : errorCode(name);
   return new SordiniError(name, "").retriable ? `${number}, retriable` : String(number);
 }

@@ -20,7 +20,8 @@ milliseconds, and [Errors](errors.md) explains the error codes.
 const streamsIntro = `# Streams reference
 
 This page lists everything that \`@sordini/streams\` exports. For an introduction, read the
-[Streams guide](../streams/index.md). [Running a Streams app](../reference/streams-errors.md#errors) explains
+[Streams guide](../streams/index.md).
+[Running a Streams app](../reference/streams-errors.md#errors) explains
 the error codes.
 `;
 

@@ -177,6 +177,8 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
     Compatibility: {
       Compatibility: "compatibility",
       "Protocol differences": "migrate/protocol-differences",
+      "Private protocol": "reference/private-protocol",
+      "What is stable": "reference/stability",
     },
   },
 };

@@ -40,6 +40,7 @@ export type { StandardSchema } from "./types/standard-schema.ts";
 export type * from "./types/acl-admin.ts";
 export type * from "./types/admin.ts";
 export type * from "./types/backup-admin.ts";
+/** @internal */
 export type * from "./types/batch-admin.ts";
 export type * from "./types/change-options.ts";
 export type * from "./types/client.ts";
@@ -53,7 +54,6 @@ export type * from "./types/group-admin.ts";
 export type * from "./types/health-admin.ts";
 export type * from "./types/move-admin.ts";
 export type * from "./types/producer.ts";
-export { deadJobOf } from "./redrive/dead-jobs.ts";
 export type * from "./types/jobs.ts";
 export type * from "./types/queue.ts";
 export type * from "./types/queue-admin.ts";
@@ -61,8 +61,18 @@ export type * from "./types/quota-admin.ts";
 export type * from "./types/schema-registry.ts";
 export type * from "./types/redrive.ts";
 export type * from "./types/security.ts";
-export type * from "./types/serde.ts";
+export type { Bytes, RecordSide, Serde } from "./types/serde.ts";
+/** @internal Streams prepares the serdes of the schema registry itself. */
+export type {
+  Decoder,
+  Framer,
+  SchemaId,
+  SerdeContext,
+  SerdeHeaders,
+  SerdePreparation,
+} from "./types/serde.ts";
 export type * from "./types/topic.ts";
+/** @internal */
 export type * from "./types/traffic-admin.ts";
 export type * from "./types/transaction.ts";
 export type * from "./types/transaction-admin.ts";

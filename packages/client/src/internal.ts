@@ -14,3 +14,4 @@ export { ExactConnection, type ExactConnectionOptions } from "./connection/exact
 export { restoreTargetOf } from "./admin/restore-target.ts";
 export { fatalErrors } from "./fatal-errors.ts";
 export { destinationOf, originalOf } from "./redrive/origin.ts";
+export { deadJobOf } from "./redrive/dead-jobs.ts";

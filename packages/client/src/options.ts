@@ -144,7 +144,7 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
     rack: options.rack ?? "",
     minBytes: options.minBytes ?? 1,
     maxWaitMs: options.maxWaitMs ?? fetchWaitMsDefault,
-    decompressedBytesMax: options.decompressedBytesMax ?? recordBatchBytesMax,
+    maxDecompressedBytes: options.maxDecompressedBytes ?? recordBatchBytesMax,
     topicTimeoutMs: options.topicTimeoutMs ?? topicTimeoutMsDefault,
     autoCreateTopics: options.autoCreateTopics ?? false,
     onWaiting: options.onWaiting,
@@ -154,7 +154,7 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
     known: [...groupOptionNames, ...Object.keys(settings)],
   });
   checkNumbers(settings, { fetchBytes: 1, minBytes: 0, maxWaitMs: 1 });
-  checkNumbers(settings, { decompressedBytesMax: 1, topicTimeoutMs: 0 });
+  checkNumbers(settings, { maxDecompressedBytes: 1, topicTimeoutMs: 0 });
   checkTypes(settings, {
     rack: is.string,
     stopAtEnd: is.boolean,

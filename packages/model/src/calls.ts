@@ -25,19 +25,26 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
     { topic: string | null },
     { status: ObjectStoreStatus | null; partitions: readonly StoredPartition[] }
   >;
+  /** Returns the receiving broker's counters of records, bytes and latency. */
   describeTraffic: Exchange<{ includeTopics: boolean }, { sample: TrafficSample | null }>;
   /** Returns the part that the receiving broker has measured, or null if it keeps no history. */
   describeHistory: Exchange<HistoryQuery, { series: readonly HistorySeries[] | null }>;
-  /** The leader serves it. An age that it has not found within the call's timeout is null. */
+  /**
+   * Returns the age of the oldest unread record at each position. The leader serves it. An age that
+   * it has not found within the call's timeout is null.
+   */
   describeBacklogs: Exchange<{ positions: readonly ReadPosition[] }, readonly BacklogResult[]>;
-  /** The coordinator of the groups serves it. */
+  /** Returns the member counts and commits of groups. The coordinator of the groups serves it. */
   describeGroupProgress: Exchange<{ groupIds: readonly string[] }, readonly GroupPositions[]>;
-  /** Any broker serves the calls for single jobs. */
+  /** Lists a queue's jobs in one state. Any broker serves the calls for single jobs. */
   listJobs: Exchange<JobQuery, JobEntries<string>>;
+  /** Retries, promotes or removes one job. */
   changeJob: Exchange<JobChange, { isChanged: boolean }>;
+  /** Lists the dead letters whose jobs were retried or removed, so that a redrive skips them. */
   listHandledJobs: Exchange<LetterQuery, HandledOffsets>;
   /** Collects one page of events from each broker and controller. */
   listEvents: Exchange<EventSelection, EventPages>;
+  /** Lists the connections of the receiving broker. */
   listConnections: Exchange<
     { plaintextOnly: boolean },
     { connections: readonly ConnectionDescription[]; omittedCount: number }
@@ -47,10 +54,16 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
     { nodeIds: readonly NodeId[] },
     readonly ({ readonly nodeId: NodeId } & (QuarantineListing | Failure))[]
   >;
+  /** Deletes one item from a node's quarantine. */
   deleteQuarantined: Exchange<{ nodeId: NodeId; path: string }, { sizeBytes: number }>;
+  /** Reports whether a principal may perform an operation, and which rule decides that. */
   checkAcl: Exchange<AccessQuery, AclDecision>;
-  /** Only the coordinator of the id serves it. Unlike fencing, it leaves the producer usable. */
+  /**
+   * Aborts an open transaction. Only the coordinator of the id serves it. Unlike fencing, it leaves
+   * the producer usable.
+   */
   abortTransaction: Exchange<{ transactionalId: string }, { wasOpen: boolean }>;
+  /** Starts the moves that change a topic's number of replicas. */
   alterReplicationFactor: Exchange<
     { topic: string; replicationFactor: number; validateOnly: boolean },
     readonly (ReplicaChange | (Failure & { topic: string; partition: number }))[]
@@ -59,15 +72,21 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
   describeMoves: Exchange<NoFields, { moves: readonly MoveProgress[] }>;
   /** Plans the drain of these brokers or, if there are none, a balancing run. */
   planBalance: Exchange<{ drain: readonly NodeId[] }, BalancePlan>;
+  /** Creates a backup, and responds when it is finished. */
   createBackup: Exchange<{ readonly reupload?: string | undefined }, BackupSummary>;
+  /** Makes this cluster the owner of its object store. */
   adoptObjectStore: Exchange<NoFields, NoFields>;
+  /** Makes the cluster forget an object store, without deleting any object. */
   forgetObjectStore: Exchange<{ url: string; loseTieredRecords: boolean }, NoFields>;
+  /** Lists the backups, newest first. */
   listBackups: Exchange<{ limit: number }, readonly BackupSummary[]>;
   /** Stores a group's positions in topics that are being restored. Send it to the coordinator. */
   restoreGroup: Exchange<GroupBackup, NoFields>;
   /** Stores SCRAM credentials. Kafka's API needs the salted password, which a backup lacks. */
   restoreUser: Exchange<UserBackup, NoFields>;
+  /** Starts or stops a balancing run. */
   setBalancing: Exchange<{ enabled: boolean }, { wasRunning: boolean }>;
+  /** Starts or ends a broker's maintenance or drain. */
   setBrokerMode: Exchange<
     { brokerId: NodeId; mode: string; validateOnly: boolean },
     LeadershipChange

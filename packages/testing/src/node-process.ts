@@ -102,8 +102,12 @@ export class NodeProcess {
 
   /**
    * Starts the node and resolves once it is serving. Rejects with its last log lines if it exits
-   * first. Upgrade tests can set `program` to the entry file of another server version.
+   * first.
    */
+  start(): Promise<void>;
+  /** @internal Upgrade tests can set `program` to the entry file of another server version. */
+  start(options?: { program?: string | undefined }): Promise<void>;
+  /** @internal */
   async start({ program = serverMain }: { program?: string | undefined } = {}): Promise<void> {
     if (this.#child !== null) throw new Error(`Node ${this.nodeId} is already running`);
     await Promise.all(this.#proxies.map((proxy) => proxy.open()));
@@ -152,7 +156,10 @@ export class NodeProcess {
     if (!this.#keepsParentAlive && !child.killed && !this.#isStopping) this.#handles("unref");
   }
 
-  /** From the next start on, the node keeps this process alive only while starting or stopping. */
+  /**
+   * From the next start on, the node keeps this process alive only while starting or stopping.
+   * @internal
+   */
   unref(): void {
     this.#keepsParentAlive = false;
   }

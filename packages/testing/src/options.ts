@@ -1,7 +1,7 @@
 import type { ListenerProxy, ProxiedListener } from "./proxy.ts";
 import type { SecureOptions } from "./security.ts";
 
-/** Options for `startCluster` and `createCluster`. */
+/** Options for `startCluster`. */
 export interface ClusterOptions {
   /** The number of nodes. Each node is both a broker and a controller. Default: 3. */
   readonly brokers?: number;
@@ -45,9 +45,12 @@ export interface ClusterOptions {
    * an unknown setting is reported as a warning of the current process.
    */
   readonly onLogLine?: (nodeId: number, line: string) => void;
-  /** A command prefix for starting a node, such as `["nice"]`. The command must `exec` the node. */
+  /**
+   * A command prefix for starting a node, such as `["nice"]`. The command must `exec` the node.
+   * @internal
+   */
   readonly launcher?: readonly string[];
-  /** Creates your own proxy in front of each listener, for faults that `faults` lacks. */
+  /** @internal Creates your own proxy in front of each listener, for faults that `faults` lacks. */
   readonly proxy?: (listener: ProxiedListener) => ListenerProxy;
 }
 

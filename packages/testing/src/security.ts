@@ -30,7 +30,7 @@ export interface ClusterSecurity {
   createUser(name: string, permissions?: UserPermissions): Promise<ClusterUser>;
   /** Issues a certificate for the principal `User:CN=<name>`, without creating any ACL. */
   issueClientCertificate(name: string): Promise<ClientCertificate>;
-  /** Returns the PEM files of a node, which reloads them when they change. */
+  /** @internal Returns the PEM files of a node, which reloads them when they change. */
   storesOf(nodeId: number): { keyStoreFile: string; trustStoreFile: string };
 }
 

@@ -5,6 +5,7 @@ export { layoutOf } from "./layout.ts";
 export * from "./limits.ts";
 export { operationsOmitted } from "./messages/shared.ts";
 export type { Draft, Field, FieldType, Message } from "./schema.ts";
+export { firstPrivateNumber } from "./schema.ts";
 export * from "./sdk-name.ts";
 export * from "./stored-data.ts";
 export * from "./private/call.ts";

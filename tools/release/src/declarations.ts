@@ -15,7 +15,8 @@ const references = '/// <reference lib="esnext.disposable" />';
 
 /**
  * Writes one `.d.ts` file per entry of a library to `directory/lib`. tsc emits declarations for
- * every source, and the bundler keeps those that the entry exposes. Rejects on a type error.
+ * every source, and the bundler keeps those that the entry exposes. Declarations and members
+ * with the JSDoc tag `internal` are left out.
  */
 export async function writeDeclarations(product: Product, directory: string): Promise<void> {
   const { entries } = product;
@@ -64,6 +65,8 @@ function declareSources(sources: readonly string[], outDir: string): void {
     files: sources.map((source) => join(root, source)),
     compilerOptions: {
       noEmit: false,
+      // `npm run lint` checks the sources, and the tests of the tarballs check the result.
+      noCheck: true,
       declaration: true,
       emitDeclarationOnly: true,
       stripInternal: true,

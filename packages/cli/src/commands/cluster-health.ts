@@ -35,7 +35,7 @@ export function clusterHealth(context: Context): Command {
     .addOption(outputOption())
     .action(async ({ diskPercent, voters, output, watch }: Options, command: Command) => {
       await withAdmin(context, command, async (admin) => {
-        const health = await admin.checkHealth({ diskUsedPercentMax: diskPercent, voters });
+        const health = await admin.checkHealth({ maxDiskUsedPercent: diskPercent, voters });
         await printObject(context, output, { object: health, text: () => describe(health) });
         if (watch === true || health.status === "healthy") return;
         throw new Exit(health.status === "unhealthy" ? exitCodes.checkFailed : exitCodes.error);

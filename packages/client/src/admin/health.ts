@@ -18,7 +18,7 @@ export async function checkHealth(
 ): Promise<ClusterHealth> {
   checkOptions(options, {
     subject: "checkHealth",
-    fields: { diskUsedPercentMax: is.int32, voters: is.int32 },
+    fields: { maxDiskUsedPercent: is.int32, voters: is.int32 },
   });
   const facts = await new Inspector(context).inspect({ brokerId: null, wholeHost: false });
   const health = assessHealth(facts, options);

@@ -24,7 +24,7 @@ export interface ChunkOptions {
     FetchedPartition,
     "highWatermark" | "lastStableOffset" | "abortedTransactions"
   >;
-  readonly decompressedBytesMax: number;
+  readonly maxDecompressedBytes: number;
   readonly fetchedAtMs: Millis;
 }
 
@@ -116,7 +116,7 @@ export class Chunk {
     readonly header: BatchHeader;
     readonly firstOffset: number;
   }): FetchedBatch | Promise<FetchedBatch | null> {
-    const { bytes, partition, result, decompressedBytesMax } = this.#options;
+    const { bytes, partition, result, maxDecompressedBytes } = this.#options;
     const { position, header, firstOffset } = located;
     const topicPartition = { topic: partition.topic, partition: partition.partition };
     const source = {
@@ -131,7 +131,7 @@ export class Chunk {
     const block = bytes.subarray(position + batchOverheadBytes, position + sizeBytes);
     if (isForOffLoop(codec, block)) {
       const { version } = partition;
-      return decompressOffLoop(codec, { bytes: block, bytesMax: decompressedBytesMax }).then(
+      return decompressOffLoop(codec, { bytes: block, bytesMax: maxDecompressedBytes }).then(
         (recordBytes) =>
           partition.version === version ? new FetchedBatch({ ...source, recordBytes }) : null,
         (error: unknown) => {
@@ -140,7 +140,7 @@ export class Chunk {
       );
     }
     try {
-      const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
+      const decompression = { compression: nodeCompression, bytesMax: maxDecompressedBytes };
       return new FetchedBatch({
         ...source,
         recordBytes: recordBytesOf(bytes, located, decompression),

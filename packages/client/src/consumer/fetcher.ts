@@ -169,7 +169,7 @@ export class Fetcher {
     const known = this.#loops.get(key);
     if (known !== undefined) return known;
     const { metadata, settings, progress, events } = this.#options;
-    const { decompressedBytesMax } = settings;
+    const { maxDecompressedBytes } = settings;
     const loop: FetchLoop = new FetchLoop({
       ...this.#options,
       address,
@@ -192,7 +192,7 @@ export class Fetcher {
               lastStableOffset: result.lastStableOffset,
               abortedTransactions: result.abortedTransactions,
             },
-            decompressedBytesMax,
+            maxDecompressedBytes,
             fetchedAtMs: this.#nowMs,
           });
           events.onChunk(chunk);

@@ -362,7 +362,7 @@ export function toCorruptError(
   const where = `The batch at offset ${header.baseOffset} of ${topic}-${partition}`;
   const message =
     error instanceof DecompressedTooLargeError
-      ? `exceeds decompressedBytesMax when decompressed: ${error.message}`
+      ? `exceeds maxDecompressedBytes when decompressed: ${error.message}`
       : `is corrupt: ${error.message}`;
   return new SordiniError("CORRUPT_MESSAGE", `${where} ${message}`, {
     topic,

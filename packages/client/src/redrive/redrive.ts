@@ -104,13 +104,13 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
   return tally.summary({ isComplete });
 }
 
-function consumerOptions({ decompressedBytesMax }: RedriveSource): ConsumerOptions {
+function consumerOptions({ maxDecompressedBytes }: RedriveSource): ConsumerOptions {
   return {
     from: "earliest",
     outOfRange: "earliest",
     stopAtEnd: true,
     fetchBytes: 4 * chunkBytesMax,
-    ...(decompressedBytesMax === undefined ? {} : { decompressedBytesMax }),
+    ...(maxDecompressedBytes === undefined ? {} : { maxDecompressedBytes }),
   };
 }
 

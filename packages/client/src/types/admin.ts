@@ -3,7 +3,7 @@ import type { SordiniError } from "../errors.ts";
 import type { AclAdmin } from "./acl-admin.ts";
 import type { ChangeOptions, CreateTopicsOptions } from "./change-options.ts";
 import type { EventAdmin } from "./event-admin.ts";
-import type { BatchAdmin } from "./batch-admin.ts";
+import type { BatchPosition, ReadBatchesOptions, StoredBatches } from "./batch-admin.ts";
 import type { MoveAdmin } from "./move-admin.ts";
 import type { QuotaAdmin } from "./quota-admin.ts";
 import type { BrokerConnections, ConnectionFilter } from "./connection-admin.ts";
@@ -13,7 +13,7 @@ import type {
   QuarantineFilter,
 } from "./quarantine-admin.ts";
 import type { TopicDefinition, TopicPartition } from "./topic.ts";
-import type { StartPosition } from "./consumer.ts";
+import type { Isolation, StartPosition } from "./consumer.ts";
 import type {
   GroupDescription,
   GroupFilter,
@@ -121,7 +121,7 @@ export interface ConfigEntry {
   readonly readOnly: boolean;
   /** All values that apply to the setting, in order of precedence. The first is effective. */
   readonly synonyms: readonly Pick<ConfigEntry, "key" | "value" | "source">[];
-  /** If a topic or group sets the value itself, the one that a reset would revert to. */
+  /** @internal If a topic or group sets the value itself, the one that a reset would revert to. */
   readonly overriddenValue?: string;
 }
 
@@ -169,7 +169,10 @@ export interface QuorumDescription {
   readonly highWatermark: number;
   readonly voters: readonly QuorumReplica[];
   readonly observers: readonly QuorumReplica[];
-  /** How many controllers the leader's `controller.quorum.voters` lists, or null if unknown. */
+  /**
+   * How many controllers the leader's `controller.quorum.voters` lists, or null if unknown.
+   * @internal
+   */
   readonly configuredVoterCount: number | null;
 }
 
@@ -210,7 +213,7 @@ export interface ListOffsetsOptions {
    * With "read_uncommitted" (the default), a partition ends at its high watermark. With
    * "read_committed", it ends at its last stable offset, where its oldest open transaction begins.
    */
-  readonly isolation?: "read_committed" | "read_uncommitted" | undefined;
+  readonly isolation?: Isolation | undefined;
 }
 
 /** A result of `listOffsets`. */
@@ -282,7 +285,6 @@ export interface Admin
   extends AclAdmin,
     BackupAdmin,
     JobAdmin,
-    BatchAdmin,
     EventAdmin,
     QueueAdmin,
     HealthAdmin,
@@ -387,14 +389,25 @@ export interface Admin
   /**
    * Returns each broker's cumulative counters of records, bytes and latency. It needs Describe on
    * the cluster. Each result has its own `error`.
+   * @internal
    */
   describeTraffic(options?: TrafficOptions): Promise<BrokerTraffic[]>;
   /**
    * Returns the last hour of traffic or lag, which brokers that serve the console keep in memory.
    * Traffic needs Describe on the topic, or else on the cluster. Lag includes only the groups and
    * topics that the caller may describe. Rejects if every broker fails.
+   * @internal
    */
   describeHistory(query: HistoryQuery): Promise<ClusterHistory>;
+  /**
+   * Reads a few batches at one position in each of many partitions, without decompressing or
+   * decoding them. It needs Read on the topics. Each result has its own `error`.
+   * @internal
+   */
+  readBatches(
+    positions: readonly BatchPosition[],
+    options?: ReadBatchesOptions,
+  ): Promise<StoredBatches[]>;
 
   /**
    * Lists consumer groups by name. Rejects instead of returning a partial list. Without Describe on

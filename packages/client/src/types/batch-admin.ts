@@ -31,15 +31,3 @@ export interface StoredBatches extends TopicPartition {
   /** Why the partition could not be read within a few seconds, or null. */
   readonly error: SordiniError | null;
 }
-
-/** The part of `Admin` for tools that inspect logs. Applications use a consumer instead. */
-export interface BatchAdmin {
-  /**
-   * Reads a few batches at one position in each of many partitions, without decompressing or
-   * decoding them. It needs Read on the topics. Each result has its own `error`.
-   */
-  readBatches(
-    positions: readonly BatchPosition[],
-    options?: ReadBatchesOptions,
-  ): Promise<StoredBatches[]>;
-}

@@ -1,7 +1,12 @@
 import type { Admin } from "./admin.ts";
 import type { Consumer, ConsumerOptions } from "./consumer.ts";
 import type { ClientLogger } from "./diagnostics.ts";
-import type { Producer, ProducerOptions, TransactionalProducerOptions } from "./producer.ts";
+import type {
+  CloseOptions,
+  Producer,
+  ProducerOptions,
+  TransactionalProducerOptions,
+} from "./producer.ts";
 import type { Queue, QueueOptions } from "./queue.ts";
 import type { SchemaRegistry, SchemaRegistryOptions } from "./schema-registry.ts";
 import type { SaslOptions, TlsOptions } from "./security.ts";
@@ -78,5 +83,5 @@ export interface ClientApi extends AsyncDisposable {
   /** Returns the cluster's schema registry. */
   schemaRegistry(): SchemaRegistry;
   /** Closes all consumers and queues, then all producers (which flush first) and connections. */
-  close(options?: { readonly timeoutMs?: number }): Promise<void>;
+  close(options?: CloseOptions): Promise<void>;
 }

@@ -111,11 +111,17 @@ export interface ConsumedBatch<R = ConsumedRecord> extends TopicPartition, Itera
   readonly lastStableOffset: number;
   /** Whether the producer or the leader chose the timestamps. See `message.timestamp.type`. */
   readonly timestampType: "createTime" | "logAppendTime";
-  /** The id of the producer if it wrote the batch in a transaction, and otherwise null. */
+  /**
+   * The id of the producer if it wrote the batch in a transaction, and otherwise null.
+   * @internal
+   */
   readonly transactionalProducerId: number | null;
   /** The stored size of the batch, after compression. */
   readonly sizeBytes: number;
-  /** The size of the records after decompression, which is what the batch holds in memory. */
+  /**
+   * The size of the records after decompression, which is what the batch holds in memory.
+   * @internal
+   */
   readonly uncompressedBytes: number;
 }
 
@@ -177,7 +183,7 @@ export interface ConsumerOptions extends GroupOptions {
    * The maximum size of a batch after decompression. A larger batch fails the iteration. Default:
    * 128 MiB, which is also the brokers' limit.
    */
-  readonly decompressedBytesMax?: number;
+  readonly maxDecompressedBytes?: number;
   /**
    * How long to wait for a topic that does not exist, in case it was just created. Default: 2 s.
    */
@@ -202,16 +208,18 @@ export interface IterationOptions {
    * Called when a partition's position has moved, even if only past markers or aborted records,
    * and when the partition reaches or leaves its end. It is called while the loop waits for its
    * next item, so the loop has received every record below `position`. An exception ends the loop.
+   * @internal
    */
   readonly onProgress?: ((progress: PartitionProgress) => void) | undefined;
   /**
    * Called for each commit or abort marker that the loop passes. With "read_uncommitted", an offset
    * that has neither a record nor a marker was removed by compaction. An exception ends the loop.
+   * @internal
    */
   readonly onMarker?: ((marker: TopicPartition & { readonly offset: number }) => void) | undefined;
 }
 
-/** The argument of `IterationOptions.onProgress`. */
+/** @internal The argument of `IterationOptions.onProgress`. */
 export interface PartitionProgress extends PartitionPosition {
   /**
    * Whether the position has reached the high watermark that the leader last reported (KIP-695).

@@ -54,6 +54,7 @@ export interface ProcessEvent {
   /**
    * Set it during `start` to run the handler in a context that has no store to bind. It must call
    * `handle` once, through the previous `wrapHandler` if there is one, and return the result.
+   * @internal
    */
   wrapHandler?: <T>(handle: () => T) => T;
   /** Set before `error` and `asyncEnd` if the handler threw. */

@@ -39,6 +39,7 @@ export interface GroupOptions {
    *
    * It is called for every heartbeat, so it must be fast and synchronous. Only the first 10,000
    * partitions count. An exception ends the iteration.
+   * @internal
    */
   readonly preferredPartitions?: (() => Iterable<TopicPartition>) | undefined;
   /**

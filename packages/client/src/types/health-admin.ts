@@ -64,7 +64,10 @@ export interface StopCheck {
   readonly obstacles: readonly StopObstacle[];
 }
 
-/** How far a group is behind. A null value is unknown, or the group has committed no offset. */
+/**
+ * How far a group is behind. A null value is unknown, or the group has committed no offset.
+ * @internal
+ */
 export interface LagSummary {
   /** The number of offsets left to read. */
   readonly lag: number | null;
@@ -72,7 +75,7 @@ export interface LagSummary {
   readonly lagMs: number | null;
 }
 
-/** A topic with its state. Its lag is that of the group that is furthest behind in it. */
+/** @internal A topic with its state. Its lag is that of the group that is furthest behind in it. */
 export interface TopicSummary extends LagSummary {
   readonly name: string;
   readonly topicId: string;
@@ -88,7 +91,7 @@ export interface TopicSummary extends LagSummary {
   readonly sizeBytes: number | null;
 }
 
-/** A group with its lag over all partitions. */
+/** @internal A group with its lag over all partitions. */
 export interface GroupSummary extends GroupListing, LagSummary {
   /** The number of members, or null if it is unknown. */
   readonly members: number | null;
@@ -96,7 +99,7 @@ export interface GroupSummary extends GroupListing, LagSummary {
   readonly commitAgeMs: number | null;
 }
 
-/** A filter for `summarizeGroups`. */
+/** @internal A filter for `summarizeGroups`. */
 export interface GroupSummaryFilter extends GroupFilter {
   /**
    * Lists only the groups that have an offset or an assignment in this topic. Their lag and commit
@@ -105,7 +108,7 @@ export interface GroupSummaryFilter extends GroupFilter {
   readonly topic?: string | undefined;
 }
 
-/** The result of `summarizeTopics`. */
+/** @internal The result of `summarizeTopics`. */
 export interface TopicSummaries {
   /** Sorted by name. */
   readonly topics: readonly TopicSummary[];
@@ -113,7 +116,7 @@ export interface TopicSummaries {
   readonly warnings: readonly string[];
 }
 
-/** The result of `summarizeGroups`. */
+/** @internal The result of `summarizeGroups`. */
 export interface GroupSummaries {
   /** Sorted by name. */
   readonly groups: readonly GroupSummary[];
@@ -163,8 +166,14 @@ export interface HealthAdmin {
    * remote. Only Sordini supports this call. It needs Describe on the cluster and on that topic.
    */
   describeObjectStore(filter?: { readonly topic?: string }): Promise<BrokerObjectStore[]>;
-  /** Lists the topics with their state, size and lag. The size needs Describe on the cluster. */
+  /**
+   * Lists the topics with their state, size and lag. The size needs Describe on the cluster.
+   * @internal
+   */
   summarizeTopics(): Promise<TopicSummaries>;
-  /** Lists the groups with their members and their lag in the topics that you may describe. */
+  /**
+   * Lists the groups with their members and their lag in the topics that you may describe.
+   * @internal
+   */
   summarizeGroups(filter?: GroupSummaryFilter): Promise<GroupSummaries>;
 }

@@ -91,7 +91,10 @@ export interface JobPage<Key = Uint8Array, Value = Uint8Array> {
   readonly cursor: string | null;
 }
 
-/** The job that a dead letter names. `partition` and `offset` are in the queue's topic. */
+/**
+ * The job that a dead letter names. `partition` and `offset` are in the queue's topic.
+ * @internal
+ */
 export interface DeadJob {
   readonly queue: QueueName;
   readonly id: string;
@@ -99,7 +102,7 @@ export interface DeadJob {
   readonly offset: number;
 }
 
-/** Covers the 1,024 offsets around a dead letter, from a multiple of 1,024. */
+/** @internal Covers the 1,024 offsets around a dead letter, from a multiple of 1,024. */
 export interface HandledJobs {
   /** The offsets of the letters whose jobs have been retried or removed, even before a reset. */
   readonly letterOffsets: readonly number[];
@@ -128,6 +131,6 @@ export interface JobAdmin {
   promoteJob(queue: QueueName, job: JobRef): Promise<boolean>;
   /** Removes a job that is not active, so that it never runs. Needs the ACLs of `promoteJob`. */
   removeJob(queue: QueueName, job: JobRef): Promise<boolean>;
-  /** Tells `redrive` which dead letters to skip. Needs Read on the dead-letter topic. */
+  /** @internal Tells `redrive` which dead letters to skip. Needs Read on the dead-letter topic. */
   listHandledJobs(near: DeadJob): Promise<HandledJobs>;
 }

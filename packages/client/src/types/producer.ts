@@ -4,6 +4,8 @@ import type { Bytes } from "./serde.ts";
 import type { SentKey, SentValue, Topic } from "./topic.ts";
 import type { OnWaiting } from "./waiting.ts";
 
+export type { CompressionCodec };
+
 /** Headers to send. Use an object, or name-value pairs if a name occurs more than once. */
 export type HeadersInput =
   | Readonly<Record<string, Bytes | null>>
@@ -146,7 +148,7 @@ export interface SendOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Options for closing a producer or consumer. */
+/** Options for closing a client, producer, consumer or queue. */
 export interface CloseOptions {
   /** How long to wait for pending work before abandoning it. Default: 30 s. */
   readonly timeoutMs?: number | undefined;

@@ -7,12 +7,18 @@ export interface RedriveSource {
   /** Sends every dead letter to this topic. Default: the topic that its headers name. */
   readonly to?: string | undefined;
   /** The maximum size of a batch after decompression. Default: 128 MiB. */
-  readonly decompressedBytesMax?: number | undefined;
-  /** Called and awaited before each dead letter is examined. If it throws, the call fails. */
+  readonly maxDecompressedBytes?: number | undefined;
+  /**
+   * Called and awaited before each dead letter is examined. If it throws, the call fails.
+   * @internal
+   */
   readonly onRecord?: ((letter: ConsumedRecord) => unknown) | undefined;
   /** Aborting this signal makes the call reject with `signal.reason`. */
   readonly signal?: AbortSignal | undefined;
-  /** Aborting this signal makes the call finish early, and resolve with `isComplete: false`. */
+  /**
+   * Aborting this signal makes the call finish early, and resolve with `isComplete: false`.
+   * @internal
+   */
   readonly until?: AbortSignal | undefined;
 }
 
@@ -34,6 +40,6 @@ export interface RedriveSummary {
   readonly destinations: readonly { readonly topic: string; readonly count: number }[];
   /** The number of records that are skipped because no header names their original topic. */
   readonly skipped: number;
-  /** False if `until` ended the call, so that more dead letters may be left. */
+  /** @internal False if `until` ended the call, so that more dead letters may be left. */
   readonly isComplete: boolean;
 }

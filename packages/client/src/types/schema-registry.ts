@@ -162,7 +162,7 @@ export interface RegistryReadOptions extends RegistryCallOptions {
 export interface GetSchemaOptions extends RegistryCallOptions {
   /** If this subject has the schema, the result has its `version`. */
   readonly subject?: string | undefined;
-  /** Whether the result has `maxId`. Default: false. */
+  /** @internal Whether the result has `maxId`. Default: false. */
   readonly fetchMaxId?: boolean | undefined;
 }
 

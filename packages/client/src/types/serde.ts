@@ -9,7 +9,7 @@ export interface Serde<Sent, Received = Sent> {
   serialize(value: Sent): Uint8Array | string;
   /** Decodes a value. Throws if the bytes are invalid. */
   deserialize(bytes: Uint8Array): Received;
-  /** The asynchronous steps of a serde that uses the schema registry. Default: none. */
+  /** @internal The asynchronous steps of a serde that uses the schema registry. Default: none. */
   readonly preparation?: SerdePreparation<Received> | undefined;
 }
 

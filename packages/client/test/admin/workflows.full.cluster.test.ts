@@ -38,7 +38,7 @@ test("the lag of groups is described, and summarized by group and by topic", asy
 });
 
 test("the cluster is healthy, and the broker of an only replica cannot stop", async () => {
-  const health = () => admin.checkHealth({ diskUsedPercentMax: 100 });
+  const health = () => admin.checkHealth({ maxDiskUsedPercent: 100 });
   await expect.poll(health, patiently).toMatchObject({ status: "healthy" });
   const [described] = await admin.describeTopics([topic]);
   const { obstacles } = await admin.checkStop(described?.partitions[0]?.replicas[0] ?? -1);

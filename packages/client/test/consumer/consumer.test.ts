@@ -398,10 +398,10 @@ describe("batch contents", () => {
       ...values.slice(0, 3),
       ...values,
     ]);
-    const bounded = w.consumer({ decompressedBytesMax: 1_000 });
+    const bounded = w.consumer({ maxDecompressedBytes: 1_000 });
     await expect(bounded.subscribe([topic]).next()).rejects.toMatchObject({
       code: "CORRUPT_MESSAGE",
-      message: expect.stringContaining("exceeds decompressedBytesMax") as string,
+      message: expect.stringContaining("exceeds maxDecompressedBytes") as string,
     });
   });
 

@@ -26,7 +26,7 @@ const findingOrder: readonly string[] = Object.keys(severities);
 /** Applies every health rule. The cluster is healthy only if all checks could be made. */
 export function assessHealth(
   facts: ClusterFacts,
-  { diskUsedPercentMax = 90, voters }: HealthOptions = {},
+  { maxDiskUsedPercent = 90, voters }: HealthOptions = {},
 ): HealthAssessment {
   const { source, brokers } = facts;
   const reports = brokers.flatMap(({ nodeId, probe }) =>
@@ -44,7 +44,7 @@ export function assessHealth(
     ...checkPauses(reports),
     ...checkConfigs(reports),
     ...checkRefusals(reports),
-    ...checkDisks(reports, diskUsedPercentMax),
+    ...checkDisks(reports, maxDiskUsedPercent),
     ...checkLogs(reports),
     ...checkQuarantines([...reports, facts].flatMap(({ quarantined = [] }) => quarantined)),
     ...checkUploads(reports),

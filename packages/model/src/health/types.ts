@@ -3,7 +3,7 @@
 /** Options for `checkHealth`. */
 export interface HealthOptions {
   /** A disk that is fuller than this is reported. Default: 90. */
-  readonly diskUsedPercentMax?: number | undefined;
+  readonly maxDiskUsedPercent?: number | undefined;
   /** How many voters the quorum should have. By default this is inferred from the settings. */
   readonly voters?: number | undefined;
 }

@@ -20,6 +20,7 @@ import type {
 export interface RegistryOperations {
   /** Names the leader of `_schemas`, or the broker itself while that topic does not exist. */
   findSchemaRegistry: Exchange<NoFields, { readonly nodeId: NodeId }>;
+  /** Reports whether the registry is read-only, and why. */
   describeSchemaRegistry: Exchange<NoFields, RegistryDescription>;
   /** Allows writes again after another registry has written to `_schemas`. */
   takeOverSchemaRegistry: Exchange<NoFields, RegistryDescription>;
@@ -28,35 +29,48 @@ export interface RegistryOperations {
   registerSchema: Exchange<RegisterRequest, SchemaVersion>;
   /** Returns the subject's version that has this schema. */
   lookUpSchema: Exchange<SchemaRequest & IncludingDeleted, SchemaVersion>;
+  /** Checks a schema against a subject without registering it. */
   checkSchemaCompatibility: Exchange<CompatibilityRequest, CompatibilityResult>;
 
+  /** Returns the schema with an id or a guid. */
   getSchema: Exchange<
     ({ readonly id: number } | { readonly guid: string }) & SchemaDetails,
     FoundSchema
   >;
+  /** Returns one version of a subject. */
   getSchemaVersion: Exchange<VersionRequest & IncludingDeleted, SchemaVersion>;
-  /** The names are sorted. */
+  /** Lists the subjects. The names are sorted. */
   listSubjects: Exchange<SubjectFilter, readonly string[]>;
+  /** Lists the version numbers of a subject. */
   listSchemaVersions: Exchange<SubjectRequest & IncludingDeleted, readonly number[]>;
-  /** The versions are sorted by subject and version. */
+  /**
+   * Lists the versions of all matching subjects. The versions are sorted by subject and version.
+   */
   listSchemas: Exchange<ListSchemasRequest, readonly SchemaVersion[]>;
   /** Lists the versions that have the schema with this id. */
   listSchemaUses: Exchange<{ readonly id: number } & IncludingDeleted, readonly SubjectVersion[]>;
   /** Lists the versions that reference this one. */
   listSchemaReferrers: Exchange<VersionRequest & IncludingDeleted, readonly Referrer[]>;
 
-  /** Responds with the numbers of the deleted versions. */
+  /** Deletes all versions of a subject. Responds with the numbers of the deleted versions. */
   deleteSubject: Exchange<SubjectRequest & Deletion, readonly number[]>;
-  /** The version cannot be "latest", because a retry would then delete a second version. */
+  /**
+   * Deletes one version. The version cannot be "latest", because a retry would then delete a second
+   * version.
+   */
   deleteSchemaVersion: Exchange<SubjectVersion & Deletion, { readonly version: number }>;
 
+  /** Returns the compatibility level of a subject or of the registry. */
   getCompatibility: Exchange<SettingRequest, CompatibilitySetting>;
+  /** Sets the compatibility level of a subject or of the registry. */
   setCompatibility: Exchange<Scope & CompatibilityChange, CompatibilitySetting>;
-  /** Responds with the level that applied before. */
+  /** Removes a compatibility level. Responds with the level that applied before. */
   clearCompatibility: Exchange<Scope, CompatibilitySetting>;
+  /** Returns the mode of a subject or of the registry. */
   getRegistryMode: Exchange<SettingRequest, ModeSetting>;
+  /** Sets the mode of a subject or of the registry. */
   setRegistryMode: Exchange<SetModeRequest, ModeSetting>;
-  /** Responds with the mode that applied before. */
+  /** Removes a mode. Responds with the mode that applied before. */
   clearRegistryMode: Exchange<Scope, ModeSetting>;
 }
 
@@ -91,7 +105,7 @@ interface SchemaDetails {
 export interface FoundSchema extends RegisteredSchema {
   /** The version of the requested subject that has this schema, if there is one. */
   readonly version?: number;
-  /** The highest id that the registry has assigned. */
+  /** @internal The highest id that the registry has assigned. */
   readonly maxId?: number;
 }
 

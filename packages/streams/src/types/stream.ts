@@ -30,7 +30,7 @@ export type Callback<K, V, M, Result> = (value: V, key: K, meta: M) => Result;
  * Accepts a topic to which keys of type `K` and values of type `V` can be sent. For another topic,
  * the compiler's error shows the serde that it would need.
  */
-export type SinkFor<T extends Topic, K, V> = [K] extends [SentKey<T> | null]
+type SinkFor<T extends Topic, K, V> = [K] extends [SentKey<T> | null]
   ? [V] extends [SentValue<T> | null]
     ? unknown
     : { readonly value: { readonly serialize: (value: Exclude<V, null>) => unknown } }
@@ -267,7 +267,7 @@ export interface Table<K, V> {
 }
 
 /** Any value but null and undefined. */
-export type Defined = object | string | number | boolean | bigint | symbol;
+type Defined = object | string | number | boolean | bigint | symbol;
 
 /** The result of `tumbling` or `hopping`. */
 export interface TimeWindows {

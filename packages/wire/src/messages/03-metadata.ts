@@ -62,8 +62,9 @@ export const metadata = api({
     errorCode: int16({ since: 13 }),
     /** How far the broker has replayed the metadata log. */
     metadataOffset: privateField(1, int64()),
-    /** Unlike `controllerId`, this need not be a broker. */
+    /** The active controller, which unlike `controllerId` need not be a broker. */
     activeControllerId: privateField(2, int32({ default: -1 })),
+    /** The brokers that are registered but fenced. */
     fencedBrokers: privateField(3, array(nodeEndpoint)),
   },
 });

@@ -57,6 +57,7 @@ export const offsetFetch = api({
             partitionIndex: int32(),
             committedOffset: int64(),
             committedLeaderEpoch: int32({ default: -1 }),
+            /** When the offset was committed, by the coordinator's clock. */
             committedAtMs: privateField(1, int64()),
             metadata: string({ nullable: true }),
             errorCode: int16(),

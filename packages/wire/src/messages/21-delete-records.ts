@@ -15,6 +15,7 @@ export const deleteRecords = api({
         offset: int64(),
         /** If this is set, nothing is deleted from a topic that has another id. */
         topicId: privateField(1, string()),
+        /** The partition's leader epoch, as the client knows it. */
         leaderEpoch: privateField(2, int32({ default: -1 })),
       }),
     }),

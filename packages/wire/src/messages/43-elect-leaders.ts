@@ -22,6 +22,7 @@ export const electLeaders = api({
         partitionId: int32(),
         errorCode: int16(),
         errorMessage: string({ nullable: true, default: null }),
+        /** The partition's leader after the election. */
         leaderId: privateField(1, int32({ default: -1 })),
       }),
     }),

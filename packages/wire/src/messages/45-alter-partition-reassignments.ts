@@ -16,6 +16,7 @@ export const alterPartitionReassignments = api({
         replicas: array(int32, { nullable: true, default: null }),
       }),
     }),
+    /** Checks the moves without starting them. */
     validateOnly: privateField(1, bool()),
   },
   response: {
@@ -29,8 +30,9 @@ export const alterPartitionReassignments = api({
         partitionIndex: int32(),
         errorCode: int16(),
         errorMessage: string({ nullable: true, default: null }),
-        /** The replicas before and after the change. */
+        /** The replicas before the change. */
         from: privateField(1, array(int32)),
+        /** The replicas after the change. */
         to: privateField(2, array(int32)),
       }),
     }),

@@ -24,12 +24,14 @@ export const listPartitionReassignments = api({
         replicas: array(int32),
         addingReplicas: array(int32),
         removingReplicas: array(int32),
+        /** The replicas before and after the move, the leader and the ISR. */
         details: privateField(
           1,
           struct({ from: array(int32), to: array(int32), leaderId: int32(), isr: array(int32) }),
         ),
       }),
     }),
+    /** Whether a balancing run is in progress. */
     isBalancing: privateField(1, bool()),
   },
 });

@@ -7,9 +7,11 @@ const replicaState = {
   logEndOffset: int64(),
   lastFetchTimestamp: int64({ since: 1, default: -1 }),
   lastCaughtUpTimestamp: int64({ since: 1, default: -1 }),
+  /** The public prefix of the replica's directory id. */
   directoryIdPrefix: privateField(1, string()),
-  /** `nodes` has only the endpoints of voters. */
+  /** The replica's address, because `nodes` has only those of voters. */
   endpoint: privateField(2, string({ nullable: true })),
+  /** Whether the replica holds committed entries that the leader lacks. */
   hasDiverged: privateField(3, bool()),
 };
 
@@ -35,6 +37,7 @@ export const describeQuorum = api({
         highWatermark: int64(),
         currentVoters: array(replicaState),
         observers: array(replicaState),
+        /** The number of voters that the configuration calls for. */
         configuredVoterCount: privateField(1, int32()),
       }),
     }),

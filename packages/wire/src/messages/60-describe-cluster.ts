@@ -27,13 +27,19 @@ export const describeCluster = api({
       port: int32(),
       rack: string({ nullable: true, default: null }),
       isFenced: bool({ since: 2 }),
+      /** The broker's `sordini.host.id`. */
       hostId: privateField(1, string({ nullable: true })),
+      /** Whether the broker is active, in maintenance or draining. */
       mode: privateField(2, string({ default: "active" })),
+      /** The number of replicas that the broker holds. */
       partitions: privateField(3, int32()),
+      /** The number of partitions that the broker leads. */
       leaders: privateField(4, int32()),
     }),
     clusterAuthorizedOperations: int32({ default: operationsOmitted }),
+    /** The finalized level of `metadata.version`. */
     metadataVersion: privateField(1, int32({ default: 1 })),
+    /** The number of partitions without a leader. */
     offlinePartitions: privateField(2, int32()),
   },
 });

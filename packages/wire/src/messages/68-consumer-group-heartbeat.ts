@@ -35,6 +35,7 @@ export const consumerGroupHeartbeat = api({
         topicPartitions: array({
           topicId: uuid(),
           partitions: array(int32),
+          /** The topic's name. */
           name: privateField(0, string()),
         }),
       },

@@ -75,11 +75,11 @@ export const shareFetch = api({
           lastOffset: int64(),
           deliveryCount: int16(),
           /**
-           * Only for workers. Two deliveries of an offset are the same job if their tokens are
+           * For a worker, two deliveries of an offset are the same job if their tokens are
            * equal. The token differs after a reset, a truncation or the retry of a dead job.
            */
           recordToken: privateField(0, int32()),
-          /** Only for workers. The record was lost twice, and may be what kills its workers. */
+          /** Tells a worker that the record was lost twice, and may be what kills workers. */
           mustRunAlone: privateField(1, bool()),
         }),
         staleRecords,

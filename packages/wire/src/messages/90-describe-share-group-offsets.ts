@@ -24,7 +24,7 @@ export const describeShareGroupOffsets = api({
           startOffset: int64(),
           leaderEpoch: int32(),
           lag: int64({ since: 1, default: -1 }),
-          /** See `ShareCounts`. It is absent if the group has no state for the partition. */
+          /** The number of jobs in each state, if the group has state for the partition. */
           counts: privateField(
             0,
             struct({

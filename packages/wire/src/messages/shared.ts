@@ -38,10 +38,13 @@ export const acknowledgementBatch = {
   isUnstarted: privateField(1, bool()),
   /** The error with which the records failed, for the headers of their dead letters. */
   errorName: privateField(2, string()),
+  /** The message of the error in `errorName`. */
   errorMessage: privateField(3, string()),
+  /** The stack trace of the error in `errorName`. */
   errorStack: privateField(4, string()),
-  /** A worker repeats these two fields of the acquired range in every acknowledgement. */
+  /** The token of the acquired range, which a worker repeats in every acknowledgement. */
   recordToken: privateField(5, int32()),
+  /** The delivery count of the acquired range, which a worker also repeats. */
   deliveryCount: privateField(6, int32()),
   /**
    * In a renewal, announces that a `mustRunAlone` record is about to be the worker's only job. The

@@ -1,4 +1,5 @@
-import { type ConsumedRecord, deadJobOf, planRedrive, redrive } from "@sordini/client";
+import { type ConsumedRecord, planRedrive, redrive } from "@sordini/client";
+import { deadJobOf } from "@sordini/client/internal";
 import { expect, test } from "vitest";
 import { threeBrokers, topic, withQueue } from "./job-cluster.ts";
 

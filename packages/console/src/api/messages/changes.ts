@@ -33,7 +33,7 @@ export function redriveLimits(
   return {
     signal,
     until: AbortSignal.timeout(timeLimitMs),
-    decompressedBytesMax: redriveDecompressedBytesMax,
+    maxDecompressedBytes: redriveDecompressedBytesMax,
     onRecord: (letter) => {
       checkHeaderCount(letter);
       return performance.now() < sliceEndsAtMs ? undefined : startNextSlice();

@@ -1,6 +1,6 @@
 import { utf8Decode } from "@sordini/base";
-import { deadJobOf, type RecordHeaders } from "@sordini/client";
-import { destinationOf, originalOf } from "@sordini/client/internal";
+import type { RecordHeaders } from "@sordini/client";
+import { deadJobOf, destinationOf, originalOf } from "@sordini/client/internal";
 import { checkHeaderCount } from "./changes.ts";
 import type { RawRecord, RecordAddress } from "./model.ts";
 
