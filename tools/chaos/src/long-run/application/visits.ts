@@ -2,7 +2,7 @@
 // so the group, the transactional id and the producer ids must expire.
 
 import assert from "node:assert/strict";
-import { Client } from "@sordini/client";
+import { type Admin, Client } from "@sordini/client";
 import { commit } from "../../restore/load.ts";
 import { deadTopic } from "../../queues/jobs.ts";
 import { numbered, visits } from "../topics.ts";
@@ -68,7 +68,16 @@ async function readAsQueue(client: Client, name: string): Promise<void> {
     { concurrency: recordCount, deadLetter: deadTopic.name },
   );
   await queue.close();
-  await client.admin().deleteGroups([group]);
+  await deleteQueue(client.admin(), group);
   const expected = keys.flatMap((key) => [`${key}0`, `${key}1`]);
   assert.deepEqual(jobs.sort(), expected);
+}
+
+/** As in Kafka, the configs of a group stay in the metadata when the group is deleted. */
+async function deleteQueue(admin: Admin, name: string): Promise<void> {
+  await admin.deleteGroups([name]);
+  const resource = { type: "group", name } as const;
+  const entries = (await admin.describeConfigs([resource])).flatMap((each) => each.entries);
+  const own = entries.filter(({ source }) => source === "group");
+  await admin.alterConfigs(own.map(({ key }) => ({ resource, key, value: null })));
 }
