@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { defineConfig } from "@rspress/core";
 import { contributorPages, root } from "./pages.ts";
 import { pathsOf, routeOf, sections } from "./sidebar.ts";
@@ -11,7 +11,7 @@ const { version } = JSON.parse(manifest) as { version: string };
 
 const nav = Object.entries(sections).map(([text, section]) => ({
   text,
-  link: routeOf(pathsOf(section)[0]!),
+  link: routeOf(pathsOf(section)[0] ?? "index"),
   activeMatch: `^(${pathsOf(section).map(routeOf).join("|")})(index)?(\\.html)?$`,
 }));
 
@@ -38,7 +38,7 @@ export default defineConfig({
   // The logo and the home page's picture are named by URL, so they are served as they are.
   builderConfig: { server: { publicDir: { name: images } } },
   llms: false,
-  search: { searchHooks: join(root, "scripts", "docs", "search-hooks.ts") },
+  search: { searchHooks: fileURLToPath(new URL("./search-hooks.ts", import.meta.url)) },
   route: { exclude: contributorPages },
   themeConfig: {
     nav: [...nav, { text: `Version ${version}`, link: "/start/install", activeMatch: "^$" }],

@@ -21,7 +21,7 @@ const streamsIntro = `# Streams reference
 
 This page lists everything that \`@sordini/streams\` exports. For an introduction, read the
 [Streams guide](../streams/index.md).
-[Running a Streams app](../reference/streams-errors.md#errors) explains
+[Streams errors and warnings](./streams-errors.md#errors) explains
 the error codes.
 `;
 
