@@ -15,6 +15,8 @@ declare module "vitest" {
     runsFactor: number;
     /** The seed of all fast-check properties and of other randomized tests. */
     seed: number;
+    /** The directory of the built `sordini` package, if tests start that and not the sources. */
+    bundle?: string;
   }
 }
 
@@ -43,11 +45,13 @@ const projects = [
   {
     name: "cluster",
     include: [`${testDirectories}/*.cluster.test.ts`, "scripts/docs/*.cluster.test.ts"],
+    globalSetup: ["./scripts/tiers/bundle-server.ts"],
   },
   // These tests install the packages as users do, and need the npm registry.
   {
     name: "packed",
     include: ["tools/*/test/**/*.packed.test.ts"],
+    globalSetup: ["./scripts/tiers/build-tarballs.ts"],
     hookTimeout: 600_000,
     // Vitest resolves @arethetypeswrong/core to TypeScript, which Node refuses in node_modules.
     experimental: { viteModuleRunner: true },
@@ -94,7 +98,8 @@ export function configOf(tier: Tier, seed = 1): ViteUserConfig {
   const shared = settingsOf(tier, seed);
   return defineConfig({
     test: {
-      maxWorkers: 3,
+      // Many of the slower tests wait for real timeouts, during which others can use the CPU.
+      maxWorkers: tier === "full" ? 4 : 3,
       sequence: { sequencer: SimulatorFirstSequencer },
       reporters: [
         "default",

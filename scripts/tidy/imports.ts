@@ -328,6 +328,8 @@ const toolEntries = [
   "deploy/helm/sordini/scripts/discover.mjs",
   "vitest.config.ts",
   "scripts/mutation/suites.ts",
+  "scripts/tiers/build-tarballs.ts",
+  "scripts/tiers/bundle-server.ts",
   "scripts/tiers/setup.ts",
   "scripts/slowest-files-reporter.ts",
   "scripts/passed-failed-reporter.ts",

@@ -3,6 +3,7 @@
 import { flushCompileCache } from "node:module";
 import { configureGlobal } from "fast-check";
 import { beforeAll, inject } from "vitest";
+import "./use-bundle.ts";
 
 configureGlobal({ seed: inject("seed") });
 

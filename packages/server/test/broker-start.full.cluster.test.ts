@@ -1,4 +1,5 @@
-import { startCluster } from "@sordini/testing";
+import { join } from "node:path";
+import { createCluster } from "@sordini/testing";
 import { expect, onTestFinished, test, vi } from "vitest";
 
 const tracingHook = `
@@ -14,7 +15,11 @@ const tracingHook = `
 test("a broker loads the Kafka listener before its first client connects", async () => {
   vi.stubEnv("NODE_OPTIONS", `--import=data:text/javascript,${encodeURIComponent(tracingHook)}`);
   const lines: string[] = [];
-  const cluster = await startCluster({ brokers: 1, onLogLine: (_, line) => void lines.push(line) });
+  const cluster = await createCluster({
+    brokers: 1,
+    onLogLine: (_, line) => void lines.push(line),
+  });
   onTestFinished(() => cluster.close());
+  await cluster.node(1).start({ program: join(import.meta.dirname, "../bin/server.js") });
   await expect.poll(() => lines).toContain("Loaded the Kafka listener");
 });

@@ -164,6 +164,7 @@ test("warns once for each listener that other machines can use without a login",
 });
 
 describe("signals", () => {
+  const sources = join(import.meta.dirname, "../bin/server.js");
   /** A module that signals its own process while the server's code is still loading. */
   const signalled = (signal: string) =>
     "data:text/javascript,import{registerHooks}from'node:module';registerHooks({load(u,c,n){" +
@@ -173,7 +174,7 @@ describe("signals", () => {
     const config = join(nodeDirectory(), "server.properties");
     const ended = spawnSync(
       process.execPath,
-      ["--import", signalled(signal), main, "--config", config],
+      ["--import", signalled(signal), sources, "--config", config],
       { encoding: "utf8", timeout: 20_000 },
     );
     expect(ended).toMatchObject({ status: 0, signal: null, stdout: "" });

@@ -1,2 +1,2 @@
-export { buildTesting } from "./standalone.ts";
-export { buildTarballs } from "./tarballs.ts";
+export { buildStandalone, buildTesting } from "./standalone.ts";
+export { buildTarballs, type Tarball } from "./tarballs.ts";

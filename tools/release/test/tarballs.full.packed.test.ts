@@ -7,21 +7,20 @@ import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { installedDirectory, readManifest } from "../src/checkout.ts";
 import { oldestNode } from "../src/node-version.ts";
 import { client, type Product, products, streams, testing } from "../src/products.ts";
-import { buildTarballs, type Tarball } from "../src/tarballs.ts";
 import * as shop from "./streams-programs.ts";
 import * as programs from "./user-programs.ts";
 import { installNode, UserShell } from "./user-shell.ts";
 
+const tarballs = inject("tarballs");
 let scratch: string;
-let tarballs: Tarball[];
-beforeAll(async () => {
+beforeAll(() => {
   scratch = mkdtempSync(join(tmpdir(), "sordini-packed-"));
-  tarballs = await buildTarballs(join(scratch, "dist"));
 });
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 const tsc = join(installedDirectory("typescript"), "bin/tsc");
-const tarballOf = (wanted: Product) => tarballs.find(({ product }) => product === wanted)!;
+const tarballOf = (wanted: Product) =>
+  tarballs.find(({ product }) => product.name === wanted.name)!;
 const pathsOf = (...wanted: Product[]) => wanted.map((product) => tarballOf(product).path);
 
 /** Creates an empty project. It allows no install scripts, so npm would warn about one. */

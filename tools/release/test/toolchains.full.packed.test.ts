@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { oldestNode } from "../src/node-version.ts";
-import { buildTarballs, type Tarball } from "../src/tarballs.ts";
 import { startRecordingRegistry } from "./recording-registry.ts";
 import { projectFiles } from "./toolchain-programs.ts";
 import { installNode, UserShell } from "./user-shell.ts";
@@ -24,15 +23,14 @@ const tools = {
 
 const nightly = <const Case>(...cases: Case[]) => (inject("tier") === "nightly" ? cases : []);
 
+const tarballs = inject("tarballs");
 let scratch: string;
-let tarballs: Tarball[];
 let cluster: Cluster;
 /** The project into which npm has installed all packages. */
 let project: UserShell;
 
 beforeAll(async () => {
   scratch = mkdtempSync(join(tmpdir(), "sordini-toolchains-"));
-  tarballs = await buildTarballs(join(scratch, "dist"));
   project = await install("npm", { command: "npm" });
   cluster = await startCluster({ brokers: 1 });
   await project.runInBackground(

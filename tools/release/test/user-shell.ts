@@ -1,5 +1,5 @@
 import { execFile, spawnSync } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { expect } from "vitest";
 
@@ -34,6 +34,7 @@ export class UserShell {
       // Yarn 1 would otherwise install its cached copy of an earlier tarball.
       XDG_CACHE_HOME: join(directory, ".cache"),
       npm_config_update_notifier: "false",
+      npm_config_audit: "false",
     };
   }
 
@@ -71,10 +72,11 @@ export class UserShell {
 export function installNode(version: string, { scratch }: { scratch: string }): string {
   if (process.versions.node.startsWith(`${version}.`)) return process.execPath;
   const directory = join(scratch, `node-${version}`);
+  const node = join(directory, "node_modules/node/bin/node");
+  if (existsSync(node)) return node;
   const shell = new UserShell(directory);
   shell.write("package.json", { dependencies: { node: version }, allowScripts: { node: true } });
   shell.runCleanly("npm", "install");
-  const node = join(directory, "node_modules/node/bin/node");
   expect(new UserShell(directory, { node }).runCleanly("node", "--version")).toContain(
     `v${version}`,
   );

@@ -1,7 +1,15 @@
 import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { inject } from "vitest";
 
-export const binary = fileURLToPath(new URL("../../bin/sordini.js", import.meta.url));
+const bundle = inject("bundle");
+
+/** The quick tier runs the sources, as `npm start` does. The bundle starts much faster. */
+export const binary =
+  bundle === undefined || inject("tier") === "quick"
+    ? fileURLToPath(new URL("../../bin/sordini.js", import.meta.url))
+    : join(bundle, "lib/sordini.js");
 
 export interface Finished {
   readonly exitCode: number | null;

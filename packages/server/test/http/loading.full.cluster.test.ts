@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { createCluster } from "@sordini/testing";
 import { expect, test } from "vitest";
 
@@ -20,7 +21,7 @@ test.each([
     launcher: ["env", `NODE_OPTIONS=--import=${hook}`],
     onLogLine: (_, line) => void lines.push(line),
   });
-  await cluster.node(1).start();
+  await cluster.node(1).start({ program: join(import.meta.dirname, "../../bin/server.js") });
   await cluster.node(1).stop();
   const isLoaded = (path: string) => lines.some((line) => line.includes(path));
   expect(isLoaded("/server/src/broker-node.ts")).toBe(true);
