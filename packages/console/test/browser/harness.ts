@@ -1,6 +1,6 @@
 // This harness drives a real Chromium against a real cluster. See the package's README.
 
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { Client } from "@sordini/client";
 import {
@@ -9,13 +9,38 @@ import {
   type ClusterUser,
   startCluster,
 } from "@sordini/testing";
-import axe from "axe-core";
+import type axe from "axe-core";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished } from "vitest";
 
 const executablePath = ["chromium", "chromium-browser", "google-chrome"]
   .flatMap((name) => (process.env["PATH"] ?? "").split(delimiter).map((path) => join(path, name)))
   .find((path) => existsSync(path));
+
+/** For each profile, Chromium would render the popups of its invisible address bar. */
+const unusedFeatures = [
+  "WebUIOmniboxPopup",
+  "WebUIOmniboxAimPopup",
+  "SpareRendererForSitePerProcess",
+];
+/** Our list replaces Playwright's, of which these entries matter here. */
+const disturbingFeatures = [
+  "AimEnabled",
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "DestroyProfileOnBrowserClose",
+  "HttpsFirstBalancedModeAutoEnable",
+  "HttpsUpgrades",
+  "LensOverlay",
+  "MediaRouter",
+  "NetworkTimeServiceQuerying",
+  "OptimizationHints",
+  "PaintHolding",
+  "PreconnectToSearch",
+];
+const args = [
+  "--disable-gpu",
+  `--disable-features=${[...unusedFeatures, ...disturbingFeatures].join()}`,
+];
 
 const screenshotDirectory = process.env["SORDINI_SCREENSHOTS"];
 // The nodes inherit the environment, and would take this variable for an unknown setting.
@@ -56,7 +81,7 @@ export function describeConsole(
     beforeAll(async () => {
       cluster = await startCluster({ brokers: 1, http: true, ...options });
       client = new Client(cluster.clientOptions);
-      browser = await chromium.launch({ executablePath: executablePath! });
+      browser = await chromium.launch({ executablePath: executablePath!, args });
     });
     afterAll(async () => {
       await browser?.close();
@@ -81,12 +106,16 @@ export function describeConsole(
   });
 }
 
+const axeSource = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 const desktop = { width: 1280, height: 800 };
 const phone = { width: 390, height: 800 };
 
 async function openPage(browser: Browser, url: URL): Promise<Page> {
-  // The cluster's CA is unknown to the browser.
-  const context = await browser.newContext({ viewport: desktop, ignoreHTTPSErrors: true });
+  const context = await browser.newContext({
+    viewport: desktop,
+    ignoreHTTPSErrors: true, // The cluster's CA is unknown to the browser.
+    reducedMotion: "reduce", // Without a GPU, a spinner keeps a core busy.
+  });
   context.setDefaultTimeout(60_000);
   const page = await context.newPage();
   const problems: string[] = [];
@@ -120,7 +149,7 @@ export async function logIn(page: Page, user: Pick<ClusterUser, "name" | "passwo
 
 /** Expects no serious violation of axe's rules, and no overflow at 390 px. */
 export async function expectAccessible(page: Page): Promise<void> {
-  if (await page.evaluate("globalThis.axe === undefined")) await page.evaluate(axe.source);
+  if (await page.evaluate("globalThis.axe === undefined")) await page.evaluate(axeSource);
   await inEachAppearance(page, async (appearance) => {
     const overflow = await page.evaluate("document.documentElement.scrollWidth - innerWidth");
     expect({ appearance, overflow }).toEqual({ appearance, overflow: 0 });
