@@ -138,6 +138,18 @@ test("every page and section of docs/ that a file names exists", () => {
   expect(broken).toEqual([]);
 });
 
+test("the known bugs and the security scenarios have the tests that their pages promise", () => {
+  const bugs = [...read("docs/known-bugs.md").matchAll(/^\| (B\d+) \|.*`(.+)` \|$/gm)];
+  expect(bugs).not.toEqual([]);
+  for (const [, id, path = ""] of bugs) {
+    expect(new RegExp(`\\b${id}\\b`, "i").test(`${path} ${read(path)}`), id).toBe(true);
+  }
+  const search = ["grep", "-hoE", "S[0-9]+:", "--", "*.test.ts"];
+  const tested = execFileSync("git", search, { cwd: root, encoding: "utf8" });
+  const scenarios = read("docs/security-tests.md").match(/(?<=^\| )S\d+/gm);
+  expect(scenarios?.filter((id) => !tested.includes(`${id}:`))).toEqual([]);
+});
+
 test("docs/operations/events.md lists every type of event with its level", () => {
   const rows = [...read("docs/operations/events.md").matchAll(/^\| `([a-z.]+)` \| (\w+) \|/gm)];
   const expected = Object.entries(eventTypes).map(([type, { level }]) => [type, level]);
