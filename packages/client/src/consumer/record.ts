@@ -139,6 +139,17 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
   }
 }
 
+/**
+ * Returns a reader whose keys and values are Buffers, whichever codec has decoded them. Otherwise
+ * `String(value)` would change from "hi" to "104,105" when a producer switches from gzip to lz4.
+ */
+export function recordReaderOf(bytes: Uint8Array): ByteReader {
+  const isBuffer = bytes instanceof Buffer;
+  return new ByteReader(
+    isBuffer ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length),
+  );
+}
+
 /** Parses the records of a batch. A generator would double the cost of reading a small record. */
 export class RecordIterator implements Iterator<FetchedRecord, undefined> {
   readonly #source: BatchSource;
@@ -147,7 +158,7 @@ export class RecordIterator implements Iterator<FetchedRecord, undefined> {
 
   constructor(source: BatchSource) {
     this.#source = source;
-    this.#reader = new ByteReader(source.recordBytes);
+    this.#reader = recordReaderOf(source.recordBytes);
     this.#left = source.header.recordCount;
   }
 

@@ -1,4 +1,4 @@
-import { ByteReader, MalformedError, recordBatchBytesMax } from "@sordini/base";
+import { MalformedError, recordBatchBytesMax } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import { systemCrc32c } from "@sordini/compression/crc";
 import {
@@ -10,7 +10,12 @@ import {
   RecordView,
 } from "@sordini/records";
 import { BatchDecoders, needsDecoders } from "../consumer/batch-decoders.ts";
-import { FetchedRecord, type RecordSource, toCorruptError } from "../consumer/record.ts";
+import {
+  FetchedRecord,
+  recordReaderOf,
+  type RecordSource,
+  toCorruptError,
+} from "../consumer/record.ts";
 import { decompressOffLoop, isForOffLoop } from "../off-loop.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import type { QueueContext } from "./context.ts";
@@ -42,7 +47,7 @@ export async function readAcquired(
     const views: RecordView[] = [];
     try {
       const plain = decompress(bytes, batch);
-      const reader = new ByteReader(plain instanceof Promise ? await plain : plain);
+      const reader = recordReaderOf(plain instanceof Promise ? await plain : plain);
       for (let left = header.recordCount; left > 0 && index < locks.length; left--) {
         const view = new RecordView(reader, header);
         if (firstAcquiredFrom(view.offset) === view.offset) views.push(view);

@@ -398,6 +398,8 @@ describe("batch contents", () => {
       ...values.slice(0, 3),
       ...values,
     ]);
+    const { value: raw } = await w.consumer().subscribe(["t"]).next();
+    expect(String(raw?.value)).toBe(values[0]);
     const bounded = w.consumer({ maxDecompressedBytes: 1_000 });
     await expect(bounded.subscribe([topic]).next()).rejects.toMatchObject({
       code: "CORRUPT_MESSAGE",
