@@ -3,7 +3,7 @@
 
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { Client } from "@sordini/client";
+import { type Admin, Client } from "@sordini/client";
 import { topology, tumbling } from "@sordini/streams";
 import { begin, commit } from "../../restore/load.ts";
 import { until } from "../../waiting.ts";
@@ -56,6 +56,7 @@ export async function runPayments(context: Context): Promise<void> {
     stateDir: join(directory, "state"),
   });
   void log.attempt("The Streams app", () => app.stopped);
+  await shortenRetention(client.admin());
   const follow = (topic: NumberedTopic, activity: Activity, contentOf?: typeof totalOf) => {
     const sequences = new Sequences(log, contentOf);
     const group = `${topic.name}-checker`;
@@ -82,6 +83,20 @@ export async function runPayments(context: Context): Promise<void> {
   await untilPayments(committed.count);
   await untilTotals(committed.count);
   await untilWindows(Math.floor((committed.count - 1) / windowSize));
+}
+
+/**
+ * The app's topics would keep their tombstones and transaction markers for a day. Streams allows no
+ * less than an hour, so the cleaner must also run while these are most of a log.
+ */
+async function shortenRetention(admin: Admin): Promise<void> {
+  const config = { "delete.retention.ms": "3600000", "min.cleanable.dirty.ratio": "0.01" };
+  const own = (await admin.listTopics()).filter(({ name }) => name.startsWith("sales-"));
+  for (const [key, value] of Object.entries(config)) {
+    await admin.alterConfigs(
+      own.map(({ name }) => ({ resource: { type: "topic", name }, key, value })),
+    );
+  }
 }
 
 /** Resolves to the number of commits. The number of an aborted transaction is used again. */

@@ -13,7 +13,9 @@ interface TieredLoad {
 /** Writes 130 kB a second, which fills a broker's caches and journal within 35 minutes. */
 export async function runClicks(context: Context): Promise<void> {
   const contentOf = (number: number) => "".padEnd(260_000, `${number};`);
-  await using producer = context.client.producer();
+  // Producers with equal options share a pool of buffers. These records would enlarge one after
+  // another at random times, which would look like a leak.
+  await using producer = context.client.producer({ lingerMs: 1 });
   let number = 0;
   const writing = context.log.every(2_000, "A send", async () => {
     await producer.send(clicks, { key: "click", value: { number, content: contentOf(number) } });
