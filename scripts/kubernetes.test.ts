@@ -1,7 +1,8 @@
 // `npm run task chaos:kubernetes` has the tests that need helm or a cluster.
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { chartDirectory, headerOf, manifestsPath } from "./kubernetes/manifests.ts";
 
@@ -18,4 +19,50 @@ test("the chart has the version of the server", () => {
     version: string;
   };
   expect(parse(read("Chart.yaml"))).toMatchObject({ version, appVersion: version });
+});
+
+describe.skipIf(process.platform === "win32")("a pod that is told to stop", () => {
+  const broker = ["255", "updated", "3"];
+
+  /**
+   * Runs the hook, and returns the times at which it ran `can-stop` and at which it ended. Each
+   * field of `cluster` is a Bash expression of `SECONDS`, which only the hook's waits advance.
+   */
+  function timesOf(
+    args: readonly string[],
+    cluster: { updatedControllers?: string; exitCode?: string; isInstalled?: string },
+  ): string[] {
+    const { updatedControllers = "0", exitCode = "0", isInstalled = "1" } = cluster;
+    const commands = `
+      unset SECONDS; SECONDS=0
+      sleep() { ((SECONDS += $1)); }
+      timeout() { echo "check at $SECONDS"; code=$((${exitCode})); sleep 10; return $code; }
+      getent() {
+        for ((n = 0; n < (${updatedControllers}); n++)); do echo "10.0.0.$n $2"; done
+        ((${isInstalled}))
+      }
+      trap 'echo "stop at $SECONDS"' EXIT\n`;
+    const script = commands + read("scripts/before-stop.sh");
+    const output = execFileSync("bash", ["-c", script, "hook", ...args], { encoding: "utf8" });
+    return output.match(/^\w+ at \d+$/gm) ?? [];
+  }
+
+  test("waits only until the cluster can spare it, if it is a controller", () => {
+    const times = timesOf(["255"], { exitCode: "SECONDS < 10 ? 3 : 0" });
+    expect(times).toEqual(["check at 0", "check at 10", "stop at 20"]);
+  });
+
+  test("does not wait for controllers that are up to date", () => {
+    expect(timesOf(broker, { updatedControllers: "3" })).toEqual(["check at 0", "stop at 10"]);
+  });
+
+  test.each(["0", "1"])("waits for slow controllers after exit code %s", (exitCode) => {
+    const times = timesOf(broker, { updatedControllers: "SECONDS / 10", exitCode });
+    expect(times).toEqual(["check at 0", "check at 30", "stop at 40"]);
+  });
+
+  test("stops within its grace period, or as soon as the release is deleted", () => {
+    expect(timesOf(["20", "updated", "3"], {}).at(-1)).toBe("stop at 20");
+    expect(timesOf(broker, { isInstalled: "SECONDS < 15" }).at(-1)).toBe("stop at 15");
+  });
 });

@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.
-# Digest: 57de078fcd35e1b0
+# Digest: a8b7eb8ea3ae0ccd
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.
@@ -62,19 +62,38 @@ data:
     transaction.state.log.replication.factor=3
   before-stop.sh: |
     # Delays the stop of a node until no partition and no quorum depends on it.
-    # Usage: before-stop.sh SECONDS [OPTION...], with the longest wait and options for `can-stop`.
+    # Usage: before-stop.sh SECONDS [HOST COUNT], where SECONDS is the longest wait.
+    #
+    # Kubernetes updates both StatefulSets at once, and two nodes that check at the same moment would
+    # both be allowed to stop. So a node that is only a broker also waits until all COUNT controllers
+    # are updated and ready. HOST is the Service that lists those controllers.
     seconds_max=$1
-    shift
-    exec &>/proc/1/fd/2 # Kubernetes discards a hook's output, so it goes to the server's log.
+    updated_host=$2
+    controller_count=$3
 
-    # The Service's name stops resolving when the release is deleted, and waiting is pointless then.
-    service=${POD_HOST#*.}
-    while ((SECONDS < seconds_max)) && getent hosts "$service" >/dev/null; do
+    # The pods' domain stops resolving when the release is deleted, and waiting is pointless then.
+    may_wait() {
+      ((SECONDS < seconds_max)) && getent hosts "${POD_HOST#*.}" >/dev/null
+    }
+
+    controllers_are_updated() {
+      [[ -z $updated_host ]] || (($(getent hosts "$updated_host" | wc -l) >= controller_count))
+    }
+
+    while may_wait; do
       timeout $((seconds_max - SECONDS + 1)) \
-        sordini broker can-stop "$KAFKA_NODE_ID" --accept-unavoidable --wait-timeout 10s "$@"
+        sordini broker can-stop "$KAFKA_NODE_ID" --accept-unavoidable --wait-timeout 10s
       # Exit code 3 means "not yet". After an error, another attempt would not do better.
-      (($? == 3)) || break
+      (($? == 3)) && continue
+      controllers_are_updated && exit 0
+
+      echo "Waiting until all $controller_count controllers are updated and ready."
+      while may_wait && ! controllers_are_updated; do sleep 1; done
     done
+
+    if ((SECONDS >= seconds_max)); then
+      echo "Stopping after $seconds_max s of waiting. To wait longer, raise terminationGracePeriodSeconds."
+    fi
 ---
 # Source: sordini/templates/configmaps.yaml
 apiVersion: v1
@@ -167,6 +186,27 @@ spec:
     - { name: http, port: 8080 }
 ---
 # Source: sordini/templates/statefulsets.yaml
+# This name resolves to the controllers that are updated and ready. The other brokers restart only
+# when it lists all controllers (see before-stop.sh). Helm applies Services before StatefulSets.
+apiVersion: v1
+kind: Service
+metadata:
+  name: sordini-updated
+  namespace: "sordini"
+  labels:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    app.kubernetes.io/version: "1.0.0-rc.1"
+spec:
+  clusterIP: None
+  selector:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    sordini/revision: "4595665c2ed692f2"
+  ports:
+    - { name: tcp-controller, port: 9093 }
+---
+# Source: sordini/templates/statefulsets.yaml
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -197,6 +237,7 @@ spec:
         sordini/node: "true"
         sordini/broker: "true"
         app.kubernetes.io/component: controller
+        sordini/revision: "4595665c2ed692f2"
       annotations:
         checksum/settings: "b6d7bb48bc5f66cc04b52ddc596d80be64f3dd907b7646f47e3f71d39e787e69"
     spec:
@@ -280,8 +321,11 @@ spec:
               exec:
                 command:
                   - bash
-                  - /etc/sordini/chart/before-stop.sh
-                  - "255"
+                  - -c
+                  # Kubernetes discards a hook's output, so it goes to the server's log.
+                  - >-
+                    bash /etc/sordini/chart/before-stop.sh 255
+                    &>/proc/1/fd/2
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
             - { name: data, mountPath: /var/lib/kafka/data }

@@ -1,14 +1,33 @@
 # Delays the stop of a node until no partition and no quorum depends on it.
-# Usage: before-stop.sh SECONDS [OPTION...], with the longest wait and options for `can-stop`.
+# Usage: before-stop.sh SECONDS [HOST COUNT], where SECONDS is the longest wait.
+#
+# Kubernetes updates both StatefulSets at once, and two nodes that check at the same moment would
+# both be allowed to stop. So a node that is only a broker also waits until all COUNT controllers
+# are updated and ready. HOST is the Service that lists those controllers.
 seconds_max=$1
-shift
-exec &>/proc/1/fd/2 # Kubernetes discards a hook's output, so it goes to the server's log.
+updated_host=$2
+controller_count=$3
 
-# The Service's name stops resolving when the release is deleted, and waiting is pointless then.
-service=${POD_HOST#*.}
-while ((SECONDS < seconds_max)) && getent hosts "$service" >/dev/null; do
+# The pods' domain stops resolving when the release is deleted, and waiting is pointless then.
+may_wait() {
+  ((SECONDS < seconds_max)) && getent hosts "${POD_HOST#*.}" >/dev/null
+}
+
+controllers_are_updated() {
+  [[ -z $updated_host ]] || (($(getent hosts "$updated_host" | wc -l) >= controller_count))
+}
+
+while may_wait; do
   timeout $((seconds_max - SECONDS + 1)) \
-    sordini broker can-stop "$KAFKA_NODE_ID" --accept-unavoidable --wait-timeout 10s "$@"
+    sordini broker can-stop "$KAFKA_NODE_ID" --accept-unavoidable --wait-timeout 10s
   # Exit code 3 means "not yet". After an error, another attempt would not do better.
-  (($? == 3)) || break
+  (($? == 3)) && continue
+  controllers_are_updated && exit 0
+
+  echo "Waiting until all $controller_count controllers are updated and ready."
+  while may_wait && ! controllers_are_updated; do sleep 1; done
 done
+
+if ((SECONDS >= seconds_max)); then
+  echo "Stopping after $seconds_max s of waiting. To wait longer, raise terminationGracePeriodSeconds."
+fi

@@ -3,6 +3,97 @@ The parts of a node's pod. Each takes `root`, `cluster` (see sordini.cluster), a
 `isController`, `isBroker` and `isExternal`.
 */}}
 
+{{/* The whole pod. Also takes `set` ("controller" or "broker") and an optional `revision`. */}}
+{{- define "sordini.nodePod" -}}
+{{- $root := .root }}
+{{- $values := get $root.Values .set }}
+{{- $discovers := or .isExternal (and .isBroker $root.Values.rackAwareness.enabled) -}}
+metadata:
+  labels:
+    {{- include "sordini.nodeLabels" $root | nindent 4 }}
+    sordini/broker: {{ quote .isBroker }}
+    app.kubernetes.io/component: {{ .set }}
+    {{- with .revision }}
+    sordini/revision: {{ quote . }}
+    {{- end }}
+    {{- with $root.Values.podLabels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+  annotations:
+    checksum/settings: {{ include "sordini.serverProperties" $root | sha256sum | quote }}
+    {{- with $root.Values.podAnnotations }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  serviceAccountName: {{ .cluster.name }}
+  terminationGracePeriodSeconds: {{ $root.Values.terminationGracePeriodSeconds }}
+  {{- include "sordini.podDefaults" $root | nindent 2 }}
+  {{- include "sordini.placement" . | nindent 2 }}
+  {{- if $discovers }}
+  initContainers:
+    {{- include "sordini.discoveryContainer" . | nindent 4 }}
+  {{- end }}
+  containers:
+    - name: sordini
+      {{- include "sordini.containerDefaults" $root | nindent 6 }}
+      resources:
+        {{- mergeOverwrite (deepCopy $root.Values.resources) $values.resources | toYaml | nindent 8 }}
+      env:
+        {{- include "sordini.nodeEnv" . | nindent 8 }}
+      ports:
+        {{- if .isBroker }}
+        - { name: client, containerPort: 9092 }
+        - { name: internal, containerPort: 9094 }
+        {{- end }}
+        {{- if .isExternal }}
+        - { name: external, containerPort: 9095 }
+        {{- end }}
+        {{- if .isController }}
+        - { name: controller, containerPort: 9093 }
+        {{- end }}
+        - { name: http, containerPort: 8080 }
+      # A node is ready once its replicas are back in sync, which paces a rolling update.
+      readinessProbe:
+        httpGet: { path: /healthz/ready, port: http, scheme: {{ upper .cluster.httpScheme }} }
+        periodSeconds: 2
+        timeoutSeconds: 5
+      livenessProbe:
+        httpGet: { path: /healthz/live, port: http, scheme: {{ upper .cluster.httpScheme }} }
+        periodSeconds: 10
+        timeoutSeconds: 5
+        failureThreshold: 6
+        # A node that hangs serves no client, so it does not wait until the cluster can spare it.
+        terminationGracePeriodSeconds: 30
+      lifecycle:
+        preStop:
+          exec:
+            command:
+              - bash
+              - -c
+              # Kubernetes discards a hook's output, so it goes to the server's log.
+              - >-
+                bash /etc/sordini/chart/before-stop.sh {{ sub $root.Values.terminationGracePeriodSeconds 45 }}
+                {{- if not .isController }}
+                {{ .cluster.name }}-updated.{{ $root.Release.Namespace }}.svc.{{ $root.Values.clusterDomain }}
+                {{ $root.Values.controller.replicaCount }}
+                {{- end }}
+                &>/proc/1/fd/2
+      terminationMessagePolicy: FallbackToLogsOnError
+      volumeMounts:
+        - { name: data, mountPath: /var/lib/kafka/data }
+        - { name: {{ ternary "discovered" "chart" $discovers }}, mountPath: /mnt/shared/config, readOnly: true }
+        - { name: chart, mountPath: /etc/sordini/chart, readOnly: true }
+        {{- include "sordini.mounts" $root | nindent 8 }}
+  volumes:
+    - name: chart
+      configMap:
+        name: {{ .cluster.name }}-server
+    {{- include "sordini.volumes" (dict "root" $root "users" list "optional" false) | nindent 4 }}
+    {{- if $discovers }}
+    {{- include "sordini.discoveryVolumes" $root | nindent 4 }}
+    {{- end }}
+{{- end }}
+
 {{- define "sordini.identityEnv" -}}
 - name: KAFKA_NODE_ID
   valueFrom:

@@ -11,7 +11,6 @@ interface Options {
   readonly wholeHost?: boolean;
   readonly wait?: boolean;
   readonly waitTimeout?: number;
-  readonly stableFor?: number;
   readonly acceptUnavoidable?: boolean;
   readonly output: OutputFormat;
 }
@@ -38,14 +37,6 @@ export function brokerCanStop(context: Context): Command {
         .argParser(duration)
         .implies({ wait: true }),
     )
-    .addOption(
-      new Option(
-        "--stable-for <time>",
-        "Wait until there has been no obstacle for this long, so that other restarts go first",
-      )
-        .argParser(duration)
-        .implies({ wait: true }),
-    )
     .option(
       "--accept-unavoidable",
       "Accept outages that waiting cannot prevent, such as those of topics with one replica",
@@ -68,24 +59,17 @@ async function checkUntilDecided(
   const { nodeId, wait = false, waitTimeout = waitMsDefault, acceptUnavoidable = false } = options;
   const deadline = AbortSignal.timeout(waitTimeout);
   let lastReported = "";
-  let clearSinceMs: number | null = null;
   const backoff = new PollBackoff();
   for (;;) {
     const check = await admin.checkStop(nodeId, { wholeHost: options.wholeHost });
     const blocking = check.obstacles.filter((each) => !(acceptUnavoidable && each.unavoidable));
     const [first] = blocking;
-    if (first === undefined) {
-      clearSinceMs ??= performance.now();
-      const isStable = performance.now() - clearSinceMs >= (options.stableFor ?? 0);
-      if (isStable) return { ...check, canStop: true };
-    } else {
-      if (!wait || deadline.aborted || blocking.some((each) => each.unavoidable)) return check;
-      if (first.message !== lastReported) {
-        stderr.write(`sordini: waiting: ${oneLine(first.message)}\n`);
-      }
-      lastReported = first.message;
-      clearSinceMs = null;
+    if (first === undefined) return { ...check, canStop: true };
+    if (!wait || deadline.aborted || blocking.some((each) => each.unavoidable)) return check;
+    if (first.message !== lastReported) {
+      stderr.write(`sordini: waiting: ${oneLine(first.message)}\n`);
     }
+    lastReported = first.message;
     await backoff.pause();
   }
 }

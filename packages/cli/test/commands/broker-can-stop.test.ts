@@ -41,15 +41,6 @@ test("--wait-timeout ends the wait with 3", async () => {
   expect((await canStop([[quorum]], "--wait-timeout", "1ms")).exitCode).toBe(3);
 });
 
-test("--stable-for notices an obstacle that appears after a successful check", async () => {
-  const options = ["--stable-for", "1m", "--wait-timeout", "1ms"];
-  expect((await canStop([[], [quorum]], ...options)).exitCode).toBe(3);
-  expect(await canStop([[], [quorum], []], "--stable-for", "50ms")).toMatchObject({
-    stderr: "sordini: waiting: Wait for controller 3.\n",
-    exitCode: 0,
-  });
-});
-
 test("--accept-unavoidable accepts no other obstacle", async () => {
   expect((await canStop([[lonely, quorum]], "--accept-unavoidable")).exitCode).toBe(3);
   const { stdout, exitCode } = await canStop([[lonely]], "--accept-unavoidable", "-o", "json");

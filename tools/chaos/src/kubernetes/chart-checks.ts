@@ -80,6 +80,7 @@ const invalidValues: readonly (readonly [values: object, message: RegExp])[] = [
 export async function checkRendering(): Promise<void> {
   await run(["helm", "lint", "--strict", chartDirectory]);
   await checkMetricsLogin();
+  await checkRevisions();
   for (const values of validValues) {
     const [first, second] = await Promise.all([render(values), render(values)]);
     assert.equal(first, second, "A template contains a random value");
@@ -125,6 +126,24 @@ async function configMapOfFirstHook(fullnameOverride: string): Promise<string> {
 function render(values: object, namespace = "default"): Promise<string> {
   const options = ["--namespace", namespace, "--kube-version", "1.28.0", "--values", "-"];
   return run(["helm", "template", "sordini", chartDirectory, ...options], JSON.stringify(values));
+}
+
+/** Each change that restarts the controllers must remove the old pods from `sordini-updated`. */
+async function checkRevisions(): Promise<void> {
+  const changes = [
+    {},
+    { image: { tag: "next" } },
+    { extraConfig: { "log.retention.hours": 72 } },
+    { podAnnotations: { restarted: "today" } },
+  ];
+  const revisions = new Set<string>();
+  for (const values of changes) {
+    const manifests = await render({ ...values, broker: { replicaCount: 2 } });
+    const [selector = "", ...labels] = manifests.match(/sordini\/revision: .+/g) ?? [];
+    assert.deepEqual(labels, [selector], "The Service must select the controllers, and only them");
+    revisions.add(selector);
+  }
+  assert.equal(revisions.size, changes.length, "An outdated controller would count as updated");
 }
 
 /** With SASL, the metrics need a login, and Prometheus gets one that may read them. */

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
+import { setTimeout } from "node:timers/promises";
 import { until } from "../waiting.ts";
 import type { TlsSecret } from "./certificates.ts";
 import { run } from "./command.ts";
@@ -19,6 +20,7 @@ export const tlsSecretName = "tls";
 const controllers = [0, 1, 2];
 const fiveNodes = [...controllers, 100, 101];
 const waitMsMax = 300_000;
+const updatePauseMs = 30_000;
 
 /** The steps run in this order, and each begins with all replicas in sync. */
 export const steps: Readonly<Record<string, (context: StepContext) => Promise<void>>> = {
@@ -62,11 +64,28 @@ async function scaleUp({ release }: StepContext): Promise<void> {
   await expectBrokers(release, fiveNodes);
 }
 
-/** The pods of the two StatefulSets must restart one after another. */
+/**
+ * The pods of the two StatefulSets must restart one after another, even if the controllers' update
+ * pauses while the cluster is healthy. Here it pauses before the last controller.
+ */
 async function upgrade({ namespace, release }: StepContext): Promise<void> {
   const podUids = () => Promise.all(fiveNodes.map((nodeId) => podUid(namespace, nodeId)));
   const before = await podUids();
-  await release.upgrade({ extraConfig: { "log.retention.hours": 72 } });
+  const updateControllersFrom = (partition: number) => {
+    const patch = JSON.stringify({ spec: { updateStrategy: { rollingUpdate: { partition } } } });
+    return namespace.kubectl("patch", "statefulset/sordini-controller", "--patch", patch);
+  };
+  const resumeLater = async () => {
+    await until({ what: "controller 1 is replaced", maxMs: waitMsMax }, async () => {
+      return !before.includes(await podUid(namespace, 1));
+    });
+    await release.untilReady(1);
+    await setTimeout(updatePauseMs);
+    await updateControllersFrom(0);
+  };
+  await updateControllersFrom(1);
+  const values = { extraConfig: { "log.retention.hours": 72 } };
+  await Promise.all([release.upgrade(values), resumeLater()]);
   const kept = (await podUids()).filter((uid) => before.includes(uid));
   assert.deepEqual(kept, [], "The upgrade has not replaced every pod");
 
