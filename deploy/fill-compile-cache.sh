@@ -7,7 +7,9 @@ export KAFKA_LOG_DIRS=/tmp/data KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://127.0.0.1
 
 $sordini server --config server.properties &
 server=$!
-until $sordini health; do kill -0 $server; done
+# The CLI has a cache of its own, because its V8 flags differ from the server's. `health` would add
+# a second copy of gRPC and the storage code to it, and a healthy container never runs that command.
+until NODE_DISABLE_COMPILE_CACHE=1 $sordini health; do kill -0 $server; done
 $sordini topic list
 
 # The Kafka listener is loaded on first use, so send ApiVersions v0 and wait for the response.

@@ -1,12 +1,21 @@
 import { dirname, join, relative, resolve } from "node:path";
 import { buildAssets } from "@sordini/console/build";
 import { build, type InputOptions, type Plugin, type PreRenderedChunk } from "rolldown";
-import { root } from "./checkout.ts";
+import { installedDirectory, root } from "./checkout.ts";
 import { levelBinding } from "./leveldb.ts";
 import { nodeVersionCheck, oldestNode } from "./node-version.ts";
 import { ownFile, portability } from "./portability.ts";
 import { isPeer, type Product } from "./products.ts";
 import { relocation } from "./relocation.ts";
+
+const libraryVariants = {
+  // This variant of the codecs embeds its WebAssembly instead of loading a separate file.
+  "@platformatic/wasm-utils$": "@platformatic/wasm-utils/bundled",
+  // The bundler can drop the S3 commands that we never send only from the ES modules.
+  "@aws-sdk/client-s3$": "@aws-sdk/client-s3/dist-es/index.js",
+  // Otherwise `import` and `require` would each add their own copy.
+  re2js$: join(installedDirectory("re2js"), "build/index.cjs"),
+};
 
 /**
  * Writes a product's JavaScript and source maps to `directory/lib`. Dynamic imports become separate
@@ -22,8 +31,7 @@ export async function bundle(product: Product, directory: string): Promise<strin
     tsconfig: false,
     external: (name) => isPeer(product, name) || name === "./code-cache.js",
     makeAbsoluteExternalsRelative: false,
-    // This variant of the codecs embeds its WebAssembly instead of loading a separate file.
-    resolve: { alias: { "@platformatic/wasm-utils$": "@platformatic/wasm-utils/bundled" } },
+    resolve: { alias: libraryVariants },
     transform: {
       target: `node${oldestNode}`,
       // Libraries only pass this URL to `createRequire`, which also takes a path.
