@@ -1,8 +1,8 @@
 # Start three nodes, each a broker and a controller, with `docker compose up --wait`. Clients on the
-# host connect to localhost:29092, :39092 and :49092. Containers on this network connect to port
+# host connect to localhost:29092, :29093 and :29094. Containers on this network connect to port
 # 19092 of broker-1, broker-2 and broker-3. This file uses no TLS, so it publishes the ports on
 # loopback only. See deploy/README.md for variants with separate roles and with security.
-# The console and the schema registry are on http://localhost:28080, :38080 and :48080.
+# The console and the schema registry are on http://localhost:28080, :28081 and :28082.
 # `docker compose --profile monitoring up --wait` adds Prometheus and Grafana (localhost:3000).
 name: sordini
 
@@ -61,16 +61,16 @@ services:
     environment:
       <<: *environment
       KAFKA_NODE_ID: "2"
-      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://broker-2:19092,PLAINTEXT_HOST://localhost:39092
-    ports: ["127.0.0.1:39092:9092", "127.0.0.1:38080:8080"]
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://broker-2:19092,PLAINTEXT_HOST://localhost:29093
+    ports: ["127.0.0.1:29093:9092", "127.0.0.1:28081:8080"]
     volumes: ["broker-2-data:/var/lib/kafka/data"]
   broker-3:
     <<: *node
     environment:
       <<: *environment
       KAFKA_NODE_ID: "3"
-      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://broker-3:19092,PLAINTEXT_HOST://localhost:49092
-    ports: ["127.0.0.1:49092:9092", "127.0.0.1:48080:8080"]
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://broker-3:19092,PLAINTEXT_HOST://localhost:29094
+    ports: ["127.0.0.1:29094:9092", "127.0.0.1:28082:8080"]
     volumes: ["broker-3-data:/var/lib/kafka/data"]
   prometheus:
     <<: *monitoring

@@ -84,16 +84,16 @@ services:
     environment:
       <<: *broker-environment
       KAFKA_NODE_ID: "5"
-      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://broker-2:19092,PLAINTEXT_HOST://localhost:39092
-    ports: ["127.0.0.1:39092:9092", "127.0.0.1:38080:8080"]
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://broker-2:19092,PLAINTEXT_HOST://localhost:29093
+    ports: ["127.0.0.1:29093:9092", "127.0.0.1:28081:8080"]
     volumes: ["broker-2-data:/var/lib/kafka/data"]
   broker-3:
     <<: *broker
     environment:
       <<: *broker-environment
       KAFKA_NODE_ID: "6"
-      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://broker-3:19092,PLAINTEXT_HOST://localhost:49092
-    ports: ["127.0.0.1:49092:9092", "127.0.0.1:48080:8080"]
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://broker-3:19092,PLAINTEXT_HOST://localhost:29094
+    ports: ["127.0.0.1:29094:9092", "127.0.0.1:28082:8080"]
     volumes: ["broker-3-data:/var/lib/kafka/data"]
 
 volumes:

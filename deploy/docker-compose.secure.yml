@@ -92,8 +92,8 @@ services:
       <<: *environment
       KAFKA_NODE_ID: "2"
       KAFKA_ADVERTISED_LISTENERS: >-
-        NETWORK://broker-2:19092,HOST://localhost:39092,INTERNAL://broker-2:9094
-    ports: ["127.0.0.1:39092:9092", "127.0.0.1:38080:8080"]
+        NETWORK://broker-2:19092,HOST://localhost:29093,INTERNAL://broker-2:9094
+    ports: ["127.0.0.1:29093:9092", "127.0.0.1:28081:8080"]
     volumes: ["broker-2-data:/var/lib/kafka/data", "broker-2-certs:/certs:ro"]
   broker-3:
     <<: *node
@@ -101,8 +101,8 @@ services:
       <<: *environment
       KAFKA_NODE_ID: "3"
       KAFKA_ADVERTISED_LISTENERS: >-
-        NETWORK://broker-3:19092,HOST://localhost:49092,INTERNAL://broker-3:9094
-    ports: ["127.0.0.1:49092:9092", "127.0.0.1:48080:8080"]
+        NETWORK://broker-3:19092,HOST://localhost:29094,INTERNAL://broker-3:9094
+    ports: ["127.0.0.1:29094:9092", "127.0.0.1:28082:8080"]
     volumes: ["broker-3-data:/var/lib/kafka/data", "broker-3-certs:/certs:ro"]
 
 volumes:

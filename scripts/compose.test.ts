@@ -68,12 +68,13 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
       expect(more).toEqual([]);
       return published?.hostPort;
     });
-    expect(hostPorts).toEqual([29092, 39092, 49092]);
+    // Linux gives the ports from 32768 to outgoing connections, so Docker may find those in use.
+    expect(hostPorts).toEqual([29092, 29093, 29094]);
   });
 
   test("each broker publishes its console to this machine only", () => {
     expect(brokers.map(({ service }) => service.ports.slice(1))).toEqual(
-      [28080, 38080, 48080].map((hostPort) => [
+      [28080, 28081, 28082].map((hostPort) => [
         { host: "127.0.0.1", hostPort, containerPort: 8080 },
       ]),
     );

@@ -11,8 +11,8 @@ import { type Cluster, startCluster } from "@sordini/testing";
  */
 const documented = [
   9092, 9093, 9094, 9095, 9096, 9097, 9192, 9193, 9194, 9195, 9196, 9292, 9293, 9294, 9295, 9296,
-  9297, 29092, 39092, 49092, 8080, 8081, 8082, 9090, 3000, 19092, 19093, 8083, 5432, 8000, 28080,
-  38080, 48080,
+  9297, 29092, 29093, 29094, 8080, 8081, 8082, 9090, 3000, 19092, 19093, 8083, 5432, 8000, 28080,
+  28081, 28082,
 ];
 
 /** This is below the ephemeral range, so the kernel cannot reuse a port while its node restarts. */

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { buildImage, docker, hasEngineFor, imageName } from "./engine.ts";
 
 const hasEngine = await hasEngineFor("the secure compose file");
-const bootstrap = "localhost:29092,localhost:39092,localhost:49092";
+const bootstrap = "localhost:29092,localhost:29093,localhost:29094";
 
 test.skipIf(!hasEngine)("the secure compose file serves only clients that log in", async () => {
   await buildImage();
