@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.
-# Digest: a8b7eb8ea3ae0ccd
+# Digest: 7ad1bbefa1e5fcab
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.

@@ -150,6 +150,7 @@ pdb:
   create: true
 
 # A stopping pod waits until the cluster can spare it, for all but the last 45 s of this period.
+# The pods of `broker` restart after the controllers, so they get one more period for each controller.
 terminationGracePeriodSeconds: 300
 
 # If this is empty, the pods prefer different Kubernetes nodes.

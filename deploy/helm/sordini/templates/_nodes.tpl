@@ -7,6 +7,9 @@ The parts of a node's pod. Each takes `root`, `cluster` (see sordini.cluster), a
 {{- define "sordini.nodePod" -}}
 {{- $root := .root }}
 {{- $values := get $root.Values .set }}
+{{- /* A pod that is only a broker waits for the restart of each controller before its own. */}}
+{{- $restarts := ternary 1 (add1 $root.Values.controller.replicaCount) .isController }}
+{{- $graceSeconds := mul $root.Values.terminationGracePeriodSeconds $restarts }}
 {{- $discovers := or .isExternal (and .isBroker $root.Values.rackAwareness.enabled) -}}
 metadata:
   labels:
@@ -26,7 +29,7 @@ metadata:
     {{- end }}
 spec:
   serviceAccountName: {{ .cluster.name }}
-  terminationGracePeriodSeconds: {{ $root.Values.terminationGracePeriodSeconds }}
+  terminationGracePeriodSeconds: {{ $graceSeconds }}
   {{- include "sordini.podDefaults" $root | nindent 2 }}
   {{- include "sordini.placement" . | nindent 2 }}
   {{- if $discovers }}
@@ -72,7 +75,7 @@ spec:
               - -c
               # Kubernetes discards a hook's output, so it goes to the server's log.
               - >-
-                bash /etc/sordini/chart/before-stop.sh {{ sub $root.Values.terminationGracePeriodSeconds 45 }}
+                bash /etc/sordini/chart/before-stop.sh {{ sub $graceSeconds 45 }}
                 {{- if not .isController }}
                 {{ .cluster.name }}-updated.{{ $root.Release.Namespace }}.svc.{{ $root.Values.clusterDomain }}
                 {{ $root.Values.controller.replicaCount }}

@@ -55,6 +55,8 @@ export class Namespace {
   }
 
   async delete(): Promise<void> {
+    // While the Services exist, the last pods would wait for their peers.
+    await this.kubectl("delete", "services", "--all");
     await this.kubectl("delete", "namespace", this.name, "--timeout=10m");
   }
 }

@@ -17,6 +17,7 @@ interface StepContext {
 
 export const tlsSecretName = "tls";
 
+const controllerSet = "statefulset/sordini-controller";
 const controllers = [0, 1, 2];
 const fiveNodes = [...controllers, 100, 101];
 const waitMsMax = 300_000;
@@ -73,12 +74,11 @@ async function upgrade({ namespace, release }: StepContext): Promise<void> {
   const before = await podUids();
   const updateControllersFrom = (partition: number) => {
     const patch = JSON.stringify({ spec: { updateStrategy: { rollingUpdate: { partition } } } });
-    return namespace.kubectl("patch", "statefulset/sordini-controller", "--patch", patch);
+    return namespace.kubectl("patch", controllerSet, "--patch", patch);
   };
   const resumeLater = async () => {
-    await until({ what: "controller 1 is replaced", maxMs: waitMsMax }, async () => {
-      return !before.includes(await podUid(namespace, 1));
-    });
+    const twoAreUpdated = "--for=jsonpath={.status.updatedReplicas}=2";
+    await namespace.kubectl("wait", controllerSet, twoAreUpdated, "--timeout=10m");
     await release.untilReady(1);
     await setTimeout(updatePauseMs);
     await updateControllersFrom(0);
