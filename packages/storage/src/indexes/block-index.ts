@@ -26,7 +26,10 @@ export interface IndexPoint {
   readonly position: number;
 }
 
-/** The start or end of a block, with running totals of everything that its index has before it. */
+/**
+ * The start or end of a block. Its counts, CRC and timestamp cover all batches from the start of
+ * the index up to this point.
+ */
 export interface Boundary extends IndexPoint, BatchCounts {
   /** The CRC-32C of all bytes, including the fields that a batch's own CRC omits. */
   readonly crc: number;
@@ -41,9 +44,9 @@ export interface Blocks {
 
 /** The blocks that hold the result of a read. */
 export interface ReadBlocks extends Blocks {
-  /** The batches before this boundary are known to be within the read's limits. */
+  /** Up to here, all batches fit the read's `end` and `bytesMax`. Later ones must be checked. */
   readonly within: Boundary;
-  /** A lower bound on the size of the batch at `to`. It is 0 if the read has no such batch. */
+  /** The batch after these blocks has at least this size. It is 0 if no more can be read. */
   readonly nextBatchBytes: number;
 }
 
@@ -52,7 +55,10 @@ export function rangeOf({ from, to }: Blocks): { position: number; length: numbe
   return { position: from.position, length: to.position - from.position };
 }
 
-/** Returns true if `bytes` are the indexed bytes. Any number of blocks takes one CRC call. */
+/**
+ * Returns true if `bytes` are what the blocks held when they were indexed. The CRC runs on from
+ * block to block, so one call verifies any number of them.
+ */
 export function areBlocksIntact({ from, to }: Blocks, bytes: Uint8Array, crc32c: Crc32c): boolean {
   return bytes.length === to.position - from.position && crc32c(bytes, from.crc) === to.crc;
 }
@@ -75,7 +81,7 @@ export class BlockIndex {
   #end: { -readonly [Field in keyof Boundary]: Boundary[Field] };
   /** A batch that would end beyond this position starts a new block. */
   #blockLimit = 0;
-  /** The starts of the appends that may still be queued. The file can end at any of them. */
+  /** Where each append starts that may still be waiting for the disk. See `beginAppend`. */
   #appendStarts: Boundary[] = [];
 
   /** `intervalBytes` is the size of the first blocks. Later ones are larger, to save memory. */
@@ -111,7 +117,13 @@ export class BlockIndex {
     return { from: this.#boundary(this.#count - 1), to: this.#boundary(this.#count) };
   }
 
-  /** Remembers where an append starts, so that its block can be verified before it is written. */
+  /**
+   * Remembers the running CRC at the start of an append, and forgets it for the written appends.
+   *
+   * Batches are indexed before they are written. For example, a block may end at position 900 while
+   * the file still ends at 600, where a queued append starts. To verify the first 600 bytes, a
+   * reader needs the CRC at that position.
+   */
   beginAppend(writtenBytes: number): void {
     const starts = this.#appendStarts;
     if (starts[0] !== undefined && starts[0].position < writtenBytes) {
@@ -174,7 +186,10 @@ export class BlockIndex {
     return this.#boundary(this.#lastRow((each) => each.maxTimestamp < timestampMs));
   }
 
-  /** Returns the written part of the blocks for a read, or null if that lacks its offset. */
+  /**
+   * Returns the blocks that a read needs, within the `writtenBytes` that are in the file. Returns
+   * null if the batch at `offset` is not indexed or not written yet.
+   */
   blocksFor({ offset, end, bytesMax }: ReadRequest, writtenBytes: number): ReadBlocks | null {
     const first = this.#lastRow((each) => each.offset <= offset);
     const [from, second] = [this.#boundary(first), this.#boundary(first + 1)];
@@ -184,7 +199,8 @@ export class BlockIndex {
       if (written === undefined || written.offset <= offset) return null;
       return { from, to: written, within: from, nextBatchBytes: 0 };
     }
-    // The read starts somewhere in the first block, so its end is known only to within a block.
+    // `bytesMax` counts from the batch at `offset`, but the index knows only where blocks start. If
+    // that batch may be inside the first block, counting from the block's end reads enough.
     const isAtStart = from.offset === offset || isOneBatch({ from, to: second });
     const limit = (isAtStart ? from : second).position + bytesMax;
     const lastUpTo = (position: number) =>

@@ -15,12 +15,18 @@ import { type CorruptBytes, type ExpectedSegment, scanSegment } from "./segment-
 
 type Found = ScannedBatch | CorruptBytes;
 
-/** Each candidate has a chance of 1 in 2^32 to confirm a block wrongly. */
+/**
+ * Limits the guesses of `crcsAfter`, because each has a chance of 1 in 2^32 to match by accident.
+ */
 const candidateCrcsMax = 64;
 
 /**
- * Like `scanSegment`, but yields an indexed batch only if the CRC of its block confirms it. A block
- * that is not confirmed is corrupt as a whole (docs/design/storage.md#reads).
+ * Yields the batches and the corrupt ranges of a segment, from `start` on.
+ *
+ * A batch's own CRC cannot show that it belongs here: a faulty disk may have written another
+ * partition's valid batch to this position. So where the segment is indexed, this also compares
+ * each block with the CRC in the index (docs/design/storage.md#reads). If they match, the block's
+ * batches are called confirmed. Bytes without an index get only the checks of `scanSegment`.
  */
 export async function* scanBlocks(
   segment: ExpectedSegment,
@@ -47,7 +53,11 @@ export async function* scanBlocks(
   }
 }
 
-/** Returns the confirmed batches of a block and the corrupt ranges between them. */
+/**
+ * Returns the batches of a block and the corrupt ranges between them. If the block's CRC does not
+ * confirm the batches that look valid, any of them may be wrong, so the whole block is returned as
+ * one corrupt range.
+ */
 export async function scanBlock(segment: ExpectedSegment, block: Blocks): Promise<Found[]> {
   const { from, to } = block;
   const range = rangeOf(block);
@@ -55,7 +65,9 @@ export async function scanBlock(segment: ExpectedSegment, block: Blocks): Promis
   const read: ScannedFile["read"] = async ({ position, length }) =>
     bytes.subarray(position - from.position, position - from.position + length);
   const known = { ...segment, file: { read }, end: to };
-  // The epochs of deleted batches are unknown, so a second attempt assumes that of the log start.
+  // The first attempt accepts any leader epoch below the log start, where the log has forgotten the
+  // epochs. A corrupt epoch there would make the whole block count as corrupt. The second attempt
+  // tries to find that batch, by assuming that those batches had the epoch of the log start.
   const epochOf = (offset: Offset) => segment.epochs.epochOf(Math.max(offset, segment.logStart));
   let hasValidBatches = false;
   for (const expected of [known, { ...known, epochs: { epochOf }, logStart: 0 }]) {
@@ -73,8 +85,12 @@ export async function scanBlock(segment: ExpectedSegment, block: Blocks): Promis
 }
 
 /**
- * Extends the candidates for a block's running CRC. What a corrupt batch once added to it follows
- * from its first 21 bytes if the rest is damaged, and from the rest if those bytes are damaged.
+ * Takes the possible values of the running CRC before `found`, and returns those after it.
+ *
+ * Suppose that a block has the batches A, B and C, and B is corrupt. To confirm A and C, the scan
+ * must know what the original B added to the block's CRC. That can be computed from B's first 21
+ * bytes, which hold its offset, length, epoch, magic and own CRC. Those bytes may be the corrupt
+ * ones, so this tries them both as they are and as rebuilt from the rest of B and from the log.
  */
 async function crcsAfter(
   { file, crc32c, epochs }: ExpectedSegment,
@@ -98,7 +114,10 @@ async function crcsAfter(
   return [...new Set(crcs)].slice(0, candidateCrcsMax);
 }
 
-/** Returns null unless the length fields divide the bytes into whole batches. */
+/**
+ * Continues the running CRC `seed` over `bytes`, using only the headers of their batches. Returns
+ * null if the length fields do not divide the bytes into whole batches.
+ */
 function crcFromHeaders(bytes: Uint8Array, seed: number): number | null {
   let crc = seed;
   for (let rest = bytes; rest.length > 0; ) {

@@ -29,7 +29,10 @@ interface RepairTask {
   readonly segment: Segment;
   readonly range: CorruptBytes;
   readonly sources: readonly RangeSource[];
-  /** True if the range is a filler that a salvage has written in place of lost batches. */
+  /**
+   * True if the range is a hole: an empty batch that `sordini log repair` has written in place of
+   * batches that it could not salvage.
+   */
   readonly isHole?: boolean;
 }
 
@@ -37,14 +40,17 @@ interface RepairTask {
 interface Copy {
   readonly batches: readonly Uint8Array[];
   readonly nextOffset: Offset;
-  /** True if these are all of the bytes that the range held before it became corrupt. */
+  /** True if the batches are exactly the bytes that the whole range held before the corruption. */
   readonly isOriginal: boolean;
 }
 
 /**
- * Replaces one corrupt range with batches from other replicas. Usually they have the original
- * bytes, which are written in place. Otherwise the segment is written again and swapped in like a
- * cleaned one. A repair runs instead of a cleaning pass, so a truncation or a close stops it too.
+ * Replaces one corrupt range with batches from other replicas, which are called sources.
+ *
+ * Usually a source has the original bytes, and the repair writes them over the corrupt ones. If the
+ * bytes differ, for example after compaction, the repair writes a new segment and swaps it in as
+ * the cleaner does. A log runs either a repair or a cleaning pass, and stops both in the same way
+ * when it is truncated or closed.
  */
 export class RangeRepair {
   readonly #shared: SharedByWriters;
@@ -73,7 +79,8 @@ export class RangeRepair {
       return copy.batches.length > 0 && this.#mayContinue && this.#rewrite(copy);
     }
     if (await this.#hasBecomeReadable()) return false;
-    // A filler can be rebuilt from its offsets and its epoch, so it needs no other replica.
+    // The range may have been a filler, the empty batch that covers offsets which compaction has
+    // removed. A filler can be rebuilt from its offsets and epoch, without another replica.
     const epoch = this.#log.contents.epochs.epochOf(to - 1);
     for (const hasDeleteHorizon of [false, true]) {
       const filler = fillerBatch({ from, to, epoch, hasDeleteHorizon }, this.#shared.crc32c);
@@ -81,7 +88,8 @@ export class RangeRepair {
     }
     const first = await this.#fetch(from);
     if (first === null || !this.#mayContinue) return false;
-    // A write to part of a page has to read that page first, so a bad sector needs a new file.
+    // An unreadable sector needs a new file. Overwriting it could fail, because the kernel reads a
+    // page before it changes a part of it.
     const isInPlace = first.isOriginal && this.#task.segment.unreadableAt === null;
     return isInPlace ? this.#overwrite(joinBytes(first.batches)) : this.#rewrite(first);
   }
@@ -91,7 +99,10 @@ export class RangeRepair {
     return !this.#isStopped && owner.online && segments.all.includes(this.#task.segment);
   }
 
-  /** A read error may be temporary. The segment is then verified again instead of repaired. */
+  /**
+   * Repeats a read that has failed, since the error may have been temporary. If it succeeds now,
+   * the segment is marked to be verified again, and needs no repair yet.
+   */
   async #hasBecomeReadable(): Promise<boolean> {
     const { segment } = this.#task;
     const position = segment.unreadableAt;
@@ -134,7 +145,8 @@ export class RangeRepair {
       await writer.finish();
       if (!this.#mayContinue) return false;
       const maxTimestamp = Math.max(segment.maxTimestamp, writer.state.maxTimestamp);
-      mayBeInJournal = true; // After an error, only recovery can tell.
+      // If `replace` throws, the journal may already refer to the new file, so it must be kept.
+      mayBeInJournal = true;
       mayBeInJournal = await compactor.replace([segment], { ...writer.state, maxTimestamp });
       return mayBeInJournal;
     } finally {
@@ -143,8 +155,10 @@ export class RangeRepair {
   }
 
   /**
-   * A new segment gets new checksums, so it must not inherit a batch that the old ones do not
-   * confirm, unless a salvage has accepted it. Returns true if the range has grown for that reason.
+   * Extends the range over all blocks whose batches look valid but do not match the CRC in the
+   * index. Returns true if the range has grown. The new segment gets a new index, so copying such a
+   * block would hide its corruption for good. A hole is not extended, because `sordini log repair`
+   * has already accepted the batches around it.
    */
   async #widenRange(): Promise<boolean> {
     const { segment, range, isHole } = this.#task;
@@ -177,7 +191,10 @@ export class RangeRepair {
     return this.#copyBatches(writer, rest, segment.sizeBytes);
   }
 
-  /** Copies up to the file position `to`. The batches are indexed unless another one is corrupt. */
+  /**
+   * Copies the old segment from `start` to the file position `to`, and indexes each batch. If it
+   * meets another corrupt range, it copies the rest as plain bytes, without indexing them.
+   */
   async #copyBatches(writer: SegmentWriter, start: IndexPoint, to: number): Promise<boolean> {
     const verifier = new LogVerifier(this.#shared, this.#log);
     let from = start.position;
@@ -186,7 +203,8 @@ export class RangeRepair {
       for await (const found of verifier.scan(this.#task.segment, start)) {
         const isNext = found.position === from && from + found.sizeBytes <= to;
         if (!this.#mayContinue || !isNext || !("bytes" in found)) return;
-        // A gap stays a gap, because a filler would need an epoch that may no longer be known.
+        // This keeps the writer from filling any skipped offsets before the batch. A filler needs
+        // their leader epoch, which the log may have forgotten.
         writer.nextOffset = baseOffsetAt(found.bytes, 0);
         await writer.add(found.bytes);
         from += found.sizeBytes;
@@ -195,7 +213,10 @@ export class RangeRepair {
     return this.#copyBytes(writer, { from, to });
   }
 
-  /** Covers a gap with a filler for each epoch, because followers learn epochs from batches. */
+  /**
+   * Writes fillers for the missing offsets up to `end`. Each leader epoch gets its own, because
+   * followers learn from the batches where an epoch starts.
+   */
   #fillTo(writer: SegmentWriter, end: Offset): void {
     if (writer.nextOffset >= end) return;
     const { entries } = this.#log.contents.epochs;
@@ -225,8 +246,9 @@ export class RangeRepair {
   }
 
   /**
-   * A source's log may end within a hole, so this also requests a single batch. If no source has
-   * that either, the rest of the hole remains.
+   * Returns the next batches for a hole. A source whose log ends inside the hole cannot serve all
+   * of it, so a second request asks for only the next batch. If that fails too, the result is
+   * empty, and the rest of the hole stays.
    */
   async #fetchForHole(offset: Offset): Promise<Copy> {
     const { to } = this.#task.range;
@@ -250,8 +272,9 @@ export class RangeRepair {
       const copy = response === null ? null : await this.#validate(response.batches, offset);
       if (response === null || copy === null) continue;
       if (this.#task.isHole === true) {
-        // The source may have the same hole. Any other copy will do, because a salvaged log is
-        // compacted again from its start, and its producer state has not been loaded yet.
+        // A source that returns only fillers may have the same hole, so the next one is tried. It
+        // does not matter here how far a source has compacted: a salvaged log is compacted again
+        // from its start, and has not loaded its producer state yet.
         if (copy.nextOffset === this.#task.range.to && copy.batches.every(isFiller)) continue;
         return copy;
       }
@@ -273,7 +296,7 @@ export class RangeRepair {
       let batch = batchAt(bytes, { at, offset: 0 })?.bytes;
       if (batch === undefined || magicAt(batch, 0) !== 2) return null;
       if (!isBatchIntact(batch, 0, crc32c) || nextOffsetAt(batch, 0) <= nextOffset) return null;
-      // The source has a gap instead of a filler for the rest of the range.
+      // The source's next batch is beyond the range, so it has no records in the rest of it.
       if (baseOffsetAt(batch, 0) >= to) return { batches, nextOffset: to, isOriginal: false };
       if (isFiller(batch)) batch = fillerWithin(batch, { from: nextOffset, to }, crc32c);
       if (baseOffsetAt(batch, 0) < nextOffset) return null;
@@ -296,13 +319,17 @@ export class RangeRepair {
       const block = await this.#task.segment.index.blockOf(from);
       return block !== null && areBlocksIntact(block, copy, this.#shared.crc32c);
     }
-    // Each cleaner rewrites batches at its own time, so in a compacted log the size is no proof.
+    // Without compaction, the same offsets and size mean the same bytes. With it, two replicas may
+    // have removed different records of equal size, so the copy must also match the local bytes.
     return (
       !this.#mayBeCompacted || (batches.length === 1 && (await this.#matchesCorruptBytes(copy)))
     );
   }
 
-  /** Returns true if the corrupt bytes still have this batch's CRC, or all that the CRC covers. */
+  /**
+   * Returns true if the corrupt bytes were once `batch`. That is so if they have the same CRC
+   * field, or if all the bytes that this CRC covers are the same.
+   */
   async #matchesCorruptBytes(batch: Uint8Array): Promise<boolean> {
     const { position, sizeBytes, hasValidBatches } = this.#task.range;
     if (batch.length !== sizeBytes || hasValidBatches === true) return false;

@@ -43,10 +43,13 @@ export interface SegmentIndexOptions {
 }
 
 /**
- * The index of one segment, which can be rebuilt (I45). It consists of parts, because a crash or a
- * truncation leaves bytes that are not indexed. For example, the file covers the first 960 MiB of a
- * recovered segment, and appends continue at 1,000 MiB. The 40 MiB in between are validated and
- * indexed as far as a reader needs them, and two parts that meet become one.
+ * The index of one segment. It is saved in an index file, and can be rebuilt from the segment
+ * (I45).
+ *
+ * The index is a list of parts, because a crash or a truncation leaves bytes that are not indexed.
+ * For example, after a crash the index file covers the first 960 MiB of a segment, and appends
+ * start a second part at 1,000 MiB. The 40 MiB in between are validated and indexed when a reader
+ * needs them. Once the two parts meet, they are joined.
  */
 export class SegmentIndex {
   readonly #shared: SharedByIndexes;
@@ -54,9 +57,9 @@ export class SegmentIndex {
   readonly #options: SegmentIndexOptions;
   /** In file order. The first starts at position 0, and the last ends where the segment does. */
   #parts: BlockIndex[] = [];
-  /** True if the file has nothing that `#parts` lacks. */
+  /** True if the index file need not be read, because it would add nothing to `#parts`. */
   #isLoaded: boolean;
-  /** The number of the segment's bytes that were indexed since the file was written. */
+  /** How many of the segment's bytes were indexed since the index file was written. */
   #unstoredBytes = 0;
   /** Operations that wait for the disk run one at a time. */
   #lastOperation: Promise<unknown> | undefined;
@@ -84,14 +87,17 @@ export class SegmentIndex {
     return last.end.maxTimestamp;
   }
 
-  /** Adopts the index that was built while the whole segment was written. */
+  /** Takes over the index that the cleaner or a repair built while it wrote this segment. */
   adopt(index: BlockIndex): void {
     this.#parts = [index];
     this.#isLoaded = true;
     this.#unstoredBytes = index.end.position;
   }
 
-  /** Lets indexing start at the position of a batch, unless that is indexed already. */
+  /**
+   * Starts a new part at a batch whose position the caller knows, so that a read from there need
+   * not index the bytes before it. Does nothing if that position is already indexed.
+   */
   hint(point: IndexPoint): void {
     const isAfter = this.#partOf(point.offset).end.position < point.position;
     const next = this.#parts.find(({ start }) => start.offset > point.offset);
@@ -99,13 +105,13 @@ export class SegmentIndex {
     this.#parts.splice(this.#parts.indexOf(next), 0, this.#partAt(point));
   }
 
-  /** Returns the last point at or before `offset` that is in memory. */
+  /** Returns the last indexed point at or before `offset`, without reading the index file. */
   pointBefore(offset: Offset): IndexPoint {
     const point = this.#partOf(offset).lookup(offset);
     return { offset: point.offset, position: point.position };
   }
 
-  /** Like `pointBefore`, but also uses the file. */
+  /** Like `pointBefore`, but first loads the index file, which may have a closer point. */
   pointNear(offset: Offset): Promise<IndexPoint> {
     return this.#exclusively(async () => {
       await this.#load();
@@ -137,7 +143,9 @@ export class SegmentIndex {
     });
   }
 
-  /** Returns an offset before which every timestamp of the segment is below `timestampMs`. */
+  /**
+   * Returns where a search for `timestampMs` can start: all earlier records are older than that.
+   */
   offsetNear(timestampMs: Millis, expected: ExpectedSegment): Promise<Offset> {
     const { baseOffset } = this.#segment;
     return this.#using(async () => {
@@ -146,7 +154,10 @@ export class SegmentIndex {
     });
   }
 
-  /** Removes the blocks beyond `end`, and gives the segment a new identity. */
+  /**
+   * Removes the blocks beyond `end`. The segment gets a new identity, so that its old index file no
+   * longer matches it.
+   */
   truncate(end: IndexPoint): Promise<void> {
     return this.#exclusively(async () => {
       await this.#load();
@@ -165,7 +176,7 @@ export class SegmentIndex {
     });
   }
 
-  /** Writes the file, if anything has been indexed since it was last written. */
+  /** Writes the index file, if anything has been indexed since it was last written. */
   store(): Promise<void> {
     return this.#exclusively(async () => {
       if (this.#unstoredBytes > 0) await this.#write();
@@ -179,7 +190,10 @@ export class SegmentIndex {
     });
   }
 
-  /** Frees the memory. An index that is in use or has unstored appends is released later. */
+  /**
+   * Frees the memory of a sealed segment's index. Does nothing while the index is in use, or has
+   * appends that the index file lacks.
+   */
   releaseIndex(): void {
     const hasAppends = this.#unstoredBytes > 0 && !this.#last.isEmpty;
     if (!this.#segment.isSealed || this.#users > 0 || hasAppends) return;
@@ -212,7 +226,7 @@ export class SegmentIndex {
     }
   }
 
-  /** Extends the part of `offset` until it is large enough, or meets a corrupt batch. */
+  /** Indexes more batches in the part for `offset`, until `isEnough` or a corrupt batch ends it. */
   async #extend(
     offset: Offset,
     expected: ExpectedSegment,
@@ -229,7 +243,8 @@ export class SegmentIndex {
   /** Adds the next batches to `part`. Returns false if the first of them is corrupt. */
   async #indexMore(part: BlockIndex, expected: ExpectedSegment): Promise<boolean> {
     const from = { ...part.end };
-    // Reading no further than the last part leaves out the batches that `expected` may not know.
+    // The read stops where the last part starts. That part may have batches that were appended
+    // after `expected` was created, and which would therefore fail its checks.
     const { bytes } = await readIntactBatches({ ...expected, end: this.#last.start }, from);
     const limit = this.#parts[this.#parts.indexOf(part) + 1]?.start.position ?? 0;
     for (let at = 0; at < bytes.length && part.end.position < limit; at += batchSizeAt(bytes, at)) {
@@ -252,9 +267,13 @@ export class SegmentIndex {
   }
 
   /**
-   * Returns the stored parts before `end`. In a copied directory, the file may be ahead of the
-   * segment. It is therefore used only if it ends at the same offset, leader epoch and position,
-   * or if its last block is still in the segment. Either identifies all earlier batches (I20).
+   * Reads the index file, and returns its parts before `end`, or none if it cannot be trusted.
+   *
+   * If the directory was copied while the broker ran, the index file may describe batches that this
+   * segment never had. So it is trusted in only two cases: it ends at the same offset, leader epoch
+   * and position as `end`, or the CRC of its last block before `end` matches the segment. Checking
+   * the end is enough, because two logs that have one batch in common agree on all earlier ones
+   * (I20).
    */
   async #readFile(end: IndexPoint = this.#last.end): Promise<readonly BlockIndex[]> {
     const segment = this.#segment;
@@ -271,8 +290,11 @@ export class SegmentIndex {
   }
 
   /**
-   * Stores only synced blocks. A batch that a power loss removes can return with the same offsets,
-   * leader epoch and size but other bytes, if the leader's cleaner has rewritten it meanwhile.
+   * Writes the index file, leaving out the blocks that are not synced yet.
+   *
+   * A power loss can remove an unsynced batch, which this replica then copies from the leader
+   * again. If the leader has compacted it meanwhile, it can have other bytes but the same offsets,
+   * epoch and size. `#readFile` would then trust an index with the wrong CRC.
    */
   async #write(): Promise<void> {
     const path = this.#segment.indexPath;
