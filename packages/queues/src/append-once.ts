@@ -1,4 +1,4 @@
-// The side of a partition's leader in the append of an intent's batch
+// A partition's leader uses this module to append the batch of an intent exactly once
 // (docs/design/queues.md#scheduler).
 
 import { type Failure, failure, isFailure, type Millis, type Offset } from "@sordini/base";

@@ -64,7 +64,7 @@ export class TimeLookupQueue {
     }
   }
 
-  /** Runs a few lookups at a time, so that other callers get a portion, until the timeout. */
+  /** Runs a few lookups at a time, until the timeout, so that other callers can run in between. */
   async #runInSteps<Item, Result>(
     items: readonly Item[],
     { caller: sender, timeoutMs }: Call,

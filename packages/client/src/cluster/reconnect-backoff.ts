@@ -20,7 +20,7 @@ export class ReconnectBackoff {
     this.#runtime = runtime;
   }
 
-  /** Takes the next attempt and returns null, or returns the last failure if it is too early. */
+  /** Returns null and counts an attempt if one is due. Otherwise returns the last failure. */
   takeAttempt(): ConnectError | null {
     const outage = this.#outage;
     if (outage === null) return null;

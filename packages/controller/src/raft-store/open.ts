@@ -283,7 +283,7 @@ function reasonNotToVote(state: StoreState, problems: readonly string[]): string
   if (state.voteLost) {
     return (
       `${found} and the stored vote is uncertain. This directory will replicate the log but ` +
-      "never vote again: replace it to regain the voter"
+      "never vote again: replace it so that this node can vote"
     );
   }
   const index = state.unverifiedUpTo?.index ?? 0;

@@ -45,7 +45,7 @@ export interface StoreIntent {
   readonly nowMs: Millis;
 }
 
-/** Ends the intent of a partition, in which its batch has committed. */
+/** Ends a partition's intent after its batch has committed. */
 export interface FinishIntent {
   readonly kind: "finish";
   readonly topicId: TopicId;

@@ -70,7 +70,7 @@ function checkVoterCount(quorum: QuorumFacts, wanted: number | undefined): Findi
   if (problem === null) return [];
   return finding("voters-missing", wholeCluster, {
     message: problem.problem,
-    advice: `To regain the quorum: ${problem.fix}.`,
+    advice: `To complete the quorum: ${problem.fix}.`,
   });
 }
 

@@ -106,7 +106,8 @@ export class JobSender {
     const loaded: LoadedJob[] = [];
     for (const job of jobs) {
       if (job.repeat !== undefined) await yieldToEventLoop(timers);
-      // The intent decides about a repeating job that has been replaced since it was read.
+      // A repeating job that was replaced since it was read is kept here. The state machine decides
+      // whether it runs when it stores the intent.
       if (!this.#isWanted(job) && !(job.repeat && contents.has(job.offset))) continue;
       const result = load(job, { contents, rules, nowMs });
       if (isFailure<LoadedJob>(result)) this.#refuse(topic, job, result);

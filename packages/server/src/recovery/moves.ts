@@ -49,10 +49,10 @@ export function isRaftFile(name: string): boolean {
 export function findInterrupted(paths: readonly string[]): RecoveryMoves | null {
   const candidates = paths.flatMap((path) => [join(path, "__cluster_metadata-0"), path]);
   for (const candidate of candidates) {
-    const found = readMarker(candidate);
+    const found = readMovesFile(candidate);
     if (found === null) continue;
     refuseIncomplete(candidate, found);
-    return readMarker(found.chosen) ?? found;
+    return readMovesFile(found.chosen) ?? found;
   }
   return null;
 }
@@ -64,7 +64,7 @@ function refuseIncomplete(
 ): void {
   const missing = directories.filter((directory) => !fs.existsSync(directory));
   const hasMoved = directories.some((directory) => fs.existsSync(join(directory, backupName)));
-  const wasReplaced = hasMoved && readMarker(chosen)?.stagingName !== stagingName;
+  const wasReplaced = hasMoved && readMovesFile(chosen)?.stagingName !== stagingName;
   const absent = wasReplaced && missing.length === 0 ? [chosen] : missing;
   if (absent.length === 0) return;
   throw new ServerError(
@@ -75,7 +75,7 @@ function refuseIncomplete(
 
 /** Throws ServerError if the directory is part of an unfinished recovery. */
 export function checkNoUnfinishedRecovery(metadata: string): void {
-  if (readMarker(metadata) === null) return;
+  if (readMovesFile(metadata) === null) return;
   throw new ServerError(
     `${metadata} is part of an interrupted recovery. Finish it with ` +
       `\`sordini quorum recover ${metadata} --yes\``,
@@ -87,7 +87,7 @@ export function checkNoUnfinishedRecovery(metadata: string): void {
  */
 export async function beginMoves(moves: RecoveryMoves): Promise<void> {
   const others = moves.directories.filter((directory) => directory !== moves.chosen);
-  for (const directory of [...others, moves.chosen]) await writeMarker(directory, moves);
+  for (const directory of [...others, moves.chosen]) await writeMovesFile(directory, moves);
   await finishMoves(moves);
 }
 
@@ -99,11 +99,11 @@ export async function beginMoves(moves: RecoveryMoves): Promise<void> {
 export async function finishMoves(moves: RecoveryMoves): Promise<boolean> {
   const files = new NodeFiles();
   const { chosen, directories, stagingName, backupName } = moves;
-  const isCommitted = readMarker(chosen) !== null;
+  const isCommitted = readMovesFile(chosen) !== null;
   if (isCommitted) {
     if (moves.step === "out") {
       for (const directory of directories) await moveAll(directory, join(directory, backupName));
-      await writeMarker(chosen, { ...moves, step: "in" });
+      await writeMovesFile(chosen, { ...moves, step: "in" });
     }
     await moveAll(join(chosen, stagingName), chosen);
   }
@@ -117,7 +117,7 @@ export async function finishMoves(moves: RecoveryMoves): Promise<boolean> {
   return isCommitted;
 }
 
-function readMarker(directory: string): RecoveryMoves | null {
+function readMovesFile(directory: string): RecoveryMoves | null {
   try {
     const text = fs.readFileSync(join(directory, movesFileName), "utf8");
     const { folders, made, aside, ...rest } = JSON.parse(text) as StoredMoves;
@@ -131,7 +131,7 @@ function readMarker(directory: string): RecoveryMoves | null {
   }
 }
 
-async function writeMarker(directory: string, moves: RecoveryMoves): Promise<void> {
+async function writeMovesFile(directory: string, moves: RecoveryMoves): Promise<void> {
   const { directories, stagingName, backupName, ...rest } = await withFileErrors(
     directory,
     async () => {

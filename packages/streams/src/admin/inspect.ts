@@ -327,7 +327,7 @@ function warningsOf(
   if (moved.length > 0 && stores.length > 0) {
     warnings.push(
       `A tool has set the app's offsets in ${listed(new Set(moved.map(({ topic }) => topic)))}. ` +
-        "If it moved them back, the app refuses to run until you reset it or restore them. " +
+        "If it moved them back, the app refuses to run until you reset it or undo that move. " +
         "The counts of those tasks may be missing until they run again.",
     );
   }

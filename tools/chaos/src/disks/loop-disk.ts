@@ -73,7 +73,7 @@ export class LoopDisk {
 
   /** Writes one synced and one unsynced probe file. Call it just before killing the node. */
   async mark(): Promise<void> {
-    const { synced: syncedPath, unsynced } = this.#marks;
+    const { synced: syncedPath, unsynced } = this.#probePaths;
     const synced = await open(syncedPath, "w");
     await synced.write(markText);
     await synced.sync();
@@ -89,7 +89,7 @@ export class LoopDisk {
    * pages, and mounts the copy instead of the original. No process may have files open on the disk.
    */
   async losePower(): Promise<PowerLoss> {
-    const marks = this.#marks;
+    const marks = this.#probePaths;
     this.#generation++;
     const copy = `${this.#image.replace(/\.\d+$/, "")}.${this.#generation}`;
     await this.#copyWhileIdle(copy);
@@ -106,8 +106,8 @@ export class LoopDisk {
     return loss;
   }
 
-  /** The probe paths differ for each power loss, so that an old marker is never misread. */
-  get #marks(): { readonly synced: string; readonly unsynced: string } {
+  /** The probe paths differ for each power loss, so that an old probe is never misread. */
+  get #probePaths(): { readonly synced: string; readonly unsynced: string } {
     const path = (name: string): string => join(this.mountPoint, `${name}.${this.#generation}`);
     return { synced: path("synced"), unsynced: path("unsynced") };
   }

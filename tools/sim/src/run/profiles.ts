@@ -100,7 +100,7 @@ function drawSmallCluster(chance: Chance): ShapeOverrides {
   };
 }
 
-/** Power failures and bad disks. Two kinds of run get their own portion, since a mix hides them. */
+/** Power failures and bad disks. Two kinds of run are drawn separately, since a mix hides them. */
 function drawLog(chance: Chance): Ingredients {
   if (chance.isHit(0.7)) return drawMixedDiskFaults(chance);
   const shape = { idempotent: 1, thinkMs: 40 };

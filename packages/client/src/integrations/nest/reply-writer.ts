@@ -20,7 +20,7 @@ export class ReplyWriter {
       next: (response) => this.#add({ response }),
       error: (err: unknown) => this.#add({ err, isDisposed: true }),
       complete: () => {
-        // A client before Nest 12 takes a separate final message for another value.
+        // A client before Nest 12 mistakes a separate final message for another value.
         if (this.#unsent === null) this.#add({ isDisposed: true });
         else this.#unsent.isDisposed = true;
       },
