@@ -34,6 +34,15 @@ jobs:
         run: |
           conda create --yes --prefix "$RUNNER_TEMP/weed" --override-channels -c conda-forge seaweedfs
           echo "$RUNNER_TEMP/weed/bin" >> "$GITHUB_PATH"
+      # kafka-python 2.0.2 cannot be imported in Python 3.12.
+      - if: matrix.part == 'clients'
+        uses: actions/setup-python@v6
+        with: { python-version: "3.11" }
+      # The page about S3 sinks gets rclone from conda-forge.
+      - if: matrix.part == 'clients'
+        run: |
+          conda create --yes --prefix "$RUNNER_TEMP/mamba" --override-channels -c conda-forge micromamba
+          sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
       - if: matrix.part == 'planted-bugs'
         uses: actions/cache@v4
         with:
