@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { root } from "./pages.ts";
 import { findPorts, withPorts } from "./ports.ts";
-import { type Installation, withInstallation } from "./prerequisites.ts";
+import { installAll, withInstallation } from "./prerequisites.ts";
 import { Terminal } from "./terminal.ts";
 import type { Step } from "./walkthrough.ts";
 
@@ -15,8 +15,6 @@ export interface FollowOptions {
   readonly sharedPort: number;
   /** The timeout of each step. */
   readonly timeoutMs: number;
-  /** The prerequisites that have been installed for these steps. */
-  readonly installations?: readonly Installation[];
 }
 
 /** Returns the distinct `needs=` values of the steps. */
@@ -24,9 +22,10 @@ export function needsOf(steps: readonly Step[]): string[] {
   return [...new Set(steps.flatMap((step) => (step.kind === "file" ? [] : (step.needs ?? []))))];
 }
 
-/** Runs the steps and cleans up afterwards. Throws at the first step that fails. */
+/** Installs what the steps need, runs them and cleans up. Throws at the first step that fails. */
 export async function follow(steps: readonly Step[], options: FollowOptions): Promise<void> {
   const needs = needsOf(steps);
+  const installations = await installAll(needs);
   const hasCluster = steps.some(({ text }) => /sordini (dev|server)\b|docker compose/.test(text));
   const port = hasCluster ? await findPorts() : options.sharedPort;
 
@@ -35,7 +34,6 @@ export async function follow(steps: readonly Step[], options: FollowOptions): Pr
   // A killed `sordini dev` has its data removed concurrently, and rmSync stops if a file vanishes.
   cleanup.defer(() => fs.promises.rm(home, { recursive: true, force: true, maxRetries: 5 }));
   const directory = join(home, "sordini");
-  const { installations = [] } = options;
   const environment = installations.reduce(withInstallation, environmentOf(home, port));
   fs.mkdirSync(directory);
   if (needs.length > 0) copyCheckout(directory);

@@ -13,15 +13,10 @@ export interface Installation {
 }
 
 export interface Prerequisite {
-  /** A shell command that succeeds if the prerequisite is available. */
+  /** A shell command that succeeds if the prerequisite is available, or if `install` can run. */
   readonly probe: string;
-  /** Only `npm run task compat:integrations` installs prerequisites. */
-  readonly installer?: {
-    /** A shell command that succeeds if the machine has the tools that `install` runs. */
-    readonly probe: string;
-    /** Installs into `node_modules/.cache/compat`, unless an earlier run has done so. */
-    install(): Promise<Installation>;
-  };
+  /** Installs into `node_modules/.cache/compat`, unless an earlier run has done so. */
+  readonly install?: () => Promise<Installation>;
 }
 
 const hasPython = "python3 -c 'import ensurepip, venv'";
@@ -38,28 +33,19 @@ export const prerequisites: Readonly<Record<string, Prerequisite>> = {
   // The page installs into the current kubectl context, so the user has to opt in.
   kubernetes: { probe: '[ "$USE_KUBECTL_CONTEXT" = yes ] && [ -n "$REPOSITORY" ] && helm list' },
   kafka: {
-    probe: "command -v kafka-topics.sh",
-    installer: {
-      probe: "command -v java && command -v mvn",
-      async install() {
-        const home = await installKafkaScripts();
-        return { path: [join(home, "bin")], variables: { KAFKA_HOME: home } };
-      },
+    probe: "command -v java && command -v mvn",
+    async install() {
+      const home = await installKafkaScripts();
+      return { path: [join(home, "bin")], variables: { KAFKA_HOME: home } };
     },
   },
   postgres: {
-    probe: "command -v initdb",
-    installer: {
-      probe: 'test -x "$(pg_config --bindir)/initdb"',
-      install: async () => ({ path: await installPostgres() }),
-    },
+    probe: 'test -x "$(pg_config --bindir)/initdb"',
+    install: async () => ({ path: await installPostgres() }),
   },
   rclone: {
-    probe: "command -v rclone",
-    installer: {
-      probe: "command -v micromamba",
-      install: async () => ({ path: [await installRclone("1.73.3")] }),
-    },
+    probe: "command -v micromamba",
+    install: async () => ({ path: [await installRclone("1.73.3")] }),
   },
   spark: pythonWithJava({ name: "pyspark", version: "4.3.0" }),
   flink: pythonWithJava({ name: "apache-flink", version: "2.3.0" }),
@@ -71,23 +57,25 @@ export const prerequisites: Readonly<Record<string, Prerequisite>> = {
  */
 function pythonWithJava({ name, version }: { name: string; version: string }): Prerequisite {
   return {
-    probe: `command -v java && pip show ${name}`,
-    installer: {
-      probe: `command -v java && ${hasPython}`,
-      install: async () => ({ path: [await installPythonProgram({ name, version })] }),
-    },
+    probe: `command -v java && ${hasPython}`,
+    install: async () => ({ path: [await installPythonProgram({ name, version })] }),
   };
 }
 
-/** Returns the prerequisites that have one of the names, in the order of the table. */
-export function prerequisitesNamed(names: readonly string[]): Prerequisite[] {
-  return Object.entries(prerequisites).flatMap(([name, each]) =>
-    names.includes(name) ? each : [],
+/** Returns the names of the prerequisites that this machine neither has nor can install. */
+export function unmetAmong(names: readonly string[]): string[] {
+  return names.filter(
+    (name) => spawnSync("bash", ["-c", prerequisites[name]?.probe ?? "false"]).status !== 0,
   );
 }
 
-export function succeeds(probe: string): boolean {
-  return spawnSync("bash", ["-c", probe]).status === 0;
+/** Installs those of the named prerequisites that have an installer. */
+export async function installAll(names: readonly string[]): Promise<Installation[]> {
+  const installations: Installation[] = [];
+  for (const [name, { install }] of Object.entries(prerequisites)) {
+    if (install !== undefined && names.includes(name)) installations.push(await install());
+  }
+  return installations;
 }
 
 /** Returns a copy of `environment` with the directories and variables of an installation. */

@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { follow, needsOf } from "./follow.ts";
 import { readPages } from "./pages.ts";
 import { findPorts, startSharedCluster } from "./ports.ts";
-import { prerequisites, succeeds } from "./prerequisites.ts";
+import { unmetAmong } from "./prerequisites.ts";
 import { chooseWalkthroughs, isIntegration, walkthroughsOf } from "./walkthrough.ts";
 
 const all = walkthroughsOf(readPages()).filter((walkthrough) => !isIntegration(walkthrough));
@@ -21,7 +21,7 @@ if (parts.length === 0) {
 const sharedPort = await findPorts();
 await using _cluster = await startSharedCluster(sharedPort);
 for (const { name, steps } of chosen) {
-  const unmet = needsOf(steps).filter((need) => !succeeds(prerequisites[need]?.probe ?? "false"));
+  const unmet = unmetAmong(needsOf(steps));
   for (const need of unmet) console.log(`SKIPPED in ${name}: the blocks that need ${need}`);
   const possible = steps.filter((step) => !needsOf([step]).some((need) => unmet.includes(need)));
   if (possible.every(({ kind }) => kind === "file")) continue;

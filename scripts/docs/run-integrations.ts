@@ -4,15 +4,13 @@
 import { follow, needsOf } from "./follow.ts";
 import { readPages } from "./pages.ts";
 import { findPorts, startSharedCluster } from "./ports.ts";
-import { type Installation, prerequisitesNamed, succeeds } from "./prerequisites.ts";
+import { prerequisites, unmetAmong } from "./prerequisites.ts";
 import { chooseWalkthroughs, isIntegration, type Step, walkthroughsOf } from "./walkthrough.ts";
 
 const counts = { passed: 0, failed: 0, skipped: 0 };
 const integrations = walkthroughsOf(readPages()).filter(isIntegration);
 for (const { name, steps } of chooseWalkthroughs(integrations, process.argv.slice(2))) {
-  const failedProbes = prerequisitesNamed(needsOf(steps))
-    .map(({ probe, installer }) => installer?.probe ?? probe)
-    .filter((probe) => !succeeds(probe));
+  const failedProbes = unmetAmong(needsOf(steps)).map((need) => prerequisites[need]?.probe);
   if (failedProbes.length > 0) {
     console.log(`SKIPPED: ${name}, because this fails here: ${failedProbes.join("; ")}`);
     counts.skipped++;
@@ -33,11 +31,7 @@ console.log(`${counts.passed} passed, ${counts.failed} failed, ${counts.skipped}
 if (counts.failed > 0) process.exitCode = 1;
 
 async function runPage(steps: readonly Step[]): Promise<void> {
-  const installations: Installation[] = [];
-  for (const { installer } of prerequisitesNamed(needsOf(steps))) {
-    if (installer !== undefined) installations.push(await installer.install());
-  }
   const sharedPort = await findPorts();
   await using _cluster = await startSharedCluster(sharedPort);
-  await follow(steps, { sharedPort, timeoutMs: 600_000, installations });
+  await follow(steps, { sharedPort, timeoutMs: 600_000 });
 }
