@@ -110,6 +110,8 @@ async function join(options: KafkaConfig, request: Operations["join"]["request"]
     groupId: group,
     sessionTimeout: sessionTimeoutMs,
     heartbeatInterval: heartbeatIntervalMs,
+    // kafkajs sends heartbeats only between fetches, which by default wait for most of our session.
+    maxWaitTimeInMs: 500,
   });
   let partitions: readonly number[] = [];
   const values: string[] = [];
