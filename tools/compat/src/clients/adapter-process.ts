@@ -8,11 +8,15 @@ import {
   NotTestedError,
   UnsupportedError,
 } from "../adapter.ts";
-import { kafkajs } from "./kafkajs.ts";
-import { platformatic } from "./platformatic.ts";
 
-const [, , name, bootstrap = ""] = process.argv;
-const client = [kafkajs, platformatic].find((each: ClientUnderTest) => each.name === name);
+/** Loading a library takes most of the start, so the process loads only the one that it runs. */
+const loaders: Readonly<Record<string, () => Promise<ClientUnderTest>>> = {
+  kafkajs: async () => (await import("./kafkajs.ts")).kafkajs,
+  "@platformatic/kafka": async () => (await import("./platformatic.ts")).platformatic,
+};
+
+const [, , name = "", bootstrap = ""] = process.argv;
+const client = await loaders[name]?.();
 if (client === undefined) throw new Error(`Unknown client: ${name}`);
 const adapter = await (await client.prepare()).open(bootstrap);
 const operations = adapter as unknown as Readonly<

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { basename, delimiter, join } from "node:path";
 import type {
   ClientUnderTest,
   JavaStore,
@@ -46,19 +46,30 @@ export async function kafkaClassPath(version = kafkaVersion): Promise<string> {
   return join(libraries, "*");
 }
 
-/** Apache Kafka's Java client. Java compiles the adapter's source at every start. */
+/**
+ * Compiles a source file against Kafka's classes, for a program that starts many times. Returns the
+ * `java` command, to which the caller adds the name of the class.
+ */
+export async function compileJava(source: string): Promise<readonly string[]> {
+  const libraries = await kafkaClassPath();
+  const classes = installDirectory(basename(source, ".java"));
+  await run("javac", ["-proc:none", "-cp", libraries, "-d", classes, source]);
+  // Java uses the last class path on its command line.
+  return [...(await javaCommand()), "-cp", `${libraries}${delimiter}${classes}`];
+}
+
+/** Apache Kafka's Java client. */
 export const kafkaClients: ClientUnderTest = {
   name: "kafka-clients",
   partitioner: "murmur2",
   isIdempotent: true,
   async prepare() {
-    const java = await javaCommand();
-    const source = join(adaptersDirectory, "java", "KafkaClients.java");
+    const java = await compileJava(join(adaptersDirectory, "java", "KafkaClients.java"));
     return {
       version: kafkaVersion,
       canReauthenticate: true,
       async open(bootstrap, security) {
-        const command = [...java, ...systemProperties(security), source];
+        const command = [...java, ...systemProperties(security), "KafkaClients"];
         return openStdioAdapter(command, bootstrap, security && javaSettings(security));
       },
     };

@@ -1,9 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { appendFileSync, closeSync, openSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { installDirectory, run } from "../clients/install.ts";
-import { javaCommand, kafkaClassPath } from "../clients/java.ts";
+import { compileJava } from "../clients/java.ts";
 import { confluentKafka } from "../clients/python.ts";
 
 /**
@@ -46,10 +45,7 @@ function nodeCommand(program: URL): readonly string[] {
 
 /** Compiles the worker once, so that its restarts are quick. */
 async function compileJavaWorker(): Promise<readonly string[]> {
-  const [libraries, classes] = [await kafkaClassPath(), installDirectory("copy-worker")];
-  await run("javac", ["-proc:none", "-cp", libraries, "-d", classes, pathOf("CopyWorker.java")]);
-  // Java uses the last class path on its command line.
-  return [...(await javaCommand()), "-cp", `${libraries}${delimiter}${classes}`, "CopyWorker"];
+  return [...(await compileJava(pathOf("CopyWorker.java"))), "CopyWorker"];
 }
 
 export interface WorkerOptions {
