@@ -65,7 +65,7 @@ function stepWithPorts(step: Step, port: number): Step {
 
 /** Returns the last lines of each server log that a page has written. */
 function serverLogsIn(directory: string): string {
-  const tails = fs.globSync("{,*/}server*.log", { cwd: directory }).map((path) => {
+  const tails = fs.globSync("{,*/}{server,node-}*.log", { cwd: directory }).map((path) => {
     const lines = fs.readFileSync(join(directory, path), "utf8").split("\n");
     return `\nThe end of ${path}:\n${lines.slice(-40).join("\n")}`;
   });
