@@ -142,7 +142,7 @@ test("the known bugs and the security scenarios have the tests that their pages 
   const bugs = [...read("docs/known-bugs.md").matchAll(/^\| (B\d+) \|.*`(.+)` \|$/gm)];
   expect(bugs).not.toEqual([]);
   for (const [, id, path = ""] of bugs) {
-    expect(new RegExp(`\\b${id}\\b`, "i").test(`${path} ${read(path)}`), id).toBe(true);
+    expect(new RegExp(`\\b${id}\\b`, "i").test(`${path} ${read(path)}`), `bug ${id}`).toBe(true);
   }
   const search = ["grep", "-hoE", "S[0-9]+:", "--", "*.test.ts"];
   const tested = execFileSync("git", search, { cwd: root, encoding: "utf8" });
