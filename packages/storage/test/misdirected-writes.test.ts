@@ -98,6 +98,25 @@ test("a segment that a repair has rewritten has checksums from the start", async
   await expect(read(log, 15)).rejects.toThrow(LogCorruptError);
 });
 
+test.each([false, true])(
+  "a batch that is replaced during a repair is not copied (after another corrupt one: %s)",
+  async (hasAnother) => {
+    const [{ log, files, flip, misdirect }, other] = [await replica(), await replica()];
+    for (const each of [log, other.log]) await each.raiseLogStart(2);
+    flip(1, 65);
+    if (hasAnother) flip(9, 65);
+    const open = files.open.bind(files);
+    const opening = vi.spyOn(files, "open").mockImplementation((name, mode) => {
+      if (name.endsWith(".1.log") && mode === "replace") misdirect(13);
+      return open(name, mode);
+    });
+    await log.integrity.repair((await verify(log))[0]!, []);
+    opening.mockRestore();
+    await expect(read(log, 13)).rejects.toThrow(LogCorruptError);
+    await expectRepair(log, other.log);
+  },
+);
+
 test("a replaced batch is not supplied for a repair", async () => {
   const { log, misdirect } = await replica();
   misdirect(5);

@@ -198,19 +198,24 @@ export class RangeRepair {
   async #copyBatches(writer: SegmentWriter, start: IndexPoint, to: number): Promise<boolean> {
     const verifier = new LogVerifier(this.#shared, this.#log);
     let from = start.position;
-    await this.#log.contents.segments.pin(async () => {
-      if (!this.#mayContinue) return;
+    return this.#log.contents.segments.pin(async () => {
+      if (!this.#mayContinue) return false;
       for await (const found of verifier.scan(this.#task.segment, start)) {
-        const isNext = found.position === from && from + found.sizeBytes <= to;
-        if (!this.#mayContinue || !isNext || !("bytes" in found)) return;
+        const { position, sizeBytes } = found;
+        if (!this.#mayContinue) return false;
+        if (position >= to) break;
+        // This block has changed since `#widenRange`, so the next attempt must replace it too.
+        if ("hasValidBatches" in found && this.#task.isHole !== true) return false;
+        if (!("bytes" in found) || position < from || position + sizeBytes > to) continue;
+        if (!(await this.#copyBytes(writer, { from, to: position }))) return false;
         // This keeps the writer from filling any skipped offsets before the batch. A filler needs
         // their leader epoch, which the log may have forgotten.
         writer.nextOffset = baseOffsetAt(found.bytes, 0);
         await writer.add(found.bytes);
-        from += found.sizeBytes;
+        from = position + sizeBytes;
       }
+      return this.#copyBytes(writer, { from, to });
     });
-    return this.#copyBytes(writer, { from, to });
   }
 
   /**
