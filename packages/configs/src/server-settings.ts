@@ -1,4 +1,4 @@
-import { utf8Encode } from "@sordini/base";
+import { storeCleanupIntervalMsMin, utf8Encode } from "@sordini/base";
 import {
   anyText,
   boolean,
@@ -133,7 +133,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   },
   {
     key: "sordini.object.store.cleanup.interval.ms",
-    type: integer("int", { min: 120_000 }),
+    type: integer("int", { min: storeCleanupIntervalMsMin }),
     defaultValue: "1800000",
     doc:
       "How often the cluster lists the object store, to delete unused objects and to find lost " +

@@ -9,7 +9,7 @@ import { fillerBatch } from "@sordini/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { batchOf, callFrom } from "@sordini/broker/test-client";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
-import { remoteOf } from "./with-store.ts";
+import { remoteOf, withStore } from "./with-store.ts";
 
 const call = callFrom("test");
 const pending = { [restorePendingKey]: "true" };
@@ -19,8 +19,8 @@ function succeeded<T extends object>(result: T | Failure): T {
   return result;
 }
 
-async function start(replicas = [1]) {
-  const limits = { backupWaitMs: 500, collectGraceMs: 6000, collectIntervalMs: 3000 };
+async function start(replicas = [1], collectGraceMs = 6000) {
+  const limits = { backupWaitMs: 500, collectGraceMs, collectIntervalMs: 3000 };
   const base = await startUploading({ replicas }, limits);
   const { cluster, store, time, finish } = base;
   const { api, groups } = cluster.broker(1);
@@ -117,6 +117,25 @@ test("a backup whose document is stored too late is not listed", async () => {
   };
   expect(await tryCreate()).toMatchObject({ message: expect.stringContaining("took so long") });
   expect(await ids()).toEqual([]);
+});
+
+test("a slow backup observes the shortest cleanup interval of any broker", async () => {
+  const { cluster, store, time, finish, configure } = await start([1], 1_800_000);
+  await configure({ "sordini.backup.interval.ms": "0" });
+  const put = store.put.bind(store);
+  vi.spyOn(store, "put").mockImplementation(async (name, ...rest) => {
+    if (name.endsWith(".backup")) await new Promise<void>((done) => void time.after(61_000, done));
+    return put(name, ...rest);
+  });
+  const create = async () => {
+    const created = cluster.broker(1).api.createBackup({}, call);
+    await time.advance(61_000);
+    return finish(created);
+  };
+  expect(await create()).toMatchObject({ problems: [] });
+  cluster.brokerOptions = withStore(store, { collectGraceMs: 120_000 });
+  await cluster.startBroker(2);
+  expect(await create()).toMatchObject({ message: expect.stringContaining("took so long") });
 });
 
 test("backups expire, but not by a suspect clock, and never the newest complete one", async () => {

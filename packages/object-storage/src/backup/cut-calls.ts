@@ -81,6 +81,13 @@ export const cutCalls = {
     }),
     response: v.array(v.union([uploadedSchema, notUploadedSchema])),
   }),
+  /** Returns the broker's `collectGraceMs`. */
+  readGrace: peerMethod({
+    name: "readGrace",
+    route: "stream",
+    request: v.null(),
+    response: quantity,
+  }),
   /** Ends the hold if necessary, and lets cleaning and retention continue. */
   discard: peerMethod({
     name: "discardCut",

@@ -83,6 +83,7 @@ export class LocalCuts {
         const cut = this.#use(cutId);
         return Promise.all(partitions.map((each) => upload(this.#find(cut, each), timeoutMs)));
       }),
+      serving(cutCalls.readGrace, () => this.context.limits.collectGraceMs),
       serving(cutCalls.discard, ({ cutId }) => this.#discard(cutId)),
     ];
   }
