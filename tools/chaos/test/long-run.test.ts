@@ -32,6 +32,12 @@ test("a leak of 100 kB a minute shows through them", () => {
   expect(failures).toEqual([expect.stringContaining(`"${heap}" has grown by 3.`)]);
 });
 
+test.each(["node 1", "application"])("a leak outside the heap of %s fails the run", (owner) => {
+  const name = `${owner}: resident memory`;
+  const { failures } = verdictOf(runWith(name, (minute) => 400e6 + minute * 3e6));
+  expect(failures).toEqual([expect.stringContaining(`"${name}" has grown`)]);
+});
+
 test("a measure whose samples end early is not flat", () => {
   const { failures } = verdictOf(runWith(heap, (minute) => (minute < 70 ? 1 : undefined)));
   expect(failures).toEqual([`"${heap}" has too few samples.`]);

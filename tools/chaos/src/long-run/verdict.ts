@@ -12,6 +12,7 @@ export const measures: readonly Measure[] = [
   { name: "node 1: heap", unit: "MB", percentMax: 5 },
   { name: "node 1: heap without code", unit: "MB", percentMax: 3 },
   { name: "node 1: array buffers", unit: "MB", percentMax: 3 },
+  { name: "node 1: resident memory", unit: "MB", percentMax: 10 },
   { name: "node 1: descriptors", unit: "", percentMax: 10 },
   { name: "node 1: disk", unit: "MB", percentMax: 3 },
   { name: "node 1: metadata", unit: "MB", percentMax: 10 },
@@ -24,6 +25,7 @@ export const measures: readonly Measure[] = [
   { name: "application: heap", unit: "MB", percentMax: 5 },
   { name: "application: heap without code", unit: "MB", percentMax: 3 },
   { name: "application: array buffers", unit: "MB", percentMax: 10 },
+  { name: "application: resident memory", unit: "MB", percentMax: 10 },
   { name: "application: descriptors", unit: "", percentMax: 10 },
 ];
 

@@ -1,11 +1,12 @@
 // Each transaction writes to an ordinary, a tiered and a compacted topic. A consumer group and a
 // Streams app read the ordinary one.
 
+import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { type Admin, Client } from "@sordini/client";
 import { topology, tumbling } from "@sordini/streams";
-import { begin, commit } from "../../restore/load.ts";
+import { commit } from "../../restore/load.ts";
 import { until } from "../../waiting.ts";
 import type { Activity } from "../run-log.ts";
 import { type NumberedTopic, payments, receipts, recent, totals, windows } from "../topics.ts";
@@ -103,13 +104,11 @@ async function shortenRetention(admin: Admin): Promise<void> {
 async function transact({ client, log, committed }: Context): Promise<number> {
   await using producer = client.producer({ transactionalId: "payments" });
   await log.every(3_000, "A transaction", async (round) => {
-    const tx = await begin(producer);
-    if (tx === null) return;
+    const tx = await producer.transaction();
     const number = committed.count;
     const aborts = round % 5 === 4;
     const value = aborts ? { number, content: "aborted" } : { number };
-    // A failed send makes the commit fail.
-    await Promise.allSettled([
+    const sends = await Promise.allSettled([
       ...shops.map((key) => tx.send(payments, { key, value })),
       tx.send(receipts, { key: "receipt", value }),
       tx.send(recent, { key: String(number), value }),
@@ -117,6 +116,8 @@ async function transact({ client, log, committed }: Context): Promise<number> {
     ]);
     const isCommitted = aborts ? await tx.abort().then(() => false) : await commit(tx);
     if (isCommitted) committed.count += 1;
+    for (const send of sends) if (send.status === "rejected") throw send.reason;
+    assert(isCommitted || aborts, "The cluster has aborted the transaction");
     log.count(isCommitted ? "committed transactions" : "aborted transactions");
   });
   return committed.count;
