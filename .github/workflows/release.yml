@@ -83,7 +83,8 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: 24, registry-url: "${{ env.NPM_REGISTRY }}" }
-      - run: npm ci
+      # An install script could use this job's identity, or prepare to read the token below.
+      - run: npm ci --ignore-scripts
       - env:
           NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
         run: >

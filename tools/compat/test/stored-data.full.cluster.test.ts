@@ -1,5 +1,5 @@
 // Every later version must open the data of each release (docs/reference/stability.md).
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -20,6 +20,14 @@ const versions = readdirSync(fixture.fixturesDirectory).map((name) => basename(n
 
 test("this version has a fixture; if not, run `npm run task release:fixture`", () => {
   expect(versions).toContain(sordiniVersion());
+});
+
+test("the generator refuses to replace a fixture", () => {
+  const generator = join(import.meta.dirname, "../src/stored-data/main.ts");
+  // Without a PATH, a broken check still cannot run tar.
+  const result = spawnSync(process.execPath, [generator], { encoding: "utf8", env: { PATH: "" } });
+  expect(result.stderr).toContain(`${sordiniVersion()}.tar.gz exists, and must not change`);
+  expect(result.status).toBe(1);
 });
 
 test.each(versions)("the data directory of %s opens", async (version) => {

@@ -1,9 +1,12 @@
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { root } from "../src/checkout.ts";
+import { readManifest, root } from "../src/checkout.ts";
+import { products } from "../src/products.ts";
 import { isPublished } from "../src/publish/commands.ts";
+import { completeManifest } from "../src/publish/packages.ts";
 import { channelOf, filesAtVersion, version } from "../src/version.ts";
 
 test("everything has one version; if not, run `npm run task release:version`", () => {
@@ -45,4 +48,28 @@ test("an outage of a registry does not count as a missing version", () => {
     isPublished("sordini", [process.execPath, "-e", `throw "${code}"`], /E404/);
   expect(failWith("E404")).toBe(false);
   expect(() => failWith("E503")).toThrow("Cannot find out whether sordini is published");
+});
+
+test("a published package pins our other packages exactly, and keeps its other peers", () => {
+  using work = mkdtempDisposableSync(join(tmpdir(), "sordini-pins-"));
+  const others = { zod: "^4" };
+  const peers = products.map((product) => {
+    const directory = join(work.path, product.directory);
+    mkdirSync(directory);
+    writeFileSync(join(directory, "package.json"), JSON.stringify({ peerDependencies: others }));
+    completeManifest(product, { registry: "", provenance: undefined, workDirectory: work.path });
+    return [product.name, readManifest(directory).peerDependencies];
+  });
+  expect(Object.fromEntries(peers)).toEqual({
+    sordini: others,
+    "@sordini/client": others,
+    "@sordini/streams": { ...others, "@sordini/client": version },
+    "@sordini/testing": { ...others, "@sordini/client": version, sordini: version },
+  });
+});
+
+test("a job that may publish runs no install script of a library", () => {
+  const jobs = readFileSync(join(root, ".github/workflows/release.yml"), "utf8").split("\n\n");
+  const publishing = jobs.filter((job) => job.includes("environment: release")).join("\n");
+  expect(publishing.match(/npm (ci|install).*/g)).toEqual(["npm ci --ignore-scripts"]);
 });

@@ -40,7 +40,10 @@ export async function publishPackages(options: PackageOptions): Promise<void> {
  * Adds the repository, which npm compares with the attestation, and pins our packages to each
  * other. A plain build has no such pins, because npm would look them up on a registry.
  */
-function completeManifest(product: Product, { provenance, workDirectory }: PackageOptions): void {
+export function completeManifest(
+  product: Product,
+  { provenance, workDirectory }: PackageOptions,
+): void {
   const directory = join(workDirectory, product.directory);
   const built = readManifest(directory);
   const peerDependencies = { ...built.peerDependencies };
