@@ -61,8 +61,14 @@ describe.skipIf(process.platform === "win32")("a pod that is told to stop", () =
     expect(times).toEqual(["check at 0", "check at 30", "stop at 40"]);
   });
 
-  test("stops within its grace period, or as soon as the release is deleted", () => {
+  test("keeps waiting through a short outage of DNS", () => {
+    const isInstalled = "SECONDS < 15 || SECONDS > 20";
+    const times = timesOf(broker, { updatedControllers: "SECONDS / 10", isInstalled });
+    expect(times).toEqual(["check at 0", "check at 30", "stop at 40"]);
+  });
+
+  test("stops within its grace period, or soon after the release is deleted", () => {
     expect(timesOf(["20", "updated", "3"], {}).at(-1)).toBe("stop at 20");
-    expect(timesOf(broker, { isInstalled: "SECONDS < 15" }).at(-1)).toBe("stop at 15");
+    expect(timesOf(broker, { isInstalled: "SECONDS < 15" }).at(-1)).toBe("stop at 25");
   });
 });

@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.
-# Digest: 7ad1bbefa1e5fcab
+# Digest: fbc0d0871e4b30ff
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.
@@ -72,8 +72,18 @@ data:
     controller_count=$3
 
     # The pods' domain stops resolving when the release is deleted, and waiting is pointless then.
+    # A single failure does not prove that, because a drain may be moving the DNS server too.
+    failed_lookups=0
     may_wait() {
-      ((SECONDS < seconds_max)) && getent hosts "${POD_HOST#*.}" >/dev/null
+      while ((SECONDS < seconds_max && failed_lookups < 5)); do
+        if getent hosts "${POD_HOST#*.}" >/dev/null; then
+          failed_lookups=0
+          return 0
+        fi
+        ((failed_lookups += 1))
+        sleep 2
+      done
+      return 1
     }
 
     controllers_are_updated() {

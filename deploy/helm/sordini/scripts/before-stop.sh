@@ -9,8 +9,18 @@ updated_host=$2
 controller_count=$3
 
 # The pods' domain stops resolving when the release is deleted, and waiting is pointless then.
+# A single failure does not prove that, because a drain may be moving the DNS server too.
+failed_lookups=0
 may_wait() {
-  ((SECONDS < seconds_max)) && getent hosts "${POD_HOST#*.}" >/dev/null
+  while ((SECONDS < seconds_max && failed_lookups < 5)); do
+    if getent hosts "${POD_HOST#*.}" >/dev/null; then
+      failed_lookups=0
+      return 0
+    fi
+    ((failed_lookups += 1))
+    sleep 2
+  done
+  return 1
 }
 
 controllers_are_updated() {
