@@ -274,6 +274,12 @@ describe("queues", () => {
     });
   });
 
+  test("a queue that was created during the check does not count as skipped", () => {
+    const facts = { ...healthy, ...withBroker3(reporting({ queueCount: 2 })), queues: [queue] };
+    expect(assessHealth({ ...facts, queueCount: 1 }).skipped).toEqual([]);
+    expect(assessHealth({ ...facts, queueCount: 2 }).skipped).toHaveLength(1);
+  });
+
   test("a backlog alone is no finding, and a missing worker is only a note", () => {
     expect(assessHealth({ ...healthy, queues: [queue] }).findings).toEqual([]);
     expect(assessHealth({ ...healthy, queues: [{ ...queue, workers: 0 }] })).toMatchObject({

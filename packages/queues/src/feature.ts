@@ -87,7 +87,7 @@ export function createQueues(options: BrokerOptions, core: Components): Queues {
       ...retention.peerCalls,
     ],
     healthFacts: (scope) => queueFacts({ ...core, scheduler }, scope),
-    clusterHealthFacts: async (scope) => ({ queues: await inspectQueues(core, scope) }),
+    clusterHealthFacts: (scope) => inspectQueues(core, scope),
     onLeader: (leader) => scheduler.onLeader(leader),
     onMetadata: () => scheduler.onMetadata(),
     stop: () => scheduler.stop(),

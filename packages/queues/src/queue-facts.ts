@@ -23,7 +23,7 @@ import {
   topicByName,
   topicResource,
 } from "@sordini/metadata";
-import { type QueueFacts, scheduleOverdueMs } from "@sordini/model/health";
+import { type FeatureFacts, type QueueFacts, scheduleOverdueMs } from "@sordini/model/health";
 import type { Scheduler } from "./scheduler/scheduler.ts";
 import { missingPrefixOf } from "./share/dead-letter-topic.ts";
 
@@ -59,9 +59,10 @@ export async function queueFacts(
 }
 
 /** Describes the queues that the caller may see, by asking their coordinators and leaders. */
-export async function inspectQueues(core: Components, scope: HealthScope): Promise<QueueFacts[]> {
+export async function inspectQueues(core: Components, scope: HealthScope): Promise<FeatureFacts> {
   const { view } = core;
-  const queues = [...(await readQueues(core)).values()].filter(
+  const { byId, queueCount } = await readQueues(core);
+  const queues = [...byId.values()].filter(
     ({ groupId, topics }) =>
       scope.mayNameGroup(groupId) &&
       topics.every(({ topicId }) => scope.mayName(view.topicName(topicId) ?? topicId)),
@@ -73,8 +74,8 @@ export async function inspectQueues(core: Components, scope: HealthScope): Promi
       ? sleep(core.timers, deadLetterWaitMs).then(() => readQueues(core))
       : null,
   ]);
-  return mapInSlices(queues, scope.pause, (queue) => {
-    const again = later?.get(queue.groupId);
+  const described = await mapInSlices(queues, scope.pause, (queue): QueueFacts => {
+    const again = later?.byId.get(queue.groupId);
     const partitions = queue.topics.flatMap((topic) => topic.partitions);
     const isUnknown = (each: QueuePartitionProgress) =>
       (backlogs.get(each)?.ageMs ?? null) === null;
@@ -92,15 +93,18 @@ export async function inspectQueues(core: Components, scope: HealthScope): Promi
       deadLetterTopic: deadLetterFacts(view, queue.groupId, scope),
     };
   });
+  return { queues: described, queueCount };
 }
 
-/** Returns the stored progress of the queues whose coordinators respond, by group id. */
-async function readQueues({ view, callPeer }: Components): Promise<Map<string, QueueProgress>> {
+/** Returns the stored progress of the queues whose coordinators respond. */
+async function readQueues({ view, callPeer }: Components) {
   const read = (nodeId: NodeId) =>
     callPeer(readGroups, { onlyQueues: true }, { nodeId, timeoutMs: responseMs });
   const reports = await Promise.all([...coordinatorsOf(view.image)].map(read));
   const queues = reports.flatMap((report) => (isFailure(report) ? [] : (report.queues ?? [])));
-  return new Map(queues.map((queue) => [queue.groupId, queue]));
+  const byId = new Map(queues.map((queue) => [queue.groupId, queue]));
+  const isComplete = reports.every((report) => !isFailure(report) && report.omittedCount === 0);
+  return { byId, queueCount: isComplete ? byId.size : undefined };
 }
 
 /** Asks the leaders for the offsets of each partition, and for the age of its oldest job. */

@@ -58,7 +58,7 @@ export function assessHealth(
   // Skipped queues and apps leave the status as it is, because a new one must not fail the
   // check of an operator who may describe only the cluster.
   const isKnown = skipped.length === 0;
-  skipped.push(...skippedQueues(facts.queues ?? [], reports), ...skippedApps(facts));
+  skipped.push(...skippedQueues(facts, reports), ...skippedApps(facts));
   if (findings.some(({ severity }) => severity !== "info")) {
     return { status: "unhealthy", findings, skipped };
   }

@@ -22,6 +22,8 @@ export interface FeatureFacts {
   readonly restoring?: Sample | undefined;
   /** The share groups that the caller may describe. */
   readonly queues?: readonly QueueFacts[];
+  /** How many share groups existed when `queues` was read, if every coordinator responded. */
+  readonly queueCount?: number | undefined;
   /** The Streams apps that could be checked and that the caller may describe, of `appCount`. */
   readonly apps?: readonly AppFacts[];
   readonly appCount?: number;

@@ -1,5 +1,5 @@
 import { type Millis, quoted } from "@sordini/base";
-import type { BrokerReport, QueueFacts } from "./facts.ts";
+import type { BrokerReport, FeatureFacts, QueueFacts } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { SkippedHealthChecks } from "./types.ts";
 import { listed, merged, sampleOf } from "./wording.ts";
@@ -13,12 +13,15 @@ const unattendedMs: Millis = 5 * 60_000;
 /** Jobs are about to expire once a backlog has reached this fraction of a retention limit. */
 const expiringFraction = 0.8;
 
-/** Says so if the facts cover fewer queues than the brokers coordinate. */
+/**
+ * Says so if the facts do not cover all queues. The brokers' own counts are only a fallback,
+ * because they are read later and may include a queue that was created in between.
+ */
 export function skippedQueues(
-  queues: readonly QueueFacts[],
+  { queues = [], queueCount }: FeatureFacts,
   reports: readonly BrokerReport[],
 ): SkippedHealthChecks[] {
-  const total = reports.reduce((sum, { queueCount = 0 }) => sum + queueCount, 0);
+  const total = queueCount ?? reports.reduce((sum, report) => sum + (report.queueCount ?? 0), 0);
   const checked = queues.filter(({ isPartial }) => isPartial !== true).length;
   if (checked >= total) return [];
   const cause =
