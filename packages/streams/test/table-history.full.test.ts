@@ -8,7 +8,7 @@ function joinPlain({ stream, table }: Sources): void {
     .to(text("out"));
 }
 
-test("the history is bounded while the stream is silent", { timeout: 60_000 }, async () => {
+test("the history is bounded while the stream is silent", async () => {
   const harness = new TaskHarness(joinPlain);
   const updates = Array.from({ length: 200_010 }, (_, i) => ["k", `${i}`, 1_000 * (i + 1)]);
   harness.append("a", updates as [string, string, number][]);
@@ -24,27 +24,23 @@ test("the history is bounded while the stream is silent", { timeout: 60_000 }, a
   expect(valuesOf(await harness.commit())).toEqual(["kept 149999"]);
 });
 
-test.each(["events", "a"])(
-  "the history is kept for a backlog if an app writes %s",
-  async (fed) => {
-    const harness = new TaskHarness(joinPlain, {
-      writerStateOf: (topic) => (topic === fed ? "apps" : "none"),
-    });
-    const upstream = {
-      watermarkMs: 0,
-      heldMs: Infinity,
-      isIdle: true,
-      awaitedApp: null,
-      endOffset: 0,
-    };
-    const updates = Array.from({ length: 200_010 }, (_, i) => ["k", `${i}`, 1_000 * (i + 1)]);
-    harness.append("a", updates as [string, string, number][]);
-    await harness.run();
-    harness.task.advise("a", { endOffset: 0, upstream });
-    harness.task.advise("events", { endOffset: 1, earlierEndOffset: 1 });
-    harness.append("events", [["k", "old", 5_000]]);
-    await harness.run();
-    expect(valuesOf(await harness.commit())).toEqual(["old 4"]);
-  },
-  60_000,
-);
+test.each(["events", "a"])("the history is kept for a backlog if an app writes %s", async (fed) => {
+  const harness = new TaskHarness(joinPlain, {
+    writerStateOf: (topic) => (topic === fed ? "apps" : "none"),
+  });
+  const upstream = {
+    watermarkMs: 0,
+    heldMs: Infinity,
+    isIdle: true,
+    awaitedApp: null,
+    endOffset: 0,
+  };
+  const updates = Array.from({ length: 200_010 }, (_, i) => ["k", `${i}`, 1_000 * (i + 1)]);
+  harness.append("a", updates as [string, string, number][]);
+  await harness.run();
+  harness.task.advise("a", { endOffset: 0, upstream });
+  harness.task.advise("events", { endOffset: 1, earlierEndOffset: 1 });
+  harness.append("events", [["k", "old", 5_000]]);
+  await harness.run();
+  expect(valuesOf(await harness.commit())).toEqual(["old 4"]);
+});

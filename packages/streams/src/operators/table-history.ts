@@ -101,6 +101,8 @@ export class TableHistory {
   /** Returns the number of the first version that was replaced after `timeMs`, or `end`. */
   #search(entryKey: string, range: { first: number; end: number; timeMs: number }): number {
     let { first: low, end: high } = range;
+    // An update that arrives in order is later than every version, which one read can show.
+    if (low < high && this.#versionAt(entryKey, high - 1).untilMs <= range.timeMs) return high;
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
       if (this.#versionAt(entryKey, middle).untilMs > range.timeMs) high = middle;
