@@ -1,48 +1,67 @@
 import { describe, expect, inject, test } from "vitest";
+import { Chance } from "../../src/chance.ts";
 import { runMany } from "../../src/cli/run-many.ts";
 import { missingFrom, Tally } from "../../src/cli/tally.ts";
-import { hasMoves } from "../../src/cluster/move-shape.ts";
-import type { Shape } from "../../src/cluster/shape.ts";
+import type { ShapeOverrides } from "../../src/cluster/shape.ts";
+import { instantIo } from "../../src/cluster/sim-disk.ts";
+import { faults } from "../../src/faults/index.ts";
+import { drawFocusedScenario, type Focus } from "../../src/run/focus.ts";
 import { drawProfileScenario, profileNames } from "../../src/run/profiles.ts";
 import { drawScenario, type Scenario } from "../../src/run/scenario.ts";
 import { SeedThread } from "../../src/threads/seed-thread.ts";
 
 /** The quick tier runs earlier seeds. */
 const firstSeed = inject("seed") + 100;
-const seedsMin = 30;
-const seedsMax = 250 * inject("runsFactor");
-const candidatesMax = 100_000;
+const { logSeeds, profileSeeds, mixedSeeds, repeatedSeeds } =
+  inject("tier") === "nightly"
+    ? { logSeeds: 100, profileSeeds: 4, mixedSeeds: 30, repeatedSeeds: 30 }
+    : { logSeeds: 30, profileSeeds: 1, mixedSeeds: 5, repeatedSeeds: 2 };
+const focusedSeedsMax = 250 * inject("runsFactor");
+
+/** The app has dozens of partitions, whose replicas and checkpoints would take most of the time. */
+const cheapStreams: ShapeOverrides = {
+  streamsHosts: 3,
+  brokers: 1,
+  controllers: 1,
+  ioMs: instantIo,
+  segmentBytes: 4_000,
+  segmentMs: 60_000,
+  storage: { journalFileBytes: 256 << 10, checkpointBytes: 256 << 10, openFilesMax: 100 },
+};
 
 /** What a shape needs for the rarer faults and activities. Every matching row applies. */
-const preconditions: readonly (readonly [name: RegExp, isMet: (shape: Shape) => boolean])[] = [
-  [/Streams|changelog|repartition/, (shape) => shape.streamsHosts > 0],
-  [/schema|foreign record/, (shape) => shape.registryWriters > 0],
-  [/^share |^queue jobs/, (shape) => shape.shareMembers > 0],
-  [/^share .* confirmed/, (shape) => !shape.usesQueueWorkers],
-  [/^queue jobs/, (shape) => shape.usesQueueWorkers],
-  [/foreign record/, (shape) => shape.hasForeignRegistry],
-  [/scheduled records/, (shape) => shape.scheduleWriters > 0],
-  [/^remote /, (shape) => shape.hasStore && shape.storeFaultFraction > 0],
-  [/decoded/, (shape) => shape.usesSerdes],
+const preconditions: readonly (readonly [name: RegExp, shape: ShapeOverrides])[] = [
+  [/Streams|changelog|repartition/, cheapStreams],
+  [/schema|foreign record/, { registryWriters: 3 }],
+  [/^share /, { shareMembers: 2, usesQueueWorkers: false }],
+  [/^queue jobs/, { shareMembers: 2, usesQueueWorkers: true }],
+  [/foreign record/, { hasForeignRegistry: true }],
+  [/scheduled records/, { scheduleWriters: 2 }],
+  [/^remote /, { hasStore: true, storeFaultFraction: 0.2 }],
+  [/decoded/, { usesSerdes: true }],
   [
     /(?<!Streams )transaction|Txn|zombies|markers|last epoch|exactly once|^aborted|^committed/,
-    (shape) => shape.transactionalWriters > 0,
+    { transactionalWriters: 2 },
   ],
-  [/SDK (transactions|producers)/, (shape) => shape.hasSdkWriter],
-  [/(requests|verifications) delayed/, (shape) => shape.delayedCallFraction > 0],
-  [/last epoch/, (shape) => shape.exhaustsEpochs],
-  [/transactional id had expired/, (shape) => shape.expiresTransactionalIds],
-  [/TxnOffsetCommit|exactly once with Kafka/, (shape) => shape.copier === "kafka"],
-  [/exactly once with the SDK/, (shape) => shape.copier === "sdk"],
-  [/their producer expired/, (shape) => shape.expiresProducers],
-  [/group config/, (shape) => shape.groups > 0],
-  [/SCRAM|accesses|denied|restricted|throttled user/, (shape) => shape.isSecure],
-  [/\bmove|drains|balancing|brokers (added|replaced)/, hasMoves],
-  [/automatic balancing|dead brokers/, (shape) => shape.balancesAutomatically],
+  [/transaction indexes/, { segmentBytes: 300 }],
+  [/SDK (transactions|producers)/, { hasSdkWriter: true }],
+  [/(requests|verifications) delayed/, { delayedCallFraction: 0.15 }],
+  [/last epoch/, { exhaustsEpochs: true, expiresTransactionalIds: false }],
+  [/transactional id had expired/, { expiresTransactionalIds: true }],
+  [/TxnOffsetCommit|exactly once with Kafka/, { copier: "kafka" }],
+  [/exactly once with the SDK/, { copier: "sdk" }],
+  [/their producer expired/, { expiresProducers: true }],
+  [/group|coordinator/, { groups: 1 }],
+  [/logs cleaned|with keys/, { cleanerBackoffMs: 20 }],
+  [/from followers/, { racks: 3 }],
+  [/SCRAM|accesses|denied|restricted|throttled user/, { isSecure: true }],
   [
-    /dead brokers/,
-    (shape) => shape.brokers > shape.replicationFactor && shape.replicationFactor > 1,
+    /\bmove|drains|balancing|brokers (added|replaced)|factors changed|removed replicas/,
+    { moveIntervalMs: 150, brokers: 4, spareBrokers: 1 },
   ],
+  [/internal topics/, { groups: 1 }],
+  [/automatic balancing|dead brokers/, { balancesAutomatically: true }],
+  [/metadata rolled back/, { controllers: 3, raft: { restartWaitMs: 3_000 } }],
 ];
 
 // Each seed has its own check for hangs, so this timeout need not be tight. A retry would repeat
@@ -55,7 +74,7 @@ describe("the simulated cluster", { timeout: 60 * 60_000, retry: 0 }, () => {
     context.onTestFinished(() => thread.close());
     for (const scenario of coveringScenarios(tally)) {
       const result = await thread.run(scenario);
-      const name = `seed ${scenario.seed}, profile ${scenario.profile ?? "none"}`;
+      const name = `the file for npm run sim -- --scenario FILE: ${JSON.stringify(scenario)}`;
       expect.soft(result.violation, name).toBeNull();
       tally.add(result);
     }
@@ -65,54 +84,54 @@ describe("the simulated cluster", { timeout: 60 * 60_000, retry: 0 }, () => {
   });
 
   test("repeats runs exactly in another order", async () => {
-    expect(await differingRuns(3 * inject("runsFactor"))).toEqual([]);
+    expect(await differingRuns(repeatedSeeds)).toEqual([]);
   });
 
   test("reports a planted nondeterminism", async () => {
     const runnerUrl = new URL("./fixtures/nondeterministic-runner.ts", import.meta.url);
-    expect(await differingRuns(1, { runnerUrl })).toHaveLength(1);
+    expect(await differingRuns(1, { runnerUrl }, { profile: "log" })).toHaveLength(1);
   });
 });
 
 /** The profiles come first, because they reach most activities far more cheaply. */
 function* coveringScenarios(tally: Tally): Generator<Scenario> {
   for (const profile of profileNames) {
-    const count = profile === "log" ? 100 : 4;
+    const count = profile === "log" ? logSeeds : profileSeeds;
     for (let i = 0; i < count; i++) yield drawProfileScenario(firstSeed + i, profile);
   }
-  for (const seed of coveringSeeds(tally)) yield drawScenario(seed);
-}
-
-/**
- * Yields ascending seeds, and passes over those that cannot reach what is still missing. A fixed
- * list would lose its coverage whenever a change to the code shifts the schedules.
- */
-function* coveringSeeds(tally: Tally): Generator<number> {
-  for (let count = 0, seed = firstSeed; count < seedsMax; count++, seed++) {
+  for (let i = 0; i < mixedSeeds; i++) yield drawScenario(firstSeed + i);
+  // A fixed list would lose its coverage whenever a change to the code shifts the schedules.
+  for (let i = 0; i < focusedSeedsMax; i++) {
     const missing = missingFrom(tally.report(0));
-    const target = missing[count % missing.length];
-    if (target !== undefined) seed = nextSeedFor(target, seed);
-    else if (count >= seedsMin) return;
-    yield seed;
+    if (missing.length === 0) return;
+    const seed = firstSeed + mixedSeeds + i;
+    yield drawFocusedScenario(seed, focusOnOneOf(missing, new Chance(seed)));
   }
 }
 
-function nextSeedFor(target: string, from: number): number {
-  for (let seed = from; seed < from + candidatesMax; seed++) {
-    if (canReach(drawScenario(seed), target)) return seed;
-  }
-  throw new Error(`None of ${candidatesMax} scenarios meets the preconditions of "${target}".`);
-}
-
-function canReach({ shape, actions }: Scenario, target: string): boolean {
+/** Aims at one missing fault or activity, and leaves out the workloads that it does not need. */
+function focusOnOneOf(missing: readonly string[], chance: Chance): Focus {
+  const target = chance.pick(missing);
+  if (target === "stray logs quarantined") return "disasters";
+  const shape: ShapeOverrides = { producers: 1, readers: 1 };
+  for (const [name, needed] of preconditions) if (name.test(target)) Object.assign(shape, needed);
   const cause = target === "restarts after a full disk" ? "fault disk full" : target;
-  const isScheduled = actions.some(({ fault }) => `fault ${fault}` === cause);
-  if (cause.startsWith("fault ") && !isScheduled) return false;
-  return preconditions.every(([name, isMet]) => !name.test(target) || isMet(shape));
+  const isChosen = (fault: string) =>
+    fault === cause || chance.isHit(missing.includes(fault) ? 0.3 : 0.05);
+  const names = faults.map(({ name }) => name).filter((name) => isChosen(`fault ${name}`));
+  // Most activities need a cluster that makes progress between two faults.
+  return { shape, faults: names, intervalMs: cause.startsWith("fault ") ? 200 : 700 };
 }
 
-async function differingRuns(count: number, runner: { runnerUrl?: URL } = {}) {
+async function differingRuns(
+  count: number,
+  runner: { runnerUrl?: URL } = {},
+  kind: { profile?: "log" } = {},
+) {
   const seeds = { from: firstSeed, to: firstSeed + count - 1, twice: true, jobs: 1, minutes: null };
-  const { violations } = await runMany(seeds, { ...runner, onProgress: () => undefined });
+  const { violations } = await runMany(
+    { ...seeds, ...kind },
+    { ...runner, onProgress: () => undefined },
+  );
   return violations.filter(({ invariant }) => invariant === "determinism");
 }
