@@ -3,20 +3,20 @@ import { describe, inject, test } from "vitest";
 import { anyChain, namedChains } from "./chains.ts";
 import { casesOf, expectBatchResults } from "./property.ts";
 
-const runsFactor = inject("runsFactor");
+const runsFactor = inject("tier") === "nightly" ? 30 : 1;
 
 describe("I82: the results equal a batch computation", () => {
   test.each(namedChains.map((chain) => [chain.join(", "), chain] as const))(
     "%s",
     async (_, chain) => {
       const cases = casesOf(fc.constant(chain));
-      await fc.assert(fc.asyncProperty(cases, expectBatchResults), { numRuns: 30 * runsFactor });
+      await fc.assert(fc.asyncProperty(cases, expectBatchResults), { numRuns: 10 * runsFactor });
     },
   );
 
   test("any chain of operators", async () => {
     await fc.assert(fc.asyncProperty(casesOf(anyChain), expectBatchResults), {
-      numRuns: 600 * runsFactor,
+      numRuns: 200 * runsFactor,
     });
   });
 });

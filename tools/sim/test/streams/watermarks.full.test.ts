@@ -1,6 +1,6 @@
 import { topology, tumbling } from "@sordini/streams";
 import { type Plan, planOf } from "@sordini/streams/internal";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { streamsFocus } from "../../src/mutants/streams-focus.ts";
 import { drawFocusedScenario } from "../../src/run/focus.ts";
 import { runScenario } from "../../src/run/run-seed.ts";
@@ -97,7 +97,7 @@ test(
   }),
 );
 
-test.each([1, 2])(
+test.each(inject("tier") === "nightly" ? [1, 2] : [2])(
   "I82 holds while instances come and go in seed %i",
   { timeout: 300_000 },
   async (seed) => {
