@@ -105,7 +105,9 @@ function* coveringScenarios(tally: Tally): Generator<Scenario> {
     const missing = missingFrom(tally.report(0));
     if (missing.length === 0) return;
     const seed = firstSeed + mixedSeeds + i;
-    yield drawFocusedScenario(seed, focusOnOneOf(missing, new Chance(seed)));
+    // A long search suggests that `preconditions` lacks a row, which an ordinary seed may not need.
+    if (i >= 60 && i % 3 === 0) yield drawScenario(seed);
+    else yield drawFocusedScenario(seed, focusOnOneOf(missing, new Chance(seed)));
   }
 }
 
