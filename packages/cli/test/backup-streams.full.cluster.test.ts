@@ -96,3 +96,36 @@ test("a restored chain continues, with a retired store and a half-filled one", a
   await expect.poll(() => reader.tables.closed.get("all"), patient).toBe(140);
   expect(reader.counts).toMatchObject({ processed: 80, late: 0 });
 }, 120_000);
+
+test("an app continues with a restored source, unless its state is newer", async () => {
+  await using state = await mkdtempDisposable(join(tmpdir(), "sordini-backup-"));
+  await using cluster = await startCluster({ brokers: 1, objectStore: true, settings });
+  const { bootstrap } = cluster;
+  await using client = new Client({ bootstrap });
+  const counter = topology("counter", ({ stream }) => ({ seen: stream(orders).count("seen") }));
+  const send = () => client.producer().send(orders, { key: "ada", value: "pizza" });
+  const countTo = async (count: number) => {
+    await using app = await counter.start(client, { stateDir: state.path });
+    await expect.poll(() => app.tables.seen.get("ada"), patient).toBe(count);
+  };
+  const restore = async ({ id }: { readonly id: string }) => {
+    await client.admin().deleteTopics([orders.name]);
+    const command = ["restore", "--topic", orders.name, "--backup", id];
+    expect(await runInProcess(command, { bootstrap })).toMatchObject({ exitCode: 0 });
+  };
+  await client.admin().createTopics([{ name: orders.name, partitions: 1 }]);
+  await send();
+  await countTo(1);
+  await restore(await client.admin().createBackup());
+  await send();
+  const backup = await client.admin().createBackup();
+  await countTo(2);
+
+  // This backup has the second order, and an offset from before the app counted it.
+  await restore(backup);
+  const run = async () => {
+    await using app = await counter.start(client, { stateDir: state.path });
+    await app.stopped;
+  };
+  await expect(run()).rejects.toMatchObject({ code: "OFFSETS_REWOUND" });
+}, 120_000);

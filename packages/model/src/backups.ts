@@ -21,7 +21,10 @@ export interface BackupSummary {
 
 /** The topic setting that hides a topic from clients while it is being restored. */
 export const restorePendingKey = "sordini.restore.pending";
-/** The topic setting that names the origin of a restored topic, as `<backup id>/<topic id>`. */
+/**
+ * The topic setting that names the origin of a restored topic, as `<backup id>/<topic id>`. It ends
+ * with `/single` if the topic was restored alone.
+ */
 export const restoreSourceKey = "sordini.restore.source";
 /** The topic setting with the Unix time in milliseconds at which a restored topic opened. */
 export const restoreTimeKey = "sordini.restore.time.ms";

@@ -1,5 +1,7 @@
 import type { ClientApi, ConsumerOffset, Transaction, TopicPartition } from "@sordini/client";
+import { restoreSourceKey } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
+import { describeSettings, recoverFrom } from "../admin/cluster.ts";
 import {
   appendStatus,
   commitCopyOf,
@@ -19,7 +21,7 @@ import type { TopicWatcher } from "./topic-watcher.ts";
 
 export interface CommitCopiesOptions {
   readonly client: ClientApi;
-  readonly topics: Pick<TopicWatcher, "idOf">;
+  readonly topics: Pick<TopicWatcher, "idOf" | "ids">;
   /** Whether the app has stores. Any other app may be rewound, and copies only new positions. */
   readonly hasState: boolean;
 }
@@ -64,12 +66,40 @@ export class CommitCopies {
    */
   async verify(committed: readonly ConsumerOffset[]): Promise<Map<string, CommitMetadata>> {
     const entries = committed.map(async (each) => {
+      if (this.#mayBeRestored(each)) await this.#verifyRestored(each);
       const reached = this.#recent.get(this.#keyOf(each))?.fields.offset ?? 0;
       const own = (each.offset ?? 0) < reached ? null : ownMetadataOf(each);
       const metadata = own ?? (await this.#verifyMoved(each));
       return metadata === null ? [] : [[each.topic, metadata] as const];
     });
     return new Map((await Promise.all(entries)).flat());
+  }
+
+  /** A restored topic has a new id, so its copies are under an id that no topic has any more. */
+  #mayBeRestored(source: TopicPartition): boolean {
+    if (this.#recent.has(this.#keyOf(source))) return false;
+    const { ids } = this.#options.topics;
+    return [...this.#recent].some(
+      ([key, { fields }]) => fields.offset !== undefined && !ids.some((id) => key.startsWith(id)),
+    );
+  }
+
+  /** A topic that is restored alone gets the backup's offsets, while the state stays as it is. */
+  async #verifyRestored({ topic, partition, offset }: ConsumerOffset): Promise<void> {
+    const settings = await describeSettings(this.#options.client, topic).catch(
+      recoverFrom("TOPIC_AUTHORIZATION_FAILED"),
+    );
+    const origin = settings?.find(({ key }) => key === restoreSourceKey)?.value ?? "";
+    const [, oldId = "", scope] = origin.split("/");
+    const reached = this.#recent.get(commitKeyOf(oldId, partition))?.fields.offset ?? 0;
+    if (scope !== "single" || (offset ?? 0) >= reached) return;
+    const { app } = this.#context;
+    throw new StreamsError(
+      "OFFSETS_REWOUND",
+      `A restore moved the offset of app "${app}" in ${topic}-${partition} back to ` +
+        `${offset ?? 0}, but its state includes the records before offset ${reached}, so they ` +
+        `could count twice. Run \`sordini streams reset ${app}\`.`,
+    );
   }
 
   async #verifyMoved({ topic, partition, offset }: ConsumerOffset): Promise<CommitMetadata | null> {

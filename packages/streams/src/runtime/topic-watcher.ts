@@ -55,6 +55,10 @@ export class TopicWatcher {
     return this.#topicIds.get(topic) ?? topic;
   }
 
+  get ids(): readonly string[] {
+    return [...this.#topicIds.values()];
+  }
+
   async #check(): Promise<readonly string[]> {
     const topics = await this.#describe();
     for (const { name, topicId } of topics) {
@@ -82,8 +86,9 @@ export class TopicWatcher {
     return new StreamsError(
       "MISSING_TOPIC",
       `Topic "${topic}" was ${change}, so the state and the offsets of app ` +
-        `"${this.#context.app}" no longer match it. Run \`sordini streams reset\` before you ` +
-        "start the app again.",
+        `"${this.#context.app}" no longer match it. If the deletion was a mistake, first ` +
+        `restore the topic from a backup. Run \`sordini streams reset ${this.#context.app}\` ` +
+        "before you start the app again.",
     );
   }
 }
