@@ -17,6 +17,12 @@ CREATE TABLE outbox (
   CONSTRAINT fits_in_a_record CHECK (octet_length(key) + octet_length(value) < 1000000)
 );
 
+-- The published rows. A restored cluster lacks those that were published after its backup.
+CREATE TABLE outbox_history (
+  LIKE outbox,
+  published_at timestamptz NOT NULL DEFAULT now()
+);
+
 -- The tables of the service that keeps balances, which may be in another database.
 
 CREATE TABLE balances (

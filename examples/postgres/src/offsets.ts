@@ -91,8 +91,8 @@ function isSameLog(row: Row, { topicId, leaderEpoch, records }: Batch): boolean 
 
 function logReplaced({ topic, partition }: Source): Error {
   return new NonRetriableError(
-    `The log of ${topic}-${partition} was replaced, by a new topic or an unclean election. In ` +
-      "consumer_offsets, set next_offset to its first new record, and topic_id and leader_epoch " +
-      "to NULL.",
+    `The log of ${topic}-${partition} was replaced. If it was restored, see after-restore.ts. ` +
+      "After a new topic or an unclean election, set next_offset in consumer_offsets to the " +
+      "first new record, and topic_id and leader_epoch to NULL.",
   );
 }

@@ -16,8 +16,8 @@ export async function addToOutbox(db: PoolClient, { topic, key, value }: OutboxR
 }
 
 /**
- * Publishes the oldest rows, deletes them, and returns their number. After a failure between those
- * two steps, the next call publishes them again with the same `outbox-id` headers.
+ * Publishes the oldest rows, moves them to the history, and returns their number. After a failure
+ * between those two steps, the next call publishes them again with the same `outbox-id` headers.
  */
 export function publishOutbox(pool: Pool, producer: TransactionalProducer): Promise<number> {
   return transaction(pool, async (db) => {
@@ -40,7 +40,11 @@ export function publishOutbox(pool: Pool, producer: TransactionalProducer): Prom
 
     // The ids are listed because row 7 may commit after row 8 was read, and `id <= 8` would lose
     // it. The query uses the pool because `db` has timed out if the cluster was very slow.
-    await pool.query("DELETE FROM outbox WHERE id = ANY($1)", [rows.map(({ id }) => id)]);
+    await pool.query(
+      `WITH published AS (DELETE FROM outbox WHERE id = ANY($1) RETURNING *)
+       INSERT INTO outbox_history SELECT * FROM published`,
+      [rows.map(({ id }) => id)],
+    );
     return rows.length;
   });
 }

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { Client } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import type { Pool } from "pg";
@@ -34,6 +35,7 @@ export class Fixture {
   static async start({ url }: PostgresServer, config: Record<string, string> = {}) {
     const cluster = await startCluster({
       brokers: 1,
+      objectStore: true,
       settings: {
         "group.consumer.min.session.timeout.ms": "6000",
         "group.consumer.session.timeout.ms": "6000",
@@ -52,15 +54,24 @@ export class Fixture {
     return fixture;
   }
 
-  /** Starts one of the programs in its own process. */
-  spawn(name: "relay" | "sink") {
+  get #processOptions() {
     const env = {
       ...process.env,
       DATABASE_URL: this.#url,
       SORDINI_BOOTSTRAP: this.cluster.bootstrap,
       STALL_TIMEOUT_MS: "5000",
     };
-    const child = spawn(process.execPath, [`src/${name}.ts`], { cwd: root, env });
+    return { cwd: root, env };
+  }
+
+  /** Runs a command to its end, and returns its output. */
+  async run(command: "node" | "sordini", ...args: string[]): Promise<string> {
+    return (await promisify(execFile)(command, args, this.#processOptions)).stdout;
+  }
+
+  /** Starts one of the programs in its own process. */
+  spawn(name: "relay" | "sink") {
+    const child = spawn(process.execPath, [`src/${name}.ts`], this.#processOptions);
     const closed = once(child, "close");
     let output = "";
     for (const stream of [child.stdout, child.stderr]) {

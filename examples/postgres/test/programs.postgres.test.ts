@@ -224,6 +224,38 @@ describe.runIf(programs)("a replaced log", () => {
   });
 });
 
+describe.runIf(programs)("a restored topic", () => {
+  test.for(["ahead of", "behind"])("gets every row once, with a sink %s it", async (position) => {
+    const fixture = await Fixture.start(server);
+    const [relay, sink] = [fixture.spawn("relay"), fixture.spawn("sink")];
+    const publish = async () => {
+      await fixture.pay(20);
+      expect(await fixture.expectPublished()).toEqual({ duplicates: 0 });
+    };
+    await publish();
+    await fixture.expectBalances();
+    if (position === "behind") await sink.stop();
+    await publish();
+    await fixture.run("sordini", "backup", "create");
+    const backupTime = new Date().toISOString();
+    await publish();
+    if (position === "ahead of") await fixture.expectBalances();
+    await Promise.all([relay.stop(), sink.stop()]);
+
+    await fixture.client.admin().deleteTopics([payments.name]);
+    await fixture.pay(20);
+    await fixture.run("sordini", "restore", "--topic", payments.name, "--at", backupTime);
+    for (const count of [20, 0]) {
+      const output = await fixture.run("node", "src/after-restore.ts", backupTime, payments.name);
+      expect(output).toContain(`Returned ${count} rows`);
+    }
+    fixture.spawn("relay");
+    fixture.spawn("sink");
+    await publish();
+    await fixture.expectBalances();
+  });
+});
+
 describe.runIf(programs)("both programs", () => {
   test("survive a crash of the database, and a rebalance while it is down", async () => {
     const fixture = await Fixture.start(server);
