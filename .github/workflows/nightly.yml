@@ -43,12 +43,6 @@ jobs:
         run: |
           conda create --yes --prefix "$RUNNER_TEMP/mamba" --override-channels -c conda-forge micromamba
           sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
-      - if: matrix.part == 'planted-bugs'
-        uses: actions/cache@v4
-        with:
-          path: tools/sim/mutant-seeds.json
-          key: mutant-seeds-${{ github.run_id }}
-          restore-keys: mutant-seeds-
       - run: npm ci
       - run: npm run test:nightly -- ${{ matrix.part }}
       - if: always() && matrix.part == 'long-run'

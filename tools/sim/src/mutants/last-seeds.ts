@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 
-// This module caches the seed that last caught each planted bug, in a file that git ignores. A seed
-// is only a hint, because a change to the code can change its schedule.
+// This module stores the seed that last caught each planted bug, in a file that is checked in. A
+// seed is only a hint, because a change to the code can change its schedule.
 
 const file = new URL("../../mutant-seeds.json", import.meta.url);
 

@@ -11,7 +11,7 @@ export interface Mutant extends SourcePatch {
   readonly what: string;
   /** The invariants that it violates and the known bugs that it repeats (docs/invariants.md). */
   readonly breaks: readonly string[];
-  /** What a scenario needs to expose the bug. Only bugs that are rarely hit have one. */
+  /** What a scenario needs to expose the bug. It makes the search much cheaper. */
   readonly focus?: Focus;
   /** The profile whose scenarios are searched if there is no focus. `--profile` sets it. */
   readonly profile?: ProfileName | undefined;

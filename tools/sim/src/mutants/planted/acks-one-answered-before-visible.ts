@@ -1,9 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { logFocus } from "../small-focus.ts";
 
 export default {
   name: "acks-one-answered-before-visible",
   what: "The only replica acknowledges acks=1 before the record is below the high watermark.",
   breaks: ["I50"],
+  focus: logFocus(["reset"], { kafkaRounds: 10, brokers: 1 }),
   edits: [
     {
       file: "packages/broker/src/replicas/leader-replica.ts",

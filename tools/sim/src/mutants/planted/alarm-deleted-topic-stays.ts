@@ -7,6 +7,11 @@ export default {
   breaks: ["I100"],
   edits: [
     {
+      file: "packages/broker/src/partition/facts.ts",
+      fragment: '? "topicDeleted" : "nothing"',
+      replacement: '? "nothing" : "nothing"',
+    },
+    {
       file: "packages/broker/src/maintenance/log-quarantine.ts",
       fragment: "async #schedulePurge(): Promise<void> {",
       replacement: "async #schedulePurge(): Promise<void> {\n    return;",

@@ -1,9 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { logFocus } from "../small-focus.ts";
 
 export default {
   name: "high-watermark-before-truncation",
   what: "A follower adopts the leader's high watermark before it has truncated its log.",
   breaks: ["I20", "B31"],
+  focus: logFocus(["leader isolation", "leader kills"], { thinkMs: 20 }),
   edits: [
     {
       file: "packages/broker/src/replicate/sender.ts",

@@ -1,4 +1,5 @@
 import type { Mutant } from "../mutant.ts";
+import { logFocus } from "../small-focus.ts";
 
 export default {
   name: "latest-offset-goes-back",
@@ -6,6 +7,7 @@ export default {
     "A new leader returns its high watermark as the latest offset before it has reached its " +
     "predecessor's.",
   breaks: ["I15", "B38"],
+  focus: logFocus(["leader isolation", "leader kills"], { thinkMs: 20 }),
   edits: [
     {
       file: "packages/replication/src/client-checks.ts",

@@ -1,4 +1,5 @@
 import type { Mutant } from "../mutant.ts";
+import { logFocus } from "../small-focus.ts";
 
 export default {
   name: "push-of-earlier-epoch-accepted",
@@ -6,6 +7,7 @@ export default {
     "A follower accepts late pushes from an earlier leader, and the new leader trusts the " +
     "positions that it then reports.",
   breaks: ["I20", "I17", "B30"],
+  focus: logFocus(["leader isolation", "leader flapping"], { thinkMs: 20 }),
   edits: [
     {
       file: "packages/replication/src/follower.ts",

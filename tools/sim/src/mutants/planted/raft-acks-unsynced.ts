@@ -1,9 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { quorumFocus } from "../small-focus.ts";
 
 export default {
   name: "raft-acks-unsynced",
   what: "A follower acknowledges unsynced entries after an empty or repeated append.",
   breaks: ["I8", "B6"],
+  focus: quorumFocus(["Raft leader crashes", "controller cut off"]),
   edits: [
     {
       file: "packages/raft/src/follower.ts",

@@ -1,9 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { quorumFocus } from "../small-focus.ts";
 
 export default {
   name: "raft-acks-unverified",
   what: "A follower acknowledges entries that it has not matched against this leader.",
   breaks: ["I8", "B7"],
+  focus: quorumFocus(["Raft leader crashes", "controller cut off"]),
   edits: [
     {
       file: "packages/raft/src/follower.ts",

@@ -1,9 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { quorumFocus } from "../small-focus.ts";
 
 export default {
   name: "raft-commits-old-term",
   what: "The leader commits an entry of an earlier term by counting replicas.",
   breaks: ["I4", "B1"],
+  focus: quorumFocus(["Raft leader crashes", "controller cut off"]),
   edits: [
     {
       file: "packages/raft/src/leader.ts",
