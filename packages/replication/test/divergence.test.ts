@@ -129,3 +129,15 @@ test.each([
 ])("a consumer learns where epoch $epoch ends in $log", ({ log, logStart, epoch, expected }) => {
   expect(epochEndForConsumer(logOf(log, logStart), { epoch, leaderEpoch: 4 })).toEqual(expected);
 });
+
+test.each([
+  { logEnd: 2, logStart: 0, kind: "attached" },
+  { logEnd: 3, logStart: 0, kind: "restart" },
+  { logEnd: 4, logStart: 3, kind: "restart" },
+  { logEnd: 3, logStart: 3, kind: "attached" },
+  { logEnd: 5, logStart: 0, kind: "restart" },
+])("an empty log restarts if the leader has replaced or lacks its last offset: %j", (row) => {
+  const { logEnd, logStart, kind } = row;
+  const follower = { ...positionOf(logOf("")), logEnd, leaderEpoch: epochOf("b") };
+  expect(compareLogs(logOf("aabb", logStart), follower).kind).toBe(kind);
+});
