@@ -69,7 +69,9 @@ function shardWith(content: Partial<JobContent>) {
     builder.append(schedulerMachine.encodeRecord(record), 0);
   const recordSets = [builder.build({ crc32c })];
   return {
-    source: { logStart: 0, read: () => ({ recordSets, nextOffset: 5 }) },
+    source: { logStart: 0, read: vi.fn(() => ({ recordSets, nextOffset: 5 })) },
+    producerIds: nearlyExhaustedIds(),
+    onEnded: vi.fn(),
     schedule: () => state.image.get(topicId) ?? emptySchedule,
     execute: vi.fn<JobSenderOptions["execute"]>(async (command) => Boolean(run(command))),
     cancel: (id: string) => alter([{ kind: "cancel", id }]),
@@ -91,7 +93,10 @@ function valuesOf(bytes: Uint8Array): string {
 /** Returns producer ids from 7 on, each of which has two epochs left. */
 function nearlyExhaustedIds() {
   let producerId = 7;
-  return { init: async () => ({ producerId: producerId++, producerEpoch: producerEpochMax - 1 }) };
+  const producerEpoch = producerEpochMax - 1;
+  return {
+    init: vi.fn(async (): Promise<object> => ({ producerId: producerId++, producerEpoch })),
+  };
 }
 
 function start(content: Partial<JobContent> = {}, leaders = [0, 0, 0], shard = shardWith(content)) {
@@ -123,10 +128,9 @@ function start(content: Partial<JobContent> = {}, leaders = [0, 0, 0], shard = s
         return append(`${partition.partition}:${valuesOf(batch)}`);
       },
     },
-    producerIds: nearlyExhaustedIds(),
-    onEnded: () => {},
   } as unknown as JobSenderOptions);
   return {
+    sender,
     time,
     log,
     waiting,
@@ -247,10 +251,10 @@ test.each([
 
 test("a job that is cancelled while it is read is not sent", async () => {
   const { send, shard, batches, retried } = start();
-  const sent = send("ab");
+  const sent = send("abc");
   shard.cancel("a");
   await sent;
-  expect([batches(), retried()]).toEqual(["0:b", ""]);
+  expect([batches(), retried()]).toEqual(["0:bc", ""]);
 });
 
 test("rounds are bounded, and find a job behind the cursor only when it is due", () => {
@@ -290,4 +294,58 @@ test("they also rotate if no partition has a leader", async () => {
   const { send, batches } = start({ partition: -1 }, [-1, -1]);
   for (const id of "ab") await send(id);
   expect(batches()).toBe("0:a 1:b");
+});
+
+test("the delay before a retry grows with each failure", async () => {
+  const { sender, send, append, retry, time } = start();
+  expect(sender.retryAtMs).toBe(Infinity);
+  append.mockResolvedValue(retriable);
+  await send("a");
+  const delayMs = () => sender.retryAtMs - time.monotonicMs();
+  await retry(delayMs());
+  const secondMs = delayMs();
+  await retry(secondMs);
+  expect(append).toHaveBeenCalledTimes(3);
+  expect(delayMs()).toBeGreaterThan(secondMs);
+});
+
+test("a delivery reads its jobs once, skips cancelled ones, and reports its end", async () => {
+  const { send, shard, offsetsOf } = start();
+  shard.cancel("a");
+  for (const id of "ab") await send(id);
+  expect(shard.source.read).toHaveBeenCalledOnce();
+  expect(shard.onEnded).toHaveBeenCalledOnce();
+  expect(offsetsOf).toHaveBeenCalledWith({ topicId, partition: 0 }, expect.any(Number));
+});
+
+test("a missing record and a missing producer id are logged", async () => {
+  const { send, shard, log, batches } = start({ partition: -1 });
+  shard.producerIds.init.mockResolvedValueOnce(retriable);
+  await send("af");
+  expect(batches()).toBe("");
+  expect(log.lines).toMatchObject([
+    { fields: { id: "f", error: "CORRUPT_MESSAGE" } },
+    { fields: { error: retriable.error } },
+  ]);
+});
+
+test("a batch whose only job is cancelled does not block its partition", async () => {
+  const { send, shard, offsetsOf, batches } = start();
+  offsetsOf.mockImplementationOnce(async () => {
+    shard.cancel("a");
+    return { highWatermark: 3 };
+  });
+  for (const id of "ab") await send(id);
+  expect(batches()).toBe("0:b");
+});
+
+test("a successor keeps an intent whose records it cannot read", async () => {
+  const { holdAppend, send, shard } = start();
+  holdAppend();
+  await send("a");
+  shard.source.logStart = 5;
+  shard.source.read.mockReturnValue({ recordSets: [], nextOffset: 5 });
+  const { retry, batches, delivered } = start({}, [0], shard);
+  await retry(0);
+  expect([batches(), delivered()]).toEqual(["", ""]);
 });
