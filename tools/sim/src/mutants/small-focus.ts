@@ -19,7 +19,7 @@ const smallCluster = {
 } satisfies ShapeOverrides;
 
 /** On slow machines a run completes few operations, and a slow disk does not stand out. */
-const fastMachines = {
+export const fastMachines = {
   network: { latencyMs: { min: 0.05, max: 0.3 }, spikeMs: 5 },
   syncMs: fastSync,
   ioMs: instantIo,

@@ -1,10 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus } from "../small-focus.ts";
 
 export default {
   name: "slow-broker-not-compared",
   what: "A slow broker is degraded even if its peers are just as slow.",
-  focus: { shape: { replicaLagMs: 5_000, combined: false }, faults: ["reset"], intervalMs: 1_000 },
   breaks: ["I75"],
+  focus: logFocus(["reset"], { ...fastMachines, replicaLagMs: 5_000, thinkMs: 300 }),
   edits: [
     {
       file: "packages/controller/src/sessions/slow-brokers.ts",
