@@ -108,6 +108,13 @@ test("an app continues with a restored source, unless its state is newer", async
     await using app = await counter.start(client, { stateDir: state.path });
     await expect.poll(() => app.tables.seen.get("ada"), patient).toBe(count);
   };
+  const run = async () => {
+    await using app = await counter.start(client, { stateDir: state.path });
+    let hasStopped = false;
+    void Promise.allSettled([app.stopped]).then(() => (hasStopped = true));
+    await expect.poll(() => hasStopped || app.counts.processed > 0, patient).toBe(true);
+    if (hasStopped) await app.stopped;
+  };
   const restore = async ({ id }: { readonly id: string }) => {
     await client.admin().deleteTopics([orders.name]);
     const command = ["restore", "--topic", orders.name, "--backup", id];
@@ -116,16 +123,28 @@ test("an app continues with a restored source, unless its state is newer", async
   await client.admin().createTopics([{ name: orders.name, partitions: 1 }]);
   await send();
   await countTo(1);
+
+  // A new topic of the same name has only new records, so the app may read it from its start.
+  const rewind = () =>
+    client.admin().resetGroupOffsets("counter", { to: "earliest", topics: [orders.name] });
+  await client.admin().deleteTopics([orders.name]);
+  await client.admin().createTopics([{ name: orders.name, partitions: 1 }]);
+  await rewind();
+  await countTo(1);
   await restore(await client.admin().createBackup());
   await send();
+  // This backup has the second order, and an offset from before the app counted it.
   const backup = await client.admin().createBackup();
   await countTo(2);
+  await restore(await client.admin().createBackup());
+  await send();
+  await countTo(3);
 
-  // This backup has the second order, and an offset from before the app counted it.
+  // The commits of busier partitions follow the last one of this partition.
+  const others = Array.from({ length: 2_000 }, () => ({ partition: 1, key: "other", value: "" }));
+  await client.producer().sendMany("counter-streams-status", others);
   await restore(backup);
-  const run = async () => {
-    await using app = await counter.start(client, { stateDir: state.path });
-    await app.stopped;
-  };
+  await expect(run()).rejects.toMatchObject({ code: "OFFSETS_REWOUND" });
+  await rewind();
   await expect(run()).rejects.toMatchObject({ code: "OFFSETS_REWOUND" });
 }, 120_000);

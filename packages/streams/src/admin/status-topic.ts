@@ -6,6 +6,7 @@ import {
   type ConsumedRecord,
   type OutgoingRecord,
   SordiniError,
+  type TopicPartition,
 } from "@sordini/client";
 import { expectsInstance, statusPartitions } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
@@ -90,8 +91,14 @@ export function commitKeyOf(topicId: string, partition: number): string {
   return `${topicId}/${partition}`;
 }
 
-export function commitCopyOf(copy: { key: string; value: string }): OutgoingRecord {
-  return { ...copy, partition: commitPartition };
+/** Returns a second key, which finds a partition's last copy whatever id its topic had then. */
+export function commitAliasOf({ topic, partition }: TopicPartition): string {
+  return `${topic}:${partition}`;
+}
+
+export function commitCopyOf(copy: { key: string; value: string; alias?: string }): OutgoingRecord {
+  const { key, value, alias } = copy;
+  return { key, value, partition: commitPartition, ...(alias && { headers: { alias } }) };
 }
 
 /**
@@ -136,9 +143,13 @@ export async function readRecentCommitCopies(
   return copies;
 }
 
-function addCopy(copies: Map<string, CommitMetadata>, { key, value }: ConsumedRecord): void {
+function addCopy(copies: Map<string, CommitMetadata>, record: ConsumedRecord): void {
+  const { key, value, headers } = record;
   if (key === null || value === null) return;
-  copies.set(utf8.decode(key), decodeCommitMetadata(utf8.decode(value)));
+  const copy = decodeCommitMetadata(utf8.decode(value));
+  copies.set(utf8.decode(key), copy);
+  const alias = headers.get("alias");
+  if (alias) copies.set(alias, copy);
 }
 
 /** Appends a record outside any transaction, and resolves to its offset. */

@@ -1,9 +1,10 @@
 import type { ClientApi, ConsumerOffset, Transaction, TopicPartition } from "@sordini/client";
 import { restoreSourceKey } from "@sordini/model";
-import { statusTopicOf } from "@sordini/model/internal-topics";
-import { describeSettings, recoverFrom } from "../admin/cluster.ts";
+import { isNamedAfterApp, statusTopicOf } from "@sordini/model/internal-topics";
+import { describeSettings } from "../admin/cluster.ts";
 import {
   appendStatus,
+  commitAliasOf,
   commitCopyOf,
   commitKeyOf,
   readCommitCopies,
@@ -21,7 +22,9 @@ import type { TopicWatcher } from "./topic-watcher.ts";
 
 export interface CommitCopiesOptions {
   readonly client: ClientApi;
-  readonly topics: Pick<TopicWatcher, "idOf" | "ids">;
+  readonly topics: Pick<TopicWatcher, "idOf">;
+  /** The topics that still have the id that the app's metadata records for them. */
+  readonly knownIds: ReadonlyMap<string, string>;
   /** Whether the app has stores. Any other app may be rewound, and copies only new positions. */
   readonly hasState: boolean;
 }
@@ -55,7 +58,8 @@ export class CommitCopies {
   async write(tx: Transaction, offsets: readonly ConsumerOffset[]): Promise<void> {
     const topic = statusTopicOf(this.#context.app);
     for (const each of offsets) {
-      const record = commitCopyOf({ key: this.#keyOf(each), value: each.metadata });
+      const alias = commitAliasOf(each);
+      const record = commitCopyOf({ key: this.#keyOf(each), alias, value: each.metadata });
       while (!tx.enqueue(topic, record)) await tx.ready(topic);
     }
   }
@@ -75,30 +79,41 @@ export class CommitCopies {
     return new Map((await Promise.all(entries)).flat());
   }
 
-  /** A restored topic has a new id, so its copies are under an id that no topic has any more. */
+  /** Whether the source has a new id, under which the app may not have committed yet. */
   #mayBeRestored(source: TopicPartition): boolean {
-    if (this.#recent.has(this.#keyOf(source))) return false;
-    const { ids } = this.#options.topics;
-    return [...this.#recent].some(
-      ([key, { fields }]) => fields.offset !== undefined && !ids.some((id) => key.startsWith(id)),
-    );
+    const { hasState, knownIds } = this.#options;
+    if (!hasState || isNamedAfterApp(source.topic, this.#context.app)) return false;
+    return !knownIds.has(source.topic) && !this.#recent.has(this.#keyOf(source));
   }
 
   /** A topic that is restored alone gets the backup's offsets, while the state stays as it is. */
-  async #verifyRestored({ topic, partition, offset }: ConsumerOffset): Promise<void> {
-    const settings = await describeSettings(this.#options.client, topic).catch(
-      recoverFrom("TOPIC_AUTHORIZATION_FAILED"),
-    );
-    const origin = settings?.find(({ key }) => key === restoreSourceKey)?.value ?? "";
-    const [, oldId = "", scope] = origin.split("/");
-    const reached = this.#recent.get(commitKeyOf(oldId, partition))?.fields.offset ?? 0;
-    if (scope !== "single" || (offset ?? 0) >= reached) return;
+  async #verifyRestored(committed: ConsumerOffset): Promise<void> {
+    const { topic, partition, offset } = committed;
     const { app } = this.#context;
+    const copies = await this.#read();
+    const alias = commitAliasOf(committed);
+    const reached = copies.get(alias)?.fields.offset ?? 0;
+    if (copies.has(this.#keyOf(committed)) || (offset ?? 0) >= reached) return;
+    // Only a restore moves the app's own commit to another topic. If a tool has set the offset,
+    // the topic may have only new records instead, and the old topic's copy no longer applies.
+    if (ownMetadataOf(committed) === null && !(await this.#isRestoredAlone(topic))) {
+      await appendStatus(this.#options.client, app, commitCopyOf({ key: alias, value: "" }));
+      return;
+    }
     throw new StreamsError(
       "OFFSETS_REWOUND",
       `A restore moved the offset of app "${app}" in ${topic}-${partition} back to ` +
         `${offset ?? 0}, but its state includes the records before offset ${reached}, so they ` +
         `could count twice. Run \`sordini streams reset ${app}\`.`,
+    );
+  }
+
+  async #isRestoredAlone(topic: string): Promise<boolean> {
+    const { client } = this.#options;
+    if (!(await client.admin().isSordini())) return false;
+    const settings = await describeSettings(client, topic);
+    return settings.some(
+      ({ key, value }) => key === restoreSourceKey && value?.endsWith("/single"),
     );
   }
 
@@ -115,7 +130,8 @@ export class CommitCopies {
     const { app } = this.#context;
     if (offset >= required) {
       const value = encodeCommitMetadata({ ...copy, fields: { ...copy.fields, offset } });
-      await appendStatus(client, app, commitCopyOf({ key, value }));
+      const alias = commitAliasOf({ topic, partition });
+      await appendStatus(client, app, commitCopyOf({ key, alias, value }));
       return copy;
     }
     throw new StreamsError(

@@ -55,10 +55,6 @@ export class TopicWatcher {
     return this.#topicIds.get(topic) ?? topic;
   }
 
-  get ids(): readonly string[] {
-    return [...this.#topicIds.values()];
-  }
-
   async #check(): Promise<readonly string[]> {
     const topics = await this.#describe();
     for (const { name, topicId } of topics) {

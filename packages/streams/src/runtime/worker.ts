@@ -99,7 +99,7 @@ export class Worker {
     this.#limitWatcher = this.#newLimitWatcher(subtopologies);
     const hasState = stores.length > 0;
     this.#agreement = this.#newAgreement(hasState);
-    this.#copies = new CommitCopies(context, { client, topics: this.#topics, hasState });
+    this.#copies = new CommitCopies(context, { client, topics: this.#topics, knownIds, hasState });
     this.#transactions = this.#newTransactions();
     this.#committer = this.#newCommitter();
     const scheduler = new Scheduler(context, this.#committer);
