@@ -71,5 +71,5 @@ export const stallToleratedMs = 20;
 /** The minimum time between two log lines about malformed requests or rejected Raft messages. */
 export const rejectionLogIntervalMs = 1_000;
 
-/** The lowest value of `sordini.object.store.cleanup.interval.ms`. */
-export const storeCleanupIntervalMsMin = 120_000;
+/** The highest value of `sordini.object.store.cleanup.interval.ms`. */
+export const storeCleanupIntervalMsMax = 1_800_000;

@@ -1,4 +1,4 @@
-import { storeCleanupIntervalMsMin, utf8Encode } from "@sordini/base";
+import { storeCleanupIntervalMsMax, utf8Encode } from "@sordini/base";
 import {
   anyText,
   boolean,
@@ -133,12 +133,12 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   },
   {
     key: "sordini.object.store.cleanup.interval.ms",
-    type: integer("int", { min: storeCleanupIntervalMsMin }),
+    type: integer("int", { min: 120_000, max: storeCleanupIntervalMsMax }),
     defaultValue: "1800000",
     doc:
       "How often the cluster lists the object store, to delete unused objects and to find lost " +
-      "ones. A backup fails if it takes more than half of this time. It must be the same on all " +
-      "nodes, or one may delete objects that another's running backup needs.",
+      "ones. A backup fails if it takes more than half of this time. The cluster uses the " +
+      "longest value of any broker, and the maximum while a broker is down.",
   },
   {
     key: "sordini.object.store.url",

@@ -3,7 +3,7 @@ import type { ClusterView, ControllerClient, MetadataSync } from "@sordini/broke
 import type { BrokerProcess } from "@sordini/metadata";
 import { ObjectStoreError, type WritePorts } from "./format/index.ts";
 
-/** A server sets only `collectGraceMs`. Tests and the simulator override the others too. */
+/** A server sets only the grace periods. Tests and the simulator override the others too. */
 export const defaultRemoteLimits = {
   /** A partition is uploaded when this much is waiting. Buffers take four times as much. */
   objectBytes: 16 * 1024 * 1024,
@@ -31,6 +31,8 @@ export const defaultRemoteLimits = {
   collectIntervalMs: 300_000,
   /** The time between two passes, both of which must find an object unused. */
   collectGraceMs: 1_800_000,
+  /** The longest `collectGraceMs` that another broker may have, or 0 if all have the same. */
+  collectGraceMsMax: 0,
   /** How long after a change of the retention a backup keeps the one under which it was created. */
   retentionChangeDelayMs: 86_400_000,
 };

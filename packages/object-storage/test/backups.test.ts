@@ -19,8 +19,8 @@ function succeeded<T extends object>(result: T | Failure): T {
   return result;
 }
 
-async function start(replicas = [1], collectGraceMs = 6000) {
-  const limits = { backupWaitMs: 500, collectGraceMs, collectIntervalMs: 3000 };
+async function start(replicas = [1]) {
+  const limits = { backupWaitMs: 500, collectGraceMs: 6000, collectIntervalMs: 3000 };
   const base = await startUploading({ replicas }, limits);
   const { cluster, store, time, finish } = base;
   const { api, groups } = cluster.broker(1);
@@ -119,23 +119,26 @@ test("a backup whose document is stored too late is not listed", async () => {
   expect(await ids()).toEqual([]);
 });
 
-test("a slow backup observes the shortest cleanup interval of any broker", async () => {
-  const { cluster, store, time, finish, configure } = await start([1], 1_800_000);
-  await configure({ "sordini.backup.interval.ms": "0" });
-  const put = store.put.bind(store);
-  vi.spyOn(store, "put").mockImplementation(async (name, ...rest) => {
-    if (name.endsWith(".backup")) await new Promise<void>((done) => void time.after(61_000, done));
-    return put(name, ...rest);
-  });
-  const create = async () => {
-    const created = cluster.broker(1).api.createBackup({}, call);
-    await time.advance(61_000);
-    return finish(created);
+test("no object is deleted early while a broker has a longer interval, or is down", async () => {
+  const limits = { collectGraceMsMax: 20_000 };
+  const { cluster, store, time, upload, pointer, files, restart, log, finish } =
+    await startUploading({}, limits);
+  const isReplacedManifestKept = async (waitMs: number) => {
+    const { manifest } = pointer()!;
+    await finish(log().raiseLogStart(log().logEnd));
+    await upload("a=2");
+    await time.advance(waitMs);
+    return files().includes(manifest);
   };
-  expect(await create()).toMatchObject({ problems: [] });
-  cluster.brokerOptions = withStore(store, { collectGraceMs: 120_000 });
+  await upload("a=1");
+  cluster.brokerOptions = withStore(store, { ...limits, collectGraceMs: 20_000 });
   await cluster.startBroker(2);
-  expect(await create()).toMatchObject({ message: expect.stringContaining("took so long") });
+  expect(await isReplacedManifestKept(3000)).toBe(true);
+  await restart(2, store);
+  expect(await isReplacedManifestKept(3000)).toBe(false);
+  await cluster.shutdown(2);
+  expect(await isReplacedManifestKept(3000)).toBe(true);
+  expect(await isReplacedManifestKept(45_000)).toBe(false);
 });
 
 test("backups expire, but not by a suspect clock, and never the newest complete one", async () => {

@@ -1,3 +1,4 @@
+import { storeCleanupIntervalMsMax } from "@sordini/base";
 import type { FeatureFactory } from "@sordini/broker";
 import { createAppMonitor } from "@sordini/broker/apps";
 import { objectStorage } from "@sordini/object-storage/feature";
@@ -8,7 +9,10 @@ import { openObjectStore } from "./object-store/open.ts";
 /** Lists the features that a server adds to its broker (docs/design/requests.md#features). */
 export function featuresOf(config: ServerConfig): FeatureFactory[] {
   const { objectStoreUrl } = config;
-  const limits = { collectGraceMs: config.number("sordini.object.store.cleanup.interval.ms") };
+  const limits = {
+    collectGraceMs: config.number("sordini.object.store.cleanup.interval.ms"),
+    collectGraceMsMax: storeCleanupIntervalMsMax,
+  };
   const store = objectStoreUrl === null ? undefined : openObjectStore(objectStoreUrl);
   return [createQueues, createAppMonitor, objectStorage({ store, limits })];
 }

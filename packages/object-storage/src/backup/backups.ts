@@ -1,13 +1,5 @@
-import {
-  type Failure,
-  failure,
-  isFailure,
-  type Millis,
-  storeCleanupIntervalMsMin,
-  type TopicId,
-} from "@sordini/base";
-import { internalTimeoutMs } from "@sordini/broker/feature";
-import { brokersOf, type StoreState } from "@sordini/metadata";
+import { type Failure, failure, isFailure, type Millis, type TopicId } from "@sordini/base";
+import type { StoreState } from "@sordini/metadata";
 import type { BackupSummary } from "@sordini/model";
 import {
   type BackupGap,
@@ -23,7 +15,6 @@ import { asStoreError, repeat } from "../context.ts";
 import { isFirstBroker, updateStoreState } from "../ownership/store-state.ts";
 import { capture } from "./capture.ts";
 import { type BackupContext, BackupError } from "./context.ts";
-import { callWithin, cutCalls } from "./cut-calls.ts";
 
 /** While a cluster is starting, a backup would find many partitions offline. */
 const startDelayMs = 60_000;
@@ -139,7 +130,7 @@ export class Backups {
 
   async #create(onlyTopics?: ReadonlySet<TopicId>): Promise<Created> {
     const { context } = this;
-    const { view, clock, remote, rng, log } = context;
+    const { view, clock, remote, limits, rng, log } = context;
     const { clusterId } = view;
     await remote.ownership.advance();
     const { storeId, validFrom, backupAtMs } = view.image.remote.state ?? {};
@@ -163,7 +154,7 @@ export class Backups {
       throw new BackupError("The object store or its owner has changed during the backup");
     }
     await putDocument(context, names.document, backup);
-    const isLate = await exceedsGrace(context, clock.monotonicMs() - startMs);
+    const isLate = clock.monotonicMs() - startMs > limits.collectGraceMs / 2;
     if (isLate || view.image.remote.storeId !== storeId) {
       throw new BackupError("The backup took so long that its objects may have been deleted");
     }
@@ -198,21 +189,6 @@ class SharedRuns<Result> {
     this.#running = this.#queued;
     return this.#queued;
   }
-}
-
-/**
- * Returns true if a backup took more than half of a broker's grace period. Any broker may be the
- * one that deletes objects, and their periods differ while a rolling restart changes the setting.
- */
-async function exceedsGrace(context: BackupContext, durationMs: Millis): Promise<boolean> {
-  if (durationMs > context.limits.collectGraceMs / 2) return true;
-  if (durationMs <= storeCleanupIntervalMsMin / 2) return false;
-  const calls = brokersOf(context.view.image)
-    .filter(({ fenced }) => !fenced)
-    .map(({ brokerId }) => ({ nodeId: brokerId, request: null, timeoutMs: internalTimeoutMs }))
-    .map((call) => callWithin(context, cutCalls.readGrace, call));
-  const replies = await Promise.all(calls);
-  return replies.some((graceMs) => typeof graceMs === "number" && durationMs > graceMs / 2);
 }
 
 /** Records a backup, unless another broker has recorded a later one. */

@@ -1,10 +1,9 @@
 // The calls with which the broker that creates a backup takes a cut, and reads it afterwards.
 
-import { type Failure, failure, type Millis, type NodeId } from "@sordini/base";
-import { partitionFields, peerMethod, type PeerMethod } from "@sordini/broker/feature";
+import { partitionFields, peerMethod } from "@sordini/broker/feature";
 import * as v from "valibot";
+import { readGrace } from "../collect/grace.ts";
 import { backupGroupSchema, backupPartitionSchema, quantity } from "../format/index.ts";
-import type { BackupContext } from "./context.ts";
 
 /** No hold delays the producers for longer than this. */
 export const holdMsMax = 2_000;
@@ -81,13 +80,7 @@ export const cutCalls = {
     }),
     response: v.array(v.union([uploadedSchema, notUploadedSchema])),
   }),
-  /** Returns the broker's `collectGraceMs`. */
-  readGrace: peerMethod({
-    name: "readGrace",
-    route: "stream",
-    request: v.null(),
-    response: quantity,
-  }),
+  readGrace,
   /** Ends the hold if necessary, and lets cleaning and retention continue. */
   discard: peerMethod({
     name: "discardCut",
@@ -96,27 +89,3 @@ export const cutCalls = {
     response: v.null(),
   }),
 };
-
-interface BrokerCall<Request> {
-  readonly nodeId: NodeId;
-  readonly request: Request;
-  readonly timeoutMs: Millis;
-}
-
-/** Calls a broker. Unlike `callPeer`, it fails after `timeoutMs` even if that broker is frozen. */
-export function callWithin<Request, Response>(
-  { callPeer, timers }: BackupContext,
-  method: PeerMethod<Request, Response>,
-  { nodeId, request, timeoutMs }: BrokerCall<NoInfer<Request>>,
-): Promise<Response | Failure> {
-  return new Promise((resolve) => {
-    const timer = timers.after(timeoutMs, () => {
-      const message = `Broker ${nodeId} did not respond within ${timeoutMs} ms`;
-      resolve(failure("REQUEST_TIMED_OUT", message));
-    });
-    void callPeer(method, request, { nodeId, timeoutMs }).then((response) => {
-      timer.cancel();
-      resolve(response);
-    });
-  });
-}

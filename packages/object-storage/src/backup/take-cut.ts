@@ -3,8 +3,9 @@
 import { type Failure, type Millis, type NodeId, randomUuid } from "@sordini/base";
 import type { PeerMethod } from "@sordini/broker/feature";
 import { brokersOf, type Image } from "@sordini/metadata";
+import { callWithin } from "../call-within.ts";
 import type { BackupContext } from "./context.ts";
-import { callWithin, cutCalls, holdMsMax } from "./cut-calls.ts";
+import { cutCalls, holdMsMax } from "./cut-calls.ts";
 
 const holdMsMin = 50;
 /** About twice the measured time in which a leader records and releases one partition. */

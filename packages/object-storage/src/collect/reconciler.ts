@@ -3,6 +3,7 @@ import { asStoreError, repeat } from "../context.ts";
 import { BackupIndex } from "./backup-index.ts";
 import type { CollectContext } from "./context.ts";
 import { BackupExpiry } from "./expiry.ts";
+import { coversEveryGrace } from "./grace.ts";
 import { InheritedCopies } from "./inherited-copies.ts";
 import { Pass, type PassMemory } from "./pass.ts";
 
@@ -20,6 +21,8 @@ export class Reconciler {
   readonly #context: CollectContext;
   readonly #errors: Record<Job, string | null> = { pass: null, expiry: null, notes: null };
   #memory: PassMemory | null = null;
+  /** When the pass that stored `#memory.image` ended, on the monotonic clock. */
+  #graceStartMs: Millis = 0;
   #notes: { cancel(): void } | null = null;
   #passes: { cancel(): void } | null = null;
   #expiries: { cancel(): void } | null = null;
@@ -70,7 +73,7 @@ export class Reconciler {
 
   async #runPass(): Promise<Millis> {
     const context = this.#context;
-    const { ownership, view, limits } = context;
+    const { ownership, view, limits, clock } = context;
     if (!ownership.isResponsible) {
       this.#memory = null;
       this.#errors.pass = null;
@@ -87,6 +90,10 @@ export class Reconciler {
     const onDeleted = () => void (this.deletedObjects += 1);
     const { inherited } = this;
     const { image } = memory;
+    if (image !== null && limits.collectGraceMs < limits.collectGraceMsMax) {
+      const elapsedMs = clock.monotonicMs() - this.#graceStartMs;
+      if (!(await coversEveryGrace(context, elapsedMs)) || !isCurrent()) return limits.retryMs;
+    }
     try {
       const result = await Pass.run(context, { memory, inherited, isCurrent, onDeleted });
       if (result !== null) this.losses = result.losses;
@@ -102,6 +109,7 @@ export class Reconciler {
       // The grace period begins again only if the pass has replaced the earlier metadata.
       if (memory.image === image) return Math.min(limits.collectIntervalMs, limits.collectGraceMs);
     }
+    this.#graceStartMs = clock.monotonicMs();
     return limits.collectGraceMs;
   }
 
