@@ -30,11 +30,16 @@ describe.skipIf(process.platform === "win32")("a pod that is told to stop", () =
    */
   function timesOf(
     args: readonly string[],
-    cluster: { updatedControllers?: string; exitCode?: string; isInstalled?: string },
+    cluster: {
+      updatedControllers?: string;
+      exitCode?: string;
+      isInstalled?: string;
+      brokers?: string;
+    },
   ): string[] {
     const { updatedControllers = "0", exitCode = "0", isInstalled = "1" } = cluster;
     const commands = `
-      unset SECONDS; SECONDS=0
+      unset SECONDS; SECONDS=0; broker_count=${cluster.brokers ?? 3}
       sleep() { ((SECONDS += $1)); }
       timeout() { echo "check at $SECONDS"; code=$((${exitCode})); sleep 10; return $code; }
       getent() {
@@ -56,8 +61,16 @@ describe.skipIf(process.platform === "win32")("a pod that is told to stop", () =
     expect(timesOf(broker, { updatedControllers: "3" })).toEqual(["check at 0", "stop at 10"]);
   });
 
-  test.each(["0", "1"])("waits for slow controllers after exit code %s", (exitCode) => {
-    const times = timesOf(broker, { updatedControllers: "SECONDS / 10", exitCode });
+  test("does not take an error for permission to stop", () => {
+    const times = timesOf(["255"], { exitCode: "SECONDS < 10 ? 1 : 0" });
+    expect(times).toEqual(["check at 0", "check at 12", "stop at 22"]);
+    expect(timesOf(["60"], { exitCode: "1" }).at(-1)).toBe("stop at 60");
+    const uninstalled = { exitCode: "1", isInstalled: "SECONDS < 5" };
+    expect(timesOf(["255"], uninstalled)).toEqual(["check at 0", "stop at 22"]);
+  });
+
+  test.each(["0", "1"])("waits for controllers as the only broker, after code %s", (exitCode) => {
+    const times = timesOf(broker, { updatedControllers: "SECONDS / 10", exitCode, brokers: "1" });
     expect(times).toEqual(["check at 0", "check at 30", "stop at 40"]);
   });
 

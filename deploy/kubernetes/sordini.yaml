@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.
-# Digest: fbc0d0871e4b30ff
+# Digest: 1f140db83a8ea8dd
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.
@@ -61,8 +61,10 @@ data:
     transaction.state.log.min.isr=2
     transaction.state.log.replication.factor=3
   before-stop.sh: |
+    broker_count=3
     # Delays the stop of a node until no partition and no quorum depends on it.
     # Usage: before-stop.sh SECONDS [HOST COUNT], where SECONDS is the longest wait.
+    # The ConfigMap sets broker_count, because a changed argument would restart every pod.
     #
     # Kubernetes updates both StatefulSets at once, and two nodes that check at the same moment would
     # both be allowed to stop. So a node that is only a broker also waits until all COUNT controllers
@@ -93,8 +95,15 @@ data:
     while may_wait; do
       timeout $((seconds_max - SECONDS + 1)) \
         sordini broker can-stop "$KAFKA_NODE_ID" --accept-unavoidable --wait-timeout 10s
-      # Exit code 3 means "not yet". After an error, another attempt would not do better.
-      (($? == 3)) && continue
+      code=$?
+      # Exit code 3 means "not yet".
+      ((code == 3)) && continue
+      # An error is no permission to stop either. The exception is a cluster with one broker: once that
+      # is told to stop, the bootstrap Service lists no broker, and waiting would prolong the outage.
+      if ((code != 0 && broker_count != 1)); then
+        sleep 2
+        continue
+      fi
       controllers_are_updated && exit 0
 
       echo "Waiting until all $controller_count controllers are updated and ready."

@@ -1,5 +1,6 @@
 # Delays the stop of a node until no partition and no quorum depends on it.
 # Usage: before-stop.sh SECONDS [HOST COUNT], where SECONDS is the longest wait.
+# The ConfigMap sets broker_count, because a changed argument would restart every pod.
 #
 # Kubernetes updates both StatefulSets at once, and two nodes that check at the same moment would
 # both be allowed to stop. So a node that is only a broker also waits until all COUNT controllers
@@ -30,8 +31,15 @@ controllers_are_updated() {
 while may_wait; do
   timeout $((seconds_max - SECONDS + 1)) \
     sordini broker can-stop "$KAFKA_NODE_ID" --accept-unavoidable --wait-timeout 10s
-  # Exit code 3 means "not yet". After an error, another attempt would not do better.
-  (($? == 3)) && continue
+  code=$?
+  # Exit code 3 means "not yet".
+  ((code == 3)) && continue
+  # An error is no permission to stop either. The exception is a cluster with one broker: once that
+  # is told to stop, the bootstrap Service lists no broker, and waiting would prolong the outage.
+  if ((code != 0 && broker_count != 1)); then
+    sleep 2
+    continue
+  fi
   controllers_are_updated && exit 0
 
   echo "Waiting until all $controller_count controllers are updated and ready."

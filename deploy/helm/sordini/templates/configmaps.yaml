@@ -9,6 +9,7 @@ data:
   server.properties: |
     {{- include "sordini.serverProperties" . | trim | nindent 4 }}
   before-stop.sh: |
+    broker_count={{ len $cluster.brokerIds }}
     {{- .Files.Get "scripts/before-stop.sh" | trim | nindent 4 }}
   {{- if or .Values.rackAwareness.enabled .Values.externalAccess.enabled }}
   discover.mjs: |
