@@ -42,16 +42,19 @@ test("normalizing does not repeat a namespace for each alias", async () => {
   expect(await checker.parse(resolved("AVRO", schema))).toHaveProperty("normalized");
 });
 
-test("a comparison with exponentially many cases is ended by the deadline", async () => {
+test("a comparison with millions of cases is ended by the deadline", async () => {
   const hasty = new WorkerSchemaChecker({ deadlineMs: 50 });
   onTestFinished(() => hasty.close());
-  const choices = Array.from({ length: 40 }, (_, index) => ({
-    anyOf: [{ required: [`a${index}`] }, { required: [`b${index}`] }],
-  }));
-  const writer = resolved("JSON", { allOf: [...choices, { anyOf: [{ minimum: 1 }] }] });
-  expect(
-    await hasty.compare({ writer, strictness: "strict", reader: resolved("JSON", { minimum: 0 }) }),
-  ).toEqual({
+  // Each of the writer's alternatives is compared with each of the reader's.
+  const unionOf = (prefix: string) => {
+    const alternative = (_: unknown, index: number) => ({
+      type: "string",
+      pattern: prefix + index,
+    });
+    return resolved("JSON", { oneOf: Array.from({ length: 1_500 }, alternative) });
+  };
+  const [writer, reader] = [unionOf("a"), unionOf("b")];
+  expect(await hasty.compare({ writer, reader, strictness: "strict" })).toEqual({
     error: "INVALID_SCHEMA",
     message: "The schema is too complex to check. The work took longer than 50 ms",
   });
