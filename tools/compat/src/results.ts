@@ -40,5 +40,8 @@ function merge(before?: ClientReport, after?: ClientReport): ClientReport | unde
     const hasName = ({ check }: Result): boolean => check === name;
     return after.results.find(hasName) ?? before.results.find(hasName) ?? [];
   });
-  return { ...after, results };
+  // Results that an earlier version of the client produced must not be credited to this one.
+  const earlier = results.length > after.results.length ? before.version.split(" and ") : [];
+  const version = [...new Set([...earlier, after.version])].join(" and ");
+  return { ...after, version, results };
 }
