@@ -149,7 +149,7 @@ test("backups expire, but not by a suspect clock, and never the newest complete 
   const suspect = vi.spyOn(ClusterClock.prototype, "isSuspect", "get").mockReturnValue(true);
   onTestFinished(() => suspect.mockRestore());
   await configure({ "sordini.backup.interval.ms": "500", "sordini.backup.retention.ms": "1" });
-  await time.advance(2000);
+  await time.advance(3000);
   expect((await ids()).length).toBeGreaterThan(4);
   suspect.mockRestore();
   await configure({ "sordini.backup.interval.ms": "0" });
@@ -317,9 +317,23 @@ test("the restore of a tiered topic waits for its uploads", async () => {
   expect(await append()).toEqual({ logEnd: 1 });
 });
 
-test("a backup is incomplete if a restore ends while it runs", async () => {
+test("a backup waits for a short restore, and includes its topic", async () => {
+  const { cluster, time, create } = await start();
+  await cluster.topic("b", { configs: pending });
+  const resource = { type: "topic", name: "b" } as const;
+  const changes = [{ resource, key: restorePendingKey, value: null }];
+  time.after(200, () =>
+    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false }),
+  );
+  const { problems, topics } = await create();
+  expect(problems).toEqual([]);
+  expect(topics.map(({ name }) => name)).toContain("b");
+});
+
+test("a backup is incomplete if a long restore ends while it runs", async () => {
   const { cluster, store, ref, create, write } = await start();
   await cluster.topic("b", { configs: pending });
+  await create();
   await write("a=1");
   store.onCall = async ({ name }) => {
     if (!name.includes(ref.topicId)) return;

@@ -35,8 +35,8 @@ const partialCutsMax = 6;
 /**
  * Takes a cut, and waits for its uploads. A cut with gaps is repeated for the time limit of a step.
  * Throws a BackupError if the metadata is unavailable, or if even the longest holds expire.
- * @param outages The partitions that the previous backup has waited for in vain. They cause no
- * further cut until their leader epoch changes. This function updates the set.
+ * @param outages The partitions and restores that the previous backup has waited for in vain. They
+ * cause no further cut, unless a partition's leader epoch changes. This function updates the set.
  */
 export function capture(context: BackupContext, outages: Set<string>): Promise<Captured> {
   return (context.onlyTopics === undefined ? captureWhole : capturePartial)(context, outages);
@@ -47,8 +47,9 @@ async function captureWhole(context: BackupContext, outages: Set<string>): Promi
   const cuts = cutsOf(context);
   for (;;) {
     const { image, parts, startMs } = (await cuts.next()).value;
-    const gaps = gapsOf(image, parts);
-    const missing = outagesOf(image, parts);
+    const restoring = topicsOf(image).filter(({ name }) => isImporting(image, name));
+    const gaps = [...gapsOf(image, parts), ...restoring.map(({ name }) => restoringGapOf(name))];
+    const missing = new Set([...outagesOf(image, parts), ...restoring.map((each) => each.topicId)]);
     const isKnown = [...missing].every((key) => outages.has(key));
     if (gaps.length > 0 && !isKnown && startMs < deadlineMs) {
       await waitForLeaders(context, outages, deadlineMs);
@@ -56,9 +57,6 @@ async function captureWhole(context: BackupContext, outages: Set<string>): Promi
     }
     for (const key of outages) if (!missing.has(key)) outages.delete(key);
     if (gaps.length > 0) for (const key of missing) outages.add(key);
-    for (const { name } of topicsOf(image)) {
-      if (isImporting(image, name)) gaps.push(restoringGapOf(name));
-    }
     const problems = gaps.map(({ problem }) => problem);
     return { problems, gaps, ...contentOf(context, image, parts) };
   }
