@@ -46,6 +46,21 @@ test("replicas that are all corrupt in different batches repair each other unask
   expect(cluster.state(ref)).toEqual(before);
 });
 
+test("replicas that all have zeroed bytes in the same block repair each other", async () => {
+  const { cluster, ref, mover } = await start([1, 2, 3]);
+  const segments = [1, 2, 3].map((id) => {
+    const files = cluster.disks.get(id)!;
+    const path = mover.filesOn(id, ref).find((each) => each.endsWith(".log"))!;
+    const original = files.bytesOf(path).slice();
+    for (let at = 40; at < 40 + batchBytes; at++) {
+      files.corrupt(path, { position: id * batchBytes + at, value: 0 });
+    }
+    return { files, path, original };
+  });
+  await cluster.time.advance(2 * roundMs);
+  for (const { files, path, original } of segments) expect(files.bytesOf(path)).toEqual(original);
+});
+
 test("a corrupt batch that a background job reads is repaired without an error", async () => {
   const { cluster, ref, mover, corrupt } = await start([1, 2]);
   mover.logOn(2, ref)!.sealBelow(values.length);

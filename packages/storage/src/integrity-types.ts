@@ -66,6 +66,11 @@ export interface RangeRequest {
   readonly to: Offset;
   /** The leader epoch of offset `to - 1`. Logs that agree on it have the same records below. */
   readonly epoch: Epoch;
+  /**
+   * Requests every batch of the range that is valid by itself, and skips the corrupt ones. Any of
+   * them may be wrong, so the caller must confirm them with the CRC in its own index.
+   */
+  readonly acceptsUnconfirmed?: boolean | undefined;
 }
 
 export interface RangeCopy {

@@ -34,11 +34,13 @@ async function replica(options = {}) {
   const misdirect = (offset: number) =>
     write(offset * batchBytes, batchAt(offset, { timestamp: 7 }));
   const tear = (offset: number) => write(offset * batchBytes, new Uint8Array(30));
+  /** Zeroes the end of a batch and the header of the next one, as a lost sector does. */
+  const zero = (offset: number) => write(offset * batchBytes + 40, new Uint8Array(batchBytes));
   const flip = (offset: number, at: number) => {
     const position = offset * batchBytes + at;
     files.corrupt(path, { position, value: files.bytesOf(path)[position]! ^ 1 });
   };
-  return { files, directory: opened.directory, log, flip, misdirect, tear };
+  return { files, directory: opened.directory, log, flip, misdirect, tear, zero };
 }
 
 const read = async (log: PartitionLog, offset: number) =>
@@ -49,8 +51,12 @@ async function verify({ integrity }: PartitionLog) {
   return integrity.corruptRanges;
 }
 
+function sourceOf({ integrity }: PartitionLog) {
+  return { read: integrity.readRange.bind(integrity), needsCleaning() {} };
+}
+
 async function expectRepair(log: PartitionLog, source: PartitionLog): Promise<void> {
-  const sources = [{ read: source.integrity.readRange.bind(source.integrity), needsCleaning() {} }];
+  const sources = [sourceOf(source)];
   for (let round = 0; round < 2; round++) {
     for (const range of await verify(log)) await log.integrity.repair(range, sources);
   }
@@ -181,6 +187,51 @@ test("only the block with a replaced batch is copied", async () => {
   const { log, misdirect } = await replica();
   misdirect(5);
   expect(await verify(log)).toMatchObject([{ from: 4, to: 8, hasValidBatches: true }]);
+});
+
+const oneBlock = { indexIntervalBytes: 1 << 16 };
+
+test.each([
+  ["the same blocks", oneBlock, 0],
+  ["other blocks", { indexIntervalBytes: 7 * batchBytes }, 0],
+  ["other segments", { segmentBytesMax: 10 * batchBytes }, 0],
+  ["deleted batches", oneBlock, 12],
+])("replicas with %s repair different zeroed sectors of a block", async (_, options, logStart) => {
+  const [own, other] = [await replica(oneBlock), await replica(options)];
+  const original = own.files.bytesOf(path).slice();
+  for (const { log } of [own, other]) await log.raiseLogStart(logStart);
+  own.zero(9);
+  other.zero(2);
+  const [range] = await verify(own.log);
+  expect(await own.log.integrity.repair(range!, [sourceOf(other.log)])).toBe(true);
+  expect(own.files.bytesOf(path)).toEqual(original);
+  await expectRepair(other.log, own.log);
+});
+
+test("a block that is assembled from several replicas has no replaced batch", async () => {
+  const [own, second, third] = [await replica(oneBlock), await replica(), await replica()];
+  const original = own.files.bytesOf(path).slice();
+  own.zero(4);
+  own.misdirect(12);
+  second.misdirect(5);
+  third.zero(6);
+  const [range] = await verify(own.log);
+  expect(await own.log.integrity.repair(range!, [sourceOf(second.log)])).toBe(false);
+  expect(await own.log.integrity.repair(range!, [second.log, third.log].map(sourceOf))).toBe(true);
+  expect(own.files.bytesOf(path)).toEqual(original);
+});
+
+test.each([5, 15])("an index from before a crash reveals the replaced batch %i", async (offset) => {
+  const { log, files, directory, flip, misdirect } = await replica();
+  await directory.close();
+  const opened = await openOn(files, { config: { ...config, segmentBytesMax: 1 << 20 } });
+  appendMany(opened.directory.get(log.id)!, 1);
+  await opened.directory.flush();
+  misdirect(offset);
+  // In both cases, the last block of the stored index no longer matches the segment.
+  if (offset < 12) flip(15, 65);
+  const restarted = await openUntailed(files.kill(), new TestClock());
+  await expect(read(restarted.directory.get(log.id)!, offset)).rejects.toThrow(LogCorruptError);
 });
 
 test("a wrong index is discarded if another replica has the same batches", async () => {

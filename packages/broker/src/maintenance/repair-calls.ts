@@ -12,6 +12,8 @@ export const readRange = peerMethod({
     from: quantity,
     to: quantity,
     epoch: integer,
+    /** See `RangeRequest.acceptsUnconfirmed`. */
+    acceptsUnconfirmed: v.optional(v.boolean()),
     /** Asks the replica to compact its log below this offset soon. It is usually 0. */
     cleanedEndMin: quantity,
     /** Asks a leader to apply retention now, because a full disk waits for its log start. */

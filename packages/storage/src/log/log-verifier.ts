@@ -59,11 +59,14 @@ export class LogVerifier {
 
   /** See `LogIntegrity.readRange`. */
   readRange(
-    { from, to, epoch }: RangeRequest,
+    { from, to, epoch, acceptsUnconfirmed }: RangeRequest,
     { isSalvaged }: { readonly isSalvaged: boolean },
   ): Promise<RangeCopy> {
     return this.#pinned(async () => {
       const { cleanedEnd, logStart, writtenEnd, epochs, segments } = this.#log.contents;
+      if (acceptsUnconfirmed === true) {
+        return { batches: await this.readUnconfirmed({ from, to }), cleanedEnd, logStart };
+      }
       const segment = segments.all.findLast(({ baseOffset }) => baseOffset <= from);
       const hasRange = logStart <= from && from < to && to <= writtenEnd;
       if (segment === undefined || !hasRange || epochs.epochOf(to - 1) !== epoch) {
@@ -83,6 +86,24 @@ export class LogVerifier {
       }
       return { batches: joinBytes(batches), cleanedEnd, logStart };
     });
+  }
+
+  /** See `RangeRequest.acceptsUnconfirmed`. The caller must have pinned the segments. */
+  async readUnconfirmed({ from, to }: OffsetRange): Promise<Uint8Array> {
+    const batches: Uint8Array[] = [];
+    let sizeBytes = 0;
+    for (const segment of this.#log.contents.segments.all) {
+      if (segment.baseOffset >= to) break;
+      const expected = this.#expected(segment, segment);
+      if (expected.end.offset <= from) continue;
+      for await (const found of scanSegment(expected, await segment.index.pointNear(from))) {
+        if (!("bytes" in found) || found.nextOffset <= from) continue;
+        sizeBytes += found.sizeBytes;
+        if (found.nextOffset > to || sizeBytes > chunkBytesMax) return joinBytes(batches);
+        batches.push(found.bytes);
+      }
+    }
+    return joinBytes(batches);
   }
 
   /** Locates the first filler that covers any of these offsets, or resolves to null. */

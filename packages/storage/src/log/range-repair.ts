@@ -12,8 +12,9 @@ import {
 import { fillerBatch, fillerWithin, isFiller } from "../cleaning/fillers.ts";
 import { checkFreeSpace, SegmentWriter } from "../cleaning/segment-writer.ts";
 import { areBlocksIntact, type IndexPoint } from "../indexes/block-index.ts";
-import type { RangeSource } from "../integrity-types.ts";
+import type { RangeCopy, RangeRequest, RangeSource } from "../integrity-types.ts";
 import { batchAt, type ScannedFile } from "./batch-scan.ts";
+import { assembleBlock } from "./block-assembly.ts";
 import type { LogCompactor } from "./log-compactor.ts";
 import type { SharedByWriters } from "./log-contents.ts";
 import { LogVerifier, type VerifiedLog } from "./log-verifier.ts";
@@ -87,6 +88,10 @@ export class RangeRepair {
       if (epoch >= 0 && (await this.#matchesCorruptBytes(filler))) return this.#overwrite(filler);
     }
     const first = await this.#fetch(from);
+    if (first?.nextOffset !== to) {
+      const block = await this.#assembleBlock();
+      if (block !== null) return this.#overwrite(block);
+    }
     if (first === null || !this.#mayContinue) return false;
     // An unreadable sector needs a new file. Overwriting it could fail, because the kernel reads a
     // page before it changes a part of it.
@@ -111,6 +116,33 @@ export class RangeRepair {
     segment.noteVerified([]);
     segment.isSuspect = true;
     return true;
+  }
+
+  /**
+   * Returns the original bytes of an unconfirmed block, or null. It combines the batches that look
+   * valid here and in the sources, which helps if every replica is corrupt somewhere in this block.
+   */
+  async #assembleBlock(): Promise<Uint8Array | null> {
+    const { segment, range, sources } = this.#task;
+    const { segments, epochs } = this.#log.contents;
+    const isCandidate = range.hasValidBatches === true && segment.unreadableAt === null;
+    if (!isCandidate || !this.#mayContinue) return null;
+    const block = await segments.pin(() => segment.index.blockOf(range.from));
+    if (block?.from.position !== range.position || !this.#mayContinue) return null;
+    // The last block of a log may have grown since the range was found.
+    const offsets = { from: block.from.offset, to: block.to.offset };
+    const verifier = new LogVerifier(this.#shared, this.#log);
+    const copies = [await segments.pin(() => verifier.readUnconfirmed(offsets))];
+    const request = { ...offsets, epoch: epochs.epochOf(offsets.to - 1), acceptsUnconfirmed: true };
+    for (const source of sources) {
+      if (!this.#mayContinue) break;
+      const response = await this.#request(source, request);
+      if (response === null) continue;
+      copies.push(response.batches);
+      const bytes = assembleBlock(block, copies, this.#shared.crc32c);
+      if (bytes !== null) return bytes;
+    }
+    return null;
   }
 
   async #overwrite(bytes: Uint8Array): Promise<boolean> {
@@ -270,10 +302,7 @@ export class RangeRepair {
     const request = { from, to, epoch: contents.epochs.epochOf(to - 1) };
     for (const source of this.#task.sources) {
       if (!this.#mayContinue) break;
-      const interrupted = new Promise<null>((resolve) => {
-        this.#interrupt = () => resolve(null);
-      });
-      const response = await Promise.race([source.read(request), interrupted]);
+      const response = await this.#request(source, request);
       const copy = response === null ? null : await this.#validate(response.batches, offset);
       if (response === null || copy === null) continue;
       if (this.#task.isHole === true) {
@@ -288,6 +317,14 @@ export class RangeRepair {
       source.needsCleaning(cleanedEnd);
     }
     return null;
+  }
+
+  /** Resolves to null if the source does not respond, or as soon as the repair is stopped. */
+  #request(source: RangeSource, request: RangeRequest): Promise<RangeCopy | null> {
+    const interrupted = new Promise<null>((resolve) => {
+      this.#interrupt = () => resolve(null);
+    });
+    return Promise.race([source.read(request), interrupted]);
   }
 
   /** Returns null unless the batches are intact, and fit this log's offsets and epochs. */

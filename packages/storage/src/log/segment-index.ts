@@ -14,7 +14,7 @@ import { readIndexFile, writeIndexFile } from "../indexes/index-file.ts";
 import type { SealedIndexes } from "../indexes/sealed-indexes.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { ScannedFile } from "./batch-scan.ts";
-import { type ExpectedSegment, readIntactBatches } from "./segment-scan.ts";
+import { type ExpectedSegment, offsetAt, readIntactBatches } from "./segment-scan.ts";
 
 /** The resources that all indexes of a directory share. */
 export interface SharedByIndexes extends Pick<StoragePorts, "files" | "crc32c" | "log"> {
@@ -271,22 +271,29 @@ export class SegmentIndex {
    *
    * If the directory was copied while the broker ran, the index file may describe batches that this
    * segment never had. So it is trusted in only two cases: it ends at the same offset, leader epoch
-   * and position as `end`, or the CRC of its last block before `end` matches the segment. Checking
-   * the end is enough, because two logs that have one batch in common agree on all earlier ones
-   * (I20).
+   * and position as one of the segment's batches, or the CRC of its last block before `end` matches
+   * the segment. Checking the end is enough, because two logs that have one batch in common agree
+   * on all earlier ones (I20).
    */
   async #readFile(end: IndexPoint = this.#last.end): Promise<readonly BlockIndex[]> {
     const segment = this.#segment;
     const file = await readIndexFile(this.#shared, segment.indexPath, this.#options.intervalBytes);
     if (file?.identity !== segment.identity) return [];
     const storedEnd = file.parts.at(-1)?.end;
-    const hasSameEnd = storedEnd?.position === end.position && storedEnd.offset === end.offset;
-    if (hasSameEnd && file.epoch === this.#epochBefore(end.offset)) return file.parts;
+    if (storedEnd === undefined) return [];
+    const hasSameEpoch = file.epoch === this.#epochBefore(storedEnd.offset);
+    const hasSameEnd = storedEnd.position === end.position && storedEnd.offset === end.offset;
+    if (hasSameEnd && hasSameEpoch) return file.parts;
     const parts = partsUpTo(file.parts, end.position);
     const block = parts.at(-1)?.lastBlock;
     if (block === undefined) return [];
     const bytes = await segment.read(rangeOf(block));
-    return areBlocksIntact(block, bytes, this.#shared.crc32c) ? parts : [];
+    if (areBlocksIntact(block, bytes, this.#shared.crc32c)) return parts;
+    // The segment may be at fault instead of the index. A rebuilt index would then give a
+    // misdirected batch a matching CRC.
+    if (!hasSameEpoch || storedEnd.position >= end.position) return [];
+    const nextOffset = await offsetAt({ file: segment, end }, storedEnd.position);
+    return nextOffset === storedEnd.offset ? parts : [];
   }
 
   /**

@@ -141,7 +141,10 @@ export async function* scanSegment(
 }
 
 /** Returns the base offset that the batch at `position`, or the next segment, declares. */
-async function offsetAt({ file, end }: ExpectedSegment, position: number): Promise<Offset> {
+export async function offsetAt(
+  { file, end }: Pick<ExpectedSegment, "file" | "end">,
+  position: number,
+): Promise<Offset> {
   if (position === end.position) return end.offset;
   const head = await file.read({ position, length: batchLengthAtByte });
   return head.length < batchLengthAtByte ? -1 : Number(viewOf(head).getBigInt64(0));

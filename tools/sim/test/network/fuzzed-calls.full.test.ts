@@ -318,6 +318,7 @@ describe("a node responds to any request", () => {
         from: number,
         to: number,
         epoch: number,
+        acceptsUnconfirmed: fc.boolean(),
         cleanedEndMin: number,
       }),
       verifyReplica: fc.record({ ...ref, leaderEpoch: number, ageMsMax: number }),
