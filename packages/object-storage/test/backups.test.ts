@@ -317,17 +317,20 @@ test("the restore of a tiered topic waits for its uploads", async () => {
   expect(await append()).toEqual({ logEnd: 1 });
 });
 
-test("a backup waits for a short restore, and includes its topic", async () => {
-  const { cluster, time, create } = await start();
+test("a backup waits for a short restore, and pauses commits only once", async () => {
+  const { cluster, time, ref, create } = await start();
   await cluster.topic("b", { configs: pending });
   const resource = { type: "topic", name: "b" } as const;
   const changes = [{ resource, key: restorePendingKey, value: null }];
   time.after(200, () =>
     cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false }),
   );
+  // Each cut retains the only partition of the topic "a" once.
+  const retain = vi.spyOn(remoteOf(cluster.broker(1)), "retain");
   const { problems, topics } = await create();
   expect(problems).toEqual([]);
   expect(topics.map(({ name }) => name)).toContain("b");
+  expect(retain.mock.calls.filter(([{ topicId }]) => topicId === ref.topicId)).toHaveLength(1);
 });
 
 test("a backup is incomplete if a long restore ends while it runs", async () => {

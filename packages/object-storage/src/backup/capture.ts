@@ -44,6 +44,9 @@ export function capture(context: BackupContext, outages: Set<string>): Promise<C
 
 async function captureWhole(context: BackupContext, outages: Set<string>): Promise<Captured> {
   const deadlineMs = context.clock.monotonicMs() + stepLimitMs(context);
+  if (hasNewRestore(context.view.image, outages)) {
+    await waitForLeaders(context, outages, deadlineMs);
+  }
   const cuts = cutsOf(context);
   for (;;) {
     const { image, parts, startMs } = (await cuts.next()).value;
@@ -169,7 +172,10 @@ function copiesOf(topic: TopicImage, image: Image, parts: CutParts): BackupParti
   });
 }
 
-/** Each cut delays producers and costs uploads, which is pointless while a leader is missing. */
+/**
+ * Waits until every partition has a leader and no topic is being restored, apart from `outages`. An
+ * earlier cut would delay producers and cost uploads, only to be repeated.
+ */
 async function waitForLeaders(
   context: BackupContext,
   outages: ReadonlySet<string>,
@@ -180,9 +186,16 @@ async function waitForLeaders(
     const { nodeIds } = await findParticipants(context);
     const partitions = topicsOf(view.image).flatMap(partitionsOf);
     const leaderless = partitions.filter(({ leader }) => !nodeIds.includes(leader));
-    if (leaderless.every((each) => outages.has(outageKeyOf(each)))) return;
+    const hasNewOutage = leaderless.some((each) => !outages.has(outageKeyOf(each)));
+    if (!hasNewOutage && !hasNewRestore(view.image, outages)) return;
     await sleep(timers, retryPauseMs);
   }
+}
+
+function hasNewRestore(image: Image, outages: ReadonlySet<string>): boolean {
+  return topicsOf(image).some(
+    ({ name, topicId }) => isImporting(image, name) && !outages.has(topicId),
+  );
 }
 
 /** Waits until the metadata is current. Throws a BackupError if that takes too long. */
