@@ -49,6 +49,8 @@ export const waitingAfterMs = 1_000;
 export const waitingAgainMs = 5_000;
 /** How long the client distrusts metadata that appears older than its cache. */
 export const lagMsMax = 10_000;
+/** How long a deleted topic must be unused before the client frees its state. */
+export const deletedTopicIdleMs = 60_000;
 /** Names per request. At maximum length they fill half of a broker's request size limit. */
 export const namesPerRequestMax = 2_000;
 /** Partitions per request. Brokers allow 10,000. */

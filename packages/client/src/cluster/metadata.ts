@@ -3,7 +3,7 @@ import { apis } from "@sordini/wire";
 import type { Response } from "../connection/request.ts";
 import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
 import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
-import { consumerTickMs, lagMsMax, namesPerRequestMax } from "../limits.ts";
+import { consumerTickMs, deletedTopicIdleMs, lagMsMax, namesPerRequestMax } from "../limits.ts";
 import { checkWellFormed } from "../options.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { PartitionDescription } from "../types/admin.ts";
@@ -69,6 +69,8 @@ export class Metadata {
   /** Topics that only the current refresh includes, such as ones that an admin just created. */
   readonly #transient = new Set<string>();
   readonly #missing = new Map<string, SordiniError>();
+  /** For each deleted topic, since when no caller of `topic` has looked for it. */
+  readonly #unusedSinceMs = new Map<string, Millis>();
   readonly #listeners = new Set<() => void>();
   readonly #topics = new Map<string, TopicInfo>();
   /**
@@ -97,7 +99,9 @@ export class Metadata {
     this.#maxAgeMs = maxAgeMs;
   }
 
+  /** Returns a cached topic. Refreshes include a deleted one for as long as callers look for it. */
   topic(name: string): TopicInfo | undefined {
+    this.#unusedSinceMs.delete(name);
     return this.#topics.get(name);
   }
 
@@ -161,7 +165,7 @@ export class Metadata {
         signal?.throwIfAborted();
         // Add it on every attempt, because a concurrent lookup that failed may have removed it.
         this.#interests.add(name);
-        const topic = this.#topics.get(name) ?? (await this.#tryLookUp(name, search, signal));
+        const topic = this.topic(name) ?? (await this.#tryLookUp(name, search, signal));
         if (topic !== null) return topic;
         this.#brokers.rotate();
         await backoff.pause();
@@ -178,7 +182,7 @@ export class Metadata {
    */
   async include(partitions: readonly TopicPartition[]): Promise<void> {
     const unknown = partitions.filter(
-      ({ topic, partition }) => this.#topics.get(topic)?.partitions[partition] === undefined,
+      ({ topic, partition }) => this.topic(topic)?.partitions[partition] === undefined,
     );
     if (unknown.length === 0) return;
     for (const { topic } of unknown) this.#interests.add(topic);
@@ -212,9 +216,7 @@ export class Metadata {
     if (found !== undefined) return found;
     const failure = search.failure();
     if (failure === null) return null;
-    this.#interests.delete(name);
-    this.#missing.delete(name);
-    this.#forgetHistory(name);
+    this.forget([name]);
     throw failure;
   }
 
@@ -354,13 +356,20 @@ export class Metadata {
     for (const name of names) {
       this.#topics.delete(name);
       this.#interests.delete(name);
-      this.#forgetHistory(name);
+      this.#missing.delete(name);
+      this.#reportedMissing.delete(name);
+      this.#asOf.delete(name);
+      this.#unusedSinceMs.delete(name);
     }
   }
 
-  #forgetHistory(name: string): void {
-    this.#reportedMissing.delete(name);
-    this.#asOf.delete(name);
+  #forgetUnused(): void {
+    for (const [name, error] of this.#missing) {
+      if (!isUnknownTopic(error)) continue;
+      const sinceMs = this.#unusedSinceMs.get(name);
+      if (sinceMs === undefined) this.#unusedSinceMs.set(name, this.#refreshedMs);
+      else if (this.#refreshedMs - sinceMs >= deletedTopicIdleMs) this.forget([name]);
+    }
   }
 
   #lastKnown(name: string): TopicInfo | undefined {
@@ -395,6 +404,7 @@ export class Metadata {
     this.#refreshDelayMs = bulkRetryDelayMs(sizes.reduce((sum, size) => sum + size, 0));
     this.#refreshedMs = this.#runtime.clock.monotonicMs();
     this.#changed();
+    this.#forgetUnused();
   }
 
   #apply(response: Response<typeof apis.metadata>): void {
@@ -411,6 +421,7 @@ export class Metadata {
       if (this.#isOutdated({ name, topicId }, metadataOffset)) continue;
       if (errorCode === 0) {
         this.#missing.delete(name);
+        this.#unusedSinceMs.delete(name);
         this.#store(this.#newest({ name, topicId, partitions: topic.partitions.map(toInfo) }));
         this.#reportedMissing.delete(name);
         this.#asOf.set(name, { metadataOffset, atMs: this.#runtime.clock.monotonicMs() });

@@ -5,7 +5,7 @@ import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";
 import type { Metadata, StopListening, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
-import { batchSpanFraction, senderTickMs } from "../limits.ts";
+import { batchSpanFraction, deletedTopicIdleMs, senderTickMs } from "../limits.ts";
 import { withWaitsLogged } from "../logger.ts";
 import type { ProducerSettings } from "../options.ts";
 import type { Framing } from "../preparation/framing.ts";
@@ -213,6 +213,8 @@ export class Accumulator {
     const onMetadata = this.#queueContext.guard.wrap(() => this.#onMetadata());
     this.#stopListening = metadata.onChange(onMetadata);
     this.#onMetadata();
+    // The client may have stopped refreshing a deleted topic in the meantime.
+    for (const entry of this.#topics.values()) entry.needsLookup ||= !metadata.follow(entry.name);
   }
 
   #release(error: SordiniError): void {
@@ -250,13 +252,32 @@ export class Accumulator {
 
   /** Applies new metadata. A deleted topic keeps its last state until brokers reject its sends. */
   #onMetadata(): void {
-    for (const { name, writer } of this.#topics.values()) {
+    for (const entry of this.#topics.values()) {
+      const { name, writer } = entry;
       const newest = this.#context.metadata.topic(name);
-      if (writer === null || newest === undefined || newest === writer.info) continue;
-      if (newest.topicId === writer.info.topicId) writer.update(newest);
+      if (writer === null || newest === writer.info) continue;
+      if (newest === undefined) this.#forgetIfUnused(entry);
+      else if (newest.topicId === writer.info.topicId) writer.update(newest);
       else moveToRecreated(writer, newest, this.sender);
     }
     this.sender.onMetadata();
+  }
+
+  /**
+   * Frees the state of a deleted topic. A transactional producer keeps it, because it cannot start
+   * a new epoch by itself if the topic turns out to exist after all.
+   */
+  #forgetIfUnused(entry: TopicEntry): void {
+    const { transactions, runtime } = this.#context;
+    if (transactions !== undefined || entry.first !== null || entry.lookup !== null) return;
+    const { queues } = writerOf(entry);
+    const cutoffMs = runtime.clock.monotonicMs() - deletedTopicIdleMs;
+    if (queues.some((queue) => !queue.isIdle || queue.acknowledgedAtMs > cutoffMs)) return;
+    for (const queue of queues) {
+      queue.end();
+      this.sender.drop(queue);
+    }
+    this.#topics.delete(entry.name);
   }
 }
 

@@ -135,6 +135,11 @@ export class PartitionQueue {
     return this.#open === null && this.#closed.length === 0;
   }
 
+  /** Whether no batch is queued or in flight. */
+  get isIdle(): boolean {
+    return this.isEmpty && !this.isInFlight;
+  }
+
   /** The creation time of the oldest unsent batch, if there is one. */
   get oldestMs(): number | undefined {
     return (this.#closed[0] ?? this.#open?.batch)?.createdMs;
@@ -325,6 +330,11 @@ export class PartitionQueue {
     this.unknownSinceMs = null;
     this.#isSequenceConfirmed = false;
     if (!this.wasSentByName) this.#renumber();
+  }
+
+  /** Ends an idle queue for good. See `Sequence.end`. */
+  end(): void {
+    if (!this.#sequence.isTransactional) this.#sequence.end();
   }
 
   /** Removes and returns all batches, or those without a sequence. Nothing may be in flight. */

@@ -23,6 +23,8 @@ export class ProducerIdManager {
   #isRequesting = false;
   /** The retriable error of the last request, if any. */
   error: SordiniError | null = null;
+  /** The lowest epoch in which a new sequence may use the id. See `Sequence.end`. */
+  firstEpoch = 0;
 
   constructor(options: ProducerIdManagerOptions) {
     this.#options = options;
@@ -40,6 +42,7 @@ export class ProducerIdManager {
     const settle = guard.wrap((id: number | null, error: SordiniError | null) => {
       this.#isRequesting = false;
       this.#id = id;
+      this.firstEpoch = 0;
       this.error = error?.retriable ? error : null;
       if (error?.retriable === false) onRejected(error);
       else onResponse();

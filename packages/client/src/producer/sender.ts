@@ -327,7 +327,7 @@ export class Sender {
 
   #onStoredLate(attempt: Attempt, baseOffset: number): void {
     const { queue, topic } = attempt;
-    if (this.#options.topicOf(topic.name).topicId !== topic.topicId) return;
+    if (queue.isIdle || this.#options.topicOf(topic.name).topicId !== topic.topicId) return;
     queue.succeedLate(attempt, baseOffset);
     this.#reschedule(queue);
   }

@@ -3,7 +3,7 @@ import { producerEpochMax, type ProducerIdentity, sequenceAfter } from "@sordini
 import { noProducer, type ProducerStamp } from "@sordini/records";
 import type { ProducerIdManager } from "./producer-id-manager.ts";
 
-type ProducerIds = Pick<ProducerIdManager, "id" | "discard">;
+type ProducerIds = Pick<ProducerIdManager, "id" | "firstEpoch" | "discard">;
 
 /**
  * Assigns sequence numbers for one partition, so that the leader stores each record once and in
@@ -35,7 +35,10 @@ export class Sequence {
   /** Reserves sequence numbers for `count` records. */
   take(count: number): ProducerStamp {
     if (this.#producerIds === null) return noProducer;
-    this.#id ??= this.#producerIds.id;
+    if (this.#id === null) {
+      this.#id = this.#producerIds.id;
+      this.#epoch = Math.max(this.#epoch, this.#producerIds.firstEpoch);
+    }
     assert(this.#id !== null, "A batch is sent only after the producer has an id");
     const stamp = { id: this.#id, epoch: this.#epoch, baseSequence: this.#next };
     this.#next = sequenceAfter(this.#next, count);
@@ -49,6 +52,17 @@ export class Sequence {
     if (this.#epoch <= producerEpochMax) return true;
     this.discardProducerId();
     return false;
+  }
+
+  /**
+   * Makes it safe to forget this sequence, by moving all new ones to a higher epoch. A topic that a
+   * lagging broker has reported as deleted may still exist. If a new sequence started at 0 in the
+   * same epoch, the leader would take its first batch for a retry, and would not store it.
+   */
+  end(): void {
+    const ids = this.#producerIds;
+    if (this.#id === null || this.#id !== ids?.id) return;
+    if (this.beginEpoch()) ids.firstEpoch = Math.max(ids.firstEpoch, this.#epoch);
   }
 
   /** Discards the producer id, so that the next batch uses a new one. */

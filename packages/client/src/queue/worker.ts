@@ -132,6 +132,8 @@ class Worker {
   }
 
   readonly #route = this.#guard.wrap((): void => {
+    const { metadata, topic } = this.#options.context;
+    metadata.topic(topic.name); // This keeps a deleted topic in the refreshes during a long join.
     if (!this.#member.hasJoined || this.#ended.signal.aborted) return;
     this.#sessions.route();
     this.#wake();

@@ -6,6 +6,7 @@ import { Sequence } from "../../src/producer/sequence.ts";
 function producerIds() {
   return {
     id: 7,
+    firstEpoch: 0,
     discard(id: number): void {
       if (id === this.id) this.id++;
     },
@@ -26,4 +27,13 @@ test("uses a new producer id after the last epoch (I29)", () => {
   expect(sequence.take(5)).toEqual({ id: 7, epoch: producerEpochMax, baseSequence: 0 });
   sequence.beginEpoch();
   expect(sequence.take(5)).toEqual({ id: 8, epoch: 0, baseSequence: 0 });
+});
+
+test("the successor of a sequence that ended in the last epoch uses a new producer id", () => {
+  const ids = producerIds();
+  const sequence = new Sequence(ids);
+  for (let epoch = 0; epoch < producerEpochMax; epoch++) sequence.beginEpoch();
+  sequence.take(5);
+  sequence.end();
+  expect(new Sequence(ids).take(5)).toEqual({ id: 8, epoch: 0, baseSequence: 0 });
 });
