@@ -22,7 +22,8 @@ const rejoinMsMax = 20_000;
 
 /**
  * A late phase of a run: one machine of the recovered cluster degrades, or all disks become
- * slow. It needs a cluster that can spare any one node.
+ * slow. It needs a cluster that can spare any one node. A run that has retired a node skips it,
+ * because a second faulty node could leave the quorum without a majority.
  */
 export async function checkDegradedMachine(cluster: SimCluster): Promise<void> {
   const { world, shape, image } = cluster;
