@@ -78,7 +78,7 @@ export class RetentionManager {
     });
   }
 
-  /** Applies retention to a partition that this broker leads, without waiting for its pins. */
+  /** Applies retention to a partition that this broker leads, without waiting for any `LogPin`. */
   request(partition: Partition): void {
     if (partition.log?.online !== true || this.#requested.has(partition)) return;
     this.#requested.add(partition);

@@ -1,6 +1,9 @@
 import type { Offset } from "@sordini/base";
 
-/** A reader's request to keep a leader's log as it is. The reader bounds how long it lasts. */
+/**
+ * A pin is a reader's request to keep a leader's log as it is, for example while a backup uploads
+ * it. The reader bounds how long the pin lasts.
+ */
 export interface LogPin {
   /** The cleaner reads nothing from this offset on, so no later record replaces an earlier one. */
   readonly cleanableEnd: Offset;

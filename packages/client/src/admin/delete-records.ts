@@ -19,7 +19,7 @@ import {
 
 interface Deletion extends TopicPartition {
   readonly beforeOffset: number;
-  /** Pinned on first use, so that a retry never deletes from a recreated topic. */
+  /** The first attempt sets it, so that a retry never deletes from a recreated topic. */
   topicId: string | null;
 }
 

@@ -105,7 +105,7 @@ function store(draft: Draft, { kind, id, job }: NewJob, { bytesMax, nowMs }: Sco
   return outcome.removed;
 }
 
-/** Removes a job. A run that is already in an intent is still delivered, and is its last. */
+/** Removes a job. A run that is already being appended is still delivered, and is its last. */
 function cancel(draft: Draft, job: Job): void {
   if (hasIntent(draft.schedule, job)) draft.setTiming(job, { nextDueMs: -1 });
   else draft.removeJob(job);

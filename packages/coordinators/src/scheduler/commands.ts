@@ -36,7 +36,7 @@ export interface LoadedJob {
   readonly nextDueMs: Millis;
 }
 
-/** Stores an intent for the jobs that are still waiting, unless the partition has one. */
+/** Stores an `AppendIntent` for the jobs that still wait, unless the partition has one. */
 export interface StoreIntent {
   readonly kind: "intent";
   readonly topicId: TopicId;
@@ -45,7 +45,7 @@ export interface StoreIntent {
   readonly nowMs: Millis;
 }
 
-/** Ends a partition's intent after its batch has committed. */
+/** Removes a partition's `AppendIntent` after its batch has committed. */
 export interface FinishIntent {
   readonly kind: "finish";
   readonly topicId: TopicId;

@@ -42,7 +42,7 @@ export interface Schedule {
   readonly byId: SortedSet<JobKey, Job>;
   readonly byDue: DueJobs;
   readonly intents: SortedSet<Pick<AppendIntent, "partition">, AppendIntent>;
-  /** The jobs of all intents. They may be in the topic, whereas the others certainly are not. */
+  /** The jobs that an `AppendIntent` lists. Only these may be in the topic already. */
   readonly intendedJobs: SortedSet<DuePosition, DuePosition>;
   readonly remembered: RememberedIds;
   readonly writers: SortedSet<Identified, Writer>;
@@ -88,12 +88,12 @@ export function hasIntent({ intendedJobs }: Schedule, job: Job): boolean {
   return intendedJobs.get(job) !== undefined;
 }
 
-/** Returns false if the job has been cancelled, replaced or promoted, or has an intent. */
+/** Returns false if the job has been cancelled, replaced or promoted, or is being appended. */
 export function isWaiting(schedule: Schedule, job: Job): boolean {
   return schedule.byDue.get(job) !== undefined && !hasIntent(schedule, job);
 }
 
-/** Returns the due time of the job's first run that has no intent, or -1 if it has none. */
+/** Returns the due time of the job's first run that is not being appended yet, or -1. */
 export function waitingDueMsOf(schedule: Schedule, job: Job): Millis {
   return hasIntent(schedule, job) ? (job.nextDueMs ?? -1) : job.dueMs;
 }

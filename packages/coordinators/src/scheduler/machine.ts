@@ -118,7 +118,8 @@ function storeIntent(draft: Draft, { batch, jobs, nowMs }: StoreIntent): Schedul
 
 /**
  * Lets a repeating job run its due tick although it was registered again after the broker read it.
- * The result is as if the intent had come first. Otherwise frequent registrations would always win.
+ * The result is as if the append had begun before that registration. Otherwise a job that is
+ * registered very often would never run.
  */
 function takeTickBack(draft: Draft, { job, content, nextDueMs }: LoadedJob): LoadedJob[] {
   const { id, dueMs, deduplicateMs, repeat } = job;

@@ -21,24 +21,32 @@ export interface Repeat {
 
 export interface StoredJob extends JobContent, Repeat {
   readonly dueMs: Millis;
-  /** How long the id is remembered once the job has an intent. */
+  /** How long the id is remembered after the scheduler has begun to append the job. */
   readonly deduplicateMs: Millis;
 }
 
 /** Overrides the due time of a job that has been promoted, or that repeats. */
 export interface Timing {
   readonly dueMs: Millis;
-  /** While a repeating job has an intent, its next tick. Otherwise, or if it is cancelled, -1. */
+  /**
+   * The next tick of a repeating job whose current tick is being appended. It is -1 at other times,
+   * and if the job is cancelled.
+   */
   readonly nextDueMs: Millis;
 }
 
-/** A batch that must be appended exactly once. A partition has at most one at a time. */
+/**
+ * An intent is a note that the scheduler stores before it appends a batch of due jobs to their
+ * topic, and removes once that batch has committed. After a failover, it lets the next scheduler
+ * send the same batch again, so that the jobs are appended exactly once. A partition has at most
+ * one intent at a time.
+ */
 export interface AppendIntent {
   readonly partition: number;
   /** The id and the epoch identify the batch, whose base sequence is always 0. */
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** A high watermark of the partition from before the intent. The batch cannot lie below it. */
+  /** The partition's high watermark before the first attempt. The batch cannot lie below it. */
   readonly fromOffset: Offset;
   readonly jobs: readonly DuePosition[];
 }
@@ -63,7 +71,7 @@ interface RecordOf<Kind, Value> {
   readonly id: string;
   /**
    * The offset of the job, or -1 for the other kinds. It is part of the key, so that compaction
-   * keeps the job of an intent when a later one takes its id.
+   * keeps a job that is still being appended when a later job takes its id.
    */
   readonly offset: Offset;
   readonly value: Value | null;

@@ -1,4 +1,4 @@
-// A backup has two objects. Its document pins manifests from the moment at which it exists, and its
+// A backup has two objects. Its document keeps the manifests that it names from being deleted. Its
 // summary says that the document was stored before the reconciler could have deleted any of them.
 
 import { type Millis, type Rng, type Uuid, startInParallel } from "@sordini/base";

@@ -1,5 +1,5 @@
-// A restore pins its backup, which then does not expire. Everything about a pin is in its name,
-// `<cluster id>/pins/<backup id>.<expiry time>`, so the cluster only has to list the pins.
+// A pin is an object that a restore writes to keep its backup from expiring. Everything about a pin
+// is in its name, `<cluster id>/pins/<backup id>.<expiry time>`, so the cluster only lists them.
 
 import type { Millis, Uuid } from "@sordini/base";
 import type { ReadPorts } from "./documents.ts";

@@ -91,8 +91,8 @@ async function* changesOf(source: StoredPartition, scope: Scope): AsyncGenerator
 
 /**
  * A restored job replaces one with the same id, so that a second run adds nothing. A job that its
- * id no longer finds, such as a cancelled one whose last tick has an intent, therefore gets its own
- * id.
+ * id no longer finds, such as one that was cancelled while its last tick was being appended,
+ * therefore gets its own id.
  */
 function restoredOf(schedule: Schedule, job: Job, stored: StoredJob) {
   if (findJob(schedule, job.id) === job) return { ...stored, id: job.id };
@@ -106,7 +106,8 @@ function restoredOf(schedule: Schedule, job: Job, stored: StoredJob) {
 }
 
 /**
- * Returns whether the backup has an intent's batch. The restored copy has no producer id to tell.
+ * Returns whether the backup has the batch of jobs that the scheduler was appending at the cut.
+ * This reads the backup, because the restored batches have lost their producer ids.
  */
 async function isAppended(
   topic: CreatedTopic,

@@ -16,7 +16,7 @@ import type { RetryPorts } from "../format/retries.ts";
 export interface SourcePorts extends ReadPorts, RetryPorts {}
 
 export interface RestorePorts extends SourcePorts {
-  /** The restore writes nothing but its pin. */
+  /** The restore writes only its pin, the object that keeps the backup from expiring. */
   readonly store: ObjectStore;
   readonly target: RestoreTarget;
   readonly clock: Pick<Clock, "wallMs">;

@@ -30,7 +30,10 @@ export interface CutOptions {
 
 type Outcome = BackupPartition | Failure;
 
-/** The uploader's side of a `RetainedCut`. It pins the log until it has an outcome. */
+/**
+ * The uploader's side of a `RetainedCut`. Until it has an outcome, its `LogPin` keeps compaction
+ * and deletions from changing the records of the cut.
+ */
 export class PendingCut implements RetainedCut, LogPin {
   readonly logStart: Offset;
   readonly end: Offset;

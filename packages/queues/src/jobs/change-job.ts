@@ -37,7 +37,8 @@ async function remove(scope: PartitionScope, offset: Offset): Promise<boolean | 
 }
 
 /**
- * Retries a dead job whose letter is unconfirmed. If that has an intent, it will count as spent.
+ * Retries a dead job whose dead letter is not confirmed yet. If that letter is already being
+ * appended, it will count as the letter of a retried job.
  */
 function retryPending(scope: PartitionScope, offset: Offset): boolean | Failure {
   const { window } = scope;
@@ -55,8 +56,8 @@ async function changeDead(
 ): Promise<boolean | Failure> {
   const { jobs } = scope.window;
   if (!jobs.isDead(letter)) return false;
-  // A copy with an intent may be in the log already, so its retry is finished whatever the action
-  // is.
+  // An earlier retry that left a `CopyIntent` may have appended its copy of the job already. That
+  // retry is therefore completed, even if the caller wants to remove the job.
   const hasIntent = intentOf(scope, letter) !== undefined;
   if (!hasIntent) {
     const running = await checkNoRedrive(scope, letter);

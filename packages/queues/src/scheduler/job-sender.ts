@@ -97,7 +97,7 @@ export class JobSender {
 
   /**
    * Reads the jobs, which must be due and in order, and starts one batch for each of their
-   * partitions. The jobs that get no intent return to `waiting`.
+   * partitions. The jobs that end up in no batch return to `waiting`.
    */
   async send(topic: TopicImage, jobs: readonly Job[], nowMs: Millis): Promise<void> {
     const { view, clock, timers, source, waiting } = this.#options;
@@ -199,7 +199,10 @@ export class JobSender {
     return { ...producer, partition, fromOffset: offsets.highWatermark };
   }
 
-  /** Appends and finishes an intent. No error abandons it, because a copy may still be stored. */
+  /**
+   * Appends the batch that an intent describes, and then removes the intent. The intent stays after
+   * any error, because an earlier attempt may still store the batch.
+   */
   async #complete(topic: TopicImage, { intent, failures }: Attempt, contents: Contents) {
     const { clock, waiting, execute } = this.#options;
     const { partition } = intent;

@@ -172,8 +172,8 @@ export class TopicDelivery {
 
   /**
    * Runs a command on the shard. If it fails, this resolves to null and delays the next round. A
-   * failed intent may still commit, but this leadership then ends, and the next leader delivers the
-   * intent's jobs.
+   * failed command may still store its `AppendIntent`. This leadership then ends, and the next
+   * leader delivers the jobs that the intent lists.
    */
   async #execute(command: SchedulerCommand): Promise<SchedulerReply | null> {
     const reply = await this.#options.shard.execute(command);

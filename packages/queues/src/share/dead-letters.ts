@@ -71,7 +71,7 @@ type Content = Pick<Chunk, "to" | "batches">;
 type ReadOptions = DeadLetterOptions & Pick<Target, "hasCopies">;
 type Death = Pick<Delivery, "deliveryCount" | "reason">;
 
-/** Stands in for an intent's job that has since succeeded or been removed. */
+/** Stands in for a job that has succeeded or been removed since its letter was first sent. */
 const ended: Death = { deliveryCount: 1, reason: null };
 export const kafkaPrefix = "__dlq.errors.";
 /** Stands in for an error that exceeded the limits of the window or of its stored page. */
@@ -82,8 +82,8 @@ const unknownReason = {
 
 /**
  * Copies failed records to the dead-letter topic (KIP-1191) exactly once, and returns the last
- * error. A record that the topic refuses stays pending, and holds back no other. If an intent is
- * open, it only resumes that (docs/design/queues.md).
+ * error. A record that the topic refuses stays pending, and holds back no other. If an earlier
+ * attempt has left a `LetterIntent`, this only sends that batch again (docs/design/queues.md).
  */
 export async function writeDeadLetters(
   ranges: readonly RecordRange[],
@@ -262,7 +262,10 @@ function mustStop(last: Failure | null, { window, isClosed }: DeadLetterOptions)
   );
 }
 
-/** Stores no intent if the partition is unavailable or the batch is too large for it. */
+/**
+ * Stores a `LetterIntent` for the letters, and then appends them. It does neither if the partition
+ * is unavailable or the batch is too large for it.
+ */
 async function storeIntentAndSend(
   letters: readonly DeadLetter[],
   { log, batchBytesMax, hasCopies }: Target,
@@ -309,7 +312,7 @@ async function resume(intent: LetterIntent, options: DeadLetterOptions): Promise
   const build = (batchBytesMax: number) =>
     buildLetters(letters, { ...intent, batchBytesMax }, options);
   let batch = await build(view.topicSetting(intent.topic, "max.message.bytes"));
-  // A limit that was lowered after the intent does not apply.
+  // A limit that was lowered after the first attempt does not apply.
   if (isFailure<Uint8Array>(batch) && !isRetriable(batch.error)) batch = await build(Infinity);
   return isFailure<Uint8Array>(batch) ? batch : send(intent, { letters, batch }, options);
 }

@@ -7,14 +7,18 @@ import { firstSetPage } from "./offset-sets.ts";
 /** The page between those of the records and those of the sets. */
 export const letterIntentPage = firstSetPage - 1;
 
-/** A batch of dead letters that may have been appended. A window has at most one. */
+/**
+ * A note that a queue's leader stores before it appends a batch of dead letters. After an error or
+ * a failover, it lets the leader send the same batch again, so that the letters are appended
+ * exactly once. A window has at most one such intent.
+ */
 export interface LetterIntent extends LetterLog, ProducerIdentity {
   readonly topicId: string;
   /** In a restored topic, which has another id, the producer id may be someone else's. */
   readonly queueTopicId: string;
   /** The batch cannot be below this offset. */
   readonly fromOffset: Offset;
-  /** Whether the group copied its records into the letters at the time of the intent. */
+  /** Whether the letters contain their jobs' records. A retry ignores a changed setting. */
   readonly hasCopies: boolean;
   /** The job of each letter, in ascending order. */
   readonly offsets: readonly Offset[];

@@ -23,12 +23,15 @@ const deadIn = ({ topic, partition }: LetterLog) => `dead ${topic} ${partition}`
 const spentIn = ({ topic, partition }: LetterLog) => `spent ${topic} ${partition}`;
 /** The letters of dead jobs that have no copy of their job, which a redrive cannot send. */
 const bareIn = ({ topic, partition }: LetterLog) => `bare ${topic} ${partition}`;
-/** An intent is stored as a set whose only offset is its `fromOffset`. */
+/** A `CopyIntent` is stored as a set whose only offset is its `fromOffset`. */
 const intentOf = ({ letter, topicId, producerId }: CopyIntent) =>
   `copy ${letter.topic} ${letter.partition} ${letter.offset} ${topicId} ${producerId}`;
 const everything = { from: 0, to: Infinity };
 
-/** A retry that appends a copy of its job. Every attempt uses the same producer id. */
+/**
+ * A note that a queue's leader stores before it retries a dead job by appending a copy of it. Every
+ * attempt uses the producer id in this intent, so that the copy is appended only once.
+ */
 export interface CopyIntent {
   readonly letter: LetterPosition;
   /** The queue's topic. In a restored topic, the producer id may be someone else's. */
@@ -220,8 +223,8 @@ export class WindowJobs {
     };
     // A large write takes several requests, and a crash can end it after any of them. In this
     // order, a job is ready before it stops being dead, and dead before it is finished.
-    // An intent ends first, or a successor would take its finished jobs for removed ones. Those
-    // jobs come early, so that the same request finishes them.
+    // A `LetterIntent` is removed before its jobs are finished, or the next leader would take them
+    // for removed jobs. They come early, so that the same request finishes them.
     const intent =
       this.letterIntent === this.#takenIntent ? [] : [encodeLetterIntent(this.letterIntent)];
     const {

@@ -164,11 +164,14 @@ export interface KeyCheck {
   checkPropertyOrder(source: SourceNode, keyed: Keyed): void;
 }
 
-/** States in which partition, or with which order of properties, a key has appeared. */
+/**
+ * A pin records in which partition, or with which order of properties, a key first appeared. Later
+ * records with that key must match it.
+ */
 export interface KeyPin {
   /** A hash of the topics of a `KeyGroup` and, for an order, of the names of the properties. */
   readonly subject: number;
-  /** A hash of the key. In a pin about the order of properties, they are sorted first. */
+  /** A hash of the key. If the pin records an order, the key's properties are sorted first. */
   readonly key: number;
   /** The partition, or a hash of the order. */
   readonly value: number;

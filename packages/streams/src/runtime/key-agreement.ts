@@ -15,8 +15,8 @@ export interface AgreementOptions {
 const pinsPerEntryMax = 1_000;
 
 /**
- * Makes all instances agree on the partition and the encoding of each key. An instance records its
- * pins in the metadata topic before it commits the records that have made them.
+ * Makes all instances agree on the partition and the encoding of each key. An instance writes each
+ * new `KeyPin` to the metadata topic before it commits the record in which it saw that key.
  */
 export class KeyAgreement {
   readonly checker = new KeyChecker();
