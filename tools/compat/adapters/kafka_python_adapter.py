@@ -112,6 +112,9 @@ def join(group, topic, protocol, instance):
         session_timeout_ms=SESSION_TIMEOUT_MS,
         heartbeat_interval_ms=HEARTBEAT_INTERVAL_MS,
     )
+    # Fetch the metadata first, because the client joins again if it learns the partitions later.
+    # If a poll times out during that second join, version 3.0 stops its heartbeats for good.
+    consumer.topics()
     Member(consumer, values_of)
 
 
