@@ -29,7 +29,9 @@ export const internalTopics: Readonly<Record<string, string>> = {
   [schemasTopic]: "The schemas and settings of the schema registry, in Confluent's format.",
   __cluster_metadata: "The name of the metadata log in DescribeQuorum. Clients cannot read it.",
   "APP-metadata": "The list of the app's stores, and the secret for queries between instances.",
-  [statusTopicOf("APP")]: "The app's description of itself, for tools and for other apps.",
+  [statusTopicOf("APP")]:
+    "The app's description of itself, for tools and for other apps. Partition 1 has copies of " +
+    "its commit metadata, with the key `TOPIC:PARTITION`.",
   "APP-NAME-changelog": "The contents of the store `NAME`.",
   "APP-NAME-repartition": "The records that pass through a `keyBy` or a repartitioned source.",
 };

@@ -46,7 +46,13 @@ export async function checkNotRewindingApp(
   if ((await findApp(admin, [group])) === undefined) return;
   const { ownMetadataOf } = await import("@sordini/streams/tools");
   const committed = await admin.listGroupOffsets(group);
-  const inState = committed.filter((each) => ownMetadataOf(each)?.fields.hasState === 1);
+  const topicIds = new Set<string>((await admin.listTopics()).map(({ topicId }) => topicId));
+  const inState = committed.filter((each) => {
+    const own = ownMetadataOf(each);
+    // A commit that comes from a backup may be ahead of the state, so only the app can check it.
+    const isRestored = own?.topicId !== undefined && !topicIds.has(own.topicId);
+    return own?.fields.hasState === 1 && !isRestored;
+  });
   const planned = await admin.resetGroupOffsets(group, reset, { validateOnly: true });
   const isRewind = planned.some(({ topic, partition, offset, endOffset }) => {
     const current = inState.find((each) => each.topic === topic && each.partition === partition);

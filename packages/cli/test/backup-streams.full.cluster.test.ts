@@ -2,7 +2,7 @@ import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client, string } from "@sordini/client";
-import { topology, tumbling } from "@sordini/streams";
+import { resetApp, topology, tumbling } from "@sordini/streams";
 import { startCluster } from "@sordini/testing";
 import { expect, test } from "vitest";
 import { runInProcess } from "./support/console.ts";
@@ -97,7 +97,7 @@ test("a restored chain continues, with a retired store and a half-filled one", a
   expect(reader.counts).toMatchObject({ processed: 80, late: 0 });
 }, 120_000);
 
-test("an app continues with a restored source, unless its state is newer", async () => {
+test("an app continues with a restored source only where its state ends", async () => {
   await using state = await mkdtempDisposable(join(tmpdir(), "sordini-backup-"));
   await using cluster = await startCluster({ brokers: 1, objectStore: true, settings });
   const { bootstrap } = cluster;
@@ -147,4 +147,16 @@ test("an app continues with a restored source, unless its state is newer", async
   await expect(run()).rejects.toMatchObject({ code: "OFFSETS_REWOUND" });
   await rewind();
   await expect(run()).rejects.toMatchObject({ code: "OFFSETS_REWOUND" });
+
+  // After a reset, the backup's offset is ahead of the state.
+  await resetApp(client, "counter");
+  await countTo(1);
+  await send();
+  const ahead = await client.admin().createBackup();
+  await resetApp(client, "counter");
+  await restore(ahead);
+  const advice = "group reset counter --topic orders:0 --to 0";
+  await expect(run()).rejects.toThrow(advice);
+  expect(await runInProcess(advice.split(" "), { bootstrap })).toMatchObject({ exitCode: 0 });
+  await countTo(2);
 }, 120_000);

@@ -27,6 +27,10 @@ export interface StreamsProgress {
   readonly nodes?: string | undefined;
   /** How far each store and sink has got in the partition, in a format that only Streams reads. */
   readonly parts?: string | undefined;
+  /** The topic's id at the time of the commit. A restore keeps it, so that the app can notice. */
+  readonly topicId?: string | undefined;
+  /** The id that the topic had when the app reached this offset, if that is not `topicId`. */
+  readonly originId?: string | undefined;
 }
 
 const prefix = "sordini:";
@@ -59,12 +63,16 @@ export function decodeCommitNote(metadata: string): CommitNote | null {
   return { offset, clusterId, topicId, epochs, streams };
 }
 
-/** Returns the metadata for a restored cluster, which has other ids, epochs and instances. */
-export function portableMetadataOf(metadata: string): string {
+/**
+ * Returns the metadata for a restored cluster, which has other ids, epochs and instances. If the
+ * restored partition's `end` is below the note's offset, it becomes the field `cappedAt`.
+ */
+export function portableMetadataOf(metadata: string, end = Infinity): string {
   const note = decodeCommitNote(metadata);
   if (note === null) return metadata;
   if (note.streams === undefined) return "";
-  const streams = { ...note.streams, address: "" };
+  const fields = { ...note.streams.fields, ...(end < note.offset && { cappedAt: end }) };
+  const streams = { ...note.streams, address: "", fields };
   return encodeCommitNote({ offset: note.offset, epochs: [], streams });
 }
 
@@ -81,11 +89,13 @@ function isEpochPair(value: unknown): value is [number, number] {
 }
 
 function progressOf(value: unknown): StreamsProgress | null {
-  const { address, fields, nodes, parts }: Readonly<Record<string, unknown>> = Object(value);
+  const progress: Readonly<Record<string, unknown>> = Object(value);
+  const { address, fields, nodes, parts, topicId, originId } = progress;
   if (typeof address !== "string" || typeof fields !== "object" || fields === null) return null;
   if (!isOptionalText(nodes) || !isOptionalText(parts)) return null;
+  if (!isOptionalText(topicId) || !isOptionalText(originId)) return null;
   const numbers = Object.entries(fields).flatMap(([name, each]) =>
     typeof each === "object" || Number.isNaN(Number(each)) ? [] : [[name, Number(each)] as const],
   );
-  return { address, fields: Object.fromEntries(numbers), nodes, parts };
+  return { address, fields: Object.fromEntries(numbers), nodes, parts, topicId, originId };
 }

@@ -34,7 +34,7 @@ export async function restoreGroup(
       return [{ item: { ...each, topicId: topic.topicId }, end }];
     });
   const all = moved(group.offsets).map(({ item, end }) => {
-    const metadata = portableMetadataOf(item.metadata);
+    const metadata = portableMetadataOf(item.metadata, end);
     return { ...item, offset: Math.min(item.offset, end), metadata };
   });
   for (const offsets of chunksOf(all, offsetsPerRequest)) {

@@ -86,19 +86,13 @@ async function readLast(
   return null;
 }
 
-/** Returns the key of a commit's copy. It has the topic's id, because names can be used again. */
-export function commitKeyOf(topicId: string, partition: number): string {
-  return `${topicId}/${partition}`;
-}
-
-/** Returns a second key, which finds a partition's last copy whatever id its topic had then. */
-export function commitAliasOf({ topic, partition }: TopicPartition): string {
+/** Returns the key of a commit's copy. It has the topic's name, which a restore preserves. */
+export function commitKeyOf({ topic, partition }: TopicPartition): string {
   return `${topic}:${partition}`;
 }
 
-export function commitCopyOf(copy: { key: string; value: string; alias?: string }): OutgoingRecord {
-  const { key, value, alias } = copy;
-  return { key, value, partition: commitPartition, ...(alias && { headers: { alias } }) };
+export function commitCopyOf(copy: { key: string; value: string }): OutgoingRecord {
+  return { ...copy, partition: commitPartition };
 }
 
 /**
@@ -143,13 +137,9 @@ export async function readRecentCommitCopies(
   return copies;
 }
 
-function addCopy(copies: Map<string, CommitMetadata>, record: ConsumedRecord): void {
-  const { key, value, headers } = record;
+function addCopy(copies: Map<string, CommitMetadata>, { key, value }: ConsumedRecord): void {
   if (key === null || value === null) return;
-  const copy = decodeCommitMetadata(utf8.decode(value));
-  copies.set(utf8.decode(key), copy);
-  const alias = headers.get("alias");
-  if (alias) copies.set(alias, copy);
+  copies.set(utf8.decode(key), decodeCommitMetadata(utf8.decode(value)));
 }
 
 /** Appends a record outside any transaction, and resolves to its offset. */

@@ -12,6 +12,8 @@ export interface CommitMetadata {
   readonly fields: {
     /** The offset that the instance committed. A tool that moves it does not update this field. */
     readonly offset?: number;
+    /** The smaller offset that a restore has set, because the backup's records end there. */
+    readonly cappedAt?: number;
     /** 1 if the app has stores, so that it must not read a record twice. */
     readonly hasState?: number;
     /** In milliseconds since 1970, or -1 if there is none yet. Absent if nothing depends on it. */
@@ -24,6 +26,10 @@ export interface CommitMetadata {
   readonly parts?: string | undefined;
   /** The last leader epoch that the app has received, with the first offset that it got in it. */
   readonly lastEpoch?: EpochStart | undefined;
+  /** The topic's id at the time of the commit. The first stored format lacks it. */
+  readonly topicId?: string | undefined;
+  /** The id that the topic had when the app reached this offset, if that is not `topicId`. */
+  readonly originId?: string | undefined;
 }
 
 /** The default of `offset.metadata.max.bytes`, less what the SDK adds to a note. */
@@ -35,24 +41,32 @@ export function encodeCommitMetadata(metadata: CommitMetadata): string {
   return text.length <= noteLengthMax ? text : encode({ ...metadata, nodes: undefined });
 }
 
-function encode({ address, fields, nodes, parts, lastEpoch }: CommitMetadata): string {
+function encode({ fields, lastEpoch, ...rest }: CommitMetadata): string {
   const { offset = 0, ...progress } = fields;
   const epochs = lastEpoch !== undefined && lastEpoch.epoch >= 0 ? [lastEpoch] : [];
-  return encodeCommitNote({ offset, epochs, streams: { address, fields: progress, nodes, parts } });
+  return encodeCommitNote({ offset, epochs, streams: { ...rest, fields: progress } });
 }
 
 /** A tool may have committed any text, which then has no address and no fields. */
 export function decodeCommitMetadata(text: string): CommitMetadata {
   const note = decodeCommitNote(text);
   if (note?.streams === undefined) return { address: "", fields: {} };
-  const { address, fields, nodes, parts } = note.streams;
-  return {
-    address,
-    fields: { ...fields, offset: note.offset },
-    nodes,
-    parts,
-    lastEpoch: note.epochs.at(-1),
-  };
+  const fields = { ...note.streams.fields, offset: note.offset };
+  return { ...note.streams, fields, lastEpoch: note.epochs.at(-1) };
+}
+
+/** Returns the id of the topic in which the app has reached a commit's offset. */
+export function originOf({ originId, topicId }: CommitMetadata): string | undefined {
+  return originId ?? topicId;
+}
+
+/** Returns the topic ids of the commit that follows `last`. */
+export function topicIdsAfter(
+  last: CommitMetadata | undefined,
+  { topicId, offset }: { readonly topicId: string; readonly offset: number },
+): Pick<CommitMetadata, "topicId" | "originId"> {
+  const originId = last?.fields.offset === offset ? originOf(last) : topicId;
+  return originId === topicId ? { topicId } : { topicId, originId };
 }
 
 /** Returns the metadata of a committed offset, or null unless the app itself has committed it. */

@@ -8,12 +8,15 @@ import {
   type TopicPartition,
 } from "@sordini/client";
 import { awaitedPrefix } from "../contracts/chains.ts";
-import { type CommitMetadata, encodeCommitMetadata } from "../contracts/commit-metadata.ts";
+import {
+  type CommitMetadata,
+  encodeCommitMetadata,
+  topicIdsAfter,
+} from "../contracts/commit-metadata.ts";
 import type { InputRecord, Subtopology } from "../contracts/plan.ts";
 import type { ChangelogEnd, LocalStore } from "../contracts/store.ts";
 import type { RunResult } from "../contracts/task.ts";
 import { fieldsOfTime, type TimeAdvice } from "../contracts/time.ts";
-import { hasStoppedParts } from "../task/replay/positions.ts";
 import {
   openTask,
   type PositionedCheckpoint,
@@ -28,6 +31,7 @@ export interface ActiveTaskOptions extends Omit<ReplayingTaskOptions, "wallMs"> 
   readonly stores: ReadonlyMap<string, LocalStore>;
   /** The metadata that the app has last committed for each source topic, if any. */
   readonly lastCommits: ReadonlyMap<string, CommitMetadata>;
+  readonly topicIdOf: (topic: string) => string;
   readonly consumer: Consumer;
   readonly clock: Clock;
   readonly onError: (error: unknown) => void;
@@ -68,7 +72,6 @@ export class ActiveTask {
   #hasCheckpoint = false;
   /** The metadata of the checkpoint that is being committed. */
   readonly #pendingCommits = new Map<string, CommitMetadata>();
-  #hasCommitted = false;
   #stepsPerRun = 1;
 
   constructor(options: ActiveTaskOptions) {
@@ -203,16 +206,12 @@ export class ActiveTask {
     return this.#task.checkpoint();
   }
 
-  /**
-   * Whether a checkpoint has positions that the status topic may lack. A restored cluster has no
-   * valid copies, so the first commit repeats the positions of the parts that have stopped.
-   */
+  /** Whether a checkpoint has other positions or topic ids than the last commit. */
   hasNewPositions({ parts }: PositionedCheckpoint): boolean {
-    return [...parts].some(
-      ([topic, text]) =>
-        text !== this.lastCommits.get(topic)?.parts ||
-        (!this.#hasCommitted && hasStoppedParts(text)),
-    );
+    return [...parts].some(([topic, text]) => {
+      const last = this.lastCommits.get(topic);
+      return text !== last?.parts || last.topicId !== this.#options.topicIdOf(topic);
+    });
   }
 
   /** Returns the offsets that commit a checkpoint. Their metadata extends that of the instance. */
@@ -232,7 +231,10 @@ export class ActiveTask {
         ...(index === 0 && totals.fields),
       };
       const nodes = index === 0 ? totals.nodes : undefined;
-      const note = { ...instance, fields, nodes, parts: checkpoint.parts.get(topic), lastEpoch };
+      const topicId = this.#options.topicIdOf(topic);
+      const ids = topicIdsAfter(this.lastCommits.get(topic), { topicId, offset });
+      const parts = checkpoint.parts.get(topic);
+      const note = { ...instance, ...ids, fields, nodes, parts, lastEpoch };
       this.#pendingCommits.set(topic, note);
       const metadata = encodeCommitMetadata(note);
       return { topic, partition: this.partition, offset, metadata };
@@ -247,7 +249,6 @@ export class ActiveTask {
     checkpoint: PositionedCheckpoint,
     changelogEnds: ReadonlyMap<string, ChangelogEnd>,
   ): Promise<void> {
-    this.#hasCommitted = true;
     this.committedOffsets = checkpoint.offsets;
     this.lastCommits = new Map(this.#pendingCommits);
     if (this.#state === "closed") return;

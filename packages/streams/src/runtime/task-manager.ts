@@ -254,6 +254,7 @@ export class TaskManager {
       stores,
       offsets,
       lastCommits: new Map(assignment.lastCommits),
+      topicIdOf: (topic) => this.#options.topics.idOf(topic),
       hasDeadLetterTopic,
       times: new Map(
         Array.from(assignment.lastCommits, ([topic, last]) => [topic, timeOfCommit(last)]),

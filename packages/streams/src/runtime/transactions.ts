@@ -183,13 +183,10 @@ export class Transactions {
     const offsets = pending.flatMap(commitsOf);
     // If this fails, so does the commit. The offsets carry the member epoch, which fences a zombie.
     void tx.sendOffsets(consumer, offsets);
-    // Reading markers again is harmless, so a commit that passes only those needs no copy.
-    const effective = pending.filter(
-      ({ task, checkpoint }) =>
-        task.hasNewPositions(checkpoint) ||
-        (copies.hasState && (checkpoint.counts.processed > 0 || checkpoint.changes.size > 0)),
+    const copied = pending.filter(
+      ({ task, checkpoint }) => copies.hasState || task.hasNewPositions(checkpoint),
     );
-    await copies.write(tx, effective.flatMap(commitsOf));
+    await copies.write(tx, copied.flatMap(commitsOf));
     const committed: CommittedCheckpoint[] = [];
     for (const each of pending) {
       committed.push({ ...each, changelogEnds: await writer.write(tx, each) });

@@ -99,7 +99,7 @@ export class Worker {
     this.#limitWatcher = this.#newLimitWatcher(subtopologies);
     const hasState = stores.length > 0;
     this.#agreement = this.#newAgreement(hasState);
-    this.#copies = new CommitCopies(context, { client, topics: this.#topics, knownIds, hasState });
+    this.#copies = this.#newCopies(hasState);
     this.#transactions = this.#newTransactions();
     this.#committer = this.#newCommitter();
     const scheduler = new Scheduler(context, this.#committer);
@@ -239,6 +239,15 @@ export class Worker {
       client: this.#options.client,
       hasState,
       onConflict: () => this.tasks.restart((task) => task.subtopology.stores.length > 0),
+    });
+  }
+
+  #newCopies(hasState: boolean): CommitCopies {
+    return new CommitCopies(this.#context, {
+      client: this.#options.client,
+      topics: this.#topics,
+      started: this.#started,
+      hasState,
     });
   }
 

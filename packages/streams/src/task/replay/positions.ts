@@ -134,11 +134,6 @@ export function holdsBackOthers(
   return text !== undefined && awaited.length > 0 && !areCurrent(text, awaited, lives);
 }
 
-/** Whether the committed text of a source has a part that is not at its committed offset. */
-export function hasStoppedParts(text: string): boolean {
-  return text.includes(";");
-}
-
 /** Returns the generation of each part that is at the committed offset of a source, by its id. */
 export function currentGenerationsIn(text: string): Map<string, number> {
   const current = [...decodeEntries(text).entries].filter(([, { position }]) => position === null);

@@ -21,8 +21,10 @@ export function checkStatus(read: ReadCommitted, { topicId, commits }: SourceCom
       const counts = `${records.length} records, but the app has counted ${processed}`;
       throw new InvariantViolation("I85", `${name} has ${counts}`);
     }
-    const copy = read(statusTopic, 1).findLast(({ key }) => key === `${topicId}/${partition}`);
-    const offset = decodeCommitNote(copy?.value ?? "")?.offset ?? 0;
+    const copyKey = `${appTopics.readings}:${partition}`;
+    const value = read(statusTopic, 1).findLast(({ key }) => key === copyKey)?.value;
+    const copy = decodeCommitNote(value ?? "");
+    const offset = copy?.streams?.topicId === topicId ? copy.offset : 0;
     if (offset <= (records.at(-1)?.offset ?? -1)) {
       throw new InvariantViolation("I85", `the app would accept a rewind of ${name} to ${offset}`);
     }

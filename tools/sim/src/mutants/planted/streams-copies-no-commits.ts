@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/streams/src/runtime/transactions.ts",
-      fragment: "effective.flatMap(commitsOf)",
+      fragment: "copied.flatMap(commitsOf)",
       replacement: "[]",
     },
   ],
