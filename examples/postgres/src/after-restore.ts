@@ -7,16 +7,15 @@ import { createPool } from "./database.ts";
 const [created = "", ...topics] = process.argv.slice(2);
 if (!created.endsWith("Z") || Number.isNaN(Date.parse(created)) || topics.length === 0) {
   console.error(
-    "Usage: node src/after-restore.ts BACKUP_TIME TOPIC..., for example: " +
-      "node src/after-restore.ts 2026-03-01T08:30:00Z payments",
+    "Usage: node after-restore.ts BACKUP_TIME TOPIC..., for example: " +
+      "node after-restore.ts 2026-03-01T08:30:00Z payments",
   );
   process.exit(2);
 }
 
-// The margin allows for different clocks. Older rows are left alone, because retention may have
-// deleted their records, and they would look lost.
-const since = new Date(Date.parse(created) - 15 * 60_000);
 const pool = createPool();
+// A temporary table exists only in one connection.
+const db = await pool.connect();
 await using client = new Client({
   bootstrap: process.env.SORDINI_BOOTSTRAP ?? "127.0.0.1:9092",
   onWaiting: ({ message }) => console.warn(message),
@@ -25,7 +24,7 @@ await using client = new Client({
 /** New records reuse the offsets after the backup's end, so a sink must not skip those. */
 async function correctOffsets(): Promise<void> {
   for (const { topic, partition, offset } of await client.admin().listOffsets(topics, "latest")) {
-    await pool.query(
+    await db.query(
       `UPDATE consumer_offsets
        SET next_offset = least(next_offset, $3), topic_id = NULL, leader_epoch = NULL
        WHERE topic = $1 AND partition = $2`,
@@ -34,26 +33,44 @@ async function correctOffsets(): Promise<void> {
   }
 }
 
-/** Returns the ids of the published rows that the restored topics do not have. */
-async function findLostRows(): Promise<string[]> {
-  const { rows } = await pool.query<{ id: string }>(
-    "SELECT id FROM outbox_history WHERE topic = ANY($1) AND published_at >= $2",
-    [topics, since],
-  );
-  const lost = new Set(rows.map(({ id }) => id));
+/** Returns the time before which retention may have deleted records, which would look lost. */
+async function retainedSince(name: string): Promise<Date> {
+  const [topic] = await client.admin().describeConfigs([{ type: "topic", name }]);
+  const retentionMs = Number(topic?.entries.find(({ key }) => key === "retention.ms")?.value ?? -1);
+  if (retentionMs < 0) return new Date(0);
+  // The margin allows for different clocks.
+  return new Date(Math.max(0, Date.parse(created) - retentionMs - 15 * 60_000));
+}
+
+/** Fills the table `restored` with the outbox ids in the topics, which may not fit into memory. */
+async function listRestoredIds(): Promise<void> {
+  await db.query("CREATE TEMPORARY TABLE restored (outbox_id text)");
   await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
+  const ids: string[] = [];
+  const flush = () => db.query("INSERT INTO restored SELECT unnest($1::text[])", [ids.splice(0)]);
   for await (const { headers } of consumer.subscribe(topics)) {
-    lost.delete(headers.get("outbox-id") ?? "");
+    const id = headers.get("outbox-id") ?? "";
+    if (/^\d+$/.test(id)) ids.push(id);
+    if (ids.length === 10_000) await flush();
   }
-  return [...lost];
+  await flush();
 }
 
 await correctOffsets();
-// The rows keep their ids, so they stay in order, and a sink that has applied them skips them.
-const { rowCount } = await pool.query(
-  `WITH lost AS (DELETE FROM outbox_history WHERE id = ANY($1) RETURNING id, topic, key, value)
-   INSERT INTO outbox OVERRIDING SYSTEM VALUE SELECT * FROM lost`,
-  [await findLostRows()],
-);
-console.log(`Returned ${rowCount} rows to the outbox`);
+await listRestoredIds();
+for (const topic of topics) {
+  // Rows from before the backup can be missing too, after a restore with --accept-gaps.
+  // The rows keep their ids, so a sink that has applied them skips them.
+  const { rowCount } = await db.query(
+    `WITH lost AS (
+       DELETE FROM outbox_history WHERE topic = $1 AND published_at >= $2
+       AND NOT EXISTS (SELECT FROM restored WHERE outbox_id = id::text)
+       RETURNING id, topic, key, value
+     )
+     INSERT INTO outbox OVERRIDING SYSTEM VALUE SELECT * FROM lost`,
+    [topic, await retainedSince(topic)],
+  );
+  console.log(`Returned ${rowCount} rows of ${topic} to the outbox`);
+}
+db.release();
 await pool.end();

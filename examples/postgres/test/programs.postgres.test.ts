@@ -1,5 +1,7 @@
 // `npm run task test:postgres` runs the programs against a real PostgreSQL and a real broker.
 
+import { globSync, readFileSync, rmSync, statSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, test } from "vitest";
 import { addToBalances, payments } from "../src/balances.ts";
 import { transaction } from "../src/database.ts";
@@ -253,6 +255,32 @@ describe.runIf(programs)("a restored topic", () => {
     fixture.spawn("sink");
     await publish();
     await fixture.expectBalances();
+  });
+
+  test("gets the rows of a gap in its backup, unless they had expired", async () => {
+    const fixture = await Fixture.start(server);
+    const relay = fixture.spawn("relay");
+    await fixture.pay(20);
+    await fixture.expectPublished();
+    await relay.stop();
+    await fixture.pool.query(
+      `UPDATE outbox_history SET published_at = now() - interval '6 days';
+       INSERT INTO outbox_history VALUES (0, 'payments', 'ada', '', now() - interval '8 days')`,
+    );
+    const { id } = await fixture.client.admin().createBackup();
+    const backupTime = new Date().toISOString();
+    await fixture.client.admin().deleteTopics([payments.name]);
+    const store = fileURLToPath(fixture.cluster.objectStoreUrl);
+    for (const path of globSync(`${store}/**`)) {
+      if (statSync(path).isFile() && readFileSync(path).includes("outbox-id")) rmSync(path);
+    }
+
+    const restore = ["restore", "--topic", payments.name, "--backup", id];
+    await fixture.run("sordini", ...restore, "--accept-gaps", payments.name);
+    const output = await fixture.run("node", "src/after-restore.ts", backupTime, payments.name);
+    expect(output).toContain("Returned 20 rows");
+    fixture.spawn("relay");
+    expect(await fixture.expectPublished()).toEqual({ duplicates: 0 });
   });
 });
 
