@@ -164,6 +164,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Streams API": "reference/streams",
       "Testing API": "reference/testing",
       "Schema registry API": "reference/schema-registry",
+      "Database example": "integrations/postgres-files",
     },
     Limits: {
       SDK: "limits/sdk",

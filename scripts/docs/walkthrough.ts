@@ -115,7 +115,7 @@ function commandOf({ location, tags, text }: Block, next: Block | undefined): Co
 }
 
 function fileOf({ location, text }: Block): FileStep {
-  const name = /^(?:\/\/|#|<!--) ([\w.-]+\.\w+)(?: -->)?\n/.exec(text)?.[1];
+  const name = /^(?:\/\/|#|--|<!--) ([\w.-]+\.\w+)(?: -->)?\n/.exec(text)?.[1];
   if (name !== undefined) return { kind: "file", location, name, text };
   throw new Error(
     `${location}: a block is sh, text, or a file whose first line names it in a comment`,
