@@ -168,7 +168,7 @@ async function runAndCheck(world: World, count: number, hasState: boolean): Prom
   if (world.topic.committed === null && world.app.last !== null) return;
   const expected = hasState ? expectationOf(world) : "resume";
   const error = await runTask(world, count, hasState).catch((cause: unknown) => cause);
-  expect(expected, String(error)).not.toBe(error === undefined ? "refuse" : "resume");
+  expect(expected).not.toBe(error === undefined ? "refuse" : "resume");
   if (error === undefined) return;
   expect(error).toMatchObject({ code: "OFFSETS_REWOUND" });
   // Sometimes the operator follows the advice, if the topic has what the state includes.
