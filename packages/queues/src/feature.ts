@@ -16,6 +16,7 @@ import { schedulerTopicSpec } from "./scheduler/topic.ts";
 import * as shareGroupOperations from "./share-group-operations.ts";
 import { shareFetch } from "./share-records.ts";
 import { QueueCalls } from "./share/queue-calls.ts";
+import { servingLetterFailures } from "./share/dead-letter-health.ts";
 import { SharePath } from "./share/share-path.ts";
 import { inspectQueues, queueFacts } from "./queue-facts.ts";
 
@@ -85,6 +86,7 @@ export function createQueues(options: BrokerOptions, core: Components): Queues {
     peerCalls: [
       ...[...queueCalls.peerCalls, ...jobs.peerCalls, ...partitionJobs.peerCalls],
       ...retention.peerCalls,
+      servingLetterFailures(share),
     ],
     healthFacts: (scope) => queueFacts({ ...core, scheduler }, scope),
     clusterHealthFacts: (scope) => inspectQueues(core, scope),

@@ -1,4 +1,4 @@
-import { type Clock, isFailure, type Millis, type NodeId, sleep } from "@sordini/base";
+import { type Clock, isFailure, type Millis, type NodeId } from "@sordini/base";
 import {
   chunksOf,
   type ClusterView,
@@ -25,10 +25,11 @@ import {
 } from "@sordini/metadata";
 import { type FeatureFacts, type QueueFacts, scheduleOverdueMs } from "@sordini/model/health";
 import type { Scheduler } from "./scheduler/scheduler.ts";
+import { hasBlockedLetters } from "./share/dead-letter-health.ts";
 import { missingPrefixOf } from "./share/dead-letter-topic.ts";
 
-/** Dead letters count as stuck if their partition has written none for this long. */
-const deadLetterWaitMs = 1_500;
+/** How long the leaders may search for the oldest jobs. */
+const searchMsMax = 1_500;
 /** How long a broker may take to respond. The queues of a slower one count as not checked. */
 const responseMs = 750;
 /** How long the removal of a queue's jobs keeps the cluster unhealthy. */
@@ -67,15 +68,11 @@ export async function inspectQueues(core: Components, scope: HealthScope): Promi
       scope.mayNameGroup(groupId) &&
       topics.every(({ topicId }) => scope.mayName(view.topicName(topicId) ?? topicId)),
   );
-  // A healthy queue also has dead letters in flight, so only a second reading shows a blockage.
-  const [backlogs, later] = await Promise.all([
-    backlogsOf(core, queues),
-    queues.some((queue) => isStuck(queue, queue))
-      ? sleep(core.timers, deadLetterWaitMs).then(() => readQueues(core))
-      : null,
-  ]);
-  const described = await mapInSlices(queues, scope.pause, (queue): QueueFacts => {
-    const again = later?.byId.get(queue.groupId);
+  const checks = queues.map(
+    async (queue) => [queue, await hasBlockedLetters(core, queue, responseMs)] as const,
+  );
+  const [backlogs, checked] = await Promise.all([backlogsOf(core, queues), Promise.all(checks)]);
+  const described = await mapInSlices(checked, scope.pause, ([queue, isBlocked]): QueueFacts => {
     const partitions = queue.topics.flatMap((topic) => topic.partitions);
     const isUnknown = (each: QueuePartitionProgress) =>
       (backlogs.get(each)?.ageMs ?? null) === null;
@@ -87,9 +84,8 @@ export async function inspectQueues(core: Components, scope: HealthScope): Promi
     return {
       ...facts,
       topics: facts.topics.map((each) => (hidden.includes(each) ? { ...each, ...noConfig } : each)),
-      isPartial:
-        lacksRetention || partitions.some(isUnknown) || (later !== null && again === undefined),
-      isDeadLetteringStuck: again !== undefined && isStuck(queue, again),
+      isPartial: lacksRetention || partitions.some(isUnknown) || isBlocked === null,
+      isDeadLetteringStuck: isBlocked === true,
       deadLetterTopic: deadLetterFacts(view, queue.groupId, scope),
     };
   });
@@ -120,7 +116,7 @@ async function backlogsOf(
       }),
     );
   const backlogs: Backlogs = new Map();
-  const endMs = clock.monotonicMs() + deadLetterWaitMs;
+  const endMs = clock.monotonicMs() + searchMsMax;
   const byLeader = Map.groupBy(all, ({ query }) => partitionOf(view.image, query)?.leader ?? -1);
   const calls = [...byLeader].map(async ([nodeId, items]) => {
     for (const chunk of chunksOf(items, entriesPerStepMax)) {
@@ -137,16 +133,6 @@ async function backlogsOf(
   });
   await Promise.all(calls);
   return backlogs;
-}
-
-/** Whether a partition has dead letters to write in both readings, and wrote none in between. */
-function isStuck(earlier: QueueProgress, later: QueueProgress): boolean {
-  return earlier.topics.some(({ topicId, partitions }) => {
-    const now = later.topics.find((topic) => topic.topicId === topicId)?.partitions ?? [];
-    return partitions.some(({ deadLettering, dead }, index) => {
-      return deadLettering > 0 && now[index]?.dead === dead && now[index].deadLettering > 0;
-    });
-  });
 }
 
 function backlogFacts(core: Components, queue: QueueProgress, backlogs: Backlogs) {

@@ -180,7 +180,7 @@ export interface QueueFacts {
     readonly hasRecentLoss: boolean;
     readonly messageBytesMax: number;
   }[];
-  /** True if a partition had dead letters to write in two readings, and wrote none in between. */
+  /** True if its dead letters keep failing, or if they wait for a worker to start. */
   readonly isDeadLetteringStuck: boolean;
   /** The group's dead-letter topic, or null if unknown. `config` is null if it does not exist. */
   readonly deadLetterTopic: {

@@ -117,6 +117,7 @@ export class SharePartition implements ReplicaObserver {
   /** The time until which the locks of workers were extended after the last pause. */
   #caughtUpAtMs = -Infinity;
   #isWritingDeadLetters = false;
+  #lettersFailingSinceMs: Millis | null = null;
   /** The producer of the last batch of dead letters. All batches of this load share its id. */
   #producer: ProducerIdentity | null = null;
   #chargedCost = 0;
@@ -143,6 +144,12 @@ export class SharePartition implements ReplicaObserver {
   /** The error with which the last call of the group coordinator has failed, or null. */
   get coordinatorError(): Failure | null {
     return this.#loaded === null ? this.#loadError : this.#loaded.writer.coordinatorError;
+  }
+
+  /** For how long every attempt to write the dead letters has failed, or 0. */
+  get deadLettersFailingMs(): Millis {
+    const now = this.#host.clock.monotonicMs();
+    return now - (this.#lettersFailingSinceMs ?? now);
   }
 
   /** The first offsets that a fetch could acquire now, or null. */
@@ -423,7 +430,9 @@ export class SharePartition implements ReplicaObserver {
       const ranges = window.pendingDeadLetters();
       if ((await writer.flush()) !== null) return;
       const problem = await writeDeadLetters(ranges, options);
+      if (problem === null) this.#lettersFailingSinceMs = null;
       if (problem === null || this.isClosed) continue;
+      this.#lettersFailingSinceMs ??= this.#host.clock.monotonicMs();
       this.#host.warnings.report("deadLetters", {
         logMessage: "A share group's dead letters cannot be written, and will be retried",
         fields: { group: groupId, partition: leader.name, reason: problem.message },
@@ -431,6 +440,7 @@ export class SharePartition implements ReplicaObserver {
       await sleep(this.#host.timers, backoff.next());
     }
     this.#isWritingDeadLetters = false;
+    this.#lettersFailingSinceMs = null;
     void writer.flush();
   }
 

@@ -1,0 +1,55 @@
+// A healthy queue also has dead letters to write, and they wait while its leader changes. The
+// stored counts therefore cannot show a blockage, so health asks the leader how its attempts went.
+
+import { isFailure, type Millis } from "@sordini/base";
+import {
+  type Components,
+  partitionFields,
+  peerMethod,
+  type QueueProgress,
+  serving,
+} from "@sordini/broker/feature";
+import { partitionOf } from "@sordini/metadata";
+import * as v from "valibot";
+import type { SharePath } from "./share-path.ts";
+
+/** Dead letters count as blocked once they have failed for this long, which outlasts a failover. */
+const blockedMs: Millis = 5_000;
+
+/** Returns `deadLettersFailingMs` for each partition, or null if its window is not open. */
+const readLetterFailures = peerMethod({
+  name: "readLetterFailures",
+  route: "direct",
+  request: v.object({ groupId: v.string(), partitions: v.array(v.object(partitionFields)) }),
+  response: v.array(v.nullable(v.number())),
+});
+
+/** Serves the calls of `hasBlockedLetters` on a partition's leader. */
+export function servingLetterFailures(share: SharePath) {
+  return serving(readLetterFailures, ({ groupId, partitions }) =>
+    partitions.map((ref) => share.find(groupId, ref)?.deadLettersFailingMs ?? null),
+  );
+}
+
+/**
+ * Resolves to true if a queue's dead letters keep failing, or if it has no worker that would make
+ * a new leader write them. Resolves to null if that is unknown, because a leader did not respond.
+ */
+export async function hasBlockedLetters(
+  { view, callPeer }: Components,
+  { groupId, memberCount, topics }: QueueProgress,
+  timeoutMs: Millis,
+): Promise<boolean | null> {
+  const owing = topics.flatMap(({ topicId, partitions }) =>
+    partitions.flatMap((each, partition) => (each.deadLettering > 0 ? { topicId, partition } : [])),
+  );
+  const byLeader = Map.groupBy(owing, (ref) => partitionOf(view.image, ref)?.leader ?? -1);
+  const calls = [...byLeader].map(async ([nodeId, partitions]) => {
+    const target = { nodeId, timeoutMs };
+    const durations = await callPeer(readLetterFailures, { groupId, partitions }, target);
+    if (isFailure(durations)) return null;
+    return durations.some((ms) => (ms === null ? memberCount === 0 : ms >= blockedMs));
+  });
+  const results = await Promise.all(calls);
+  return results.includes(true) || (results.includes(null) ? null : false);
+}
