@@ -154,10 +154,11 @@ export const reconnectDelayMsMax = 250;
 /** How long the broker waits for a controller to accept or reject its session. */
 export const sessionAcceptMs = { first: 1_000, max: 2_000, leaderMax: 16_000 } as const;
 /**
- * How long the broker retries while another process holds its id. This exceeds the session timeout,
- * so that a restarted broker outlasts the session of its previous incarnation.
+ * How long the broker retries while another process holds its id. A broker with a new disk must
+ * outlast the session of its previous process, which a new or overloaded controller extends to
+ * several session timeouts. Kafka's `initial.broker.registration.timeout.ms` has the same default.
  */
-export const duplicateWaitMsMax = 10_000;
+export const duplicateWaitMsMax = 60_000;
 /**
  * The longest controlled shutdown. After that the broker stops even if it is still a leader.
  * Orchestrators typically kill a process after this time.

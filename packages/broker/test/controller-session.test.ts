@@ -146,12 +146,12 @@ describe("the session", () => {
     const cluster = new TestCluster();
     cluster.controller.rejection = duplicate;
     const patient = await cluster.launch(1);
-    await cluster.time.advance(5000);
+    await cluster.time.advance(30_000);
     cluster.controller.rejection = null;
     await cluster.time.until(() => !patient.isFenced, 500);
     cluster.controller.rejection = duplicate;
     await cluster.launch(2);
-    await cluster.time.until(() => cluster.replaced.length > 0, 12_000);
+    await cluster.time.until(() => cluster.replaced.length > 0, 62_000);
     expect(cluster.replaced).toEqual(["2: another process is broker 1"]);
   });
 });
