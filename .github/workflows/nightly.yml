@@ -35,9 +35,11 @@ jobs:
           conda create --yes --prefix "$RUNNER_TEMP/weed" --override-channels -c conda-forge seaweedfs
           echo "$RUNNER_TEMP/weed/bin" >> "$GITHUB_PATH"
       # kafka-python 2.0.2 cannot be imported in Python 3.12.
-      - if: matrix.part == 'clients'
+      - if: matrix.part == 'clients' || matrix.part == 'chaos'
         uses: actions/setup-python@v6
         with: { python-version: "3.11" }
+      - if: matrix.part == 'chaos'
+        run: pip install confluent-kafka==2.16.2
       # The page about S3 sinks gets rclone from conda-forge.
       - if: matrix.part == 'clients'
         run: |

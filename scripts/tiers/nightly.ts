@@ -33,7 +33,7 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
   chaos: [
     { command: "npm run chaos -- --minutes 30 --faults all" },
     { command: "npm run chaos -- --minutes 10 --secure" },
-    { command: "npm run chaos -- --workload groups", needs: "python3 -m ensurepip --version" },
+    { command: "npm run chaos -- --workload groups", needs: "python3 -c 'import confluent_kafka'" },
     { command: "npm run chaos -- --workload transactions --minutes 10" },
     { command: "npm run chaos -- --workload scale" },
     { command: "npm run chaos -- --workload streams" },
