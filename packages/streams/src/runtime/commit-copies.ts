@@ -11,6 +11,7 @@ import { describeSettings } from "../admin/cluster.ts";
 import {
   commitCopyOf,
   commitKeyOf,
+  lastCopyOf,
   readCommitCopies,
   readRecentCommitCopies,
 } from "../admin/status-topic.ts";
@@ -99,9 +100,7 @@ export class CommitCopies {
   ): Promise<ResumeFacts["last"]> {
     const { topics, hasState } = this.#options;
     const topicId = topics.idOf(source.topic);
-    const copies = await this.#read();
-    // The first stored format has the topic's id in the key instead of the value.
-    const copy = copies.get(commitKeyOf(source)) ?? copies.get(`${topicId}/${source.partition}`);
+    const copy = lastCopyOf(await this.#read(), source, topicId);
     if (copy === undefined) return null;
     if ((copy.topicId ?? topicId) === topicId) {
       const isBehind = hasState && source.offset < (copy.fields.offset ?? 0);

@@ -58,7 +58,7 @@ export function decideResume({ hasState, isStarted, offset, commit, last }: Resu
     const required = Math.min(reached, topic.survivingEnd);
     if (offset < required) return refuse("rewind", required);
     // The first stored format has no copies of the commits that only passed markers or time.
-    return resume(copy.topicId === undefined ? (commit ?? copy) : copy);
+    return resume(commit !== null && commit.topicId === undefined ? commit : copy);
   }
   const isEqual = (commit?.fields.offset ?? offset) === reached;
   // Offset 5 of a recreated topic follows other records than offset 5 of the one before it.
