@@ -27,7 +27,7 @@ export interface StreamsProgress {
   readonly nodes?: string | undefined;
   /** How far each store and sink has got in the partition, in a format that only Streams reads. */
   readonly parts?: string | undefined;
-  /** The topic's id at the time of the commit. A restore keeps it, so that the app can notice. */
+  /** The topic's id at the time of the commit. After a restore, the topic has another id. */
   readonly topicId?: string | undefined;
   /** The id that the topic had when the app reached this offset, if that is not `topicId`. */
   readonly originId?: string | undefined;

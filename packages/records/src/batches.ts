@@ -38,12 +38,15 @@ export function isBatchIntact(bytes: Uint8Array, position: number, crc32c: Crc32
 }
 
 /**
- * Returns what `crc32c(batch, seed)` gives if the batch at `position` is intact, but reads only its
- * first 21 bytes. The stored CRC stands in for the rest, because a CRC is linear. Chained over a
- * record set, this lets one call of `crc32c` verify all of its batches.
+ * Predicts `crc32c(batch, seed)` for the batch at `position`, assuming that it is intact. This
+ * reads only the first 21 bytes, which end with the stored CRC of all the other bytes.
  *
- * One batch with an invalid CRC is always detected. The errors of several cancel out with a
- * probability of 2^-32, but a client could construct such batches, so use `isBatchIntact` on those.
+ * To verify many batches at once, pass each result as the seed for the next batch. Then compare the
+ * last result with one call of `crc32c` over all of them.
+ *
+ * That always detects a single batch with an invalid CRC. The errors of several batches cancel out
+ * with a probability of 2^-32. A client could arrange that on purpose, so check the batches that
+ * clients send with `isBatchIntact`.
  */
 export function expectedCrcAfter(bytes: Uint8Array, position: number, seed: number): number {
   const crc = crc32cOfRange(bytes, { start: position, end: position + attributesAtByte, seed });

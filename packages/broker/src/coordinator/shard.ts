@@ -228,8 +228,9 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
   }
 
   /**
-   * Returns the state with the committed image, for a request that only reads. A linearizable read
-   * first confirms the leadership, so it sees every commit that any coordinator has acknowledged.
+   * Returns the state for a request that only reads. Its `image` leaves out uncommitted records.
+   * With `isLinearizable`, the shard first confirms that it still leads. Otherwise a newer
+   * coordinator could have acknowledged a change that the result lacks.
    */
   async read({ isLinearizable }: { isLinearizable: boolean }): Promise<T["state"] | Failure> {
     const inactive = this.checkActive();

@@ -69,7 +69,7 @@ export class Metadata {
   /** Topics that only the current refresh includes, such as ones that an admin just created. */
   readonly #transient = new Set<string>();
   readonly #missing = new Map<string, SordiniError>();
-  /** For each deleted topic, since when no caller of `topic` has looked for it. */
+  /** The time since which each deleted topic has been unused. A call of `topic` counts as a use. */
   readonly #unusedSinceMs = new Map<string, Millis>();
   readonly #listeners = new Set<() => void>();
   readonly #topics = new Map<string, TopicInfo>();

@@ -29,8 +29,9 @@ export interface BrokerConnectionOptions {
   /** If true, a client without `sasl` first asks whether the listener requires a login. */
   readonly suspectsLogin?: boolean;
   /**
-   * If true, the connection neither negotiates nor obeys throttling, and has no private fields.
-   * Each request has its `maxVersion`, or else the newest version.
+   * If true, requests are sent exactly as given, in their `maxVersion` or else the newest version.
+   * The connection does not negotiate versions, ignores throttling, and leaves out the fields that
+   * Sordini adds to Kafka's protocol.
    */
   readonly isExact?: boolean;
   /** Converts the reason why connecting failed. The result must keep it as its `cause`. */

@@ -264,8 +264,9 @@ export class Accumulator {
   }
 
   /**
-   * Frees the state of a deleted topic. A transactional producer keeps it, because it cannot start
-   * a new epoch by itself if the topic turns out to exist after all.
+   * Frees the state of a deleted topic, including its sequence numbers. That is safe only if later
+   * batches use a new epoch (see `Sequence.end`). A transactional producer gets its epochs from the
+   * coordinator, so it keeps the state.
    */
   #forgetIfUnused(entry: TopicEntry): void {
     const { transactions, runtime } = this.#context;

@@ -45,7 +45,7 @@ export function capture(context: BackupContext, outages: Set<string>): Promise<C
 async function captureWhole(context: BackupContext, outages: Set<string>): Promise<Captured> {
   const deadlineMs = context.clock.monotonicMs() + stepLimitMs(context);
   if (hasNewRestore(context.view.image, outages)) {
-    await waitForLeaders(context, outages, deadlineMs);
+    await waitForLeadersAndRestores(context, outages, deadlineMs);
   }
   const cuts = cutsOf(context);
   for (;;) {
@@ -55,7 +55,7 @@ async function captureWhole(context: BackupContext, outages: Set<string>): Promi
     const missing = new Set([...outagesOf(image, parts), ...restoring.map((each) => each.topicId)]);
     const isKnown = [...missing].every((key) => outages.has(key));
     if (gaps.length > 0 && !isKnown && startMs < deadlineMs) {
-      await waitForLeaders(context, outages, deadlineMs);
+      await waitForLeadersAndRestores(context, outages, deadlineMs);
       continue;
     }
     for (const key of outages) if (!missing.has(key)) outages.delete(key);
@@ -176,7 +176,7 @@ function copiesOf(topic: TopicImage, image: Image, parts: CutParts): BackupParti
  * Waits until every partition has a leader and no topic is being restored, apart from `outages`. An
  * earlier cut would delay producers and cost uploads, only to be repeated.
  */
-async function waitForLeaders(
+async function waitForLeadersAndRestores(
   context: BackupContext,
   outages: ReadonlySet<string>,
   deadlineMs: Millis,

@@ -37,9 +37,11 @@ export interface TieringOptions {
 const jobsMax = 16;
 
 /**
- * Makes the pointers of this broker's leaders follow `remote.storage.enable`, and deletes the
- * records of tiered partitions (docs/design/object-storage.md#tiering). A partition runs one job at
- * a time. Total retention reads the store, so it has its own queue, and no job waits for it.
+ * Turns tiering on or off when `remote.storage.enable` changes, for the partitions that this broker
+ * leads. It also deletes their old records (docs/design/object-storage.md#tiering).
+ *
+ * A partition runs one job at a time. Total retention, which expires the records in the bucket too,
+ * has to read the object store. It has its own queue, so that it delays no other job.
  */
 export class Tiering {
   readonly reader: RemoteReader;

@@ -32,8 +32,9 @@ export function servingLetterFailures(share: SharePath) {
 }
 
 /**
- * Resolves to true if a queue's dead letters keep failing, or if it has no worker that would make
- * a new leader write them. Resolves to null if that is unknown, because a leader did not respond.
+ * Resolves to true if a queue's dead letters keep failing, or if they wait for a worker to start.
+ * They wait after a failover, because the new leader loads the queue only when it is used. Resolves
+ * to null if the result is unknown, because a leader did not respond.
  */
 export async function hasBlockedLetters(
   { view, callPeer }: Components,

@@ -119,8 +119,8 @@ export class RangeRepair {
   }
 
   /**
-   * Returns the original bytes of an unconfirmed block, or null. It combines the batches that look
-   * valid here and in the sources, which helps if every replica is corrupt somewhere in this block.
+   * Returns the original bytes of a block whose CRC does not match, or null. It combines the
+   * batches that look valid on each replica, which helps if all of them are corrupt in this block.
    */
   async #assembleBlock(): Promise<Uint8Array | null> {
     const { segment, range, sources } = this.#task;

@@ -289,8 +289,8 @@ export class SegmentIndex {
     if (block === undefined) return [];
     const bytes = await segment.read(rangeOf(block));
     if (areBlocksIntact(block, bytes, this.#shared.crc32c)) return parts;
-    // The segment may be at fault instead of the index. A rebuilt index would then give a
-    // misdirected batch a matching CRC.
+    // The mismatch may mean that the disk has written a wrong batch into the segment. A rebuilt
+    // index would hide that, so the stored one is kept if it ends where a batch begins.
     if (!hasSameEpoch || storedEnd.position >= end.position) return [];
     const nextOffset = await offsetAt({ file: segment, end }, storedEnd.position);
     return nextOffset === storedEnd.offset ? parts : [];

@@ -60,7 +60,11 @@ export function originOf({ originId, topicId }: CommitMetadata): string | undefi
   return originId ?? topicId;
 }
 
-/** Returns the topic ids of the commit that follows `last`. */
+/**
+ * Returns the topic ids of the commit that follows `last`. Suppose that the app reached offset 5 in
+ * the topic with id A, which was then restored with id B. Further commits of offset 5 have the
+ * `topicId` B and the `originId` A. Once the offset moves, they have only the `topicId`.
+ */
 export function topicIdsAfter(
   last: CommitMetadata | undefined,
   { topicId, offset }: { readonly topicId: string; readonly offset: number },

@@ -19,9 +19,11 @@ export function partsLeadingTo(
 }
 
 /**
- * Returns a function that tells from an app's commits whether the parts are up to date. They are
- * not while one is being filled or is retired, nor until the records that a keyBy has replayed have
- * been read from its topic. The function keeps state, so its calls must not overlap.
+ * Returns a function that reads an app's commits, and tells whether these parts (its stores and
+ * keyBy steps) are up to date. The function keeps state, so its calls must not overlap.
+ *
+ * A part is out of date while it replays old input, or if a deployment has removed it. A keyBy
+ * writes the replayed records to its repartition topic, so the app must also have read them there.
  */
 export function upToDateCheckOf(
   admin: Admin,

@@ -32,8 +32,9 @@ export interface CommitCopiesOptions {
 }
 
 /**
- * Keeps a copy of each commit where tools and restores cannot change it, and gathers the facts for
- * `decideResume`. All copies are read only if an offset is not simply the app's last commit.
+ * Copies each commit to the app's status topic, where a change of the group's offsets does not
+ * affect it, and gathers the facts for `decideResume`. It reads all copies only if an offset may
+ * not be the app's last commit.
  */
 export class CommitCopies {
   readonly #context: InstanceContext;
@@ -107,7 +108,8 @@ export class CommitCopies {
       const survivingEnd = isBehind ? await this.#survivingEnd(source, copy) : Infinity;
       return { copy, topic: { kind: "same", survivingEnd } };
     }
-    // Only a restore brings a commit to another topic. The settings need a further permission.
+    // If the app's own commit appears in a topic with a new id, a restore has put it there. That is
+    // checked first, because reading the topic's settings needs the permission DescribeConfigs.
     const isRestored = commit !== null || (hasState && (await this.#isRestored(source.topic)));
     return { copy, topic: { kind: isRestored ? "restored" : "recreated" } };
   }
@@ -148,7 +150,7 @@ function refusalOf(
       `process them again with empty state, run ${reset}. To keep the state, run ${move}.`,
     restore:
       `After a restore, the offset of app "${app}" in ${topic}-${partition} is ${offset}. Its ` +
-      "state is from another commit, so records could be skipped or count twice. To start with " +
+      "state does not match that, so it could skip records or count them twice. To start with " +
       `empty state, run ${reset}. If the state includes exactly the restored records before ` +
       `offset ${required}, you can instead keep it with ${move}.`,
   };

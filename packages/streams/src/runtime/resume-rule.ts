@@ -1,6 +1,7 @@
-// Decides whether a task may start at its group's offset. Tools and restores can change that
-// offset. They cannot change the copy of the last commit, which is written in the same transaction
-// as the state. So the copy says where the state ends (docs/design/streams.md#moved-offsets).
+// Decides whether a task may start at its group's offset. A tool, or the restore of a source topic,
+// can change that offset. Neither changes the copy of the last commit, which the app writes in the
+// same transaction as its state. So the copy says which records the state includes
+// (docs/design/streams.md#moved-offsets).
 
 import { type CommitMetadata, originOf } from "../contracts/commit-metadata.ts";
 
@@ -31,39 +32,45 @@ export type Decision =
   | { readonly kind: "refuse"; readonly cause: "rewind" | "restore"; readonly required: number };
 
 /**
+ * Decides from what has happened to the source topic since the app's last commit.
+ *
  * | The topic is     | An app with stores resumes if                                           |
  * | ---------------- | ----------------------------------------------------------------------- |
  * | new to the state | a tool has set the offset, or it is 0                                   |
  * | the same         | the offset is not below the copy's, or below where a truncation began   |
  * | recreated        | always, because all records are new                                     |
- * | restored         | the offset equals the copy's, and is not known to follow other records  |
+ * | restored         | the offset equals the copy's, unless their `originOf` differs           |
  *
  * An app without stores always resumes, like any other consumer.
  */
 export function decideResume({ hasState, isStarted, offset, commit, last }: ResumeFacts): Decision {
   if (last === null) {
-    // Only the first stored format can lack a copy here, because its keys have a former topic id.
+    // A started partition always has a copy. But the first stored format has the topic's id in the
+    // copy's key, so `lastCopyOf` may return none once the topic has a new id.
     if (isStarted) return resume(commit);
     return hasState && commit !== null && offset > 0 ? refuse("restore", 0) : resume(null);
   }
   const { copy, topic } = last;
   if (topic.kind === "recreated") return resume(null);
   const reached = copy.fields.offset ?? 0;
-  // A version without stores copies only the commits in which the positions of its parts change.
+  // While an app has no stores, it copies a commit only if `hasNewPositions` is true. The group's
+  // commit may therefore be newer than the copy.
   if (!hasState || (copy.fields.hasState === 0 && offset >= reached)) {
     return resume({ address: "", fields: {}, ...commit, parts: copy.parts });
   }
   if (topic.kind === "same") {
-    // The state may include lost records, but not those that have replaced them.
+    // If the app had reached 100 and the log was truncated at 90, the records from 90 on are new.
     const required = Math.min(reached, topic.survivingEnd);
     if (offset < required) return refuse("rewind", required);
-    // The first stored format has no copies of the commits that only passed markers or time.
+    // In the first stored format, a commit that processed no record had no copy, so the group's
+    // commit may be newer.
     return resume(commit !== null && commit.topicId === undefined ? commit : copy);
   }
   const isEqual = (commit?.fields.offset ?? offset) === reached;
-  // Offset 5 of a recreated topic follows other records than offset 5 of the one before it.
-  const followsOtherRecords = commit !== null && originOf(commit) !== originOf(copy);
-  if (!isEqual || followsOtherRecords) return refuse("restore", reached);
+  // Equal offsets are not enough. If the topic was recreated after the backup, the state may
+  // include five records of the new topic, while the backup has five of the old one.
+  const isFromOtherTopic = commit !== null && originOf(commit) !== originOf(copy);
+  if (!isEqual || isFromOtherTopic) return refuse("restore", reached);
   // The leader epochs of a restored topic begin again.
   return resume({ ...copy, lastEpoch: undefined });
 }

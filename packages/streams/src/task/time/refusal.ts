@@ -5,8 +5,9 @@ import type { Executor } from "../executor.ts";
 import { refusedPrefix } from "./format.ts";
 
 /**
- * Creates a node's operator. If it keeps records until a watermark, it drops as late whatever a
- * record with a refused time causes. Other operators process such a record as usual (I136).
+ * Creates a node's operator, and handles the records whose time was refused, as by `validTime`. An
+ * operator that waits for a watermark, such as a window, drops every message from such a record as
+ * late. Other operators, such as a filter, process those messages as usual (I136).
  */
 export function createRefusing(
   node: OperatorNode,
