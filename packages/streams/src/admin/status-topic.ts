@@ -4,7 +4,6 @@
 import {
   type ClientApi,
   type ConsumedRecord,
-  type GroupOffset,
   type OutgoingRecord,
   SordiniError,
   type TopicPartition,
@@ -87,11 +86,6 @@ async function readLast(
   return null;
 }
 
-interface CommitCopy extends CommitMetadata {
-  /** The copy's own offset in the status topic. */
-  readonly statusOffset: number;
-}
-
 /** Returns the key of a commit's copy. It has the topic's name, which a restore preserves. */
 export function commitKeyOf({ topic, partition }: TopicPartition): string {
   return `${topic}:${partition}`;
@@ -109,7 +103,7 @@ export async function readCommitCopies(
   client: ClientApi,
   app: string,
   signal: AbortSignal,
-): Promise<Map<string, CommitCopy>> {
+): Promise<Map<string, CommitMetadata>> {
   const source = { topic: statusTopicOf(app), partition: commitPartition };
   const barrierOffset = await appendStatus(
     client,
@@ -117,7 +111,7 @@ export async function readCommitCopies(
     commitCopyOf({ key: "barrier", value: "" }),
   );
   await using consumer = client.consumer({ from: "earliest", isolation: "read_committed" });
-  const copies = new Map<string, CommitCopy>();
+  const copies = new Map<string, CommitMetadata>();
   for await (const record of consumer.subscribe(source, { signal })) {
     addCopy(copies, record);
     if (record.offset >= barrierOffset) return copies;
@@ -130,11 +124,11 @@ export async function readRecentCommitCopies(
   client: ClientApi,
   app: string,
   signal: AbortSignal,
-): Promise<Map<string, CommitCopy>> {
+): Promise<Map<string, CommitMetadata>> {
   const source = { topic: statusTopicOf(app), partition: commitPartition };
   const isolation = "read_committed";
   const [end] = await client.admin().listOffsets([source], "latest", { isolation });
-  const copies = new Map<string, CommitCopy>();
+  const copies = new Map<string, CommitMetadata>();
   if (!end?.offset) return copies;
   await using consumer = client.consumer({ isolation, stopAtEnd: true, outOfRange: "earliest" });
   const from = Math.max(0, end.offset - recentOffsetCount);
@@ -143,31 +137,9 @@ export async function readRecentCommitCopies(
   return copies;
 }
 
-function addCopy(copies: Map<string, CommitCopy>, record: ConsumedRecord): void {
-  if (record.key === null || record.value === null) return;
-  const key = utf8.decode(record.key);
-  const copy = { ...decodeCommitMetadata(utf8.decode(record.value)), statusOffset: record.offset };
-  copies.set(key, copy);
-  const alias = record.headers.get("alias");
-  if (alias) copies.set(`alias ${alias}`, { ...copy, topicId: key.replace(/\/\d+$/, "") });
-}
-
-/**
- * Returns the last copy for a partition. The first stored format has the key `TOPIC_ID/PARTITION`,
- * and the topic's name in the header `alias`. During a rolling upgrade, a task moves between
- * instances of both formats, so either format may have the last copy.
- */
-export function lastCopyOf(
-  copies: ReadonlyMap<string, CommitCopy>,
-  source: GroupOffset,
-  topicId: string,
-): CommitMetadata | undefined {
-  const key = commitKeyOf(source);
-  const found = [key, `${topicId}/${source.partition}`].flatMap((each) => copies.get(each) ?? []);
-  const byAlias = copies.get(`alias ${key}`);
-  // The first format does not copy every commit, so it can only show that an offset is too low.
-  if (byAlias !== undefined && source.offset < (byAlias.fields.offset ?? 0)) found.push(byAlias);
-  return found.sort((a, b) => b.statusOffset - a.statusOffset)[0];
+function addCopy(copies: Map<string, CommitMetadata>, { key, value }: ConsumedRecord): void {
+  if (key === null || value === null) return;
+  copies.set(utf8.decode(key), decodeCommitMetadata(utf8.decode(value)));
 }
 
 /** Appends a record outside any transaction, and resolves to its offset. */

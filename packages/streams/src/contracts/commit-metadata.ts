@@ -26,7 +26,7 @@ export interface CommitMetadata {
   readonly parts?: string | undefined;
   /** The last leader epoch that the app has received, with the first offset that it got in it. */
   readonly lastEpoch?: EpochStart | undefined;
-  /** The topic's id at the time of the commit. The first stored format lacks it. */
+  /** The topic's id at the time of the commit. An offset that a tool has set has none. */
   readonly topicId?: string | undefined;
   /** The id that the topic had when the app reached this offset, if that is not `topicId`. */
   readonly originId?: string | undefined;

@@ -11,7 +11,6 @@ import { describeSettings } from "../admin/cluster.ts";
 import {
   commitCopyOf,
   commitKeyOf,
-  lastCopyOf,
   readCommitCopies,
   readRecentCommitCopies,
 } from "../admin/status-topic.ts";
@@ -101,9 +100,9 @@ export class CommitCopies {
   ): Promise<ResumeFacts["last"]> {
     const { topics, hasState } = this.#options;
     const topicId = topics.idOf(source.topic);
-    const copy = lastCopyOf(await this.#read(), source, topicId);
+    const copy = (await this.#read()).get(commitKeyOf(source));
     if (copy === undefined) return null;
-    if ((copy.topicId ?? topicId) === topicId) {
+    if (copy.topicId === topicId) {
       const isBehind = hasState && source.offset < (copy.fields.offset ?? 0);
       const survivingEnd = isBehind ? await this.#survivingEnd(source, copy) : Infinity;
       return { copy, topic: { kind: "same", survivingEnd } };

@@ -45,8 +45,7 @@ export type Decision =
  */
 export function decideResume({ hasState, isStarted, offset, commit, last }: ResumeFacts): Decision {
   if (last === null) {
-    // A started partition always has a copy. But the first stored format has the topic's id in the
-    // copy's key, so `lastCopyOf` may return none once the topic has a new id.
+    // If the copy is gone, as after the deletion of the status topic, only the commit is known.
     if (isStarted) return resume(commit);
     return hasState && commit !== null && offset > 0 ? refuse("restore", 0) : resume(null);
   }
@@ -61,10 +60,7 @@ export function decideResume({ hasState, isStarted, offset, commit, last }: Resu
   if (topic.kind === "same") {
     // If the app had reached 100 and the log was truncated at 90, the records from 90 on are new.
     const required = Math.min(reached, topic.survivingEnd);
-    if (offset < required) return refuse("rewind", required);
-    // In the first stored format, a commit that processed no record had no copy, so the group's
-    // commit may be newer.
-    return resume(commit !== null && commit.topicId === undefined ? commit : copy);
+    return offset < required ? refuse("rewind", required) : resume(copy);
   }
   const isEqual = (commit?.fields.offset ?? offset) === reached;
   // Equal offsets are not enough. If the topic was recreated after the backup, the state may

@@ -14,7 +14,6 @@ const source = { topic: "orders", partition: 0 };
 interface StatusRecord {
   readonly key: string;
   readonly value: string;
-  readonly alias?: string;
 }
 
 interface Topic {
@@ -110,9 +109,8 @@ function clientOf({ topic, app: { status } }: World): ClientApi {
   };
   const send = async (_: string, record: StatusRecord) => ({ offset: status.push(record) - 1 });
   const subscribe = () =>
-    status.map(({ key, value, alias }, offset) => {
-      const headers = new Map([["alias", alias]]);
-      return { key: Buffer.from(key), value: Buffer.from(value), offset, headers };
+    status.map(({ key, value }, offset) => {
+      return { key: Buffer.from(key), value: Buffer.from(value), offset };
     });
   return {
     admin: () => admin,
@@ -195,7 +193,7 @@ test.each([
       else events[event](world, argument);
     }
   });
-  await fc.assert(property, { seed: 1, numRuns: hasState ? 500 : 200 });
+  await fc.assert(property, { numRuns: hasState ? 500 : 200 });
 });
 
 test("an app refuses an equal offset that follows other records", async () => {
@@ -220,56 +218,5 @@ test("an app continues where the records of an incomplete backup end", async () 
   world.topic.committed = { offset: 2, metadata };
   await expect(runTask(world, 0)).rejects.toThrow("After a restore");
   world.topic.committed = { offset: 3, metadata };
-  await runTask(world, 0);
-});
-
-test("a copy in the first stored format still prevents a rewind", async () => {
-  const world = new World();
-  events.produce(world, 5);
-  const value = encodeCommitMetadata({ address: "", fields: { offset: 5, hasState: 1 } });
-  world.app.status.push({ key: "first/0", value });
-  events.move(world, 3);
-  await expect(runTask(world, 0)).rejects.toThrow("--to 5");
-});
-
-/** Commits offset 3, and then offset 5 as an instance that still writes the first stored format. */
-async function upgradeHalfway({ isCopied }: { readonly isCopied: boolean }): Promise<World> {
-  const world = new World();
-  events.produce(world, 5);
-  await runTask(world, 3);
-  const [offset, parts] = [5, "newer"];
-  const metadata = encodeCommitMetadata({ address: "", fields: { offset, hasState: 1 }, parts });
-  if (isCopied) world.app.status.push({ key: "first/0", value: metadata });
-  world.topic.committed = { offset, metadata };
-  world.app.last = { topicId: "first", offset, point: world.nextId++, parts };
-  return world;
-}
-
-test.each([true, false])("an upgrade keeps the last commit, copied: %s", async (isCopied) => {
-  await expect(runTask(await upgradeHalfway({ isCopied }), 0)).resolves.toBeUndefined();
-});
-
-test("the later copy prevents a rewind, whichever format it has", async () => {
-  const world = await upgradeHalfway({ isCopied: true });
-  events.move(world, 4);
-  await expect(runTask(world, 0)).rejects.toThrow("--to 5");
-  events.move(world, 5);
-  events.produce(world, 2);
-  await runTask(world, 2);
-  events.move(world, 6);
-  await expect(runTask(world, 0)).rejects.toThrow("--to 7");
-});
-
-test("a copy in the first stored format reveals a restore that is behind the state", async () => {
-  const world = new World();
-  events.produce(world, 6);
-  const noteAt = (offset: number) =>
-    encodeCommitMetadata({ address: "", fields: { offset, hasState: 1 }, parts: "0" });
-  world.app.status.push({ key: "deleted/0", alias: "orders:0", value: noteAt(5) });
-  world.app.last = { topicId: "deleted", offset: 5, point: 0, parts: "0" };
-  world.topic.committed = { offset: 3, metadata: noteAt(3) };
-  await expect(runTask(world, 0)).rejects.toThrow("After a restore");
-  // That format has no copy of a commit that only passed a transaction marker.
-  world.topic.committed = { offset: 6, metadata: noteAt(6) };
   await runTask(world, 0);
 });
