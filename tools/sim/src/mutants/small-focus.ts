@@ -25,9 +25,20 @@ export const fastMachines = {
   ioMs: instantIo,
 } satisfies ShapeOverrides;
 
+/** Leaves time for a crash or a message between a write and its sync. */
+export const slowSyncs = { min: 2, max: 40, spike: 400, spikeProbability: 0.1 };
+
+/** With these storage limits, a restart finds most recent changes only in the journal. */
+export const rareCheckpoints = {
+  journalFileCount: 4,
+  journalFileBytes: 64 << 10,
+  checkpointBytesPerLog: 16 << 10,
+  checkpointBytes: 64 << 10,
+};
+
 /** Returns a focus in which frequent faults hit one replicated partition. */
 export function logFocus(faults: readonly string[], shape: ShapeOverrides = {}): Focus {
-  return { shape: { ...smallCluster, ...shape }, faults, intervalMs: 300 };
+  return { shape: merge(smallCluster, shape), faults, intervalMs: 300 };
 }
 
 /** Returns a focus with a compacted topic whose segments are small enough to be cleaned often. */
@@ -40,7 +51,7 @@ export function cleanerFocus(faults: readonly string[], shape: ShapeOverrides = 
 export function quorumFocus(faults: readonly string[], shape: ShapeOverrides = {}): Focus {
   const raft = { heartbeatMs: 20, restartWaitMs: 0, electionTimeoutMs: { min: 80, max: 160 } };
   return {
-    shape: { ...smallCluster, controllers: 3, brokers: 1, thinkMs: 300, raft, ...shape },
+    shape: merge({ ...smallCluster, controllers: 3, brokers: 1, thinkMs: 300, raft }, shape),
     faults: [...faults, "administration"],
     intervalMs: 150,
   };
@@ -51,10 +62,21 @@ export function groupFocus(faults: readonly string[], shape: ShapeOverrides = {}
   return coordinatorFocus(faults, { groups: 1, partitions: 3, ...shape });
 }
 
+/** Returns a focus with two transactional producers that speak Kafka's protocol. */
+export function transactionFocus(faults: readonly string[], shape: ShapeOverrides = {}): Focus {
+  const writers = { transactionalWriters: 2, hasSdkWriter: false, copier: "none" } as const;
+  return coordinatorFocus(faults, { ...writers, transactionTimeoutMs: 500, ...shape });
+}
+
 function coordinatorFocus(faults: readonly string[], shape: ShapeOverrides): Focus {
   return {
-    shape: { ...smallCluster, ...fastMachines, brokers: 1, ...shape },
+    shape: merge({ ...smallCluster, ...fastMachines, brokers: 1 }, shape),
     faults,
     intervalMs: 700,
   };
+}
+
+function merge(base: ShapeOverrides, shape: ShapeOverrides): ShapeOverrides {
+  const raft = { ...base.raft, ...shape.raft };
+  return { ...base, ...shape, raft, controller: { ...base.controller, ...shape.controller } };
 }

@@ -1,16 +1,13 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus } from "../small-focus.ts";
 
 export default {
   name: "divergence-ignores-epoch",
   what:
     "A follower whose last epoch is unknown to the leader is not truncated unless its log is " +
     "longer.",
-  focus: {
-    shape: { controllers: 1, combined: false, minInsync: 1, thinkMs: 20, partitions: 1 },
-    faults: ["leader kills", "leader isolation"],
-    intervalMs: 300,
-  },
   breaks: ["I20", "B27"],
+  focus: logFocus(["leader kills", "leader isolation"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, minInsync: 1, thinkMs: 20 }),
   edits: [
     {
       file: "packages/replication/src/divergence.ts",

@@ -1,22 +1,13 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus } from "../small-focus.ts";
 
 export default {
   name: "isr-broker-epoch-ignored",
   what:
     "Neither leader nor controller checks the broker epoch of a joining follower, and the leader" +
     " keeps the stream of its previous process.",
-  focus: {
-    shape: {
-      controllers: 1,
-      combined: false,
-      partitions: 5,
-      controller: { disconnectGraceMs: 10 },
-      network: { latencyMs: { min: 5, max: 12 } },
-    },
-    faults: ["kill", "restart storm", "late messages"],
-    intervalMs: 100,
-  },
   breaks: ["I18", "B33"],
+  focus: { ...logFocus(["restart storm", "late messages"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, partitions: 3, thinkMs: 300 }), intervalMs: 40 },
   edits: [
     {
       file: "packages/replication/src/isr.ts",

@@ -1,14 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus, rareCheckpoints } from "../small-focus.ts";
 
 export default {
   name: "journal-sync-retried",
   what: "A failed sync of the journal is retried, and the second result is trusted.",
-  focus: {
-    shape: { controllers: 1, combined: false, producers: 3, thinkMs: 20 },
-    faults: ["disk error"],
-    intervalMs: 100,
-  },
   breaks: ["I26", "B37"],
+  focus: logFocus(["disk error", "power loss"], { ...fastMachines, brokers: 1, combined: true, thinkMs: 20, storage: rareCheckpoints, segmentBytes: 1 << 20 }),
   edits: [
     {
       file: "packages/storage/src/journal/journal.ts",

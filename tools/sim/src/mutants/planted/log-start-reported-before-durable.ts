@@ -1,21 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus, rareCheckpoints, slowSyncs } from "../small-focus.ts";
 
 export default {
   name: "log-start-reported-before-durable",
   what: "A new log start offset is visible before it is journaled, so a power loss undoes it.",
-  focus: {
-    shape: {
-      deleters: 1,
-      brokers: 1,
-      controllers: 1,
-      combined: false,
-      thinkMs: 20,
-      syncMs: { min: 2, max: 40, spike: 400, spikeProbability: 0.1 },
-    },
-    faults: ["power loss"],
-    intervalMs: 300,
-  },
   breaks: ["I43"],
+  focus: { ...logFocus(["power loss"], { ...fastMachines, brokers: 1, combined: true, deleters: 1, thinkMs: 20, syncMs: slowSyncs, segmentBytes: 1 << 20, storage: rareCheckpoints }), intervalMs: 700 },
   edits: [
     {
       file: "packages/storage/src/log/log-retention.ts",

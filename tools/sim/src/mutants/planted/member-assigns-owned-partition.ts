@@ -1,22 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { groupFocus } from "../small-focus.ts";
 
 export default {
   name: "member-assigns-owned-partition",
   what: "The leader of a cooperative group reassigns a partition before its owner has released it.",
   breaks: ["I39"],
-  focus: {
-    shape: {
-      looksLikeKafka3: true,
-      groups: 2,
-      partitions: 5,
-      thinkMs: 80,
-      controllers: 1,
-      brokers: 1,
-      readers: 1,
-    },
-    faults: ["slow links"],
-    intervalMs: 500,
-  },
+  focus: groupFocus(["slow links"], { looksLikeKafka3: true, groups: 2, partitions: 5 }),
   edits: [
     {
       file: "packages/client/src/group/classic/assignors.ts",

@@ -1,14 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { groupFocus } from "../small-focus.ts";
 
 export default {
   name: "member-keeps-unfinished-work",
   what: "A member that gets a lost partition back continues after the records that it had fetched.",
-  focus: {
-    shape: { groups: 2, partitions: 5, thinkMs: 80, controllers: 1, brokers: 1, readers: 1 },
-    faults: ["pause", "kill"],
-    intervalMs: 500,
-  },
   breaks: ["I41"],
+  focus: groupFocus(["pause", "kill"], { groups: 2, partitions: 5 }),
   edits: [
     {
       file: "packages/client/src/group/ownership.ts",

@@ -1,24 +1,13 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus } from "../small-focus.ts";
 
 export default {
   name: "move-cancel-drops-last-leader",
   what:
     "A cancellation drops the new replicas although the partition depends on them " +
     "(KAFKA-14424).",
-  focus: {
-    shape: {
-      controllers: 1,
-      spareControllers: 0,
-      brokers: 5,
-      producers: 1,
-      readers: 1,
-      moveIntervalMs: 50,
-      minInsync: 3,
-    },
-    faults: ["kill"],
-    intervalMs: 300,
-  },
   breaks: ["I58"],
+  focus: logFocus(["kill"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, moveIntervalMs: 50, thinkMs: 300, partitions: 3, brokers: 5, minInsync: 3 }),
   edits: [
     {
       file: "packages/metadata/src/plan/moves.ts",

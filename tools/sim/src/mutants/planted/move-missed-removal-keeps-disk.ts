@@ -1,23 +1,13 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus } from "../small-focus.ts";
 
 export default {
   name: "move-missed-removal-keeps-disk",
   what:
     "A broker that was down while its replica was removed never deletes the log " +
     "(KAFKA-13972).",
-  focus: {
-    shape: {
-      controllers: 1,
-      spareControllers: 0,
-      brokers: 4,
-      producers: 1,
-      readers: 1,
-      moveIntervalMs: 50,
-    },
-    faults: ["kill"],
-    intervalMs: 300,
-  },
   breaks: ["L11"],
+  focus: logFocus(["kill"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, moveIntervalMs: 50, thinkMs: 300, partitions: 3, brokers: 4, minInsync: 1 }),
   edits: [
     {
       file: "packages/broker/src/partition/log-remover.ts",

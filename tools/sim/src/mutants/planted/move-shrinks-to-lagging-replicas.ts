@@ -1,22 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus } from "../small-focus.ts";
 
 export default {
   name: "move-shrinks-to-lagging-replicas",
   what: "A move to fewer replicas completes although some of them are out of sync (KAFKA-15665).",
-  focus: {
-    shape: {
-      controllers: 1,
-      spareControllers: 0,
-      brokers: 4,
-      producers: 1,
-      readers: 1,
-      moveIntervalMs: 50,
-      minInsync: 1,
-    },
-    faults: ["kill"],
-    intervalMs: 300,
-  },
   breaks: ["I58"],
+  focus: logFocus(["kill"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, moveIntervalMs: 50, thinkMs: 300, partitions: 3, brokers: 4, minInsync: 1 }),
   edits: [
     {
       file: "packages/metadata/src/plan/moves.ts",

@@ -1,23 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus } from "../small-focus.ts";
 
 export default {
   name: "move-throttle-never-resumes",
   what: "A copy that has had to wait for the throttle is never woken up.",
-  focus: {
-    shape: {
-      controllers: 1,
-      spareControllers: 0,
-      brokers: 4,
-      producers: 1,
-      readers: 1,
-      moveIntervalMs: 50,
-      moveBytesPerSecond: 1_000,
-      thinkMs: 80,
-    },
-    faults: ["reset"],
-    intervalMs: 1_000,
-  },
   breaks: ["L3", "L7"],
+  focus: { ...logFocus(["reset"], { ...fastMachines, brokers: 4, moveIntervalMs: 400, moveBytesPerSecond: 1_000, thinkMs: 20, recordsPerBatchMax: 10 }), intervalMs: 1000 },
   edits: [
     {
       file: "packages/broker/src/replicate/rate-limiter.ts",

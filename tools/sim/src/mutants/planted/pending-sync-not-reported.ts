@@ -1,10 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus } from "../small-focus.ts";
 
 export default {
   name: "pending-sync-not-reported",
   what: "A broker reports only completed operations, so a hung disk or link looks fast.",
-  focus: { shape: { replicaLagMs: 5_000, combined: false }, faults: ["reset"], intervalMs: 1_000 },
   breaks: ["L16"],
+  focus: logFocus(["reset"], { ...fastMachines, replicaLagMs: 5_000, thinkMs: 300 }),
   edits: [
     {
       file: "packages/base/src/progress.ts",

@@ -1,21 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus } from "../small-focus.ts";
 
 export default {
   name: "producers-kept-across-a-truncation",
   what: "A replica keeps the producer state of batches that it has truncated.",
-  focus: {
-    shape: {
-      idempotent: 2,
-      thinkMs: 20,
-      partitions: 1,
-      minInsync: 1,
-      controllers: 1,
-      combined: false,
-    },
-    faults: ["leader isolation"],
-    intervalMs: 300,
-  },
   breaks: ["I28", "B45"],
+  focus: { ...logFocus(["leader isolation"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, idempotent: 2, thinkMs: 20, minInsync: 1 }), intervalMs: 700 },
   edits: [
     {
       file: "packages/broker/src/replicas/producer-state-manager.ts",

@@ -1,9 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { quorumFocus } from "../small-focus.ts";
 
 export default {
   name: "raft-election-timer-not-refreshed",
   what: "Messages from the leader do not reset a follower's election timer.",
   breaks: ["I11", "L1", "B18"],
+  focus: quorumFocus(["controller cut off"]),
   edits: [
     {
       file: "packages/raft/src/follower.ts",

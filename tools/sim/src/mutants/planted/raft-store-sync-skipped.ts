@@ -1,9 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { quorumFocus, slowSyncs } from "../small-focus.ts";
 
 export default {
   name: "raft-store-sync-skipped",
   what: "The Raft log is reported as synced while its write is still in flight.",
   breaks: ["I8", "I1"],
+  focus: quorumFocus(["power loss"], { syncMs: slowSyncs }),
   edits: [
     {
       file: "packages/controller/src/raft-node/disk-queue.ts",

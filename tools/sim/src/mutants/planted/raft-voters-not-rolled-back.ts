@@ -1,14 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, quorumFocus } from "../small-focus.ts";
 
 export default {
   name: "raft-voters-not-rolled-back",
   what: "A voter change stays effective after its entry is truncated.",
-  focus: {
-    shape: { controllers: 3, spareControllers: 2, brokers: 1, combined: false },
-    faults: ["voters", "controller cut off", "Raft leader crashes"],
-    intervalMs: 40,
-  },
   breaks: ["I10", "B13"],
+  focus: { ...quorumFocus(["voters", "controller cut off"], { ...fastMachines, spareControllers: 1 }), intervalMs: 40 },
   edits: [
     {
       file: "packages/raft/src/voters.ts",

@@ -1,25 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { cleanerFocus } from "../small-focus.ts";
 
 export default {
   name: "rolled-back-log-is-not-repaired",
   what: "A rolled-back replica serves deleted values while the settings forbid compaction.",
-  focus: {
-    shape: {
-      controllers: 1,
-      combined: false,
-      spareControllers: 0,
-      minInsync: 2,
-      thinkMs: 20,
-      cleanerBackoffMs: 20,
-      tombstoneMs: 300,
-      partitions: 1,
-      producers: 1,
-      readers: 1,
-    },
-    faults: ["logs rolled back"],
-    intervalMs: 700,
-  },
   breaks: ["I44"],
+  focus: { ...cleanerFocus(["logs rolled back"], { tombstoneMs: 300, thinkMs: 20 }), intervalMs: 700 },
   edits: [
     {
       file: "packages/broker/src/replicas/partition.ts",

@@ -1,4 +1,5 @@
 import type { Mutant } from "../mutant.ts";
+import { cleanerFocus } from "../small-focus.ts";
 
 export default {
   name: "tombstone-ignores-absent-replica",
@@ -6,6 +7,7 @@ export default {
     "Tombstones are removed once the ISR has cleaned past them, so an absent replica keeps the " +
     "value.",
   breaks: ["I44", "I20"],
+  focus: cleanerFocus(["kill"]),
   edits: [
     {
       file: "packages/replication/src/tombstone-bounds.ts",

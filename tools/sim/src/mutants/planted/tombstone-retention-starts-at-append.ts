@@ -1,9 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { cleanerFocus } from "../small-focus.ts";
 
 export default {
   name: "tombstone-retention-starts-at-append",
   what: "A tombstone's retention starts at its timestamp, while its value can still be read.",
   breaks: ["I44"],
+  focus: cleanerFocus(["kill"]),
   edits: [
     {
       file: "packages/storage/src/cleaning/retained-records.ts",

@@ -1,4 +1,5 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus, rareCheckpoints } from "../small-focus.ts";
 
 export default {
   name: "truncation-not-closed",
@@ -6,6 +7,7 @@ export default {
     "The journal does not record the end of a truncation, so recovery also removes later " +
     "appends.",
   breaks: ["I13", "I16"],
+  focus: logFocus(["leader isolation", "leader kills"], { ...fastMachines, thinkMs: 20, minInsync: 1, segmentBytes: 1 << 20, storage: rareCheckpoints }),
   edits: [
     {
       file: "packages/storage/src/log/log-truncator.ts",

@@ -1,4 +1,5 @@
 import type { Mutant } from "../mutant.ts";
+import { transactionFocus } from "../small-focus.ts";
 
 export default {
   name: "txn-cleaner-passes-last-stable",
@@ -6,6 +7,7 @@ export default {
     "The cleaner works up to the high watermark, and takes an open transaction for a " +
     "committed one.",
   breaks: ["I31", "I44"],
+  focus: transactionFocus(["reset"], { cleanerBackoffMs: 20, segmentBytes: 300 }),
   edits: [
     {
       file: "packages/broker/src/maintenance/log-cleaner.ts",
