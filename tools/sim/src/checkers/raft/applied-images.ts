@@ -11,13 +11,18 @@ const imagesMax = 4_096;
 
 /**
  * Checks that controllers that have applied the same entries have the same state (I7). This catches
- * a nondeterministic replay, and a snapshot with the wrong content (B21, B25, B62).
+ * a nondeterministic replay, and a snapshot with the wrong content (B21, B25, B62). Also checks
+ * that a controller has applied all entries of earlier terms before it plans commands (I12, B24).
  */
 export class AppliedImages implements RaftRule {
   /** The image after each index, from the first controller that applied it. */
   readonly #images = new Map<Index, Image>();
 
-  check({ name, applied, image, log, before }: ControllerObservation): void {
+  check({ name, core, applied, image, isActive, log, before }: ControllerObservation): void {
+    if (isActive && core.role.kind === "leader" && applied < core.role.termStart) {
+      const text = `${name} is active after applying ${applied} entries`;
+      throw new InvariantViolation("I12", `${text}, but its term starts at ${core.role.termStart}`);
+    }
     if (applied === before?.applied) return;
     const known = this.#images.get(applied);
     if (known === undefined) {

@@ -14,6 +14,8 @@ export interface ControllerObservation {
   readonly log: RaftNode["entries"];
   readonly applied: Index;
   readonly image: Image;
+  /** True if the controller plans commands on `image`. */
+  readonly isActive: boolean;
   /** Null at the first observation of this process. */
   readonly before: ControllerFacts | null;
   readonly change: LogChange;
@@ -56,7 +58,7 @@ export class ControllerObserver {
 
   observe({ controller }: NodeView): ControllerObservation | null {
     if (controller === null) return null;
-    const { raft, image } = controller;
+    const { raft, image, isActive } = controller;
     const { core, entries: log, applied, self: peer } = raft;
     const change = this.#mirror.follow(log);
     const { term } = core.disk.hardState;
@@ -69,7 +71,8 @@ export class ControllerObserver {
       isLeader: core.role.kind === "leader",
       voters: core.log.voters.current,
     };
-    return { peer, name: peerName(peer), core, term, log, applied, image, before, change };
+    const name = peerName(peer);
+    return { peer, name, core, term, log, applied, image, isActive, before, change };
   }
 }
 
