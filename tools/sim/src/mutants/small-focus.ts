@@ -68,6 +68,25 @@ export function transactionFocus(faults: readonly string[], shape: ShapeOverride
   return coordinatorFocus(faults, { ...writers, transactionTimeoutMs: 500, ...shape });
 }
 
+/** Returns a focus for a workload with many partitions, whose files would take most of the time. */
+export function featureFocus(faults: readonly string[], shape: ShapeOverrides): Focus {
+  const bytes = 256 << 10;
+  return coordinatorFocus(faults, {
+    thinkMs: 300,
+    controller: { heartbeatIntervalMs: 200, sessionTimeoutMs: 800 },
+    segmentBytes: 4_000,
+    segmentMs: 60_000,
+    storage: { journalFileBytes: bytes, checkpointBytes: bytes, openFilesMax: 100 },
+    ...shape,
+  });
+}
+
+/** Returns a focus in which the instances of a Streams app come and go. */
+export function appFocus(shape: ShapeOverrides = {}): Focus {
+  const app = { streamsHosts: 2, deploysStreams: false, delayedCallFraction: 0.15 };
+  return featureFocus(["reset"], { ...app, ...shape });
+}
+
 function coordinatorFocus(faults: readonly string[], shape: ShapeOverrides): Focus {
   return {
     shape: merge({ ...smallCluster, ...fastMachines, brokers: 1 }, shape),

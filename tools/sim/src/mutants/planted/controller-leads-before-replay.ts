@@ -5,7 +5,7 @@ export default {
   name: "controller-leads-before-replay",
   what: "A new active controller plans commands before it has applied all committed records.",
   breaks: ["I12", "B24"],
-  focus: quorumFocus(["kill all", "Raft leader crashes"], { ...fastMachines, raft: { committedEntriesMax: 1 }, controller: { snapshotIntervalEntries: 10_000, snapshotIntervalBytes: 4 << 20 } }),
+  focus: quorumFocus(["Raft leader crashes"], { ...fastMachines, raft: { committedEntriesMax: 1 } }),
   edits: [
     {
       file: "packages/controller/src/raft-node/raft-node.ts",

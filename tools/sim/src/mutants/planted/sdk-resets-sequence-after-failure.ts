@@ -1,16 +1,13 @@
 import type { Mutant } from "../mutant.ts";
+import { featureFocus } from "../small-focus.ts";
 
 export default {
   name: "sdk-resets-sequence-after-failure",
   what:
     "After the SDK gives up on a batch, it resends the others in flight with new sequence " +
     "numbers.",
-  focus: {
-    shape: { sdks: 1, thinkMs: 20, controllers: 1, combined: false, minInsync: 3 },
-    faults: ["pause", "disk stall", "kill"],
-    intervalMs: 300,
-  },
   breaks: ["I27"],
+  focus: featureFocus(["disk stall"], { combined: true, sdks: 1, thinkMs: 80 }),
   edits: [
     {
       file: "packages/client/src/producer/partition-queue.ts",

@@ -1,14 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus, slowSyncs } from "../small-focus.ts";
 
 export default {
   name: "sdk-retries-with-new-sequence",
   what: "The SDK retries a batch that may be stored with a new sequence number.",
-  focus: {
-    shape: { sdks: 1, thinkMs: 20, controllers: 1, combined: false, minInsync: 3 },
-    faults: ["pause", "disk stall", "kill"],
-    intervalMs: 300,
-  },
   breaks: ["I27", "B44"],
+  focus: logFocus(["kill"], { ...fastMachines, brokers: 1, combined: true, sdks: 1, thinkMs: 20, syncMs: slowSyncs }),
   edits: [
     {
       file: "packages/client/src/producer/partition-queue.ts",

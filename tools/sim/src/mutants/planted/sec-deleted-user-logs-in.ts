@@ -1,14 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { featureFocus } from "../small-focus.ts";
 
 export default {
   name: "sec-deleted-user-logs-in",
   what: "A broker keeps accepting the password of a deleted user.",
-  focus: {
-    shape: { isSecure: true, producers: 1, brokers: 1, controllers: 1 },
-    faults: ["reset"],
-    intervalMs: 2_000,
-  },
   breaks: ["I54"],
+  focus: { ...featureFocus(["reset"], { isSecure: true }), intervalMs: 2000 },
   edits: [
     {
       file: "packages/broker/src/controller/credential-store.ts",

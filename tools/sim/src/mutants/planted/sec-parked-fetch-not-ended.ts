@@ -1,14 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { featureFocus } from "../small-focus.ts";
 
 export default {
   name: "sec-parked-fetch-not-ended",
   what: "A parked fetch keeps waiting after its permission was revoked.",
-  focus: {
-    shape: { isSecure: true, producers: 1, brokers: 1, controllers: 1 },
-    faults: ["reset"],
-    intervalMs: 2_000,
-  },
   breaks: ["I51"],
+  focus: { ...featureFocus(["reset"], { isSecure: true }), intervalMs: 2000 },
   edits: [
     {
       file: "packages/broker/src/fetch/fetch.ts",

@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { shareFocus } from "../share-focus.ts";
+import { featureFocus } from "../small-focus.ts";
 
 export default {
   name: "share-aborted-records-delivered",
   what: "A share group with read_committed gets the records of aborted transactions.",
-  focus: shareFocus,
   breaks: ["I89"],
+  focus: featureFocus(["reset"], { shareMembers: 3, usesQueueWorkers: false,  }),
   edits: [
     {
       file: "packages/queues/src/share/chunk-reader.ts",

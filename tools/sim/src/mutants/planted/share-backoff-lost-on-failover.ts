@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { shareFocus } from "../share-focus.ts";
+import { featureFocus } from "../small-focus.ts";
 
 export default {
   name: "share-backoff-lost-on-failover",
   what: "A new leader delivers released records without waiting for their due time.",
-  focus: shareFocus,
   breaks: ["I88"],
+  focus: { ...featureFocus(["kill"], { shareMembers: 3, usesQueueWorkers: false,  }), intervalMs: 300 },
   edits: [
     {
       file: "packages/replication/src/share/page-codec.ts",

@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { shareFocus } from "../share-focus.ts";
+import { featureFocus, slowSyncs } from "../small-focus.ts";
 
 export default {
   name: "share-dead-letter-twice",
   what: "After an error or a failover, an intent's dead letters are appended as a new batch.",
-  focus: shareFocus,
   breaks: ["I89"],
+  focus: featureFocus(["kill"], { shareMembers: 3, usesQueueWorkers: false, syncMs: slowSyncs }),
   edits: [
     {
       file: "packages/queues/src/share/dead-letters.ts",

@@ -1,21 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { fastMachines, logFocus } from "../small-focus.ts";
 
 export default {
   name: "snapshot-position-in-wrong-segment",
   what: "The file position in a snapshot is used although the offset is now in another segment.",
-  focus: {
-    shape: {
-      idempotent: 2,
-      straggles: true,
-      erratic: true,
-      thinkMs: 20,
-      segmentBytes: 300,
-      storage: { tailBytesMax: 500 },
-    },
-    faults: ["leader isolation", "leader kills"],
-    intervalMs: 300,
-  },
   breaks: ["I13", "I45"],
+  focus: logFocus(["kill", "clean restart"], { ...fastMachines, brokers: 1, idempotent: 2, deleters: 1, segmentBytes: 300, storage: { tailBytesMax: 500 } }),
   edits: [
     {
       file: "packages/storage/src/log/log-reader.ts",

@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-copies-no-commits",
   what: "A transaction lacks the copies of its offsets.",
-  focus: streamsFocus,
   breaks: ["I85"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/runtime/transactions.ts",

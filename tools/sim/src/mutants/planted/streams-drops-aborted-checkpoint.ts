@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-drops-aborted-checkpoint",
   what: "The checkpoints of an aborted transaction are not sent again.",
-  focus: streamsFocus,
   breaks: ["I67", "I70"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/runtime/transactions.ts",

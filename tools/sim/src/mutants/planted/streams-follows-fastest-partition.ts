@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-follows-fastest-partition",
   what: "After a repartition, time follows the largest upstream watermark.",
-  focus: streamsFocus,
   breaks: ["I82"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/task/time/repartition-reader.ts",

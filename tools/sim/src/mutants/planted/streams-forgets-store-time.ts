@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-forgets-store-time",
   what: "A checkpoint lacks the event time of its stores.",
-  focus: streamsFocus,
   breaks: ["I67", "I68"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/task/buffered-store.ts",

@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-hydrates-to-last-stable",
   what: "A hydration stops at the last stable offset, and so misses a commit whose marker is late.",
-  focus: streamsFocus,
   breaks: ["I67", "I68"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/hydration/store-replica.ts",

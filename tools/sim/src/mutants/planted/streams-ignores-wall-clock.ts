@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-ignores-wall-clock",
   what: "Records that are ahead of the wall clock move the watermark.",
-  focus: streamsFocus,
   breaks: ["I82"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/task/time/source-reader.ts",

@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-ignores-writers",
   what: "An app takes its watermark from the records that another app has written.",
-  focus: streamsFocus,
   breaks: ["I137", "L15"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/task/time/following-reader.ts",

@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-join-overtakes-table",
   what: "A record is joined before the windows that its table is built from have closed.",
-  focus: streamsFocus,
   breaks: ["I82"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/topology/ordered-joins.ts",

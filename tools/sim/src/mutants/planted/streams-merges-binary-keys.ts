@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-merges-binary-keys",
   what: "A store converts binary keys to UTF-8 text, so that different keys share their state.",
-  focus: streamsFocus,
   breaks: ["I67", "I68"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/operators/keys.ts",

@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { deploymentsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-mutes-returning-windows",
   what: "A replay mutes the sink of windows that come back, so the missed results are lost.",
-  focus: deploymentsFocus,
   breaks: ["I139", "L15"],
+  focus: appFocus({ deploysStreams: true }),
   edits: [
     {
       file: "packages/streams/src/task/replay/replay-plan.ts",

@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-recounts-operators",
   what: "A checkpoint repeats the operators' counts of the checkpoints before it.",
-  focus: streamsFocus,
   breaks: ["I138"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/task/node-counts.ts",

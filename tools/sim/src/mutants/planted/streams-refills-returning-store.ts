@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { deploymentsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-refills-returning-store",
   what: "A version forgets the positions of the stores that it lacks, so they are filled twice.",
-  focus: deploymentsFocus,
   breaks: ["I139"],
+  focus: appFocus({ deploysStreams: true }),
   edits: [
     {
       file: "packages/streams/src/task/replay/positions.ts",

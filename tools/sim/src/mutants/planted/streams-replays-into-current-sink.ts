@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { deploymentsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-replays-into-current-sink",
   what: "A replay does not mute a sink, so renamed windows emit their results again.",
-  focus: deploymentsFocus,
   breaks: ["I139"],
+  focus: appFocus({ deploysStreams: true }),
   edits: [
     {
       file: "packages/streams/src/task/replay/replay-plan.ts",

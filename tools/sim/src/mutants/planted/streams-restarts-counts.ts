@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-restarts-counts",
   what: "A task's new owner starts its counts at zero.",
-  focus: streamsFocus,
   breaks: ["I85"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/runtime/active-task.ts",

@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { deploymentsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-skips-missed-records",
   what: "A store that comes back continues at the committed offsets, instead of catching up.",
-  focus: deploymentsFocus,
   breaks: ["I139"],
+  focus: appFocus({ deploysStreams: true }),
   edits: [
     {
       file: "packages/streams/src/task/replay/positions.ts",

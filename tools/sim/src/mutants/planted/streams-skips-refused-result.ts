@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-skips-refused-result",
   what: "A result that its topic refuses is left out, and its record does not fail.",
-  focus: streamsFocus,
   breaks: ["I67", "I68"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/task/graph.ts",

@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-stays-late",
   what: "After one late record, all further records also go to the topic for late records.",
-  focus: streamsFocus,
   breaks: ["I67", "I68"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/task/graph.ts",

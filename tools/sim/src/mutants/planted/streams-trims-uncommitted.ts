@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-trims-uncommitted",
   what: "The repartition topic is trimmed up to offsets that have not committed yet.",
-  focus: streamsFocus,
   breaks: ["I69", "I70"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/runtime/committer.ts",

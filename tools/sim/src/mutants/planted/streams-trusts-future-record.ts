@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-trusts-future-record",
   what: "A time that the source's validator has refused advances the watermark.",
-  focus: streamsFocus,
   breaks: ["I82"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/task/time/source-reader.ts",

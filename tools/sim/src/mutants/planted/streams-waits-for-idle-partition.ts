@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-waits-for-idle-partition",
   what: "An idle partition holds the watermark back forever.",
-  focus: streamsFocus,
   breaks: ["L15"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/task/time/advisor.ts",

@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { streamsFocus } from "../streams-focus.ts";
+import { appFocus } from "../small-focus.ts";
 
 export default {
   name: "streams-watermark-passes-open-windows",
   what: "The watermark after a window ignores the results that the window has yet to emit.",
-  focus: streamsFocus,
   breaks: ["I82"],
+  focus: appFocus(),
   edits: [
     {
       file: "packages/streams/src/task/time/task-time.ts",

@@ -1,26 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { transactionFocus } from "../small-focus.ts";
 
 export default {
   name: "txn-cleaner-drops-last-batch",
   what: "The cleaner removes the last batches of a producer if they were aborted.",
-  focus: {
-    shape: {
-      controllers: 1,
-      spareControllers: 0,
-      producers: 1,
-      readers: 1,
-      thinkMs: 20,
-      transactionalWriters: 2,
-      hasSdkWriter: false,
-      copier: "none",
-      cleanerBackoffMs: 20,
-      tombstoneMs: 100,
-      brokers: 1,
-    },
-    faults: ["reset"],
-    intervalMs: 1_000,
-  },
   breaks: ["I28", "I44"],
+  focus: { ...transactionFocus(["reset"], { cleanerBackoffMs: 20, segmentBytes: 1_000, segmentMs: 200 }), intervalMs: 2000 },
   edits: [
     {
       file: "packages/storage/src/cleaning/batch-cleaner.ts",

@@ -1,27 +1,11 @@
 import type { Mutant } from "../mutant.ts";
+import { transactionFocus } from "../small-focus.ts";
 
 export default {
   name: "txn-cleaner-forgets-earlier-segments",
   what: "The cleaner does not know that a transaction was aborted if it began in an earlier pass.",
-  focus: {
-    shape: {
-      controllers: 1,
-      spareControllers: 0,
-      producers: 1,
-      readers: 1,
-      thinkMs: 20,
-      transactionalWriters: 2,
-      hasSdkWriter: false,
-      copier: "none",
-      cleanerBackoffMs: 20,
-      tombstoneMs: 100,
-      brokers: 1,
-      segmentBytes: 300,
-    },
-    faults: ["reset"],
-    intervalMs: 1_000,
-  },
   breaks: ["I31", "I44"],
+  focus: transactionFocus(["reset"], { cleanerBackoffMs: 20, tombstoneMs: 100, segmentBytes: 300, thinkMs: 20 }),
   edits: [
     {
       file: "packages/broker/src/maintenance/log-cleaner.ts",

@@ -1,27 +1,13 @@
 import type { Mutant } from "../mutant.ts";
+import { rareCheckpoints, transactionFocus } from "../small-focus.ts";
 
 export default {
   name: "txn-verification-outlives-marker",
   what:
     "A batch is appended although the marker of its transaction arrived during the " +
     "verification.",
-  focus: {
-    shape: {
-      controllers: 1,
-      spareControllers: 0,
-      producers: 1,
-      readers: 1,
-      thinkMs: 20,
-      transactionalWriters: 2,
-      hasSdkWriter: false,
-      copier: "none",
-      delayedCallFraction: 0.15,
-      replicationFactor: 1,
-    },
-    faults: ["reset"],
-    intervalMs: 1_000,
-  },
   breaks: ["I33", "B49"],
+  focus: { ...transactionFocus(["reset"], { segmentBytes: 1 << 20, storage: rareCheckpoints, brokers: 3, replicationFactor: 1, delayedCallFraction: 0.15, thinkMs: 20 }), intervalMs: 2000 },
   edits: [
     {
       file: "packages/broker/src/replicas/verifications.ts",
