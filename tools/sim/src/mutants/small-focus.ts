@@ -1,6 +1,6 @@
 import { keepsAll, type ShapeOverrides } from "../cluster/shape.ts";
 import { fastSync, instantIo } from "../cluster/sim-disk.ts";
-import type { Focus } from "../run/focus.ts";
+import type { FaultFocus } from "../run/focus.ts";
 
 /** One controller, three brokers and little load. Heartbeats are rare, because they cost most. */
 const smallCluster = {
@@ -37,18 +37,18 @@ export const rareCheckpoints = {
 };
 
 /** Returns a focus in which frequent faults hit one replicated partition. */
-export function logFocus(faults: readonly string[], shape: ShapeOverrides = {}): Focus {
+export function logFocus(faults: readonly string[], shape: ShapeOverrides = {}): FaultFocus {
   return { shape: merge(smallCluster, shape), faults, intervalMs: 300 };
 }
 
 /** Returns a focus with a compacted topic whose segments are small enough to be cleaned often. */
-export function cleanerFocus(faults: readonly string[], shape: ShapeOverrides = {}): Focus {
+export function cleanerFocus(faults: readonly string[], shape: ShapeOverrides = {}): FaultFocus {
   const cleaning = { cleanerBackoffMs: 20, tombstoneMs: 100, segmentBytes: 300 };
   return logFocus(faults, { ...fastMachines, ...cleaning, ...shape });
 }
 
 /** Returns a focus with three controllers, whose metadata changes during the faults. */
-export function quorumFocus(faults: readonly string[], shape: ShapeOverrides = {}): Focus {
+export function quorumFocus(faults: readonly string[], shape: ShapeOverrides = {}): FaultFocus {
   const raft = { heartbeatMs: 20, restartWaitMs: 0, electionTimeoutMs: { min: 80, max: 160 } };
   return {
     shape: merge({ ...smallCluster, controllers: 3, brokers: 1, thinkMs: 300, raft }, shape),
@@ -58,18 +58,21 @@ export function quorumFocus(faults: readonly string[], shape: ShapeOverrides = {
 }
 
 /** Returns a focus with a consumer group. With `groups: 2`, a second group uses the SDK. */
-export function groupFocus(faults: readonly string[], shape: ShapeOverrides = {}): Focus {
+export function groupFocus(faults: readonly string[], shape: ShapeOverrides = {}): FaultFocus {
   return coordinatorFocus(faults, { groups: 1, partitions: 3, ...shape });
 }
 
 /** Returns a focus with two transactional producers that speak Kafka's protocol. */
-export function transactionFocus(faults: readonly string[], shape: ShapeOverrides = {}): Focus {
+export function transactionFocus(
+  faults: readonly string[],
+  shape: ShapeOverrides = {},
+): FaultFocus {
   const writers = { transactionalWriters: 2, hasSdkWriter: false, copier: "none" } as const;
   return coordinatorFocus(faults, { ...writers, transactionTimeoutMs: 500, ...shape });
 }
 
 /** Returns a focus for a workload with many partitions, whose files would take most of the time. */
-export function featureFocus(faults: readonly string[], shape: ShapeOverrides): Focus {
+export function featureFocus(faults: readonly string[], shape: ShapeOverrides): FaultFocus {
   const bytes = 256 << 10;
   return coordinatorFocus(faults, {
     thinkMs: 300,
@@ -82,12 +85,12 @@ export function featureFocus(faults: readonly string[], shape: ShapeOverrides): 
 }
 
 /** Returns a focus in which the instances of a Streams app come and go. */
-export function appFocus(shape: ShapeOverrides = {}): Focus {
+export function appFocus(shape: ShapeOverrides = {}): FaultFocus {
   const app = { streamsHosts: 2, deploysStreams: false, delayedCallFraction: 0.15 };
   return featureFocus(["reset"], { ...app, ...shape });
 }
 
-function coordinatorFocus(faults: readonly string[], shape: ShapeOverrides): Focus {
+function coordinatorFocus(faults: readonly string[], shape: ShapeOverrides): FaultFocus {
   return {
     shape: merge({ ...smallCluster, ...fastMachines, brokers: 1 }, shape),
     faults,

@@ -11,7 +11,7 @@ import { drawDisasterScenario, drawManyPartitionsScenario, type Scenario } from 
  */
 export type Focus = FaultFocus | typeof manyPartitionsFocus | "disasters";
 
-interface FaultFocus {
+export interface FaultFocus {
   /** The fixed parts of the shape. Optional workloads are off unless they are listed here. */
   readonly shape: ShapeOverrides;
   /** The names of the only faults to inject. */

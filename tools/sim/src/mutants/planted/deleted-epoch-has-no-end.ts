@@ -5,7 +5,16 @@ export default {
   name: "deleted-epoch-has-no-end",
   what: "OffsetForLeaderEpoch returns -1 for a leader epoch whose records were deleted.",
   breaks: ["I43"],
-  focus: { ...logFocus(["clean restart"], { ...fastMachines, brokers: 1, deleters: 1, segmentBytes: 300, thinkMs: 20 }), intervalMs: 700 },
+  focus: {
+    ...logFocus(["clean restart"], {
+      ...fastMachines,
+      brokers: 1,
+      deleters: 1,
+      segmentBytes: 300,
+      thinkMs: 20,
+    }),
+    intervalMs: 700,
+  },
   edits: [
     {
       file: "packages/replication/src/divergence.ts",

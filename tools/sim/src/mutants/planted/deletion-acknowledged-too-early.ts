@@ -7,7 +7,12 @@ export default {
     "DeleteRecords is acknowledged before the followers have deleted, so the next leader serves " +
     "the records.",
   breaks: ["I43"],
-  focus: logFocus(["leader isolation", "one-way cut"], { ...fastMachines, deleters: 1, minInsync: 1, thinkMs: 20 }),
+  focus: logFocus(["leader isolation", "one-way cut"], {
+    ...fastMachines,
+    deleters: 1,
+    minInsync: 1,
+    thinkMs: 20,
+  }),
   edits: [
     {
       file: "packages/replication/src/leader.ts",

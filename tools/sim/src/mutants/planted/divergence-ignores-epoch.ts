@@ -7,7 +7,12 @@ export default {
     "A follower whose last epoch is unknown to the leader is not truncated unless its log is " +
     "longer.",
   breaks: ["I20", "B27"],
-  focus: logFocus(["leader kills", "leader isolation"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, minInsync: 1, thinkMs: 20 }),
+  focus: logFocus(["leader kills", "leader isolation"], {
+    ...fastMachines,
+    controller: { disconnectGraceMs: 10 },
+    minInsync: 1,
+    thinkMs: 20,
+  }),
   edits: [
     {
       file: "packages/replication/src/divergence.ts",

@@ -7,7 +7,16 @@ export default {
     "The controller accepts an ISR change from any client that names the leader and its broker " +
     "epoch.",
   breaks: ["I18", "I19"],
-  focus: { ...logFocus(["forged leader", "disk stall"], { ...fastMachines, replicaLagMs: 300, brokers: 5, partitions: 5, minInsync: 1 }), intervalMs: 150 },
+  focus: {
+    ...logFocus(["forged leader", "disk stall"], {
+      ...fastMachines,
+      replicaLagMs: 300,
+      brokers: 5,
+      partitions: 5,
+      minInsync: 1,
+    }),
+    intervalMs: 150,
+  },
   edits: [
     {
       file: "packages/metadata/src/plan/brokers.ts",

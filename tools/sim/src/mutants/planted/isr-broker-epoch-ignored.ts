@@ -7,7 +7,15 @@ export default {
     "Neither leader nor controller checks the broker epoch of a joining follower, and the leader" +
     " keeps the stream of its previous process.",
   breaks: ["I18", "B33"],
-  focus: { ...logFocus(["restart storm", "late messages"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, partitions: 3, thinkMs: 300 }), intervalMs: 40 },
+  focus: {
+    ...logFocus(["restart storm", "late messages"], {
+      ...fastMachines,
+      controller: { disconnectGraceMs: 10 },
+      partitions: 3,
+      thinkMs: 300,
+    }),
+    intervalMs: 40,
+  },
   edits: [
     {
       file: "packages/replication/src/isr.ts",

@@ -7,7 +7,13 @@ export default {
     "A follower joins the ISR at a new leader's high watermark, which may be below acknowledged " +
     "records.",
   breaks: ["I18", "I16"],
-  focus: logFocus(["kill", "kill all", "leader kills"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, thinkMs: 20, storage: rareCheckpoints, segmentBytes: 1 << 20 }),
+  focus: logFocus(["kill", "kill all", "leader kills"], {
+    ...fastMachines,
+    controller: { disconnectGraceMs: 10 },
+    thinkMs: 20,
+    storage: rareCheckpoints,
+    segmentBytes: 1 << 20,
+  }),
   edits: [
     {
       file: "packages/replication/src/isr.ts",

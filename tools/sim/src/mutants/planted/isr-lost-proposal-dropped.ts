@@ -7,7 +7,16 @@ export default {
     "An ISR proposal whose response was lost counts as rejected, although it may still be " +
     "committed.",
   breaks: ["I19", "B35"],
-  focus: { ...logFocus(["late messages", "reset"], { controller: { disconnectGraceMs: 10 }, syncMs: slowSyncs, replicaLagMs: 300, minInsync: 1, partitions: 3 }), intervalMs: 40 },
+  focus: {
+    ...logFocus(["late messages", "reset"], {
+      controller: { disconnectGraceMs: 10 },
+      syncMs: slowSyncs,
+      replicaLagMs: 300,
+      minInsync: 1,
+      partitions: 3,
+    }),
+    intervalMs: 40,
+  },
   edits: [
     {
       file: "packages/replication/src/isr.ts",

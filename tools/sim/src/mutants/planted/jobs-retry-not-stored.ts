@@ -6,7 +6,11 @@ export default {
   name: "jobs-retry-not-stored",
   what: "A retried job leaves the stored dead list, but is ready only in the leader's memory.",
   breaks: ["I130"],
-  focus: { ...jobsFocus, shape: { ...jobsFocus.shape, ...fastMachines, brokers: 1, combined: true }, faults: ["kill"] },
+  focus: {
+    ...jobsFocus,
+    shape: { ...jobsFocus.shape, ...fastMachines, brokers: 1, combined: true },
+    faults: ["kill"],
+  },
   edits: [
     {
       file: "packages/replication/src/share/window-jobs.ts",

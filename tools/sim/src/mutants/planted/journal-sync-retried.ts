@@ -5,7 +5,14 @@ export default {
   name: "journal-sync-retried",
   what: "A failed sync of the journal is retried, and the second result is trusted.",
   breaks: ["I26", "B37"],
-  focus: logFocus(["disk error", "power loss"], { ...fastMachines, brokers: 1, combined: true, thinkMs: 20, storage: rareCheckpoints, segmentBytes: 1 << 20 }),
+  focus: logFocus(["disk error", "power loss"], {
+    ...fastMachines,
+    brokers: 1,
+    combined: true,
+    thinkMs: 20,
+    storage: rareCheckpoints,
+    segmentBytes: 1 << 20,
+  }),
   edits: [
     {
       file: "packages/storage/src/journal/journal.ts",

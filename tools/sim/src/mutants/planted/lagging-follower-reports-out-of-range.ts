@@ -5,7 +5,16 @@ export default {
   name: "lagging-follower-reports-out-of-range",
   what: "A follower serves fetches for offsets that it has not replicated yet.",
   breaks: ["I15"],
-  focus: logFocus(["one-way cut", "late messages"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, racks: 3, erratic: true, readers: 2, thinkMs: 20, minInsync: 1, replicaLagMs: 300 }),
+  focus: logFocus(["one-way cut", "late messages"], {
+    ...fastMachines,
+    controller: { disconnectGraceMs: 10 },
+    racks: 3,
+    erratic: true,
+    readers: 2,
+    thinkMs: 20,
+    minInsync: 1,
+    replicaLagMs: 300,
+  }),
   edits: [
     {
       file: "packages/broker/src/replicas/follower-replica.ts",

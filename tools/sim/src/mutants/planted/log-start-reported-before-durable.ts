@@ -5,7 +5,19 @@ export default {
   name: "log-start-reported-before-durable",
   what: "A new log start offset is visible before it is journaled, so a power loss undoes it.",
   breaks: ["I43"],
-  focus: { ...logFocus(["power loss"], { ...fastMachines, brokers: 1, combined: true, deleters: 1, thinkMs: 20, syncMs: slowSyncs, segmentBytes: 1 << 20, storage: rareCheckpoints }), intervalMs: 700 },
+  focus: {
+    ...logFocus(["power loss"], {
+      ...fastMachines,
+      brokers: 1,
+      combined: true,
+      deleters: 1,
+      thinkMs: 20,
+      syncMs: slowSyncs,
+      segmentBytes: 1 << 20,
+      storage: rareCheckpoints,
+    }),
+    intervalMs: 700,
+  },
   edits: [
     {
       file: "packages/storage/src/log/log-retention.ts",

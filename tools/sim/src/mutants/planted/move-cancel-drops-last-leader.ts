@@ -7,7 +7,15 @@ export default {
     "A cancellation drops the new replicas although the partition depends on them " +
     "(KAFKA-14424).",
   breaks: ["I58"],
-  focus: logFocus(["kill"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, moveIntervalMs: 50, thinkMs: 300, partitions: 3, brokers: 5, minInsync: 3 }),
+  focus: logFocus(["kill"], {
+    ...fastMachines,
+    controller: { disconnectGraceMs: 10 },
+    moveIntervalMs: 50,
+    thinkMs: 300,
+    partitions: 3,
+    brokers: 5,
+    minInsync: 3,
+  }),
   edits: [
     {
       file: "packages/metadata/src/plan/moves.ts",

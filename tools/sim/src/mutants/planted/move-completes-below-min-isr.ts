@@ -5,7 +5,15 @@ export default {
   name: "move-completes-below-min-isr",
   what: "A move completes although fewer than min.insync.replicas of its target are in sync.",
   breaks: ["I58"],
-  focus: logFocus(["kill"], { ...fastMachines, controller: { disconnectGraceMs: 10 }, moveIntervalMs: 50, thinkMs: 300, partitions: 3, brokers: 5, minInsync: 3 }),
+  focus: logFocus(["kill"], {
+    ...fastMachines,
+    controller: { disconnectGraceMs: 10 },
+    moveIntervalMs: 50,
+    thinkMs: 300,
+    partitions: 3,
+    brokers: 5,
+    minInsync: 3,
+  }),
   edits: [
     {
       file: "packages/metadata/src/plan/moves.ts",

@@ -5,7 +5,17 @@ export default {
   name: "move-throttle-never-resumes",
   what: "A copy that has had to wait for the throttle is never woken up.",
   breaks: ["L3", "L7"],
-  focus: { ...logFocus(["reset"], { ...fastMachines, brokers: 4, moveIntervalMs: 400, moveBytesPerSecond: 1_000, thinkMs: 20, recordsPerBatchMax: 10 }), intervalMs: 1000 },
+  focus: {
+    ...logFocus(["reset"], {
+      ...fastMachines,
+      brokers: 4,
+      moveIntervalMs: 400,
+      moveBytesPerSecond: 1_000,
+      thinkMs: 20,
+      recordsPerBatchMax: 10,
+    }),
+    intervalMs: 1000,
+  },
   edits: [
     {
       file: "packages/broker/src/replicate/rate-limiter.ts",

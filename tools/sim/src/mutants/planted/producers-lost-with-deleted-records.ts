@@ -5,7 +5,20 @@ export default {
   name: "producers-lost-with-deleted-records",
   what: "The producers of deleted records are lost at the next start, so a retry is stored again.",
   breaks: ["I27"],
-  focus: { ...logFocus(["kill"], { ...fastMachines, brokers: 1, combined: true, idempotent: 2, deleters: 1, erratic: true, thinkMs: 20, segmentBytes: 1 << 20, storage: rareCheckpoints }), intervalMs: 700 },
+  focus: {
+    ...logFocus(["kill"], {
+      ...fastMachines,
+      brokers: 1,
+      combined: true,
+      idempotent: 2,
+      deleters: 1,
+      erratic: true,
+      thinkMs: 20,
+      segmentBytes: 1 << 20,
+      storage: rareCheckpoints,
+    }),
+    intervalMs: 700,
+  },
   edits: [
     {
       file: "packages/broker/src/replicas/partition.ts",

@@ -5,7 +5,10 @@ export default {
   name: "raft-truncation-keeps-pending-syncs",
   what: "A sync in flight during a truncation counts for the replacement entries.",
   breaks: ["I8", "B9"],
-  focus: { ...quorumFocus(["controller cut off", "disk stall"], { ...fastMachines,  }), intervalMs: 100 },
+  focus: {
+    ...quorumFocus(["controller cut off", "disk stall"], { ...fastMachines }),
+    intervalMs: 100,
+  },
   edits: [
     {
       file: "packages/raft/src/step-context.ts",

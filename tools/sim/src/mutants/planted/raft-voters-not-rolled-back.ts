@@ -5,7 +5,15 @@ export default {
   name: "raft-voters-not-rolled-back",
   what: "A voter change stays effective after its entry is truncated.",
   breaks: ["I10", "B13"],
-  focus: { ...quorumFocus(["voters", "Raft leader crashes"], { ...fastMachines, controllers: 5, controller: { snapshotIntervalEntries: 10_000, snapshotIntervalBytes: 4 << 20 }, network: { latencyMs: { min: 5, max: 12 } } }), intervalMs: 100 },
+  focus: {
+    ...quorumFocus(["voters", "Raft leader crashes"], {
+      ...fastMachines,
+      controllers: 5,
+      controller: { snapshotIntervalEntries: 10_000, snapshotIntervalBytes: 4 << 20 },
+      network: { latencyMs: { min: 5, max: 12 } },
+    }),
+    intervalMs: 100,
+  },
   edits: [
     {
       file: "packages/raft/src/voters.ts",

@@ -15,9 +15,10 @@ export default {
     {
       file: "packages/metadata/src/plan/log-elections.ts",
       fragment: "const winner = mostCompleteLog(logs, trusted);",
-      replacement: "const isRebuilt = state.quorumRecoveryEpoch > (state.recoveryEpoch ?? 0);" +
-"const chosen = logs.filter((log) => !isRebuilt || trusted.includes(log.brokerId));" +
-"const winner = mostCompleteLog(chosen, trusted);",
+      replacement:
+        "const isRebuilt = state.quorumRecoveryEpoch > (state.recoveryEpoch ?? 0);" +
+        "const chosen = logs.filter((log) => !isRebuilt || trusted.includes(log.brokerId));" +
+        "const winner = mostCompleteLog(chosen, trusted);",
     },
   ],
 } satisfies Mutant;

@@ -5,7 +5,11 @@ export default {
   name: "recovery-truncates-synced-records",
   what: "Recovery truncates at a corrupt batch even if the records were durable.",
   breaks: ["I13", "I16"],
-  focus: logFocus(["journal rot"], { ...fastMachines, storage: rareCheckpoints, segmentBytes: 1 << 20 }),
+  focus: logFocus(["journal rot"], {
+    ...fastMachines,
+    storage: rareCheckpoints,
+    segmentBytes: 1 << 20,
+  }),
   edits: [
     {
       file: "packages/storage/src/recovery/log-recovery.ts",

@@ -7,7 +7,13 @@ export default {
   breaks: ["I62"],
   // An append stays in flight while the ISR is too small, and the next one is refused. A repeated
   // registration then writes nothing, but its reply depends on the first append.
-  focus: featureFocus(["kill"], { controller: { disconnectGraceMs: 10 }, brokers: 2, registryWriters: 3, hasForeignRegistry: false, syncMs: slowSyncs }),
+  focus: featureFocus(["kill"], {
+    controller: { disconnectGraceMs: 10 },
+    brokers: 2,
+    registryWriters: 3,
+    hasForeignRegistry: false,
+    syncMs: slowSyncs,
+  }),
   edits: [
     {
       file: "packages/base/src/pipeline/command-pipeline.ts",

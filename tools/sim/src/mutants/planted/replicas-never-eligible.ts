@@ -5,7 +5,10 @@ export default {
   name: "replicas-never-eligible",
   what: "A replica that leaves an ISR below the minimum does not become eligible.",
   breaks: ["L3"],
-  focus: logFocus(["lost disk", "kill all"], { ...fastMachines, controller: { disconnectGraceMs: 10 },  }),
+  focus: logFocus(["lost disk", "kill all"], {
+    ...fastMachines,
+    controller: { disconnectGraceMs: 10 },
+  }),
   edits: [
     {
       file: "packages/metadata/src/plan/partition-updates.ts",

@@ -5,7 +5,7 @@ export default {
   name: "share-aborted-records-delivered",
   what: "A share group with read_committed gets the records of aborted transactions.",
   breaks: ["I89"],
-  focus: featureFocus(["reset"], { shareMembers: 3, usesQueueWorkers: false,  }),
+  focus: featureFocus(["reset"], { shareMembers: 3, usesQueueWorkers: false }),
   edits: [
     {
       file: "packages/queues/src/share/chunk-reader.ts",

@@ -5,7 +5,10 @@ export default {
   name: "share-backoff-lost-on-failover",
   what: "A new leader delivers released records without waiting for their due time.",
   breaks: ["I88"],
-  focus: { ...featureFocus(["kill"], { shareMembers: 3, usesQueueWorkers: false,  }), intervalMs: 300 },
+  focus: {
+    ...featureFocus(["kill"], { shareMembers: 3, usesQueueWorkers: false }),
+    intervalMs: 300,
+  },
   edits: [
     {
       file: "packages/replication/src/share/page-codec.ts",

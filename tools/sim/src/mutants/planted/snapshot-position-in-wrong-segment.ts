@@ -5,7 +5,14 @@ export default {
   name: "snapshot-position-in-wrong-segment",
   what: "The file position in a snapshot is used although the offset is now in another segment.",
   breaks: ["I13", "I45"],
-  focus: logFocus(["kill", "clean restart"], { ...fastMachines, brokers: 1, idempotent: 2, deleters: 1, segmentBytes: 300, storage: { tailBytesMax: 500 } }),
+  focus: logFocus(["kill", "clean restart"], {
+    ...fastMachines,
+    brokers: 1,
+    idempotent: 2,
+    deleters: 1,
+    segmentBytes: 300,
+    storage: { tailBytesMax: 500 },
+  }),
   edits: [
     {
       file: "packages/storage/src/log/log-reader.ts",

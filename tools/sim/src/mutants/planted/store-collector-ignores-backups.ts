@@ -5,7 +5,13 @@ export default {
   name: "store-collector-ignores-backups",
   what: "The collector deletes objects that only a backup reaches.",
   breaks: ["I97"],
-  focus: featureFocus(["reset"], { hasStore: true, cleanerBackoffMs: 20, storeFaultFraction: 0, backupRetentionMs: 4_000, uploadDelayMs: 200 }),
+  focus: featureFocus(["reset"], {
+    hasStore: true,
+    cleanerBackoffMs: 20,
+    storeFaultFraction: 0,
+    backupRetentionMs: 4_000,
+    uploadDelayMs: 200,
+  }),
   edits: [
     {
       file: "packages/object-storage/src/collect/pass.ts",

@@ -5,7 +5,12 @@ export default {
   name: "store-deleted-topic-never-collected",
   what: "The objects of a deleted topic stay forever.",
   breaks: ["L19"],
-  focus: featureFocus(["reset"], { hasStore: true, storeFaultFraction: 0, backupRetentionMs: 1_000, uploadDelayMs: 200 }),
+  focus: featureFocus(["reset"], {
+    hasStore: true,
+    storeFaultFraction: 0,
+    backupRetentionMs: 1_000,
+    uploadDelayMs: 200,
+  }),
   edits: [
     {
       file: "packages/object-storage/src/collect/pass.ts",

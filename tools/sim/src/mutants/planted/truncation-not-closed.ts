@@ -7,7 +7,13 @@ export default {
     "The journal does not record the end of a truncation, so recovery also removes later " +
     "appends.",
   breaks: ["I13", "I16"],
-  focus: logFocus(["leader isolation", "leader kills"], { ...fastMachines, thinkMs: 20, minInsync: 1, segmentBytes: 1 << 20, storage: rareCheckpoints }),
+  focus: logFocus(["leader isolation", "leader kills"], {
+    ...fastMachines,
+    thinkMs: 20,
+    minInsync: 1,
+    segmentBytes: 1 << 20,
+    storage: rareCheckpoints,
+  }),
   edits: [
     {
       file: "packages/storage/src/log/log-truncator.ts",

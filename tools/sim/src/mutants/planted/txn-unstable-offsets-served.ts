@@ -5,7 +5,16 @@ export default {
   name: "txn-unstable-offsets-served",
   what: "A fetch of stable offsets ignores a transaction whose marker is still on its way.",
   breaks: ["I36"],
-  focus: transactionFocus(["reset"], { segmentBytes: 1 << 20, storage: rareCheckpoints, brokers: 3, replicationFactor: 1, transactionalWriters: 1, copier: "kafka", delayedCallFraction: 0.15, thinkMs: 20 }),
+  focus: transactionFocus(["reset"], {
+    segmentBytes: 1 << 20,
+    storage: rareCheckpoints,
+    brokers: 3,
+    replicationFactor: 1,
+    transactionalWriters: 1,
+    copier: "kafka",
+    delayedCallFraction: 0.15,
+    thinkMs: 20,
+  }),
   edits: [
     {
       file: "packages/coordinators/src/groups/offsets/offsets.ts",

@@ -7,7 +7,17 @@ export default {
     "A batch is appended although the marker of its transaction arrived during the " +
     "verification.",
   breaks: ["I33", "B49"],
-  focus: { ...transactionFocus(["reset"], { segmentBytes: 1 << 20, storage: rareCheckpoints, brokers: 3, replicationFactor: 1, delayedCallFraction: 0.15, thinkMs: 20 }), intervalMs: 2000 },
+  focus: {
+    ...transactionFocus(["reset"], {
+      segmentBytes: 1 << 20,
+      storage: rareCheckpoints,
+      brokers: 3,
+      replicationFactor: 1,
+      delayedCallFraction: 0.15,
+      thinkMs: 20,
+    }),
+    intervalMs: 2000,
+  },
   edits: [
     {
       file: "packages/broker/src/replicas/verifications.ts",
