@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Sequences } from "../src/long-run/application/sequences.ts";
 import { plotsOf } from "../src/long-run/plots.ts";
-import { activities, type Entry, sampleIntervalMs } from "../src/long-run/run-log.ts";
+import { activities, type Entry, sampleIntervalMs, wasRestoring } from "../src/long-run/run-log.ts";
 import { measures, verdictOf } from "../src/long-run/verdict.ts";
 
 const heap = "node 1: heap without code";
@@ -67,4 +67,13 @@ test.each([
     sequences.check({ topic: "payments", key: "shop", offset, value });
   }
   expect(violations).toHaveLength(count);
+});
+
+test("health may report only a restore that ran during its check", () => {
+  const started = { kind: "restore", topic: "copy", isRunning: true, atMs: 10 } as const;
+  const ended = { ...started, isRunning: false, atMs: 20 };
+  expect(wasRestoring([started], "copy", 15)).toBe(true);
+  expect(wasRestoring([started, ended], "copy", 15)).toBe(true);
+  expect(wasRestoring([started, ended], "copy", 25)).toBe(false);
+  expect(wasRestoring([started], "other", 15)).toBe(false);
 });

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
 import { until } from "../waiting.ts";
-import type { RunLog } from "./run-log.ts";
+import { type RunLog, wasRestoring } from "./run-log.ts";
 import { clicks, visits } from "./topics.ts";
 
 const waitMsMax = 120_000;
@@ -48,23 +48,27 @@ export class Operator {
     return this.#restartNode(restartedIds[Math.floor(round / 3) % restartedIds.length] as number);
   }
 
-  /** Reports each finding that no restart implies. Returns whether all nodes have caught up. */
+  /** Reports what no restart or restore implies. Returns whether all nodes have caught up. */
   async checkHealth(): Promise<boolean> {
-    const startedMs = performance.now();
+    const startedMs = Date.now();
     const { findings, skipped } = await this.#admin.checkHealth();
     const isRestarting = startedMs < this.#restart.endMs;
     const report = (text: string, isImplied: boolean): void => {
-      if (isRestarting && isImplied) this.#log.write({ kind: "note", text });
+      if (isImplied) this.#log.write({ kind: "note", text });
       else this.#log.violation(text);
     };
     for (const { code, count, message, examples } of findings) {
       const isOfOneNode = count === 1 || code.startsWith("partitions");
       const isElection = code === "no-active-controller" && this.#restart.isOfActiveController;
-      const isImplied = isElection || (restartFindings.includes(code) && isOfOneNode);
+      const isOfRestart = isElection || (restartFindings.includes(code) && isOfOneNode);
+      const isImplied =
+        code === "restore-unfinished"
+          ? count === 1 && wasRestoring(this.#log.read(), examples.join(), startedMs)
+          : isRestarting && isOfRestart;
       report(`Health reports ${code}: ${message} ${examples.join(", ")}`, isImplied);
     }
     for (const { checks, reason } of skipped) {
-      report(`Health skipped ${checks.join(", ")}: ${reason}`, true);
+      report(`Health skipped ${checks.join(", ")}: ${reason}`, isRestarting);
     }
     this.#log.count("health checks");
     return skipped.length === 0 && !findings.some(({ code }) => restartFindings.includes(code));
@@ -84,7 +88,7 @@ export class Operator {
       await poll(`node ${nodeId} has caught up`, () => this.checkHealth());
       assert.equal(exitCode, 0, `Node ${nodeId} exited with ${exitCode}`);
     } finally {
-      this.#restart.endMs = performance.now();
+      this.#restart.endMs = Date.now();
     }
     this.#log.write({ kind: "note", text: `Node ${nodeId} has caught up` });
     this.#log.count("restarts");

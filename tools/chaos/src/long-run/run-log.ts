@@ -38,8 +38,16 @@ type Content =
   | { readonly kind: "start"; readonly minutes: number }
   | { readonly kind: "sample" | "counts"; readonly values: Values }
   | { readonly kind: "violation" | "note"; readonly text: string }
+  | { readonly kind: "restore"; readonly topic: string; readonly isRunning: boolean }
   | { readonly kind: "end" };
 export type Entry = Content & { readonly atMs: number };
+
+/** Returns whether `sordini restore` ran for this topic at or after the Unix time `sinceMs`. */
+export function wasRestoring(entries: readonly Entry[], topic: string, sinceMs: number): boolean {
+  const restores = entries.filter((each) => each.kind === "restore");
+  const last = restores.findLast((each) => each.topic === topic);
+  return last !== undefined && (last.isRunning || last.atMs >= sinceMs);
+}
 
 /** The file to which all processes of a run append. The verdict and the plots need nothing else. */
 export class RunLog {

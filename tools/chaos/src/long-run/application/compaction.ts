@@ -27,7 +27,9 @@ export async function runCompaction(context: Context): Promise<void> {
     assert.deepEqual(problems, []);
     const copy = `visit-restored-${round}`;
     await sordini(context, ["backup", "verify", "--backup", id]);
+    log.write({ kind: "restore", topic: copy, isRunning: true });
     await sordini(context, ["restore", "--backup", id, "--topic", recent.name, "--as", copy]);
+    log.write({ kind: "restore", topic: copy, isRunning: false });
     await audit(client, copy, count);
     await admin.deleteTopics([copy]);
     log.count("restored backups");
