@@ -31,3 +31,13 @@ export function filesAtVersion(wanted: string): Map<string, string> {
 export function channelOf(released: string): "next" | "latest" {
   return released.includes("-") ? "next" : "latest";
 }
+
+/**
+ * Returns true if publishing `released` must leave its channel at `current`, the version that the
+ * channel has now. For example, a patch 1.9.1 leaves `latest` at 1.10.0.
+ */
+export function isBackport(released: string, current: string | undefined): boolean {
+  // npm points `latest` at a package's first version, even if that is a prerelease.
+  if (current === undefined || channelOf(current) !== channelOf(released)) return false;
+  return released.localeCompare(current, "en", { numeric: true }) < 0;
+}

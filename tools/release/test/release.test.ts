@@ -7,7 +7,7 @@ import { readManifest, root } from "../src/checkout.ts";
 import { products } from "../src/products.ts";
 import { isPublished } from "../src/publish/commands.ts";
 import { completeManifest } from "../src/publish/packages.ts";
-import { channelOf, filesAtVersion, version } from "../src/version.ts";
+import { channelOf, filesAtVersion, isBackport, version } from "../src/version.ts";
 
 test("everything has one version; if not, run `npm run task release:version`", () => {
   expect([...filesAtVersion(version).keys()]).toEqual([]);
@@ -28,6 +28,19 @@ test("the changelog has a section for the version", () => {
 
 test("a prerelease is not published as the latest version", () => {
   expect(["1.0.0-rc.1", "1.0.0"].map(channelOf)).toEqual(["next", "latest"]);
+});
+
+test.each([
+  ["1.9.1", "1.10.0", true],
+  ["1.0.0-rc.9", "1.0.0-rc.10", true],
+  ["1.9.1-rc.2", "2.0.0-beta.1", true],
+  ["1.10.0", "1.9.1", false],
+  ["1.0.0-rc.1", "1.0.0-beta.2", false],
+  ["1.0.0", "1.0.0", false],
+  ["1.0.0", "1.0.0-rc.1", false],
+  ["1.0.0", undefined, false],
+])("publishing %s leaves its channel at %s: %s", (released, current, expected) => {
+  expect(isBackport(released, current)).toBe(expected);
 });
 
 test.each([

@@ -11,16 +11,22 @@ export function run([program, ...args]: Command, variables: NodeJS.ProcessEnv = 
 }
 
 /**
- * Runs a command that looks `name` up in a registry. Throws if it fails with an error that does not
- * match `missing`, so that an outage of the registry never leads to replacing a release.
+ * Runs a command that looks `name` up in a registry, and returns its output, or undefined if its
+ * error matches `missing`. Throws on any other error, so that an outage of the registry never leads
+ * to replacing a release.
  */
-export function isPublished(name: string, [program, ...args]: Command, missing: RegExp): boolean {
-  const { error, status, stderr } = spawnSync(program, args, { cwd: root, encoding: "utf8" });
-  if (error !== undefined) throw error;
-  if (status !== 0) {
-    if (missing.test(stderr)) return false;
-    throw new Error(`Cannot find out whether ${name} is published:\n${stderr}`);
-  }
+export function lookUp(name: string, command: Command, missing: RegExp): string | undefined {
+  const [program, ...args] = command;
+  const result = spawnSync(program, args, { cwd: root, encoding: "utf8" });
+  if (result.error !== undefined) throw result.error;
+  if (result.status === 0) return result.stdout.trim();
+  if (missing.test(result.stderr)) return undefined;
+  throw new Error(`Cannot find out whether ${name} is published:\n${result.stderr}`);
+}
+
+/** Returns true, and prints a note, if `lookUp` finds `name`. */
+export function isPublished(name: string, command: Command, missing: RegExp): boolean {
+  if (lookUp(name, command, missing) === undefined) return false;
   process.stdout.write(`${name} is already published.\n`);
   return true;
 }

@@ -2,8 +2,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readManifest } from "../checkout.ts";
 import { type Product, products } from "../products.ts";
-import { channelOf, version } from "../version.ts";
-import { isPublished, run } from "./commands.ts";
+import { channelOf, isBackport, version } from "../version.ts";
+import { isPublished, lookUp, run } from "./commands.ts";
 
 export interface PackageOptions {
   /** The URL of the npm registry. */
@@ -14,6 +14,8 @@ export interface PackageOptions {
   readonly workDirectory: string;
 }
 
+const notFound = /\bE404\b/;
+
 /** Builds the packages that the registry lacks, and then publishes each one after its peers. */
 export async function publishPackages(options: PackageOptions): Promise<void> {
   const { registry, provenance, workDirectory } = options;
@@ -21,7 +23,7 @@ export async function publishPackages(options: PackageOptions): Promise<void> {
   const target = [`--registry=${registry}`, `--@sordini:registry=${registry}`];
   const missing = products.filter(({ name }) => {
     const id = `${name}@${version}`;
-    return !isPublished(id, ["npm", "view", id, "version", ...target], /\bE404\b/);
+    return !isPublished(id, ["npm", "view", id, "version", ...target], notFound);
   });
   // This import is lazy because the other steps run without `npm ci`.
   const { buildProduct } = await import("../build.ts");
@@ -29,11 +31,19 @@ export async function publishPackages(options: PackageOptions): Promise<void> {
     await buildProduct(product, join(workDirectory, product.directory));
     completeManifest(product, options);
   }
-  const flags = ["--access=public", `--tag=${channelOf(version)}`];
+  const flags = ["--access=public"];
   if (provenance !== undefined) flags.push("--provenance");
-  for (const { directory } of missing) {
-    run(["npm", "publish", join(workDirectory, directory), ...target, ...flags]);
+  for (const { name, directory } of missing) {
+    const tag = `--tag=${distTagOf(name, target)}`;
+    run(["npm", "publish", join(workDirectory, directory), tag, ...target, ...flags]);
   }
+}
+
+/** npm moves a dist-tag to each version that it publishes, so an older version needs its own. */
+function distTagOf(name: string, target: readonly string[]): string {
+  const id = `${name}@${channelOf(version)}`;
+  const current = lookUp(id, ["npm", "view", id, "version", ...target], notFound);
+  return isBackport(version, current) ? "backport" : channelOf(version);
 }
 
 /**
