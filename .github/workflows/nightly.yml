@@ -18,8 +18,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, simulator, planted-bugs, chaos, long-run, containers, clients]
-    # This image includes Chromium, Docker, Go, Helm, Java, Maven and Python.
+        part: [tests, simulator, planted-bugs, chaos, long-run, containers, kubernetes, clients]
+    # This image includes Chromium, Docker, Go, Helm, Java, kind, kubectl, Maven and Python.
     runs-on: ubuntu-24.04
     timeout-minutes: 350
     steps:

@@ -40,12 +40,18 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npm run task chaos:queues" },
     { command: "npm run task chaos:restore", needs: `weed version && ${java}` },
     { command: "npm run task chaos:security" },
+    { command: "npm run chaos:attacks" },
   ],
   "long-run": [{ command: "npm run task long-run -- --minutes 300", needs: "weed version" }],
   containers: [
     { command: "npm run chaos:docker", needs: docker },
     { command: "npm run task compat:testcontainers", needs: docker },
-    { command: "npm run task chaos:kubernetes", needs: "helm version" },
+  ],
+  kubernetes: [
+    {
+      command: "bash scripts/kubernetes/test-on-kind.sh",
+      needs: `${docker} && kind version && helm version && kubectl version --client`,
+    },
   ],
   clients: [
     { command: "npm run test:kafka" },
