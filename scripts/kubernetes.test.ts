@@ -1,6 +1,7 @@
 // `npm run task chaos:kubernetes` has the tests that need helm or a cluster.
-import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
@@ -19,6 +20,22 @@ test("the chart has the version of the server", () => {
     version: string;
   };
   expect(parse(read("Chart.yaml"))).toMatchObject({ version, appVersion: version });
+});
+
+test.skipIf(process.platform === "win32")("an image whose server fails is refused", () => {
+  using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-hook-"));
+  writeFileSync(join(directory.path, "broker-ids"), "0,1,2");
+  writeFileSync(join(directory.path, "immutable-values"), "same");
+  const commands = `
+    BROKER_IDS=0,1,2 IMMUTABLE_VALUES=same
+    node() { echo "Cannot find module"; return 1; }
+    sordini() { return 1; }
+    sleep() { wait; }\n`;
+  const hook = read("scripts/before-upgrade.sh").replaceAll(/\/etc\/sordini\/profiles|\/tmp/g, ".");
+  const options = { cwd: directory.path, encoding: "utf8" } as const;
+  const { stdout, status } = spawnSync("bash", ["-euc", commands + hook], options);
+  expect(stdout).toContain("Cannot find module\nThe new image cannot run a server");
+  expect(status).toBe(1);
 });
 
 describe.skipIf(process.platform === "win32")("a pod that is told to stop", () => {
