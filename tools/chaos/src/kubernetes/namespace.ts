@@ -57,6 +57,9 @@ export class Namespace {
   async delete(): Promise<void> {
     // While the Services exist, the last pods would wait for their peers.
     await this.kubectl("delete", "services", "--all");
+    // If a deleted namespace still has pods, Kubernetes checks it again only after half of their
+    // grace period, which is ten minutes later for a broker.
+    await this.kubectl("delete", "statefulsets,jobs,pods", "--all", "--timeout=10m");
     await this.kubectl("delete", "namespace", this.name, "--timeout=10m");
   }
 }
