@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { deploymentsFocus } from "../../src/mutants/streams-focus.ts";
+import { deploymentsFocus } from "./streams-focus.ts";
 import { drawFocusedScenario } from "../../src/run/focus.ts";
 import { runScenario } from "../../src/run/run-seed.ts";
 

@@ -1,7 +1,7 @@
 import { topology, tumbling } from "@sordini/streams";
 import { type Plan, planOf } from "@sordini/streams/internal";
 import { expect, inject, test } from "vitest";
-import { streamsFocus } from "../../src/mutants/streams-focus.ts";
+import { streamsFocus } from "./streams-focus.ts";
 import { drawFocusedScenario } from "../../src/run/focus.ts";
 import { runScenario } from "../../src/run/run-seed.ts";
 import { withRecordsAheadMax } from "../../src/workload/streams/topology.ts";

@@ -1,4 +1,4 @@
-import type { Focus } from "../run/focus.ts";
+import type { Focus } from "../../src/run/focus.ts";
 
 /** Three instances of a Streams app come and go, in a small cluster with little other load. */
 export const streamsFocus = {
