@@ -47,6 +47,8 @@ await consumer.subscribe({ topics: [topic], fromBeginning: true });
 await run();
 await askedToLeave;
 await consumer.disconnect();
+// If its coordinator has just died, kafkajs stops without a LeaveGroup request.
+release();
 // After a broker restart, kafkajs may leak a handle that would keep the process alive.
 process.stdout.write("", () => process.exit(0));
 
