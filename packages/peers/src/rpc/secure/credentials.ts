@@ -16,6 +16,7 @@ import { wasNeverConnected } from "../call-error.ts";
 import { withDeferredDestroy } from "../deno-sessions.ts";
 import { notSentStatus } from "../security-problem.ts";
 import type { ConnectionLogin, LoginOptions } from "./login.ts";
+import { destroyWhenReset } from "./reset-connections.ts";
 import type { HandshakeOptions } from "@sordini/security/tls-client";
 
 export interface SecureOptions {
@@ -123,6 +124,7 @@ class Connector implements experimental.SecureConnector {
     const socket = await startTls(tcpSocket, { ...tls, protocols: ["h2"] }, (error) => {
       this.handshakeError = error;
     });
+    destroyWhenReset(tcpSocket);
     return { socket: withDeferredDestroy(socket), secure: true };
   }
 
