@@ -37,7 +37,7 @@ async function createSource(name: string, partitions = 2) {
 type Counts = { get(key: string): Promise<number | undefined> };
 const countsOf = (table: Counts) => Promise.all(keys.map((key) => table.get(key)));
 const reaches = (table: Counts, count: number) =>
-  expect.poll(() => countsOf(table), { timeout: 30_000 }).toEqual(keys.map(() => count));
+  expect.poll(() => countsOf(table)).toEqual(keys.map(() => count));
 
 test("a rollback keeps the other stores, even if their input has expired", async () => {
   const { source, send } = await createSource("expiring", 1);
