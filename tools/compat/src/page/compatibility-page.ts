@@ -28,12 +28,19 @@ const legend = `| Result | Meaning |
 | ${marks.unsupported} | The client does not have this feature, with any broker. |
 | ${marks.untested} | Sordini has this feature, but we have not tested it with this client. |`;
 
-const securityNote = `\
+const clientNotes = `\
 The security tests use one node that runs from JKS stores and enforces ACLs. Over TLS, mutual TLS
 and each SASL mechanism, the client produces, consumes in a group and commits. Its only ACLs allow
 Write and Read on the topic, and Read on the group. OAUTHBEARER tokens are signed, and the node
 verifies them with a JWKS. Java and confluent-kafka request their tokens from the provider
-themselves.`;
+themselves.
+
+The tests work around two bugs in the clients, which can also stall your consumers:
+
+- With KIP-848, franz-go 1.22.4 can keep dialing a dead group coordinator until it next refreshes
+  its metadata. Lower \`kgo.MetadataMaxAge\` to shorten that wait.
+- kafka-python 3.0.13 can drop out of its group for good if \`poll\` times out while the consumer
+  rejoins for new partitions. Give \`poll\` a timeout of several seconds.`;
 
 /** Returns the text of docs/compatibility.md for the given results. It runs no client. */
 export function compatibilityPage(reports: readonly ClientReport[]): string {
@@ -67,7 +74,7 @@ runs the [live migration](./migrate/live-migration.md) against Apache Kafka.
 \`npm run compat\` runs each client, unmodified, against a cluster of three brokers. The first
 address in the bootstrap list is unreachable on purpose.
 
-${securityNote}
+${clientNotes}
 
 ${legend}
 

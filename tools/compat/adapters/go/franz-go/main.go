@@ -128,6 +128,11 @@ func join(request compat.Request) (any, error) {
 	if request.Protocol == "classic" {
 		extra = append(extra, kgo.Balancers(kgo.RangeBalancer()))
 	}
+	if request.Protocol == "consumer" {
+		// If the coordinator dies during an OffsetFetch, the client keeps dialing it until the
+		// next metadata refresh, which by default takes up to five minutes.
+		extra = append(extra, kgo.MetadataMaxAge(10*time.Second))
+	}
 	if request.Instance != nil {
 		extra = append(extra, kgo.InstanceID(*request.Instance))
 	}
