@@ -1,19 +1,17 @@
 import type { Mutant } from "../mutant.ts";
-import { fastMachines, quorumFocus } from "../small-focus.ts";
+import { fastMachines, logFocus } from "../small-focus.ts";
 
 export default {
   name: "raft-voters-not-rolled-back",
   what: "A voter change stays effective after its entry is truncated.",
   breaks: ["I10", "B13"],
-  focus: {
-    ...quorumFocus(["voters", "Raft leader crashes"], {
-      ...fastMachines,
-      controllers: 5,
-      controller: { snapshotIntervalEntries: 10_000, snapshotIntervalBytes: 4 << 20 },
-      network: { latencyMs: { min: 5, max: 12 } },
-    }),
-    intervalMs: 100,
-  },
+  focus: logFocus(["voters", "controller cut off"], {
+    ...fastMachines,
+    controllers: 5,
+    brokers: 1,
+    thinkMs: 300,
+    controller: { snapshotIntervalEntries: 10_000, snapshotIntervalBytes: 4 << 20 },
+  }),
   edits: [
     {
       file: "packages/raft/src/voters.ts",

@@ -1,18 +1,21 @@
 import type { Mutant } from "../mutant.ts";
-import { fastMachines, logFocus } from "../small-focus.ts";
+import { featureFocus } from "../small-focus.ts";
 
 export default {
   name: "snapshot-position-in-wrong-segment",
   what: "The file position in a snapshot is used although the offset is now in another segment.",
   breaks: ["I13", "I45"],
-  focus: logFocus(["kill", "clean restart"], {
-    ...fastMachines,
-    brokers: 1,
-    idempotent: 2,
-    deleters: 1,
-    segmentBytes: 300,
-    storage: { tailBytesMax: 500 },
-  }),
+  focus: {
+    ...featureFocus(["kill", "clean restart"], {
+      combined: true,
+      idempotent: 1,
+      deleters: 1,
+      thinkMs: 80,
+      segmentBytes: 1 << 20,
+      segmentMs: 200,
+    }),
+    intervalMs: 300,
+  },
   edits: [
     {
       file: "packages/storage/src/log/log-reader.ts",

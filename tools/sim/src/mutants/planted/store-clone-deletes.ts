@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/object-storage/src/collect/expiry.ts",
-      fragment: "!ownership.isResponsible || ",
+      fragment: "if (!ownership.isResponsible || clock.monotonicMs() < readyAtMs) return;",
       replacement: "",
     },
     {

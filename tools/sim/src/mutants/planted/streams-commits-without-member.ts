@@ -8,7 +8,11 @@ export default {
   // An instance must be isolated before its offsets reach the coordinator, and must still commit
   // them after another instance has taken over. The resets keep isolations rare enough for that
   // other instance to be reachable.
-  focus: appFocus({ streamsHosts: 3, instanceFaults: ["isolate", "reset", "reset"] }),
+  focus: appFocus({
+    streamsHosts: 3,
+    instanceFaults: ["isolate", "reset"],
+    network: { latencyMs: { min: 5, max: 12 } },
+  }),
   edits: [
     {
       file: "packages/streams/src/runtime/transactions.ts",

@@ -5,7 +5,7 @@ export default {
   name: "streams-hydrates-to-last-stable",
   what: "A hydration stops at the last stable offset, and so misses a commit whose marker is late.",
   breaks: ["I67", "I68"],
-  focus: appFocus(),
+  focus: appFocus({ brokers: 3, replicationFactor: 1, instanceFaults: ["close"] }),
   edits: [
     {
       file: "packages/streams/src/hydration/store-replica.ts",

@@ -9,8 +9,10 @@ export default {
   edits: [
     {
       file: "packages/streams/src/task/time/source-reader.ts",
-      fragment: "aheadByMs <= clockSkewMsMax",
-      replacement: "true",
+      fragment: "const aheadByMs = timeMs - this.#wallMs;",
+      replacement:
+        "const aheadByMs = timeMs - this.#wallMs;" +
+        'if (aheadByMs > clockSkewMsMax) return "counted";',
     },
   ],
 } satisfies Mutant;

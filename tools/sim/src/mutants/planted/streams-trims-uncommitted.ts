@@ -1,11 +1,11 @@
 import type { Mutant } from "../mutant.ts";
-import { appFocus } from "../small-focus.ts";
+import { appFocus, slowSyncs } from "../small-focus.ts";
 
 export default {
   name: "streams-trims-uncommitted",
   what: "The repartition topic is trimmed up to offsets that have not committed yet.",
   breaks: ["I69", "I70"],
-  focus: appFocus(),
+  focus: appFocus({ syncMs: slowSyncs }),
   edits: [
     {
       file: "packages/streams/src/runtime/committer.ts",

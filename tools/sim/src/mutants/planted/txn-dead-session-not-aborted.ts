@@ -1,16 +1,17 @@
 import type { Mutant } from "../mutant.ts";
-import { transactionFocus } from "../small-focus.ts";
+import { featureFocus, slowSyncs } from "../small-focus.ts";
 
 export default {
   name: "txn-dead-session-not-aborted",
   what: "The transaction of a dead SDK producer stays open until its timeout.",
   breaks: ["L6"],
-  focus: transactionFocus(["reset"], {
-    transactionalWriters: 1,
+  focus: featureFocus(["reset"], {
+    transactionalWriters: 2,
     hasSdkWriter: true,
+    copier: "sdk",
     looksLikeKafka3: false,
     thinkMs: 20,
-    network: { latencyMs: { min: 5, max: 12 } },
+    syncMs: slowSyncs,
   }),
   edits: [
     {

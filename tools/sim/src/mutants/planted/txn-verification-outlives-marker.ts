@@ -1,5 +1,5 @@
 import type { Mutant } from "../mutant.ts";
-import { rareCheckpoints, transactionFocus } from "../small-focus.ts";
+import { featureFocus } from "../small-focus.ts";
 
 export default {
   name: "txn-verification-outlives-marker",
@@ -8,13 +8,17 @@ export default {
     "verification.",
   breaks: ["I33", "B49"],
   focus: {
-    ...transactionFocus(["reset"], {
-      segmentBytes: 1 << 20,
-      storage: rareCheckpoints,
+    ...featureFocus(["reset"], {
       brokers: 3,
       replicationFactor: 1,
-      delayedCallFraction: 0.15,
+      producers: 0,
+      readers: 0,
       thinkMs: 20,
+      transactionalWriters: 2,
+      hasSdkWriter: false,
+      copier: "none",
+      transactionTimeoutMs: 500,
+      delayedCallFraction: 0.15,
     }),
     intervalMs: 2000,
   },
