@@ -32,12 +32,8 @@ export interface StorageLimits {
    */
   readonly checkpointBytesPerLog: number;
   readonly checkpointBytes: number;
-  /**
-   * A clean shutdown stores no index for an active segment smaller than this. Rebuilding it is as
-   * fast as loading it, and thousands of small logs would otherwise have many more files to write.
-   * A checkpoint stores that index only after the segment has grown by 64 times this size.
-   */
-  readonly indexedBytesMin: number;
+  /** A checkpoint stores an active segment's index only after the segment has grown this much. */
+  readonly indexGrowthBytesMin: number;
   /**
    * The total size of the unsynced tails that recovery may journal instead of syncing each log. It
    * must be below `reopenFreeBytesMin`, so that a directory that reopens after a full disk has the
@@ -62,7 +58,7 @@ export const defaultLimits: StorageLimits = {
   directBytesMax: 4 * mebibyte,
   checkpointBytesPerLog: 2 * mebibyte,
   checkpointBytes: 256 * mebibyte,
-  indexedBytesMin: 64 * 1024,
+  indexGrowthBytesMin: 4 * mebibyte,
   unsyncedTailsTotalBytesMax: 8 * mebibyte,
   reserveBytes: 4 * mebibyte,
   reopenFreeBytesMin: 12 * mebibyte,

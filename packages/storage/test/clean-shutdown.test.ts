@@ -4,15 +4,14 @@ import { FileError, type PartitionLog } from "../src/index.ts";
 import { lastCheckpointSyncsMax } from "../src/limits.ts";
 import { appendMany, createLog, logId, memoryFiles, openOn, tinyLimits } from "./world.ts";
 
-// A broker with 10,000 partitions shuts down in seconds because it syncs many files concurrently
-// and writes no index for small logs.
+// A broker with 10,000 partitions shuts down in seconds because it syncs many files concurrently.
 
 const largeLimits = { journalFileBytes: 1 << 22, checkpointBytes: 1 << 22, openFilesMax: 1000 };
 
-test("a clean shutdown syncs small logs concurrently and writes no index for them", async () => {
+test("a clean shutdown syncs small logs concurrently and stores their indexes", async () => {
   const files = memoryFiles();
   const opened = await openOn(files, {
-    limits: { ...tinyLimits, ...largeLimits, indexedBytesMin: 1000 },
+    limits: { ...tinyLimits, ...largeLimits, indexGrowthBytesMin: 1 << 16 },
   });
   const small = 5 * lastCheckpointSyncsMax;
   for (let i = 0; i < small; i++) appendMany(await createLog(opened, logId(i)), 1);
@@ -37,7 +36,7 @@ test("a clean shutdown syncs small logs concurrently and writes no index for the
   }
   await closing;
   expect(most).toBe(lastCheckpointSyncsMax);
-  expect(files.paths().filter((path) => path.endsWith(".index"))).toHaveLength(1);
+  expect(files.paths().filter((path) => path.endsWith(".index"))).toHaveLength(small + 1);
 
   const again = await openOn(files.kill());
   expect(again.directory.wasCleanShutdown).toBe(true);

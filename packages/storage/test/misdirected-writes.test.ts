@@ -14,6 +14,7 @@ import {
   readAll,
   recordSetAt,
   TestClock,
+  tinyLimits,
 } from "./world.ts";
 
 const batchBytes = batchAt(0).length;
@@ -92,16 +93,42 @@ test("a replaced batch is not served while the rest of its block is being writte
   await directory.flush();
 });
 
-test("a segment that a repair has rewritten has checksums from the start", async () => {
-  const { log, files, flip } = await replica();
-  await log.raiseLogStart(2);
-  flip(1, 65);
-  expect(await log.integrity.repair((await verify(log))[0]!, [])).toBe(true);
-  const rewritten = (log as SegmentedLog).contents.segments.all[0]!;
-  for (const [at, value] of batchAt(15, { timestamp: 7 }).entries()) {
-    files.corrupt(rewritten.path, { position: rewritten.sizeBytes - batchBytes + at, value });
+test.each([
+  { others: [], replaced: 15 },
+  { others: [9], replaced: 5 },
+  { others: [9], replaced: 10 },
+  { others: [5, 15], replaced: 14 },
+])(
+  "a rewritten segment reveals the replaced batch $replaced (also corrupt: $others)",
+  async ({ others, replaced }) => {
+    const [{ log, files, directory, flip }, other] = [await replica(), await replica()];
+    for (const each of [log, other.log]) await each.raiseLogStart(2);
+    for (const offset of [1, ...others]) flip(offset, 65);
+    expect(await log.integrity.repair((await verify(log))[0]!, [])).toBe(true);
+    const rewritten = (log as SegmentedLog).contents.segments.all[0]!;
+    const start = rewritten.sizeBytes - (16 - replaced) * batchBytes;
+    for (const [at, value] of batchAt(replaced, { timestamp: 7 }).entries()) {
+      files.corrupt(rewritten.path, { position: start + at, value });
+    }
+    await expect(read(log, replaced)).rejects.toThrow(LogCorruptError);
+    await directory.close();
+    const restarted = (await openUntailed(files, new TestClock())).directory.get(log.id)!;
+    await expect(read(restarted, replaced)).rejects.toThrow(LogCorruptError);
+    await expectRepair(restarted, other.log);
+  },
+);
+
+test("a small log reveals a replaced batch after a restart", async () => {
+  const files = memoryFiles();
+  const limits = { ...tinyLimits, indexGrowthBytesMin: 1 << 20 };
+  const opened = await openOn(files, { limits });
+  appendMany(await createLog(opened, logId(0), { segmentBytesMax: 1 << 20 }), 16);
+  await opened.directory.close();
+  for (const [position, value] of batchAt(0, { timestamp: 7 }).entries()) {
+    files.corrupt(path, { position, value });
   }
-  await expect(read(log, 15)).rejects.toThrow(LogCorruptError);
+  const { directory } = await openOn(files, { limits });
+  await expect(read(directory.get(logId(0))!, 0)).rejects.toThrow(LogCorruptError);
 });
 
 test.each([false, true])(

@@ -83,7 +83,7 @@ export const tinyLimits: Partial<StorageLimits> = {
   journalFileBytes: 4096,
   groupBytesMax: 2048,
   checkpointBytes: 8192,
-  indexedBytesMin: 0,
+  indexGrowthBytesMin: 0,
   unsyncedTailsTotalBytesMax: 1024,
   reserveBytes: 1024,
   reopenFreeBytesMin: 4096,

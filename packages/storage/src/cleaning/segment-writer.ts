@@ -14,8 +14,9 @@ import { type File, FileError, type Files } from "../ports/files.ts";
 import { fillerBatch } from "./fillers.ts";
 
 export interface WrittenSegment extends SegmentState {
-  /** Null if the segment has bytes that were copied unchecked. */
-  readonly index: BlockIndex | null;
+  /** The index, which has a gap wherever bytes were copied unchecked. */
+  readonly indexParts: readonly BlockIndex[];
+  readonly hasUncheckedBytes: boolean;
 }
 
 interface WriterPorts {
@@ -45,7 +46,8 @@ export class SegmentWriter {
   #writtenBytes = 0;
   #maxTimestamp: Millis = -1;
   #isClosed = false;
-  #index: BlockIndex | null;
+  readonly #indexParts: BlockIndex[] = [];
+  #hasUncheckedBytes = false;
   /** The offset after the last batch. */
   nextOffset: Offset;
   /** The end of the last dropped batch that had a delete horizon. Its filler inherits that flag. */
@@ -53,7 +55,6 @@ export class SegmentWriter {
 
   private constructor(ports: WriterPorts, { segment, file }: { segment: NewSegment; file: File }) {
     this.#ports = ports;
-    this.#index = new BlockIndex({ offset: segment.baseOffset, position: 0 });
     this.nextOffset = segment.baseOffset;
     this.#segment = segment;
     this.#file = file;
@@ -79,7 +80,8 @@ export class SegmentWriter {
       createdMs,
       identity: 0,
       generation,
-      index: this.#index,
+      indexParts: this.#indexParts,
+      hasUncheckedBytes: this.#hasUncheckedBytes,
     };
   }
 
@@ -95,9 +97,16 @@ export class SegmentWriter {
   }
 
   #note(batch: Uint8Array): void {
+    const position = this.sizeBytes;
+    let part = this.#indexParts.at(-1);
+    if (part?.end.position !== position) {
+      const offset = position === 0 ? this.#segment.baseOffset : this.nextOffset;
+      part = new BlockIndex({ offset, position });
+      this.#indexParts.push(part);
+    }
+    part.add(batch, 0);
     this.nextOffset = nextOffsetAt(batch, 0);
     this.#maxTimestamp = Math.max(this.#maxTimestamp, maxTimestampAt(batch, 0));
-    this.#index?.add(batch, 0);
   }
 
   /** Covers the remaining offsets below `offset`, which belong to `epoch`, with a filler. */
@@ -115,7 +124,7 @@ export class SegmentWriter {
 
   /** Adds bytes that need not be whole batches. Set `nextOffset` before the next `add`. */
   addUnchecked(bytes: Uint8Array): void | Promise<void> {
-    this.#index = null;
+    this.#hasUncheckedBytes = true;
     return this.#buffer(bytes);
   }
 

@@ -429,11 +429,9 @@ export class DiskLogDirectory implements LogDirectory {
   async #closeCleanly(): Promise<void> {
     await this.#shared.commits.close();
     await this.#checkpointer.runLast({ isClean: this.#marksCleanShutdown });
-    // The index of an active segment is stored for the next start, unless it is cheap to rebuild.
-    const { indexedBytesMin } = this.#shared.limits;
+    // Even a small index is stored, because a rebuilt one cannot reveal a misdirected write.
     const indexed = [...this.#logs.values()]
       .flatMap((log) => log.contents.segments.all)
-      .filter((segment) => segment.isSealed || segment.writtenBytes >= indexedBytesMin)
       .filter((segment) => segment.index.unstoredBytes > 0);
     await inParallel(indexed.values(), lastCheckpointSyncsMax, (segment) => segment.index.store());
   }

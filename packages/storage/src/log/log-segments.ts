@@ -158,8 +158,8 @@ export class LogSegments {
     const endOffset = (this.#all[start + sources.length] as Segment).baseOffset;
     const segment = this.#segmentOf(cleaned, { exists: true, endOffset });
     segment.isSealed = true;
-    if (cleaned.index === null) segment.isSuspect = true;
-    else segment.index.adopt(cleaned.index);
+    segment.isSuspect = cleaned.hasUncheckedBytes;
+    segment.index.adopt(cleaned.indexParts);
     this.#all = this.#all.toSpliced(start, sources.length, segment);
   }
 
@@ -207,9 +207,9 @@ export class LogSegments {
 
   /** The active segment's index is stored as it grows, so that a crash loses little of it. */
   async #storeIndexes(segments: readonly Segment[]): Promise<void> {
-    const growthBytesMin = 64 * this.#shared.limits.indexedBytesMin;
+    const { indexGrowthBytesMin } = this.#shared.limits;
     for (const { index, isSealed, exists, sizeBytes } of segments) {
-      const allowedBytes = isSealed ? 0 : Math.max(growthBytesMin, sizeBytes / 16);
+      const allowedBytes = isSealed ? 0 : Math.max(indexGrowthBytesMin, sizeBytes / 16);
       if (exists && index.unstoredBytes > allowedBytes) await index.store();
     }
   }

@@ -225,7 +225,7 @@ export class RangeRepair {
 
   /**
    * Copies the old segment from `start` to the file position `to`, and indexes each batch. If it
-   * meets another corrupt range, it copies that as plain bytes, and the segment gets no index.
+   * meets another corrupt range, it copies that as plain bytes, which get no index.
    */
   async #copyBatches(writer: SegmentWriter, start: IndexPoint, to: number): Promise<boolean> {
     const verifier = new LogVerifier(this.#shared, this.#log);

@@ -18,7 +18,7 @@ import { type ExpectedSegment, offsetAt, readIntactBatches } from "./segment-sca
 
 /** The resources that all indexes of a directory share. */
 export interface SharedByIndexes extends Pick<StoragePorts, "files" | "crc32c" | "log"> {
-  readonly limits: Pick<StorageLimits, "indexedBytesMin">;
+  readonly limits: Pick<StorageLimits, "indexGrowthBytesMin">;
   readonly sealedIndexes: SealedIndexes;
   /** Returns an identity that no other segment of this directory has ever had. */
   nextIdentity(): number;
@@ -61,6 +61,8 @@ export class SegmentIndex {
   #isLoaded: boolean;
   /** How many of the segment's bytes were indexed since the index file was written. */
   #unstoredBytes = 0;
+  /** True if the unstored checksums may date from the write of their batches, not a rebuild. */
+  #hasOriginalCrcs = false;
   /** Operations that wait for the disk run one at a time. */
   #lastOperation: Promise<unknown> | undefined;
   /** The number of running jobs, which keep the index in memory. */
@@ -84,14 +86,16 @@ export class SegmentIndex {
     last.beginAppend(this.#segment.writtenBytes);
     for (let at = 0; at < bytes.length; at += batchSizeAt(bytes, at)) last.add(bytes, at);
     this.#unstoredBytes += bytes.length;
+    this.#hasOriginalCrcs = true;
     return last.end.maxTimestamp;
   }
 
   /** Takes over the index that the cleaner or a repair built while it wrote this segment. */
-  adopt(index: BlockIndex): void {
-    this.#parts = [index];
+  adopt(parts: readonly BlockIndex[]): void {
+    this.#setParts([...parts, this.#partAt(this.#last.end)]);
     this.#isLoaded = true;
-    this.#unstoredBytes = index.end.position;
+    this.#unstoredBytes = this.#segment.sizeBytes;
+    this.#hasOriginalCrcs = true;
   }
 
   /**
@@ -164,6 +168,7 @@ export class SegmentIndex {
       this.#segment.identity = this.#shared.nextIdentity();
       this.#setParts([...partsUpTo(this.#parts, end.position), this.#partAt(end)]);
       this.#unstoredBytes = end.position;
+      this.#hasOriginalCrcs = true;
     });
   }
 
@@ -192,13 +197,14 @@ export class SegmentIndex {
 
   /**
    * Frees the memory of a sealed segment's index. Does nothing while the index is in use, or has
-   * appends that the index file lacks.
+   * original checksums that the index file lacks.
    */
   releaseIndex(): void {
-    const hasAppends = this.#unstoredBytes > 0 && !this.#last.isEmpty;
-    if (!this.#segment.isSealed || this.#users > 0 || hasAppends) return;
+    const isOnlyCopy = this.#unstoredBytes > 0 && this.#hasOriginalCrcs;
+    if (!this.#segment.isSealed || this.#users > 0 || isOnlyCopy) return;
     this.#setParts([this.#partAt(this.#last.end)]);
     this.#isLoaded = false;
+    this.#hasOriginalCrcs = false;
     this.#unstoredBytes = 0;
   }
 
@@ -258,9 +264,7 @@ export class SegmentIndex {
 
   async #load(): Promise<void> {
     if (this.#isLoaded) return;
-    const { isSealed, sizeBytes } = this.#segment;
-    const mayHaveFile = isSealed || sizeBytes >= this.#shared.limits.indexedBytesMin;
-    const stored = mayHaveFile ? await this.#readFile(this.#last.start) : [];
+    const stored = await this.#readFile(this.#last.start);
     const parts = [...stored, ...this.#parts];
     this.#setParts(parts.toSorted((a, b) => a.start.position - b.start.position));
     this.#isLoaded = true;

@@ -48,7 +48,7 @@ import { TimeLookup } from "./time-lookup.ts";
 export interface SharedByLogs extends StoragePorts, SharedByRetention {
   /** Reports that the `committedEnd` of a log has advanced. */
   noteCommitted(): void;
-  readonly limits: Pick<StorageLimits, "segmentBytesMax" | "indexedBytesMin">;
+  readonly limits: Pick<StorageLimits, "segmentBytesMax" | "indexGrowthBytesMin">;
   /** Reports that a read has met a corrupt batch. */
   noteCorruptRead(log: SegmentedLog): void;
   /** Reports, once for each log, that it has been marked as corrupt. */

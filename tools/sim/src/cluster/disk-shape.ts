@@ -15,7 +15,7 @@ export function drawStorage(chance: Chance): Partial<StorageLimits> {
     checkpointBytes: chance.pick([4 << 10, 64 << 10]),
     tailBytesMax: chance.pick([shortTailBytes, 8_000, 4 << 20]),
     openFilesMax: chance.pick([2, 8, 100]),
-    indexedBytesMin: chance.pick([0, 1 << 10]),
+    indexGrowthBytesMin: chance.pick([0, 1 << 16]),
     reserveBytes: 4 << 10,
     reopenFreeBytesMin: 16 << 10,
   };
