@@ -21,7 +21,7 @@ export class Reconciler {
   readonly #context: CollectContext;
   readonly #errors: Record<Job, string | null> = { pass: null, expiry: null, notes: null };
   #memory: PassMemory | null = null;
-  /** When the pass that stored `#memory.image` ended, on the monotonic clock. */
+  /** The monotonic time at which the current grace period between two passes began. */
   #graceStartMs: Millis = 0;
   #notes: { cancel(): void } | null = null;
   #passes: { cancel(): void } | null = null;
