@@ -66,12 +66,13 @@ ${table(["Topic", "Contents"], rowsOf(internalTopics))}
 If an application commits an offset without metadata of its own, the SDK may store \`sordini:\`
 followed by JSON there. It lists the leader epochs that the group has read, so that the next
 consumer can detect a truncated log. Streams also stores its progress there, under \`streams\`.
-Three of those fields let an app notice a restore:
+Four of those fields let an app notice a restore:
 
 | Field | Meaning |
 | --- | --- |
 | \`topicId\` | The id that the topic had at the commit. A restored topic has another id. |
 | \`originId\` | The id that the topic had when the app reached this offset, if it differs. |
+| \`originEpoch\` | The last leader epoch that the app had received by then. |
 | \`fields.cappedAt\` | The smaller offset that a restore has set, because the backup ends there. |
 `;
 }

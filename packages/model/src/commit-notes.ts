@@ -31,6 +31,8 @@ export interface StreamsProgress {
   readonly topicId?: string | undefined;
   /** The id that the topic had when the app reached this offset, if that is not `topicId`. */
   readonly originId?: string | undefined;
+  /** The last leader epoch that the app had received when it reached this offset. */
+  readonly originEpoch?: number | undefined;
 }
 
 const prefix = "sordini:";
@@ -90,12 +92,21 @@ function isEpochPair(value: unknown): value is [number, number] {
 
 function progressOf(value: unknown): StreamsProgress | null {
   const progress: Readonly<Record<string, unknown>> = Object(value);
-  const { address, fields, nodes, parts, topicId, originId } = progress;
+  const { address, fields, nodes, parts, topicId, originId, originEpoch } = progress;
   if (typeof address !== "string" || typeof fields !== "object" || fields === null) return null;
   if (!isOptionalText(nodes) || !isOptionalText(parts)) return null;
   if (!isOptionalText(topicId) || !isOptionalText(originId)) return null;
+  if (originEpoch !== undefined && !isNatural(originEpoch)) return null;
   const numbers = Object.entries(fields).flatMap(([name, each]) =>
     typeof each === "object" || Number.isNaN(Number(each)) ? [] : [[name, Number(each)] as const],
   );
-  return { address, fields: Object.fromEntries(numbers), nodes, parts, topicId, originId };
+  return {
+    address,
+    fields: Object.fromEntries(numbers),
+    nodes,
+    parts,
+    topicId,
+    originId,
+    originEpoch,
+  };
 }

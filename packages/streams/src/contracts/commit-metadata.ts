@@ -30,6 +30,8 @@ export interface CommitMetadata {
   readonly topicId?: string | undefined;
   /** The id that the topic had when the app reached this offset, if that is not `topicId`. */
   readonly originId?: string | undefined;
+  /** The last leader epoch that the app had received when it reached this offset. */
+  readonly originEpoch?: number | undefined;
 }
 
 /** The default of `offset.metadata.max.bytes`, less what the SDK adds to a note. */
@@ -55,22 +57,37 @@ export function decodeCommitMetadata(text: string): CommitMetadata {
   return { ...note.streams, fields, lastEpoch: note.epochs.at(-1) };
 }
 
-/** Returns the id of the topic in which the app has reached a commit's offset. */
-export function originOf({ originId, topicId }: CommitMetadata): string | undefined {
-  return originId ?? topicId;
+/**
+ * Returns true if two commits of the same offset follow the same records. A topic id and a leader
+ * epoch identify those records, because the leader of an epoch writes each offset only once.
+ */
+export function haveSameOrigin(a: CommitMetadata, b: CommitMetadata): boolean {
+  return (a.originId ?? a.topicId) === (b.originId ?? b.topicId) && a.originEpoch === b.originEpoch;
+}
+
+/** How far a task has read a source partition since its last commit, or since it started. */
+interface Advance {
+  readonly topicId: string;
+  readonly from: number | undefined;
+  readonly to: number;
+  readonly lastEpoch: EpochStart | undefined;
 }
 
 /**
- * Returns the topic ids of the commit that follows `last`. Suppose that the app reached offset 5 in
- * the topic with id A, which was then restored with id B. Further commits of offset 5 have the
- * `topicId` B and the `originId` A. Once the offset moves, they have only the `topicId`.
+ * Returns the origin of the commit that follows `last`. Suppose that the app reached offset 5 in
+ * epoch 3 of the topic with id A, which was then restored with id B. Further commits of offset 5
+ * have the `topicId` B, but keep A and 3 as their origin. The origin changes once the offset moves.
  */
-export function topicIdsAfter(
+export function originAfter(
   last: CommitMetadata | undefined,
-  { topicId, offset }: { readonly topicId: string; readonly offset: number },
-): Pick<CommitMetadata, "topicId" | "originId"> {
-  const originId = last?.fields.offset === offset ? originOf(last) : topicId;
-  return originId === topicId ? { topicId } : { topicId, originId };
+  { topicId, from, to, lastEpoch }: Advance,
+): Pick<CommitMetadata, "topicId" | "originId" | "originEpoch"> {
+  if (from !== to || last?.fields.offset !== to) {
+    const epoch = lastEpoch?.epoch ?? -1;
+    return { topicId, originEpoch: epoch < 0 ? undefined : epoch };
+  }
+  const { originId = last.topicId, originEpoch } = last;
+  return originId === topicId ? { topicId, originEpoch } : { topicId, originId, originEpoch };
 }
 
 /** Returns the metadata of a committed offset, or null unless the app itself has committed it. */

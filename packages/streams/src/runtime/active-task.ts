@@ -11,7 +11,7 @@ import { awaitedPrefix } from "../contracts/chains.ts";
 import {
   type CommitMetadata,
   encodeCommitMetadata,
-  topicIdsAfter,
+  originAfter,
 } from "../contracts/commit-metadata.ts";
 import type { InputRecord, Subtopology } from "../contracts/plan.ts";
 import type { ChangelogEnd, LocalStore } from "../contracts/store.ts";
@@ -232,9 +232,10 @@ export class ActiveTask {
       };
       const nodes = index === 0 ? totals.nodes : undefined;
       const topicId = this.#options.topicIdOf(topic);
-      const ids = topicIdsAfter(this.lastCommits.get(topic), { topicId, offset });
+      const advance = { topicId, from: this.committedOffsets.get(topic), to: offset, lastEpoch };
+      const origin = originAfter(this.lastCommits.get(topic), advance);
       const parts = checkpoint.parts.get(topic);
-      const note = { ...instance, ...ids, fields, nodes, parts, lastEpoch };
+      const note = { ...instance, ...origin, fields, nodes, parts, lastEpoch };
       this.#pendingCommits.set(topic, note);
       const metadata = encodeCommitMetadata(note);
       return { topic, partition: this.partition, offset, metadata };

@@ -25,7 +25,7 @@ import type { TopicWatcher } from "./topic-watcher.ts";
 export interface CommitCopiesOptions {
   readonly client: ClientApi;
   readonly topics: Pick<TopicWatcher, "idOf">;
-  readonly started: Pick<StartedPartitions, "includes">;
+  readonly started: Pick<StartedPartitions, "includes" | "committed">;
   /** Whether the app has stores. Any other app may be rewound, and copies only new positions. */
   readonly hasState: boolean;
 }
@@ -49,7 +49,10 @@ export class CommitCopies {
     return this.#options.hasState;
   }
 
-  /** Reads the latest copies, to also notice an old offset that a tool set with its metadata. */
+  /**
+   * Reads the most recent copies. A tool can put back an old offset together with its metadata.
+   * That looks like the app's own last commit, and only a newer copy shows that it is not.
+   */
   async start(): Promise<void> {
     const { app, signal } = this.#context;
     const { client, hasState } = this.#options;
@@ -90,8 +93,12 @@ export class CommitCopies {
 
     const last = await this.#findLast({ ...committed, offset }, commit);
     const decision = decideResume({ hasState, isStarted, offset, commit, last });
-    if (decision.kind === "refuse") throw refusalOf(this.#context.app, committed, decision);
-    return decision.metadata;
+    if (decision.kind === "resume") return decision.metadata;
+    // The offset was read before the copy. If this instance was paused in between, another one may
+    // have taken over and committed, so that the offset only seems to be behind.
+    const [current = committed] = await started.committed([committed]);
+    if (current.offset !== offset) return this.#verifyOne(current);
+    throw refusalOf(this.#context.app, committed, decision);
   }
 
   async #findLast(
@@ -120,7 +127,10 @@ export class CommitCopies {
     return settings.some(({ key, value }) => key === restoreSourceKey && value);
   }
 
-  /** Resolves to the end of the records that the app may have read and the log still has. */
+  /**
+   * Resolves to where the app's last leader epoch ends in the log. If the app has read up to 100 in
+   * epoch 3, and that epoch now ends at 90, the log was truncated at 90 (KIP-320).
+   */
   async #survivingEnd(source: TopicPartition, { lastEpoch }: CommitMetadata): Promise<number> {
     const { epoch = -1, start = 0 } = lastEpoch ?? {};
     const admin = this.#options.client.admin();

@@ -3,7 +3,7 @@
 // same transaction as its state. So the copy says which records the state includes
 // (docs/design/streams.md#moved-offsets).
 
-import { type CommitMetadata, originOf } from "../contracts/commit-metadata.ts";
+import { type CommitMetadata, haveSameOrigin } from "../contracts/commit-metadata.ts";
 
 /** What is known about one source partition. */
 export interface ResumeFacts {
@@ -20,7 +20,7 @@ export interface ResumeFacts {
 }
 
 export type TopicChange =
-  /** The log still has the records that the app has read below `survivingEnd`. */
+  /** If an unclean election has truncated the log, `survivingEnd` is the first lost offset. */
   | { readonly kind: "same"; readonly survivingEnd: number }
   | { readonly kind: "recreated" }
   | { readonly kind: "restored" };
@@ -39,7 +39,7 @@ export type Decision =
  * | new to the state | a tool has set the offset, or it is 0                                   |
  * | the same         | the offset is not below the copy's, or below where a truncation began   |
  * | recreated        | always, because all records are new                                     |
- * | restored         | the offset equals the copy's, unless their `originOf` differs           |
+ * | restored         | the offset equals the copy's, and follows the same records              |
  *
  * An app without stores always resumes, like any other consumer.
  */
@@ -63,10 +63,10 @@ export function decideResume({ hasState, isStarted, offset, commit, last }: Resu
     return offset < required ? refuse("rewind", required) : resume(copy);
   }
   const isEqual = (commit?.fields.offset ?? offset) === reached;
-  // Equal offsets are not enough. If the topic was recreated after the backup, the state may
-  // include five records of the new topic, while the backup has five of the old one.
-  const isFromOtherTopic = commit !== null && originOf(commit) !== originOf(copy);
-  if (!isEqual || isFromOtherTopic) return refuse("restore", reached);
+  // Equal offsets are not enough. If the topic was recreated or truncated after the backup, the
+  // state may include five new records, while the backup has the five that they replaced.
+  const followsOtherRecords = commit !== null && !haveSameOrigin(commit, copy);
+  if (!isEqual || followsOtherRecords) return refuse("restore", reached);
   // The leader epochs of a restored topic begin again.
   return resume({ ...copy, lastEpoch: undefined });
 }

@@ -5,7 +5,7 @@ import type { ClientApi, Transaction } from "@sordini/client";
 import { portableMetadataOf, restoreSourceKey } from "@sordini/model";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { encodeCommitMetadata, topicIdsAfter } from "../../src/contracts/commit-metadata.ts";
+import { encodeCommitMetadata, originAfter } from "../../src/contracts/commit-metadata.ts";
 import { CommitCopies } from "../../src/runtime/commit-copies.ts";
 import type { InstanceContext } from "../../src/runtime/context.ts";
 
@@ -62,8 +62,6 @@ const events = {
     topic.records.length = end;
     topic.epoch++;
     if ((topic.committed?.offset ?? 0) > end) events.move(world, end);
-    // A backup of the lost records has the same topic id and offsets as their replacements.
-    world.backups = [];
   },
   recreate(world: World) {
     world.topic = newTopic(`recreated-${world.nextId++}`);
@@ -119,33 +117,46 @@ function clientOf({ topic, app: { status } }: World): ClientApi {
   } as unknown as ClientApi;
 }
 
+function committedOf({ topic }: World) {
+  return { ...source, offset: null, metadata: "", ...topic.committed };
+}
+
+function copiesOf(world: World, hasState: boolean): CommitCopies {
+  return new CommitCopies({ app: "shop" } as InstanceContext, {
+    client: clientOf(world),
+    topics: { idOf: () => world.topic.id },
+    started: {
+      includes: () => world.app.last !== null,
+      committed: async () => [committedOf(world)],
+    },
+    hasState,
+  });
+}
+
 /** Starts a task, which commits after up to `count` records. Rejects if the task is refused. */
 async function runTask(world: World, count: number, hasState = true): Promise<void> {
   const { topic, app } = world;
-  const copies = new CommitCopies({ app: "shop" } as InstanceContext, {
-    client: clientOf(world),
-    topics: { idOf: () => topic.id },
-    started: { includes: () => app.last !== null },
-    hasState,
-  });
+  const copies = copiesOf(world, hasState);
   await copies.start();
-  const committed = { ...source, offset: null, metadata: "", ...topic.committed };
+  const committed = committedOf(world);
   const resumed = (await copies.verify([committed])).get(source.topic);
   expect((resumed ?? app.last)?.parts, "the positions of the stores").toBe(app.last?.parts);
   const read = topic.records.slice(0, (committed.offset ?? 0) + count);
   const [offset, topicId, parts] = [read.length, topic.id, `${world.nextId++}`];
   const epoch = read.at(-1)?.epoch ?? -1;
+  const lastEpoch = { epoch, start: read.findIndex((each) => each.epoch === epoch) };
   const metadata = encodeCommitMetadata({
-    ...topicIdsAfter(resumed, { topicId, offset }),
+    ...originAfter(resumed, { topicId, from: committed.offset ?? 0, to: offset, lastEpoch }),
     address: "",
     fields: { offset, hasState: Number(hasState) },
     parts,
-    lastEpoch: { epoch, start: read.findIndex((each) => each.epoch === epoch) },
+    lastEpoch,
   });
   const tx = { enqueue: (_: string, record: StatusRecord) => app.status.push(record) > 0 };
   await copies.write(tx as unknown as Transaction, [{ ...source, offset, metadata }]);
   topic.committed = { offset, metadata };
-  topic.point = resumed && app.last?.offset === offset ? app.last.point : world.nextId++;
+  const isIdle = resumed !== undefined && committed.offset === offset;
+  topic.point = isIdle && app.last?.offset === offset ? app.last.point : world.nextId++;
   app.last = { topicId, offset, point: topic.point, parts };
   app.passed = read.map(({ id }) => id);
 }
@@ -207,6 +218,28 @@ test("an app refuses an equal offset that follows other records", async () => {
   }
   events.restoreTopic(world, 0);
   await expect(runTask(world, 0)).rejects.toThrow("After a restore");
+});
+
+test("an app refuses restored records that an unclean election had replaced", async () => {
+  const world = new World();
+  events.produce(world, 5);
+  await runTask(world, 5);
+  events.backUp(world);
+  events.truncate(world, 3);
+  events.produce(world, 2);
+  await runTask(world, 2);
+  events.restoreTopic(world, 0);
+  await expect(runTask(world, 0)).rejects.toThrow("After a restore");
+});
+
+test("an instance that was paused during its check does not report a rewind", async () => {
+  const world = new World();
+  events.produce(world, 5);
+  events.move(world, 2);
+  const beforePause = committedOf(world);
+  await runTask(world, 3);
+  const verified = await copiesOf(world, true).verify([beforePause]);
+  expect(verified.get(source.topic)?.fields.offset).toBe(5);
 });
 
 test("an app continues where the records of an incomplete backup end", async () => {
