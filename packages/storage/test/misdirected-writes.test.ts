@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { LogCorruptError, type PartitionLog } from "../src/index.ts";
+import { FileError, LogCorruptError, type PartitionLog } from "../src/index.ts";
 import type { SegmentedLog } from "../src/log/segmented-log.ts";
 import { cleaningUpTo, compaction, openUntailed } from "./cleaning-world.ts";
 import { path, withFileChanged } from "./corruption-world.ts";
@@ -103,7 +103,8 @@ test.each([
   async ({ others, replaced }) => {
     const [{ log, files, directory, flip }, other] = [await replica(), await replica()];
     for (const each of [log, other.log]) await each.raiseLogStart(2);
-    for (const offset of [1, ...others]) flip(offset, 65);
+    flip(1, 65);
+    for (const offset of others) flip(offset, 7);
     expect(await log.integrity.repair((await verify(log))[0]!, [])).toBe(true);
     const rewritten = (log as SegmentedLog).contents.segments.all[0]!;
     const start = rewritten.sizeBytes - (16 - replaced) * batchBytes;
@@ -117,6 +118,36 @@ test.each([
     await expectRepair(restarted, other.log);
   },
 );
+
+test("a rewrite does not hide that the segment's file has lost its end", async () => {
+  const [own, other] = [await replica(), await replica()];
+  for (const { log, directory } of [own, other]) {
+    await log.raiseLogStart(2);
+    (log as SegmentedLog).contents.segments.roll();
+    appendMany(log, 1);
+    await directory.flush();
+  }
+  own.flip(1, 65);
+  const file = await own.files.open(path, "write");
+  await file.truncate(12 * batchBytes);
+  await file.close();
+  expect(await own.log.integrity.repair((await verify(own.log))[0]!, [])).toBe(true);
+  expect(await verify(own.log)).toMatchObject([{ from: 12, to: 16 }]);
+  await expectRepair(own.log, other.log);
+});
+
+test("freeing space on a full disk does not give a replaced batch a new checksum", async () => {
+  const { log, files, directory, misdirect } = await replica();
+  files.onOperation = (operation) => {
+    if (operation.kind === "write" && operation.path === path) throw new FileError("ENOSPC", path);
+  };
+  appendMany(log, 1);
+  await expect(directory.flush()).rejects.toThrow("offline");
+  misdirect(14);
+  await log.raiseLogStart(10);
+  await directory.reclaimSpace();
+  await expect(read(log, 14)).rejects.toThrow(LogCorruptError);
+});
 
 test("a small log reveals a replaced batch after a restart", async () => {
   const files = memoryFiles();

@@ -137,8 +137,7 @@ export class LogSegments {
   /** Takes out all segments and starts an empty one at the log's end, after `copy` if given. */
   takeAll(copy: WrittenSegment | null = null): readonly Segment[] {
     const taken = this.#all;
-    this.#all = copy === null ? [] : [this.#segmentOf(copy, { exists: true })];
-    for (const segment of this.#all) segment.isSealed = true;
+    this.#all = copy === null ? [] : [this.#sealedSegmentOf(copy, this.#owner.logEnd)];
     this.#add();
     return taken;
   }
@@ -156,10 +155,7 @@ export class LogSegments {
     const start = this.indexOf(sources);
     assert(start >= 0, "only segments of the log can be replaced");
     const endOffset = (this.#all[start + sources.length] as Segment).baseOffset;
-    const segment = this.#segmentOf(cleaned, { exists: true, endOffset });
-    segment.isSealed = true;
-    segment.isSuspect = cleaned.hasUncheckedBytes;
-    segment.index.adopt(cleaned.indexParts);
+    const segment = this.#sealedSegmentOf(cleaned, endOffset);
     this.#all = this.#all.toSpliced(start, sources.length, segment);
   }
 
@@ -220,6 +216,14 @@ export class LogSegments {
     const empty = { baseOffset, sizeBytes: 0, maxTimestamp: -1, createdMs };
     const segment = this.#segmentOf({ ...empty, identity: 0, generation: 0 }, { exists: false });
     this.#all = [...this.#all, segment];
+    return segment;
+  }
+
+  #sealedSegmentOf(written: WrittenSegment, endOffset: Offset): Segment {
+    const segment = this.#segmentOf(written, { exists: true, endOffset });
+    segment.isSealed = true;
+    segment.isSuspect = written.hasUncheckedBytes;
+    segment.index.adopt(written.indexParts);
     return segment;
   }
 

@@ -269,7 +269,8 @@ export class RangeRepair {
       const length = Math.min(chunkBytesMax, to - position);
       const bytes = await this.#read(this.#task.segment.file, { position, length });
       if (bytes === null) return false;
-      await writer.addUnchecked(bytes);
+      // If the file has lost its end, zeros take its place, so that the range stays corrupt.
+      await writer.addUnchecked(joinBytes([bytes, new Uint8Array(length - bytes.length)]));
     }
     return true;
   }

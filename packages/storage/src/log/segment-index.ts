@@ -1,6 +1,6 @@
 import type { EpochHistory, Millis, Offset } from "@sordini/base";
 import { batchSizeAt } from "@sordini/records";
-import { blockBytesMax, type StorageLimits } from "../limits.ts";
+import { blockBytesMax } from "../limits.ts";
 import { FileError } from "../ports/files.ts";
 import type { ReadRequest } from "../types.ts";
 import {
@@ -18,7 +18,6 @@ import { type ExpectedSegment, offsetAt, readIntactBatches } from "./segment-sca
 
 /** The resources that all indexes of a directory share. */
 export interface SharedByIndexes extends Pick<StoragePorts, "files" | "crc32c" | "log"> {
-  readonly limits: Pick<StorageLimits, "indexGrowthBytesMin">;
   readonly sealedIndexes: SealedIndexes;
   /** Returns an identity that no other segment of this directory has ever had. */
   nextIdentity(): number;
@@ -46,7 +45,7 @@ export interface SegmentIndexOptions {
  * The index of one segment. It is saved in an index file, and can be rebuilt from the segment
  * (I45).
  *
- * The index is a list of parts, because a crash or a truncation leaves bytes that are not indexed.
+ * The index is a list of parts, because a crash, a truncation or a repair leaves bytes unindexed.
  * For example, after a crash the index file covers the first 960 MiB of a segment, and appends
  * start a second part at 1,000 MiB. The 40 MiB in between are validated and indexed when a reader
  * needs them. Once the two parts meet, they are joined.
@@ -61,7 +60,7 @@ export class SegmentIndex {
   #isLoaded: boolean;
   /** How many of the segment's bytes were indexed since the index file was written. */
   #unstoredBytes = 0;
-  /** True if the unstored checksums may date from the write of their batches, not a rebuild. */
+  /** True if the index file lacks checksums that were computed when the batches were written. */
   #hasOriginalCrcs = false;
   /** Operations that wait for the disk run one at a time. */
   #lastOperation: Promise<unknown> | undefined;
@@ -95,7 +94,7 @@ export class SegmentIndex {
     this.#setParts([...parts, this.#partAt(this.#last.end)]);
     this.#isLoaded = true;
     this.#unstoredBytes = this.#segment.sizeBytes;
-    this.#hasOriginalCrcs = true;
+    this.#hasOriginalCrcs = parts.length > 0;
   }
 
   /**
@@ -168,7 +167,7 @@ export class SegmentIndex {
       this.#segment.identity = this.#shared.nextIdentity();
       this.#setParts([...partsUpTo(this.#parts, end.position), this.#partAt(end)]);
       this.#unstoredBytes = end.position;
-      this.#hasOriginalCrcs = true;
+      this.#hasOriginalCrcs = end.position > 0;
     });
   }
 
@@ -200,11 +199,9 @@ export class SegmentIndex {
    * original checksums that the index file lacks.
    */
   releaseIndex(): void {
-    const isOnlyCopy = this.#unstoredBytes > 0 && this.#hasOriginalCrcs;
-    if (!this.#segment.isSealed || this.#users > 0 || isOnlyCopy) return;
+    if (!this.#segment.isSealed || this.#users > 0 || this.#hasOriginalCrcs) return;
     this.#setParts([this.#partAt(this.#last.end)]);
     this.#isLoaded = false;
-    this.#hasOriginalCrcs = false;
     this.#unstoredBytes = 0;
   }
 
@@ -313,8 +310,14 @@ export class SegmentIndex {
       await this.#load();
       const { identity, syncedBytes, sizeBytes } = this.#segment;
       const parts = partsUpTo(this.#parts, syncedBytes);
+      // A gap at the end may be a corrupt range. The empty last part lets `#readFile` recognize
+      // the segment without reading there.
+      if (parts.length > 0 && this.#last.isEmpty && syncedBytes === sizeBytes) {
+        parts.push(this.#partAt(this.#last.end));
+      }
       const epoch = this.#epochBefore(parts.at(-1)?.end.offset ?? 0);
       this.#unstoredBytes = sizeBytes - syncedBytes;
+      this.#hasOriginalCrcs &&= this.#unstoredBytes > 0;
       await writeIndexFile(this.#shared, path, { identity, epoch, parts });
     } catch (error) {
       if (!(error instanceof FileError)) throw error;

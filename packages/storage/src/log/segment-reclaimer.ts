@@ -1,12 +1,12 @@
 import { SegmentWriter, type WrittenSegment } from "../cleaning/segment-writer.ts";
 import { LogCorruptError } from "../errors.ts";
-import { scanBatches } from "./batch-scan.ts";
 import { prepareStateFile } from "./deletion-files.ts";
 import type { LogCompactor } from "./log-compactor.ts";
 import type { LogContents } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import type { BatchLocation, LogReader } from "./log-reader.ts";
 import type { SharedByRetention } from "./log-retention.ts";
+import { LogVerifier } from "./log-verifier.ts";
 import type { LogViews } from "./log-views.ts";
 import type { Segment } from "./segment.ts";
 
@@ -71,13 +71,14 @@ export class SegmentReclaimer {
 
   async #copy(from: BatchLocation, writer: SegmentWriter): Promise<void> {
     const { segments, durableEnd } = this.#log.contents;
+    const verifier = new LogVerifier(this.#shared, this.#log);
     for (const segment of segments.all) {
       const isFirst = segment === from.segment;
       if (!isFirst && segment.baseOffset !== writer.nextOffset) break;
       const position = isFirst ? from.position : 0;
-      const scan = { segment, position, offset: writer.nextOffset, end: segment.writtenBytes };
-      for await (const { bytes, nextOffset } of scanBatches(this.#shared, scan)) {
-        if (nextOffset <= durableEnd) await writer.add(bytes);
+      for await (const found of verifier.scan(segment, { offset: writer.nextOffset, position })) {
+        if (!("bytes" in found) || found.nextOffset > durableEnd) break;
+        await writer.add(found.bytes);
       }
     }
     if (writer.nextOffset !== durableEnd) {

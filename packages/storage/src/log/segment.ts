@@ -1,4 +1,5 @@
 import type { Millis, Offset } from "@sordini/base";
+import type { StorageLimits } from "../limits.ts";
 import type { SegmentState } from "../journal/log-state.ts";
 import type { CommittedSegment } from "../journal/queued-append.ts";
 import { undatedMs } from "../limits.ts";
@@ -14,6 +15,7 @@ import { SegmentIndex, type SegmentIndexOptions, type SharedByIndexes } from "./
 /** The resources that all segments of a directory share. */
 export interface SharedBySegments extends SharedByIndexes, Pick<StoragePorts, "clock" | "timers"> {
   readonly cache: FileCache;
+  readonly limits: Pick<StorageLimits, "indexGrowthBytesMin">;
 }
 
 /** One segment file and its index. The log and the group commit decide what is written to it. */
