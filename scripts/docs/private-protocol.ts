@@ -72,7 +72,7 @@ Four of those fields let an app notice a restore:
 | --- | --- |
 | \`topicId\` | The id that the topic had at the commit. A restored topic has another id. |
 | \`originId\` | The id that the topic had when the app reached this offset, if it differs. |
-| \`originEpoch\` | The last leader epoch that the app had received by then. |
+| \`originEpoch\` | The last leader epoch that the app had received when it reached this offset. |
 | \`fields.cappedAt\` | The smaller offset that a restore has set, because the backup ends there. |
 `;
 }

@@ -25,7 +25,7 @@ import type { TopicWatcher } from "./topic-watcher.ts";
 export interface CommitCopiesOptions {
   readonly client: ClientApi;
   readonly topics: Pick<TopicWatcher, "idOf">;
-  readonly started: Pick<StartedPartitions, "includes" | "committed">;
+  readonly started: Pick<StartedPartitions, "includes">;
   /** Whether the app has stores. Any other app may be rewound, and copies only new positions. */
   readonly hasState: boolean;
 }
@@ -93,12 +93,8 @@ export class CommitCopies {
 
     const last = await this.#findLast({ ...committed, offset }, commit);
     const decision = decideResume({ hasState, isStarted, offset, commit, last });
-    if (decision.kind === "resume") return decision.metadata;
-    // The offset was read before the copy. If this instance was paused in between, another one may
-    // have taken over and committed, so that the offset only seems to be behind.
-    const [current = committed] = await started.committed([committed]);
-    if (current.offset !== offset) return this.#verifyOne(current);
-    throw refusalOf(this.#context.app, committed, decision);
+    if (decision.kind === "refuse") throw refusalOf(this.#context.app, committed, decision);
+    return decision.metadata;
   }
 
   async #findLast(

@@ -20,7 +20,7 @@ export interface ResumeFacts {
 }
 
 export type TopicChange =
-  /** If an unclean election has truncated the log, `survivingEnd` is the first lost offset. */
+  /** `survivingEnd` is where the log was truncated, or else at least the copy's offset. */
   | { readonly kind: "same"; readonly survivingEnd: number }
   | { readonly kind: "recreated" }
   | { readonly kind: "restored" };

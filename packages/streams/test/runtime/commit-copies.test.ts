@@ -117,28 +117,17 @@ function clientOf({ topic, app: { status } }: World): ClientApi {
   } as unknown as ClientApi;
 }
 
-function committedOf({ topic }: World) {
-  return { ...source, offset: null, metadata: "", ...topic.committed };
-}
-
-function copiesOf(world: World, hasState: boolean): CommitCopies {
-  return new CommitCopies({ app: "shop" } as InstanceContext, {
-    client: clientOf(world),
-    topics: { idOf: () => world.topic.id },
-    started: {
-      includes: () => world.app.last !== null,
-      committed: async () => [committedOf(world)],
-    },
-    hasState,
-  });
-}
-
 /** Starts a task, which commits after up to `count` records. Rejects if the task is refused. */
 async function runTask(world: World, count: number, hasState = true): Promise<void> {
   const { topic, app } = world;
-  const copies = copiesOf(world, hasState);
+  const copies = new CommitCopies({ app: "shop" } as InstanceContext, {
+    client: clientOf(world),
+    topics: { idOf: () => topic.id },
+    started: { includes: () => app.last !== null },
+    hasState,
+  });
   await copies.start();
-  const committed = committedOf(world);
+  const committed = { ...source, offset: null, metadata: "", ...topic.committed };
   const resumed = (await copies.verify([committed])).get(source.topic);
   expect((resumed ?? app.last)?.parts, "the positions of the stores").toBe(app.last?.parts);
   const read = topic.records.slice(0, (committed.offset ?? 0) + count);
@@ -230,16 +219,6 @@ test("an app refuses restored records that an unclean election had replaced", as
   await runTask(world, 2);
   events.restoreTopic(world, 0);
   await expect(runTask(world, 0)).rejects.toThrow("After a restore");
-});
-
-test("an instance that was paused during its check does not report a rewind", async () => {
-  const world = new World();
-  events.produce(world, 5);
-  events.move(world, 2);
-  const beforePause = committedOf(world);
-  await runTask(world, 3);
-  const verified = await copiesOf(world, true).verify([beforePause]);
-  expect(verified.get(source.topic)?.fields.offset).toBe(5);
 });
 
 test("an app continues where the records of an incomplete backup end", async () => {
