@@ -20,6 +20,7 @@ export interface LogIntegrity {
   /**
    * Durably replaces a range with the batches of the first source that has a usable copy. Resolves
    * to false if none has, or if the log has changed meanwhile. Rejects on a storage error.
+   * If the copy needs a new segment, this replaces all corrupt ranges of the old one, or none.
    */
   repair(range: CorruptRange, sources: readonly RangeSource[]): Promise<boolean>;
   /** True if `sordini log repair` has dropped records, until `acceptLosses` is called. */

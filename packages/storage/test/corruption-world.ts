@@ -1,4 +1,5 @@
 import { MemoryFiles } from "@sordini/storage-testing";
+import type { PartitionLog } from "../src/index.ts";
 import { directory, logId } from "./world.ts";
 
 /** The first segment of the first log. */
@@ -14,4 +15,15 @@ export function withFileChanged(
   const copy = new MemoryFiles(files.image());
   for (const [changed, bytes] of Object.entries(changes)) copy.plant(changed, bytes);
   return copy;
+}
+
+/** Verifies all segments, and returns their corrupt ranges. */
+export async function verify({ integrity }: PartitionLog) {
+  await integrity.verify({ segments: "all", pace: async () => true });
+  return integrity.corruptRanges;
+}
+
+/** Returns a log as a source for the repairs of another replica. */
+export function sourceOf({ integrity }: PartitionLog) {
+  return { read: integrity.readRange.bind(integrity), needsCleaning() {} };
 }

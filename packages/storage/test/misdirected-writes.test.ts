@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import { FileError, LogCorruptError, type PartitionLog } from "../src/index.ts";
 import type { SegmentedLog } from "../src/log/segmented-log.ts";
 import { cleaningUpTo, compaction, openUntailed } from "./cleaning-world.ts";
-import { path, withFileChanged } from "./corruption-world.ts";
+import { path, sourceOf, verify, withFileChanged } from "./corruption-world.ts";
 import {
   appendMany,
   batchAt,
@@ -41,20 +41,11 @@ async function replica(options = {}) {
     const position = offset * batchBytes + at;
     files.corrupt(path, { position, value: files.bytesOf(path)[position]! ^ 1 });
   };
-  return { files, directory: opened.directory, log, flip, misdirect, tear, zero };
+  return { files, directory: opened.directory, log, write, flip, misdirect, tear, zero };
 }
 
 const read = async (log: PartitionLog, offset: number) =>
   log.read({ offset, end: 16, bytesMax: 1 << 20 });
-
-async function verify({ integrity }: PartitionLog) {
-  await integrity.verify({ segments: "all", pace: async () => true });
-  return integrity.corruptRanges;
-}
-
-function sourceOf({ integrity }: PartitionLog) {
-  return { read: integrity.readRange.bind(integrity), needsCleaning() {} };
-}
 
 async function expectRepair(log: PartitionLog, source: PartitionLog): Promise<void> {
   const sources = [sourceOf(source)];
@@ -101,19 +92,19 @@ test.each([
 ])(
   "a rewritten segment reveals the replaced batch $replaced (also corrupt: $others)",
   async ({ others, replaced }) => {
-    const [{ log, files, directory, flip }, other] = [await replica(), await replica()];
+    const [{ log, files, flip }, other] = [await replica(), await replica()];
     for (const each of [log, other.log]) await each.raiseLogStart(2);
     flip(1, 65);
     for (const offset of others) flip(offset, 7);
-    expect(await log.integrity.repair((await verify(log))[0]!, [])).toBe(true);
+    expect(await log.integrity.repair((await verify(log))[0]!, [sourceOf(other.log)])).toBe(true);
+    expect(await verify(log)).toEqual([]);
     const rewritten = (log as SegmentedLog).contents.segments.all[0]!;
     const start = rewritten.sizeBytes - (16 - replaced) * batchBytes;
     for (const [at, value] of batchAt(replaced, { timestamp: 7 }).entries()) {
       files.corrupt(rewritten.path, { position: start + at, value });
     }
     await expect(read(log, replaced)).rejects.toThrow(LogCorruptError);
-    await directory.close();
-    const restarted = (await openUntailed(files, new TestClock())).directory.get(log.id)!;
+    const restarted = (await openUntailed(files.kill(), new TestClock())).directory.get(log.id)!;
     await expect(read(restarted, replaced)).rejects.toThrow(LogCorruptError);
     await expectRepair(restarted, other.log);
   },
@@ -131,9 +122,43 @@ test("a rewrite does not hide that the segment's file has lost its end", async (
   const file = await own.files.open(path, "write");
   await file.truncate(12 * batchBytes);
   await file.close();
-  expect(await own.log.integrity.repair((await verify(own.log))[0]!, [])).toBe(true);
-  expect(await verify(own.log)).toMatchObject([{ from: 12, to: 16 }]);
+  expect(await own.log.integrity.repair((await verify(own.log))[0]!, [])).toBe(false);
+  expect(await verify(own.log)).toMatchObject([{ from: 1 }, { from: 12, to: 16 }]);
   await expectRepair(own.log, other.log);
+});
+
+test("a rewrite does not accept later batches that were written over earlier ones", async () => {
+  const [{ log, write, flip }, other] = [await replica(), await replica()];
+  for (const each of [log, other.log]) await each.raiseLogStart(2);
+  flip(1, 65);
+  for (let offset = 4; offset < 8; offset++) write(offset * batchBytes, batchAt(offset + 6));
+  await expectRepair(log, other.log);
+});
+
+/** Returns a log with a hole at offset 5, whose last batch has become corrupt since the salvage. */
+async function salvagedAndCorruptAgain(): Promise<PartitionLog> {
+  const { log, files, directory, flip } = await replica();
+  flip(5, 65);
+  await expect(read(log, 5)).rejects.toThrow(LogCorruptError);
+  await verify(log);
+  await directory.repair(log.id);
+  const salvaged = directory.get(log.id) as SegmentedLog;
+  const segment = salvaged.contents.segments.all[0]!;
+  files.corrupt(segment.path, { position: segment.sizeBytes - 5, value: 0 });
+  return salvaged;
+}
+
+test("filling a hole also repairs the rest of its segment", async () => {
+  const [log, other] = [await salvagedAndCorruptAgain(), await replica()];
+  await log.integrity.fillHoles([sourceOf(other.log)]);
+  expect(await readAll(log)).toEqual(await readAll(other.log));
+});
+
+test("a hole is not given up because another range of its segment has no copy", async () => {
+  const [log, other] = [await salvagedAndCorruptAgain(), await replica()];
+  other.flip(15, 65);
+  await expect(log.integrity.fillHoles([sourceOf(other.log)])).rejects.toThrow(LogCorruptError);
+  expect(log.online).toBe(false);
 });
 
 test("freeing space on a full disk does not give a replaced batch a new checksum", async () => {
@@ -168,13 +193,14 @@ test.each([false, true])(
     const [{ log, files, flip, misdirect }, other] = [await replica(), await replica()];
     for (const each of [log, other.log]) await each.raiseLogStart(2);
     flip(1, 65);
+    const [range] = await verify(log);
     if (hasAnother) flip(9, 65);
     const open = files.open.bind(files);
     const opening = vi.spyOn(files, "open").mockImplementation((name, mode) => {
       if (name.endsWith(".1.log") && mode === "replace") misdirect(13);
       return open(name, mode);
     });
-    await log.integrity.repair((await verify(log))[0]!, []);
+    await log.integrity.repair(range!, []);
     opening.mockRestore();
     await expect(read(log, 13)).rejects.toThrow(LogCorruptError);
     await expectRepair(log, other.log);

@@ -48,6 +48,8 @@ interface Repair {
   cleanedEndMin: Offset;
   /** When the repair began or last made progress. */
   sinceMs: Millis;
+  /** The segment in which a range was last repaired. */
+  repairedPath?: string;
 }
 
 /**
@@ -151,9 +153,14 @@ export class RangeRepairer {
       },
     });
     const sources = otherReplicas.sourcesOf(this.#stateOf(repair)).map(sourceOf);
-    if (!(await log.integrity.repair(range, sources))) {
+    // A repair that has rewritten the segment has also replaced its other corrupt ranges.
+    const isRepaired =
+      range.path === repair.repairedPath &&
+      !log.integrity.corruptRanges.some(({ path }) => path === range.path);
+    if (!isRepaired && !(await log.integrity.repair(range, sources))) {
       return lacking.size === sources.length ? "missing" : "failed";
     }
+    repair.repairedPath = range.path;
     reported.delete(range.from);
     repair.sinceMs = clock.monotonicMs();
     scrubCounts.repairedRanges += 1;

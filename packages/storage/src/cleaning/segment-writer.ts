@@ -14,9 +14,7 @@ import { type File, FileError, type Files } from "../ports/files.ts";
 import { fillerBatch } from "./fillers.ts";
 
 export interface WrittenSegment extends SegmentState {
-  /** The index, which has a gap wherever bytes were copied unchecked. */
-  readonly indexParts: readonly BlockIndex[];
-  readonly hasUncheckedBytes: boolean;
+  readonly index: BlockIndex;
 }
 
 interface WriterPorts {
@@ -46,8 +44,7 @@ export class SegmentWriter {
   #writtenBytes = 0;
   #maxTimestamp: Millis = -1;
   #isClosed = false;
-  readonly #indexParts: BlockIndex[] = [];
-  #hasUncheckedBytes = false;
+  readonly #index: BlockIndex;
   /** The offset after the last batch. */
   nextOffset: Offset;
   /** The end of the last dropped batch that had a delete horizon. Its filler inherits that flag. */
@@ -55,6 +52,7 @@ export class SegmentWriter {
 
   private constructor(ports: WriterPorts, { segment, file }: { segment: NewSegment; file: File }) {
     this.#ports = ports;
+    this.#index = new BlockIndex({ offset: segment.baseOffset, position: 0 });
     this.nextOffset = segment.baseOffset;
     this.#segment = segment;
     this.#file = file;
@@ -80,8 +78,7 @@ export class SegmentWriter {
       createdMs,
       identity: 0,
       generation,
-      indexParts: this.#indexParts,
-      hasUncheckedBytes: this.#hasUncheckedBytes,
+      index: this.#index,
     };
   }
 
@@ -97,16 +94,9 @@ export class SegmentWriter {
   }
 
   #note(batch: Uint8Array): void {
-    const position = this.sizeBytes;
-    let part = this.#indexParts.at(-1);
-    if (part?.end.position !== position) {
-      const offset = position === 0 ? this.#segment.baseOffset : this.nextOffset;
-      part = new BlockIndex({ offset, position });
-      this.#indexParts.push(part);
-    }
-    part.add(batch, 0);
     this.nextOffset = nextOffsetAt(batch, 0);
     this.#maxTimestamp = Math.max(this.#maxTimestamp, maxTimestampAt(batch, 0));
+    this.#index.add(batch, 0);
   }
 
   /** Covers the remaining offsets below `offset`, which belong to `epoch`, with a filler. */
@@ -120,12 +110,6 @@ export class SegmentWriter {
       this.#note(filler);
       this.#buffered.raw(filler);
     }
-  }
-
-  /** Adds bytes that need not be whole batches. Set `nextOffset` before the next `add`. */
-  addUnchecked(bytes: Uint8Array): void | Promise<void> {
-    this.#hasUncheckedBytes = true;
-    return this.#buffer(bytes);
   }
 
   /** Writes, syncs and closes the file. The caller must still sync the directory. */

@@ -165,7 +165,7 @@ export class LogCompactor implements CleanedLog<Segment> {
    * file's name, is synced first, because recovery does not replay earlier appends to those
    * segments.
    */
-  async #swap(sources: readonly Segment[], cleaned: WrittenSegment): Promise<boolean> {
+  async #swap(sources: readonly Segment[], written: WrittenSegment): Promise<boolean> {
     const contents = this.#contents;
     const { id, segments } = contents;
     const start = segments.indexOf(sources);
@@ -175,6 +175,8 @@ export class LogCompactor implements CleanedLog<Segment> {
     await segments.sync();
     const before = segments.all.slice(0, start).map((segment) => segment.writtenState);
     const endOffset = next.baseOffset;
+    // The journal entry needs the identity, or recovery would ignore the segment's index file.
+    const cleaned = { ...written, identity: this.#shared.nextIdentity() };
     const state = this.#stateBelow(endOffset, [...before, cleaned]);
     await this.#shared.commits.commit({ kind: "cleaned", id, state }, () => {
       segments.replace(sources, cleaned);

@@ -12,7 +12,6 @@ import { RangeRepair, type RepairedLog } from "./range-repair.ts";
 
 interface LogParts extends RepairedLog {
   readonly truncator: { readonly isTruncating: boolean };
-  readonly markCorrupt: (reason: string) => void;
 }
 
 /** Implements LogIntegrity. Corrupt ranges are stored in their segment, and removed with it. */
@@ -70,7 +69,8 @@ export class SegmentedLogIntegrity implements LogIntegrity {
     for (const lost of contents.lostRanges) {
       let hole = await this.#verifier.firstFillerIn(lost);
       while (hole !== null) {
-        const repair = new RangeRepair(this.#shared, this.#log, { ...hole, sources, isHole: true });
+        const task = { segment: hole.segment, range: { ...hole.range, isHole: true }, sources };
+        const repair = new RangeRepair(this.#shared, this.#log, task);
         await compactor.runAlone(repair, () => repair.run());
         hole = await this.#verifier.firstFillerIn({ from: hole.range.to, to: lost.to });
       }

@@ -222,8 +222,7 @@ export class LogSegments {
   #sealedSegmentOf(written: WrittenSegment, endOffset: Offset): Segment {
     const segment = this.#segmentOf(written, { exists: true, endOffset });
     segment.isSealed = true;
-    segment.isSuspect = written.hasUncheckedBytes;
-    segment.index.adopt(written.indexParts);
+    segment.index.adopt(written.index);
     return segment;
   }
 

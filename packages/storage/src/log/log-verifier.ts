@@ -127,20 +127,6 @@ export class LogVerifier {
     });
   }
 
-  /** Extends a range over every block of its segment whose valid batches are not confirmed. */
-  async withUnconfirmedBlocks(
-    segment: Segment,
-    range: CorruptBytes,
-    mayContinue: () => boolean,
-  ): Promise<CorruptBytes> {
-    const ranges = [range];
-    for await (const found of this.scan(segment, { offset: segment.baseOffset, position: 0 })) {
-      if (!mayContinue()) break;
-      if ("hasValidBatches" in found) ranges.push(found);
-    }
-    return asOneRange(ranges)[0] ?? range;
-  }
-
   /** Yields the confirmed batches and the corrupt ranges of a pinned segment. */
   scan(segment: Segment, start: IndexPoint): ReturnType<typeof scanBlocks> {
     return scanBlocks(this.#expected(segment, segment), start, (at) => segment.index.blockOf(at));
@@ -209,7 +195,7 @@ export class LogVerifier {
   }
 }
 
-/** A repair copies the rest of its segment, so one range has to cover all bad sectors. */
+/** A file with bad sectors is replaced as a whole, so they are reported as one range. */
 function asOneRange(ranges: readonly CorruptBytes[]): CorruptBytes[] {
   const first = ranges.toSorted((a, b) => a.from - b.from)[0];
   const last = ranges.toSorted((a, b) => a.to - b.to).at(-1);

@@ -1,4 +1,4 @@
-import { chunkBytesMax, joinBytes, type Offset } from "@sordini/base";
+import { joinBytes, type Offset } from "@sordini/base";
 import {
   attributesAtByte,
   baseOffsetAt,
@@ -11,9 +11,11 @@ import {
 } from "@sordini/records";
 import { fillerBatch, fillerWithin, isFiller } from "../cleaning/fillers.ts";
 import { checkFreeSpace, SegmentWriter } from "../cleaning/segment-writer.ts";
+import { LogCorruptError } from "../errors.ts";
 import { areBlocksIntact, type IndexPoint } from "../indexes/block-index.ts";
 import type { RangeCopy, RangeRequest, RangeSource } from "../integrity-types.ts";
-import { batchAt, type ScannedFile } from "./batch-scan.ts";
+import type { OffsetRange } from "../types.ts";
+import { batchAt } from "./batch-scan.ts";
 import { assembleBlock } from "./block-assembly.ts";
 import type { LogCompactor } from "./log-compactor.ts";
 import type { SharedByWriters } from "./log-contents.ts";
@@ -24,12 +26,16 @@ import type { CorruptBytes } from "./segment-scan.ts";
 /** The parts of a log that a repair involves. */
 export interface RepairedLog extends VerifiedLog {
   readonly compactor: LogCompactor;
+  readonly markCorrupt: (reason: string) => void;
 }
 
 interface RepairTask {
   readonly segment: Segment;
-  readonly range: CorruptBytes;
+  readonly range: MissingRange;
   readonly sources: readonly RangeSource[];
+}
+
+interface MissingRange extends CorruptBytes {
   /**
    * True if the range is a hole: an empty batch that `sordini log repair` has written in place of
    * batches that it could not salvage.
@@ -52,11 +58,14 @@ interface Copy {
  * bytes differ, for example after compaction, the repair writes a new segment and swaps it in as
  * the cleaner does. A log runs either a repair or a cleaning pass, and stops both in the same way
  * when it is truncated or closed.
+ *
+ * A new segment gets new checksums, which could make corrupt bytes look intact. It therefore holds
+ * only verified batches: the repair replaces every corrupt range of the old segment, or fails.
  */
 export class RangeRepair {
   readonly #shared: SharedByWriters;
   readonly #log: RepairedLog;
-  #task: RepairTask;
+  readonly #task: RepairTask;
   #isStopped = false;
   /** Ends the current wait for a source. */
   #interrupt: (() => void) | undefined;
@@ -74,10 +83,11 @@ export class RangeRepair {
 
   /** Resolves to true once the repair is durable. */
   async run(): Promise<boolean> {
-    const { from, to } = this.#task.range;
-    if (this.#task.isHole === true) {
-      const copy = await this.#fetchForHole(from);
-      return copy.batches.length > 0 && this.#mayContinue && this.#rewrite(copy);
+    const { range } = this.#task;
+    const { from, to } = range;
+    if (range.isHole === true) {
+      const copy = await this.#fetchForHole(range, from);
+      return copy.batches.length > 0 && this.#rewrite();
     }
     if (await this.#hasBecomeReadable()) return false;
     // The range may have been a filler, the empty batch that covers offsets which compaction has
@@ -85,9 +95,10 @@ export class RangeRepair {
     const epoch = this.#log.contents.epochs.epochOf(to - 1);
     for (const hasDeleteHorizon of [false, true]) {
       const filler = fillerBatch({ from, to, epoch, hasDeleteHorizon }, this.#shared.crc32c);
-      if (epoch >= 0 && (await this.#matchesCorruptBytes(filler))) return this.#overwrite(filler);
+      const isOriginal = epoch >= 0 && (await this.#matchesCorruptBytes(range, filler));
+      if (isOriginal) return this.#overwrite(filler);
     }
-    const first = await this.#fetch(from);
+    const first = await this.#fetch(range);
     if (first?.nextOffset !== to) {
       const block = await this.#assembleBlock();
       if (block !== null) return this.#overwrite(block);
@@ -96,7 +107,12 @@ export class RangeRepair {
     // An unreadable sector needs a new file. Overwriting it could fail, because the kernel reads a
     // page before it changes a part of it.
     const isInPlace = first.isOriginal && this.#task.segment.unreadableAt === null;
-    return isInPlace ? this.#overwrite(joinBytes(first.batches)) : this.#rewrite(first);
+    if (isInPlace) return this.#overwrite(joinBytes(first.batches));
+    // A rewrite is expensive, so it begins only if the sources also have the other known ranges.
+    for (const other of this.#task.segment.corruptBytes) {
+      if (other.from !== from && (await this.#fetch(other)) === null) return false;
+    }
+    return this.#rewrite();
   }
 
   get #mayContinue(): boolean {
@@ -112,7 +128,7 @@ export class RangeRepair {
     const { segment } = this.#task;
     const position = segment.unreadableAt;
     if (position === null) return false;
-    if ((await this.#read(segment, { position, length: 1 }))?.length !== 1) return false;
+    if ((await this.#read({ position, length: 1 }))?.length !== 1) return false;
     segment.noteVerified([]);
     segment.isSuspect = true;
     return true;
@@ -158,22 +174,21 @@ export class RangeRepair {
     return isRepaired;
   }
 
-  async #rewrite(copy: Copy): Promise<boolean> {
+  async #rewrite(): Promise<boolean> {
     const { contents, compactor } = this.#log;
     const { segment } = this.#task;
+    if (!this.#mayContinue) return false;
     if (!segment.isSealed) contents.segments.roll();
     await this.#shared.commits.commit(null); // Appends to the segment may still be queued.
     const { baseOffset, createdMs, sizeBytes } = segment;
     await checkFreeSpace(this.#shared.files, { path: compactor.path, sizeBytes });
     if (!this.#mayContinue) return false;
-    const first = (await this.#widenRange()) ? await this.#fetch(this.#task.range.from) : copy;
-    if (first === null || !this.#mayContinue) return false;
     const name = { baseOffset, createdMs, generation: segment.generation + 1 };
     const path = compactor.pathOf(name);
     const writer = await SegmentWriter.begin(this.#shared, { ...name, path });
     let mayBeInJournal = false;
     try {
-      if (!(await this.#write(writer, first))) return false;
+      if (!(await this.#write(writer))) return false;
       await writer.finish();
       if (!this.#mayContinue) return false;
       const maxTimestamp = Math.max(segment.maxTimestamp, writer.state.maxTimestamp);
@@ -186,68 +201,75 @@ export class RangeRepair {
     }
   }
 
-  /**
-   * Extends the range over all blocks whose batches look valid but do not match the CRC in the
-   * index. Returns true if the range has grown. The new segment gets a new index, so copying such a
-   * block would hide its corruption for good. A hole is not extended, because `sordini log repair`
-   * has already accepted the batches around it.
-   */
-  async #widenRange(): Promise<boolean> {
-    const { segment, range, isHole } = this.#task;
-    if (isHole === true) return false;
-    const verifier = new LogVerifier(this.#shared, this.#log);
-    const widened = await this.#log.contents.segments.pin(() =>
-      verifier.withUnconfirmedBlocks(segment, range, () => this.#mayContinue),
-    );
-    this.#task = { ...this.#task, range: widened };
-    return widened.sizeBytes > range.sizeBytes;
+  async #write(writer: SegmentWriter): Promise<boolean> {
+    const { segment } = this.#task;
+    let start: IndexPoint = { offset: segment.baseOffset, position: 0 };
+    while (this.#mayContinue) {
+      const next = await this.#log.contents.segments.pin(() => this.#copyOwnBatches(writer, start));
+      if (typeof next === "string") return next === "done";
+      if (!(await this.#copyFromSources(writer, next))) return this.#failAt(next);
+      start = { offset: next.to, position: next.position + next.sizeBytes };
+    }
+    return false;
   }
 
-  async #write(writer: SegmentWriter, first: Copy): Promise<boolean> {
+  /** Copies the verified batches from `start` on, and returns the range at which it has stopped. */
+  async #copyOwnBatches(
+    writer: SegmentWriter,
+    start: IndexPoint,
+  ): Promise<MissingRange | "done" | "stopped"> {
     const { segment, range } = this.#task;
-    const start = { offset: segment.baseOffset, position: 0 };
-    if (!(await this.#copyBatches(writer, start, range.position))) return false;
+    let corrupt: CorruptBytes | undefined;
+    for await (const found of new LogVerifier(this.#shared, this.#log).scan(segment, start)) {
+      if (!this.#mayContinue) return "stopped";
+      if (!("bytes" in found)) {
+        // Adjacent ranges are fetched together. A range can also reach back before `start`, if its
+        // block has changed again since the earlier part was copied.
+        const first = corrupt ?? found;
+        const position = Math.max(first.position, start.position);
+        const sizeBytes = found.position + found.sizeBytes - position;
+        const from = Math.max(first.from, start.offset);
+        corrupt = { ...first, from, to: found.to, position, sizeBytes };
+        continue;
+      }
+      if (corrupt !== undefined) break;
+      if (range.isHole === true && found.position === range.position) return range;
+      // This keeps the writer from filling any skipped offsets before the batch. A filler needs
+      // their leader epoch, which the log may have forgotten.
+      writer.nextOffset = baseOffsetAt(found.bytes, 0);
+      await writer.add(found.bytes);
+    }
+    return corrupt ?? "done";
+  }
+
+  async #copyFromSources(writer: SegmentWriter, range: MissingRange): Promise<boolean> {
     writer.nextOffset = range.from;
-    const fetchFrom = (offset: Offset) =>
-      this.#task.isHole === true ? this.#fetchForHole(offset) : this.#fetch(offset);
-    for (let copy: Copy | null = first; ; copy = await fetchFrom(copy.nextOffset)) {
+    for (let from = range.from; from < range.to; ) {
+      const copy = await (range.isHole === true
+        ? this.#fetchForHole(range, from)
+        : this.#fetch(range, { from, to: range.to }));
       if (copy === null) return false;
       for (const batch of copy.batches) {
         this.#fillTo(writer, baseOffsetAt(batch, 0));
         await writer.add(batch);
       }
-      if (copy.nextOffset === range.to) break;
+      from = copy.nextOffset;
     }
     this.#fillTo(writer, range.to);
-    const rest = { offset: range.to, position: range.position + range.sizeBytes };
-    return this.#copyBatches(writer, rest, segment.sizeBytes);
+    return true;
   }
 
   /**
-   * Copies the old segment from `start` to the file position `to`, and indexes each batch. If it
-   * meets another corrupt range, it copies that as plain bytes, which get no index.
+   * Ends a rewrite for which no source has this range. The broker repeats an ordinary repair, but
+   * would accept an unfilled hole as lost. A salvaged log therefore has to be salvaged again.
    */
-  async #copyBatches(writer: SegmentWriter, start: IndexPoint, to: number): Promise<boolean> {
-    const verifier = new LogVerifier(this.#shared, this.#log);
-    let from = start.position;
-    return this.#log.contents.segments.pin(async () => {
-      if (!this.#mayContinue) return false;
-      for await (const found of verifier.scan(this.#task.segment, start)) {
-        const { position, sizeBytes } = found;
-        if (!this.#mayContinue) return false;
-        if (position >= to) break;
-        // This block has changed since `#widenRange`, so the next attempt must replace it too.
-        if ("hasValidBatches" in found && this.#task.isHole !== true) return false;
-        if (!("bytes" in found) || position < from || position + sizeBytes > to) continue;
-        if (!(await this.#copyBytes(writer, { from, to: position }))) return false;
-        // This keeps the writer from filling any skipped offsets before the batch. A filler needs
-        // their leader epoch, which the log may have forgotten.
-        writer.nextOffset = baseOffsetAt(found.bytes, 0);
-        await writer.add(found.bytes);
-        from = position + sizeBytes;
-      }
-      return this.#copyBytes(writer, { from, to });
-    });
+  #failAt({ position }: CorruptBytes): false {
+    const { segment, range } = this.#task;
+    segment.isSuspect = true;
+    if (range.isHole !== true || !this.#mayContinue) return false;
+    const reason = `${segment.path} has no valid batch at byte ${position}`;
+    this.#log.markCorrupt(reason);
+    throw new LogCorruptError(reason);
   }
 
   /**
@@ -263,24 +285,9 @@ export class RangeRepair {
     if (entries.length === 0) writer.fillTo({ offset: end, epoch: 0 });
   }
 
-  /** Copies the bytes between two file positions unchanged, including any other corrupt range. */
-  async #copyBytes(writer: SegmentWriter, { from, to }: { from: number; to: number }) {
-    for (let position = from; position < to; position += chunkBytesMax) {
-      const length = Math.min(chunkBytesMax, to - position);
-      const bytes = await this.#read(this.#task.segment.file, { position, length });
-      if (bytes === null) return false;
-      // If the file has lost its end, zeros take its place, so that the range stays corrupt.
-      await writer.addUnchecked(joinBytes([bytes, new Uint8Array(length - bytes.length)]));
-    }
-    return true;
-  }
-
-  async #read(
-    file: ScannedFile,
-    range: { position: number; length: number },
-  ): Promise<Uint8Array | null> {
+  async #read(range: { position: number; length: number }): Promise<Uint8Array | null> {
     if (!this.#mayContinue) return null;
-    return this.#log.contents.segments.pin(() => file.read(range));
+    return this.#log.contents.segments.pin(() => this.#task.segment.read(range));
   }
 
   /**
@@ -288,15 +295,16 @@ export class RangeRepair {
    * of it, so a second request asks for only the next batch. If that fails too, the result is
    * empty, and the rest of the hole stays.
    */
-  async #fetchForHole(offset: Offset): Promise<Copy> {
-    const { to } = this.#task.range;
-    const firstEnd = Math.max(offset, this.#log.contents.logStart) + 1;
-    const copy = (await this.#fetch(offset)) ?? (await this.#fetch(offset, firstEnd));
+  async #fetchForHole(hole: MissingRange, from: Offset): Promise<Copy> {
+    const { to } = hole;
+    const first = { from, to: Math.max(from, this.#log.contents.logStart) + 1 };
+    const copy = (await this.#fetch(hole, { from, to })) ?? (await this.#fetch(hole, first));
     return copy ?? { batches: [], nextOffset: to, isOriginal: false };
   }
 
-  /** Returns the next batches of the range, or null if no source has a usable copy. */
-  async #fetch(offset: Offset, to = this.#task.range.to): Promise<Copy | null> {
+  /** Returns the first batches of a part of the range, or null if no source has a usable copy. */
+  async #fetch(range: MissingRange, part: OffsetRange = range): Promise<Copy | null> {
+    const { from: offset, to } = part;
     const { contents } = this.#log;
     const from = Math.max(offset, contents.logStart);
     if (from >= to) return { batches: [], nextOffset: to, isOriginal: false };
@@ -304,16 +312,16 @@ export class RangeRepair {
     for (const source of this.#task.sources) {
       if (!this.#mayContinue) break;
       const response = await this.#request(source, request);
-      const copy = response === null ? null : await this.#validate(response.batches, offset);
+      const copy = response === null ? null : await this.#validate(range, response.batches, offset);
       if (response === null || copy === null) continue;
-      if (this.#task.isHole === true) {
+      if (range.isHole === true) {
         // A source that returns only fillers may have the same hole, so the next one is tried. It
         // does not matter here how far a source has compacted: a salvaged log is compacted again
         // from its start, and has not loaded its producer state yet.
-        if (copy.nextOffset === this.#task.range.to && copy.batches.every(isFiller)) continue;
+        if (copy.nextOffset === range.to && copy.batches.every(isFiller)) continue;
         return copy;
       }
-      const cleanedEnd = this.#requiredCleanedEnd(copy, from);
+      const cleanedEnd = this.#mayBeCompacted(range) ? this.#requiredCleanedEnd(copy, from) : 0;
       if (response.cleanedEnd >= cleanedEnd) return copy;
       source.needsCleaning(cleanedEnd);
     }
@@ -329,10 +337,10 @@ export class RangeRepair {
   }
 
   /** Returns null unless the batches are intact, and fit this log's offsets and epochs. */
-  async #validate(bytes: Uint8Array, from: Offset): Promise<Copy | null> {
+  async #validate(range: CorruptBytes, bytes: Uint8Array, from: Offset): Promise<Copy | null> {
     const { crc32c } = this.#shared;
     const { epochs } = this.#log.contents;
-    const { to } = this.#task.range;
+    const { to } = range;
     const batches: Uint8Array[] = [];
     let nextOffset = from;
     for (let at = 0; at < bytes.length && nextOffset < to; ) {
@@ -350,12 +358,12 @@ export class RangeRepair {
       at += batch.length;
     }
     if (batches.length === 0) return null;
-    const isOriginal = nextOffset === to && (await this.#isOriginal(batches));
+    const isOriginal = nextOffset === to && (await this.#isOriginal(range, batches));
     return { batches, nextOffset, isOriginal };
   }
 
-  async #isOriginal(batches: readonly Uint8Array[]): Promise<boolean> {
-    const { from, sizeBytes, hasValidBatches } = this.#task.range;
+  async #isOriginal(range: CorruptBytes, batches: readonly Uint8Array[]): Promise<boolean> {
+    const { from, sizeBytes, hasValidBatches } = range;
     const copy = joinBytes(batches);
     if (copy.length !== sizeBytes || baseOffsetAt(copy, 0) !== from) return false;
     if (hasValidBatches === true) {
@@ -364,28 +372,27 @@ export class RangeRepair {
     }
     // Without compaction, the same offsets and size mean the same bytes. With it, two replicas may
     // have removed different records of equal size, so the copy must also match the local bytes.
-    return (
-      !this.#mayBeCompacted || (batches.length === 1 && (await this.#matchesCorruptBytes(copy)))
-    );
+    if (!this.#mayBeCompacted(range)) return true;
+    return batches.length === 1 && this.#matchesCorruptBytes(range, copy);
   }
 
   /**
    * Returns true if the corrupt bytes were once `batch`. That is so if they have the same CRC
    * field, or if all the bytes that this CRC covers are the same.
    */
-  async #matchesCorruptBytes(batch: Uint8Array): Promise<boolean> {
-    const { position, sizeBytes, hasValidBatches } = this.#task.range;
+  async #matchesCorruptBytes(range: CorruptBytes, batch: Uint8Array): Promise<boolean> {
+    const { position, sizeBytes, hasValidBatches } = range;
     if (batch.length !== sizeBytes || hasValidBatches === true) return false;
-    const local = await this.#read(this.#task.segment, { position, length: sizeBytes });
+    const local = await this.#read({ position, length: sizeBytes });
     if (local?.length !== sizeBytes) return false;
     const isEqual = (start: number, end: number) =>
       batch.subarray(start, end).every((byte, i) => byte === local[start + i]);
     return isEqual(crcAtByte, attributesAtByte) || isEqual(attributesAtByte, sizeBytes);
   }
 
-  get #mayBeCompacted(): boolean {
+  #mayBeCompacted(range: OffsetRange): boolean {
     const { config, cleanedEnd } = this.#log.contents;
-    return config.compaction !== null || cleanedEnd > this.#task.range.from;
+    return config.compaction !== null || cleanedEnd > range.from;
   }
 
   /**
@@ -395,7 +402,7 @@ export class RangeRepair {
    * be aborted (docs/design/compaction.md#markers).
    */
   #requiredCleanedEnd({ batches, nextOffset, isOriginal }: Copy, from: Offset): Offset {
-    if (isOriginal || !this.#mayBeCompacted || batches.every(isFiller)) return 0;
+    if (isOriginal || batches.every(isFiller)) return 0;
     const { cleanedEnd } = this.#log.contents;
     const hasUnresolved = batches.some((batch) => {
       const { isTransactional, isControl } = readBatchHeader(batch, 0);

@@ -45,7 +45,7 @@ export interface SegmentIndexOptions {
  * The index of one segment. It is saved in an index file, and can be rebuilt from the segment
  * (I45).
  *
- * The index is a list of parts, because a crash, a truncation or a repair leaves bytes unindexed.
+ * The index is a list of parts, because a crash or a truncation leaves bytes that are not indexed.
  * For example, after a crash the index file covers the first 960 MiB of a segment, and appends
  * start a second part at 1,000 MiB. The 40 MiB in between are validated and indexed when a reader
  * needs them. Once the two parts meet, they are joined.
@@ -60,8 +60,6 @@ export class SegmentIndex {
   #isLoaded: boolean;
   /** How many of the segment's bytes were indexed since the index file was written. */
   #unstoredBytes = 0;
-  /** True if the index file lacks checksums that were computed when the batches were written. */
-  #hasOriginalCrcs = false;
   /** Operations that wait for the disk run one at a time. */
   #lastOperation: Promise<unknown> | undefined;
   /** The number of running jobs, which keep the index in memory. */
@@ -85,16 +83,14 @@ export class SegmentIndex {
     last.beginAppend(this.#segment.writtenBytes);
     for (let at = 0; at < bytes.length; at += batchSizeAt(bytes, at)) last.add(bytes, at);
     this.#unstoredBytes += bytes.length;
-    this.#hasOriginalCrcs = true;
     return last.end.maxTimestamp;
   }
 
   /** Takes over the index that the cleaner or a repair built while it wrote this segment. */
-  adopt(parts: readonly BlockIndex[]): void {
-    this.#setParts([...parts, this.#partAt(this.#last.end)]);
+  adopt(index: BlockIndex): void {
+    this.#parts = [index];
     this.#isLoaded = true;
-    this.#unstoredBytes = this.#segment.sizeBytes;
-    this.#hasOriginalCrcs = parts.length > 0;
+    this.#unstoredBytes = index.end.position;
   }
 
   /**
@@ -167,7 +163,6 @@ export class SegmentIndex {
       this.#segment.identity = this.#shared.nextIdentity();
       this.#setParts([...partsUpTo(this.#parts, end.position), this.#partAt(end)]);
       this.#unstoredBytes = end.position;
-      this.#hasOriginalCrcs = end.position > 0;
     });
   }
 
@@ -196,10 +191,11 @@ export class SegmentIndex {
 
   /**
    * Frees the memory of a sealed segment's index. Does nothing while the index is in use, or has
-   * original checksums that the index file lacks.
+   * appends that the index file lacks.
    */
   releaseIndex(): void {
-    if (!this.#segment.isSealed || this.#users > 0 || this.#hasOriginalCrcs) return;
+    const hasAppends = this.#unstoredBytes > 0 && !this.#last.isEmpty;
+    if (!this.#segment.isSealed || this.#users > 0 || hasAppends) return;
     this.#setParts([this.#partAt(this.#last.end)]);
     this.#isLoaded = false;
     this.#unstoredBytes = 0;
@@ -310,14 +306,8 @@ export class SegmentIndex {
       await this.#load();
       const { identity, syncedBytes, sizeBytes } = this.#segment;
       const parts = partsUpTo(this.#parts, syncedBytes);
-      // A gap at the end may be a corrupt range. The empty last part lets `#readFile` recognize
-      // the segment without reading there.
-      if (parts.length > 0 && this.#last.isEmpty && syncedBytes === sizeBytes) {
-        parts.push(this.#partAt(this.#last.end));
-      }
       const epoch = this.#epochBefore(parts.at(-1)?.end.offset ?? 0);
       this.#unstoredBytes = sizeBytes - syncedBytes;
-      this.#hasOriginalCrcs &&= this.#unstoredBytes > 0;
       await writeIndexFile(this.#shared, path, { identity, epoch, parts });
     } catch (error) {
       if (!(error instanceof FileError)) throw error;

@@ -166,6 +166,31 @@ export const misdirectedWrite: Fault = {
   },
 };
 
+/**
+ * Flips bits in up to three committed batches of one segment (F15). One of them also becomes a bad
+ * sector half of the time, so that the repair has to write a new segment.
+ */
+export const clusteredRot: Fault = {
+  name: "clustered rot",
+  weight: 3,
+  inject(nemesis, chance) {
+    const node = chance.pick(nemesis.cluster.nodes());
+    if (!nemesis.budget.allowsLogs(node)) return null;
+    const { files } = node.disk;
+    const committed = [...(node.broker?.replicas ?? [])].flatMap(({ log, replica }) => {
+      const batches = log === null ? [] : inspectSegments(files, log).batches;
+      return batches.filter(({ nextOffset }) => nextOffset <= replica.highWatermark);
+    });
+    if (committed.length === 0) return null;
+    const { path } = chance.pick(committed);
+    const inSegment = committed.filter((batch) => batch.path === path);
+    const chosen = shuffled(chance.rng, inSegment).slice(0, 3);
+    const flips = chosen.map((batch) => drawBitFlipIn(node, chance, batch));
+    if (chance.isHit(0.5)) files.makeUnreadable(path, chance.pick(flips).position);
+    return flips.map((flip) => corrupt(nemesis, node, flip)).join("; ");
+  },
+};
+
 function overlaps(a: StoredBatch, b: StoredBatch): boolean {
   return a.baseOffset < b.nextOffset && b.baseOffset < a.nextOffset;
 }

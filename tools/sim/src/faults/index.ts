@@ -1,6 +1,6 @@
 import { assert, type Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
-import { misdirectedWrite } from "./bit-rot.ts";
+import { clusteredRot, misdirectedWrite } from "./bit-rot.ts";
 import { diskFaults } from "./disk-faults.ts";
 import type { Action, Fault } from "./fault.ts";
 import { leaderFaults } from "./leader-faults.ts";
@@ -36,6 +36,7 @@ export const knownFaults: readonly Fault[] = [
   ...faults,
   ...ordinaryEvents,
   ...queueEvents,
+  clusteredRot,
   misdirectedWrite,
 ];
 
