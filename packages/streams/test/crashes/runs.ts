@@ -157,17 +157,33 @@ async function run(subject: Case, scenario: Scenario, pause: () => Promise<void>
     await app.advanceTime(idleMs);
   }
   const topics = Array.from(app.topics.values(), ({ name, records }) => {
-    // Records have an order only within their partition.
-    const ordered = records.toSorted((a, b) => a.partition - b.partition);
-    const lines = name === latest.name ? lastOfEachKey(records) : ordered.map(lineOf);
+    const lines = name === latest.name ? lastOfEachKey(records) : linesOf(records, subject);
     return [name, lines] as const;
   });
   return {
     topics: Object.fromEntries(topics),
     state: await stateOf(app, plan),
-    deadLetters: app.deadLetters.map(({ message }) => message),
+    deadLetters: app.deadLetters.toSorted(byPartition).map(({ message }) => message),
     counts: app.counts,
   };
+}
+
+function byPartition(a: { partition: number }, b: { partition: number }): number {
+  return a.partition - b.partition;
+}
+
+/**
+ * A crash can change which task writes first, so records have an order only within their partition.
+ * Several tasks send their records without a key to any partition, so those have no order at all.
+ */
+function linesOf(records: readonly StoredRecord[], { partitions }: Case): string[] {
+  if (partitions === 1) return records.map(lineOf);
+  const keyed = records.filter(({ key }) => key !== null).sort(byPartition);
+  const keyless = records.filter(({ key }) => key === null);
+  return [
+    ...keyed.map(lineOf),
+    ...keyless.map((each) => lineOf({ ...each, partition: -1 })).sort(),
+  ];
 }
 
 function lineOf({ partition, key, value, timestampMs }: StoredRecord): string {
