@@ -107,6 +107,8 @@ export interface Shape extends MoveShape, StoreShape {
   readonly exhaustsEpochs: boolean;
   /** The fraction of the brokers' verifications and markers that arrive after their retries. */
   readonly delayedCallFraction: number;
+  /** The fraction of sends that a writer aborts without awaiting the response. Default: 0.04. */
+  readonly abandonedSendFraction?: number;
   /** True if the brokers enforce ACLs, logins and quotas, which an administrator keeps changing. */
   readonly isSecure: boolean;
   /** The number of clients that change the schema registry. With 0 the run does not use it. */

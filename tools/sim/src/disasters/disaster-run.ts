@@ -106,7 +106,7 @@ export class DisasterRun {
     while (this.#isWriting) {
       await process.sleep(chance.within(0, 80));
       if (!this.#isWriting || this.state.leader === -1) continue;
-      if (this.cluster.shape.deleters > 0 && chance.isHit(0.05)) this.#deleteRecords();
+      if (this.cluster.shape.deleters > 0 && chance.isHit(0.05)) this.#deleteSomeRecords();
       else this.#produce();
     }
   }
@@ -135,10 +135,14 @@ export class DisasterRun {
     );
   }
 
-  #deleteRecords(): void {
-    const { topicId, partition, leader, leaderEpoch } = this.state;
+  #deleteSomeRecords(): void {
     const latest = [...this.acknowledged.values()].at(-1) ?? 0;
-    const beforeOffset = Math.max(0, latest + 1 - this.client.chance.pick([0, 5, 50]));
+    this.deleteRecords(Math.max(0, latest + 1 - this.client.chance.pick([0, 5, 50])));
+  }
+
+  /** Sends a DeleteRecords request to the leader, and does not wait for the response. */
+  deleteRecords(beforeOffset: Offset): void {
+    const { topicId, partition, leader, leaderEpoch } = this.state;
     this.deletedTo = Math.max(this.deletedTo, beforeOffset);
     void this.client.request(leader, "delete records", async ({ api }) =>
       api.deleteRecords([{ topicId, partition, leaderEpoch, beforeOffset }], context),

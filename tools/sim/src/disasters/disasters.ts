@@ -1,4 +1,4 @@
-import { type NodeId, shuffled } from "@sordini/base";
+import { assert, type NodeId, shuffled } from "@sordini/base";
 import { MemoryFiles } from "@sordini/storage-testing";
 import { permanentTopic } from "../workload/topics.ts";
 import type { DisasterRun } from "./disaster-run.ts";
@@ -60,6 +60,32 @@ export const disasters: readonly Disaster[] = [
     },
   },
 ];
+
+/**
+ * Makes replicas truncate between their log start and their oldest producer snapshot. For example,
+ * one replica stops at offset 100. At 110 the others delete the records below 80, for which they
+ * store a snapshot. The stale replica is then elected. Only a focus injects this disaster.
+ */
+const electionAfterDeletion: Disaster = {
+  name: "unclean election after a deletion",
+  quarantines: "any",
+  async inject(run) {
+    await run.advance(400);
+    const replicatedOffset = [...run.acknowledged.values()].at(-1) ?? 0;
+    const [stale, ...others] = await withStaleReplica(run);
+    run.deleteRecords(replicatedOffset);
+    await run.advance(400);
+    run.losePower(others);
+    await electAmong(run, [stale]);
+  },
+};
+
+/** Returns the disaster that a focus names. */
+export function disasterNamed(name: string): Disaster {
+  const disaster = [...disasters, electionAfterDeletion].find((each) => each.name === name);
+  assert(disaster !== undefined, `unknown disaster "${name}"`);
+  return disaster;
+}
 
 /** Stops a broker while the other two keep writing. Returns all three, with that one first. */
 async function withStaleReplica(run: DisasterRun): Promise<[NodeId, NodeId, NodeId]> {

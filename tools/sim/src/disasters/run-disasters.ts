@@ -8,7 +8,7 @@ import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { DisasterConsumer } from "./disaster-consumer.ts";
 import { DisasterRun } from "./disaster-run.ts";
 import { DisasterStore } from "./disaster-store.ts";
-import { type Disaster, disasters } from "./disasters.ts";
+import { type Disaster, disasterNamed, disasters } from "./disasters.ts";
 import { loseMetadata } from "./lost-metadata.ts";
 import { checkQuarantineEnds } from "./quarantine-inventory.ts";
 
@@ -22,8 +22,8 @@ const disastersPerRun = 3;
 const fillerEntriesMax = 500;
 const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
 
-/** Starts the cluster and injects random disasters. Throws InvariantViolation. */
-export async function runDisasters(cluster: SimCluster): Promise<void> {
+/** Starts the cluster and injects disasters, by default random ones. Throws InvariantViolation. */
+export async function runDisasters(cluster: SimCluster, only?: string): Promise<void> {
   const run = new DisasterRun(cluster);
   if (cluster.shape.controllers > 1) {
     cluster.counts.add("disaster: lost metadata");
@@ -45,7 +45,7 @@ export async function runDisasters(cluster: SimCluster): Promise<void> {
     await run.recover();
     store?.startFaults();
     await run.writeForAWhile();
-    const disaster = run.chance.pick(disasters);
+    const disaster = only === undefined ? run.chance.pick(disasters) : disasterNamed(only);
     cluster.counts.add(`disaster: ${disaster.name}`);
     cluster.world.note(`FAULT ${disaster.name}`);
     const fileCount = quarantinedFiles(cluster).length;

@@ -6,7 +6,7 @@ import type { Action, Fault } from "./fault.ts";
 import { leaderFaults } from "./leader-faults.ts";
 import { metadataRollback } from "./metadata-rollback.ts";
 import type { Nemesis } from "./nemesis.ts";
-import { networkFaults } from "./network-faults.ts";
+import { lateMarkers, networkFaults } from "./network-faults.ts";
 import { ordinaryEvents } from "./ordinary-events.ts";
 import { otherFaults } from "./other-faults.ts";
 import { overloadFaults } from "./overload-faults.ts";
@@ -38,6 +38,7 @@ export const knownFaults: readonly Fault[] = [
   ...queueEvents,
   clusteredRot,
   misdirectedWrite,
+  lateMarkers,
 ];
 
 /** Runs the fault phase of a scenario. */

@@ -1,4 +1,6 @@
 import { type Millis, type NodeId, shuffled } from "@sordini/base";
+import { offsetsTopic } from "@sordini/broker";
+import { partitionsOf, topicByName } from "@sordini/metadata";
 import type { Chance } from "../chance.ts";
 import type { LinkDelay } from "../network/network.ts";
 import type { Fault } from "./fault.ts";
@@ -129,6 +131,28 @@ const lateMessages: Fault = {
     delayMessages(nemesis, links, { maxMs, isResponsesOnly, forMs: chance.pick(forMs) });
     const what = isResponsesOnly ? "responses" : "messages";
     return `${what} ${isSender ? "from" : "to"} n${node}, up to ${maxMs} ms`;
+  },
+};
+
+/**
+ * Delays the markers for brokers without a group coordinator until the faults end (F8). The offsets
+ * of a transaction are then visible before its records. Only a focus draws this fault.
+ */
+export const lateMarkers: Fault = {
+  name: "late markers",
+  weight: 1,
+  inject(nemesis, chance) {
+    const { network, image } = nemesis.cluster;
+    const offsets = topicByName(image, offsetsTopic);
+    if (offsets === undefined) return null;
+    const coordinators = partitionsOf(offsets).map(({ leader }) => leader);
+    const delayMs = chance.pick([600, 1_000]);
+    network.onPeerCall = (name, target) =>
+      name === "marker" && !coordinators.includes(target) ? delayMs : 0;
+    nemesis.onEnd(() => {
+      network.onPeerCall = () => 0;
+    });
+    return `by ${delayMs} ms`;
   },
 };
 

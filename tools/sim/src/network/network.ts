@@ -55,8 +55,8 @@ export const defaultNetwork: NetworkConfig = {
  */
 export class Network implements ConnectionHost {
   config: NetworkConfig = defaultNetwork;
-  /** Is called with the name of each call between brokers, and returns its extra delay. */
-  onPeerCall: (name: string) => Millis = () => 0;
+  /** Is called with the name and target of each call between brokers. Returns its extra delay. */
+  onPeerCall: (name: string, target: NodeId) => Millis = () => 0;
   readonly world: World;
   readonly #isListening: Network["listener"];
   readonly #connections = new Set<Connection>();

@@ -64,7 +64,7 @@ export function openPeerStream(
       if (isHeld) return;
       for (const { request } of calls) {
         const name = request.kind === "call" ? request.method : request.kind;
-        connection.delayNext("server", network.onPeerCall(name));
+        connection.delayNext("server", network.onPeerCall(name, target));
       }
       isHeld = chance.isHit(delayedCallFraction);
       if (!isHeld) return deliver();

@@ -9,7 +9,7 @@ import { drawDisasterScenario, drawManyPartitionsScenario, type Scenario } from 
  * The ingredients that a rare bug needs. Ordinary seeds combine them only by chance, so a search
  * that fixes them needs far fewer seeds. Prefer values that ordinary seeds can draw too.
  */
-export type Focus = FaultFocus | typeof manyPartitionsFocus | "disasters";
+export type Focus = FaultFocus | DisasterFocus | typeof manyPartitionsFocus | "disasters";
 
 export interface FaultFocus {
   /** The fixed parts of the shape. Optional workloads are off unless they are listed here. */
@@ -19,6 +19,8 @@ export interface FaultFocus {
   /** The mean time between two faults. */
   readonly intervalMs: Millis;
 }
+
+type DisasterFocus = Required<Pick<Scenario, "disaster">>;
 
 const manyPartitionsFocus = "many partitions";
 
@@ -56,6 +58,7 @@ export const noOptionalWorkloads: ShapeOverrides = {
 export function drawFocusedScenario(seed: number, focus: Focus): Scenario {
   if (focus === "disasters") return drawDisasterScenario(seed);
   if (focus === manyPartitionsFocus) return drawManyPartitionsScenario(seed);
+  if ("disaster" in focus) return { ...drawDisasterScenario(seed), ...focus };
   const streams = new World({ seed });
   const overrides = { ...noOptionalWorkloads, ...focus.shape };
   const shape = drawShape(new Chance(streams.stream("shape")), overrides);

@@ -51,7 +51,9 @@ export async function runScenario(
     const { world } = cluster;
     const run = () => {
       if (simulation !== null) return runSimulation(simulation);
-      return hasRestores ? runRestores(cluster, scenario) : runDisasters(cluster);
+      return hasRestores
+        ? runRestores(cluster, scenario)
+        : runDisasters(cluster, scenario.disaster);
     };
     const violation = await findViolation(world, run);
     if (violation !== null) world.note(`VIOLATION ${violation.invariant}: ${violation.text}`);

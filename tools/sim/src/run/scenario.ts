@@ -16,6 +16,8 @@ export interface Scenario {
   readonly actions: readonly Action[];
   /** If true, the seed draws disasters, and the usual workloads and checkers do not run. */
   readonly hasDisasters?: boolean;
+  /** The name of the only disaster to inject. Only a focus sets it. */
+  readonly disaster?: string;
   /** In the profile `restore`, what happens to the store after the faults, or "none". */
   readonly storeAccident?: string;
 }

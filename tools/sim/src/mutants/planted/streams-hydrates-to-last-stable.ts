@@ -5,7 +5,18 @@ export default {
   name: "streams-hydrates-to-last-stable",
   what: "A hydration stops at the last stable offset, and so misses a commit whose marker is late.",
   breaks: ["I67", "I68"],
-  focus: appFocus({ brokers: 3, replicationFactor: 1, instanceFaults: ["close"] }),
+  // A task must move after the marker of its last commit has reached the group's offsets, and
+  // before it reaches a changelog.
+  focus: {
+    ...appFocus({
+      brokers: 3,
+      replicationFactor: 1,
+      delayedCallFraction: 0,
+      instanceFaults: ["close"],
+    }),
+    faults: ["late markers"],
+    intervalMs: 100,
+  },
   edits: [
     {
       file: "packages/streams/src/hydration/store-replica.ts",

@@ -3,7 +3,7 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "truncation-forgets-producers",
   what: "A truncation removes the last snapshot that has the producers of deleted records.",
-  focus: "disasters",
+  focus: { disaster: "unclean election after a deletion" },
   breaks: ["I27"],
   edits: [
     {

@@ -7,6 +7,8 @@ export default {
     "A batch is appended although the marker of its transaction arrived during the " +
     "verification.",
   breaks: ["I33", "B49"],
+  // A version 1 producer must abort while the result of a verification is delayed. Every other
+  // abort marker has a new epoch, which fences the batch.
   focus: {
     ...featureFocus(["reset"], {
       brokers: 3,
@@ -19,6 +21,7 @@ export default {
       copier: "none",
       transactionTimeoutMs: 500,
       delayedCallFraction: 0.15,
+      abandonedSendFraction: 0.3,
     }),
     intervalMs: 2000,
   },

@@ -31,7 +31,7 @@ export class Writer implements Application {
     for (let left = chance.between(1, 4); left > 0; left--) {
       const partition = chance.pick(writtenPartitions(cluster.shape));
       const newWrite = () => transaction.newWrite(partition, { isOverwrite: chance.isHit(0.5) });
-      if (chance.isHit(0.04)) {
+      if (chance.isHit(cluster.shape.abandonedSendFraction ?? 0.04)) {
         // The abort races with the batch and its verification (B49).
         await this.#producer.sendAndGiveUp(partition, some(newWrite));
         await process.sleep(chance.within(0, 20));
