@@ -130,6 +130,27 @@ test("a dead letter waits for its topic, survives a failover and keeps its heade
   });
 });
 
+// Simulator seed 1646114184: the letters were stored out of order, which the next leader refused.
+test("dead letters stay in order if compaction has removed one of their jobs", async () => {
+  const { cluster, ref, member } = await start(deadLetters);
+  const failed = await cluster.topic("failed", { configs: optIn });
+  const builder = new BatchBuilder({ bytesMax: 1_000 });
+  for (const key of ["a", "b", "a"]) builder.append({ key, value: key }, 5);
+  cluster.at(1).sendBatches(ref, builder.build({ crc32c }));
+  const worker = member("worker");
+  await worker.fetch({ maxWaitMs: 1_000 });
+  const changes = Object.entries({ "cleanup.policy": "compact", "max.compaction.lag.ms": "1" }).map(
+    ([key, value]) => ({ resource: { type: "topic", name: "jobs" } as const, key, value }),
+  );
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  await cluster.time.advance(20_000);
+  expect(await cluster.at(1).read(ref)).toEqual(["b", "a"]);
+  await worker.acknowledge(0, [reject, reject]);
+  await cluster.time.advance(2_000);
+  const letters = recordsIn(((await cluster.at(1).fetch(failed)) as FetchedPartition).recordSets);
+  expect(letters.map(({ value }) => value && utf8Decode(value))).toEqual([null, "b"]);
+});
+
 test("an oversized dead letter holds back no other, and is written once it fits", async () => {
   const { cluster, add, member } = await start(deadLetters);
   const failed = await cluster.topic("failed", {

@@ -185,7 +185,8 @@ function takeLetters(
     const content = deadLetterOf({ offset, record: null }, delivery, options);
     letters.push({ offset, content, isRecordLost: true });
   }
-  return letters;
+  // Every copy of a batch must have the same order, even if compaction runs between two attempts.
+  return letters.sort((a, b) => a.offset - b.offset);
 }
 
 /**

@@ -1,6 +1,13 @@
 // The stored page has the three texts, each after its length, and then the numbers as varlongs.
 
-import { ByteReader, ByteWriter, MalformedError, type Offset, utf8Encode } from "@sordini/base";
+import {
+  assert,
+  ByteReader,
+  ByteWriter,
+  MalformedError,
+  type Offset,
+  utf8Encode,
+} from "@sordini/base";
 import type { LetterLog, ProducerIdentity, SharePage } from "@sordini/model";
 import { firstSetPage } from "./offset-sets.ts";
 
@@ -34,7 +41,10 @@ export function encodeLetterIntent(intent: LetterIntent | null): SharePage {
     }
     writer.varlong(intent.partition).varlong(intent.producerId).varlong(intent.producerEpoch);
     writer.varlong(intent.fromOffset).varlong(Number(intent.hasCopies));
-    for (const offset of intent.offsets) writer.varlong(offset);
+    for (const [i, offset] of intent.offsets.entries()) {
+      assert(offset > (intent.offsets[i - 1] ?? -1), "the offsets of an intent must ascend");
+      writer.varlong(offset);
+    }
   }
   return { index: letterIntentPage, content: new Uint8Array(writer.written) };
 }
