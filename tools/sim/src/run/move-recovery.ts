@@ -29,6 +29,8 @@ import { replicasOn, targetReplicas } from "../checkers/definitions.ts";
 
 const diskReportMsMax = 7_000;
 const pollMs = 50;
+/** Verifying a segment opens, reads and closes both its file and its index. */
+const fileOperationsPerSegment = 6;
 
 /** The steps of the recovery that end the moves of a run, and check their liveness properties. */
 export class MoveRecovery {
@@ -79,7 +81,18 @@ export class MoveRecovery {
 
   /** Waits until no disk holds a replica that a move has removed (L11). */
   async awaitRemovals(): Promise<void> {
-    await this.#awaitNone(deadlines.removals, () => this.#findRemovedReplica());
+    // The remaining replicas first verify each of their segments, of which there can be thousands.
+    const { cluster } = this.#simulation;
+    const segmentCounts = cluster.brokerIds.map(
+      (id) =>
+        cluster
+          .node(id)
+          .disk.files.paths()
+          .filter((path) => path.endsWith(".log")).length,
+    );
+    const fileOperations = fileOperationsPerSegment * Math.max(...segmentCounts);
+    const msMax = deadlines.removals.msMax + fileOperations * cluster.shape.ioMs.max;
+    await this.#awaitNone({ ...deadlines.removals, msMax }, () => this.#findRemovedReplica());
   }
 
   async #checkBalancingRun(): Promise<void> {
