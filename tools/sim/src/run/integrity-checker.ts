@@ -58,6 +58,9 @@ export class IntegrityChecker implements StateChecker {
     const directory = this.#cluster().node(nodeId).logDirectory;
     const log = directory?.get(state);
     if (directory === null || log === undefined || log.logStart === log.logEnd) return;
+    // A slow disk may still be deleting the log for an earlier removal, which has its own check.
+    const isClosing = !log.online && directory.online && directory.corruptLogs().length === 0;
+    if (isClosing) return;
     const problems = this.#problemsOf(state);
     if (problems.length > 0) this.#removals.add({ nodeId, directory, state, problems });
   }
