@@ -98,6 +98,7 @@ export class Orders {
 
   /** Throws unless the last committed record of every key in `topic` has the right totals. */
   async verify(topic: string): Promise<void> {
+    await this.#transactionsEnded(topic);
     const found = noSums(this.#shape.keyCount);
     await using consumer = this.#client.consumer({ from: "earliest", stopAtEnd: true });
     const source = { name: topic, key: string, value: json<Totals>() };
@@ -138,6 +139,22 @@ export class Orders {
     }
     if (found === count) return;
     throw new Error(`The windows in topic "${topic}" have ${found} orders instead of ${count}`);
+  }
+
+  /**
+   * A commit's marker can reach the group's offsets before it reaches the output. A consumer would
+   * then stop before the last results, so this waits until all current records are stable.
+   */
+  async #transactionsEnded(topic: string): Promise<void> {
+    const admin = this.#client.admin();
+    const ends = await admin.listOffsets([topic], "latest", { isolation: "read_uncommitted" });
+    const deadlineMs = performance.now() + 60_000;
+    while (performance.now() < deadlineMs) {
+      const stable = await admin.listOffsets([topic], "latest", { isolation: "read_committed" });
+      if (ends.every(({ offset }, i) => (stable[i]?.offset ?? 0) >= (offset ?? 0))) return;
+      await sleep(tickMs);
+    }
+    throw new Error(`A transaction in topic "${topic}" is still open after a minute`);
   }
 
   #next(): { key: string; value: string; timestampMs: number | undefined } {

@@ -72,7 +72,7 @@ test("the machine's own network is never delayed", async () => {
 });
 
 test("without Go, Java and Maven, the command says what it skips", async () => {
-  const { stderr } = await bench("--plan", { PATH: "" });
+  const { stderr } = await bench("--plan --only steady --only partitions", { PATH: "" });
   expect(stderr).toContain("SKIPPED: every workload except partitions. Install Go");
   expect(stderr).toContain("SKIPPED: Apache Kafka");
   await expect(bench("--only steady", { PATH: "" })).rejects.toMatchObject({ code: 1 });
