@@ -54,13 +54,20 @@ export interface ReportedLog {
  * `trusted` lists the replicas that have all committed records unless their disk is faulty. Another
  * replica wins only if its log extends a trusted one. Its later epoch alone proves nothing, because
  * a leader can commit the records of an earlier epoch without writing any (figure 8 of the Raft
- * paper). By default, all replicas are trusted.
+ * paper).
+ *
+ * Without `trusted`, even a prefix of another log counts. Suppose that A leads epoch 3 and commits
+ * its only record, which is from epoch 1. B has a record of epoch 2 instead, and C has two of
+ * epoch 1. Only A's epoch shows that C must win over B.
  */
 export function mostCompleteLog<T extends LogSummary>(
   logs: readonly T[],
-  trusted: readonly NodeId[] = logs.map(({ brokerId }) => brokerId),
+  trusted?: readonly NodeId[],
 ): T | undefined {
-  const references = withoutPrefixes(logs.filter(({ brokerId }) => trusted.includes(brokerId)));
+  const references =
+    trusted === undefined
+      ? logs
+      : withoutPrefixes(logs.filter(({ brokerId }) => trusted.includes(brokerId)));
   const candidates = logs.filter(
     (log) =>
       references.includes(log) ||

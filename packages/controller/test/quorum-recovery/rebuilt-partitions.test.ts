@@ -47,6 +47,11 @@ test("a log that continues the last leader's log is not truncated", async () => 
   expect(await leaderOf([replicaOf(1, [5], 6), longer])).toBe(longer);
 });
 
+test("the last leader shows which replica has diverged, even beside a longer log", async () => {
+  const longer = replicaOf(3, [1, 1]);
+  expect(await leaderOf([replicaOf(1, [1], 3), replicaOf(2, [2]), longer])).toBe(longer);
+});
+
 test("a missing log still shows which replica has diverged", async () => {
   const latest: Replica = { ...replicaOf(3, [5, 5, 5], 7), condition: "missing" };
   const leader = replicaOf(2, [5, 5]);
