@@ -15,6 +15,7 @@ import {
 } from "@nestjs/microservices";
 import kafkajs from "kafkajs";
 import { EMPTY, interval, map, of, take, throwError } from "rxjs";
+import { kafkaVersion } from "@sordini/compat/test-cluster";
 import { expect, test } from "vitest";
 import { controller, emit, request, useNestApps } from "./nest-apps.ts";
 
@@ -183,7 +184,12 @@ test("a new group gets an event sent after listen, however late it is assigned",
   await expect.poll(() => seen).toEqual(["after"]);
 });
 
-test.each(["consumer", "classic"] as const)(
+// Kafka 3 does not offer the consumer protocol of KIP-848 by default.
+const groupProtocols = (["consumer", "classic"] as const).filter(
+  (protocol) => protocol === "classic" || !kafkaVersion?.startsWith("3."),
+);
+
+test.each(groupProtocols)(
   "a later instance of a new %s group gets an event sent after the first listen",
   async (groupProtocol) => {
     const { sdk, createTopics, sordiniProxy, sordiniServer } = apps;

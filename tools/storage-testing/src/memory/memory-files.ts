@@ -209,7 +209,8 @@ export class MemoryFiles implements Files {
     };
     return {
       write: (buffers, position) => {
-        mustBeWritable();
+        // NodeFiles makes no system call for an empty write, which therefore cannot fail.
+        if (buffers.some(({ length }) => length > 0)) mustBeWritable();
         mustBeOpen("write");
         const gated = this.#gate({ kind: "write", path });
         if (gated === undefined) return inode.write(buffers, position);
