@@ -37,6 +37,11 @@ export interface Position {
   readonly isFilling?: boolean | undefined;
   /** Set once a part that is filling has had a record. Skipping others would then leave a hole. */
   readonly hasBegun?: boolean | undefined;
+  /**
+   * Set during the replay of an as-of join. Its table may catch up before its stream does, but must
+   * still count as behind, because the replay can continue only with both.
+   */
+  readonly isReplaying?: boolean | undefined;
 }
 
 /** What a task has committed, by source topic, and the topology with which it continues. */

@@ -59,7 +59,8 @@ export class Positions {
     const { entries } = this.#source(topic);
     const entry = entries.get(id) as Entry;
     entries.delete(id);
-    entries.set(id, { ...entry, position: isSame(to, this.committed(topic)) ? null : to });
+    const isCurrent = !to.isReplaying && isSame(to, this.committed(topic));
+    entries.set(id, { ...entry, position: isCurrent ? null : to });
   }
 
   marksOf({ id }: Part, topic: string): readonly string[] {
@@ -179,9 +180,10 @@ function encodeEntries({ firstOffset, entries }: SourceEntries): string {
   }
 }
 
-function encodePosition({ offset, time, isFilling, hasBegun }: Position): string {
+function encodePosition({ offset, time, isFilling, hasBegun, isReplaying }: Position): string {
   const filling = hasBegun ? 2 : 1;
-  return Object.entries({ offset, ...fieldsOfTime(time), ...(isFilling && { filling }) })
+  const flags = { ...(isFilling && { filling }), ...(isReplaying && { replaying: 1 }) };
+  return Object.entries({ offset, ...fieldsOfTime(time), ...flags })
     .map(([name, value]) => `;${name}=${value}`)
     .join("");
 }
@@ -206,11 +208,12 @@ function decodePosition(pairs: readonly string[]): Position {
     pairs.map((pair) => pair.split("=")).map(([name, value]) => [name, Number(value)]),
   );
   const time = timeOfCommit({ address: "", fields });
-  const { offset = -1, filling = 0 } = fields;
+  const { offset = -1, filling = 0, replaying } = fields;
   return {
     offset,
     time: hasWatermarks(time) ? time : undefined,
     isFilling: filling > 0,
     hasBegun: filling === 2,
+    ...(replaying === 1 && { isReplaying: true }),
   };
 }

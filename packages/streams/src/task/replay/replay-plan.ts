@@ -56,14 +56,16 @@ export class ReplayPlanner {
   }
 
   /** Moves a replay's targets to the position that it has reached in a source. */
-  advance({ targets, ranges }: Replay, topic: string, reached: Position): void {
+  advance({ targets, ranges, subtopology }: Replay, topic: string, reached: Position): void {
     const { positions } = this;
     const { from, to } = ranges.get(topic) as ReplayRange;
     if (to === null || from === to) return;
+    const hasAsOfJoin = targets.some((part) => isJoinedAsOf(subtopology, part));
     for (const part of targets.filter(({ sources }) => sources.includes(topic))) {
       const old = positions.of(part, topic);
       if (part.kind === "sink" && !isBefore(old, reached)) continue;
-      positions.move(part, topic, { ...old, ...reached });
+      const isReplaying = hasAsOfJoin && part.kind === "store";
+      positions.move(part, topic, { ...old, isReplaying, ...reached });
     }
   }
 
@@ -82,7 +84,7 @@ export class ReplayPlanner {
       const time = to.time ?? times.get(topic);
       const isLast = to.offset === positions.offsets.get(topic);
       if (time && isLast && !positions.times.has(topic)) positions.times.set(topic, time);
-      this.advance(replay, topic, { offset: to.offset, time });
+      this.advance(replay, topic, { offset: to.offset, time, isReplaying: false });
     }
   }
 
