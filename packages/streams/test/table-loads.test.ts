@@ -29,6 +29,20 @@ test("a load ends if its table is truncated", async () => {
   expect(valuesOf(await harness.commit())).toEqual(["Ada"]);
 });
 
+test("a load finds a row that compaction has moved beyond the load's end offset", async () => {
+  // Offset 0 was the older version of the row at offset 1, which was written during the load.
+  const ends = [1];
+  const readEnds = async () => new Map([["rows", ends.pop() ?? 2]]);
+  const harness = new TaskHarness(joinOf(false), { readEnds });
+  harness.skip("rows");
+  harness.task.setAtEnd("rows", false);
+  harness.append("orders", [["k", "order"]]);
+  await harness.run();
+  harness.append("rows", [["k", "Ada"]]);
+  await harness.run();
+  expect(valuesOf(await harness.commit())).toEqual(["Ada"]);
+});
+
 async function replayRowsTo(to: { offset: number } | null) {
   const subtopology = joinOf(false);
   const from = { offset: 0 };

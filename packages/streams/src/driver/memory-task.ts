@@ -218,12 +218,12 @@ export class MemoryTask {
     ends: ReadonlyMap<string, number>,
   ): boolean {
     const { subtopology, scenario, logOf } = this.#options;
+    const endOf = (topic: string) => Math.max(ends.get(topic) as number, logOf(topic).compactedEnd);
     let hasLag = false;
-    for (const [topic, to] of task.takeSeeks())
-      positions.set(topic, to ?? (ends.get(topic) as number));
+    for (const [topic, to] of task.takeSeeks()) positions.set(topic, to ?? endOf(topic));
     for (const { topic, topicName } of subtopology.sources) {
       const offset = positions.get(topicName) as number;
-      const endOffset = ends.get(topicName) as number;
+      const endOffset = endOf(topicName);
       if (offset < logOf(topicName).startOffset) task.onMissing(topicName);
       const nextOffset = Math.min(endOffset, offset + (scenario.nextFetchLimit?.() ?? endOffset));
       const records = logOf(topicName)

@@ -29,6 +29,8 @@ export class Input {
   isReadInTimeOrder = true;
   /** The offset after the last batch that was appended. */
   receivedOffset = 0;
+  /** How many records `take` has returned. */
+  takenCount = 0;
   readonly #options: InputOptions;
   readonly #batches = new Fifo<InputBatch>();
   /** The rest of the first batch. */
@@ -73,6 +75,7 @@ export class Input {
   take(): Head {
     const head = this.#head as Head;
     this.#head = null;
+    this.takenCount += 1;
     this.#position = Math.max(this.#position, head.record.offset + 1);
     return head;
   }

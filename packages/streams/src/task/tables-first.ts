@@ -39,6 +39,10 @@ interface Gate {
    */
   untilMs: number;
   isRereading: boolean;
+  /** How far the tables had been read when the current round began. */
+  roundStart: ReturnType<typeof progressOf>;
+  /** A round can be repeated only if it has read fewer offsets than this. */
+  backlogMax: number;
 }
 
 /**
@@ -65,6 +69,8 @@ export class TablesFirstFeed implements Feed {
       ends: new Map(),
       untilMs: -1,
       isRereading: false,
+      roundStart: { offsets: 0, records: 0 },
+      backlogMax: 0,
     }));
     const { time } = subtopology;
     for (const topic of loads.flatMap(({ table }) => table)) {
@@ -95,6 +101,8 @@ export class TablesFirstFeed implements Feed {
   #beginLoad(gate: Gate): void {
     for (const stream of gate.streams) stream.limit = stream.input.receivedOffset;
     gate.untilMs = -1;
+    const hasBacklog = gate.state === "new" || gate.tables.some(({ isAtEnd }) => !isAtEnd);
+    gate.backlogMax = hasBacklog ? Infinity : 0;
     // With the end offsets of the streams that lag, one request covers their whole backlog.
     const stream = gate.load.stream.filter((topic) => !this.#options.inputOf(topic).isAtEnd);
     this.#requestEnds(gate, stream);
@@ -102,13 +110,30 @@ export class TablesFirstFeed implements Feed {
 
   #endRound(gate: Gate): void {
     gate.state = "open";
-    if (gate.untilMs >= 0) return;
+    if (gate.untilMs >= 0 || this.#repeatRound(gate)) return;
     gate.untilMs = Math.max(...gate.tables.map((each) => this.#feed.storedUntilMs?.(each) ?? -1));
     if (gate.untilMs >= 0) this.#requestEnds(gate, []);
   }
 
+  /**
+   * Also loads what was written while a backlog was loaded. Suppose that a load ends at offset 100,
+   * and the row at 90 is updated at 120. Compaction can remove 90 before the task gets there. Each
+   * round must be shorter than the last, so that a busy table cannot hold the streams back forever.
+   */
+  #repeatRound(gate: Gate): boolean {
+    const { offsets, records } = progressOf(gate.tables);
+    const backlog = offsets - gate.roundStart.offsets;
+    const hasGaps = backlog > records - gate.roundStart.records;
+    if (!hasGaps || backlog >= gate.backlogMax) return false;
+    if (gate.tables.every((input) => input.source.needsOrder || isDrained(input))) return false;
+    gate.backlogMax = backlog;
+    this.#requestEnds(gate, []);
+    return true;
+  }
+
   #requestEnds(gate: Gate, stream: readonly string[]): void {
     const { readEnds, signal, onReady, onError } = this.#options;
+    gate.roundStart = progressOf(gate.tables);
     gate.state = readEnds === undefined ? "loading" : "requesting";
     readEnds?.({ ...gate.load, stream }, signal).then((ends) => {
       for (const each of gate.streams) {
@@ -136,9 +161,9 @@ export class TablesFirstFeed implements Feed {
     const { tables, ends } = gate;
     for (const input of tables) {
       // This also moves the input's position past transaction markers.
-      const isDrained = input.peek() === null && input.isAtEnd;
+      const hasReadAll = isDrained(input);
       const end = ends.get(input.source.topicName);
-      const hasReadEnough = end === undefined ? isDrained : input.position >= end;
+      const hasReadEnough = end === undefined ? hasReadAll : input.position >= end;
       const untilMs = input.source.needsOrder ? gate.untilMs : Infinity;
       const job = this.#feed.load(input, hasReadEnough, untilMs);
       if (job === null && !gate.isRereading) this.#rereadEnds(gate);
@@ -146,6 +171,17 @@ export class TablesFirstFeed implements Feed {
     }
     return "loaded";
   }
+}
+
+function progressOf(tables: readonly Input[]): { offsets: number; records: number } {
+  return {
+    offsets: tables.reduce((sum, { position }) => sum + position, 0),
+    records: tables.reduce((sum, { takenCount }) => sum + takenCount, 0),
+  };
+}
+
+function isDrained(input: Input): boolean {
+  return input.peek() === null && input.isAtEnd;
 }
 
 function isAtLimit({ input, limit }: Gate["streams"][number]): boolean {

@@ -63,6 +63,12 @@ export class TaskHarness {
     );
   }
 
+  /** Passes one offset whose record compaction has removed. */
+  skip(topic: string): void {
+    this.#nextOffsets.set(topic, (this.#nextOffsets.get(topic) ?? 0) + 1);
+    this.append(topic, []);
+  }
+
   /** Runs the task until it is idle, or waits for something that only the test can do. */
   async run(): Promise<string> {
     for (;;) {
