@@ -57,6 +57,23 @@ test("a replay ends if the table that it loads is truncated", async () => {
   expect(await replayRowsTo(null)).toBe("idle");
 });
 
+test("a replay also loads the updates that were written during its table's load", async () => {
+  const subtopology = joinOf(false);
+  const from = { offset: 0 };
+  const ranges = new Map(Object.entries({ orders: { from, to: from }, rows: { from, to: null } }));
+  // The table grows by 10 offsets during the first load, and by 10 more during the second.
+  const ends = [100, 110, 120, 130];
+  const readEnds = async () => new Map([["rows", ends.shift() as number]]);
+  const { options } = new TaskHarness(subtopology, { readEnds });
+  const task = new BoundedTask({ subtopology, ranges } as unknown as Replay, options, () => {});
+  for (const nextOffset of [100, 110, 120]) {
+    await new Promise(setImmediate);
+    expect(task.needs("rows")).toBe(true);
+    task.append("rows", Object.assign([], { nextOffset, uncompressedBytes: 0 }));
+  }
+  expect(task.needs("rows")).toBe(false);
+});
+
 test("a replay fails if its source has lost records that the app has processed", async () => {
   await expect(replayRowsTo({ offset: 5 })).rejects.toThrow("rows-0 has lost records");
 });

@@ -1,6 +1,6 @@
 import { assert } from "@sordini/base";
 import { SordiniError, type TopicPartition } from "@sordini/client";
-import type { Replay } from "../../contracts/parts.ts";
+import type { Replay, ReplayRange } from "../../contracts/parts.ts";
 import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../../contracts/task.ts";
 import type { SourceTime } from "../../contracts/time.ts";
 import { createTask } from "../task.ts";
@@ -13,6 +13,8 @@ interface OpenRange {
   nextOffset: number;
   /** It is infinite for a table whose end is not known yet. */
   endOffset: number;
+  /** Where the previous round of a table's load has ended, and how many offsets it has read. */
+  lastRound?: { readonly endOffset: number; readonly backlog: number };
 }
 
 /** Runs one replay as an ordinary task whose inputs end where the replay's ranges do. */
@@ -47,10 +49,7 @@ export class BoundedTask implements Task {
     this.#task = createTask({ ...options, ...own });
     for (const topic of ranges.keys()) this.#task.advise(topic, neverWait);
     this.#endInputs();
-    this.#watchEnds().catch((error: unknown) => {
-      this.#failure = { error };
-      options.onReady();
-    });
+    this.#watchEnds().catch((error: unknown) => this.#fail(error));
   }
 
   /** Whether the replay has yet to receive some records of a topic. */
@@ -62,6 +61,7 @@ export class BoundedTask implements Task {
     const range = this.#open.get(topic);
     if (range === undefined) return;
     range.nextOffset = batch.nextOffset;
+    if (range.nextOffset >= range.endOffset) this.#repeatRound(topic, range);
     const { endOffset } = range;
     if (!this.firstOffsets.has(topic) && this.replay.ranges.get(topic)?.to) {
       const [first] = batch;
@@ -113,6 +113,25 @@ export class BoundedTask implements Task {
   close(): void {
     this.#closing.abort();
     this.#task.close();
+  }
+
+  #fail(error: unknown): void {
+    this.#failure = { error };
+    this.#options.onReady();
+  }
+
+  /**
+   * Looks up a table's end again, as long as its backlog shrinks. Compaction may have removed a row
+   * during the load, because a newer version of it lies beyond the old end.
+   */
+  #repeatRound(topic: string, range: OpenRange): void {
+    const { from, to } = this.replay.ranges.get(topic) as ReplayRange;
+    const { endOffset, lastRound = { endOffset: from.offset, backlog: Infinity } } = range;
+    const backlog = endOffset - lastRound.endOffset;
+    if (to !== null || backlog >= lastRound.backlog) return;
+    range.lastRound = { endOffset, backlog };
+    range.endOffset = Infinity;
+    this.#findTableEnds().catch((error: unknown) => this.#fail(error));
   }
 
   /** Keeps the replay from waiting for offsets that a truncated partition no longer has. */
