@@ -360,7 +360,7 @@ describe("a bit flip on one disk", () => {
     await cluster.time.advance(50);
     const errors = [first, await cluster.at(1).produce(flights, ["d"])] as { message: string }[];
     expect(errors.map((each) => each.message)).toEqual([
-      expect.stringMatching(/^Cannot read flights-0: .* byte 0: /),
+      expect.stringMatching(/^Cannot read flights-0: The CRC-32C .* 0 to 2 at byte 0$/),
       expect.stringMatching(/^flights-0 is offline on broker 1: .* byte 0\. /),
     ]);
     expect(errors[1]?.message).toContain(
