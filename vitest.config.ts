@@ -133,6 +133,8 @@ export function settingsOf(tier: Tier, seed: number) {
     // must therefore leave no global state behind.
     experimental: { viteModuleRunner: false, nodeLoader: false },
     isolate: false,
+    // With a larger young generation, the workers spend less time on garbage collection.
+    execArgv: tier === "quick" ? ["--min-semi-space-size=64"] : [],
     setupFiles: ["./scripts/tiers/setup.ts"],
     // The CLI must neither use nor change the profiles of the developer who runs the tests.
     env: { XDG_CONFIG_HOME: devNull, SORDINI_PROFILE: "" },
