@@ -142,7 +142,8 @@ export class PartitionUploader {
       if (this.poll() !== "due") return 0;
     }
     if (this.#draft?.isFresh === true && remote.pointer?.isTiered === true) this.#draft = null;
-    if (this.#renewal.poll() === "undated") {
+    // A copy that is being replaced or repaired may have lost the manifest that tells its age.
+    if (this.isConsistent && this.#renewal.poll() === "undated") {
       await this.#renewal.readAge(await this.#loadManifest());
       if (this.poll() !== "due") return 0;
     }
