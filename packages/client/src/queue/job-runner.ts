@@ -18,7 +18,7 @@ export interface JobRunnerOptions extends FailedJobsOptions {
   readonly handler: Handler<FetchedRecord>;
   /** Called when a slot has become free or an acknowledgement is due. */
   readonly onChange: () => void;
-  /** Called after each job that ends while the worker's timer is overdue. */
+  /** Called after each job that ends while the worker's timer is a whole tick late. */
   readonly onBlocked: (nowMs: Millis, remainingMs: Millis) => void;
   /** Whether every result is stored, and no request is in flight. */
   readonly isQuiet: () => boolean;
@@ -250,7 +250,7 @@ export class JobRunner {
     const nowMs = context.runtime.clock.monotonicMs();
     const blockedMs = nowMs - this.#tickedMs;
     // The estimate allows each of the other jobs to block for twice as long.
-    if (blockedMs >= 3 * tickMs) this.#options.onBlocked(nowMs, 2 * blockedMs * this.#active.size);
+    if (blockedMs >= 2 * tickMs) this.#options.onBlocked(nowMs, 2 * blockedMs * this.#active.size);
   }
 
   async #fail(attempt: Attempt, error: unknown): Promise<void> {

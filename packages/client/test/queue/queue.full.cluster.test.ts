@@ -50,12 +50,13 @@ async function setLockDuration(name: string, lockMs: number, through = client): 
 }
 
 test.skipIf(isKafka).each([
-  { mode: "at once", protocol: "TCP" },
-  { mode: "after an await", protocol: "TCP" },
-  { mode: "after an await", protocol: "TLS" },
+  { mode: "at once", protocol: "TCP", firstJobs: 0 },
+  { mode: "after an await", protocol: "TCP", firstJobs: 12 },
+  { mode: "after an await", protocol: "TLS", firstJobs: 12 },
+  { mode: "after an acknowledgement", protocol: "TLS", firstJobs: 1 },
 ])(
   "jobs that block the event loop $mode run once over $protocol, although they outlast a lock",
-  async ({ mode, protocol }) => {
+  async ({ mode, protocol, firstJobs }) => {
     await using secured =
       protocol === "TLS" ? await startCluster({ brokers: 1, secure: true }) : null;
     const { clientOptions } = secured ?? cluster;
@@ -64,7 +65,8 @@ test.skipIf(isKafka).each([
     await setLockDuration(name, 2_000, own);
     await using jobs = open();
     await jobs.addMany(numbered(12));
-    const { started } = spawnWorker(busyWorker, [name, mode, JSON.stringify(clientOptions)]);
+    const args = [name, String(firstJobs), JSON.stringify(clientOptions)];
+    const { started } = spawnWorker(busyWorker, args);
     await expect.poll(() => started.length).toBeGreaterThan(0);
     let takenOver = 0;
     void jobs.run(() => takenOver++);
