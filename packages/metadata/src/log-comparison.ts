@@ -54,7 +54,7 @@ export interface ReportedLog {
  * `trusted` lists the replicas that have all committed records unless their disk is faulty. Another
  * replica wins only if its log extends a trusted one. Its later epoch alone proves nothing, because
  * a leader can commit the records of an earlier epoch without writing any (figure 8 of the Raft
- * paper).
+ * paper). A trusted log is ignored if it is a prefix of another trusted one.
  *
  * Without `trusted`, even a prefix of another log counts. Suppose that A leads epoch 3 and commits
  * its only record, which is from epoch 1. B has a record of epoch 2 instead, and C has two of

@@ -146,6 +146,13 @@ describe("an election by logs", () => {
     expect(automatic(situation)?.next).toMatchObject({ leader, isr: [leader], recoveryEpoch: 8 });
   });
 
+  test("an unclean election keeps the record that the latest leader has committed", () => {
+    const situation = { logs: { 1: "1+3", 2: "2", 3: "11" }, allowsUnclean: true };
+    const withoutEligible = given({ ...situation, replicas: [1, 2, 3, 4], elr: [4] });
+    expect(automaticElection(...withoutEligible)?.next.leader).toBe(3);
+    expect(forcedElection(...withoutEligible)?.next.leader).toBe(3);
+  });
+
   test("keeps the others eligible only if it has seen an eligible log", () => {
     const before = { elr: [1], lastKnownElr: [3] };
     const clean = forcedElection(...given({ ...before, logs: { 1: "11", 2: "12" } }));

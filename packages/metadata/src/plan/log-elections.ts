@@ -8,7 +8,6 @@ import {
   mostCompleteLog,
   uncleanCandidates,
 } from "../log-comparison.ts";
-import { originalReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
 import { leaderRankOf, uncleanAllowed } from "./elections.ts";
@@ -66,7 +65,7 @@ export function automaticElection(
   if (!uncleanAllowed(image, state, context)) return readOnly;
   const candidates = uncleanCandidates(logs, awayReplicas(image, state, context));
   // A replica that a move is adding may still be empty, so it cannot decide an election alone.
-  return elect(state, candidates, originalReplicas(state)) ?? readOnly;
+  return elect(state, candidates, state.reassignment?.original) ?? readOnly;
 }
 
 /**
@@ -86,7 +85,7 @@ export function forcedElection(
 ): PartitionChange | null {
   const logs = usableLogs(image, state, context);
   const candidates = uncleanCandidates(logs, awayReplicas(image, state, context));
-  return elect(state, logs, completeReplicas(state)) ?? elect(state, candidates, state.replicas);
+  return elect(state, logs, completeReplicas(state)) ?? elect(state, candidates);
 }
 
 /** Returns an error if the live replicas are empty, while another one may still have records. */
@@ -153,7 +152,7 @@ function fullEligibleLogs(
 function elect(
   state: PartitionState,
   logs: readonly LogSummary[],
-  trusted: readonly NodeId[],
+  trusted?: readonly NodeId[],
 ): PartitionChange | null {
   const winner = mostCompleteLog(logs, trusted);
   if (winner === undefined) return null;
