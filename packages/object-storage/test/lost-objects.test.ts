@@ -1,5 +1,6 @@
 import { crc32c } from "@sordini/base";
 import { remotePointerOf } from "@sordini/metadata";
+import { BatchBuilder } from "@sordini/records";
 import { expect, test } from "vitest";
 import { callFrom } from "@sordini/broker/test-client";
 import { TransactionalPartition } from "@sordini/broker/test-transactional-partition";
@@ -8,6 +9,8 @@ import { backupNamesOf, type BackupRef, getBackup, listBackups } from "../src/fo
 import { verifyBackup } from "../src/restore/verify.ts";
 import { startReconciled } from "./reconciled-cluster.ts";
 import { TieredTopic } from "./tiered-topic.ts";
+import { startUploading } from "./uploading-cluster.ts";
+import { remoteOf } from "./with-store.ts";
 
 type Objects = Map<string, Uint8Array>;
 
@@ -326,4 +329,32 @@ test("a backup that is created during the pass that finds a loss is marked at on
   resumed.resolve();
   await time.advance(1000);
   expect(await completeness()).toEqual([false, false]);
+});
+
+test("a new leader replaces a lost manifest once it knows its high watermark", async () => {
+  const configs = {
+    "cleanup.policy": "compact",
+    "segment.ms": "1",
+    "min.cleanable.dirty.ratio": "0.01",
+  };
+  const { cluster, ref, time, store, prefix, leader, pointer, upload, copy } = await startUploading(
+    { replicas: [1, 2, 3], configs },
+  );
+  await new TransactionalPartition(cluster, ref).configure("log.cleaner.backoff.ms", 100);
+  await upload(`large=${"x".repeat(1_000)}`, "a=1", "a=2", "b=1", "c=1");
+  await time.advance(2_000);
+  const lost = pointer()!.manifest;
+  store.objects.delete(prefix + lost);
+
+  // Broker 3 stays in the ISR for a while, so the next leader cannot commit the last record.
+  cluster.kill(3);
+  const builder = new BatchBuilder({ bytesMax: 1_000 });
+  builder.append({ key: "d", value: "1" }, time.wallMs());
+  cluster.at(1).sendBatches(ref, builder.build({ crc32c }));
+  await time.advance(10);
+  cluster.killAndFence(1);
+
+  await time.until(() => pointer()?.manifest !== lost, 60_000);
+  expect(remoteOf(leader()).logOf(ref)?.leader.visibleHighWatermark).toBeDefined();
+  expect((await copy()).records).toEqual(expect.arrayContaining(["a=2", "b=1", "c=1"]));
 });

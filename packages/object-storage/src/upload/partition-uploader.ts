@@ -93,13 +93,18 @@ export class PartitionUploader {
     if (this.isConsistent) this.#suspected = failed;
   }
 
+  /** A copy that is being replaced or repaired may have lost the manifest that tells its age. */
+  get #mustReadAge(): boolean {
+    return this.isConsistent && this.#renewal.poll() === "undated";
+  }
+
   /** Returns whether a step should run now, later, or only after the partition has changed. */
   poll(): "due" | "waiting" | "idle" {
     const { pointer, leader } = this.remote;
     const { clock, limits } = this.#context;
     const { pendingBytes } = this;
     const renewal = this.#renewal.poll();
-    if (this.remote.isCurrent && (renewal === "undated" || this.#tailEnd !== null)) return "due";
+    if (this.remote.isCurrent && (this.#mustReadAge || this.#tailEnd !== null)) return "due";
     const isUrgent = this.#draft !== null || this.#needsFreshCopy || this.#hasChangedTier;
     const isTrimmed = leader.logStart > (this.#written?.logStart ?? 0);
     if (pendingBytes === 0 && !isUrgent && !isTrimmed) {
@@ -142,8 +147,7 @@ export class PartitionUploader {
       if (this.poll() !== "due") return 0;
     }
     if (this.#draft?.isFresh === true && remote.pointer?.isTiered === true) this.#draft = null;
-    // A copy that is being replaced or repaired may have lost the manifest that tells its age.
-    if (this.isConsistent && this.#renewal.poll() === "undated") {
+    if (this.#mustReadAge) {
       await this.#renewal.readAge(await this.#loadManifest());
       if (this.poll() !== "due") return 0;
     }
