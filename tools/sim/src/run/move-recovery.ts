@@ -91,7 +91,8 @@ export class MoveRecovery {
           .filter((path) => path.endsWith(".log")).length,
     );
     const fileOperations = fileOperationsPerSegment * Math.max(...segmentCounts);
-    const msMax = deadlines.removals.msMax + fileOperations * cluster.shape.ioMs.max;
+    const { probability, max } = cluster.shape.ioMs;
+    const msMax = deadlines.removals.msMax + Math.ceil(fileOperations * probability * max);
     await this.#awaitNone({ ...deadlines.removals, msMax }, () => this.#findRemovedReplica());
   }
 
