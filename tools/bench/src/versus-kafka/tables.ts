@@ -146,7 +146,7 @@ export function conditionsOf({ invocations }: Results): string {
 
 function describeInvocation(invocation: Invocation): string {
   const { startedAt, machine, settings, versions, failures = [] } = invocation;
-  const names = { kafka: "Kafka", before: "before at", sordini: "Sordini at" } as const;
+  const names = { kafka: "Kafka", before: "an older Sordini at", sordini: "Sordini at" } as const;
   const systems = (["kafka", "sordini", "before"] as const)
     .filter((system) => versions[system] !== undefined)
     .map((system) => `${names[system]} ${versions[system]}`);
