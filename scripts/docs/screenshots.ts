@@ -26,8 +26,8 @@ interface View {
   readonly inDocs?: readonly Appearance[];
   /** How long the view collects data for its charts. */
   readonly watchMs?: number;
-  /** The texts of the controls to click first. */
-  readonly clicks?: readonly (string | RegExp)[];
+  /** The selectors of the controls to click first. */
+  readonly clicks?: readonly string[];
   /** A lower height for a short page, in pixels. */
   readonly height?: number;
 }
@@ -45,11 +45,15 @@ const views: Readonly<Record<string, View>> = {
   groups: { path: "groups" },
   "group-narrow": { path: "groups/billing", inDocs: ["narrow"], watchMs: 5_000 },
   group: { path: "groups/billing", inDocs: ["light"], watchMs: 15_000 },
-  reset: { path: "groups/nightly-report", inDocs: ["light"], clicks: ["Reset offsets", "Latest"] },
+  reset: {
+    path: "groups/nightly-report",
+    inDocs: ["light"],
+    clicks: ['text="Reset offsets"', 'text="Latest"'],
+  },
   queue: {
     path: "queues/refunder?state=dead",
     inDocs: ["light"],
-    clicks: [/^Job \d/],
+    clicks: [".queues-job-name"],
     height: 900,
   },
   app: { path: "apps/flight-stats", inDocs: ["light"], height: 880 },
@@ -145,7 +149,7 @@ async function save(page: Page, name: string, view: View): Promise<void> {
   await show(page, "light");
   await page.goto(`./${path}`);
   await page.getByRole("heading", { level: 1, includeHidden: true }).waitFor();
-  for (const text of clicks) await page.getByText(text, { exact: true }).first().click();
+  for (const selector of clicks) await page.locator(selector).first().click();
   await setTimeout(watchMs);
   await page.locator(".loading").first().waitFor({ state: "detached" });
   await setTimeout(500);
