@@ -1,5 +1,5 @@
 import { setImmediate as nextTick } from "node:timers/promises";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { FileError, type PartitionLog } from "../src/index.ts";
 import { lastCheckpointSyncsMax } from "../src/limits.ts";
 import { appendMany, createLog, logId, memoryFiles, openOn, tinyLimits } from "./world.ts";
@@ -42,6 +42,29 @@ test("a clean shutdown syncs small logs concurrently and stores their indexes", 
   expect(again.directory.wasCleanShutdown).toBe(true);
   expect(again.directory.get(logId(0))?.logEnd).toBe(1);
   expect(again.directory.get(logId(small))?.logEnd).toBe(20);
+});
+
+test("a shutdown updates a small index without a large read or emptying its file", async () => {
+  const files = memoryFiles();
+  const first = await openOn(files);
+  appendMany(await createLog(first, logId(0)), 1);
+  await first.directory.close();
+  const { directory } = await openOn(files);
+  const calls: string[] = [];
+  const open = files.open.bind(files);
+  vi.spyOn(files, "open").mockImplementation(async (path, mode) => {
+    const file = await open(path, mode);
+    if (!path.endsWith(".index")) return file;
+    calls.push(`open to ${mode}`);
+    const read: typeof file.read = (range) => {
+      calls.push(`read ${range.length} bytes`);
+      return file.read(range);
+    };
+    return { ...file, read };
+  });
+  appendMany(directory.get(logId(0))!, 1);
+  await directory.close();
+  expect(calls).toEqual(["open to read", "read 4096 bytes", "open to write"]);
 });
 
 // Seed 263825224: after a checkpoint had failed, the final checkpoint recorded outdated log states

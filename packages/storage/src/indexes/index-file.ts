@@ -17,14 +17,32 @@ type Ports = Pick<StoragePorts, "files" | "crc32c">;
 const magic = 0x53_52_49_32;
 const headerBytes = 16;
 
-/** Writes the file, which ends with a CRC and is therefore not synced. Rejects with FileError. */
-export function writeIndexFile(ports: Ports, path: string, content: IndexFile): Promise<void> {
+/**
+ * Writes the file, which ends with a CRC and is therefore not synced. Rejects with FileError.
+ *
+ * An existing file is overwritten in place. Emptying it first took 2 ms on ext4, which added 20 s
+ * to a shutdown with 10,000 logs.
+ */
+export async function writeIndexFile(
+  ports: Ports,
+  path: string,
+  content: IndexFile,
+): Promise<void> {
   const writer = new ByteWriter(256).uint32(magic).int64(content.identity).int32(content.epoch);
   for (const part of content.parts) part.encode(writer);
   writer.uint32(ports.crc32c(writer.written));
-  return withFile(ports.files, { path, mode: "replace" }, async (file) => {
-    await file.write([writer.written], 0);
-  });
+  try {
+    await withFile(ports.files, { path, mode: "write" }, async (file) => {
+      await file.write([writer.written], 0);
+      await file.truncate(writer.length);
+    });
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    // The file may not exist yet, or may have a bad sector.
+    await withFile(ports.files, { path, mode: "replace" }, async (file) => {
+      await file.write([writer.written], 0);
+    });
+  }
 }
 
 /** Returns null if the file is missing, unreadable, corrupt or of another format (I45). */

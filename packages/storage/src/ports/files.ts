@@ -117,6 +117,12 @@ export async function withFile<T>(
 }
 
 /**
+ * A read allocates its whole length, and most files are tiny. With 1 MiB for each, loading 10,000
+ * indexes took more than 20 s of CPU time.
+ */
+const firstReadBytes = 4096;
+
+/**
  * Reads a whole file. Fails with ENOENT if it is missing, and with NOT_A_FILE if it is too large to
  * be one of Sordini's, because a sparse file could otherwise exhaust memory.
  */
@@ -124,11 +130,11 @@ export async function readWhole(files: Files, path: string): Promise<Uint8Array>
   return withFile(files, { path, mode: "read" }, async (file) => {
     const chunks: Uint8Array[] = [];
     let position = 0;
-    for (;;) {
-      const chunk = await file.read({ position, length: chunkBytesMax });
+    for (let length = firstReadBytes; ; length = Math.min(16 * length, chunkBytesMax)) {
+      const chunk = await file.read({ position, length });
       chunks.push(chunk);
       position += chunk.length;
-      if (chunk.length < chunkBytesMax) return joinBytes(chunks);
+      if (chunk.length < length) return joinBytes(chunks);
       if (position < snapshotBytesMax) continue;
       throw new FileError(
         "NOT_A_FILE",
