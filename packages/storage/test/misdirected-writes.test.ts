@@ -225,6 +225,40 @@ test("neither compaction nor a truncation gives a replaced batch a new checksum"
   expect(await verify(truncated.log)).toEqual([]);
 });
 
+test("a truncation keeps a checksum for the rest of its block", async () => {
+  const { log, misdirect } = await replica();
+  await log.truncateTo(7);
+  misdirect(5);
+  await expect(read(log, 5)).rejects.toThrow(LogCorruptError);
+});
+
+test("a truncation does not trust misdirected batches more than the index", async () => {
+  const { log, write, tear } = await replica();
+  for (let offset = 4; offset < 8; offset++) write(offset * batchBytes, batchAt(offset + 6));
+  tear(8);
+  await expect(log.truncateTo(8).then(() => log.logEnd)).rejects.toThrow(LogCorruptError);
+  await expectRepair(log, (await replica()).log);
+  await log.truncateTo(8);
+  expect(log.logEnd).toBe(8);
+});
+
+test("an idle log keeps the index that was rebuilt after a crash", async () => {
+  const first = memoryFiles();
+  const opened = await openOn(first);
+  appendMany(await createLog(opened, logId(0)), 1);
+  await opened.directory.flush();
+  const files = first.kill();
+  // Recovery syncs this log as it would a larger one, so no checkpoint has to do that later.
+  const limits = { ...tinyLimits, unsyncedTailsTotalBytesMax: 0 };
+  const recovered = await openOn(files, { limits });
+  expect(await verify(recovered.directory.get(logId(0))!)).toEqual([]);
+  await recovered.directory.close();
+  const { directory } = await openOn(
+    withFileChanged(files, { [path]: batchAt(0, { timestamp: 7 }) }),
+  );
+  await expect(read(directory.get(logId(0))!, 0)).rejects.toThrow(LogCorruptError);
+});
+
 test("a repair that rewrites the segment also recovers the replaced batches", async () => {
   const { log, misdirect, tear } = await replica({ compaction });
   tear(1);

@@ -461,7 +461,9 @@ export class DiskLogDirectory implements LogDirectory {
     }
     const log = this.#newLog(state, config, synced);
     this.#logs.set(key, log);
-    if (synced !== state) this.#checkpointer.noteDirty(log.contents);
+    // A new identity must reach the checkpoint, or the next start ignores the segment's index file.
+    const hasNewIdentity = state.segments.some(({ identity }) => identity === 0);
+    if (synced !== state || hasNewIdentity) this.#checkpointer.noteDirty(log.contents);
   }
 
   #newLog(state: LogState, config: LogConfig, synced = state): SegmentedLog {

@@ -13,6 +13,7 @@ import { scanBlock } from "./block-scan.ts";
 import type { LogContents } from "./log-contents.ts";
 import type { LogView } from "./log-views.ts";
 import type { Segment } from "./segment.ts";
+import type { TruncationPoint } from "./segment-index.ts";
 import { type ExpectedSegment, type IntactBatches, readIntactBatches } from "./segment-scan.ts";
 
 /** Reads from memory, without a copy. Returns undefined if the file must be read instead. */
@@ -187,11 +188,11 @@ export class LogReader {
   }
 
   /** Returns the location of the batch that contains `offset`, for a truncation. */
-  async locateBatch(view: LogView, offset: Offset): Promise<BatchLocation> {
+  async locateBatch(view: LogView, offset: Offset): Promise<BatchLocation & TruncationPoint> {
     const segment = segmentOf(view.segments, offset);
     const block = await segment.index.blockOf(offset);
     if (block !== null && block.from.offset < offset) {
-      // The batches that remain of this block lose their checksum, so it is checked a last time.
+      // The batches that remain of this block get a new checksum, so the old one is checked first.
       const [first] = await scanBlock(this.#expected(view, segment), block);
       if (first === undefined || !("bytes" in first)) throw this.#mismatchError(segment, block);
     }
@@ -201,7 +202,8 @@ export class LogReader {
       location.offset = nextOffsetAt(bytes, at);
       location.position += batchSizeAt(bytes, at);
     }
-    return location;
+    const preceding = { start, bytes: bytes.subarray(0, location.position - start.position) };
+    return { ...location, preceding };
   }
 
   /** Returns the offset from which to search a pinned segment for `timestampMs` or a later time. */
@@ -216,10 +218,11 @@ export class LogReader {
   async #readByBatch(view: LogView, segment: Segment, offset: Offset): Promise<Scanned> {
     const expected = this.#expected(view, segment);
     const point = await segment.index.pointNear(offset);
+    const isHinted = segment.index.isHinted(offset);
     const scanned = await scanTo(expected, point, offset);
     if (scanned.bytes.length > 0) return scanned;
     // A hinted position may be wrong (I45). If it has no batch, the segment is scanned without it.
-    const mayBeWrong = point.position > 0 && scanned.end.position === point.position;
+    const mayBeWrong = isHinted && scanned.end.position === point.position;
     if (mayBeWrong && !segment.blocksReads && segment.unreadableAt === null) {
       const again = await scanTo(expected, { offset: segment.baseOffset, position: 0 }, offset);
       if (again.bytes.length > 0) {

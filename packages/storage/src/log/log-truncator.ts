@@ -8,6 +8,7 @@ import type { LogLifecycle } from "./log-lifecycle.ts";
 import type { BatchLocation, LogReader } from "./log-reader.ts";
 import type { LogSnapshots } from "./log-snapshots.ts";
 import type { LogViews } from "./log-views.ts";
+import type { TruncationPoint } from "./segment-index.ts";
 
 /** The parts of a log that a truncation involves. */
 interface TruncatedLog {
@@ -108,7 +109,8 @@ export class LogTruncator {
     return this.#truncateAt(batch);
   }
 
-  async #truncateAt({ segment, position, offset }: BatchLocation): Promise<void> {
+  async #truncateAt(end: BatchLocation & TruncationPoint): Promise<void> {
+    const { segment, offset } = end;
     const { contents } = this.#log;
     await this.#log.aborted.removeAbove(offset);
     await this.#announce("truncate", offset);
@@ -116,7 +118,7 @@ export class LogTruncator {
     contents.setEnd(offset, contents.epochs.truncateTo(offset));
     await contents.segments.unlink(removed);
     segment.isSealed = false;
-    await segment.truncate({ offset, position });
+    await segment.truncate(end);
   }
 
   async #reset(offset: Offset): Promise<void> {

@@ -41,11 +41,17 @@ export interface SegmentIndexOptions {
   readonly log: { readonly epochs: EpochHistory };
 }
 
+/** The end of a segment after a truncation. */
+export interface TruncationPoint extends IndexPoint {
+  /** The verified batches that end here, from the start of their block if they are indexed. */
+  readonly preceding: { readonly start: IndexPoint; readonly bytes: Uint8Array };
+}
+
 /**
  * The index of one segment. It is saved in an index file, and can be rebuilt from the segment
  * (I45).
  *
- * The index is a list of parts, because a crash or a truncation leaves bytes that are not indexed.
+ * The index is a list of parts, because a crash can leave bytes that are not indexed.
  * For example, after a crash the index file covers the first 960 MiB of a segment, and appends
  * start a second part at 1,000 MiB. The 40 MiB in between are validated and indexed when a reader
  * needs them. Once the two parts meet, they are joined.
@@ -104,6 +110,12 @@ export class SegmentIndex {
     this.#parts.splice(this.#parts.indexOf(next), 0, this.#partAt(point));
   }
 
+  /** Returns true if `pointBefore(offset)` is a hint at which no batch has been indexed yet. */
+  isHinted(offset: Offset): boolean {
+    const { isEmpty, start } = this.#partOf(offset);
+    return isEmpty && start.position > 0;
+  }
+
   /** Returns the last indexed point at or before `offset`, without reading the index file. */
   pointBefore(offset: Offset): IndexPoint {
     const point = this.#partOf(offset).lookup(offset);
@@ -154,14 +166,17 @@ export class SegmentIndex {
   }
 
   /**
-   * Removes the blocks beyond `end`. The segment gets a new identity, so that its old index file no
-   * longer matches it.
+   * Removes the blocks beyond `end`, and indexes again what remains of the block that it cuts. The
+   * segment gets a new identity, so that its old index file no longer matches it.
    */
-  truncate(end: IndexPoint): Promise<void> {
+  truncate(end: TruncationPoint): Promise<void> {
     return this.#exclusively(async () => {
       await this.#load();
       this.#segment.identity = this.#shared.nextIdentity();
-      this.#setParts([...partsUpTo(this.#parts, end.position), this.#partAt(end)]);
+      const { start, bytes } = end.preceding;
+      const rest = this.#partAt(start);
+      for (let at = 0; at < bytes.length; at += batchSizeAt(bytes, at)) rest.add(bytes, at);
+      this.#setParts([...partsUpTo(this.#parts, end.position), rest, this.#partAt(end)]);
       this.#unstoredBytes = end.position;
     });
   }

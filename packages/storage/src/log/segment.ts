@@ -7,10 +7,14 @@ import type { FileCache } from "../ports/file-cache.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import { isUnreadable, readUntilError } from "./bad-sectors.ts";
 import type { ScannedFile } from "./batch-scan.ts";
-import type { IndexPoint } from "../indexes/block-index.ts";
 import { type SegmentFileKind, segmentFileKinds, segmentPath } from "./names.ts";
 import type { CorruptBytes } from "./segment-scan.ts";
-import { SegmentIndex, type SegmentIndexOptions, type SharedByIndexes } from "./segment-index.ts";
+import {
+  SegmentIndex,
+  type SegmentIndexOptions,
+  type SharedByIndexes,
+  type TruncationPoint,
+} from "./segment-index.ts";
 
 /** The resources that all segments of a directory share. */
 export interface SharedBySegments extends SharedByIndexes, Pick<StoragePorts, "clock" | "timers"> {
@@ -157,7 +161,7 @@ export class Segment implements CommittedSegment {
     this.isDirty = true;
   }
 
-  async truncate(end: IndexPoint): Promise<void> {
+  async truncate(end: TruncationPoint): Promise<void> {
     const sizeBytes = end.position;
     await this.index.truncate(end);
     await this.#shared.cache.use(this.path, (file) => file.truncate(sizeBytes));
