@@ -16,3 +16,20 @@ export function oncePerTick<T>(action: () => Promise<T>): () => Promise<T> {
     return next;
   };
 }
+
+/**
+ * Like `oncePerTick`, but all callers that arrive while `action` runs share its next call. No
+ * caller gets the result of a call that began before it arrived.
+ */
+export function oneAtATime<T>(action: () => Promise<T>): () => Promise<T> {
+  let running: Promise<T> | null = null;
+  let next: Promise<T> | null = null;
+  return () => {
+    next ??= Promise.allSettled([running]).then(() => {
+      next = null;
+      running = action();
+      return running;
+    });
+    return next;
+  };
+}

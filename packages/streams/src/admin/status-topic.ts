@@ -3,7 +3,6 @@
 
 import {
   type ClientApi,
-  type ConsumedRecord,
   type OutgoingRecord,
   SordiniError,
   type TopicPartition,
@@ -15,7 +14,6 @@ import { type AppDescription, decodeDescription } from "./description.ts";
 import { type AppError, decodeError } from "./last-error.ts";
 
 const { description: descriptionPartition, commits: commitPartition } = statusPartitions;
-const recentOffsetCount = 2_000;
 const utf8 = new TextDecoder();
 
 export async function writeDescription(
@@ -111,35 +109,13 @@ export async function readCommitCopies(
     commitCopyOf({ key: "barrier", value: "" }),
   );
   await using consumer = client.consumer({ from: "earliest", isolation: "read_committed" });
-  const copies = new Map<string, CommitMetadata>();
-  for await (const record of consumer.subscribe(source, { signal })) {
-    addCopy(copies, record);
-    if (record.offset >= barrierOffset) return copies;
+  const texts = new Map<string, string>();
+  for await (const { key, value, offset } of consumer.subscribe(source, { signal })) {
+    if (key !== null && value !== null) texts.set(utf8.decode(key), utf8.decode(value));
+    if (offset < barrierOffset) continue;
+    return new Map(Array.from(texts, ([name, text]) => [name, decodeCommitMetadata(text)]));
   }
   throw new SordiniError("CLIENT_CLOSED", `The client was closed while reading ${source.topic}`);
-}
-
-/** Like `readCommitCopies`, but it never waits for a transaction, and may miss any copy. */
-export async function readRecentCommitCopies(
-  client: ClientApi,
-  app: string,
-  signal: AbortSignal,
-): Promise<Map<string, CommitMetadata>> {
-  const source = { topic: statusTopicOf(app), partition: commitPartition };
-  const isolation = "read_committed";
-  const [end] = await client.admin().listOffsets([source], "latest", { isolation });
-  const copies = new Map<string, CommitMetadata>();
-  if (!end?.offset) return copies;
-  await using consumer = client.consumer({ isolation, stopAtEnd: true, outOfRange: "earliest" });
-  const from = Math.max(0, end.offset - recentOffsetCount);
-  for await (const record of consumer.subscribe({ ...source, from }, { signal }))
-    addCopy(copies, record);
-  return copies;
-}
-
-function addCopy(copies: Map<string, CommitMetadata>, { key, value }: ConsumedRecord): void {
-  if (key === null || value === null) return;
-  copies.set(utf8.decode(key), decodeCommitMetadata(utf8.decode(value)));
 }
 
 /** Appends a record outside any transaction, and resolves to its offset. */

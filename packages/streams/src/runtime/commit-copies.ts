@@ -8,15 +8,10 @@ import type {
 import { restoreSourceKey } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import { describeSettings } from "../admin/cluster.ts";
-import {
-  commitCopyOf,
-  commitKeyOf,
-  readCommitCopies,
-  readRecentCommitCopies,
-} from "../admin/status-topic.ts";
+import { commitCopyOf, commitKeyOf, readCommitCopies } from "../admin/status-topic.ts";
 import { type CommitMetadata, decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import { StreamsError } from "../errors.ts";
-import { oncePerTick } from "../waiting.ts";
+import { oneAtATime } from "../waiting.ts";
 import type { InstanceContext } from "./context.ts";
 import { type Decision, decideResume, type ResumeFacts } from "./resume-rule.ts";
 import type { StartedPartitions } from "./started-partitions.ts";
@@ -32,13 +27,11 @@ export interface CommitCopiesOptions {
 
 /**
  * Copies each commit to the app's status topic, where a change of the group's offsets does not
- * affect it, and gathers the facts for `decideResume`. It reads all copies only if an offset may
- * not be the app's last commit.
+ * affect it, and gathers the facts for `decideResume`.
  */
 export class CommitCopies {
   readonly #context: InstanceContext;
   readonly #options: CommitCopiesOptions;
-  #recent = new Map<string, CommitMetadata>();
 
   constructor(context: InstanceContext, options: CommitCopiesOptions) {
     this.#context = context;
@@ -47,16 +40,6 @@ export class CommitCopies {
 
   get hasState(): boolean {
     return this.#options.hasState;
-  }
-
-  /**
-   * Reads the most recent copies. A tool can put back an old offset together with its metadata.
-   * That looks like the app's own last commit, and only a newer copy shows that it is not.
-   */
-  async start(): Promise<void> {
-    const { app, signal } = this.#context;
-    const { client, hasState } = this.#options;
-    if (hasState) this.#recent = await readRecentCommitCopies(client, app, signal);
   }
 
   /** Adds the copies to the transaction that commits the offsets. */
@@ -87,9 +70,8 @@ export class CommitCopies {
     const note = decodeCommitMetadata(committed.metadata);
     const commit = (note.fields.cappedAt ?? note.fields.offset) === offset ? note : null;
     const isStarted = started.includes([committed]);
-    const recent = this.#recent.get(commitKeyOf(committed));
-    const isOutdated = recent?.topicId === note.topicId && offset < (recent?.fields.offset ?? 0);
-    if (commit?.topicId === topics.idOf(topic) && isStarted && !isOutdated) return commit;
+    // An app with stores never relies on the commit alone, because a tool may have put it back.
+    if (!hasState && isStarted && commit?.topicId === topics.idOf(topic)) return commit;
 
     const last = await this.#findLast({ ...committed, offset }, commit);
     const decision = decideResume({ hasState, isStarted, offset, commit, last });
@@ -136,7 +118,7 @@ export class CommitCopies {
     return epoch >= 0 && end.leaderEpoch < epoch ? Math.min(end.offset, start) : end.offset;
   }
 
-  readonly #read = oncePerTick(() =>
+  readonly #read = oneAtATime(() =>
     readCommitCopies(this.#options.client, this.#context.app, this.#context.signal),
   );
 }

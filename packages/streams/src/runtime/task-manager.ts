@@ -41,6 +41,8 @@ export interface TaskManagerOptions {
   readonly hasDeadLetterTopic: boolean;
   readonly limits: WriteLimits;
   readonly keyCheck: KeyCheck;
+  /** Closes all tasks, and joins the group again. */
+  readonly rejoin: () => void;
 }
 
 /** One partition number of a subtopology, of which the member has at least one partition. */
@@ -68,6 +70,8 @@ export class TaskManager {
   readonly #subtopologyByTopic = new Map<string, Subtopology>();
   readonly #subtopologyByStore = new Map<string, Subtopology>();
   readonly #assignments = new Map<Subtopology, Map<number, Assignment>>();
+  /** The messages of the refusals so far. Each names a partition and its offset. */
+  readonly #refusals = new Set<string>();
   #isDraining = false;
   /** The number of partitions that running tasks read. */
   inputCount = 0;
@@ -211,8 +215,22 @@ export class TaskManager {
       ]);
       if (!isObsolete()) await this.#run(assignment, new Map(acquired));
     } catch (error) {
-      if (!isObsolete()) this.#context.fail(error);
+      if (!isObsolete()) this.#onStartFailed(error);
     }
+  }
+
+  /**
+   * An offset must be refused twice before the instance stops. Suppose that the instance is paused
+   * after it was assigned offset 100, and another one takes over and commits 110. Offset 100 then
+   * only seems to have been moved back. A new assignment has the group's current offset.
+   */
+  #onStartFailed(error: unknown): void {
+    const { app, logger, fail } = this.#context;
+    const isRefusal = error instanceof StreamsError && error.code === "OFFSETS_REWOUND";
+    if (!isRefusal || this.#refusals.has(error.message)) return fail(error);
+    this.#refusals.add(error.message);
+    logger?.warn({ app }, "Joining the group again, because an offset does not match the state");
+    this.#options.rejoin();
   }
 
   /** Repeats the step after each error that is not fatal. */
@@ -232,8 +250,14 @@ export class TaskManager {
     await topics.check();
     const committed = await started.committed(partitionsOf(assignment));
     // After a restart in place, the group may not show this instance's last commit yet.
-    const { lastCommits } = assignment;
-    const verified = await copies.verify(committed.filter(({ topic }) => !lastCommits.has(topic)));
+    const { lastCommits, offsets } = assignment;
+    const unverified = committed.filter(
+      ({ topic, offset }) => offset !== null && !lastCommits.has(topic),
+    );
+    // The task starts at its assigned offsets, even if the group's have changed since.
+    const verified = await copies.verify(
+      unverified.map((each) => ({ ...each, offset: offsets.get(each.topic) ?? null })),
+    );
     if (signal.aborted) return;
     for (const [topic, metadata] of verified) lastCommits.set(topic, metadata);
     for (const { topic, partition } of committed.filter(({ offset }) => offset === null)) {

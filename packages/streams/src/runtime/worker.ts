@@ -125,6 +125,7 @@ export class Worker {
       hasDeadLetterTopic: deadLetter !== undefined,
       limits: this.#limitWatcher.limits,
       keyCheck: this.#agreement.checker,
+      rejoin: () => this.#input.rejoin(),
     });
     this.#input = new InputLoop(context, {
       sources,
@@ -152,7 +153,6 @@ export class Worker {
     await Promise.all([
       this.#transactions.fencePredecessor(),
       startStep(this.#context, () => this.#topics.start()),
-      startStep(this.#context, () => this.#copies.start()),
       this.#limitWatcher.start(),
       this.#writers.start(),
       startStep(this.#context, () => this.#agreement.load()),

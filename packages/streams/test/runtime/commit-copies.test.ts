@@ -54,6 +54,14 @@ const events = {
     topic.committed = { offset: Math.min(to, topic.records.length), metadata: "" };
     topic.point = null;
   },
+  /** A tool puts back an old offset together with its metadata. */
+  putBack({ topic, backups }: World, index: number) {
+    const saved = backups[index % backups.length]?.topic;
+    if (saved?.id !== topic.id || saved.epoch !== topic.epoch || saved.committed === null) return;
+    // A higher offset would be an operator's decision to skip records, which `move` covers.
+    if (topic.point === null || saved.committed.offset > (topic.committed?.offset ?? 0)) return;
+    Object.assign(topic, { committed: saved.committed, point: saved.point });
+  },
   /** The consumer notices a truncation, and the operator moves the offset as its error says. */
   truncate(world: World, end: number) {
     const { topic, app } = world;
@@ -99,8 +107,7 @@ function clientOf({ topic, app: { status } }: World): ClientApi {
   const admin = {
     isSordini: async () => true,
     describeConfigs: async () => [{ entries }],
-    async listOffsets([first]: (typeof source)[], at: { endOfEpoch?: number }) {
-      if (first?.topic !== source.topic) return [{ offset: status.length }];
+    async listOffsets(_: unknown, at: { endOfEpoch?: number }) {
       const kept = topic.records.filter(({ epoch }) => epoch <= (at.endOfEpoch ?? Infinity));
       return [{ offset: kept.length, leaderEpoch: kept.at(-1)?.epoch ?? -1 }];
     },
@@ -126,7 +133,6 @@ async function runTask(world: World, count: number, hasState = true): Promise<vo
     started: { includes: () => app.last !== null },
     hasState,
   });
-  await copies.start();
   const committed = { ...source, offset: null, metadata: "", ...topic.committed };
   const resumed = (await copies.verify([committed])).get(source.topic);
   expect((resumed ?? app.last)?.parts, "the positions of the stores").toBe(app.last?.parts);

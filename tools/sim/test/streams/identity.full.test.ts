@@ -1,7 +1,13 @@
 // An app's state, offsets and topics belong together. These tests remove or replace one of them.
 
 import type { Timers } from "@sordini/base";
-import { type ClientApi, type DeletedRecords, type ProducerOptions } from "@sordini/client";
+import {
+  type ClientApi,
+  type Consumer,
+  type DeletedRecords,
+  type GroupOffset,
+  type ProducerOptions,
+} from "@sordini/client";
 import { resetApp, topology } from "@sordini/streams";
 import { planOf } from "@sordini/streams/internal";
 import { inspectApp } from "@sordini/streams/tools";
@@ -42,6 +48,17 @@ async function countRecords(f: GroupFixture, topic: string): Promise<number> {
   const consumer = f.sdk.consumer({ from: "earliest", stopAtEnd: true });
   for await (const _ of consumer.subscribe(topic)) count++;
   return count;
+}
+
+/** Commits an old offset of `orders` together with its metadata, as a tool might. */
+async function putBack(f: GroupFixture, saved: readonly GroupOffset[]): Promise<void> {
+  await f.send(1);
+  const tool = f.sdk.consumer({ group: "counter", autoCommitMs: false });
+  for await (const _ of tool.subscribe(orders)) {
+    await tool.commit(saved.filter(({ topic }) => topic === orders.name));
+    break;
+  }
+  await tool.close();
 }
 
 async function recreate(f: GroupFixture, name: string): Promise<void> {
@@ -136,13 +153,7 @@ test(
     const saved = await f.sdk.admin().listGroupOffsets("counter");
     await f.send(5);
     await run(f, 10);
-    await f.send(1);
-    const tool = f.sdk.consumer({ group: "counter", autoCommitMs: false });
-    for await (const _ of tool.subscribe(orders)) {
-      await tool.commit(saved.filter(({ topic }) => topic === orders.name));
-      break;
-    }
-    await tool.close();
+    await putBack(f, saved);
     expect((await inspectApp(f.sdk, "counter")).warnings).toEqual([]);
     expect(await failureOf(f)).toMatchObject({ code: "OFFSETS_REWOUND" });
   }),
@@ -154,15 +165,51 @@ test(
     await f.create(counts.name);
     await f.send(10);
     await run(f, 20);
+    const saved = await f.sdk.admin().listGroupOffsets("counter");
+    const { app } = await start(f, "a");
+    await f.until(() => runs(app, 2));
     const tx = await f.sdk.producer({ transactionalId: "crashed" }).transaction();
     await tx.send("counter-streams-status", { partition: 1, key: "other", value: "" });
     await f.send(5);
-    await run(f, 10);
-    await f.sdk.admin().resetGroupOffsets("counter", { to: 12, topics: [orders.name] });
+    await f.until(() => app.counts.processed === 10);
+    await app.close();
+    await putBack(f, saved);
     const failure = failureOf(f);
     await f.process.sleep(1_500);
     await tx.abort();
     expect(await failure).toMatchObject({ code: "OFFSETS_REWOUND" });
+  }),
+);
+
+test(
+  "an instance whose assignment is outdated neither stops nor counts twice",
+  withCluster(1, async (f) => {
+    await f.create(counts.name);
+    await f.send(10);
+    await run(f, 20);
+    // The first assignment has offset 7, as if another instance had then taken over and reached 10.
+    const client = createSdk(f.small.cluster, f.process);
+    const newConsumer = client.consumer.bind(client);
+    client.consumer = (options) => {
+      if (options?.group === undefined) return newConsumer(options);
+      let isFirst = true;
+      const consumer: Consumer = newConsumer({
+        ...options,
+        async onAssigned(partitions) {
+          if (isFirst && partitions.some(({ topic }) => topic === orders.name)) {
+            isFirst = false;
+            await consumer.seek({ topic: orders.name, partition: 0, to: 7 });
+          }
+          await options.onAssigned?.(partitions);
+        },
+      });
+      return consumer;
+    };
+    await f.send(5);
+    const { app } = await start(f, "a", { client });
+    await f.until(() => app.counts.processed >= 10);
+    expect(await countRecords(f, counts.name)).toBe(15);
+    await app.close();
   }),
 );
 
