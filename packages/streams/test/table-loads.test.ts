@@ -29,14 +29,31 @@ test("a load ends if its table is truncated", async () => {
   expect(valuesOf(await harness.commit())).toEqual(["Ada"]);
 });
 
-test("a load finds a row that compaction has moved beyond the load's end offset", async () => {
-  // Offset 0 was the older version of the row at offset 1, which was written during the load.
-  const ends = [1];
-  const readEnds = async () => new Map([["rows", ends.pop() ?? 2]]);
-  const harness = new TaskHarness(joinOf(false), { readEnds });
-  harness.skip("rows");
-  harness.task.setAtEnd("rows", false);
+const endsAt = (end: number) => async () => new Map([["rows", end]]);
+
+test("a load follows a row for as long as compaction removes its versions", async () => {
+  const harness = new TaskHarness(joinOf(false), { readEnds: endsAt(1) });
   harness.append("orders", [["k", "order"]]);
+  for (const end of [2, 3, 4]) {
+    harness.skip("rows", end);
+    await harness.run();
+  }
+  // The table is busy, so the task never sees its end.
+  harness.task.setAtEnd("rows", false);
+  harness.append("rows", [["k", "Ada"]]);
+  await harness.run();
+  expect(valuesOf(await harness.commit())).toEqual(["Ada"]);
+});
+
+test("an end offset that was read before a compaction does not cut a load short", async () => {
+  const outdated = Promise.withResolvers<Map<string, number>>();
+  const responses = [outdated.promise];
+  const rereadEnds = () => responses.pop() ?? new Promise<never>(() => {});
+  const harness = new TaskHarness(joinOf(false), { readEnds: endsAt(1), rereadEnds });
+  harness.append("orders", [["k", "order"]]);
+  await harness.run();
+  harness.skip("rows", 2);
+  outdated.resolve(new Map([["rows", 1]]));
   await harness.run();
   harness.append("rows", [["k", "Ada"]]);
   await harness.run();
@@ -57,19 +74,21 @@ test("a replay ends if the table that it loads is truncated", async () => {
   expect(await replayRowsTo(null)).toBe("idle");
 });
 
-test("a replay also loads the updates that were written during its table's load", async () => {
+test("a replay loads its table beyond the end offset only after a compaction", async () => {
   const subtopology = joinOf(false);
   const from = { offset: 0 };
   const ranges = new Map(Object.entries({ orders: { from, to: from }, rows: { from, to: null } }));
-  // The table grows by 10 offsets during the first load, and by 10 more during the second.
-  const ends = [100, 110, 120, 130];
-  const readEnds = async () => new Map([["rows", ends.shift() as number]]);
-  const { options } = new TaskHarness(subtopology, { readEnds });
+  const { options } = new TaskHarness(subtopology, { readEnds: endsAt(100) });
   const task = new BoundedTask({ subtopology, ranges } as unknown as Replay, options, () => {});
-  for (const nextOffset of [100, 110, 120]) {
+  const batches = [
+    { nextOffset: 100, compactedEnd: 300 },
+    { nextOffset: 300, compactedEnd: 900 },
+    { nextOffset: 900 },
+  ];
+  for (const batch of batches) {
     await new Promise(setImmediate);
     expect(task.needs("rows")).toBe(true);
-    task.append("rows", Object.assign([], { nextOffset, uncompressedBytes: 0 }));
+    task.append("rows", Object.assign([], { ...batch, uncompressedBytes: 0 }));
   }
   expect(task.needs("rows")).toBe(false);
 });

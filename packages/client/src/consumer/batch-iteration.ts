@@ -280,7 +280,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       const chunk = this.#chunks.next();
       if (chunk === null) return null;
       const { partition } = chunk;
-      const batch = chunk.next(this.#onSkipped);
+      const batch = chunk.next(this.#onSkipped, this.#progress);
       // Stop fetching a finished partition, so that deleting its topic cannot fail the iteration.
       if (partition.isFinished) this.#fetcher?.unassign(partition);
       if (batch instanceof Promise) return this.#takenLater(batch, partition);

@@ -14,6 +14,7 @@ import { AbortedBatchFilter } from "../cluster/aborted-batches.ts";
 import { checkMessageFormat, type FetchedPartition } from "../cluster/fetch-responses.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { FetchLoop } from "./fetch-loop.ts";
+import type { ProgressReporter } from "./progress-reporter.ts";
 import { toCorruptError, FetchedBatch } from "./record.ts";
 
 export interface ChunkOptions {
@@ -68,6 +69,7 @@ export class Chunk {
    */
   next(
     onSkipped: (partition: AssignedPartition, isMarker: boolean) => void,
+    progress: ProgressReporter | null,
   ): FetchedBatch | Promise<FetchedBatch | null> | null {
     const { bytes, partition } = this.#options;
     partition.readAhead.wasServed = true;
@@ -79,6 +81,9 @@ export class Chunk {
       const isAborted = this.#aborted?.check(header) ?? false;
       const firstOffset = Math.max(header.baseOffset, partition.nextOffset);
       if (header.nextOffset <= partition.nextOffset) continue;
+      if (progress && hasGap(header, partition.nextOffset)) {
+        progress.onCompacted(partition, this.#options.result.highWatermark);
+      }
       partition.noteEpoch(header.leaderEpoch);
       partition.nextOffset = header.nextOffset;
       const hasUserRecords = !isAborted && !header.isControl && header.recordCount > 0;
@@ -149,4 +154,9 @@ export class Chunk {
       throw toCorruptError(source, error);
     }
   }
+}
+
+/** Whether records are missing from a batch, or between `offset` and the batch. */
+function hasGap({ baseOffset, nextOffset, recordCount }: BatchHeader, offset: number): boolean {
+  return baseOffset > offset || recordCount < nextOffset - baseOffset;
 }

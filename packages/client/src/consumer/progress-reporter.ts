@@ -68,6 +68,15 @@ export class ProgressReporter {
     this.#changed.add(partition);
   }
 
+  /** Reports at once that records were removed, before the partition moves past their offsets. */
+  onCompacted(assigned: AssignedPartition, compactedEnd: number): void {
+    const { topic, partition, position, leaderEpoch } = assigned;
+    const state = this.#stateOf(assigned);
+    const { lastStableOffset } = state;
+    state.reported = { topic, partition, position, isAtEnd: false, lastStableOffset, leaderEpoch };
+    this.#options.onProgress({ ...state.reported, compactedEnd });
+  }
+
   /** Reports the changes. Call it only when the loop has received every batch that was taken. */
   report(): void {
     const { iteration, onProgress } = this.#options;

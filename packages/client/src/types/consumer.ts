@@ -231,6 +231,11 @@ export interface PartitionProgress extends PartitionPosition {
   readonly lastStableOffset: number;
   /** The leader epoch of the last consumed batch or marker, or of the start position, or -1. */
   readonly leaderEpoch: number;
+  /**
+   * Set if compaction has removed records between `position` and the end of the next batch. It is
+   * the high watermark of that batch's fetch, so the records that replaced them lie below it.
+   */
+  readonly compactedEnd?: number;
 }
 
 /** A result of `consumer.lag()`. */

@@ -113,6 +113,11 @@ export type RunResult = "busy" | "waiting" | "idle";
 export interface InputBatch extends Iterable<InputRecord> {
   readonly nextOffset: number;
   readonly uncompressedBytes: number;
+  /**
+   * Set if compaction has removed records from this batch or the next. The records that replaced
+   * them lie below this offset.
+   */
+  readonly compactedEnd?: number | undefined;
 }
 
 /** What one transaction must commit for a task. It may be sent again after an abort. */

@@ -56,6 +56,8 @@ export class MemoryTask {
   #task: ReplayingTask | null = null;
   /** The drain that the scenario has suspended, if there is one. */
   #draining: AsyncGenerator<void, void> | null = null;
+  /** The end offsets up to which a drain fetches. Between drains, the task must wait for them. */
+  #ends = Promise.withResolvers<ReadonlyMap<string, number>>();
   #ready = Promise.withResolvers<void>();
 
   constructor(options: MemoryTaskOptions) {
@@ -122,7 +124,7 @@ export class MemoryTask {
 
   /** Discards the running task, and starts another one from what has been committed. */
   async restart(): Promise<void> {
-    this.#draining = null;
+    this.#endDrain();
     this.#mustRun = true;
     await this.#open();
   }
@@ -172,6 +174,7 @@ export class MemoryTask {
       notes: this.#committed("notes"),
       writerStateOf: this.#options.writerStateOf,
       partitionCountOf: this.#options.partitionCountOf,
+      readEnds: () => this.#ends.promise,
       wallMs: driverWallMs,
       openTemporary: openInMemory,
       scanLimit: scenario.scanLimit,
@@ -189,8 +192,13 @@ export class MemoryTask {
   async run(): Promise<"drained" | "suspended"> {
     this.#draining ??= this.#drain();
     if (!(await this.#draining.next()).done) return "suspended";
-    this.#draining = null;
+    this.#endDrain();
     return "drained";
+  }
+
+  #endDrain(): void {
+    this.#draining = null;
+    this.#ends = Promise.withResolvers();
   }
 
   /**
@@ -202,6 +210,7 @@ export class MemoryTask {
     for (const topic of this.#committedOffsets.keys()) {
       endOffsets.set(topic, this.#options.logOf(topic).endOffset);
     }
+    this.#ends.resolve(endOffsets);
     let task = this.#task ?? (await this.#open());
     for (;;) {
       for (const [topic, advice] of this.#advice) task.advise(topic, advice);
@@ -212,27 +221,31 @@ export class MemoryTask {
   }
 
   /** Appends one fetch of each source, and returns true if any source has more records. */
-  #fetch(
-    task: ReplayingTask,
-    positions: Map<string, number>,
-    ends: ReadonlyMap<string, number>,
-  ): boolean {
+  #fetch(task: ReplayingTask, positions: Map<string, number>, ends: Map<string, number>): boolean {
     const { subtopology, scenario, logOf } = this.#options;
-    const endOf = (topic: string) => Math.max(ends.get(topic) as number, logOf(topic).compactedEnd);
+    const endOf = (topic: string) => ends.get(topic) as number;
     let hasLag = false;
     for (const [topic, to] of task.takeSeeks()) positions.set(topic, to ?? endOf(topic));
     for (const { topic, topicName } of subtopology.sources) {
       const offset = positions.get(topicName) as number;
       const endOffset = endOf(topicName);
-      if (offset < logOf(topicName).startOffset) task.onMissing(topicName);
+      const log = logOf(topicName);
+      if (offset < log.startOffset) task.onMissing(topicName);
       const nextOffset = Math.min(endOffset, offset + (scenario.nextFetchLimit?.() ?? endOffset));
-      const records = logOf(topicName)
+      const records = log
         .read({ from: offset, to: nextOffset })
         .map((stored) => consumedRecord(topic, stored));
-      task.append(topicName, Object.assign(records, { nextOffset, uncompressedBytes: 0 }));
-      task.setAtEnd(topicName, nextOffset === endOffset);
+      const hasGap = records.length < nextOffset - Math.max(offset, log.startOffset);
+      const compactedEnd = hasGap ? log.endOffset : undefined;
+      // The task may now wait for records that were written after the drain began.
+      if (hasGap) ends.set(topicName, log.endOffset);
+      task.append(
+        topicName,
+        Object.assign(records, { nextOffset, uncompressedBytes: 0, compactedEnd }),
+      );
+      task.setAtEnd(topicName, nextOffset === endOf(topicName));
       positions.set(topicName, nextOffset);
-      hasLag ||= nextOffset < endOffset;
+      hasLag ||= nextOffset < endOf(topicName);
     }
     return hasLag;
   }
@@ -240,7 +253,7 @@ export class MemoryTask {
   /** Performs the scenario's actions until everything is committed or the task crashes. */
   async *#runScenario(
     task: ReplayingTask,
-    endOffsets: ReadonlyMap<string, number>,
+    endOffsets: Map<string, number>,
   ): AsyncGenerator<void, "drained" | "crashed"> {
     const { scenario } = this.#options;
     const positions = this.#positions;
@@ -264,6 +277,8 @@ export class MemoryTask {
         result = "busy";
         continue;
       }
+      // This lets a task that has requested the end offsets get them before the next fetch.
+      if (result === "waiting") await this.#ends.promise;
       if (result === "waiting" && hasLag) hasLag = this.#fetch(task, positions, endOffsets);
       else if (result === "waiting") await this.#ready.promise;
       this.#ready = Promise.withResolvers();

@@ -12,8 +12,6 @@ export interface NewRecord {
 
 /** The records that a partition retains. */
 export class MemoryPartition {
-  /** The end offset at the last compaction. A reader that stops earlier may lack some keys. */
-  compactedEnd = 0;
   /** A record's offset is its index. A record that was deleted leaves a null. */
   readonly #slots: (StoredRecord | null)[] = [];
   #startOffset = 0;
@@ -43,7 +41,6 @@ export class MemoryPartition {
 
   /** Keeps only the last record of each key. */
   compact(): void {
-    this.compactedEnd = this.endOffset;
     const records = this.read({ from: 0, to: this.endOffset });
     for (const versions of Map.groupBy(records, ({ key }) => key?.join()).values()) {
       for (const { offset } of versions.slice(0, -1)) this.#slots[offset] = null;

@@ -147,14 +147,15 @@ export class ActiveTask {
     this.#task.append(batch.topic, batch);
   }
 
-  onProgress({ topic, position, isAtEnd }: PartitionProgress): void {
+  onProgress({ topic, position, isAtEnd, compactedEnd }: PartitionProgress): void {
     const input = this.#inputAt(topic, position);
-    if (position > input.nextOffset) {
+    if (position > input.nextOffset || compactedEnd !== undefined) {
       input.nextOffset = position;
       const noRecords = () => [][Symbol.iterator]();
       this.#task.append(topic, {
         nextOffset: position,
         uncompressedBytes: 0,
+        compactedEnd,
         [Symbol.iterator]: noRecords,
       });
     }

@@ -2,6 +2,7 @@ import { Fifo } from "@sordini/base";
 import type { SourceMessage } from "../contracts/operator.ts";
 import type { InputRecord, SourceNode } from "../contracts/plan.ts";
 import type { InputBatch } from "../contracts/task.ts";
+import { LoadGoal } from "./load-goal.ts";
 import { parseWatermark } from "./time/format.ts";
 
 export interface InputOptions {
@@ -29,8 +30,8 @@ export class Input {
   isReadInTimeOrder = true;
   /** The offset after the last batch that was appended. */
   receivedOffset = 0;
-  /** How many records `take` has returned. */
-  takenCount = 0;
+  /** It is used only if the input is the table of a "latest" join. */
+  readonly goal = new LoadGoal();
   readonly #options: InputOptions;
   readonly #batches = new Fifo<InputBatch>();
   /** The rest of the first batch. */
@@ -61,6 +62,7 @@ export class Input {
 
   append(batch: InputBatch): void {
     this.#batches.push(batch);
+    this.goal.onBatch(batch);
     this.receivedOffset = batch.nextOffset;
     this.#queuedBytes += batch.uncompressedBytes;
   }
@@ -75,7 +77,6 @@ export class Input {
   take(): Head {
     const head = this.#head as Head;
     this.#head = null;
-    this.takenCount += 1;
     this.#position = Math.max(this.#position, head.record.offset + 1);
     return head;
   }

@@ -30,8 +30,6 @@ interface Gate {
   /** The tables have, or are loading, all that was written before the records below `limit`. */
   readonly streams: readonly { readonly input: Input; limit: number }[];
   state: "new" | "requesting" | "loading" | "open";
-  /** The offsets up to which the tables are loaded, by topic. */
-  ends: Map<string, number>;
   /**
    * If a key's updates come from several partitions, the newer one can arrive first. Such a table
    * takes two rounds. The first only stores its updates. The second awaits all that were written
@@ -39,10 +37,6 @@ interface Gate {
    */
   untilMs: number;
   isRereading: boolean;
-  /** How far the tables had been read when the current round began. */
-  roundStart: ReturnType<typeof progressOf>;
-  /** A round can be repeated only if it has read fewer offsets than this. */
-  backlogMax: number;
 }
 
 /**
@@ -66,11 +60,8 @@ export class TablesFirstFeed implements Feed {
       tables: load.table.map(inputOf),
       streams: load.stream.map((topic) => ({ input: inputOf(topic), limit: 0 })),
       state: "new",
-      ends: new Map(),
       untilMs: -1,
       isRereading: false,
-      roundStart: { offsets: 0, records: 0 },
-      backlogMax: 0,
     }));
     const { time } = subtopology;
     for (const topic of loads.flatMap(({ table }) => table)) {
@@ -101,8 +92,6 @@ export class TablesFirstFeed implements Feed {
   #beginLoad(gate: Gate): void {
     for (const stream of gate.streams) stream.limit = stream.input.receivedOffset;
     gate.untilMs = -1;
-    const hasBacklog = gate.state === "new" || gate.tables.some(({ isAtEnd }) => !isAtEnd);
-    gate.backlogMax = hasBacklog ? Infinity : 0;
     // With the end offsets of the streams that lag, one request covers their whole backlog.
     const stream = gate.load.stream.filter((topic) => !this.#options.inputOf(topic).isAtEnd);
     this.#requestEnds(gate, stream);
@@ -110,60 +99,44 @@ export class TablesFirstFeed implements Feed {
 
   #endRound(gate: Gate): void {
     gate.state = "open";
-    if (gate.untilMs >= 0 || this.#repeatRound(gate)) return;
+    if (gate.untilMs >= 0) return;
     gate.untilMs = Math.max(...gate.tables.map((each) => this.#feed.storedUntilMs?.(each) ?? -1));
     if (gate.untilMs >= 0) this.#requestEnds(gate, []);
   }
 
-  /**
-   * Also loads what was written while a backlog was loaded. Suppose that a load ends at offset 100,
-   * and the row at 90 is updated at 120. Compaction can remove 90 before the task gets there. Each
-   * round must be shorter than the last, so that a busy table cannot hold the streams back forever.
-   */
-  #repeatRound(gate: Gate): boolean {
-    const { offsets, records } = progressOf(gate.tables);
-    const backlog = offsets - gate.roundStart.offsets;
-    const hasGaps = backlog > records - gate.roundStart.records;
-    if (!hasGaps || backlog >= gate.backlogMax) return false;
-    if (gate.tables.every((input) => input.source.needsOrder || isDrained(input))) return false;
-    gate.backlogMax = backlog;
-    this.#requestEnds(gate, []);
-    return true;
-  }
-
   #requestEnds(gate: Gate, stream: readonly string[]): void {
     const { readEnds, signal, onReady, onError } = this.#options;
-    gate.roundStart = progressOf(gate.tables);
     gate.state = readEnds === undefined ? "loading" : "requesting";
     readEnds?.({ ...gate.load, stream }, signal).then((ends) => {
       for (const each of gate.streams) {
         each.limit = Math.max(each.limit, ends.get(each.input.source.topicName) ?? 0);
       }
-      gate.ends = new Map(ends);
+      for (const { goal, source } of gate.tables) goal.raise(ends.get(source.topicName) as number);
       gate.state = "loading";
       onReady();
     }, onError);
   }
 
-  /** Lowers the end offsets of the current round, if a table has been truncated meanwhile. */
+  /** Lowers the goal of each table that has been truncated meanwhile. */
   #rereadEnds(gate: Gate): void {
     const { rereadEnds, signal, onReady, onError } = this.#options;
-    const { ends } = gate;
+    const rechecks = gate.tables.map(
+      ({ source, goal }) => [source.topicName, goal.beginRecheck()] as const,
+    );
     gate.isRereading = true;
     rereadEnds?.(gate.load.table, signal).then((now) => {
-      for (const [topic, end] of ends) ends.set(topic, Math.min(end, now.get(topic) ?? end));
+      for (const [topic, lowerTo] of rechecks) lowerTo(now.get(topic));
       gate.isRereading = false;
       onReady();
     }, onError);
   }
 
   #load(gate: Gate): Job | "loaded" | null {
-    const { tables, ends } = gate;
-    for (const input of tables) {
+    for (const input of gate.tables) {
       // This also moves the input's position past transaction markers.
-      const hasReadAll = isDrained(input);
-      const end = ends.get(input.source.topicName);
-      const hasReadEnough = end === undefined ? hasReadAll : input.position >= end;
+      const hasReadAll = input.peek() === null && input.isAtEnd;
+      const end = input.goal.offset;
+      const hasReadEnough = this.#options.readEnds ? input.position >= end : hasReadAll;
       const untilMs = input.source.needsOrder ? gate.untilMs : Infinity;
       const job = this.#feed.load(input, hasReadEnough, untilMs);
       if (job === null && !gate.isRereading) this.#rereadEnds(gate);
@@ -171,17 +144,6 @@ export class TablesFirstFeed implements Feed {
     }
     return "loaded";
   }
-}
-
-function progressOf(tables: readonly Input[]): { offsets: number; records: number } {
-  return {
-    offsets: tables.reduce((sum, { position }) => sum + position, 0),
-    records: tables.reduce((sum, { takenCount }) => sum + takenCount, 0),
-  };
-}
-
-function isDrained(input: Input): boolean {
-  return input.peek() === null && input.isAtEnd;
 }
 
 function isAtLimit({ input, limit }: Gate["streams"][number]): boolean {

@@ -26,8 +26,8 @@ test("a table that is compacted during its load still has every row", async () =
     trunk: ["tumbling"],
     branches: [{ depth: 1, chain: ["latestTable"] }],
     partitions: 2,
-    seed: 2147483620,
-    episodes: [episode(draws, 13, "compact")],
+    seed: 2,
+    episodes: [episode(draws, 18, "compact")],
   });
 });
 

@@ -63,10 +63,14 @@ export class TaskHarness {
     );
   }
 
-  /** Passes one offset whose record compaction has removed. */
-  skip(topic: string): void {
-    this.#nextOffsets.set(topic, (this.#nextOffsets.get(topic) ?? 0) + 1);
-    this.append(topic, []);
+  /**
+   * Leaves out the topic's next offset, as if compaction had removed its record. `compactedEnd` is
+   * the topic's end offset at that time, so the newer record with the same key lies below it.
+   */
+  skip(topic: string, compactedEnd: number): void {
+    const nextOffset = (this.#nextOffsets.get(topic) ?? 0) + 1;
+    this.#nextOffsets.set(topic, nextOffset);
+    this.task.append(topic, Object.assign([], { nextOffset, uncompressedBytes: 0, compactedEnd }));
   }
 
   /** Runs the task until it is idle, or waits for something that only the test can do. */

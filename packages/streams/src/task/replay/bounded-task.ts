@@ -3,6 +3,7 @@ import { SordiniError, type TopicPartition } from "@sordini/client";
 import type { Replay, ReplayRange } from "../../contracts/parts.ts";
 import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../../contracts/task.ts";
 import type { SourceTime } from "../../contracts/time.ts";
+import { LoadGoal } from "../load-goal.ts";
 import { createTask } from "../task.ts";
 import { holdsRecords } from "./replay-plan.ts";
 
@@ -11,10 +12,10 @@ const neverWait = { endOffset: 0, earlierEndOffset: Infinity, slowestMs: Number.
 
 interface OpenRange {
   nextOffset: number;
-  /** It is infinite for a table whose end is not known yet. */
-  endOffset: number;
-  /** Where the previous round of a table's load has ended, and how many offsets it has read. */
-  lastRound?: { readonly endOffset: number; readonly backlog: number };
+  /** Where the range ends. It moves only for a table that the replay looks up. */
+  readonly goal: LoadGoal;
+  /** False until the end offset of such a table has been read. */
+  isEndKnown: boolean;
 }
 
 /** Runs one replay as an ordinary task whose inputs end where the replay's ranges do. */
@@ -43,7 +44,9 @@ export class BoundedTask implements Task {
       offsets.set(topic, from.offset);
       if (from.time) times.set(topic, from.time);
       if (to?.time) endTimes.set(topic, to.time);
-      this.#open.set(topic, { nextOffset: from.offset, endOffset: to?.offset ?? Infinity });
+      const goal = new LoadGoal();
+      if (to !== null) goal.raise(to.offset);
+      this.#open.set(topic, { nextOffset: from.offset, goal, isEndKnown: to !== null });
     }
     const own = { subtopology, offsets, times, endTimes, readEnds: undefined };
     this.#task = createTask({ ...options, ...own });
@@ -61,9 +64,10 @@ export class BoundedTask implements Task {
     const range = this.#open.get(topic);
     if (range === undefined) return;
     range.nextOffset = batch.nextOffset;
-    if (range.nextOffset >= range.endOffset) this.#repeatRound(topic, range);
-    const { endOffset } = range;
-    if (!this.firstOffsets.has(topic) && this.replay.ranges.get(topic)?.to) {
+    const isLookedUp = this.replay.ranges.get(topic)?.to === null;
+    if (isLookedUp) range.goal.onBatch(batch);
+    const endOffset = range.isEndKnown ? range.goal.offset : Infinity;
+    if (!isLookedUp && !this.firstOffsets.has(topic)) {
       const [first] = batch;
       if (first !== undefined) this.firstOffsets.set(topic, first.offset);
     }
@@ -73,8 +77,8 @@ export class BoundedTask implements Task {
 
   setAtEnd(topic: string, isAtEnd: boolean): void {
     const range = this.#open.get(topic);
-    if (!isAtEnd || range?.endOffset !== Infinity || this.#options.readEnds) return;
-    range.endOffset = range.nextOffset;
+    if (!isAtEnd || range === undefined || this.#options.readEnds) return;
+    range.isEndKnown = true;
     this.#endInputs();
   }
 
@@ -120,20 +124,6 @@ export class BoundedTask implements Task {
     this.#options.onReady();
   }
 
-  /**
-   * Looks up a table's end again, as long as its backlog shrinks. Compaction may have removed a row
-   * during the load, because a newer version of it lies beyond the old end.
-   */
-  #repeatRound(topic: string, range: OpenRange): void {
-    const { from, to } = this.replay.ranges.get(topic) as ReplayRange;
-    const { endOffset, lastRound = { endOffset: from.offset, backlog: Infinity } } = range;
-    const backlog = endOffset - lastRound.endOffset;
-    if (to !== null || backlog >= lastRound.backlog) return;
-    range.lastRound = { endOffset, backlog };
-    range.endOffset = Infinity;
-    this.#findTableEnds().catch((error: unknown) => this.#fail(error));
-  }
-
   /** Keeps the replay from waiting for offsets that a truncated partition no longer has. */
   async #watchEnds(): Promise<void> {
     const { rereadEnds, partition, onReady } = this.#options;
@@ -141,13 +131,16 @@ export class BoundedTask implements Task {
     await this.#findTableEnds();
     if (rereadEnds === undefined) return;
     while (this.#open.size > 0) {
-      const ends = await rereadEnds([...this.#open.keys()], signal);
+      const rechecks = new Map(
+        [...this.#open].map(([topic, { goal }]) => [topic, goal.beginRecheck()]),
+      );
+      const ends = await rereadEnds([...rechecks.keys()], signal);
       if (signal.aborted) return;
-      for (const [topic, range] of this.#open) {
+      for (const topic of this.#open.keys()) {
         const end = ends.get(topic) ?? Infinity;
-        if (end >= range.endOffset) continue;
-        if (this.replay.ranges.get(topic)?.to) throw lostRecords({ topic, partition }, end);
-        range.endOffset = end;
+        const { to } = this.replay.ranges.get(topic) as ReplayRange;
+        if (to !== null && end < to.offset) throw lostRecords({ topic, partition }, end);
+        rechecks.get(topic)?.(end);
       }
       this.#endInputs();
       onReady();
@@ -156,7 +149,7 @@ export class BoundedTask implements Task {
 
   async #findTableEnds(): Promise<void> {
     const { readEnds, subtopology, onReady } = this.#options;
-    const tables = [...this.#open].filter(([, { endOffset }]) => endOffset === Infinity);
+    const tables = [...this.#open].filter(([, { isEndKnown }]) => !isEndKnown);
     if (readEnds === undefined || tables.length === 0) return;
     // The task's own sources do not move before the replay has ended.
     const upstream = (this.replay.subtopology.tableLoads ?? [])
@@ -164,14 +157,17 @@ export class BoundedTask implements Task {
       .filter((topic) => !subtopology.sources.some(({ topicName }) => topicName === topic));
     const table = tables.map(([topic]) => topic);
     const ends = await readEnds({ stream: [], table, upstream }, this.#closing.signal);
-    for (const [topic, range] of tables) range.endOffset = ends.get(topic) as number;
+    for (const [topic, range] of tables) {
+      range.goal.raise(ends.get(topic) as number);
+      range.isEndKnown = true;
+    }
     this.#endInputs();
     onReady();
   }
 
   #endInputs(): void {
-    for (const [topic, { nextOffset, endOffset }] of this.#open) {
-      if (nextOffset < endOffset) continue;
+    for (const [topic, { nextOffset, goal, isEndKnown }] of this.#open) {
+      if (!isEndKnown || nextOffset < goal.offset) continue;
       this.#open.delete(topic);
       this.#task.setAtEnd(topic, true);
       this.#onInputEnded(topic);
