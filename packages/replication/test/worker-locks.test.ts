@@ -106,7 +106,7 @@ function batchOf({ from, recordToken, deliveryCount }: Lock, type: number): Ackn
 test.each([
   { delays: [250], lockMs: 350 },
   { delays: [60_000], lockMs: 800 },
-  { delays: [250, 0], lockMs: 350 },
+  { delays: [60_000, 0], lockMs: 100 },
 ])("renewals that ask for $delays ms more lock a job for $lockMs ms", ({ delays, lockMs }) => {
   const queue = new Queue(1);
   const lock = queue.take("a");

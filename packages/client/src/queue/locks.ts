@@ -115,6 +115,11 @@ export class PartitionLocks {
   readonly #unreported = new Set<number>();
   #unlistedSinceMs: Millis | null = null;
   #failures = 0;
+  /**
+   * The renewal of the last `snapshot`. Ordinary renewals repeat it for a while, because one that
+   * is sent between two blocking handlers would otherwise take back the extra time.
+   */
+  #extended: { renewal: Outcome; atMs: Millis } = { renewal: outcomes.renew, atMs: -Infinity };
 
   constructor(options: PartitionLocksOptions) {
     this.#options = options;
@@ -201,9 +206,11 @@ export class PartitionLocks {
     const single = due.find(({ mustBeSentAlone }) => mustBeSentAlone);
     if (single === undefined) this.#due.clear();
     else this.#due.delete(single);
+    const ageMs = this.#options.runtime.clock.monotonicMs() - this.#extended.atMs;
+    const renewal = ageMs < this.durationMs / 3 ? this.#extended.renewal : outcomes.renew;
     const batches = toBatches(
       single === undefined ? due : [single],
-      (lock) => lock.outcome ?? this.#awaited.get(lock)?.renewal ?? outcomes.renew,
+      (lock) => lock.outcome ?? this.#awaited.get(lock)?.renewal ?? renewal,
     );
     for (const batch of batches) for (const lock of batch.locks) lock.sent = batch;
     const listsAllLocks = this.mustList;
@@ -214,6 +221,7 @@ export class PartitionLocks {
   /** Returns all successes and renewals, for a request whose response is ignored. */
   snapshot(extraMs: Millis): Acknowledgements {
     const renewal = { ...outcomes.renew, delayMs: Math.min(Math.ceil(extraMs), retryDelayMsMax) };
+    this.#extended = { renewal, atMs: this.#options.runtime.clock.monotonicMs() };
     const locks = [...this.#held.values()].filter(
       ({ isLost, sent, outcome }) => !isLost && sent?.outcome !== outcome,
     );

@@ -8,14 +8,16 @@ const accepted = [{ outcome: outcomes.accept }];
 
 function setUp({ isSordini = true } = {}) {
   const lost: number[] = [];
+  const time = { nowMs: 0 };
+  const runtime = systemRuntime({ connectTimeoutMs: 1 });
   const locks = new PartitionLocks({
-    runtime: systemRuntime({ connectTimeoutMs: 1 }),
+    runtime: { ...runtime, clock: { ...runtime.clock, monotonicMs: () => time.nowMs } },
     topicPartition: { topic: "jobs", partition: 0 },
     isSordini,
     onLost: (each) => lost.push(...each.map(({ offset }) => offset)),
   });
   const acquire = (offset: number, delivery = first) => locks.acquire(offset, delivery, 0) as Lock;
-  return { locks, lost, acquire };
+  return { locks, lost, time, acquire };
 }
 
 test("on Kafka, one stale lock loses neither its own success nor those sent with it", () => {
@@ -81,4 +83,17 @@ test("only a success is reported after a stale renewal", () => {
   locks.settle(succeeded, outcomes.accept);
   locks.settle(failed, outcomes.unstarted);
   expect(locks.takeDue().batches).toMatchObject(accepted);
+});
+
+test.each([
+  { afterMs: 5_000, delayMs: 60_000 },
+  { afterMs: 10_000, delayMs: undefined },
+])("$afterMs ms after a block, a renewal asks for $delayMs ms more", ({ afterMs, delayMs }) => {
+  const { locks, time, acquire } = setUp();
+  locks.durationMs = 30_000;
+  acquire(0);
+  locks.snapshot(60_000);
+  time.nowMs += afterMs;
+  locks.renew();
+  expect(locks.takeDue().batches.map(({ outcome }) => outcome.delayMs)).toEqual([delayMs]);
 });

@@ -109,9 +109,7 @@ export function acknowledged(
     const baseMs = context.settings.lockDurationMs;
     const extraMs = held.lock === "consumer" ? 0 : (source.delayMs ?? 0);
     const wantedMs = lockDurationOf(held, baseMs) + extraMs;
-    const grantedMs = Math.min(wantedMs, baseMs * 2 ** lockDoublingsMax);
-    // A worker may renew between two blocking handlers, and still needs its extra time after that.
-    const untilMs = Math.max(held.untilMs, context.now + grantedMs);
+    const untilMs = context.now + Math.min(wantedMs, baseMs * 2 ** lockDoublingsMax);
     return { ...held, lock: startsAlone ? "alone" : held.lock, untilMs };
   }
   const { errorName: name, errorMessage: message = "", errorStack: stack, delayMs } = source;
@@ -163,11 +161,10 @@ export function acknowledgedState(
   if (delivery.member !== member) return null;
   if (state === "active") return deliveryCount === source.deliveryCount ? delivery : null;
   if (deliveryCount + 1 !== source.deliveryCount) return null;
-  // The worker was only slow, so the loss is undone. The lock has no time left until it is renewed.
+  // The worker was only slow, so the loss is undone.
   return {
     ...delivery,
     state: "active",
-    untilMs: -Infinity,
     deliveryCount: deliveryCount + 1,
     losses: losses - 1,
     lossesAlone: lossesAlone - (lock === "alone" ? 1 : 0),
