@@ -146,8 +146,11 @@ describe("an election by logs", () => {
     expect(automatic(situation)?.next).toMatchObject({ leader, isr: [leader], recoveryEpoch: 8 });
   });
 
-  test("an unclean election keeps the record that the latest leader has committed", () => {
-    const situation = { logs: { 1: "1+3", 2: "2", 3: "11" }, allowsUnclean: true };
+  test.each<Situation>([
+    {},
+    { reassignment: { adding: [], removing: [4], original: [1, 2, 3, 4] } },
+  ])("an unclean election with %j keeps what the latest leader has committed", (move) => {
+    const situation = { ...move, logs: { 1: "1+3", 2: "2", 3: "11" }, allowsUnclean: true };
     const withoutEligible = given({ ...situation, replicas: [1, 2, 3, 4], elr: [4] });
     expect(automaticElection(...withoutEligible)?.next.leader).toBe(3);
     expect(forcedElection(...withoutEligible)?.next.leader).toBe(3);

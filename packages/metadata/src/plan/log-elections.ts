@@ -8,6 +8,7 @@ import {
   mostCompleteLog,
   uncleanCandidates,
 } from "../log-comparison.ts";
+import { originalReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
 import { leaderRankOf, uncleanAllowed } from "./elections.ts";
@@ -65,7 +66,10 @@ export function automaticElection(
   if (!uncleanAllowed(image, state, context)) return readOnly;
   const candidates = uncleanCandidates(logs, awayReplicas(image, state, context));
   // A replica that a move is adding may still be empty, so it cannot decide an election alone.
-  return elect(state, candidates, state.reassignment?.original) ?? readOnly;
+  // It also comes last, so that an original replica wins if their logs are equal.
+  const original = candidates.filter(({ brokerId }) => originalReplicas(state).includes(brokerId));
+  const added = candidates.filter((log) => !original.includes(log));
+  return original.length > 0 ? elect(state, [...original, ...added]) : readOnly;
 }
 
 /**
