@@ -43,7 +43,7 @@ export interface SegmentIndexOptions {
 
 /** The end of a segment after a truncation. */
 export interface TruncationPoint extends IndexPoint {
-  /** The verified batches that end here, from the start of their block if they are indexed. */
+  /** The verified batches just before this point. If they are indexed, they begin a block. */
   readonly preceding: { readonly start: IndexPoint; readonly bytes: Uint8Array };
 }
 
