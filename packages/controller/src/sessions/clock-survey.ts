@@ -39,7 +39,7 @@ export class ClockSurvey {
     const knownMs = this.#offsetsMs.get(nodeId);
     if (knownMs !== undefined && Math.abs(offsetMs - knownMs) < jitterMs) return;
     this.#offsetsMs.set(nodeId, offsetMs);
-    // After a failover, all brokers report anew. One more vote for the majority changes nothing.
+    // After a failover, all brokers report again. One more vote for the majority changes nothing.
     const median = this.#cached?.median;
     const agrees =
       median?.agreement === "majority" && Math.abs(offsetMs - median.offsetMs) < jitterMs;
