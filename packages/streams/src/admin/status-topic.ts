@@ -1,15 +1,9 @@
 // The compacted topic `<app>-streams-status` has the app's description, copies of its commits, its
 // state and its last error. It has no secret, so an operator may read it.
 
-import {
-  type ClientApi,
-  type OutgoingRecord,
-  SordiniError,
-  type TopicPartition,
-} from "@sordini/client";
+import type { ClientApi, OutgoingRecord, TopicPartition } from "@sordini/client";
 import { expectsInstance, statusPartitions } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
-import { type CommitMetadata, decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import { type AppDescription, decodeDescription } from "./description.ts";
 import { type AppError, decodeError } from "./last-error.ts";
 
@@ -91,31 +85,6 @@ export function commitKeyOf({ topic, partition }: TopicPartition): string {
 
 export function commitCopyOf(copy: { key: string; value: string }): OutgoingRecord {
   return { ...copy, partition: commitPartition };
-}
-
-/**
- * Resolves to the last copy for each key. It reads up to a barrier record, because an open
- * transaction would otherwise hide the copies that were committed after it began.
- */
-export async function readCommitCopies(
-  client: ClientApi,
-  app: string,
-  signal: AbortSignal,
-): Promise<Map<string, CommitMetadata>> {
-  const source = { topic: statusTopicOf(app), partition: commitPartition };
-  const barrierOffset = await appendStatus(
-    client,
-    app,
-    commitCopyOf({ key: "barrier", value: "" }),
-  );
-  await using consumer = client.consumer({ from: "earliest", isolation: "read_committed" });
-  const texts = new Map<string, string>();
-  for await (const { key, value, offset } of consumer.subscribe(source, { signal })) {
-    if (key !== null && value !== null) texts.set(utf8.decode(key), utf8.decode(value));
-    if (offset < barrierOffset) continue;
-    return new Map(Array.from(texts, ([name, text]) => [name, decodeCommitMetadata(text)]));
-  }
-  throw new SordiniError("CLIENT_CLOSED", `The client was closed while reading ${source.topic}`);
 }
 
 /** Appends a record outside any transaction, and resolves to its offset. */

@@ -202,6 +202,14 @@ export class ActiveTask {
     return true;
   }
 
+  /** Makes the next commit include an idle task. A stuck one must keep showing an old commit. */
+  requestCheckpoint(): void {
+    const isIdle = [...this.#inputs.values()].every(
+      ({ topic, nextOffset }) => nextOffset === this.committedOffsets.get(topic),
+    );
+    if (isIdle && this.#state === "running") this.#hasCheckpoint = false;
+  }
+
   checkpoint(): PositionedCheckpoint {
     this.#hasCheckpoint = true;
     return this.#task.checkpoint();

@@ -8,11 +8,12 @@ import type {
 import { restoreSourceKey } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import { describeSettings } from "../admin/cluster.ts";
-import { commitCopyOf, commitKeyOf, readCommitCopies } from "../admin/status-topic.ts";
+import { commitCopyOf, commitKeyOf } from "../admin/status-topic.ts";
 import { type CommitMetadata, decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import { StreamsError } from "../errors.ts";
 import { oneAtATime } from "../waiting.ts";
 import type { InstanceContext } from "./context.ts";
+import { CopyReader } from "./copy-reader.ts";
 import { type Decision, decideResume, type ResumeFacts } from "./resume-rule.ts";
 import type { StartedPartitions } from "./started-partitions.ts";
 import type { TopicWatcher } from "./topic-watcher.ts";
@@ -64,15 +65,13 @@ export class CommitCopies {
   }
 
   async #verifyOne(committed: ConsumerOffset): Promise<CommitMetadata | null> {
-    const { topics, started, hasState } = this.#options;
-    const { topic, offset } = committed;
+    const { started, hasState } = this.#options;
+    const { offset } = committed;
     if (offset === null) return null;
     const note = decodeCommitMetadata(committed.metadata);
     const commit = (note.fields.cappedAt ?? note.fields.offset) === offset ? note : null;
     const isStarted = started.includes([committed]);
-    // An app with stores never relies on the commit alone, because a tool may have put it back.
-    if (!hasState && isStarted && commit?.topicId === topics.idOf(topic)) return commit;
-
+    // The commit alone is not enough, because a tool may have put it back.
     const last = await this.#findLast({ ...committed, offset }, commit);
     const decision = decideResume({ hasState, isStarted, offset, commit, last });
     if (decision.kind === "refuse") throw refusalOf(this.#context.app, committed, decision);
@@ -85,7 +84,8 @@ export class CommitCopies {
   ): Promise<ResumeFacts["last"]> {
     const { topics, hasState } = this.#options;
     const topicId = topics.idOf(source.topic);
-    const copy = (await this.#read()).get(commitKeyOf(source));
+    const reader = await this.#openReader();
+    const copy = await reader.lastOf(commitKeyOf(source), commit);
     if (copy === undefined) return null;
     if (copy.topicId === topicId) {
       const isBehind = hasState && source.offset < (copy.fields.offset ?? 0);
@@ -118,9 +118,7 @@ export class CommitCopies {
     return epoch >= 0 && end.leaderEpoch < epoch ? Math.min(end.offset, start) : end.offset;
   }
 
-  readonly #read = oneAtATime(() =>
-    readCommitCopies(this.#options.client, this.#context.app, this.#context.signal),
-  );
+  readonly #openReader = oneAtATime(() => CopyReader.open(this.#context, this.#options.client));
 }
 
 function refusalOf(

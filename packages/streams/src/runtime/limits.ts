@@ -44,6 +44,8 @@ export const repartitionHistoryMsMax = 7 * 24 * 3_600_000;
 export const lateWarningIntervalMs = 60_000;
 /** The shortest time between two warnings about results that are older than a topic's retention. */
 export const expiredWarningIntervalMs = 3_600_000;
+/** How often an app with stores commits even its idle tasks. */
+export const idleCommitIntervalMs = 60_000;
 /** How often an instance repeats that it is running. */
 export const stateIntervalMs = 60_000;
 /** The longest time by which publishing its state delays the start or the end of an instance. */

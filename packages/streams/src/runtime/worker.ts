@@ -10,11 +10,11 @@ import { topicNameOf } from "../topics.ts";
 import type { RecordCounts, StartOptions } from "../types/app.ts";
 import { CommitCopies } from "./commit-copies.ts";
 import { Committer } from "./committer.ts";
-import { type InstanceContext, startStep } from "./context.ts";
+import { type InstanceContext, repeat, startStep } from "./context.ts";
 import { InputLoop } from "./input-loop.ts";
 import { LateRecordReporter } from "./late-records.ts";
 import { LimitWatcher } from "./limit-watcher.ts";
-import { commitIntervalMsDefault, fetchBytes } from "./limits.ts";
+import { commitIntervalMsDefault, fetchBytes, idleCommitIntervalMs } from "./limits.ts";
 import { KeyAgreement } from "./key-agreement.ts";
 import { RepartitionTrimmer } from "./repartition-trimmer.ts";
 import { Scheduler } from "./scheduler.ts";
@@ -159,6 +159,7 @@ export class Worker {
     ]);
     const trimmer = new RepartitionTrimmer(this.#context, this.#admin, this.#options);
     trimmer.start(() => this.tasks.running);
+    if (this.#copies.hasState) repeat(this.#context, idleCommitIntervalMs, () => this.#commitAll());
     const advisor = TimeAdvisor.of(subtopologies);
     if (advisor !== null) {
       watchTime(this.#context, {
@@ -193,6 +194,15 @@ export class Worker {
       this.#admin[Symbol.asyncDispose](),
     ]);
     await this.#committer.settled();
+  }
+
+  /** Keeps each task's last commit copy near the end, from where its next owner searches. */
+  #commitAll(): Promise<void> {
+    for (const task of this.tasks.running) {
+      task.requestCheckpoint();
+      this.#committer.onRun(task);
+    }
+    return this.#committer.flush();
   }
 
   get #deadLetterTopic(): string | null {

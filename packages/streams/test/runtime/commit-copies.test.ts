@@ -39,6 +39,10 @@ class World {
   app: App = { status: [], passed: [], last: null };
   backups: { topic: Topic; app: App }[] = [];
   nextId = 0;
+  /** How many records have been read from the status topic. */
+  readCount = 0;
+  /** How many of its last records follow the start of a transaction that is still open. */
+  unstableCount = 0;
 }
 
 function newTopic(id: string): Topic {
@@ -71,6 +75,9 @@ const events = {
     topic.epoch++;
     if ((topic.committed?.offset ?? 0) > end) events.move(world, end);
   },
+  holdBack(world: World, count: number) {
+    world.unstableCount = count * 2;
+  },
   recreate(world: World) {
     world.topic = newTopic(`recreated-${world.nextId++}`);
   },
@@ -101,22 +108,28 @@ const events = {
 };
 
 /** Serves the few requests of CommitCopies from the model. */
-function clientOf({ topic, app: { status } }: World): ClientApi {
+function clientOf(world: World): ClientApi {
+  const { topic } = world;
+  const { status } = world.app;
   const disposable = { [Symbol.asyncDispose]: async () => {} };
   const entries = [{ key: restoreSourceKey, value: topic.isRestored ? "backup/id" : "" }];
   const admin = {
     isSordini: async () => true,
     describeConfigs: async () => [{ entries }],
-    async listOffsets(_: unknown, at: { endOfEpoch?: number }) {
+    async listOffsets([first]: (typeof source)[], at: { endOfEpoch?: number }) {
+      const stableEnd = Math.max(0, status.length - world.unstableCount);
+      if (first?.topic !== source.topic) return [{ offset: stableEnd }];
       const kept = topic.records.filter(({ epoch }) => epoch <= (at.endOfEpoch ?? Infinity));
       return [{ offset: kept.length, leaderEpoch: kept.at(-1)?.epoch ?? -1 }];
     },
   };
   const send = async (_: string, record: StatusRecord) => ({ offset: status.push(record) - 1 });
-  const subscribe = () =>
-    status.map(({ key, value }, offset) => {
-      return { key: Buffer.from(key), value: Buffer.from(value), offset };
-    });
+  function* subscribe({ from = 0 }) {
+    for (const [index, { key, value }] of status.slice(from).entries()) {
+      world.readCount++;
+      yield { key: Buffer.from(key), value: Buffer.from(value), offset: from + index };
+    }
+  }
   return {
     admin: () => admin,
     producer: () => ({ ...disposable, send }),
@@ -237,4 +250,20 @@ test("an app continues where the records of an incomplete backup end", async () 
   await expect(runTask(world, 0)).rejects.toThrow("After a restore");
   world.topic.committed = { offset: 3, metadata };
   await runTask(world, 0);
+});
+
+test("a task reads back only to its last copy, however old that is", async () => {
+  const world = new World();
+  events.produce(world, 5);
+  for (const count of [2, 3]) {
+    await runTask(world, count);
+    for (let i = 0; i < 5_000; i++) world.app.status.push({ key: "other", value: "" });
+  }
+  events.move(world, 4);
+  await expect(runTask(world, 0)).rejects.toThrow("before offset 5");
+  events.move(world, 5);
+  await runTask(world, 0);
+  world.readCount = 0;
+  await runTask(world, 0);
+  expect(world.readCount).toBeLessThan(2_000);
 });

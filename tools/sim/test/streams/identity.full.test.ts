@@ -7,6 +7,7 @@ import {
   type DeletedRecords,
   type GroupOffset,
   type ProducerOptions,
+  type TopicPartition,
 } from "@sordini/client";
 import { resetApp, topology } from "@sordini/streams";
 import { planOf } from "@sordini/streams/internal";
@@ -42,7 +43,7 @@ function failureOf(f: GroupFixture, options?: Options): Promise<unknown> {
   return Promise.race([stopped.catch((error: unknown) => error), f.process.sleep(3_000)]);
 }
 
-async function countRecords(f: GroupFixture, topic: string): Promise<number> {
+async function countRecords(f: GroupFixture, topic: string | TopicPartition): Promise<number> {
   await f.process.sleep(500);
   let count = 0;
   const consumer = f.sdk.consumer({ from: "earliest", stopAtEnd: true });
@@ -178,6 +179,44 @@ test(
     await f.process.sleep(1_500);
     await tx.abort();
     expect(await failure).toMatchObject({ code: "OFFSETS_REWOUND" });
+  }),
+);
+
+test(
+  "a task does not wait for the open transaction of another task",
+  withCluster(1, async (f) => {
+    await f.create(counts.name);
+    await f.send(10);
+    await run(f, 20);
+    const tx = await f.sdk.producer({ transactionalId: "crashed" }).transaction();
+    await tx.send("counter-streams-status", { partition: 1, key: "other", value: "" });
+    // The first run finds its copies before that record, and the second one after it.
+    for (const _ of ["first", "second"]) {
+      await f.send(5);
+      const startMs = f.process.monotonicMs();
+      await run(f, 10);
+      expect(f.process.monotonicMs() - startMs).toBeLessThan(5_000);
+    }
+    await tx.commit();
+  }),
+);
+
+test(
+  "an idle task keeps its last copy near the end of the status topic",
+  withCluster(1, async (f) => {
+    await f.create(counts.name);
+    const timers: Timers = {
+      after: (ms, callback) => f.process.after(ms === 60_000 ? 5_000 : ms, callback),
+      soon: (callback) => f.process.soon(callback),
+    };
+    const { app } = await start(f, "a", { timers });
+    await f.until(() => runs(app, 2));
+    await f.process.sleep(1_000);
+    const source = { topic: "counter-streams-status", partition: 1 };
+    const before = await countRecords(f, source);
+    await f.process.sleep(4_000);
+    expect(await countRecords(f, source)).toBe(before + 2);
+    await app.close();
   }),
 );
 
