@@ -376,7 +376,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       const buffered = this.#tryNextBuffered();
       if (buffered instanceof Promise) return this.#awaitPending(buffered);
       if (buffered !== null) return { done: false, value: buffered };
-      if (this.#failure !== null) continue;
+      if (this.isOver) continue;
       if (this.#isAllRead && provider.isComplete()) {
         if (provider.shortfall) this.fail(provider.shortfall);
         else this.stop();

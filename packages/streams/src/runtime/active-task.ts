@@ -202,7 +202,7 @@ export class ActiveTask {
     return true;
   }
 
-  /** Makes the next commit include an idle task. A stuck one must keep showing an old commit. */
+  /** Makes the next commit include this task, if it has committed all that it has received. */
   requestCheckpoint(): void {
     const isIdle = [...this.#inputs.values()].every(
       ({ topic, nextOffset }) => nextOffset === this.committedOffsets.get(topic),

@@ -71,7 +71,7 @@ export class CommitCopies {
     const note = decodeCommitMetadata(committed.metadata);
     const commit = (note.fields.cappedAt ?? note.fields.offset) === offset ? note : null;
     const isStarted = started.includes([committed]);
-    // The commit alone is not enough, because a tool may have put it back.
+    // The commit alone is not enough, because a tool may have set an old offset with its metadata.
     const last = await this.#findLast({ ...committed, offset }, commit);
     const decision = decideResume({ hasState, isStarted, offset, commit, last });
     if (decision.kind === "refuse") throw refusalOf(this.#context.app, committed, decision);

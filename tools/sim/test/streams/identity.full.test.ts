@@ -202,6 +202,26 @@ test(
 );
 
 test(
+  "a task finds its last copy behind a long stretch of aborted ones",
+  withCluster(1, async (f) => {
+    await f.create(counts.name);
+    await f.send(10);
+    await run(f, 20);
+    const options = { transactionalId: "crashed", batchBytes: 512, bufferBytes: 1_024 };
+    const tx = await f.sdk.producer(options).transaction();
+    const [topic, copy] = ["counter-streams-status", { partition: 1, key: "other", value: "" }];
+    for (let i = 0; i < 1_100; i++) while (!tx.enqueue(topic, copy)) await tx.ready(topic);
+    await tx.send(topic, copy);
+    await tx.abort();
+    await f.send(5);
+    const { app } = await start(f, "a");
+    await f.until(() => app.counts.processed >= 10);
+    await app.close();
+    expect(app.counts.processed).toBe(10);
+  }),
+);
+
+test(
   "an idle task keeps its last copy near the end of the status topic",
   withCluster(1, async (f) => {
     await f.create(counts.name);
