@@ -74,7 +74,7 @@ export class Pipe {
     this.#departedMs = Math.max(this.#departedMs, nowMs) + (sizeBytes * 1000) / bytesPerSecond;
     const dueMs = this.#departedMs + delayMs;
     if (isBlocked) link.count("heldBytes", sizeBytes);
-    else if (dueMs > nowMs) link.count("delayedBytes", sizeBytes);
+    if (dueMs > nowMs) link.count("delayedBytes", sizeBytes);
     this.#chunks.push({ content, dueMs });
     this.#heldBytes += sizeBytes;
     this.#deliver();

@@ -41,17 +41,18 @@ function blocking(allowed: readonly Shape[]): FaultKind["prepare"] {
       return heldBytes + heldConnections;
     };
     const before = held();
+    let lift: (() => void) | undefined;
     return {
       text,
       nodeIds: [],
       affected: affectedBy([nodeId], context.partitions),
       inject() {
-        for (const direction of directions) network.link(direction).set({ isBlocked: true });
+        lift = network.impose(directions, { isBlocked: true });
         return Promise.resolve();
       },
       async heal() {
         const count = await waitForEffect(before, held);
-        for (const direction of directions) network.link(direction).set({});
+        lift?.();
         if (count === 0) throw new FaultMissed(`no traffic was blocked: ${text}`);
         return `${count} bytes and connections were blocked`;
       },

@@ -25,17 +25,18 @@ export function slowLinks(options: SlowLinks): FaultKind {
       const { network } = context;
       const delayed = (): number => network.trafficOf(directions).delayedBytes;
       const before = delayed();
+      let lift: (() => void) | undefined;
       return {
         text: `${how} ${where}`,
         nodeIds: [],
         affected: context.partitions.map(({ partition }) => partition),
         inject() {
-          for (const direction of directions) network.link(direction).set(conditions);
+          lift = network.impose(directions, conditions);
           return Promise.resolve();
         },
         async heal() {
           const bytes = await waitForEffect(before, delayed);
-          for (const direction of directions) network.link(direction).set({});
+          lift?.();
           if (bytes === 0) throw new FaultMissed(`nothing was delayed: ${how} ${where}`);
           return `${bytes} bytes were delayed`;
         },

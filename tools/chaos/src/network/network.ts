@@ -1,6 +1,12 @@
 import type { Socket } from "node:net";
 import type { ListenerProxy, ProxiedListener } from "@sordini/testing";
-import { Link, type LinkTraffic, type Route, TcpProxy } from "@sordini/testing/proxies";
+import {
+  Link,
+  type LinkConditions,
+  type LinkTraffic,
+  type Route,
+  TcpProxy,
+} from "@sordini/testing/proxies";
 import type { Machine } from "../disks/machine.ts";
 import { socketOwner } from "./socket-owner.ts";
 
@@ -22,6 +28,8 @@ export interface Direction {
  */
 export class Network {
   readonly #links = new Map<string, Link>();
+  /** The conditions of the faults in progress, oldest first. */
+  readonly #imposed = new Set<{ links: Link[]; conditions: Partial<LinkConditions> }>();
   #cluster: { readonly nodes: readonly Machine[] } | null = null;
 
   /** Creates the proxy for one listener. Pass this function to `createCluster`. */
@@ -40,8 +48,29 @@ export class Network {
     return link;
   }
 
+  /**
+   * Adds conditions to links, and returns a function that removes them. Faults can overlap: a link
+   * that is both slow and blocked stays blocked when its latency ends.
+   */
+  impose(directions: readonly Direction[], conditions: Partial<LinkConditions>): () => void {
+    const fault = { links: directions.map((each) => this.link(each)), conditions };
+    const update = (): void => {
+      for (const link of fault.links) {
+        const faults = [...this.#imposed].filter(({ links }) => links.includes(link));
+        link.set(Object.assign({}, ...faults.map((each) => each.conditions)));
+      }
+    };
+    this.#imposed.add(fault);
+    update();
+    return () => {
+      this.#imposed.delete(fault);
+      update();
+    };
+  }
+
   /** Returns to normal conditions on all links. */
   heal(): void {
+    this.#imposed.clear();
     for (const link of this.#links.values()) link.set({});
   }
 

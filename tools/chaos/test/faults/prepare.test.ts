@@ -93,3 +93,16 @@ test("a fault affects the partitions that a node leads, or else those that it fo
   expect(affectedBy([1, 2], partitions)).toEqual([0, 1]);
   expect(affectedBy([3], partitions)).toEqual([0, 1]);
 });
+
+test("the end of one fault leaves the others on its link in effect", () => {
+  const network = new Network();
+  const direction = { from: 1, to: 2 };
+  const link = network.link(direction);
+  const endLatency = network.impose([direction], { delayMs: 100 });
+  const endBlock = network.impose([direction], { isBlocked: true });
+  expect(link.conditions).toMatchObject({ delayMs: 100, isBlocked: true });
+  endLatency();
+  expect(link.conditions).toMatchObject({ delayMs: 0, isBlocked: true });
+  endBlock();
+  expect(link.conditions).toEqual(normalConditions);
+});
