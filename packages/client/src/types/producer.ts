@@ -73,7 +73,8 @@ export interface ProducerOptions {
   readonly acks?: Acks;
   /**
    * Stores each record exactly once and in order, even if the producer retries. Requires `acks:
-   * "all"`, and is then true by default. Without it, a retry may create duplicates.
+   * "all"`, and is then true by default. Without it, a retry may create duplicates, and a record
+   * that has timed out may be stored after later ones.
    */
   readonly idempotent?: boolean;
   /** The codec for batches: "none" (the default), "gzip", "snappy", "lz4" or "zstd". */

@@ -30,7 +30,7 @@ export class Input {
   isReadInTimeOrder = true;
   /** The offset after the last batch that was appended. */
   receivedOffset = 0;
-  /** It is used only if the input is the table of a "latest" join. */
+  /** How far this input must be read first, if it is the table of a "latest" join. */
   readonly goal = new LoadGoal();
   readonly #options: InputOptions;
   readonly #batches = new Fifo<InputBatch>();

@@ -66,6 +66,10 @@ export const onlyWhatWasSent: HistoryChecker = {
  * Checks that the records of one producer keep their order in a partition (I24). It compares the
  * first copy of each record, because a retry may append a second one. Partitions in which retention
  * deleted unread records are skipped, because those may have been first copies.
+ *
+ * Without idempotence, a record that has timed out may be stored late. For example, it waits unread
+ * in a closed connection while the next record arrives on a new one. Only a producer epoch lets the
+ * broker refuse it.
  */
 export const orderKept: HistoryChecker = {
   name: "OrderKept",
@@ -77,7 +81,7 @@ export const orderKept: HistoryChecker = {
       if (position === undefined || unknown.has(position.partition)) continue;
       const key = `${run.producerOf(name)} ${position.partition}`;
       const before = last.get(key);
-      last.set(key, { name, offset: position.offset });
+      if (!run.isAbandoned(name)) last.set(key, { name, offset: position.offset });
       if (before === undefined || before.offset < position.offset) continue;
       const record = `record ${name} at ${format(position)}`;
       yield `${record} was sent after ${before.name} at ${before.offset}`;

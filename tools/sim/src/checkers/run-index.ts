@@ -54,6 +54,7 @@ export class RunIndex {
   readonly #expiredEnds = new Map<number, number>();
   readonly #lastListed = new Map<string, number>();
   readonly #definiteFailures = new Set<RecordName>();
+  readonly #abandoned = new Set<RecordName>();
   readonly #completeReaders = new Set<string>();
   readonly #gaps: Gap[] = [];
   readonly #onceProducers = new Set<number>();
@@ -97,6 +98,12 @@ export class RunIndex {
 
   addFailed({ name, definite }: Failed): void {
     if (definite === true) this.#definiteFailures.add(name);
+    else if (!this.#onceProducers.has(this.producerOf(name) ?? -1)) this.#abandoned.add(name);
+  }
+
+  /** Whether a producer without idempotence has given up on a record that may still be stored. */
+  isAbandoned(name: RecordName): boolean {
+    return this.#abandoned.has(name);
   }
 
   addRefused(refused: Refused): void {

@@ -3,7 +3,7 @@ import { type HistoryEvent, checkHistory, unknownRecord, violationsMax } from ".
 
 // Histories have one producer and are written in this notation:
 //
-// - "0>": record 0 is sent.
+// - "0>": record 0 is sent. With "0>>", the producer is idempotent.
 // - "0=1/5": it is acknowledged at offset 5 of partition 1.
 // - "0!" and "0~": it fails, definitely or with an unknown outcome.
 // - "r:0@1/5": reader r reads it there. "r:?@1/5" reads a record that was never sent.
@@ -26,6 +26,7 @@ function history(text: string): HistoryEvent[] {
 
 function eventOf(word: string, atMs: number): HistoryEvent {
   const name = Number.parseInt(word, 10);
+  if (word.endsWith(">>")) return { kind: "sent", atMs, name, producer: 0, once: true };
   if (word.endsWith(">")) return { kind: "sent", atMs, name, producer: 0 };
   if (word.endsWith("!")) return { kind: "failed", atMs, name, error: "no", definite: true };
   if (word.endsWith("~")) return { kind: "failed", atMs, name, error: "no" };
@@ -61,6 +62,9 @@ check("expiry does not cover an overwritten record", "0> 0=0/0 1> r:1@0/0 x-0/1"
 check("a record is read at the wrong offset", "0> 0=0/5 r:0@0/0", ["NoAcknowledgedLoss"]);
 check("two records are swapped", "0> 1> r:1@0/0 r:0@0/1", ["OrderKept"]);
 check("two readers reveal swapped records", "0> 1> r:0@0/7 s:1@0/3", ["OrderKept"]);
+check("a record that timed out may be stored late", "0> 1> 0~ r:1@0/0 r:0@0/1", []);
+check("a record that timed out is stored early", "0> 1> 1~ r:1@0/0 r:0@0/1", ["OrderKept"]);
+check("an idempotent record is stored late", "0>> 1>> 0~ r:1@0/0 r:0@0/1", ["OrderKept"]);
 check("partitions have no common order", "0> 1> r:1@0/0 r:0@1/0", []);
 check("an offset changes its record", "0> 1> r:0@0/0 s:1@0/0", ["OneRecordPerOffset"]);
 check("a reader goes back", "0> 1> r:1@0/1 r:0@0/0", ["ReadsAscend"]);
