@@ -25,13 +25,13 @@ export class CopyReader {
   readonly #context: InstanceContext;
   readonly #client: ClientApi;
   readonly #source: { readonly topic: string; readonly partition: number };
-  /** The offsets from the oldest open transaction to the barrier. Usually there are none. */
+  /** The offsets from the last stable offset to the barrier record. The range is usually empty. */
   #unstableRange = { from: 0, to: 0 };
-  /** All copies in that range, whether they are committed or not. */
+  /** All commit copies in `#unstableRange`, whether they are committed or not. */
   #unstable: Copies = new Map();
-  /** The committed ones among them, which are known once the open transactions have ended. */
+  /** The committed copies in `#unstableRange`. Resolves once its open transactions have ended. */
   #settled: Promise<Copies> | undefined;
-  /** The last committed copy of each key between `#readFrom` and that range. */
+  /** The last committed copy of each key between `#readFrom` and the start of `#unstableRange`. */
   readonly #stable = new Map<string, string | undefined>();
   #readFrom = 0;
   #stepLength = firstStepLength;
