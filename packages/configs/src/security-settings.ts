@@ -126,15 +126,15 @@ const saslSettings: Settings = {
     defaultValue: "10000",
     doc: "The start fails when the delay between two downloads would be longer than this.",
   },
-  "sasl.oauthbearer.expected.issuer": text("The `iss` claim of tokens. Always set it."),
+  "sasl.oauthbearer.expected.issuer": text("The `iss` claim of tokens. OAUTHBEARER requires it."),
   "sasl.oauthbearer.expected.audience": {
     type: anyText("list"),
     defaultValue: null,
-    doc: "A token's `aud` claim must contain one of these values, or be absent if there are none.",
+    doc: "A token's `aud` claim must contain one of these values. OAUTHBEARER requires it.",
   },
   "sasl.oauthbearer.allow.unverified.issuer": {
     type: boolean(),
-    defaultValue: "true",
+    defaultValue: "false",
     doc: "Whether tokens of any issuer are valid if no expected issuer is set.",
   },
   "sasl.oauthbearer.allow.unverified.audience": {

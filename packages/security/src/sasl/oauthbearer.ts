@@ -54,7 +54,7 @@ async function verify(token: string, { settings, keySet, clock }: Verifier): Pro
   try {
     const checks = {
       ...(issuer === null ? {} : { issuer }),
-      ...(audiences === null || audiences.length === 0 ? {} : { audience: [...audiences] }),
+      ...(audiences.length === 0 ? {} : { audience: [...audiences] }),
       requiredClaims: ["exp"],
       clockTolerance: clockSkewSeconds,
       currentDate: new Date(clock.wallMs()),
@@ -66,9 +66,6 @@ async function verify(token: string, { settings, keySet, clock }: Verifier): Pro
     claims = verified.payload;
   } catch (error) {
     return invalidToken((error as Error).message);
-  }
-  if (audiences?.length === 0 && claims.aud !== undefined) {
-    return invalidToken("The token has an audience: set sasl.oauthbearer.expected.audience");
   }
   if (scope !== undefined) {
     const granted = [claims[scope.claim]].flat();

@@ -47,8 +47,8 @@ export interface TokenSettings {
   readonly mechanism: "OAUTHBEARER";
   /** Null if any issuer is valid. */
   readonly issuer: string | null;
-  /** Null if any audience is valid. If it is empty, only tokens without an audience are. */
-  readonly audiences: readonly string[] | null;
+  /** Empty if any audience is valid. */
+  readonly audiences: readonly string[];
   readonly subjectClaim: string;
   readonly clockSkewSeconds: number;
   /** Null for Kafka's unsecured validator, which accepts unsigned tokens (KIP-255). */
@@ -277,7 +277,7 @@ function unsignedTokenSettings(options: JaasEntry["options"]): TokenSettings {
     mechanism: "OAUTHBEARER",
     keySet: null,
     issuer: null,
-    audiences: null,
+    audiences: [],
     subjectClaim: option("PrincipalClaimName") || "sub",
     clockSkewSeconds: (Number(option("AllowableClockSkewMs")) || 0) / 1_000,
     scope: {
@@ -296,10 +296,11 @@ function signedTokenSettings(settings: SecuritySettings, enabledBy: string): Tok
       `OAUTHBEARER requires sasl.oauthbearer.${name}: set it, or change ${enabledBy}.`,
     );
   };
-  const optional = (name: string) => settings.optional(`sasl.oauthbearer.${name}`) || null;
-  const needsIssuer = optional("allow.unverified.issuer")?.toLowerCase() === "false";
-  const allowsAnyAudience = optional("allow.unverified.audience")?.toLowerCase() === "true";
-  const audiences = listOf(optional("expected.audience"));
+  const expected = (claim: string): string | null => {
+    const optOut = settings.optional(`sasl.oauthbearer.allow.unverified.${claim}`);
+    if (optOut?.toLowerCase() !== "true") return required(`expected.${claim}`);
+    return settings.optional(`sasl.oauthbearer.expected.${claim}`);
+  };
   const source = settings.describe("sasl.oauthbearer.jwks.endpoint.url");
   return {
     mechanism: "OAUTHBEARER",
@@ -310,9 +311,9 @@ function signedTokenSettings(settings: SecuritySettings, enabledBy: string): Tok
       backoffMs: number("jwks.endpoint.retry.backoff.ms"),
       backoffMsMax: number("jwks.endpoint.retry.backoff.max.ms"),
     },
-    // Kafka 4.3 starts without these two. A token for another service still stays invalid (S9).
-    issuer: needsIssuer ? required("expected.issuer") : optional("expected.issuer"),
-    audiences: audiences.length === 0 && allowsAnyAudience ? null : audiences,
+    // Without these two, a token that the provider issued for another service would be valid.
+    issuer: expected("issuer"),
+    audiences: listOf(expected("audience")),
     subjectClaim: required("sub.claim.name"),
     clockSkewSeconds: number("clock.skew.seconds"),
   };

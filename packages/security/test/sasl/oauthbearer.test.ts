@@ -126,21 +126,11 @@ test.each([
   session.closed();
 });
 
-test.each([
-  ["issuer", { iss: "other" }],
-  ["audience", { aud: undefined }],
-])("S9: without an expected %s, a token for another service still fails", async (claim, claims) => {
-  const listener = await listen({ [`sasl.oauthbearer.expected.${claim}`]: "" });
-  expect((await present(listener, sign(claims))).login?.principal).toBe("User:alice");
-  expect((await present(listener, sign({ aud: "mail" }))).login).toBeNull();
-});
-
-test.each(["jwks.endpoint.url", "expected.issuer"])(
-  "S8, S9: sasl.oauthbearer.%s is required if issuers must be verified",
+test.each(["jwks.endpoint.url", "expected.issuer", "expected.audience"])(
+  "S8, S9: sasl.oauthbearer.%s is required",
   async (name) => {
     const key = `sasl.oauthbearer.${name}`;
-    const settings = { [key]: "", "sasl.oauthbearer.allow.unverified.issuer": "false" };
-    await expect(listen(settings)).rejects.toThrow(`OAUTHBEARER requires ${key}`);
+    await expect(listen({ [key]: "" })).rejects.toThrow(`OAUTHBEARER requires ${key}`);
   },
 );
 

@@ -129,12 +129,11 @@ function noticesOfTokens(listener: string, { security }: ServerConfig): Notice[]
     );
   }
   const notices = ["issuer", "audience"]
-    .filter((claim) => (option(`expected.${claim}`) ?? "") === "")
-    .flatMap((claim) => {
-      const allowsAny = option(`allow.unverified.${claim}`)?.toLowerCase() === "true";
-      const effect = allowsAny ? `accepts any ${claim}` : `refuses tokens that have an ${claim}`;
-      return warning(`${subject} ${effect}: set sasl.oauthbearer.expected.${claim}`);
-    });
+    .filter((claim) => option(`expected.${claim}`) === null)
+    .filter((claim) => option(`allow.unverified.${claim}`)?.toLowerCase() === "true")
+    .flatMap((claim) =>
+      warning(`${subject} accepts any ${claim}: set sasl.oauthbearer.expected.${claim}`),
+    );
   if (url.protocol !== "http:" || isLoopback(url.hostname.replace(/[[\]]/g, ""))) return notices;
   const risk = "so an attacker on the network can forge tokens: use an https: or file: URL";
   return [...notices, ...warning(`${subject} loads its keys over HTTP, ${risk}`)];
