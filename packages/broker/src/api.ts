@@ -10,7 +10,12 @@ import type {
   TopicId,
   Uuid,
 } from "@sordini/base";
-import type { AbortedTransaction, ProducerIdentity, TransactionVersion } from "@sordini/model";
+import type {
+  AbortedTransaction,
+  ProducerIdentity,
+  QueueTopic,
+  TransactionVersion,
+} from "@sordini/model";
 import type { BatchCounts } from "@sordini/records";
 import type {
   BrokerMode,
@@ -82,6 +87,8 @@ export interface MetadataView {
   readonly controllerListenerName: string;
   /** The groups that have at least one group config, sorted by name. */
   configuredGroups(): readonly string[];
+  /** Returns the topics for which a share group is a job queue. */
+  queueTopicsOf(groupId: string): readonly QueueTopic[];
   /** Returns the session timeout of the members of a consumer group (KIP-848). */
   consumerSessionTimeoutMs(groupId: string): Millis;
   /** Returns a dynamic setting of this broker. It may change at any time, so do not cache it. */

@@ -200,7 +200,7 @@ test("a backup of three brokers restores onto one, and brings a deleted topic ba
   expect(await queue.counts()).toMatchObject({ ...jobCounts, ready: 1, dead: 1 });
   expect((await queue.list("ready")).jobs).toMatchObject([{ offset: 4 }]);
   expect((await queue.list("dead")).jobs).toMatchObject([{ offset: 3 }]);
-  expect((await planRedrive(client, { topic: "dlq.mailer" })).destinations).toMatchObject([
+  expect((await planRedrive(client, { topic: "mailer.dlq" })).destinations).toMatchObject([
     { count: 1 },
   ]);
   expect(await queue.cancel("later")).toBe(true);

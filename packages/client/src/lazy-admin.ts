@@ -76,6 +76,7 @@ const methods: Record<MethodName, true> = {
   isSordini: true,
   listBackups: true,
   listHandledJobs: true,
+  describeTopicQueues: true,
   listJobs: true,
   promoteJob: true,
   removeJob: true,

@@ -1,4 +1,5 @@
 import { formatValue, invalid } from "./options.ts";
+import type { Runtime } from "./runtime/runtime.ts";
 import type { ClientLogger, LogMethod } from "./types/diagnostics.ts";
 import type { OnWaiting } from "./types/waiting.ts";
 
@@ -24,6 +25,16 @@ export function guardedLogger(logger: ClientLogger): ClientLogger {
     };
   };
   return { debug: guarded("debug"), info: guarded("info"), warn: guarded("warn") };
+}
+
+/** Logs a warning on which the user must act. Without a logger, it goes to stderr. */
+export function warnUser(
+  { log, printWarning }: Pick<Runtime, "log" | "printWarning">,
+  fields: Parameters<LogMethod>[0],
+  message: string,
+): void {
+  if (log === undefined) printWarning?.(message);
+  else log.warn(fields, message);
 }
 
 /** Returns a callback that logs each report of a blocked operation, and then calls `onWaiting`. */

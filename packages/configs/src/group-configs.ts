@@ -78,7 +78,10 @@ export const effectiveGroupConfigs = {
   "sordini.share.queue.topics": {
     type: anyText("list"),
     inherits: { defaultValue: "" },
-    doc: "The topics for which a share group is a job queue. Its unfinished jobs delay retention.",
+    doc:
+      "The topics for which a share group is a job queue. Its unfinished jobs delay a topic's " +
+      "retention, so adding one needs AlterConfigs on it. An item such as `reader:orders` " +
+      "needs only Read, and delays nothing.",
   },
   "sordini.share.retry.backoff.ms": {
     type: integer("int", { min: 0, max: retryDelayMsMax }),

@@ -39,6 +39,8 @@ export interface PermissionChecks {
   check(operation: AclOperation, resource: Resource): Failure | null;
   /** Like `check`, for a topic that the request names by id. */
   checkTopicId(operation: AclOperation, topicId: TopicId): Failure | null;
+  /** The metadata on which a permission can depend. */
+  readonly metadata: { queueTopicsOf(groupId: string): readonly { readonly topic: string }[] };
 }
 
 /** A Failure refuses the whole request, and null allows all of it. */

@@ -1,5 +1,10 @@
 import { parseList } from "@sordini/configs";
-import type { ShareGroupSettings } from "@sordini/model";
+import {
+  parseQueueTopic,
+  type QueueTopic,
+  queueTopicsKey,
+  type ShareGroupSettings,
+} from "@sordini/model";
 import { type ConfigDefaults, type GroupConfigKey, groupSetting } from "./effective-configs.ts";
 import { configsOf, type Image } from "./image.ts";
 
@@ -27,8 +32,8 @@ export function shareGroupSettings(
   };
 }
 
-/** Returns the names of the topics for which a share group is a job queue. */
-export function jobTopicsOf(image: Image, groupId: string): readonly string[] {
+/** Returns the topics for which a share group is a job queue. */
+export function queueTopicsOf(image: Image, groupId: string): readonly QueueTopic[] {
   const configs = configsOf(image, { type: "group", name: groupId });
-  return parseList(configs.get("sordini.share.queue.topics") ?? "");
+  return parseList(configs.get(queueTopicsKey) ?? "").map(parseQueueTopic);
 }

@@ -7,6 +7,7 @@ const denial = failure("TOPIC_AUTHORIZATION_FAILED", "The topic belongs to anoth
 const permissions: PermissionChecks = {
   allows: (_, { name }) => name.startsWith("own"),
   check: (_, { name }) => (name.startsWith("own") ? null : denial),
+  metadata: { queueTopicsOf: () => [] },
   checkTopicId: () => denial,
 };
 

@@ -6,7 +6,14 @@ import type { BackupSummary, GroupBackup, UserBackup } from "./backups.ts";
 import type { EventCursor, EventPage, EventSubject, RecordedEvent } from "./events/index.ts";
 import type { BrokerReport } from "./health/facts.ts";
 import type { InspectedCluster } from "./health/inspection.ts";
-import type { HandledOffsets, JobChange, JobEntries, JobQuery, LetterQuery } from "./jobs.ts";
+import type {
+  HandledOffsets,
+  JobChange,
+  JobEntries,
+  JobQuery,
+  LetterQuery,
+  TopicQueues,
+} from "./jobs.ts";
 import type { ObjectStoreStatus, StoredPartition } from "./object-store.ts";
 import type { QuarantineListing } from "./quarantine.ts";
 import type { Exchange, NoFields, RegistryOperations } from "./schemas/operations.ts";
@@ -42,6 +49,10 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
   changeJob: Exchange<JobChange, { isChanged: boolean }>;
   /** Lists the dead letters whose jobs were retried or removed, so that a redrive skips them. */
   listHandledJobs: Exchange<LetterQuery, HandledOffsets>;
+  /** Lists a topic's repeating jobs, and the queues that delay its retention. */
+  describeTopicQueues: Exchange<{ topic: string }, TopicQueues>;
+  /** Returns the prefix that the broker demands of dead-letter topics. It needs no permission. */
+  findDeadLetterPrefix: Exchange<NoFields, { prefix: string }>;
   /** Collects one page of events from each broker and controller. */
   listEvents: Exchange<EventSelection, EventPages>;
   /** Lists the connections of the receiving broker. */

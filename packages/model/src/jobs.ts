@@ -80,10 +80,20 @@ export interface HandledOffsets {
   readonly letterOffsets: readonly Offset[];
 }
 
+/** The lasting effects of queues on one topic, which only its owner may set up. */
+export interface TopicQueues {
+  /** The groups whose unfinished jobs delay the topic's retention by up to `retentionDelayMs`. */
+  readonly retainingGroups: readonly string[];
+  readonly retentionDelayMs: Millis;
+  /** The first `jobPageMax.count` repeating jobs by id, of `repeatingCount` in total. */
+  readonly repeatingJobs: readonly { id: string; cron: string; timeZone: string }[];
+  readonly repeatingCount: number;
+}
+
 const scheduledPrefix = "scheduled:";
 
 /**
- * Returns a job's id: `0:17` for a record, `dead:0:dlq.emails:0:3` for a dead job, and the id of a
+ * Returns a job's id: `0:17` for a record, `dead:0:emails.dlq:0:3` for a dead job, and the id of a
  * scheduled job as it is. If that could be taken for another kind, `scheduled:` precedes it.
  */
 export function formatJobId(job: JobLocation): string {

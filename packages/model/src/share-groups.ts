@@ -86,3 +86,25 @@ export interface SharePage {
 export function defaultQueueGroup(topic: string): string {
   return `${topic}.queue`;
 }
+
+/** The group config that lists the topics for which a share group is a job queue. */
+export const queueTopicsKey = "sordini.share.queue.topics";
+
+const readerPrefix = "reader:";
+
+/** An item of `queueTopicsKey`: `orders` delays that topic's retention, `reader:orders` does not. */
+export interface QueueTopic {
+  readonly topic: string;
+  readonly delaysRetention: boolean;
+}
+
+/** Parses one item. It is never ambiguous, because a topic's name cannot contain a colon. */
+export function parseQueueTopic(item: string): QueueTopic {
+  const delaysRetention = !item.startsWith(readerPrefix);
+  return { topic: delaysRetention ? item : item.slice(readerPrefix.length), delaysRetention };
+}
+
+/** Returns the item that `parseQueueTopic` reads. */
+export function formatQueueTopic({ topic, delaysRetention }: QueueTopic): string {
+  return delaysRetention ? topic : readerPrefix + topic;
+}

@@ -82,7 +82,14 @@ export function createQueues(options: BrokerOptions, core: Components): Queues {
         const lateMs = Math.max(0, core.clock.wallMs() - (nextDueMs ?? Infinity));
         return { topic, scheduled, lateMs };
       }),
-    operations: operationSet(queueOperations, { ...core, share, scheduler, jobs, queueCalls }),
+    operations: operationSet(queueOperations, {
+      ...core,
+      share,
+      scheduler,
+      jobs,
+      queueCalls,
+      retention,
+    }),
     peerCalls: [
       ...[...queueCalls.peerCalls, ...jobs.peerCalls, ...partitionJobs.peerCalls],
       ...retention.peerCalls,

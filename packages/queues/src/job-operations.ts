@@ -8,9 +8,11 @@ import {
   type JobQuery,
   type LetterQuery,
   parseJobId,
+  type TopicQueues,
 } from "@sordini/model";
 import type { QueueCore } from "./core.ts";
 import { entryBytesOf } from "./jobs/entries.ts";
+import { demandedPrefixOf } from "./share/dead-letter-topic.ts";
 
 type CheckedQuery = JobQuery & { readonly checkRead?: (topic: string) => Failure | null };
 
@@ -64,6 +66,23 @@ export const changeJob = operation<JobChange, { readonly isChanged: boolean }, Q
 export const listHandledJobs = operation<LetterQuery, HandledOffsets, QueueCore>({
   authorize: ({ letter }, permissions) => permissions.check("read", topicResource(letter.topic)),
   handle: (request, { core, context }) => core.jobs.listHandled(request, context).then(retriable),
+});
+
+/** These effects count as settings of the topic, so its owner also sees other teams' groups. */
+export const describeTopicQueues = operation<{ readonly topic: string }, TopicQueues, QueueCore>({
+  authorize: ({ topic }, permissions) => permissions.check("describeConfigs", topicResource(topic)),
+  async handle({ topic }, { core }) {
+    const repeating = retriable(await core.jobs.listRepeating(topic));
+    if (isFailure(repeating)) return repeating;
+    const retentionDelayMs = core.view.setting("sordini.queue.retention.delay.ms");
+    return { retainingGroups: core.retention.groupsOf(topic), retentionDelayMs, ...repeating };
+  },
+});
+
+/** Lets a worker name its dead-letter topic without the permission to read a broker's configs. */
+export const findDeadLetterPrefix = operation<object, { readonly prefix: string }, QueueCore>({
+  authorize: () => null,
+  handle: (_, { core }) => ({ prefix: demandedPrefixOf(core.view) }),
 });
 
 /** Makes the client retry if another broker was unreachable, because a successor will take over. */

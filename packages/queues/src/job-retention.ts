@@ -16,7 +16,7 @@ import {
   type RetentionHold,
   serving,
 } from "@sordini/broker/feature";
-import { type Image, jobTopicsOf } from "@sordini/metadata";
+import type { Image } from "@sordini/metadata";
 import * as v from "valibot";
 import { validEndOf } from "./share/load-window.ts";
 import { brokerItself } from "./share/queue-calls.ts";
@@ -26,6 +26,9 @@ const progressSchema = v.nullable(v.object({ start: quantity, lastEpoch: integer
 
 /** A group's progress in each partition of its topics. It is null where none is stored yet. */
 type Starts = ReadonlyMap<PartitionKey, v.InferOutput<typeof progressSchema>>;
+
+/** The groups of a topic's queues, and whether each may delay its retention. */
+type Groups = Map<string, boolean>;
 
 const readQueueStarts = peerMethod({
   name: "readQueueStarts",
@@ -49,7 +52,7 @@ export class JobRetention {
   readonly #reads = new Map<string, Promise<Starts | null>>();
   /** The starts that each leader has last read, by group. */
   readonly #previous = new WeakMap<LeaderReplica, ReadonlyMap<string, Offset>>();
-  #index: { configs: Image["configs"]; groupsByTopic: Map<string, Set<string>> } | null = null;
+  #index: { configs: Image["configs"]; groupsByTopic: Map<string, Groups> } | null = null;
 
   constructor(options: JobRetentionOptions) {
     this.#options = options;
@@ -57,20 +60,27 @@ export class JobRetention {
 
   /** See `BrokerFeature.holdRetention`. */
   hold(leader: LeaderReplica): Promise<RetentionHold> | null {
-    const groupIds = this.#groupsByTopic().get(
+    const groups = this.#groupsByTopic().get(
       this.#options.view.topicName(leader.ref.topicId) ?? "",
     );
-    return groupIds === undefined ? null : this.#holdFor(leader, [...groupIds]);
+    return groups === undefined ? null : this.#holdFor(leader, groups);
   }
 
-  async #holdFor(leader: LeaderReplica, groupIds: readonly string[]): Promise<RetentionHold> {
+  /** Returns the groups whose unfinished jobs may delay a topic's retention, sorted by name. */
+  groupsOf(topic: string): readonly string[] {
+    const groups = [...(this.#groupsByTopic().get(topic) ?? [])];
+    return groups.flatMap(([groupId, delaysRetention]) => (delaysRetention ? [groupId] : []));
+  }
+
+  async #holdFor(leader: LeaderReplica, groups: Groups): Promise<RetentionHold> {
     const { view, share } = this.#options;
     const previous = this.#previous.get(leader);
     const starts = new Map<string, Offset>();
     const known = new Map<string, Offset>();
-    const reads = groupIds.map(async (groupId) => {
+    const reads = [...groups].map(async ([groupId, delaysRetention]) => {
+      // A mere reader's start is read too, because that makes its window count the removed jobs.
       const start = await this.#startOf(leader, groupId);
-      if (start === Infinity) return;
+      if (start === Infinity || !delaysRetention) return;
       const last = previous?.get(groupId) ?? 0;
       known.set(groupId, start ?? last);
       // Unknown progress keeps every record, except on a full disk. That often stops the
@@ -146,14 +156,16 @@ export class JobRetention {
     }));
   }
 
-  #groupsByTopic(): ReadonlyMap<string, ReadonlySet<string>> {
+  #groupsByTopic(): ReadonlyMap<string, Groups> {
     const { view } = this.#options;
     const { image } = view;
     if (this.#index?.configs === image.configs) return this.#index.groupsByTopic;
-    const groupsByTopic = new Map<string, Set<string>>();
+    const groupsByTopic = new Map<string, Groups>();
     for (const groupId of view.configuredGroups()) {
-      for (const topic of jobTopicsOf(image, groupId)) {
-        groupsByTopic.set(topic, (groupsByTopic.get(topic) ?? new Set<string>()).add(groupId));
+      for (const { topic, delaysRetention } of view.queueTopicsOf(groupId)) {
+        const groups: Groups = groupsByTopic.get(topic) ?? new Map();
+        groups.set(groupId, delaysRetention || groups.get(groupId) === true);
+        groupsByTopic.set(topic, groups);
       }
     }
     this.#index = { configs: image.configs, groupsByTopic };

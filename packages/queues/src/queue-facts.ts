@@ -16,13 +16,7 @@ import {
   sampleItems,
   type SizedBacklog,
 } from "@sordini/broker/feature";
-import {
-  groupResource,
-  jobTopicsOf,
-  partitionOf,
-  topicByName,
-  topicResource,
-} from "@sordini/metadata";
+import { groupResource, partitionOf, topicByName, topicResource } from "@sordini/metadata";
 import { type FeatureFacts, type QueueFacts, scheduleOverdueMs } from "@sordini/model/health";
 import type { Scheduler } from "./scheduler/scheduler.ts";
 import { hasBlockedLetters } from "./share/dead-letter-health.ts";
@@ -137,12 +131,13 @@ async function backlogsOf(
 
 function backlogFacts(core: Components, queue: QueueProgress, backlogs: Backlogs) {
   const { view, clock } = core;
-  const jobTopics = jobTopicsOf(view.image, queue.groupId);
+  const queueTopics = view.queueTopicsOf(queue.groupId);
   let waiting = 0;
   let expired = 0;
   const topics = queue.topics.map(({ topicId, partitions }) => {
     const name = view.topicName(topicId) ?? topicId;
-    const isJobTopic = jobTopics.includes(name);
+    const listed = queueTopics.filter(({ topic }) => topic === name);
+    const isDelayed = listed.some(({ delaysRetention }) => delaysRetention);
     let oldestAgeMs: Millis = 0;
     let largestBytes = 0;
     let hasRecentLoss = false;
@@ -156,12 +151,12 @@ function backlogFacts(core: Components, queue: QueueProgress, backlogs: Backlogs
       // Without a worker, a removal is stored and dated only at the next check of retention.
       const isStored = counts.expired === progress.expired;
       const isRecent = clock.wallMs() - (progress.expiredAtMs ?? -Infinity) < recentLossMs;
-      if (isJobTopic && (!isStored || isRecent)) hasRecentLoss = true;
+      if (listed.length > 0 && (!isStored || isRecent)) hasRecentLoss = true;
       if (unfinished === 0) continue;
       oldestAgeMs = Math.max(oldestAgeMs, backlog.ageMs ?? 0);
       largestBytes = Math.max(largestBytes, backlog.localBytes ?? 0);
     }
-    const retentionUsed = retentionUsedBy(core, { name, isJobTopic, oldestAgeMs, largestBytes });
+    const retentionUsed = retentionUsedBy(core, { name, isDelayed, oldestAgeMs, largestBytes });
     const messageBytesMax = view.topicSetting(name, "max.message.bytes");
     return { name, oldestAgeMs, retentionUsed, hasRecentLoss, messageBytesMax };
   });
@@ -171,14 +166,14 @@ function backlogFacts(core: Components, queue: QueueProgress, backlogs: Backlogs
 /** See `retentionUsed` in `QueueFacts`. In a restored topic, ages count from the restore. */
 function retentionUsedBy(
   { view, clock }: Components,
-  backlog: { name: string; isJobTopic: boolean; oldestAgeMs: Millis; largestBytes: number },
+  backlog: { name: string; isDelayed: boolean; oldestAgeMs: Millis; largestBytes: number },
 ): number {
-  const { name, isJobTopic, oldestAgeMs, largestBytes } = backlog;
+  const { name, isDelayed, oldestAgeMs, largestBytes } = backlog;
   const config = view.topicConfig(name);
   const { retentionMs, retentionBytes, retentionFromMs = -Infinity } = config;
   if (!config.cleanupPolicy.includes("delete")) return 0;
   const ageMs = Math.min(oldestAgeMs, clock.wallMs() - retentionFromMs);
-  const delayMs = isJobTopic ? view.setting("sordini.queue.retention.delay.ms") : 0;
+  const delayMs = isDelayed ? view.setting("sordini.queue.retention.delay.ms") : 0;
   return Math.max(
     retentionMs < 0 ? 0 : ageMs / Math.max(1, retentionMs + delayMs),
     retentionBytes < 0 ? 0 : largestBytes / Math.max(1, retentionBytes),

@@ -1,3 +1,4 @@
+import { failure, quoted } from "@sordini/base";
 import { operation } from "@sordini/broker/feature";
 import {
   type ChangeResult,
@@ -8,11 +9,28 @@ import { clusterResource, topicResource } from "@sordini/metadata";
 import type { AlterScheduleRequest } from "./scheduler/types.ts";
 import type { QueueCore } from "./core.ts";
 
-/** Schedules, replaces and cancels records. It is authorized and charged like a produce request. */
+/**
+ * Schedules, replaces and cancels records. It is authorized and charged like a produce request. A
+ * repeating job outlives its author's permissions and quota, so it also needs AlterConfigs.
+ */
 export const alterSchedule = operation<AlterScheduleRequest, readonly ChangeResult[], QueueCore>({
-  authorize: ({ topic, isImport = false }, permissions) =>
-    permissions.check("write", topicResource(topic)) ??
-    (isImport ? permissions.check("alter", clusterResource) : null),
+  authorize(request, permissions) {
+    const topic = topicResource(request.topic);
+    const denial = permissions.check("write", topic);
+    if (denial !== null) return denial;
+    if (request.isImport) return permissions.check("alter", clusterResource);
+    // `check` audits a denial, which an ordinary delayed job must not cause.
+    const mayRepeat = request.changes.some(({ cron }) => cron)
+      ? permissions.check("alterConfigs", topic) === null
+      : permissions.allows("alterConfigs", topic);
+    if (mayRepeat) return null;
+    const repeatDenial = failure(
+      "TOPIC_AUTHORIZATION_FAILED",
+      `Creating, changing or removing a repeating job needs the alterConfigs permission on topic ` +
+        `${quoted(request.topic)}. Grant it, or let the topic's owner make the same call once.`,
+    );
+    return { request: { ...request, repeatDenial } };
+  },
   quota: {
     key: "producer_byte_rate",
     apply({ changes }, account) {

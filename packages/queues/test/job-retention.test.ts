@@ -42,6 +42,10 @@ async function startQueue(topics = "other,jobs") {
         ),
       );
     },
+    passAnHour() {
+      const wallMs = cluster.time.wallMs.bind(cluster.time);
+      cluster.time.wallMs = () => wallMs() + 3_600_000;
+    },
     async findings() {
       const findings = await settled(cluster, leader().checkHealth());
       return findings.map(({ code }) => code).filter((code) => code.startsWith("jobs-"));
@@ -73,10 +77,8 @@ test("health warns before the delay ends, and reports the loss on any later lead
   queue.cluster.killAndFence(queue.coordinator);
   await queue.cluster.time.advance(1_000);
   expect(await queue.findings()).toEqual(["jobs-lost", "jobs-expired"]);
-  const { time } = queue.cluster;
-  const wallMs = time.wallMs.bind(time);
-  time.wallMs = () => wallMs() + 3_600_000;
-  await time.advance(2_000);
+  queue.passAnHour();
+  await queue.cluster.time.advance(2_000);
   expect(await queue.findings()).toEqual(["jobs-expired"]);
 });
 
@@ -91,6 +93,16 @@ test("a share group that does not name the topic delays nothing", async () => {
   const queue = await startQueue("other");
   await queue.finishFirstJob();
   expect(await queue.logStartAfter(2_000)).toBe(3);
+  expect(await queue.findings()).toEqual(["jobs-expired"]);
+});
+
+test("a mere reader's queue delays nothing, but its lost jobs are reported", async () => {
+  const queue = await startQueue("reader:jobs");
+  await queue.finishFirstJob();
+  expect(await queue.logStartAfter(2_000)).toBe(3);
+  expect(await queue.findings()).toEqual(["jobs-lost", "jobs-expired"]);
+  queue.passAnHour();
+  await queue.cluster.time.advance(2_000);
   expect(await queue.findings()).toEqual(["jobs-expired"]);
 });
 

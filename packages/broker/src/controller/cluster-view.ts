@@ -31,6 +31,7 @@ import {
   type PartitionRef,
   partitionsOf,
   type PartitionState,
+  queueTopicsOf,
   serverConfigValue,
   shareGroupSettings,
   topicByName,
@@ -43,7 +44,7 @@ import {
   topicsOf,
   transactionVersionOf,
 } from "@sordini/metadata";
-import type { ShareGroupSettings } from "@sordini/model";
+import type { QueueTopic, ShareGroupSettings } from "@sordini/model";
 import type {
   BrokerDescription,
   MetadataView,
@@ -210,6 +211,10 @@ export class ClusterView implements MetadataView {
   configuredGroups(): readonly string[] {
     const resources = [...this.image.configs.values()].map(({ resource }) => resource);
     return resources.flatMap(({ type, name }) => (type === "group" ? [name] : [])).sort();
+  }
+
+  queueTopicsOf(groupId: string): readonly QueueTopic[] {
+    return queueTopicsOf(this.image, groupId);
   }
 
   consumerSessionTimeoutMs(groupId: string): Millis {

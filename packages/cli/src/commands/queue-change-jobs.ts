@@ -11,7 +11,7 @@ const changes = {
     summary: "Run dead jobs again, with all their attempts.\nFor all of them, see `topic redrive`.",
     done: "retried",
     states: "dead",
-    example: "dead:0:dlq.mailer:0:3",
+    example: "dead:0:mailer.dlq:0:3",
   },
   promote: {
     summary: "Make scheduled or retrying jobs ready now.",

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import type { TopicQueues } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import {
   type Admin,
@@ -15,6 +16,7 @@ import { printEach, throwFailed } from "../output/items.ts";
 import { type OutputFormat, outputOption, printObject, printWarnings } from "../output/listing.ts";
 import { type Column, formatTable } from "../output/table.ts";
 import { type PartitionUsage, readUsage } from "../partition-usage.ts";
+import { formatTopicQueues, readTopicQueues } from "../topic-queues.ts";
 
 interface Options {
   readonly output: OutputFormat;
@@ -27,6 +29,8 @@ interface Topic extends TopicDescription {
   readonly partitions: readonly Partition[];
   /** Null if the caller may not read them. */
   readonly configs: readonly ConfigEntry[] | null;
+  /** Null without `configs`, on Apache Kafka, or after a failure that a warning explains. */
+  readonly queues: TopicQueues | null;
 }
 
 /** How long the command waits for offsets and sizes before it shows the rest without them. */
@@ -109,8 +113,9 @@ async function withDetails(
   described: readonly TopicDescription[],
   usageOptions: { readonly timeoutMs: number },
 ): Promise<{ readonly topics: readonly Topic[]; readonly warnings: readonly string[] }> {
-  const [configs, { usageOf, warnings }] = await Promise.all([
-    visibleConfigs(admin, described),
+  const configs = await visibleConfigs(admin, described);
+  const [queues, { usageOf, warnings }] = await Promise.all([
+    readTopicQueues(admin, [...configs.keys()], usageOptions),
     readUsage(admin, described, usageOptions),
   ]);
   const topics = described.map((topic) => ({
@@ -120,8 +125,9 @@ async function withDetails(
       ...usageOf({ topic: topic.name, partition: each.partition }),
     })),
     configs: configs.get(topic.name) ?? null,
+    queues: queues.byTopic.get(topic.name) ?? null,
   }));
-  return { topics, warnings };
+  return { topics, warnings: [...warnings, ...queues.warnings] };
 }
 
 /** Returns the configs by topic, without the topics whose configs the caller may not read. */
@@ -142,7 +148,7 @@ async function visibleConfigs(
 }
 
 /** Lists only non-default settings, so that they stand out. `-o json` includes all of them. */
-function describe({ name, topicId, partitions, configs }: Topic, stdout: Terminal): string {
+function describe({ name, topicId, partitions, configs, queues }: Topic, stdout: Terminal): string {
   const changed = (configs ?? []).filter(({ source }) => source !== "default");
   const heading = `topic ${name}, ${counted(partitions.length, "partition")}, id ${topicId}`;
   const isMoving = partitions.some(({ adding, removing }) => adding.length + removing.length > 0);
@@ -156,6 +162,7 @@ function describe({ name, topicId, partitions, configs }: Topic, stdout: Termina
     `${heading}\n`,
     formatTable<Partition>(columns, partitions, stdout),
     ...(changed.length === 0 ? [] : [formatTable(configColumns, changed, stdout)]),
+    ...(queues === null ? [] : formatTopicQueues(name, queues, stdout)),
     ...(configs === null ? [hiddenConfigsNote] : []),
   ].join("\n");
 }

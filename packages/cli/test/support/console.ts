@@ -79,9 +79,15 @@ export function runAt(bootstrap: string, line: string, fixture: Fixture = {}): P
  */
 export async function runInProcess(
   commandLine: readonly string[],
-  { bootstrap, stdin = "" }: { readonly bootstrap: string; readonly stdin?: string | Uint8Array },
+  options: {
+    readonly bootstrap: string;
+    readonly stdin?: string | Uint8Array;
+    readonly environment?: Readonly<Record<string, string>>;
+  },
 ): Promise<Omit<RunResult, "connected">> {
-  const context = contextOf({ stdin: [stdin], environment: { SORDINI_BOOTSTRAP: bootstrap } });
+  const { bootstrap, stdin = "" } = options;
+  const environment = { ...options.environment, SORDINI_BOOTSTRAP: bootstrap };
+  const context = contextOf({ stdin: [stdin], environment });
   const { connect, now } = processContext();
   const exitCode = await run(commandLine, { ...context, connect, now });
   return {

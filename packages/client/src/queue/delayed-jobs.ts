@@ -67,7 +67,8 @@ export class DelayedJobs {
       const framing = (this.#framing ??= preparations.framingOf(topic));
       if (framing?.isReady === false) this.#preparing ??= this.#prepare(framing);
       const { isDuplicate } = await this.#call((scheduled, isAbandoned) => {
-        const traced = trace?.withAddedHeaders(content) ?? content;
+        // The ticks of a repeating job do not belong to the trace of the call that has created it.
+        const traced = trace && cron === undefined ? trace.withAddedHeaders(content) : content;
         const { key, value, headers: framed } = framing?.apply(traced) ?? traced;
         // A handler that adds its own job again must not pass on that job's id and tick.
         const headers = (framed ?? [])

@@ -1,16 +1,22 @@
 // Prepares a queue's group and dead-letter topic before a worker joins.
 
 import { retry } from "@sordini/base";
-import { configResourceCodes } from "@sordini/model";
+import {
+  configResourceCodes,
+  formatQueueTopic,
+  parseQueueTopic,
+  queueTopicsKey as topicsKey,
+} from "@sordini/model";
 import { apis } from "@sordini/wire";
 import { readShareGroup } from "../admin/queues/share-groups.ts";
-import { needsSordini } from "../cluster/calls.ts";
+import { callAny, needsSordini } from "../cluster/calls.ts";
 import { throwIfError } from "../cluster/coordinators.ts";
 import type { TopicInfo } from "../cluster/metadata.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
 import { throwIfFatal } from "../fatal-errors.ts";
 import { lagMsMax } from "../limits.ts";
+import { warnUser } from "../logger.ts";
 import { invalid } from "../options.ts";
 import type { ConfigResource } from "../types/admin.ts";
 import { pause } from "../waiting.ts";
@@ -31,9 +37,13 @@ interface Change {
   readonly wanted: Configs;
 }
 
-const topicsKey = "sordini.share.queue.topics";
 const limitKey = "share.delivery.count.limit";
 const deadLetterKey = "errors.deadletterqueue.topic.name";
+const prefixKey = "errors.deadletterqueue.topic.name.prefix";
+const kafkaPrefix = "dlq.";
+const topicNameLengthMax = 249;
+/** Kafka's default of `max.message.bytes`, for a worker that may not read its topic's. */
+const messageBytesDefault = 1_048_588;
 const optIn = { "errors.deadletterqueue.group.enable": "true" };
 /** Without these, a leader would skip jobs or deliver aborted ones. */
 const readConfigs = {
@@ -43,6 +53,12 @@ const readConfigs = {
 /** The space for the headers that a dead letter has in addition to those of its job. */
 const addedHeadersBytes = 32 << 10;
 const registrationPollMs = 100;
+const describeTargets = {
+  cluster: "the cluster",
+  broker: "the cluster",
+  group: "that group, or choose another with the option group",
+  topic: "that topic, or choose another with the option deadLetter",
+};
 
 /**
  * Creates the dead-letter topic, and sets the group's configs where they differ. An error names the
@@ -77,7 +93,7 @@ async function configure(
   }
   const resource = { type: "group", name: group } as const;
   const current = await configsOf(context, resource);
-  const deadLetter = settings.deadLetter ?? (await defaultDeadLetter(context, current));
+  const deadLetter = settings.deadLetter ?? (await defaultDeadLetter(context, current, topic));
   if (deadLetter === topic.name) {
     throw invalid(`deadLetter must differ from the queue's own topic, got "${deadLetter}"`);
   }
@@ -100,27 +116,67 @@ async function configure(
     name: deadLetter,
     wanted: deadLetterKey in current ? optIn : {},
   });
-  if (topicsKey in current) await register(context, { current, wanted });
+  const item = topicsKey in current ? await register(context, { current, wanted }) : null;
   await alter(context, resource, { current, wanted });
+  if (item !== null && !parseQueueTopic(item).delaysRetention) warnOfRetention(context);
   return { isSordini, attempts, deadLetter };
 }
 
 /** Returns the group's dead-letter topic, unless the queue of another topic has chosen it. */
-async function defaultDeadLetter(context: QueueContext, current: Configs): Promise<string> {
+async function defaultDeadLetter(
+  context: QueueContext,
+  current: Configs,
+  topic: TopicInfo,
+): Promise<string> {
+  const { group } = context;
+  // Kafka 4.2 cannot store the name, so it must never change, and must suit a later Kafka.
+  const kafkaName = deadLetterName(group, kafkaPrefix);
+  if (!(deadLetterKey in current)) return kafkaName;
+  const configured = current[deadLetterKey];
+  if (configured === kafkaName || configured === deadLetterName(group, "")) return configured;
+  if (configured && (await isOwnGroup(context, current))) return configured;
+  return deadLetterName(group, await demandedPrefix(context, topic));
+}
+
+/** Without a prefix, the name starts with the group's, so that a team's prefix ACL covers it. */
+function deadLetterName(group: string, prefix: string): string {
+  const suffix = prefix === "" ? ".dlq" : "";
+  const name = prefix + group.replaceAll(/[^\w.-]/g, "_");
+  return name.slice(0, topicNameLengthMax - suffix.length) + suffix;
+}
+
+/** Returns false if the group's configs were chosen by the queue of another topic. */
+async function isOwnGroup(context: QueueContext, current: Configs): Promise<boolean> {
   const { group, topic } = context;
-  const derived = `dlq.${group.replaceAll(/[^\w.-]/g, "_")}`.slice(0, 249);
-  const configured = current[deadLetterKey] || derived;
-  if (configured === derived) return derived;
   if (topicsKey in current) {
     const topics = topicsOf(current);
-    return topics.length === 0 || topics.includes(topic.name) ? configured : derived;
+    return topics.length === 0 || topics.includes(topic.name);
   }
   const { stored } = await readShareGroup(context, group);
-  return stored.every((each) => each.topic === topic.name) ? configured : derived;
+  return stored.every((each) => each.topic === topic.name);
+}
+
+/** Returns the prefix that dead-letter topics need, or Kafka's default if no broker tells. */
+async function demandedPrefix(context: QueueContext, topic: TopicInfo): Promise<string> {
+  if (!(await context.brokers.capabilities()).isSordini) {
+    const configs = await unlessDenied(brokerConfigsOf(context, topic));
+    return configs?.[prefixKey]?.trim() ?? kafkaPrefix;
+  }
+  try {
+    const call = { name: "findDeadLetterPrefix", request: {} } as const;
+    return (await callAny(context, call, { isReadOnly: true })).prefix;
+  } catch (error) {
+    if (error instanceof SordiniError && error.code === "UNSUPPORTED_VERSION") return kafkaPrefix;
+    throw error;
+  }
+}
+
+function itemsOf(configs: Configs): string[] {
+  return configs[topicsKey]?.match(/[^,\s]+/g) ?? [];
 }
 
 function topicsOf(configs: Configs): string[] {
-  return configs[topicsKey]?.match(/[^,\s]+/g) ?? [];
+  return itemsOf(configs).map((item) => parseQueueTopic(item).topic);
 }
 
 /**
@@ -145,18 +201,13 @@ function conflictOf({ group, topic }: QueueContext, { current, wanted }: Change)
  * Adds the topic to the group's list of queues. Two queues that start together both find a group
  * without configs. The controller orders their appends, so the first in the list sets the configs,
  * and the other waits for them and compares. It stops waiting in case the first has died.
+ * Returns the topic's item in the list.
  */
-async function register(context: QueueContext, { current, wanted }: Change): Promise<void> {
+async function register(context: QueueContext, { current, wanted }: Change): Promise<string> {
   const { admin, runtime, signal, group, topic } = context;
   const resource = { type: "group", name: group } as const;
-  const entry = { resource, key: topicsKey, value: topic.name };
+  const item = await appendTopic(context, { current, wanted });
   const isNew = !topicsOf(current).includes(topic.name);
-  if (isNew) {
-    const all = { ...wanted, [topicsKey]: [...topicsOf(current), topic.name].join(",") };
-    const advice = adviceOnChanges(resource, changesOf({ current, wanted: all }));
-    signal?.throwIfAborted();
-    await withAclAdvice(admin.alterConfigs([{ ...entry, items: "append" }]), advice);
-  }
   let latest = isNew ? await configsOf(context, resource) : current;
   for (let waitedMs = 0; waitedMs < lagMsMax; waitedMs += registrationPollMs) {
     if (latest[deadLetterKey] || topicsOf(latest)[0] === topic.name) break;
@@ -164,9 +215,38 @@ async function register(context: QueueContext, { current, wanted }: Change): Pro
     latest = await configsOf(context, resource);
   }
   const conflict = conflictOf(context, { current: latest, wanted });
-  if (conflict === null) return;
-  if (isNew) await admin.alterConfigs([{ ...entry, items: "subtract" }]);
+  if (conflict === null) return item;
+  if (isNew)
+    await admin.alterConfigs([{ resource, key: topicsKey, value: item, items: "subtract" }]);
   throw conflict;
+}
+
+/** Lists the topic so that jobs delay its retention or, if that is denied, as a mere reader's. */
+async function appendTopic(context: QueueContext, { current, wanted }: Change): Promise<string> {
+  const { admin, signal, group, topic } = context;
+  const resource = { type: "group", name: group } as const;
+  const items = itemsOf(current);
+  const all = { ...wanted, [topicsKey]: [...items, topic.name].join(",") };
+  const advice = adviceOnChanges(resource, changesOf({ current, wanted: all }));
+  const append = async (delaysRetention: boolean): Promise<string> => {
+    const value = formatQueueTopic({ topic: topic.name, delaysRetention });
+    if (items.includes(value)) return value;
+    signal?.throwIfAborted();
+    const change = { resource, key: topicsKey, value, items: "append" } as const;
+    await withAclAdvice(admin.alterConfigs([change]), advice);
+    return value;
+  };
+  return (await unlessDenied(append(true))) ?? append(false);
+}
+
+function warnOfRetention({ runtime, group, topic: { name } }: QueueContext): void {
+  warnUser(
+    runtime,
+    { group, topic: name },
+    `Retention will not wait for the unfinished jobs of topic "${name}", because this user lacks ` +
+      `AlterConfigs on it. The topic's owner can allow that with: ` +
+      `sordini config set --group ${group} --append ${topicsKey}=${name}`,
+  );
 }
 
 /** Rejects with UNSUPPORTED_VERSION unless the cluster can renew locks and limit a fetch. */
@@ -208,17 +288,20 @@ export async function checkConfigsAt(
 async function fitAttempts(
   context: QueueContext,
   { attempts, retry: chosen }: WorkerSettings,
-  { partitions }: TopicInfo,
+  topic: TopicInfo,
 ): Promise<number> {
-  const nodeId = partitions.find(({ leaderId }) => leaderId >= 0)?.leaderId;
-  const name = String(nodeId ?? partitions[0]?.replicas[0]);
-  const configs = await configsOf(context, { type: "broker", name });
+  const configs = await brokerConfigsOf(context, topic);
   const limit = Number(configs[`group.${limitKey}`]);
   if (attempts < limit) return attempts;
   if (chosen === undefined && limit > 1) return limit - 1;
   throw invalid(
     `attempts must be below the brokers' group.${limitKey} (${limit}), got ${attempts}`,
   );
+}
+
+function brokerConfigsOf(context: QueueContext, { partitions }: TopicInfo): Promise<Configs> {
+  const nodeId = partitions.find(({ leaderId }) => leaderId >= 0)?.leaderId;
+  return configsOf(context, { type: "broker", name: String(nodeId ?? partitions[0]?.replicas[0]) });
 }
 
 async function setUpDeadLetters(
@@ -232,8 +315,9 @@ async function setUpDeadLetters(
     throw error;
   });
   if (current !== null) return alter(context, resource, { current, wanted });
-  const ofSource = await configsOf(context, { type: "topic", name: source.name });
-  const messageBytes = Number(ofSource["max.message.bytes"]) + addedHeadersBytes;
+  const ofSource = await unlessDenied(configsOf(context, { type: "topic", name: source.name }));
+  const messageBytes =
+    Number(ofSource?.["max.message.bytes"] ?? messageBytesDefault) + addedHeadersBytes;
   const config = {
     ...wanted,
     "cleanup.policy": "delete",
@@ -255,7 +339,7 @@ async function configsOf({ admin }: QueueContext, resource: ConfigResource): Pro
   const { type, name } = resource;
   const described = await withAclAdvice(admin.describeConfigs([resource]), {
     action: `read the configs of ${type} "${name}"`,
-    grant: `DescribeConfigs on ${type === "broker" ? "the cluster" : `that ${type}`}`,
+    grant: `DescribeConfigs on ${describeTargets[type]}`,
   });
   const entries = described.flatMap((each) => each.entries);
   return Object.fromEntries(entries.map(({ key, value }) => [key, value]));
@@ -299,8 +383,20 @@ async function withAclAdvice<Result>(
     return await call;
   } catch (cause) {
     if (!(cause instanceof SordiniError) || cause.retriable) throw cause;
-    const fix = cause.code.endsWith("AUTHORIZATION_FAILED") ? ` Grant ${grant}` : "";
+    const fix = isDenial(cause) ? ` Grant ${grant}` : "";
     const message = `The queue cannot ${action} (${cause.message}).${fix}`;
     throw new SordiniError(cause.code, message, { cause });
   }
+}
+
+/** Resolves to null if the call lacks a permission. */
+function unlessDenied<Result>(call: Promise<Result>): Promise<Result | null> {
+  return call.catch((error: unknown) => {
+    if (isDenial(error)) return null;
+    throw error;
+  });
+}
+
+function isDenial(error: unknown): boolean {
+  return error instanceof SordiniError && error.code.endsWith("AUTHORIZATION_FAILED");
 }

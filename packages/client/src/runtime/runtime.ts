@@ -14,4 +14,6 @@ export interface Runtime {
   readonly sockets: Sockets;
   /** The application's logger, if it has passed one. It never throws. */
   readonly log?: ClientLogger;
+  /** Prints one line on stderr, for a warning that must be seen even without a logger. */
+  readonly printWarning?: (message: string) => void;
 }

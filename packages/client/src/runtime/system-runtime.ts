@@ -9,5 +9,6 @@ export function systemRuntime(options: NodeSocketsOptions): Runtime {
     timers: systemTimers,
     rng: systemRng,
     sockets: nodeSockets(options),
+    printWarning: (message) => console.warn(`sordini: ${message}`),
   };
 }

@@ -1,3 +1,4 @@
+import type { TopicQueues } from "@sordini/model";
 import type { RecordHeaders } from "./consumer.ts";
 
 /** The states by which jobs are listed. `JobCounts` describes them. */
@@ -125,12 +126,14 @@ export interface JobAdmin {
    */
   retryJob(queue: QueueName, job: JobRef): Promise<boolean>;
   /**
-   * Makes a scheduled or retrying job ready now. A scheduled job needs Write on the topic, and any
-   * other needs Read on the group and the topic.
+   * Makes a scheduled or retrying job ready now. A scheduled job needs Write on the topic, and
+   * also AlterConfigs if it repeats. Any other needs Read on the group and the topic.
    */
   promoteJob(queue: QueueName, job: JobRef): Promise<boolean>;
   /** Removes a job that is not active, so that it never runs. Needs the ACLs of `promoteJob`. */
   removeJob(queue: QueueName, job: JobRef): Promise<boolean>;
   /** @internal Tells `redrive` which dead letters to skip. Needs Read on the dead-letter topic. */
   listHandledJobs(near: DeadJob): Promise<HandledJobs>;
+  /** @internal Serves `sordini topic describe`. Needs DescribeConfigs on the topic. */
+  describeTopicQueues(topic: string): Promise<TopicQueues>;
 }

@@ -86,7 +86,8 @@ export interface QueueRunOptions {
   /**
    * The topic for jobs that fail their last attempt. It is created if it is missing. Dead letters
    * have the same headers as those of `consumer.run`. Default: the one that this queue used before,
-   * or else `dlq.` followed by the group.
+   * or else the group followed by `.dlq`. If the brokers demand a prefix, as Kafka's demand `dlq.`,
+   * it is that prefix followed by the group.
    */
   readonly deadLetter?: Topic;
   /**
@@ -143,6 +144,9 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
    * and expression, and neither adds nor skips a tick if the expression is the same. The ticks that
    * an outage of the cluster has missed become one job. Needs Sordini.
    *
+   * Creating, changing or cancelling a repeating job needs Write and AlterConfigs on the topic, or
+   * rejects with `TOPIC_AUTHORIZATION_FAILED`. A call that changes nothing needs only Write.
+   *
    * @example await jobs.repeat({ value: "digest" }, { id: "digest", cron: "0 7 * * *" });
    */
   repeat(job: RecordFor<T>, options: RepeatJobOptions): Promise<void>;
@@ -157,7 +161,8 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
    * the handler has read its `signal`.
    *
    * A new group starts at the oldest job and reads only committed records. `run` sets the group's
-   * configs accordingly, and rejects if it may not.
+   * configs accordingly, and rejects if it may not. Unfinished jobs delay the topic's retention
+   * only once a user with AlterConfigs on the topic has allowed that. Until then, `run` warns.
    */
   run(handler: Handler<Job<T>>, options?: QueueRunOptions): Promise<void>;
 

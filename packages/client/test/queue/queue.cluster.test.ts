@@ -2,7 +2,7 @@ import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, expectTypeOf, test, vi } from "vitest";
 import { Client, NonRetriableError, redrive, RetryAfter } from "../../src/index.ts";
-import { createQueue, deadLetters, lacksQueues, numbered } from "./support.ts";
+import { createQueue, deadLetters, deadLetterTopicOf, lacksQueues, numbered } from "./support.ts";
 
 let cluster: TestCluster;
 let client: Client;
@@ -118,7 +118,7 @@ describe.skipIf(lacksQueues)("a queue", () => {
     const stack = letters.find(({ key }) => key === "k3")?.stack;
     expect(stack).toMatch(/^SerializationError.*\n {4}at .*\nCaused by: SyntaxError/s);
     isFixed = true;
-    await redrive(client, { topic: `dlq.${name}` });
+    await redrive(client, { topic: deadLetterTopicOf(name) });
     await expect.poll(() => done).toHaveLength(3);
   });
 

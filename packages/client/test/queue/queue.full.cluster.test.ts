@@ -7,7 +7,14 @@ import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cl
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { Client } from "../../src/index.ts";
 import { avro } from "../../src/serdes/avro.ts";
-import { createQueue, deadLetters, forever, lacksQueues, numbered } from "./support.ts";
+import {
+  createQueue,
+  deadLetters,
+  deadLetterTopicOf,
+  forever,
+  lacksQueues,
+  numbered,
+} from "./support.ts";
 
 const hangingWorker = new URL("./worker-process.ts", import.meta.url);
 const busyWorker = new URL("./busy-worker-process.ts", import.meta.url);
@@ -285,9 +292,9 @@ test.skipIf(lacksQueues)("a worker names each missing ACL, and changes nothing t
     { ...acl, resourceType: "group", resourceName: name },
     { ...acl, resourceType: "topic", resourceName: "*" },
   ]);
-  await expect(run()).rejects.toThrow(`sordini topic create dlq.${name} --config`);
+  await expect(run()).rejects.toThrow(`sordini topic create ${deadLetterTopicOf(name)} --config`);
   const config = { "errors.deadletterqueue.group.enable": "true" };
-  await superUser.admin().createTopics([{ name: `dlq.${name}`, config }]);
+  await superUser.admin().createTopics([{ name: deadLetterTopicOf(name), config }]);
   await expect(run()).rejects.toThrow(`--group ${name} share.auto.offset.reset=earliest`);
   const privileged = open();
   await privileged.addMany(numbered(2));

@@ -18,10 +18,19 @@ export function numbered(length: number, partitions = 1) {
   return Array.from({ length }, (_, value) => ({ value, partition: value % partitions }));
 }
 
+/** Returns a group's default dead-letter topic. Only Kafka demands a prefix. */
+export function deadLetterTopicOf(group: string): string {
+  return kafkaVersion ? `dlq.${group}` : `${group}.dlq`;
+}
+
 /** Returns the letters in a group's default dead-letter topic, as text. */
 export async function deadLetters(client: ClientApi, group: string) {
   await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
-  const letters = consumer.subscribe({ name: `dlq.${group}`, key: string, value: string });
+  const letters = consumer.subscribe({
+    name: deadLetterTopicOf(group),
+    key: string,
+    value: string,
+  });
   const described = [];
   for await (const letter of letters) described.push(describeLetter(letter));
   return described;

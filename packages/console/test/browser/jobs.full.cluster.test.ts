@@ -74,7 +74,7 @@ describeConsole("single jobs and dead letters", { brokers: 1, secure: true }, (f
     expect(await page.locator(":focus").getAttribute("aria-label")).toBe("Dead jobs");
     await act(page, { action: "Remove", on: "bob@" });
 
-    await page.getByRole("link", { name: "dlq.emails.queue" }).click();
+    await page.getByRole("link", { name: "emails.queue.dlq" }).click();
     await page.getByRole("columnheader", { name: "Attempts" }).waitFor();
     await screenshot(page, "letters");
     for (const outcome of ["The job is ready to run again.", "The job is no longer dead."]) {
@@ -88,7 +88,7 @@ describeConsole("single jobs and dead letters", { brokers: 1, secure: true }, (f
     }
     await screenshot(page, "letter-resent-twice");
     await expect.poll(() => done, patient).toEqual(["late", "ada", "cy"]);
-    const ends = await fixture.client.admin().listOffsets(["dlq.emails.queue"], "latest");
+    const ends = await fixture.client.admin().listOffsets(["emails.queue.dlq"], "latest");
     expect(ends).toMatchObject([{ offset: 3 }]);
   });
 

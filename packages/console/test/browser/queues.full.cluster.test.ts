@@ -21,8 +21,8 @@ describeConsole("the pages of queues", { brokers: 1, secure: true }, (fixture) =
         { resourceType: "topic", resourceName: "emails", operation: "describeConfigs" },
         { resourceType: "group", resourceName: "mailer", operation: "read" },
         { resourceType: "group", resourceName: "mailer", operation: "alterConfigs" },
-        { resourceType: "topic", resourceName: "dlq.mailer", operation: "create" },
-        { resourceType: "topic", resourceName: "dlq.mailer", operation: "alterConfigs" },
+        { resourceType: "topic", resourceName: "mailer.dlq", operation: "create" },
+        { resourceType: "topic", resourceName: "mailer.dlq", operation: "alterConfigs" },
       ],
     });
     await using client = new Client(user.clientOptions);
@@ -46,7 +46,7 @@ describeConsole("the pages of queues", { brokers: 1, secure: true }, (fixture) =
     await screenshot(page, "queues");
     await page.getByRole("link", { name: "mailer" }).click();
     await expect.poll(() => countsOn(page), patient).toBe("9 3 2 1 1");
-    await page.getByRole("link", { name: "dlq.mailer" }).waitFor();
+    await page.getByRole("link", { name: "mailer.dlq" }).waitFor();
     await expectAccessible(page);
     await screenshot(page, "queue");
 

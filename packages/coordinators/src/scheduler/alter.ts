@@ -18,12 +18,15 @@ const outcome = {
   promoted: "p",
   full: "f",
   invalid: "i",
+  /** Version 1.0.0-rc.1 would report a new letter as a success, so this shares one. */
+  denied: "i",
 } as const;
 type Outcome = (typeof outcome)[keyof typeof outcome];
 
 interface Scope {
   readonly bytesMax: number;
   readonly nowMs: Millis;
+  readonly mayRepeat: boolean;
 }
 
 /** Even at the memory limit, a topic may have this many writers, plus one for every four jobs. */
@@ -39,14 +42,15 @@ export function alter(
   const before = draft.schedule;
   const last = before.writers.get({ id: writerId });
   if (last?.sequence === sequence && last.outcomes.length === changes.length) {
-    return { results: resultsOf(changes, last.outcomes, portion) };
+    return { results: resultsOf(command, last.outcomes, portion) };
   }
   if (last !== undefined && sequence <= last.sequence) {
     const message = `Request ${sequence} of this writer arrived after its request ${last.sequence}`;
     return failure("OUT_OF_ORDER_SEQUENCE_NUMBER", message);
   }
   const bytesMax = before.memoryBytes + portion.limit - portion.used;
-  const outcomes = changes.map((each) => apply(draft, each, { bytesMax, nowMs })).join("");
+  const scope = { bytesMax, nowMs, mayRepeat: command.repeatDenial === undefined };
+  const outcomes = changes.map((each) => apply(draft, each, scope)).join("");
   const { memoryBytes, writers, byId } = draft.schedule;
   const hasCapacity = portion.used < portion.limit || memoryBytes < before.memoryBytes;
   const isReserved = writers.size < writersReserved + byId.size / 4;
@@ -54,7 +58,7 @@ export function alter(
   // Even a request that changed nothing is stored, because its duplicate could change something.
   draft.write("writer", { id: writerId }, { sequence, outcomes });
   return {
-    results: resultsOf(changes, outcomes, portion),
+    results: resultsOf(command, outcomes, portion),
     added: draft.added,
     removed: draft.removed,
   };
@@ -62,6 +66,7 @@ export function alter(
 
 function apply(draft: Draft, change: ScheduleChange, scope: Scope): Outcome {
   if (change.kind === "invalid") return outcome.invalid;
+  if (change.kind === "unchanged") return outcome.done;
   if ("job" in change) return store(draft, change, scope);
   const { schedule } = draft;
   const { id } = change;
@@ -73,6 +78,7 @@ function apply(draft: Draft, change: ScheduleChange, scope: Scope): Outcome {
   }
   const job = findJob(schedule, id);
   if (job === undefined) return outcome.done;
+  if (job.repeat && !scope.mayRepeat) return outcome.denied;
   if (change.kind === "cancel") {
     cancel(draft, job);
     return outcome.removed;
@@ -82,10 +88,12 @@ function apply(draft: Draft, change: ScheduleChange, scope: Scope): Outcome {
   return outcome.promoted;
 }
 
-function store(draft: Draft, { kind, id, job }: NewJob, { bytesMax, nowMs }: Scope): Outcome {
+function store(draft: Draft, { kind, id, job }: NewJob, scope: Scope): Outcome {
+  const { bytesMax, nowMs, mayRepeat } = scope;
   const { schedule } = draft;
   const existing = findJob(schedule, id);
   const replaced = kind === "add" ? undefined : existing;
+  if (!mayRepeat && (job.cron !== "" || replaced?.repeat)) return outcome.denied;
   if (kind !== "import" && replaced === undefined) {
     const isInUse = existing !== undefined || schedule.remembered.untilMsOf(id) > nowMs;
     // No job may hide a repeating one from `findJob`, or a cancellation would miss that.
@@ -111,7 +119,7 @@ function cancel(draft: Draft, job: Job): void {
   else draft.removeJob(job);
 }
 
-function resultsOf(changes: readonly ScheduleChange[], outcomes: string, portion: Portion) {
+function resultsOf({ changes, repeatDenial }: AlterSchedule, outcomes: string, portion: Portion) {
   return changes.map((change, i): ChangeResult => {
     if (outcomes[i] === outcome.full) return full(portion);
     if (outcomes[i] !== outcome.invalid) {
@@ -122,6 +130,7 @@ function resultsOf(changes: readonly ScheduleChange[], outcomes: string, portion
       };
     }
     if (change.kind === "invalid") return change.reason;
+    if (repeatDenial !== undefined) return repeatDenial;
     return failure("INVALID_RECORD", "The topic refused this record before its settings changed");
   });
 }

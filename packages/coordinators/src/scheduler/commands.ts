@@ -7,6 +7,8 @@ export type ScheduleChange =
   | { readonly kind: "cancel"; readonly id: string }
   | { readonly kind: "promote"; readonly id: string }
   | { readonly kind: "remember"; readonly id: string; readonly untilMs: Millis }
+  /** A repeating job that is stored already, with the same content and expression. */
+  | { readonly kind: "unchanged" }
   /** A change that has failed validation. A retry must not apply it either. */
   | { readonly kind: "invalid"; readonly reason: Failure };
 
@@ -24,6 +26,8 @@ export interface AlterSchedule {
   readonly writerId: string;
   readonly sequence: number;
   readonly changes: readonly ScheduleChange[];
+  /** If present, a change that would create or change a repeating job fails with this error. */
+  readonly repeatDenial?: Failure | undefined;
   /** A time that has certainly been reached, as in the other commands. */
   readonly nowMs: Millis;
 }

@@ -41,6 +41,8 @@ export interface Schedule {
   /** Jobs with the same id are ordered from the newest to the oldest. */
   readonly byId: SortedSet<JobKey, Job>;
   readonly byDue: DueJobs;
+  /** The part of `byId` that repeats. */
+  readonly repeating: SortedSet<JobKey, Job>;
   readonly intents: SortedSet<Pick<AppendIntent, "partition">, AppendIntent>;
   /** The jobs that an `AppendIntent` lists. Only these may be in the topic already. */
   readonly intendedJobs: SortedSet<DuePosition, DuePosition>;
@@ -65,11 +67,13 @@ export interface ScheduleCounts {
 const decodedHeaderBytes = 150;
 
 const compareIds = (a: Identified, b: Identified): number => compareText(a.id, b.id);
+const compareKeys = (a: JobKey, b: JobKey): number => compareIds(a, b) || b.offset - a.offset;
 
 export const emptyImage: SchedulerImage = PersistentMap.empty();
 
 export const emptySchedule: Schedule = {
-  byId: SortedSet.empty((a, b) => compareIds(a, b) || b.offset - a.offset),
+  byId: SortedSet.empty(compareKeys),
+  repeating: SortedSet.empty(compareKeys),
   byDue: SortedSet.empty(compareDue),
   intents: SortedSet.empty((a, b) => a.partition - b.partition),
   intendedJobs: SortedSet.empty(compareDue),
@@ -161,7 +165,7 @@ function toJob({ id, offset }: JobKey, stored: StoredJob): Job {
 }
 
 function withJob(schedule: Schedule, key: JobKey, job: Job | null): Schedule {
-  let { byId, byDue, memoryBytes } = schedule;
+  let { byId, byDue, repeating, memoryBytes } = schedule;
   const before = byId.get(key);
   if (before !== undefined) {
     byDue = byDue.without(before);
@@ -172,7 +176,9 @@ function withJob(schedule: Schedule, key: JobKey, job: Job | null): Schedule {
     memoryBytes += jobBytesOf(job.id, job.repeat);
   }
   byId = job === null ? byId.without(key) : byId.with(job);
-  return { ...schedule, byId, byDue, memoryBytes };
+  if (job?.repeat) repeating = repeating.with(job);
+  else if (before?.repeat) repeating = repeating.without(key);
+  return { ...schedule, byId, byDue, repeating, memoryBytes };
 }
 
 function withIntent(schedule: Schedule, partition: number, intent: AppendIntent | null): Schedule {

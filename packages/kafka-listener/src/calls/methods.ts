@@ -37,6 +37,10 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
   changeJob: (request, { broker, context, encode }) => broker.changeJob(request, context, encode),
   listHandledJobs: (request, { broker, context, encode }) =>
     broker.listHandledJobs(request, context, encode),
+  describeTopicQueues: (request, { broker, context, encode }) =>
+    broker.describeTopicQueues(request, context, encode),
+  findDeadLetterPrefix: (request, { broker, context, encode }) =>
+    broker.findDeadLetterPrefix(request, context, encode),
   listEvents: (request, { broker, context, encode }) => broker.listEvents(request, context, encode),
   listConnections: (request, { broker, context, encode }) =>
     broker.listConnections(request, context, (listing, pause) => {

@@ -140,6 +140,8 @@ export const requestSchemas: {
     partition: int32,
     letter: v.object(recordPosition),
   }),
+  describeTopicQueues: v.object({ topic: text }),
+  findDeadLetterPrefix: v.object({}),
   listBackups: v.object({ limit: int32 }),
   restoreGroup: v.object({
     groupId: text,

@@ -1,7 +1,10 @@
 import { entriesPerRequestMax, type Failure, failure, isFailure, type Steps } from "@sordini/base";
 import { checkConfig, configTypeOf, isDiscarded, parseList, storedValue } from "@sordini/configs";
 import {
+  type AclOperation,
   type ConfigChange,
+  parseQueueTopic,
+  queueTopicsKey,
   restorePendingKey,
   restoreSourceKey,
   restoreTimeKey,
@@ -85,20 +88,16 @@ function authorizeAlterConfigs(
 ): Decision<AlterConfigs, AlterConfigsReply> {
   const { changes, replaced = [] } = command;
   const denied = new Map<string, ConfigFailure>();
-  const deniedTargets = checkNamedTopics(changes, permissions);
-  // `restorePendingKey` keeps a topic out of backups, and removing it opens a half-restored topic.
-  for (const { resource, key } of changes) {
-    const denial = key === restorePendingKey ? permissions.check("alter", clusterResource) : null;
-    if (denial !== null) deniedTargets.set(configResourceKey(resource), denial);
+  const changesOf = Map.groupBy(changes, ({ resource }) => configResourceKey(resource));
+  const replacedIds = new Set(replaced.map(configResourceKey));
+  for (const [id, resource] of resourcesOf(command)) {
+    const alteration = { resource, changes: changesOf.get(id) ?? [] };
+    if (!replacedIds.has(id) && isDecisionOfTopicOwner(alteration, permissions)) continue;
+    let denial = permissions.check("alterConfigs", resourceOfConfig(resource));
+    for (const change of alteration.changes) denial ??= checkEffects(change, permissions);
+    if (denial !== null) denied.set(id, { resource, ...denial });
   }
-  const isAllowed = (resource: ConfigResource): boolean => {
-    const denial =
-      permissions.check("alterConfigs", resourceOfConfig(resource)) ??
-      deniedTargets.get(configResourceKey(resource)) ??
-      null;
-    if (denial !== null) denied.set(`${resource.type} ${resource.name}`, { resource, ...denial });
-    return denial === null;
-  };
+  const isAllowed = (resource: ConfigResource) => !denied.has(configResourceKey(resource));
   const request = {
     ...command,
     changes: changes.filter(({ resource }) => isAllowed(resource)),
@@ -113,36 +112,66 @@ function authorizeAlterConfigs(
   };
 }
 
-/** The group configs that name topics, and the permission that they need on those topics. */
-const accessToNamedTopics = new Map<string, "read" | "write">([
-  ["errors.deadletterqueue.topic.name", "write"],
-  ["sordini.share.queue.topics", "read"],
-]);
+function resourcesOf({ changes, replaced = [] }: AlterConfigs): Map<string, ConfigResource> {
+  const named = [...changes.map(({ resource }) => resource), ...replaced];
+  return new Map(named.map((resource) => [configResourceKey(resource), resource]));
+}
 
 /**
- * Returns the denials by resource. Brokers write dead letters with their own rights, so the owner
- * of any group could otherwise write to the dead-letter topics of other tenants. Likewise,
- * only a reader of a topic may delay its retention.
+ * Returns whether the change only lets a queue delay the retention of the caller's topic, or ends
+ * that. It needs no permission on the group, which may belong to another team. For example, the
+ * owner of `orders` may append `orders` to a list that has `reader:orders`, and subtract it again.
  */
-function checkNamedTopics(
-  changes: readonly ConfigChange[],
+function isDecisionOfTopicOwner(
+  { resource, changes: [change, another] }: Alteration,
   permissions: PermissionChecks,
-): Map<string, Failure> {
-  const denials = new Map<string, Failure>();
-  for (const { resource, key, value, items } of changes) {
-    const needed = accessToNamedTopics.get(key);
-    if (needed === undefined || items === "subtract") continue;
-    for (const name of new Set(parseList(value ?? ""))) {
-      const topic = topicResource(name);
-      if (permissions.allows("alterConfigs", topic)) continue;
-      const denial = permissions.check(needed, topic);
-      if (denial === null) continue;
-      denials.set(configResourceKey(resource), denial);
-      break;
-    }
-  }
-  return denials;
+): boolean {
+  if (resource.type !== "group" || another !== undefined) return false;
+  if (change?.key !== queueTopicsKey || change.items === undefined) return false;
+  const listed = permissions.metadata
+    .queueTopicsOf(resource.name)
+    .find(({ topic }) => topic === change.value);
+  return listed !== undefined && permissions.allows("alterConfigs", topicResource(listed.topic));
 }
+
+/** Checks the permissions that a change needs because it affects more than its own resource. */
+function checkEffects(
+  { key, value, items }: ConfigChange,
+  permissions: PermissionChecks,
+): Failure | null {
+  // `restorePendingKey` keeps a topic out of backups, and removing it opens a half-restored topic.
+  if (key === restorePendingKey) return permissions.check("alter", clusterResource);
+  const accessOf = accessToNamedTopics.get(key);
+  if (accessOf === undefined || items === "subtract") return null;
+  for (const item of new Set(parseList(value ?? ""))) {
+    const { topic, operation } = accessOf(item);
+    if (permissions.allows("alterConfigs", topicResource(topic))) continue;
+    const denial = permissions.check(operation, topicResource(topic));
+    if (denial !== null) return denial;
+  }
+  return null;
+}
+
+interface TopicAccess {
+  readonly topic: string;
+  readonly operation: AclOperation;
+}
+
+/**
+ * The group configs that name topics, and the permission that each item needs. Brokers write dead
+ * letters and delay retention with their own rights, so the owner of any group could otherwise do
+ * that to the topics of other teams.
+ */
+const accessToNamedTopics = new Map<string, (item: string) => TopicAccess>([
+  ["errors.deadletterqueue.topic.name", (topic) => ({ topic, operation: "write" })],
+  [
+    queueTopicsKey,
+    (item) => {
+      const { topic, delaysRetention } = parseQueueTopic(item);
+      return { topic, operation: delaysRetention ? "alterConfigs" : "read" };
+    },
+  ],
+]);
 
 /** Sets or deletes individual keys (KIP-339). One invalid key leaves its resource unchanged. */
 function* planAlterConfigs(
@@ -156,8 +185,7 @@ function* planAlterConfigs(
   }
   const { changes, replaced = [], validateOnly } = command;
   const draft = new Draft(image);
-  const named = [...changes.map(({ resource }) => resource), ...replaced];
-  const resources = new Map(named.map((resource) => [configResourceKey(resource), resource]));
+  const resources = resourcesOf(command);
   const changesOf = Map.groupBy(changes, ({ resource }) => configResourceKey(resource));
   const replacedIds = new Set(replaced.map(configResourceKey));
   const edits = { context, lengthLeft: editedLengthPerPlanMax };

@@ -92,6 +92,17 @@ export const listScheduledJobs = peerMethod({
   response: entries,
 });
 
+/** The topic's scheduler serves it. */
+export const listRepeatingJobs = peerMethod({
+  name: "listRepeatingJobs",
+  route: "direct",
+  request: v.object({ topicId: v.string() }),
+  response: v.object({
+    repeatingJobs: v.array(v.object({ id: v.string(), cron: v.string(), timeZone: v.string() })),
+    repeatingCount: quantity,
+  }),
+});
+
 /** Tells whether a share group has state in a partition. Unlike a load, it creates none. */
 export const findShareState = peerMethod({
   name: "findShareState",

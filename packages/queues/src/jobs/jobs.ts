@@ -30,13 +30,14 @@ import {
   findGroupMembers,
   findShareState,
   listPartitionJobs,
+  listRepeatingJobs,
   listScheduledJobs,
   readGroupOffset,
   readHandledJobs,
   type RequestOf,
 } from "./calls.ts";
 import { deduct } from "./dead-jobs.ts";
-import { invalidCursor, listScheduled } from "./scheduled-jobs.ts";
+import { invalidCursor, listRepeating, listScheduled } from "./scheduled-jobs.ts";
 import type { JobsHost } from "./scope.ts";
 
 export interface JobsOptions extends JobsHost {
@@ -63,6 +64,10 @@ export class Jobs {
     serving(listScheduledJobs, async (request, ms) => {
       const found = await this.#options.scheduler.read(request.topicId, ms);
       return isFailure(found) ? found : listScheduled(found, request, this.#options.crc32c);
+    }),
+    serving(listRepeatingJobs, async ({ topicId }, ms) => {
+      const found = await this.#options.scheduler.read(topicId, ms);
+      return isFailure(found) ? found : listRepeating(found.schedule);
     }),
   ];
   readonly #options: JobsOptions;
@@ -125,6 +130,18 @@ export class Jobs {
     const partition = { topicId: topic.topicId, partition: query.partition };
     const request = { groupId, partition, principal: caller.principal, letter };
     return this.#options.calls.callLeader(readHandledJobs, request, internalTimeoutMs);
+  }
+
+  /** Lists a topic's repeating jobs, without their contents. */
+  async listRepeating(name: string) {
+    const { view, scheduler, callPeer } = this.#options;
+    const topic = view.topicState(name);
+    if (isFailure(topic)) return topic;
+    const { topicId } = topic;
+    const timeoutMs = internalTimeoutMs;
+    const nodeId = await scheduler.findCoordinator(topicId, timeoutMs);
+    if (typeof nodeId !== "number") return nodeId ?? { repeatingJobs: [], repeatingCount: 0 };
+    return callPeer(listRepeatingJobs, { topicId }, { nodeId, timeoutMs });
   }
 
   /** A cursor is the id of the next job, or the number of the next partition. */

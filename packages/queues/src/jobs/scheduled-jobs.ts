@@ -39,6 +39,16 @@ export async function listScheduled(
   return { jobs, cursor: next };
 }
 
+/** Lists the first page of the repeating jobs, by id. */
+export function listRepeating({ repeating }: Schedule) {
+  const repeatingJobs = [];
+  for (const { id, repeat } of repeating.after(null)) {
+    if (repeatingJobs.length === jobPageMax.count) break;
+    if (repeat) repeatingJobs.push({ id: formatJobId({ kind: "scheduled", id }), ...repeat });
+  }
+  return { repeatingJobs, repeatingCount: repeating.size };
+}
+
 /** Unlike `findJob`, it also finds a job whose append has begun, as the whole list does. */
 function findListed(schedule: Schedule, id: string): Job | undefined {
   const [newest] = schedule.byId.after({ id, offset: Infinity });

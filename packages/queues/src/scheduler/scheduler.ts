@@ -10,6 +10,7 @@ import {
   type ChangeResult,
   countsOf,
   emptySchedule,
+  findJob,
   type ScheduleChange,
   type ScheduleCounts,
   schedulerMachine,
@@ -21,6 +22,7 @@ import {
   type TopicImage,
 } from "@sordini/metadata";
 import { yieldToEventLoop } from "@sordini/storage";
+import { readJobs } from "./read-jobs.ts";
 import { RecordRules } from "./record-rules.ts";
 import { SchedulerShard } from "./scheduler-shard.ts";
 import { schedulerTopicSpec } from "./topic.ts";
@@ -30,7 +32,7 @@ import type {
   SchedulerOptions,
   SchedulerTypes,
 } from "./types.ts";
-import { checkRequest, toChange } from "./validate.ts";
+import { checkRequest, isSameContent, toChange } from "./validate.ts";
 
 export interface TopicScheduleCounts extends ScheduleCounts {
   readonly topic: string;
@@ -107,7 +109,7 @@ export class Scheduler {
     const { topicId } = topic;
     const refused = await this.#checkCoordinator(topicId, call);
     if (refused !== null) return refused;
-    const { writerId, sequence, isImport = false } = request;
+    const { writerId, sequence, repeatDenial, isImport = false } = request;
     // A second restore must not bring back a job that has since been delivered or cancelled, and a
     // restore must not overwrite a client's change.
     if (isImport !== isImporting(view.image, topic.name)) {
@@ -125,11 +127,15 @@ export class Scheduler {
         await (this.#cronTurn = this.#cronTurn.then(() => yieldToEventLoop(this.#options.timers)));
         if (clock.monotonicMs() > endMs) return cronTimedOut;
       }
-      changes.push(toChange(change, rules, scope));
+      const checked = toChange(change, rules, scope);
+      // A service may declare its repeating jobs at each start, once their owner has created them.
+      const isUnchanged = repeatDenial && (await this.#isRepeating(topicId, checked, call));
+      if (typeof isUnchanged === "object") return isUnchanged;
+      changes.push(isUnchanged ? { kind: "unchanged" } : checked);
     }
     const command = { topicId, writerId, sequence, changes, nowMs: time?.earliestMs ?? 0 };
     const pending = this.#runtime.newCall(call.timeoutMs, call.caller.principal);
-    void this.#runtime.submit({ kind: "alter", ...command }, pending);
+    void this.#runtime.submit({ kind: "alter", ...command, repeatDenial }, pending);
     const reply = await pending.reply;
     return isFailure(reply) ? reply : (reply.results ?? []);
   }
@@ -177,6 +183,23 @@ export class Scheduler {
         const topic = view.topicName(topicId);
         return topic === undefined ? [] : [{ topic, ...countsOf(schedule, nowMs) }];
       });
+  }
+
+  /** Returns whether the change describes a repeating job exactly as it is stored. */
+  async #isRepeating(
+    topicId: TopicId,
+    change: ScheduleChange,
+    { timeoutMs }: Call,
+  ): Promise<boolean | SchedulerFailure> {
+    if (change.kind !== "schedule" || change.job.cron === "") return false;
+    const found = await this.read(topicId, timeoutMs);
+    if (isFailure(found)) return found;
+    const job = findJob(found.schedule, change.id);
+    const { cron, timeZone } = change.job;
+    if (job?.repeat?.cron !== cron || job.repeat.timeZone !== timeZone) return false;
+    const stored = (await readJobs(found.log, [job])).get(job.offset);
+    if (stored === undefined) return false;
+    return isFailure(stored) ? stored : isSameContent(stored, change.job);
   }
 
   /**

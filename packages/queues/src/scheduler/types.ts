@@ -44,6 +44,8 @@ export interface AlterScheduleRequest {
   readonly writerId: string;
   readonly sequence: number;
   readonly isImport?: boolean;
+  /** Authorization sets it for a caller that may not create or change repeating jobs. */
+  readonly repeatDenial?: Failure;
   readonly changes: readonly RequestedChange[];
 }
 

@@ -1,5 +1,10 @@
 import { type Failure, failure, isFailure, type Millis, quoted } from "@sordini/base";
-import { type ScheduleChange, type StoredJob, withTick } from "@sordini/coordinators/scheduler";
+import {
+  type JobContent,
+  type ScheduleChange,
+  type StoredJob,
+  withTick,
+} from "@sordini/coordinators/scheduler";
 import { isInternalTopic } from "@sordini/metadata";
 import { deduplicateMsMax } from "@sordini/model";
 import { nextTickOf } from "./cron.ts";
@@ -85,4 +90,18 @@ function checkId(id: string, { name, lengthMax }: { name: string; lengthMax: num
   if (id.length > 0 && id.length <= lengthMax && id.isWellFormed()) return null;
   const message = `The id of a ${name} must be valid text of 1 to ${lengthMax} characters`;
   return failure("INVALID_REQUEST", message);
+}
+
+/** Returns whether two jobs have the same partition, key, value and headers. */
+export function isSameContent(a: JobContent, b: JobContent): boolean {
+  if (a.partition !== b.partition || a.headers.length !== b.headers.length) return false;
+  const hasSameHeaders = a.headers.every(({ key, value }, index) => {
+    const other = b.headers[index];
+    return key === other?.key && isSameBytes(value, other.value);
+  });
+  return hasSameHeaders && isSameBytes(a.key, b.key) && isSameBytes(a.value, b.value);
+}
+
+function isSameBytes(a: Uint8Array | null, b: Uint8Array | null): boolean {
+  return a === null || b === null ? a === b : Buffer.compare(a, b) === 0;
 }

@@ -44,9 +44,14 @@ export async function prepareDeadLetterTopic(
 
 /** Returns the prefix that the name of a dead-letter topic needs but lacks, if there is one. */
 export function missingPrefixOf(name: string, view: ClusterView): string | undefined {
+  const prefix = mustCreate(name, view) ? view.setting(prefixKey).trim() : demandedPrefixOf(view);
+  return name.startsWith(prefix) ? undefined : prefix;
+}
+
+/** Returns the prefix that even an existing dead-letter topic needs. It is empty by default. */
+export function demandedPrefixOf(view: ClusterView): string {
   const prefix = view.setting(prefixKey).trim();
-  const isRequired = prefix !== defaultPrefix || mustCreate(name, view);
-  return isRequired && !name.startsWith(prefix) ? prefix : undefined;
+  return prefix === defaultPrefix ? "" : prefix;
 }
 
 function mustCreate(name: string, view: ClusterView): boolean {

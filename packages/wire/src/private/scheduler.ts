@@ -16,7 +16,7 @@ const routedResponse = {
 
 /**
  * Schedules, replaces and cancels records of one topic, in order, and responds after the commit. It
- * needs Write on the topic.
+ * needs Write on the topic, and also AlterConfigs to create or change a repeating record.
  *
  * A writer has one request in flight for each topic, and retries it unchanged. The coordinator
  * responds to a retry with the original results, and refuses a lower sequence number. It remembers

@@ -91,6 +91,8 @@ const methods: Record<CallName, Variant | Variant[]> = {
     partition: 0,
     letter: { topic: targets.topic, partition: 0, offset: 0 },
   })),
+  describeTopicQueues: reads([onTopic("describeConfigs")], ({ topic }) => ({ topic })),
+  findDeadLetterPrefix: reads([], () => ({})),
   listEvents: describesCluster({
     nodeIds: [1],
     after: [{ nodeId: 1, startedAtMs: 0, sequence: 0 }],

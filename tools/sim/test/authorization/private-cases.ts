@@ -146,6 +146,17 @@ const schedulerCases = [
     })),
   ),
   caseOf(
+    alterSchedule,
+    writes([onTopic("write"), onTopic("alterConfigs")], ({ topic }) => ({
+      topic,
+      writerId: "matrix",
+      sequence: scheduleSequence++,
+      timeoutMs: 5_000,
+      changes: [{ id: `report-${scheduleSequence}`, cron: "0 0 29 2 *" }],
+    })),
+    "AlterSchedule with a repeating job",
+  ),
+  caseOf(
     describeSchedule,
     reads([onTopic("describe")], ({ topic }) => ({ topic })),
   ),

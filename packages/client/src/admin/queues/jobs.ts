@@ -60,6 +60,10 @@ export function jobAdmin(
     promoteJob: change("promote"),
     removeJob: change("remove"),
     listHandledJobs: (job) => run((context) => listHandledJobs(context, job)),
+    describeTopicQueues: (topic) =>
+      run((context) =>
+        callAny(context, { name: "describeTopicQueues", request: { topic } }, repeatable),
+      ),
   };
 }
 

@@ -1,0 +1,70 @@
+// Shows the owner of a topic how queues affect it.
+
+import { type Admin, SordiniError } from "@sordini/client";
+import { defaultQueueGroup, queueTopicsKey, type TopicQueues } from "@sordini/model";
+import type { Terminal } from "./context.ts";
+import { DeadlineError, withDeadline } from "./deadline.ts";
+import { counted, inTime } from "./output/amounts.ts";
+import { type Column, formatTable } from "./output/table.ts";
+
+const concurrentTopicsMax = 32;
+
+const jobColumns: readonly Column<TopicQueues["repeatingJobs"][number]>[] = [
+  { title: "REPEATING JOB", value: ({ id }) => id },
+  { title: "CRON", value: ({ cron }) => cron },
+  { title: "TIME ZONE", value: ({ timeZone }) => timeZone },
+];
+
+/**
+ * Reads the repeating jobs and the retaining queues of topics, for at most `timeoutMs`. A topic has
+ * no entry on Apache Kafka, or after a failure, which a warning then explains.
+ */
+export async function readTopicQueues(
+  admin: Admin,
+  names: readonly string[],
+  { timeoutMs }: { readonly timeoutMs: number },
+) {
+  const byTopic = new Map<string, TopicQueues>();
+  const warnings = new Set<string>();
+  const warn = (error: unknown): void => {
+    if (!(error instanceof SordiniError || error instanceof DeadlineError)) throw error;
+    const reason = error instanceof SordiniError ? error.message : "no response came in time";
+    warnings.add(`The queues and repeating jobs of some topics are unknown: ${reason}`);
+  };
+  const remaining = names.values();
+  const read = async (expired: AbortSignal): Promise<void> => {
+    for (const name of remaining) {
+      expired.throwIfAborted();
+      await admin.describeTopicQueues(name).then((queues) => byTopic.set(name, queues), warn);
+    }
+  };
+  if (await admin.isSordini()) {
+    await withDeadline(timeoutMs, (expired) =>
+      Promise.all(Array.from({ length: concurrentTopicsMax }, () => read(expired))),
+    ).catch(warn);
+  }
+  return { byTopic, warnings: [...warnings] };
+}
+
+/** Returns a table for each kind of effect that the topic has, with the command that ends it. */
+export function formatTopicQueues(topic: string, queues: TopicQueues, stdout: Terminal): string[] {
+  const { retainingGroups, retentionDelayMs, repeatingJobs, repeatingCount } = queues;
+  const sections: string[] = [];
+  if (retainingGroups.length > 0) {
+    const columns: readonly Column<string>[] = [
+      { title: "QUEUE GROUP", value: (group) => group },
+      { title: "UNFINISHED JOBS DELAY RETENTION BY", value: () => inTime(retentionDelayMs) },
+    ];
+    const command = `sordini config set --group GROUP --subtract ${queueTopicsKey}=${topic}`;
+    sections.push(`${formatTable(columns, retainingGroups, stdout)}To end a delay: ${command}\n`);
+  }
+  if (repeatingCount > 0) {
+    const omitted = repeatingCount - repeatingJobs.length;
+    const more = omitted === 0 ? "" : `The list omits ${counted(omitted, "job")}.\n`;
+    const command = `sordini queue remove ${defaultQueueGroup(topic)} --topic ${topic} JOB`;
+    sections.push(
+      `${formatTable(jobColumns, repeatingJobs, stdout)}${more}To end a job: ${command}\n`,
+    );
+  }
+  return sections;
+}
