@@ -21,6 +21,7 @@ export * from "./limits.ts";
 export * from "./persistent-problem-logger.ts";
 export * from "./long-waits.ts";
 export * from "./nearest-names.ts";
+export * from "./parsed-size.ts";
 export * from "./ports.ts";
 export * from "./prng.ts";
 export * from "./progress.ts";

@@ -117,7 +117,7 @@ export class RestoreFixture {
       const target = { store: this.store, crc32c, prefix };
       let extents: Extent[] = [];
       for (const [from, record] of records.entries()) {
-        const builder = new BatchBuilder({ bytesMax: 1000 });
+        const builder = new BatchBuilder({ bytesMax: Infinity });
         const content = typeof record === "string" ? { key: null, value: record } : record;
         builder.append(content, 0);
         const batch = builder.build({ crc32c, ...content });

@@ -230,3 +230,28 @@ test("retention counts from the run that opens a topic", async () => {
   const opened = described?.entries.find(({ key }) => key === restoreTimeKey);
   expect(Number(opened?.value)).toBeGreaterThanOrEqual(resumedAtMs);
 });
+
+test.each([
+  { reason: "is too large to parse", extra: `"${"x".repeat(1 << 20)}"` },
+  { reason: "cannot be parsed", extra: "[".repeat(100_000) + "]".repeat(100_000) },
+])("an app's entry that $reason is restored unchanged", async ({ reason, extra }) => {
+  const f = await fixtureWith("a");
+  const header = JSON.stringify({ format, kind: "header", app: "shop" });
+  const entry = (id: string, more = "0") =>
+    `{"format":"${format}","topicIds":{"a":"${id}"},"sourceStarts":[],"more":${more}}`;
+  await f.addTopic("shop-metadata", [header, entry("a", extra), "{", entry("a")]);
+  await f.restore();
+  expect(f.values.get("shop-metadata")).toEqual([header, entry("a", extra), "{", entry("new-a")]);
+  expect(f.steps.toSorted()).toEqual(["open a", "open shop-metadata"]);
+  expect(f.notes).toEqual([expect.stringMatching(`offset 1 of shop-metadata .* ${reason}`)]);
+});
+
+test("records that the cluster cannot parse keep only their own topics closed", async () => {
+  const f = await fixtureWith(...Array.from({ length: 40 }, (_, index) => `bad-${index}`), "good");
+  const append = f.target.append.bind(f.target);
+  const error = Object.assign(new Error("malformed"), { code: "INVALID_RECORD" });
+  f.target.append = (topic, records) =>
+    topic === "good" ? append(topic, records) : Promise.reject(error);
+  await expect(f.restore()).rejects.toThrow("malformed");
+  expect(f.steps).toEqual(["open good"]);
+});

@@ -1,6 +1,7 @@
-import { ByteReader, type Crc32c, type Offset } from "@sordini/base";
+import { ByteReader, ByteWriter, type Crc32c, isTooLargeToParse, type Offset } from "@sordini/base";
 import type { BatchHeader, LocatedBatch } from "./header.ts";
 import { withBlock } from "./recompression.ts";
+import { RecordView } from "./records.ts";
 
 /** Requests the uncompressed records whose offsets are at least `from` and below `to`. */
 export interface ExtractQuery {
@@ -9,6 +10,11 @@ export interface ExtractQuery {
   readonly to: Offset;
   /** Only the first record may exceed this size. */
   readonly bytesMax: number;
+  /**
+   * If set, a record that exceeds `bytesMax` loses its key and value if they are too large to
+   * parse, and its headers if they exceed `headersBytesMax`.
+   */
+  readonly omit?: { readonly headersBytesMax: number } | undefined;
 }
 
 export interface ExtractedRecords {
@@ -16,13 +22,15 @@ export interface ExtractedRecords {
   readonly count: number;
   /** The block has all of the requested records below this offset. */
   readonly nextOffset: Offset;
+  /** The size of the key and the value that the block's only record has lost. */
+  readonly omittedBytes?: number;
 }
 
 /** Runs an ExtractQuery on uncompressed records, and returns a view. Throws MalformedError. */
 export function extractRecords(
   recordBytes: Uint8Array,
   header: BatchHeader,
-  { from, to, bytesMax }: Omit<ExtractQuery, "kind">,
+  { from, to, bytesMax, omit }: Omit<ExtractQuery, "kind">,
 ): ExtractedRecords {
   const reader = new ByteReader(recordBytes);
   let nextOffset = header.nextOffset;
@@ -44,7 +52,31 @@ export function extractRecords(
     if (offset < from) start = recordEnd;
     else count += 1;
   }
-  return { block: recordBytes.subarray(start, end), count, nextOffset };
+  const block = recordBytes.subarray(start, end);
+  if (omit === undefined || block.length <= bytesMax) return { block, count, nextOffset };
+  return { ...withoutLargeContent(block, header, omit.headersBytesMax), count, nextOffset };
+}
+
+function withoutLargeContent(record: Uint8Array, header: BatchHeader, headersBytesMax: number) {
+  const { key, value, offset, timestamp, headersSizeBytes } = new RecordView(
+    new ByteReader(record),
+    header,
+  );
+  const sizeBytes = (key?.length ?? 0) + (value?.length ?? 0);
+  const omittedBytes = isTooLargeToParse(sizeBytes) ? sizeBytes : 0;
+  // With LogAppendTime, readers ignore the timestamp of each record.
+  const delta = header.timestampType === "logAppendTime" ? 0 : timestamp - header.baseTimestamp;
+  const body = new ByteWriter()
+    .int8(0)
+    .varlong(delta)
+    .varint(offset - header.baseOffset);
+  for (const field of [key, value]) {
+    if (field === null || omittedBytes > 0) body.varint(-1);
+    else body.varint(field.length).raw(field);
+  }
+  if (headersSizeBytes > headersBytesMax) body.varint(0);
+  else body.raw(record.subarray(-headersSizeBytes));
+  return { block: new ByteWriter().varint(body.length).raw(body.written).written, omittedBytes };
 }
 
 /** Returns an uncompressed batch with only the extracted records, like a compacted batch. */

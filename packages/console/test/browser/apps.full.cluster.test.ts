@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json, string } from "@sordini/client";
 import { avro } from "@sordini/client/avro";
-import { topology, tumbling } from "@sordini/streams";
+import { resetApp, topology, tumbling } from "@sordini/streams";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { describeConsole, expectAccessible, screenshot } from "./harness.ts";
@@ -41,7 +41,7 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
     await fixture.client.admin().createTopics(names.map((name) => ({ name, partitions: 2 })));
   });
 
-  test("a running app shows its topology and its progress, and cannot be reset", async () => {
+  test("a running app shows its topology and its progress", async () => {
     await using directory = await mkdtempDisposable(join(tmpdir(), "sordini-console-"));
     const options = { stateDir: directory.path, deadLetter: "failed-orders", idlePartitionMs: 100 };
     await using app = await shop.start(fixture.client, options);
@@ -73,9 +73,6 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
     expect(await countsOf(page, "sales")).toEqual(["1 written"]);
     await expectAccessible(page);
     await screenshot(page, "app");
-
-    await page.getByRole("button", { name: "Reset app" }).click();
-    await page.getByText("it has 1 running instance").waitFor();
   });
 
   test("a key can be looked up in the table and the windows of a stopped app", async () => {
@@ -141,12 +138,12 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
     await page.getByText("No instance is running").waitFor();
     expect(await statOf(page, "Late records")).toBe("1");
     await page.getByRole("button", { name: "Reset app" }).click();
-    await page.getByText("You lack permission").waitFor();
+    await page.getByText("sordini streams reset shop").waitFor();
     await visit(page, "/ui/apps/shop?store=customers&key=bob");
     await page.getByRole("dialog").getByText("You lack permission").waitFor();
   });
 
-  test("an app's group leads to a reset that includes the state", async () => {
+  test("an app's group leads to the command that resets the app", async () => {
     const admin = fixture.client.admin();
     await admin.resetGroupOffsets("shop", { to: "earliest", topics: [orders.name] });
     const page = await fixture.open("/ui/groups/shop");
@@ -158,10 +155,10 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
     await reset.click();
     await page.getByText("A tool has set the app's offsets").waitFor();
     const dialog = page.getByRole("dialog");
-    await dialog.getByText("shop-per-minute-changelog").waitFor();
-    await dialog.getByLabel("to confirm").fill("shop");
+    await dialog.getByText("sordini streams reset shop").waitFor();
     await screenshot(page, "app-reset");
-    await dialog.getByRole("button", { name: "Reset app" }).click();
+    await resetApp(fixture.client, "shop");
+    await visit(page, "/ui/apps");
     await page.getByText("No Streams apps").waitFor();
     expect((await admin.listTopics()).filter(({ name }) => name.startsWith("shop"))).toEqual([]);
     expect(await admin.listGroupOffsets("shop")).toEqual([]);

@@ -119,7 +119,7 @@ test("a record that grows too large as text does not leave the worker", async ()
     { value: { isTruncated: true } },
   ]);
   const headers = Array.from({ length: 300_000 }, () => ({ key: "", value: null }));
-  await expect(rowsOf("raw", [{ value: null, headers }])).rejects.toThrow("more than 8 MiB");
+  await expect(rowsOf("raw", [{ value: null, headers }])).rejects.toThrow("300000 headers");
 });
 
 test.each(["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", " =1", "\r=1"])(
@@ -130,3 +130,11 @@ test.each(["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", " =1", "\r=1"])(
     ]);
   },
 );
+
+test("content that is too large to parse is shown as such, and can still be searched", async () => {
+  const value = `[${"{},".repeat(400_000)}"end"]`;
+  const field = { format: "text", problem: expect.stringContaining("too large to parse") };
+  const shown = await preview({ key: value, value, headers: [{ key: "h", value }] });
+  expect(shown).toMatchObject({ key: field, value: field, headers: [{ value: field }] });
+  expect(await rowsOf("preview", [{ value }], { conditions: { search: "end" } })).toHaveLength(1);
+});

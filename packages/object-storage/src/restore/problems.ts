@@ -1,6 +1,6 @@
 import { counted } from "@sordini/base";
 import { ObjectStoreError } from "../format/object-store.ts";
-import { RestoreError } from "./ports.ts";
+import { hasCode, RestoreError } from "./ports.ts";
 
 /** The topics that may open although they lack something, or true for all of them. */
 export type AcceptedGaps = true | readonly string[];
@@ -54,7 +54,8 @@ export class Problems {
       if (failed.length === 0) return;
       for (const topic of failed) this.#errors.set(topic, error);
       this.#onNote(`Cannot restore ${listed(failed)}: ${error.message}`);
-      this.#failuresInARow += 1;
+      // A cluster that refuses a record is up, and may accept those of other topics.
+      if (!hasCode(error, "INVALID_RECORD")) this.#failuresInARow += 1;
       if (this.#failuresInARow >= failuresInARowMax) throw error;
     }
   }

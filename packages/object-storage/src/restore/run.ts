@@ -21,6 +21,7 @@ import { type CreatedTopic, restoreGroup, rewindSubscribers } from "./positions.
 import { Problems } from "./problems.ts";
 import {
   describeLoss,
+  type StoredBatch,
   type StoredPartition,
   storedPartitionsOf,
   withDownloadLimit,
@@ -152,7 +153,7 @@ class Restore {
     let logEnd = 0;
     await copyRecords(source, {
       isStopped,
-      rewrite: isOfApp ? (batch) => withNewTopicIds(ports, batch, this.#newIds) : undefined,
+      rewrite: isOfApp ? (batch) => this.#rewriteEntries(name, batch) : undefined,
       onLost: (range) => this.#problems.addGap([name], describeLoss(`${name}-${partition}`, range)),
       append: async (batches) => {
         const before = bytesBelow(source, logEnd);
@@ -162,6 +163,15 @@ class Restore {
         return logEnd;
       },
     });
+  }
+
+  #rewriteEntries(topic: string, batch: StoredBatch): Uint8Array | null {
+    const onUnparsed = (reason: string) =>
+      this.#events.onNote(
+        `The batch at offset ${batch.header.baseOffset} of ${topic} is copied unchanged. ` +
+          `${reason} If it has topic ids, its Streams app needs a reset.`,
+      );
+    return withNewTopicIds(this.#ports, batch, { newIds: this.#newIds, onUnparsed });
   }
 
   /** Appends, and waits for as long as the leader has to make space by uploading. */

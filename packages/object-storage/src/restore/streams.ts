@@ -1,9 +1,19 @@
 // A Streams app records topic ids, which are different in the restored cluster.
 
-import { MalformedError, recordBatchBytesMax, type TopicId, utf8Decode } from "@sordini/base";
+import {
+  describeTooLarge,
+  escapedBytesOf,
+  isTooLargeToParse,
+  MalformedError,
+  parsedBytesMax,
+  recordBatchBytesMax,
+  type TopicId,
+  utf8Decode,
+} from "@sordini/base";
 import { isAppHeader, metadataTopicOf, replaceEntryTopicIds } from "@sordini/model";
 import {
   BatchBuilder,
+  DecompressedTooLargeError,
   isCompacted,
   iterateRecords,
   recordBytesOf,
@@ -37,26 +47,56 @@ export async function hasAppEntries(
   return false;
 }
 
-/** Replaces the topic ids in a batch of `<app>-metadata`. Returns null for any other batch. */
+/**
+ * Replaces the topic ids in a batch of `<app>-metadata`. Returns null if the batch must be copied
+ * unchanged. If that is because it cannot be parsed, `onUnparsed` gets a sentence with the reason.
+ */
 export function withNewTopicIds(
   ports: RestorePorts,
-  { header, bytes }: StoredBatch,
-  newIds: ReadonlyMap<TopicId, TopicId>,
+  batch: StoredBatch,
+  options: { readonly newIds: NewIds; readonly onUnparsed: (reason: string) => void },
 ): Uint8Array | null {
-  if (isCompacted(header)) return null;
-  const builder = new BatchBuilder({ bytesMax: recordBatchBytesMax });
-  for (const record of recordsOf(ports, { header, bytes })) {
-    const text = utf8Decode(record.value ?? new Uint8Array());
-    const value = replaceEntryTopicIds(text, newIds);
-    if (value === null) return null;
-    builder.append({ key: record.key, value, headers: record.readHeaders() }, record.timestamp);
+  if (isCompacted(batch.header)) return null;
+  try {
+    return rewrite(ports, batch, options.newIds);
+  } catch (error) {
+    // The content decides what is thrown. For example, deeply nested JSON overflows the stack.
+    const isTooLarge = error instanceof DecompressedTooLargeError;
+    options.onUnparsed(
+      isTooLarge ? describeTooLarge("It") : `It cannot be parsed: ${String(error)}.`,
+    );
+    return null;
   }
+}
+
+type NewIds = ReadonlyMap<TopicId, TopicId>;
+
+function rewrite(ports: RestorePorts, stored: StoredBatch, newIds: NewIds): Uint8Array | null {
+  const builder = new BatchBuilder({ bytesMax: recordBatchBytesMax });
+  let isChanged = false;
+  for (const record of recordsOf(ports, stored)) {
+    const text = utf8Decode(record.value ?? new Uint8Array());
+    const replaced = replaceEntryTopicIds(text, newIds) ?? text;
+    isChanged ||= replaced !== text;
+    const value = replaced === text ? record.value : replaced;
+    const headers = record
+      .readHeaders()
+      .map((each) => ({ ...each, key: escapedBytesOf(each.key) ?? each.key }));
+    if (!builder.append({ key: record.key, value, headers }, record.timestamp)) {
+      throw new RangeError("Its records do not fit into one batch with the new ids");
+    }
+  }
+  if (!isChanged) return null;
   const batch = builder.build({ crc32c: ports.crc32c });
-  stampBatch(batch, 0, header);
+  stampBatch(batch, 0, stored.header);
   return batch;
 }
 
 function recordsOf({ compression }: RestorePorts, { header, bytes }: StoredBatch) {
-  const options = { compression, bytesMax: recordBatchBytesMax };
-  return iterateRecords(recordBytesOf(bytes, { header, position: 0 }, options), header);
+  const options = { compression, bytesMax: parsedBytesMax };
+  const records = recordBytesOf(bytes, { header, position: 0 }, options);
+  if (isTooLargeToParse(records.length)) {
+    throw new DecompressedTooLargeError(`more than ${parsedBytesMax} bytes`);
+  }
+  return iterateRecords(records, header);
 }

@@ -3,11 +3,12 @@ import {
   escapedBytesOf,
   type Failure,
   isFailure,
+  isTooLargeToParse,
   type Offset,
   utf8Decode,
 } from "@sordini/base";
 import { boundsOf, type Isolation, type LeaderReplica, readableEnd } from "@sordini/broker/feature";
-import { deadLetterPrefix, formatJobId, type JobEntry, jobPageMax } from "@sordini/model";
+import { deadLetterPrefix, formatJobId, type JobEntry } from "@sordini/model";
 import {
   BatchBuilder,
   type HeaderView,
@@ -26,6 +27,8 @@ import {
 import { isFailureHeader, kafkaPrefix } from "../share/dead-letters.ts";
 import type { readLetters, RequestOf } from "./calls.ts";
 
+const headersBytesMax = 2 * deadLetterHeadersMax.bytes;
+
 export interface EntryRead<Span> {
   /** The offsets to read, in ascending order. */
   readonly spans: readonly Span[];
@@ -33,6 +36,8 @@ export interface EntryRead<Span> {
   readonly limit: number;
   readonly bytesMax: number;
   readonly readsMax?: number;
+  /** Without it, content that is too large to parse never leaves the inspector's thread. */
+  readonly isWhole?: boolean;
   /** Returns null to skip the record. */
   readonly toEntry: (record: RecordView, span: Span) => JobEntry | null;
 }
@@ -46,14 +51,16 @@ export interface ReadEntries {
 /** Reads records as a worker would get them: without markers, aborted batches and gaps. */
 export async function readEntries<Span extends OffsetSpan>(
   leader: LeaderReplica,
-  { spans, isolation, limit, bytesMax, readsMax = jobPageReadsMax, toEntry }: EntryRead<Span>,
+  wanted: EntryRead<Span>,
   options: ChunkReaderOptions,
 ): Promise<ReadEntries | Failure> {
+  const { spans, isolation, limit, bytesMax, readsMax = jobPageReadsMax, toEntry } = wanted;
+  const omit = wanted.isWhole ? undefined : { headersBytesMax };
   const reader = new ChunkReader(leader, options);
   const end = readableEnd(boundsOf(leader), isolation);
-  const request = { isolation, recordCount: 0, shouldExtract: isCostlyToSearch };
+  const request = { isolation, recordCount: 0, shouldExtract: isCostlyToSearch, omit };
   const jobs: JobEntry[] = [];
-  let read = { to: 0, records: [] as RecordView[] };
+  let read = { to: 0, records: [] as RecordView[], omittedBytes: 0 };
   let index = 0;
   let readCount = 0;
   let sizeBytes = 0;
@@ -61,10 +68,11 @@ export async function readEntries<Span extends OffsetSpan>(
     const to = Math.min(span.to, end);
     for (let offset = Math.max(span.from, leader.logStart); offset < to; offset = read.to) {
       if (offset >= read.to) {
-        if (readCount++ === readsMax) return { jobs, next: offset };
+        // An omitted job does not fill the page, but has taken long to decompress.
+        if (readCount++ === readsMax || read.omittedBytes > 0) return { jobs, next: offset };
         const chunk = await reader.read({ ...request, offset });
         // Retention may have deleted the offset during the read.
-        if (offset < leader.logStart) read = { to: leader.logStart, records: [] };
+        if (offset < leader.logStart) read = { to: leader.logStart, records: [], omittedBytes: 0 };
         else if (isFailure<Chunk>(chunk)) return chunk;
         else read = recordsOf(chunk);
         index = 0;
@@ -74,7 +82,8 @@ export async function readEntries<Span extends OffsetSpan>(
         const job = record.offset < offset ? null : toEntry(record, span);
         if (job === null) continue;
         if (jobs.length >= limit || sizeBytes >= bytesMax) return { jobs, next: record.offset };
-        jobs.push({ ...job, topicId: leader.ref.topicId });
+        const omitted = read.omittedBytes > 0 && { isOmitted: true, sizeBytes: read.omittedBytes };
+        jobs.push({ ...job, ...omitted, topicId: leader.ref.topicId });
         sizeBytes += entryBytesOf(job);
       }
     }
@@ -83,14 +92,14 @@ export async function readEntries<Span extends OffsetSpan>(
 }
 
 /** Parses a chunk up to its first compressed or large batch, which the next read extracts. */
-function recordsOf({ batches, to: end }: Chunk) {
+function recordsOf({ batches, to: end, omittedBytes = 0 }: Chunk) {
   const to = batches.find(isCostlyToSearch)?.from ?? end;
   const records = batches
     .filter(({ from }) => from < to)
     .flatMap(({ bytes, header }) => [
       ...iterateRecords(recordBytesOf(bytes, { position: 0, header }), header),
     ]);
-  return { to, records };
+  return { to, records, omittedBytes };
 }
 
 /** Returns what a job counts against the size of a page. */
@@ -109,7 +118,7 @@ export function entryOf(
   { crc32c, isWhole = false }: { readonly crc32c: Crc32c; readonly isWhole?: boolean },
 ): JobEntry {
   const sizeBytes = (key?.length ?? 0) + (value?.length ?? 0);
-  const isOmitted = !isWhole && sizeBytes > jobPageMax.bytes;
+  const isOmitted = !isWhole && isTooLargeToParse(sizeBytes);
   const headers = own.map((each) => ({ ...each, key: escapedBytesOf(each.key) ?? each.key }));
   const builder = new BatchBuilder({ bytesMax: Infinity });
   builder.append(isOmitted ? { value: null, headers } : { key, value, headers }, 0);
@@ -135,7 +144,7 @@ export function entryOf(
 export function contentOf(record: RecordView): Content {
   const isTooLarge =
     record.readHeaderCount() > 2 * deadLetterHeadersMax.count ||
-    record.headersSizeBytes > 2 * deadLetterHeadersMax.bytes;
+    record.headersSizeBytes > headersBytesMax;
   return { key: record.key, value: record.value, headers: isTooLarge ? [] : record.readHeaders() };
 }
 

@@ -130,12 +130,12 @@ export class PartitionJobs {
 
   async #readLetters(request: RequestOf<typeof readLetters>) {
     const { view, crc32c } = this.#host;
-    const { partition, offsets, bytesMax } = request;
+    const { partition, offsets, bytesMax, isWhole } = request;
     const leader = this.#findLeader(partition);
     if (isFailure<LeaderReplica>(leader)) return leader;
     const topic = view.topicName(partition.topicId) ?? "";
     const toEntry = (record: RecordView) => letterEntryOf(record, request, { topic, crc32c });
-    const read = { spans: offsets.map(only), limit: Infinity, bytesMax, toEntry };
+    const read = { spans: offsets.map(only), limit: Infinity, bytesMax, isWhole, toEntry };
     // A deposed leader lacks the newest letters, so it must not report them as missing.
     if (offsets.some((offset) => offset >= leader.highWatermark)) {
       const isCurrent = await this.#host.sync.barrier(internalTimeoutMs);

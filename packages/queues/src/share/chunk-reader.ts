@@ -9,6 +9,7 @@ import {
 import {
   type BatchHeader,
   type ExtractedRecords,
+  type ExtractQuery,
   iterateBatches,
   opaqueBatch,
   readBatchHeader,
@@ -19,7 +20,7 @@ import type { RecordInspector } from "@sordini/storage";
 import { shareReadBytesMin } from "../limits.ts";
 
 /** A span of a log. Offsets that none of its batches covers have nothing to deliver. */
-export interface Chunk extends OffsetSpan {
+export interface Chunk extends OffsetSpan, Pick<ExtractedRecords, "omittedBytes"> {
   readonly isolation: Isolation;
   readonly sizeBytes: number;
   readonly batches: readonly ChunkBatch[];
@@ -32,7 +33,7 @@ export interface ChunkBatch extends OffsetSpan {
   readonly isExtracted: boolean;
 }
 
-export interface ChunkRequest {
+export interface ChunkRequest extends Pick<ExtractQuery, "omit"> {
   readonly offset: Offset;
   readonly isolation: Isolation;
   /** About how many records the reader needs. */
@@ -88,27 +89,27 @@ export class ChunkReader {
     };
     const [first] = batches;
     if (first === undefined) return chunk;
-    if (request.shouldExtract(first)) return this.#extract(chunk, bytesMax);
+    if (request.shouldExtract(first)) return this.#extract(chunk, bytesMax, request);
     this.#bytesPerRecord = first.bytes.length / first.header.recordCount;
     return chunk;
   }
 
   /** Returns a chunk with only about `bytesMax` of the first batch's records, uncompressed. */
-  async #extract(chunk: Chunk, bytesMax: number): Promise<Chunk | Failure> {
+  async #extract(chunk: Chunk, bytesMax: number, { omit }: ChunkRequest): Promise<Chunk | Failure> {
     const { inspector, crc32c } = this.#options;
     const stored = chunk.batches[0] as ChunkBatch;
     const located = { position: 0, header: stored.header };
     const from = Math.max(chunk.from, stored.from);
-    const query = { kind: "extract", from, to: stored.to, bytesMax } as const;
+    const query = { kind: "extract", from, to: stored.to, bytesMax, omit } as const;
     const caller = `queues:${this.#leader.name}`;
     const found = await inspector.inspect(opaqueBatch(stored.bytes, located), query, caller);
     if (isFailure<ExtractedRecords>(found)) return found;
-    const to = found.nextOffset;
+    const { nextOffset: to, omittedBytes = 0 } = found;
     if (found.count === 0) return { ...chunk, to, sizeBytes: 0, batches: [] };
     this.#bytesPerRecord = found.block.length / found.count;
     const bytes = withExtractedRecords(stored.bytes, located, { ...found, crc32c });
     const batch = { from, to, bytes, header: readBatchHeader(bytes, 0), isExtracted: true };
-    return { ...chunk, to, sizeBytes: bytes.length, batches: [batch] };
+    return { ...chunk, to, sizeBytes: bytes.length, batches: [batch], omittedBytes };
   }
 }
 

@@ -4,7 +4,7 @@ import { appsAmong } from "@sordini/model/internal-topics";
 import { listed } from "../errors.ts";
 import { reachable } from "../reachable.ts";
 import type { AppDescription } from "./description.ts";
-import { readDescription } from "./status-topic.ts";
+import { inspectDescription } from "./status-topic.ts";
 
 /** What more partitions in a topic would do to Streams apps, in one message for each app. */
 export interface AddedPartitionsReport {
@@ -27,7 +27,7 @@ export async function checkAddedPartitions(
   const signal = AbortSignal.timeout(timeoutMs);
   const check = async (app: string): Promise<void> => {
     try {
-      const description = await abortable(readDescription(client, app, signal), signal);
+      const description = await abortable(inspectDescription(client, app, signal), signal);
       const reason = description && reasonToStop(description, topic);
       if (reason) broken.push(`Streams app "${app}" would stop, because ${reason}`);
     } catch (error) {

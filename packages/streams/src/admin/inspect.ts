@@ -23,7 +23,12 @@ import { storesCatchingUp } from "./catching-up.ts";
 import { ignoreMissingTopic, recoverFrom } from "./cluster.ts";
 import { type AppDescription, internalTopicsIn, topicsBefore } from "./description.ts";
 import type { AppError } from "./last-error.ts";
-import { type AppOutcome, readDescription, readOutcome } from "./status-topic.ts";
+import {
+  type AppOutcome,
+  inspectDescription,
+  readDescription,
+  readOutcome,
+} from "./status-topic.ts";
 
 /** "crashed": the app has no instance, and the last one failed or ended without `close`. */
 export type AppState = "running" | "rebalancing" | "stopped" | "crashed" | "unknown";
@@ -94,11 +99,13 @@ export async function listApps(
   const names = appsAmong(await admin.listTopics());
   if (names.length === 0) return { apps: [], warnings: [] };
   const { groups, warnings } = await admin.summarizeGroups();
+  const tooLarge: string[] = [];
   const apps = names.map(async (app): Promise<AppSummary> => {
     const group = groups.find((each) => each.group === app);
     const offsets =
       group && (await admin.listGroupOffsets(app).catch(recoverFrom("GROUP_AUTHORIZATION_FAILED")));
     const outcome = await readOutcomePromptly(client, app);
+    tooLarge.push(...(outcome?.warnings ?? []));
     return {
       app,
       state: group === undefined ? "unknown" : stateOf(group.state, outcome),
@@ -107,12 +114,13 @@ export async function listApps(
       ...progressOf(offsets ?? [], group === undefined ? [] : [group]),
     };
   });
-  return { apps: await Promise.all(apps), warnings };
+  return { apps: await Promise.all(apps), warnings: [...warnings, ...tooLarge.sort()] };
 }
 
 /**
  * Describes an app. The client needs Read on its status topic, and Describe on its group and on the
- * topics that it reads. Rejects with MISSING_TOPIC if there is no such app.
+ * topics that it reads. Rejects with MISSING_TOPIC if there is no such app, and with
+ * MESSAGE_TOO_LARGE if its description is too large to parse.
  */
 export async function inspectApp(
   client: ClientApi,
@@ -120,7 +128,7 @@ export async function inspectApp(
   signal?: AbortSignal,
 ): Promise<AppReport> {
   const admin = client.admin();
-  const description = await readDescription(client, app, signal).catch(ignoreMissingTopic);
+  const description = await inspectDescription(client, app, signal).catch(ignoreMissingTopic);
   if (!description) {
     throw new StreamsError(
       "MISSING_TOPIC",
@@ -159,7 +167,11 @@ export async function inspectApp(
     ...description,
     catchingUp: storesCatchingUp(description, offsets),
     waitsFor,
-    warnings: [...warningsOf(description, group, offsets), ...waitsFor.map(describeWait)],
+    warnings: [
+      ...warningsOf(description, group, offsets),
+      ...waitsFor.map(describeWait),
+      ...outcome.warnings,
+    ],
   };
 }
 

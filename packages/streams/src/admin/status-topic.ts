@@ -1,14 +1,22 @@
 // The compacted topic `<app>-streams-status` has the app's description, copies of its commits, its
 // state and its last error. It has no secret, so an operator may read it.
 
-import type { ClientApi, OutgoingRecord, TopicPartition } from "@sordini/client";
+import { describeTooLarge, isTooLargeToParse, parsedBytesMax } from "@sordini/base";
+import {
+  type ClientApi,
+  type OutgoingRecord,
+  SordiniError,
+  type TopicPartition,
+} from "@sordini/client";
 import { expectsInstance, statusPartitions } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
+import { recoverFrom } from "./cluster.ts";
 import { type AppDescription, decodeDescription } from "./description.ts";
 import { type AppError, decodeError } from "./last-error.ts";
 
 const { description: descriptionPartition, commits: commitPartition } = statusPartitions;
 const utf8 = new TextDecoder();
+const ignoreTooLarge = recoverFrom("MESSAGE_TOO_LARGE");
 
 export async function writeDescription(
   client: ClientApi,
@@ -19,8 +27,20 @@ export async function writeDescription(
   await appendStatus(client, app, { partition: descriptionPartition, key: "description", value });
 }
 
-/** Resolves to the description of the instance that started last, or to null if there is none. */
+/** Like `inspectDescription`, but a record that is too large counts as no description. */
 export async function readDescription(
+  client: ClientApi,
+  app: string,
+  signal?: AbortSignal,
+): Promise<AppDescription | null> {
+  return (await inspectDescription(client, app, signal).catch(ignoreTooLarge)) ?? null;
+}
+
+/**
+ * Resolves to the description of the instance that started last, or to null if there is none.
+ * Rejects with MESSAGE_TOO_LARGE if the record is too large to parse.
+ */
+export async function inspectDescription(
   client: ClientApi,
   app: string,
   signal?: AbortSignal,
@@ -35,7 +55,9 @@ export async function readStartMs(
   app: string,
   signal: AbortSignal,
 ): Promise<number> {
-  const last = await readLast(client, { app, partition: descriptionPartition }, signal);
+  const last = await readLast(client, { app, partition: descriptionPartition }, signal).catch(
+    ignoreTooLarge,
+  );
   return last?.timestampMs ?? -Infinity;
 }
 
@@ -44,6 +66,8 @@ export interface AppOutcome {
   /** False if the last instance that reported its state has closed, or if none has reported. */
   readonly expectsInstance: boolean;
   readonly lastError: AppError | null;
+  /** A sentence for each record that was too large to parse, and so counts as missing. */
+  readonly warnings: readonly string[];
 }
 
 export async function readOutcome(
@@ -51,16 +75,25 @@ export async function readOutcome(
   app: string,
   signal?: AbortSignal,
 ): Promise<AppOutcome> {
+  const warnings: string[] = [];
+  const read = (partition: number) =>
+    readLast(client, { app, partition }, signal).catch((error: Error) => {
+      ignoreTooLarge(error);
+      warnings.push(error.message);
+      return null;
+    });
   const [state, error] = await Promise.all([
-    readLast(client, { app, partition: statusPartitions.state }, signal),
-    readLast(client, { app, partition: statusPartitions.error }, signal),
+    read(statusPartitions.state),
+    read(statusPartitions.error),
   ]);
   return {
     expectsInstance: expectsInstance(state?.key ?? null),
     lastError: error && decodeError(error.value, error.timestampMs),
+    warnings,
   };
 }
 
+/** The console runs this on a broker's event loop, and any client may create such a topic. */
 async function readLast(
   client: ClientApi,
   { app, partition }: { readonly app: string; readonly partition: number },
@@ -69,13 +102,27 @@ async function readLast(
   const source = { topic: statusTopicOf(app), partition };
   const [end] = await client.admin().listOffsets([source], "latest");
   if (!end?.offset) return null;
-  await using consumer = client.consumer({ stopAtEnd: true });
-  const last = { ...source, from: end.offset - 1 };
-  for await (const { key, value, timestampMs } of consumer.subscribe(last, { signal })) {
-    if (value === null) continue;
-    return { key: key && utf8.decode(key), value: utf8.decode(value), timestampMs };
+  await using consumer = client.consumer({ stopAtEnd: true, maxDecompressedBytes: parsedBytesMax });
+  try {
+    for await (const batch of consumer.batches({ ...source, from: end.offset - 1 }, { signal })) {
+      if (isTooLargeToParse(batch.sizeBytes)) throw tooLargeError(source);
+      for (const { key, value, timestampMs } of batch) {
+        if (value === null) continue;
+        return { key: key && utf8.decode(key), value: utf8.decode(value), timestampMs };
+      }
+    }
+  } catch (error) {
+    // The consumer uses the same code for a corrupt batch.
+    const isTooLarge =
+      error instanceof SordiniError && error.message.includes("exceeds maxDecompressedBytes");
+    throw isTooLarge ? tooLargeError(source) : error;
   }
   return null;
+}
+
+function tooLargeError({ topic, partition }: TopicPartition): SordiniError {
+  const message = describeTooLarge(`The last batch of ${topic}-${partition}`);
+  return new SordiniError("MESSAGE_TOO_LARGE", message, { topic, partition });
 }
 
 /** Returns the key of a commit's copy. It has the topic's name, which a restore preserves. */

@@ -37,7 +37,7 @@ export function parseOriginal(text: string): OriginalValue | null {
   const end = headEndOf(text);
   const head = text.slice(1, end);
   const [topic = "", id = "", header = "", fallback = ""] = head.includes(":")
-    ? head.split(":")
+    ? head.split(":", 4)
     : [head];
   const buffer = Buffer.from(text.slice(end + 1), text[end] === "#" ? "base64" : "utf8");
   const bytes = new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.length);

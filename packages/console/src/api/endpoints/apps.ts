@@ -4,11 +4,10 @@ import {
   findAppTopics,
   inspectApp,
   listApps,
-  resetApp,
   StreamsError,
 } from "@sordini/streams/tools";
 import * as v from "valibot";
-import { change, query } from "../endpoint.ts";
+import { query } from "../endpoint.ts";
 import { EndpointError } from "../failures.ts";
 import { lookUpInStore } from "../messages/store-lookup.ts";
 import { content, inspectionOf } from "./messages.ts";
@@ -42,12 +41,6 @@ export const appEndpoints = {
   "apps.previewAddPartitions": query(v.object({ topic: v.string() }), ({ topic }, { client }) =>
     checkAddedPartitions(client, topic),
   ),
-
-  "apps.previewReset": query(ofApp, ({ app }, { client }) =>
-    resetApp(client, app, { dryRun: true }).catch(explain),
-  ),
-
-  "apps.reset": change(ofApp, ({ app }, { client }) => resetApp(client, app).catch(explain)),
 };
 
 function explain(error: unknown): never {

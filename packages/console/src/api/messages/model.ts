@@ -66,7 +66,7 @@ export interface Failure {
   readonly stack: string;
 }
 
-/** Takes the place of the records of a batch that is corrupt or too large to decompress. */
+/** Takes the place of a batch that is corrupt or too large, or of a record that is too large. */
 export interface UnreadableBatch extends RecordAddress {
   readonly problem: string;
 }

@@ -1,4 +1,5 @@
 import { isUtf8 } from "node:buffer";
+import { describeTooLarge, isTooLargeToParse } from "@sordini/base";
 import { readRecordFrame } from "@sordini/schemas/wire";
 import type { Decoder, Field, Side } from "../model.ts";
 import type { Codecs } from "./codecs.ts";
@@ -23,12 +24,17 @@ const problemLengthMax = 300;
 
 /** Decodes any bytes. If the decoder does not fit, the result is text or hex with a `problem`. */
 export function decode(bytes: Uint8Array, options: DecodeOptions): Field {
-  return toField(bytes, options, decodeAs);
+  const parses = options.decoder !== "text" && options.decoder !== "hex";
+  return toField(bytes, options, parses && isTooLargeToParse(bytes.length) ? asTooLarge : decodeAs);
 }
 
 /** Decodes the value of a header as JSON, text or hex. */
 export function decodeHeader(bytes: Uint8Array, lengthMax: number): Field {
-  return toField(bytes, { side: "value", lengthMax }, guess);
+  return toField(
+    bytes,
+    { side: "value", lengthMax },
+    isTooLargeToParse(bytes.length) ? asTooLarge : guess,
+  );
 }
 
 /** Shortens text without splitting a surrogate pair. */
@@ -70,6 +76,11 @@ function decodeAs(bytes: Buffer, options: DecodeOptions): Decoded {
       return options.decoder === "auto" ? guess(bytes, options) : instead("It has no schema id.");
     }
   }
+}
+
+function asTooLarge(bytes: Buffer, options: GuessOptions): Decoded {
+  const shown = looksLikeText(bytes) ? asText(bytes, options) : asHex(bytes, options);
+  return { ...shown, problem: describeTooLarge("It") };
 }
 
 function bySchema(bytes: Buffer, { codecs, schemaHeader }: DecodeOptions): Decoded | Error | null {

@@ -1,4 +1,4 @@
-import { MalformedError } from "@sordini/base";
+import { isTooLargeToParse, MalformedError } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import {
   DecompressedTooLargeError,
@@ -26,7 +26,7 @@ import type {
 import type { Codecs } from "./codecs.ts";
 import { Matcher } from "./matcher.ts";
 import { InspectedRecord } from "./record.ts";
-import { render, renderedBytes } from "./render.ts";
+import { headerOverheadBytes, render, renderedBytes } from "./render.ts";
 
 /** The batches that one step has read from a partition, and the scan's state in it. */
 export interface Chunk {
@@ -168,13 +168,15 @@ class Examiner {
       let count = 0;
       for (const view of this.#isForward ? records : lastReversed(records)) {
         const record = new InspectedRecord({ partition, view, decoders, codecs: this.#codecs });
-        const isMatch = this.#matcher.matches(record);
+        const tooLarge = checkHeaders(partition, view);
+        const isMatch = tooLarge === null && this.#matcher.matches(record);
         const sizeBytes = isMatch ? renderedBytes(record, rendering) : 0;
         state.rank = this.#merge.rankAfter(state, view.timestamp);
         state.position = this.#merge.positionAfter(view.offset);
         const { offset } = view;
-        if (isMatch)
-          state.matches.push({ partition, offset, rank: state.rank, sizeBytes, row: record });
+        const row = isMatch ? record : tooLarge;
+        if (row !== null)
+          state.matches.push({ partition, offset, rank: state.rank, sizeBytes, row });
         if (state.matches.length >= capacity.rows || this.#isOutOfTime) return false;
         if (++count === reversedRecordsMax && !this.#isForward) return false;
       }
@@ -214,6 +216,17 @@ function lastReversed(records: Iterable<RecordView>): RecordView[] {
     if (kept.push(view) === 2 * reversedRecordsMax) kept.splice(0, reversedRecordsMax);
   }
   return kept.reverse();
+}
+
+/** An empty header takes two bytes, so a small batch can expand to millions of them. */
+function checkHeaders(partition: number, view: RecordView): UnreadableBatch | null {
+  const count = view.readHeaderCount();
+  if (!isTooLargeToParse(count * headerOverheadBytes)) return null;
+  const { offset } = view;
+  const problem =
+    `The record at offset ${offset} is too large to parse, because it has ${count} headers. ` +
+    "Read it with sordini consume.";
+  return { partition, offset, problem };
 }
 
 function describeUnreadable({ header }: LocatedBatch, error: MalformedError): string {

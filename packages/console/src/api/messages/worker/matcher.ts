@@ -1,4 +1,4 @@
-import { utf8Decode } from "@sordini/base";
+import { describeTooLarge, isTooLargeToParse, utf8Decode } from "@sordini/base";
 import type { Conditions, Side } from "../model.ts";
 import { compileFilter, type Filter, type FilterVariables, parseExactly } from "./filter.ts";
 import type { InspectedRecord } from "./record.ts";
@@ -41,11 +41,12 @@ function contains(record: InspectedRecord, lowerCase: string): boolean {
 
 function* textsOf(record: InspectedRecord): Generator<string> {
   for (const side of ["key", "value"] as const) {
-    const field = record.field(side);
-    if (field === null) continue;
-    yield field.text;
+    const bytes = record.view[side];
+    if (bytes === null) continue;
+    const field = isTooLargeToParse(bytes.length) ? null : record.field(side);
+    if (field !== null) yield field.text;
     // Binary formats usually store their strings as UTF-8.
-    if (field.format === "hex") yield utf8Decode(record.view[side] as Uint8Array);
+    if (field === null || field.format === "hex") yield utf8Decode(bytes);
   }
   for (const { key, value } of record.headers) {
     yield key;
@@ -72,6 +73,9 @@ function variablesOf(record: InspectedRecord): FilterVariables {
 }
 
 function filterValueOf(record: InspectedRecord, side: Side): unknown {
+  if (isTooLargeToParse(record.view[side]?.length ?? 0)) {
+    throw new Error(describeTooLarge(`The ${side}`));
+  }
   const field = record.field(side);
   if (field === null) return null;
   if (field.format === "hex") return new Uint8Array(record.view[side] as Uint8Array);

@@ -27,7 +27,7 @@ const whole: Extent = { fieldLength: 4 << 20, headerCount: 10_000, headerLength:
 /** A larger record would occupy the event loop for too long on its way to the browser. */
 const copiedBytesMax = 8 << 20;
 /** What a header costs on top of its name and value, which may both be empty. */
-const headerOverheadBytes = 32;
+export const headerOverheadBytes = 32;
 
 interface Rendered {
   readonly row: Renderings[Rendering];

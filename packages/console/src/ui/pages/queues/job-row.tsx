@@ -74,7 +74,7 @@ export function JobPreview({ job: { value, error, isOmitted } }: { job: Job }) {
   return (
     <div class="queues-job-preview">
       <p>
-        <InlineField field={start} absent={isOmitted ? "value not shown" : "no value"} />
+        <InlineField field={start} absent={isOmitted ? "too large, or not kept" : "no value"} />
       </p>
       {error && (
         <Reason
