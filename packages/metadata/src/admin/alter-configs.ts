@@ -1,7 +1,6 @@
 import { entriesPerRequestMax, type Failure, failure, isFailure, type Steps } from "@sordini/base";
 import { checkConfig, configTypeOf, isDiscarded, parseList, storedValue } from "@sordini/configs";
 import {
-  type AclOperation,
   type ConfigChange,
   parseQueueTopic,
   queueTopicsKey,
@@ -154,7 +153,7 @@ function checkEffects(
 
 interface TopicAccess {
   readonly topic: string;
-  readonly operation: AclOperation;
+  readonly operation: "read" | "write" | "alterConfigs";
 }
 
 /**

@@ -103,5 +103,6 @@ export function isSameContent(a: JobContent, b: JobContent): boolean {
 }
 
 function isSameBytes(a: Uint8Array | null, b: Uint8Array | null): boolean {
-  return a === null || b === null ? a === b : Buffer.compare(a, b) === 0;
+  if (a === null || b === null) return a === b;
+  return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }
