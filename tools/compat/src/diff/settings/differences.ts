@@ -6,8 +6,6 @@ import type { Verdict } from "./workspace.ts";
 export const fileDifferences: ReadonlyMap<string, Verdict> = new Map([
   // Unsigned tokens must be requested by name, so that a forgotten URL cannot open a listener.
   ["OAUTHBEARER without options", "refuses the login"],
-  // Kafka 4.3 starts on this file too. The recording is from a later version, which refuses it.
-  ["OAUTHBEARER without an issuer", "refuses the login"],
 ]);
 
 /** Each pattern matches the `SCOPE KEY=VALUE` of values that only Kafka accepts. */
