@@ -26,6 +26,8 @@ export interface ClientCertificate {
    * recognize other nodes. As a client, the connection is then anonymous.
    */
   readonly isForPeersOnly?: boolean;
+  /** True if the subject is empty, even if a mapping rule has made a name from it. */
+  readonly hasEmptySubject?: boolean;
 }
 
 /** A node as its certificate names it: one URI `urn:sordini:ROLE:ID` for each of its roles. */

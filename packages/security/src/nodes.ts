@@ -33,8 +33,9 @@ export interface NodeCaller {
  *
  * 1. A certificate that names a node must name the declared id and role.
  * 2. A login with the nodes' own secret passes, and so does a node's call to itself.
- * 3. A principal of the policy passes.
- * 4. Unless the policy is strict, a caller that Kafka would accept passes, even an anonymous one.
+ * 3. An empty name is refused, unless the listener also accepts anonymous callers as nodes.
+ * 4. A principal of the policy passes.
+ * 5. Unless the policy is strict, a caller that Kafka would accept passes, even an anonymous one.
  *
  * @returns Null if the caller passes, and otherwise the reason, with the fix.
  */
@@ -52,7 +53,12 @@ export function checkCallingNode(
   if (sasl?.login?.isNode || identity.isOwnNode) return null;
   // This avoids `principalOf`, because super.users often lists User:ANONYMOUS.
   const principal = sasl?.login?.principal ?? certificate?.principal;
-  if (principal !== undefined && policy.principals.has(principal)) return null;
+  if (hasEmptyName(identity)) {
+    const isOpen = policy.hasClusterAction?.({ principal: anonymousPrincipal, address }) === true;
+    if (!isOpen) return `The caller's name is empty, so it is not a node. ${emptyNameAdvice}`;
+  } else if (principal !== undefined && policy.principals.has(principal)) {
+    return null;
+  }
   if (policy.hasClusterAction !== undefined) {
     const caller = { principal: principalOf(identity) ?? anonymousPrincipal, address };
     if (policy.hasClusterAction(caller)) return null;
@@ -63,6 +69,26 @@ export function checkCallingNode(
   }
   return `${principal} is not a node. If it is one, add it to sordini.node.principals everywhere.`;
 }
+
+function hasEmptyName({ certificate, sasl }: ConnectionIdentity): boolean {
+  if (sasl === null && certificate?.hasEmptySubject) return true;
+  const principal = sasl?.login?.principal ?? certificate?.principal;
+  return principal !== undefined && isEmptyName(principal.slice("User:".length));
+}
+
+/**
+ * Returns whether a subject or a user name is blank, or has only blank attributes such as `CN=`.
+ * All certificates that a CA issues with only DNS names have the same, empty subject.
+ */
+export function isEmptyName(name: string): boolean {
+  return name.split(/[,+]/).every((part) => /^([A-Z]+=)?$/i.test(part.trim()));
+}
+
+/** Says how to give a node a name. */
+export const emptyNameAdvice =
+  "Issue the node's certificate with a subject that only nodes have, such as CN=sordini-node " +
+  "(commonName in cert-manager), or with `sordini certs create`. " +
+  "ssl.principal.mapping.rules must not map that subject to an empty name.";
 
 /**
  * Checks the certificate of a node that this node has connected to.
@@ -103,7 +129,7 @@ export function checkCertifiedNode(node: CertifiedNode, declared: DeclaredNode):
 
 /** What a node knows about itself on one listener. */
 export interface OwnIdentity {
-  /** The principal of the certificate with which this node connects, or null if it logs in. */
+  /** The principal of the certificate with which this node connects, or null without a name. */
   readonly principal: string | null;
   /** Whether the certificate that this node presents names a node. */
   readonly isCertified: boolean;

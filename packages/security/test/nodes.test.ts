@@ -117,3 +117,20 @@ test("the anonymous principal, which a mapping rule can give to anyone, is no de
   const own = { principal: "User:CN=kafka", isCertified: false };
   expect(defaultNodePrincipals(own, ["User:ANONYMOUS"])).toEqual([own.principal]);
 });
+
+test.each([
+  { principal: "User:" },
+  { principal: "User:CN=" },
+  { principal: "User:mapped", hasEmptySubject: true },
+])("S29: the certificate %j is no node, even if it is listed or a super user", (fields) => {
+  const identity = { ...encrypted, certificate: { ...fields, node: null } };
+  expect(check(identity, broker1, [fields.principal])).toContain("commonName");
+  const checkWithSuperUser = (superUser: string) =>
+    checkCallingNode(from(identity), broker1, {
+      principals: new Set([fields.principal]),
+      acceptsPlaintext: false,
+      hasClusterAction: ({ principal }) => principal === superUser,
+    });
+  expect(checkWithSuperUser(fields.principal)).toContain("commonName");
+  expect(checkWithSuperUser("User:ANONYMOUS")).not.toBeNull();
+});

@@ -3,6 +3,7 @@ import type { Duplex } from "node:stream";
 import { createSecureContext, type SecureContext, type TLSSocket } from "node:tls";
 import { bounded, type Clock, type Timers } from "@sordini/base";
 import type { ClientCertificate } from "../identity.ts";
+import { isEmptyName } from "../nodes.ts";
 import type { SecuritySettings } from "../settings.ts";
 import { certifiedNodeOf, subjectOf } from "./certificate-names.ts";
 import { CertificateWatch } from "./certificate-watch.ts";
@@ -139,7 +140,12 @@ export class TlsServer {
     const isForPeersOnly = clientAuth === "none";
     const name = this.#mapSubject(subject) ?? (isForPeersOnly || usesSasl ? subject : null);
     if (name === null) return null;
-    return { principal: `User:${name}`, node: certifiedNodeOf(leaf), isForPeersOnly };
+    return {
+      principal: `User:${name}`,
+      node: certifiedNodeOf(leaf),
+      isForPeersOnly,
+      hasEmptySubject: isEmptyName(subject),
+    };
   }
 
   #applyStores(): SecureContext {

@@ -6,6 +6,8 @@ import {
   checkCalledNode,
   checkCertifiedNode,
   type DeclaredNode,
+  emptyNameAdvice,
+  isEmptyName,
   type OwnIdentity,
   type TlsOptions,
 } from "@sordini/security";
@@ -73,8 +75,6 @@ export async function openNodeCertificates(
   const { config, listener, accepting, dialing } = options;
   const settings = config.security.forListener(listener);
   const current = () => ({ accepting: accepting.current(), dialing: dialing.current() });
-  const wrongNode = checkDeclaredNode(current(), options);
-  if (wrongNode !== null) throw new TlsConfigError(wrongNode);
   const isStrict = identifiesNodes(config) || nodeIn(dialing.current()) !== null;
   if (isStrict && config.security.protocolOf(listener) === "SSL") {
     validateMutualTls(current(), settings);
@@ -87,11 +87,14 @@ export async function openNodeCertificates(
   const mapSubject = await principalMapperOf(settings);
   const identityOf = (material: KeyMaterial): OwnIdentity => {
     const certificate = leafOf(material);
-    const subject = certificate === undefined ? null : subjectOf(certificate);
-    const principal = subject === null ? null : `User:${mapSubject(subject) ?? subject}`;
+    const subject = certificate === undefined ? "" : subjectOf(certificate);
+    const name = mapSubject(subject) ?? subject;
+    const principal = isEmptyName(subject) || isEmptyName(name) ? null : `User:${name}`;
     return { principal, isCertified: nodeIn(material) !== null };
   };
   const demands = demandsOf(options, { isStrict, mustNameNode, identityOf });
+  const wrongNode = demands.checkDeclaredNode(current());
+  if (wrongNode !== null) throw new TlsConfigError(wrongNode);
   await guardStores(options, current, demands);
   return {
     tlsOptions: () => ({ ...presentable(dialing.current()), verifyHostname }),
@@ -156,11 +159,17 @@ function demandsOf(options: NodeCertificatesOptions, rules: IdentityRules): Peer
     if (!needsPrincipal || isCertified || listed.includes(principal ?? "")) return null;
     return `The certificate's principal ${principal} is not in ${key}.`;
   };
+  const checkName = ({ dialing }: NodeStores): string | null => {
+    if (!needsPrincipal || options.dialingRoles.length === 0) return null;
+    const { principal, isCertified } = rules.identityOf(dialing);
+    if (isCertified || principal !== null || leafOf(dialing) === undefined) return null;
+    return `This node's certificate has an empty name, which is no identity. ${emptyNameAdvice}`;
+  };
   const byClientAuth = { none: "ignored", requested: "optional", required: "required" } as const;
   return {
     host: verifiesHosts(settings) ? host : null,
     clientCertificate: needsPrincipal ? "required" : byClientAuth[clientAuth],
-    checkDeclaredNode: (stores) => checkDeclaredNode(stores, options),
+    checkDeclaredNode: (stores) => checkDeclaredNode(stores, options) ?? checkName(stores),
     checkPrincipal,
   };
 }

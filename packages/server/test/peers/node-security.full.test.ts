@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { emptyImage } from "@sordini/metadata";
 import { checkCallingNode, plaintextIdentity, type TlsOptions } from "@sordini/security";
-import type { CertificateAndKey } from "@sordini/security/certificates";
+import { type CertificateAndKey, issueNodeCertificate } from "@sordini/security/certificates";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { loadConfig } from "../../src/config/load.ts";
 import { formatProperties, parseProperties } from "../../src/config/properties.ts";
@@ -12,6 +12,7 @@ import { ListenerTls } from "../../src/connections/listener-tls.ts";
 import { openNodeSecurity } from "../../src/peers/node-security.ts";
 import { warnAboutOpenPeers } from "../../src/peers/security-warnings.ts";
 import {
+  ca,
   clientCertificate,
   nodeCertificate,
   protocols,
@@ -68,6 +69,27 @@ test.each<[string, Settings, RegExp]>([
 
 test("a node whose certificate lacks one of its roles does not start", async () => {
   await expect(open(await nodeCertificate(1, ["broker"]))).rejects.toThrow("the controller role");
+});
+
+describe("S29: a node whose certificate has an empty name", async () => {
+  const options = { nodeId: 1, hosts: ["127.0.0.1"], subject: "" };
+  const empty = await issueNodeCertificate(ca, { ...options, roles: [] });
+  const strict = { "sordini.node.authentication": "strict" };
+  const rules = "ssl.principal.mapping.rules";
+
+  test.each<[Settings, CertificateAndKey]>([
+    [strict, empty],
+    [{ "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer" }, empty],
+    [{ ...strict, [rules]: "RULE:^(.*)$/node$1/" }, empty],
+    [{ ...strict, [rules]: "RULE:^.*$//" }, unnamed],
+  ])("does not start with %j", async (settings, certificate) => {
+    await expect(open(certificate, settings)).rejects.toThrow(/empty name.*commonName/);
+  });
+
+  test("starts if a URI names the node, or if nodes need no identity", async () => {
+    await expect(open(await issueNodeCertificate(ca, options), strict)).resolves.toBeDefined();
+    await expect(open(empty)).resolves.toBeDefined();
+  });
 });
 
 describe("the principals that count as nodes", () => {
