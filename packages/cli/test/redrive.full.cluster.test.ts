@@ -1,4 +1,10 @@
-import { Client, type HeadersInput, NonRetriableError, redrive } from "@sordini/client";
+import {
+  Client,
+  type HeadersInput,
+  NonRetriableError,
+  planRedrive,
+  redrive,
+} from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runInProcess } from "./support/console.ts";
@@ -61,8 +67,12 @@ test("sends the SDK's dead letters back once, however often it runs", async () =
   const preview = await run("topic redrive mail-failed --dry-run");
   expect(preview.stdout).toBe("would send 1 dead letter to mail\n");
   expect(await read("mail")).toEqual(["2 bad trace"]);
-  expect((await run("topic redrive mail-failed")).stdout).toBe("sent 1 dead letter to mail\n");
-  expect((await run("topic redrive mail-failed")).stdout).toContain("no new dead letters");
+  expect((await run("topic redrive mail-failed --allow mail")).stdout).toBe(
+    "sent 1 dead letter to mail\n",
+  );
+  expect((await run("topic redrive mail-failed --allow mail")).stdout).toContain(
+    "no new dead letters",
+  );
   expect((await run("topic redrive mail-failed --dry-run")).stdout).toContain("no new dead");
   expect(await read("mail")).toEqual(["2 bad trace", "2 bad trace"]);
 });
@@ -78,19 +88,27 @@ test("understands Kafka Connect and Spring, and skips records without an origin"
     ],
     {},
     { "sordini.dead-letter.topic": "orders-dlq" },
+    { "sordini.dead-letter.topic": "_schemas" },
+    { "__connect.errors.topic": "__consumer_offsets" },
   ]);
-  expect((await run("topic redrive orders-dlq")).stdout).toBe(
-    "sent 2 dead letters to orders\nskipped 2 records whose headers name no original topic\n",
+  expect((await run("topic redrive orders-dlq --allow orders")).stdout).toBe(
+    "sent 2 dead letters to orders\n" +
+      "skipped 4 records whose headers name no origin, or an internal topic\n",
   );
   expect(await read("orders")).toEqual(["1 v0 own", "2 v1"]);
 });
 
-test("stops at a dead letter for a topic that was not allowed", async () => {
+test("writes only to topics that were named, and never to an internal one", async () => {
   await create("payments", "forged");
   await send("forged", [{ "sordini.dead-letter.topic": "payments" }]);
   const { exitCode, stderr } = await run("topic redrive forged --allow mail");
   expect(exitCode).toBe(1);
   expect(stderr).toContain('belongs to topic "payments", which was not allowed');
+  expect((await run("topic redrive forged")).stderr).toContain("--allow TOPIC or --to TOPIC");
+  await expect(redrive(client, { topic: "forged" })).rejects.toThrow("Name the destinations");
+  for (const flag of ["--allow", "--to"]) {
+    expect((await run(`topic redrive forged ${flag} _schemas`)).stderr).toContain("internal topic");
+  }
   expect(await read("payments")).toEqual([]);
 });
 
@@ -114,4 +132,29 @@ test("continues after an early end and after an abort, without a duplicate", asy
   const values = (await read("jobs")).map((line) => line.split(" ")[1]);
   expect(values).toHaveLength(50);
   expect(new Set(values).size).toBe(50);
+});
+
+test("a team redrives within its prefix, and skips what 1.0.0-rc.1 has sent", async () => {
+  await using secure = await startCluster({ brokers: 1, secure: true });
+  await using operator = new Client(secure.clientOptions);
+  const admin = operator.admin();
+  await admin.createTopics(["a.jobs", "a.failed"].map((name) => ({ name, partitions: 1 })));
+  await admin.setUser({ name: "a", password: "secret" });
+  const rule = { principal: "User:a", resourceName: "a.", patternType: "prefixed" } as const;
+  const types = ["topic", "group", "transactionalId"] as const;
+  await admin.createAcls(
+    types.map((resourceType) => ({ ...rule, resourceType, operation: "all" })),
+  );
+  await using producer = operator.producer();
+  await producer.sendMany("a.failed", [{ value: "sent" }, { value: "also sent" }]);
+  await admin.resetGroupOffsets("sordini-redrive-a.failed", { topics: ["a.failed"], to: "latest" });
+  await producer.send("a.failed", { value: "new" });
+
+  const sasl = { mechanism: "scram-sha-512", username: "a", password: "secret" } as const;
+  await using team = new Client({ ...secure.clientOptions, sasl });
+  const source = { topic: "a.failed", to: "a.jobs" };
+  const destinations = [{ topic: "a.jobs", count: 1 }];
+  expect(await planRedrive(team, source)).toMatchObject({ destinations });
+  expect(await redrive(team, source)).toMatchObject({ destinations });
+  expect(await redrive(operator, source)).toMatchObject({ destinations: [] });
 });

@@ -1,4 +1,4 @@
-/** Whether the console and the command line hide a topic unless the user asks for it. */
+/** Whether a topic is the cluster's own. Tools hide it by default, and redrive nothing to it. */
 export function isInternalTopic(name: string): boolean {
   return name.startsWith("__") || name === "_schemas";
 }

@@ -18,7 +18,8 @@ export function topicRedrive(context: Context): Command {
   return adminCommand("redrive", {
     summary:
       "Copy dead letters back to the topics that their headers name.\n" +
-      "The group sordini-redrive-TOPIC stores the progress in the same transactions, so running\n" +
+      "Headers can be forged, so name the destinations with --allow or --to.\n" +
+      "The group TOPIC.sordini-redrive stores the progress in the same transactions, so running\n" +
       "it again, even after an interruption, sends only what has not been sent.",
     examples: [
       "sordini topic redrive emails-failed --dry-run",
@@ -30,12 +31,18 @@ export function topicRedrive(context: Context): Command {
     .option("--to <topic>", "Send every record to this topic, whatever its headers say")
     .option(
       "--allow <topic>",
-      "Stop at a dead letter for any other topic; repeatable (default: allow all)",
+      "Allow this destination, and stop at a dead letter for any other; repeatable",
       collected((name) => name),
     )
     .option("--dry-run", "Count what would be sent without sending it")
     .action(async (topic: string, options: Options, command: Command) => {
       const { to, allow: allowedTopics, dryRun = false } = options;
+      if (!dryRun && to === undefined && allowedTopics === undefined) {
+        command.error(
+          "error: name the destinations with --allow TOPIC or --to TOPIC, because the headers of " +
+            `dead letters can be forged. To list them: sordini topic redrive ${topic} --dry-run`,
+        );
+      }
       const summary = await withClient(context, { command }, (client, expired) =>
         interruptible(context, (interrupted) => {
           const signal = AbortSignal.any([interrupted, expired]);
@@ -57,7 +64,8 @@ function describeSummary(
     ({ topic, count }) => `${send} ${counted(count, "dead letter")} to ${topic}`,
   );
   if (skipped > 0) {
-    lines.push(`${skip} ${counted(skipped, "record")} whose headers name no original topic`);
+    const records = counted(skipped, "record");
+    lines.push(`${skip} ${records} whose headers name no origin, or an internal topic`);
   }
   if (lines.length > 0) return lines;
   return [`no new dead letters; to send earlier ones again: sordini group delete ${group}`];

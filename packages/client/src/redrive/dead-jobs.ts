@@ -1,5 +1,5 @@
 import { BoundedMap, groupTextLengthMax, utf8Decode } from "@sordini/base";
-import { formatJobId, offsetsPerSharePage } from "@sordini/model";
+import { formatJobId, formerRedriveGroupOf, offsetsPerSharePage } from "@sordini/model";
 import type { Admin } from "../types/admin.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { DeadJob, HandledJobs } from "../types/jobs.ts";
@@ -26,12 +26,13 @@ export function deadJobOf(letter: Letter): DeadJob | null {
 
 const entriesMax = 1_000;
 
-/** Finds the dead letters whose jobs have been retried or removed one by one. */
+/** Finds the dead letters whose jobs were retried or removed, or that 1.0.0-rc.1 has sent. */
 export class HandledLetters {
   readonly #admin: Admin;
   #pages = new BoundedMap<string, HandledJobs>(entriesMax);
   /** One job of each partition of each queue that the letters have named. */
   readonly #origins = new Map<string, DeadJob>();
+  readonly #formerOffsets = new Map<number, number>();
   #isSordini: boolean | undefined;
 
   constructor(admin: Admin) {
@@ -39,14 +40,33 @@ export class HandledLetters {
   }
 
   async has(letter: Letter): Promise<boolean> {
+    this.#isSordini ??= await this.#admin.isSordini();
+    const sentEnd = this.#formerOffsets.get(letter.partition) ?? (await this.#readFormer(letter));
+    this.#formerOffsets.set(letter.partition, sentEnd);
+    if (letter.offset < sentEnd) return true;
     const job = deadJobOf(letter);
-    if (job === null || !(this.#isSordini ??= await this.#admin.isSordini())) return false;
+    if (job === null || !this.#isSordini) return false;
     const origin = JSON.stringify([job.queue, job.partition]);
     if (this.#origins.size < entriesMax) this.#origins.set(origin, job);
     const key = `${origin} ${letter.partition} ${pageOf(letter)}`;
     const page = this.#pages.get(key) ?? (await this.#admin.listHandledJobs(job));
     this.#pages.set(key, page);
     return page.letterOffsets.includes(letter.offset);
+  }
+
+  /** Returns how far the redrives of 1.0.0-rc.1 have read the letter's partition. */
+  async #readFormer(letter: Letter): Promise<number> {
+    const { topic, partition } = letter;
+    if (this.#isSordini) {
+      const id = formatJobId({ kind: "dead", partition, letter });
+      const handled = await this.#admin.listHandledJobs({ queue: { group: "", topic }, id });
+      if (handled.formerOffset !== undefined) return handled.formerOffset;
+    }
+    // Kafka and the brokers of 1.0.0-rc.1 reveal the offset only with Describe on the group.
+    const offsets = await this.#admin.listGroupOffsets(formerRedriveGroupOf(topic));
+    return (
+      offsets.find((each) => each.topic === topic && each.partition === partition)?.offset ?? 0
+    );
   }
 
   /** Call it after joining the redrive's group. Dead jobs change only while that has no member. */

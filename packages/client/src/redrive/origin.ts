@@ -1,5 +1,6 @@
 import { utf8Decode } from "@sordini/base";
 import { deadLetterPrefix } from "@sordini/model";
+import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { RedriveSource } from "../types/redrive.ts";
 
@@ -84,14 +85,16 @@ export function originalOf(letter: Letter) {
 
 /**
  * Returns the origin that a dead letter's headers name, or null if they name no valid topic other
- * than its own. Spring appends headers at each failure, so the first ones count.
+ * than its own. An internal topic is never an origin, because a forged letter for `_schemas` could
+ * delete any schema. Spring appends headers at each failure, so the first ones count.
  */
 export function originOf(letter: Pick<ConsumedRecord, "topic" | "headers">): Origin | null {
   for (const { topicHeader, partitionHeader, readPartition } of conventions) {
     const [topicBytes] = letter.headers.getAll(topicHeader);
     if (!topicBytes) continue;
     const topic = utf8Decode(topicBytes);
-    if (topic === letter.topic || !/^[\w.-]{1,249}$/.test(topic)) continue;
+    if (topic === letter.topic || isInternalTopic(topic) || !/^[\w.-]{1,249}$/.test(topic))
+      continue;
     const [partitionBytes] = letter.headers.getAll(partitionHeader);
     return { topic, partition: partitionBytes ? readPartition(partitionBytes) : undefined };
   }

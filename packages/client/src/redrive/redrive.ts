@@ -1,5 +1,6 @@
 import { chunkBytesMax } from "@sordini/base";
 import { redriveGroupOf } from "@sordini/model";
+import { isInternalTopic } from "@sordini/model/internal-topics";
 import { SordiniError } from "../errors.ts";
 import { invalid } from "../options.ts";
 import type { ClientApi } from "../types/client.ts";
@@ -14,7 +15,7 @@ const destinationsMax = 1_000;
 
 /**
  * Counts the dead letters that `redrive` would send now, and changes nothing. It needs Read on the
- * dead-letter topic and Describe on the group `sordini-redrive-TOPIC`.
+ * dead-letter topic and Describe on the group `TOPIC.sordini-redrive`.
  */
 export async function planRedrive(
   client: ClientApi,
@@ -52,17 +53,21 @@ export async function planRedrive(
  * leaves out the jobs of a queue that have been retried or removed one by one.
  *
  * The copies are committed in transactions together with the offsets of the group
- * `sordini-redrive-TOPIC`. A later call therefore sends only what no earlier call has sent, even if
+ * `TOPIC.sordini-redrive`. A later call therefore sends only what no earlier call has sent, even if
  * that was interrupted, and it fences a call that is still running. Delete the group to send all
  * dead letters again.
+ *
+ * Any producer to the dead-letter topic can forge headers, so the call is refused unless
+ * `allowedTopics` or `to` names the destinations. It never writes to an internal topic.
  *
  * It needs Read on the topic and the group, and Write on the destinations and on the transactional
  * id, which equals the group id.
  *
- * @example const { destinations } = await redrive(client, { topic: "emails-failed" });
+ * @example await redrive(client, { topic: "emails-failed", allowedTopics: ["emails"] });
  */
 export async function redrive(client: ClientApi, options: RedriveOptions): Promise<RedriveSummary> {
-  const { topic, allowedTopics, signal, until } = options;
+  const { topic, signal, until } = options;
+  const allowedTopics = allowedTopicsOf(options);
   const tally = new Tally(options);
   const { group } = tally;
   const partitionCounts = new Map<string, number>();
@@ -90,7 +95,7 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
     const destination = destinationOf(letter, options);
     tally.add(letter, destination);
     if (destination === null) return;
-    if (allowedTopics?.includes(destination.topic) === false) throw notAllowed(letter, destination);
+    if (!allowedTopics.includes(destination.topic)) throw notAllowed(letter, destination);
     const partition = await partitionOf(destination);
     tx.send(destination.topic, { ...originalOf(letter), partition });
   };
@@ -102,6 +107,23 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
   });
   await handled.updateCounts();
   return tally.summary({ isComplete });
+}
+
+function allowedTopicsOf({ topic, to, allowedTopics }: RedriveOptions): readonly string[] {
+  const names = allowedTopics ?? (to === undefined ? null : [to]);
+  if (!Array.isArray(names)) {
+    throw invalid(
+      `Name the destinations of the dead letters in "${topic}", because their headers can be ` +
+        "forged. Pass an array as allowedTopics, or one topic as to. planRedrive lists them.",
+    );
+  }
+  for (const name of names) refuseInternal(name);
+  return names;
+}
+
+function refuseInternal(topic: string): void {
+  if (!isInternalTopic(topic)) return;
+  throw invalid(`Cannot redrive to the internal topic "${topic}". Name an application's topic.`);
 }
 
 function consumerOptions({ maxDecompressedBytes }: RedriveSource): ConsumerOptions {
@@ -116,7 +138,9 @@ function consumerOptions({ maxDecompressedBytes }: RedriveSource): ConsumerOptio
 
 function notAllowed({ topic, partition, offset }: ConsumedRecord, to: Origin): SordiniError {
   const letter = `The dead letter at offset ${offset} of ${topic}-${partition}`;
-  const message = `${letter} belongs to topic "${to.topic}", which was not allowed`;
+  const message =
+    `${letter} belongs to topic "${to.topic}", which was not allowed. ` +
+    "Allow that topic if you expect it, or send all remaining letters to one topic (to, --to).";
   return new SordiniError("POLICY_VIOLATION", message, { topic, partition });
 }
 
@@ -130,6 +154,7 @@ class Tally {
 
   constructor({ topic, to }: RedriveSource) {
     if (to === topic) throw invalid(`Cannot redrive the topic "${topic}" to itself`);
+    if (to !== undefined) refuseInternal(to);
     this.group = redriveGroupOf(topic);
   }
 

@@ -107,6 +107,8 @@ export interface DeadJob {
 export interface HandledJobs {
   /** The offsets of the letters whose jobs have been retried or removed, even before a reset. */
   readonly letterOffsets: readonly number[];
+  /** For a query with an empty group id: the offset that `formerRedriveGroupOf` has reached. */
+  readonly formerOffset?: number;
 }
 
 /**
@@ -133,7 +135,7 @@ export interface JobAdmin {
   /** Removes a job that is not active, so that it never runs. Needs the ACLs of `promoteJob`. */
   removeJob(queue: QueueName, job: JobRef): Promise<boolean>;
   /** @internal Tells `redrive` which dead letters to skip. Needs Read on the dead-letter topic. */
-  listHandledJobs(near: DeadJob): Promise<HandledJobs>;
+  listHandledJobs(near: Pick<DeadJob, "queue" | "id">): Promise<HandledJobs>;
   /** @internal Serves `sordini topic describe`. Needs DescribeConfigs on the topic. */
   describeTopicQueues(topic: string): Promise<TopicQueues>;
 }

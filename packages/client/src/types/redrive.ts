@@ -27,7 +27,7 @@ export interface RedriveOptions extends RedriveSource {
   /**
    * The only topics to which dead letters may go. Any producer to the dead-letter topic
    * chooses the headers, so pass the destinations of a plan that you have checked. The redrive
-   * fails at a dead letter for any other topic. Default: any topic.
+   * fails at a dead letter for any other topic. It is required unless `to` is set.
    */
   readonly allowedTopics?: readonly string[] | undefined;
 }
@@ -38,7 +38,7 @@ export interface RedriveSummary {
   readonly group: string;
   /** The number of dead letters for each topic, sorted by topic. */
   readonly destinations: readonly { readonly topic: string; readonly count: number }[];
-  /** The number of records that are skipped because no header names their original topic. */
+  /** The number of records that are skipped because they name no origin, or an internal topic. */
   readonly skipped: number;
   /** @internal False if `until` ended the call, so that more dead letters may be left. */
   readonly isComplete: boolean;

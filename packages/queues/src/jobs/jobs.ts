@@ -10,6 +10,7 @@ import {
 import { topicByName, type TopicImage } from "@sordini/metadata";
 import {
   formatJobId,
+  formerRedriveGroupOf,
   type HandledOffsets,
   jobActions,
   type JobChange,
@@ -19,6 +20,7 @@ import {
   jobPageMax,
   type JobQuery,
   jobStates,
+  type LetterLog,
   type LetterQuery,
   parseJobId,
 } from "@sordini/model";
@@ -123,6 +125,7 @@ export class Jobs {
     if (Math.min(letter.partition, letter.offset) < 0) {
       return invalid("A partition or an offset must not be negative");
     }
+    if (groupId === "") return this.#readFormerOffset(letter);
     const topic = await this.#findTopic(query);
     if (isFailure<TopicImage>(topic) || !topic.partitions.has(query.partition)) {
       return { letterOffsets: [] };
@@ -142,6 +145,14 @@ export class Jobs {
     const nodeId = await scheduler.findCoordinator(topicId, timeoutMs);
     if (typeof nodeId !== "number") return nodeId ?? { repeatingJobs: [], repeatingCount: 0 };
     return callPeer(listRepeatingJobs, { topicId }, { nodeId, timeoutMs });
+  }
+
+  /** The owner of a dead-letter topic needs this offset, but the group is outside its prefix. */
+  async #readFormerOffset({ topic, partition }: LetterLog): Promise<HandledOffsets | Failure> {
+    const { calls } = this.#options;
+    const request = { groupId: formerRedriveGroupOf(topic), topic, partition, requireStable: true };
+    const read = await calls.callCoordinator(readGroupOffset, request, internalTimeoutMs);
+    return isFailure(read) ? read : { letterOffsets: [], formerOffset: read.offset };
   }
 
   /** A cursor is the id of the next job, or the number of the next partition. */

@@ -71,7 +71,7 @@ test.each(["none", "gzip"] as const)("refused results become dead letters (%s)",
   expect(letters[3]?.headers.get("sordini.dead-letter.offset")).toBe("6");
 
   await instance.close();
-  await redrive(client, { topic: failed.name });
+  await redrive(client, { topic: failed.name, allowedTopics: [input.name] });
   const returned = await readAtLeast(client, input, records.length + 4);
   expect(returned.slice(records.length, records.length + 4)).toMatchObject([
     { key: "k", value: "large" },
@@ -99,7 +99,7 @@ test("a redrive keeps the event time of a record", async () => {
   await readAtLeast(client, failed, 1);
 
   isFixed = true;
-  await redrive(client, { topic: failed.name });
+  await redrive(client, { topic: failed.name, allowedTopics: [input.name] });
   expect(await readAtLeast(client, output, 1)).toMatchObject([{ value: `${timestampMs}` }]);
 });
 

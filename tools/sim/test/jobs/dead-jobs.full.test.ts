@@ -7,7 +7,7 @@ import { tieredConfigs } from "../../src/cluster/store-shape.ts";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import { threeBrokers, withQueue } from "./job-cluster.ts";
 
-const failed = { topic: "failed" };
+const failed = { topic: "failed", allowedTopics: ["jobs"] };
 
 test("after a purge, a redrive still skips the jobs that were retried or removed", () =>
   withQueue({}, async ({ sdk, admin, queue, add, work }) => {
@@ -102,7 +102,7 @@ test.each(["recreated", "changed", "limited"])("an intent ends although its topi
     await process.sleep(10_000);
     append.mockRestore();
     await working;
-    await redrive(sdk, { topic });
+    await redrive(sdk, { ...failed, topic });
     expect(await values("ready")).toEqual(["bad-1", "bad-2"]);
   }),
 );
@@ -219,3 +219,12 @@ test("a compacted topic lists the jobs that are left, and retries one from its l
     expect(await work({ isFixed: true })).toEqual(["bad-1#1"]);
   });
 });
+
+test("a job that a redrive of 1.0.0-rc.1 has sent cannot be retried", () =>
+  withQueue({}, async ({ admin, queue, add, work }) => {
+    await add("bad");
+    await work();
+    const { jobs } = await queue.list("dead");
+    await admin.resetGroupOffsets("sordini-redrive-failed", { topics: ["failed"], to: "latest" });
+    expect(await queue.retry(jobs[0]!)).toBe(false);
+  }));

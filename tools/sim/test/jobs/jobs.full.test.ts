@@ -3,7 +3,7 @@ import { deadJobOf } from "@sordini/client/internal";
 import { expect, test } from "vitest";
 import { threeBrokers, topic, withQueue } from "./job-cluster.ts";
 
-const failed = { topic: "failed" };
+const failed = { topic: "failed", allowedTopics: ["jobs"] };
 
 test("before any worker, jobs are listed without aborted ones, and no group is created", () =>
   withQueue({ topic: { partitions: 3 } }, async ({ sdk, admin, queue, values, until }) => {

@@ -186,7 +186,10 @@ async function changeInPlace(
   throw errorOf(result?.errorCode ?? -1, result?.errorMessage, { topic });
 }
 
-async function listHandledJobs(context: LeadersContext, { queue, id }: DeadJob) {
+async function listHandledJobs(
+  context: LeadersContext,
+  { queue, id }: Pick<DeadJob, "queue" | "id">,
+) {
   const job = parseJobId(id);
   if (job.kind !== "dead") throw invalid(`${quoted(id)} is not the id of a dead job`);
   const { partition, letter } = job;

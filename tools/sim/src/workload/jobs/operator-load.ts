@@ -110,7 +110,11 @@ export class JobOperatorLoad {
   /** Redrives beside the operator's other changes, until one call has succeeded. */
   async #redrive(): Promise<void> {
     const { chance, cluster, process } = this.#client;
-    const options = { topic: deadLetter, onRecord: () => process.sleep(chance.within(0, 20)) };
+    const options = {
+      topic: deadLetter,
+      allowedTopics: [jobsTopic],
+      onRecord: () => process.sleep(chance.within(0, 20)),
+    };
     cluster.world.note("JOBS redrive");
     do await process.sleep(chance.within(0, pollMs));
     while (!this.#isLost() && !(await unlessOutage(redrive(this.#sdk, options))));

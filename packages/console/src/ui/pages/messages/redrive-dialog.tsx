@@ -60,7 +60,8 @@ function Preview({ plan }: { plan: Summary }) {
         <Notice tone="warning">
           {atLeast}
           {formatCount(skipped, "record")} will be skipped, now and in later runs, because no header
-          from Sordini, Kafka Connect or Spring names the original topic.
+          from Sordini, Kafka Connect or Spring names the original topic, or because that topic is
+          internal.
         </Notice>
       )}
       <p class="muted">

@@ -37,7 +37,7 @@ export function ResendLetterDialog({ source, message, isEditing, ...handlers }: 
           {() => (
             <p>
               This dead letter cannot be sent back, because it names no other topic as its origin,
-              or holds no copy of the record.
+              names an internal topic, or holds no copy of the record.
             </p>
           )}
         </QueryView>
