@@ -152,6 +152,16 @@ test("the known bugs and the security scenarios have the tests that their pages 
   expect(scenarios?.filter((id) => !tested.includes(`${id}:`))).toEqual([]);
 });
 
+test("every guarantee in SECURITY.md names security scenarios that exist", () => {
+  const scenarios = new Set(read("docs/security-tests.md").match(/(?<=^\| )S\d+/gm));
+  const rows = [...read("SECURITY.md").matchAll(/^\| .+ \| (.+) \|$/gm)].slice(2);
+  expect(rows).not.toEqual([]);
+  for (const guarantee of rows.flatMap(([, cell = ""]) => cell.split(/(?<=\.) /))) {
+    expect(guarantee).toMatch(/\bS\d+\)\.$/);
+    expect(guarantee.match(/\bS\d+/g)?.filter((id) => !scenarios.has(id))).toEqual([]);
+  }
+});
+
 test("docs/operations/events.md lists every type of event with its level", () => {
   const rows = [...read("docs/operations/events.md").matchAll(/^\| `([a-z.]+)` \| (\w+) \|/gm)];
   const expected = Object.entries(eventTypes).map(([type, { level }]) => [type, level]);

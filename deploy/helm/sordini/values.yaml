@@ -78,6 +78,7 @@ listeners:
 
 tls:
   # A Secret with tls.crt, tls.key and ca.crt, as cert-manager writes it. The nodes reload it.
+  # The certificate needs a subject that only the nodes have (commonName in cert-manager).
   existingSecret: ""
   # With `required`, clients of an SSL listener need a certificate from the same CA.
   sslClientAuth: none

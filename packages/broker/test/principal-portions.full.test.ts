@@ -85,7 +85,7 @@ const additions = {
 
 const budgets = Object.keys(additions) as (keyof typeof additions)[];
 
-test.each(budgets)("one principal cannot use up %s, even after a failover", async (budget) => {
+test.each(budgets)("S49: one principal cannot use up %s, even after a failover", async (budget) => {
   const { cluster } = await start();
   const find = async (via: NodeId): Promise<NodeId> => {
     if (budget === "schemaBytes") return cluster.leader;
@@ -170,7 +170,7 @@ test.each(["a", anonymousPrincipal])("b is not charged for what %s adds to a gro
   expect([usedBy(a), usedBy("b")]).toEqual([own + 8_020, 0]);
 });
 
-test("one principal cannot use up the producer state, even after a failover", async () => {
+test("S50: one principal cannot use up the producer state, even after a failover", async () => {
   const { cluster, ref } = await start();
   cluster.allowed.add("a write t").add("b write t");
   let id = 0;
@@ -195,7 +195,7 @@ test("one principal cannot use up the producer state, even after a failover", as
   expect(await add("b")).toBe(true);
 });
 
-test("one principal cannot use up the fetch sessions with many connections", async () => {
+test("S51: one principal cannot use up the fetch sessions with many connections", async () => {
   const { api } = (await start()).cluster.broker(1);
   let count = 0;
   const open = (principal: string) =>

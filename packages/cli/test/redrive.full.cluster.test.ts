@@ -98,7 +98,7 @@ test("understands Kafka Connect and Spring, and skips records without an origin"
   expect(await read("orders")).toEqual(["1 v0 own", "2 v1"]);
 });
 
-test("writes only to topics that were named, and never to an internal one", async () => {
+test("S45: writes only to topics that were named, and never to an internal one", async () => {
   await create("payments", "forged");
   await send("forged", [{ "sordini.dead-letter.topic": "payments" }]);
   const { exitCode, stderr } = await run("topic redrive forged --allow mail");

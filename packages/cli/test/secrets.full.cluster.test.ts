@@ -28,6 +28,8 @@ let cluster: Cluster;
 let plaintext: string;
 let secure: string;
 let caFile: string;
+/** The full lines of the node's private key in PEM, both decrypted and encrypted. */
+let privateKeyLines: string[];
 
 beforeAll(async () => {
   const ports = await freePorts(3);
@@ -65,7 +67,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true });
 });
 
-test("deleting a user ends its open stream, and the user cannot log in again", async () => {
+test("S52: deleting a user ends its open stream, and the user cannot log in again", async () => {
   await run(`user set doomed --password-stdin ${loginAs("admin", "planted-initial")}`, "planted-a");
   await run("topic create t");
   await run("produce t", "first\n");
@@ -111,7 +113,8 @@ test("S12: no secret appears in a log, an error, a description or the metadata",
     ]),
   );
   const signatures = Object.values(tokens).map((token) => token.replace(/.*\./, ""));
-  const secrets = ["planted-", ...signatures, ...encodingsOf(saltedPassword)];
+  expect(privateKeyLines).not.toEqual([]);
+  const secrets = ["planted-", ...signatures, ...privateKeyLines, ...encodingsOf(saltedPassword)];
   const keys = [...encodingsOf(storedKey), ...encodingsOf(serverKey)];
   const lines = [readFileSync(node.logFile, "utf8"), audit, ...printed].join("\n").split("\n");
   for (const secret of [...secrets, ...keys]) {
@@ -154,7 +157,9 @@ async function createKeyStore(passphrase: string): Promise<string> {
   caFile = certificates.caFile;
   const { cert, key } = await certificates.issueNode({ nodeId: 1, hosts: ["127.0.0.1"] });
   const encryption = { type: "pkcs8", format: "pem", cipher: "aes-256-cbc", passphrase } as const;
-  return fileWith(`${String(createPrivateKey(key).export(encryption))}${cert}`);
+  const encrypted = String(createPrivateKey(key).export(encryption));
+  privateKeyLines = `${key}\n${encrypted}`.split("\n").filter((line) => line.length === 64);
+  return fileWith(encrypted + cert);
 }
 
 function tokenFor(audience: string): string {

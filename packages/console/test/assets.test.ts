@@ -24,13 +24,13 @@ test("the page and its files are at most 150 kB gzipped, and the files can be ca
   expect(totalBytes).toBeLessThan(150_000);
 });
 
-test("every view's URL serves the page, with a strict policy", async () => {
+test("S40: every view's URL serves the page, with a strict policy", async () => {
   const response = await routes.request("/ui/groups/a%2Fb.js");
   expect(await response.text()).toMatch(/^<!doctype html>/);
   expect(response.headers.get("Cache-Control")).toBe("no-cache");
   const policy = response.headers.get("Content-Security-Policy");
   expect(policy).toMatch(/^default-src 'none'.*frame-ancestors 'none'.*require-trusted-types-for/);
-  expect(policy).not.toMatch(/unsafe|\*|data:/);
+  expect(policy).not.toMatch(/unsafe|\*|data:|https?:|\./);
 });
 
 test("a file of another version is not found", async () => {

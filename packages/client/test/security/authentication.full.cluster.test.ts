@@ -55,7 +55,7 @@ test.each<[string, keyof typeof clusters, Mistake, string, string]>([
   ["a wrong host name", "sasl", (ca) => ({ tls: { ca, servername: "a" } }), tls, "not for a;"],
   ["no client certificate", "mtls", (ca) => ({ tls: { ca } }), tls, "pass tls.cert and tls.key"],
   ["a foreign certificate", "mtls", (ca) => ({ tls: { ca, ...mallory } }), tls, "broker trusts"],
-])("a new client with %s fails at once, and says why", async (...row) => {
+])("S31: a new client with %s fails at once, and says why", async (...row) => {
   const [, name, mistake, code, fix] = row;
   const { clientOptions } = clusters[name];
   const logged: unknown[] = [];

@@ -132,7 +132,7 @@ describeConsole("the Messages page", { settings }, (fixture) => {
     expect(await keys(page)).toEqual(["flight-299", "flight-199", "flight-99"]);
   });
 
-  test("shows hostile and unusual records truthfully, and resends their bytes", async () => {
+  test("S42: shows hostile and unusual records truthfully, and resends their bytes", async () => {
     const headers = [
       [script, script],
       ["twice", Uint8Array.of(0xff)],

@@ -58,11 +58,14 @@ test.each([
   ["0", 60_000],
   ["5000", 5_000],
   ["90000", 60_000],
-])("with connections.max.reauth.ms=%s, a token logs in for %i ms", async (limit, lifetimeMs) => {
-  const listener = await listen({ "connections.max.reauth.ms": limit });
-  const login = { principal: "User:alice", isNode: false };
-  expect(await present(listener, sign())).toMatchObject({ login, lifetimeMs });
-});
+])(
+  "S53: with connections.max.reauth.ms=%s, a token logs in for %i ms",
+  async (limit, lifetimeMs) => {
+    const listener = await listen({ "connections.max.reauth.ms": limit });
+    const login = { principal: "User:alice", isNode: false };
+    expect(await present(listener, sign())).toMatchObject({ login, lifetimeMs });
+  },
+);
 
 test("a token that has just expired is valid until the allowed skew has passed", async () => {
   const reply = await present(await listen(), sign({ exp: nowSeconds - 10 }));

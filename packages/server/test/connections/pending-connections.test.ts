@@ -57,7 +57,7 @@ test("bytes that no protocol reports count until the client has authenticated", 
   expect([pending.isOpen, admitted.isOpen]).toEqual([false, true]);
 });
 
-test("a flood displaces no idle client, other address or other listener", () => {
+test("S36: a flood displaces no idle client, other address or other listener", () => {
   const { connect } = createPools();
   const idle = connect();
   idle.admission.complete();
@@ -68,7 +68,7 @@ test("a flood displaces no idle client, other address or other listener", () => 
   expect(flood.findIndex(({ isOpen }) => isOpen)).toBe(98);
 });
 
-test("the pool bounds the memory of all connections together", () => {
+test("S37: the pool bounds the memory of all connections together", () => {
   const { connect, pending } = createPools(1_000);
   const bytes = limits.pendingConnectionBytesMax;
   for (let count = 0; count < 400; count++) expect(connect().admission.charge(bytes)).toBe(true);

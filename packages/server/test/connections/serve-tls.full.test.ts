@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { connect as connectHttp2, createServer } from "node:http2";
 import { connect } from "node:net";
-import { Duplex } from "node:stream";
+import { Duplex, Writable } from "node:stream";
 import { supports } from "@sordini/platform";
 import { plaintextIdentity } from "@sordini/security";
 import {
@@ -92,7 +92,7 @@ describe("client certificates", () => {
     expect(await prefixed.principalOf()).toBeNull();
   });
 
-  test("a connection is closed when its certificate expires", async () => {
+  test("S54: a connection is closed when its certificate expires", async () => {
     const listener = await open(required);
     const notAfter = new Date(Date.now() + 3_600_000);
     const brief = await issueClientCertificate(ca, { name: "brief", notAfter });
@@ -224,6 +224,32 @@ describe("the connection", () => {
     expect(await listener.principalOf()).toBe("User:ANONYMOUS");
   });
 
+  test("S30: a request cannot be read or altered on the network", async () => {
+    const listener = await open();
+    const raw = connect(listener.port, "127.0.0.1");
+    const captured: Buffer[] = [];
+    let flippedBits = 0;
+    const writable = new Writable({
+      write(chunk: Buffer, _, done) {
+        const copy = Buffer.from(chunk);
+        copy.writeUInt8(copy.readUInt8(copy.length - 1) ^ flippedBits, copy.length - 1);
+        captured.push(copy);
+        raw.write(copy, done);
+      },
+    });
+    const socket = listener.connect({ socket: Duplex.from({ readable: raw, writable }) });
+    await nextReply(socket);
+    socket.write("confidential");
+    expect(await nextReply(socket)).toBe("confidential");
+    expect(Buffer.concat(captured).includes("confidential")).toBe(false);
+
+    const onEcho = vi.fn();
+    flippedBits = 1;
+    socket.on("data", onEcho).write("altered");
+    await closed(raw);
+    expect(onEcho).not.toHaveBeenCalled();
+  });
+
   test("a reset reaches the client through TLS", async () => {
     const listener = await open();
     listener.serve = ({ stream, reset }) => stream.once("data", reset);
@@ -269,7 +295,7 @@ describe("the connection", () => {
     expect(new Set(await clients)).toEqual(new Set(["User:ANONYMOUS"]));
   });
 
-  test("plaintext is refused with advice", async () => {
+  test("S32: plaintext is refused with advice", async () => {
     const listener = await open();
     expect(await nextReply(write(connect(listener.port, "127.0.0.1")))).toBeNull();
     expect(listener.linesWith("plaintext connection on a TLS listener")).toHaveLength(1);

@@ -33,7 +33,7 @@ test.each([
   await expect(mallory.admin().describeQuorum()).rejects.toThrow("User:mallory lacks");
 });
 
-test("a super user cannot name another user, even with the broker's token", async () => {
+test("S48: a super user cannot name another user, even with the broker's token", async () => {
   await using cluster = await InProcessCluster.start(1, async (nodeId, directory) => ({
     ...protocols("SASL_SSL"),
     ...login,

@@ -7,7 +7,7 @@ import { startCluster } from "@sordini/testing";
 import { expect, test } from "vitest";
 import { get } from "./support.ts";
 
-test("HTTP users have only the rights of their ACLs, and only until they are deleted", async () => {
+test("S47: HTTP users have only the rights of their ACLs, until they are deleted", async () => {
   await using cluster = await startCluster({ brokers: 1, secure: true, http: true });
   await using client = new Client(cluster.clientOptions);
   const admin = client.admin();

@@ -117,7 +117,7 @@ describe("who may use the console and the registry", () => {
     expect(await principalOf("")).toBe("User:ANONYMOUS");
   });
 
-  test("a SASL listener's passwords are required, without any HTTP setting", async () => {
+  test("S34: a SASL listener's passwords are required, without any HTTP setting", async () => {
     const { send, callers } = await serve(sasl);
     const refused = await send("/subjects");
     expect(JSON.parse(refused.body)).toMatchObject({ error_code: 40101 });
@@ -275,7 +275,7 @@ describe("sessions", () => {
 
 describe("hostile pages and clients", () => {
   test.each(["https://attacker.example", "http://127.0.0.1:1", "null"])(
-    "a page from %s can call nothing",
+    "S39: a page from %s can call nothing",
     async (origin) => {
       const { send, callers } = await serve();
       for (const path of ["/subjects/a/versions", "/ui/api/any", "/ui/session"]) {
@@ -285,6 +285,18 @@ describe("hostile pages and clients", () => {
       expect(callers).toEqual([]);
     },
   );
+
+  test("S41: a page that rebinds its name to the node can call nothing", async () => {
+    const page = { host: "evil.example", origin: "http://evil.example", "accept-language": "en" };
+    for (const settings of [{}, sasl]) {
+      const { send, callers } = await serve(settings);
+      for (const path of ["/subjects/a/versions", "/ui/api/any"]) {
+        const sent = { method: "POST", headers: { ...fromConsole, ...page } };
+        expect((await send(path, sent)).status).toBe(421);
+      }
+      expect(callers).toEqual([]);
+    }
+  });
 
   test("the console's calls need its header, even with a session", async () => {
     const { send, logIn, callers } = await serve(sasl);

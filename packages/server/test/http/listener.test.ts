@@ -283,7 +283,7 @@ describe("slow and hostile clients", () => {
 });
 
 describe("authentication", () => {
-  test("metrics need a password and Describe on the cluster, but the probes do not", async () => {
+  test("S35: metrics need a password and Describe on the cluster, unlike the probes", async () => {
     const { url, metrics, audited } = await serve({ ...passwords, ...acls });
     const challenge = (await open(metrics)).resume();
     expect(challenge.statusCode).toBe(401);

@@ -70,7 +70,7 @@ async function connectAs(name: string, acls: readonly Permission[]): Promise<Cli
   return client;
 }
 
-test("instances with minimal ACLs query each other, and others need the secret", async () => {
+test("S38: instances with minimal ACLs query each other, and others need the secret", async () => {
   const client = await connectAs("shop", instanceAcls);
   const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
   const start = (through: ClientApi) => shop.start(through, { stateDir: stateDirectory(), logger });

@@ -86,7 +86,7 @@ function expectRefusal(response: unknown, unmet: Need, label: string): void {
   expect({ label, errors, isListed }).toEqual({ label, ...expected });
 }
 
-describe("a refused request gets Kafka's error and changes nothing", () => {
+describe("S46: a refused request gets Kafka's error and changes nothing", () => {
   test.each(named(guardedRows))("%s", async (_, row) => {
     const columns = [];
     for (const column of refusedColumns(row.needs)) {
@@ -180,7 +180,7 @@ test("S3: a transactional batch in a request without a transactional id is refus
   });
 });
 
-describe("on a SASL listener, a Kafka request closes the connection and changes nothing", () => {
+describe("S33: on a SASL listener, a request closes the connection and changes nothing", () => {
   const publicApis = new Set<object>([apis.apiVersions, apis.saslHandshake, apis.saslAuthenticate]);
   const cases = kafkaCases.filter(({ api }) => !publicApis.has(api));
   const lifetimeMs = 60_000;
