@@ -113,7 +113,7 @@ async function useQueue(): Promise<void> {
   await Promise.all([queue.close(), running]);
 }
 
-test("a team uses every feature within its prefix, and cannot touch another team", async () => {
+test("S56: a team uses every feature within its prefix, and cannot touch another team", async () => {
   const warn = vi.spyOn(console, "warn");
   const payments = { name: "bank.payments", value: string };
   await bank.admin.createTopics([payments]);
@@ -150,7 +150,7 @@ test("a team uses every feature within its prefix, and cannot touch another team
   await Promise.all([service.close(), running]);
 });
 
-test("a reader's queue delays retention only while the topic's owner allows it", async () => {
+test("S57: a reader's queue delays retention only while the topic's owner allows it", async () => {
   const warn = vi.spyOn(console, "warn").mockReturnValue();
   await bank.run("topic create bank.rates");
   await operator.run("acl allow shop --topic bank.rates --operation read");
@@ -180,7 +180,7 @@ test("a reader's queue cannot change the attempts of another in its group", asyn
   await expect(second).rejects.toThrow('"bank.public.b" and "bank.public.a" share the group');
 });
 
-test("only a topic's owner creates, changes or removes its repeating jobs", async () => {
+test("S58: only a topic's owner creates, changes or removes its repeating jobs", async () => {
   await bank.run("topic create bank.inbox");
   await operator.run("acl allow shop --topic bank.inbox --operation write");
   const writer = shop.client.queue("bank.inbox");

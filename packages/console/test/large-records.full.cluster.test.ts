@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 test.each([
   { compression: "gzip", count: 22_000_000 },
   { compression: "none", count: 400_000 },
-] as const)("every page shows a huge record as too large: $compression", async (each) => {
+] as const)("S55: every page shows a huge record as too large: $compression", async (each) => {
   await using cluster = await startCluster({ brokers: 1, http: true });
   await using client = new Client(cluster.clientOptions);
   const call = async (name: string, input: object) => {
