@@ -14,7 +14,7 @@ export async function setup(project: TestProject): Promise<(() => void) | undefi
   chmodSync(directory.path, 0o755); // Some tests start a server as another user.
   // The server finds its own entry file by the name of its package.
   const bundle = join(directory.path, "node_modules/sordini");
-  await buildStandalone(bundle);
+  await buildStandalone(bundle, { hasSbom: false });
   project.provide("bundle", bundle);
   return () => directory.remove();
 }

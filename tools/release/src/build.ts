@@ -4,13 +4,26 @@ import { bundle } from "./bundle.ts";
 import { installedDirectory, readManifest, root } from "./checkout.ts";
 import { writeLaunchers } from "./launchers.ts";
 import { copyLevelDb } from "./leveldb.ts";
+import { bundledLibraries } from "./libraries.ts";
 import { thirdPartyLicenses } from "./licenses.ts";
 import { supportedNodes } from "./node-version.ts";
 import { type Product, products } from "./products.ts";
 
+export interface BuildOptions {
+  /** Whether to write the bill of materials, `sbom.cdx.json`. The default is true. */
+  readonly hasSbom?: boolean;
+  /** The directories of the libraries that the caller ships beside the bundle. */
+  readonly copiedLibraries?: readonly string[];
+}
+
 /** Builds a package into `directory`, which must be empty or absent, ready for `npm pack`. */
-export async function buildProduct(product: Product, directory: string): Promise<void> {
-  const licenses = thirdPartyLicenses(await bundle(product, directory));
+export async function buildProduct(
+  product: Product,
+  directory: string,
+  { hasSbom = true, copiedLibraries = [] }: BuildOptions = {},
+): Promise<void> {
+  const libraries = bundledLibraries(await bundle(product, directory));
+  const licenses = thirdPartyLicenses(libraries);
   if (product.kind === "program") await writeLaunchers(product, directory);
   if (product.hasLevelDb === true) copyLevelDb(directory);
   if (licenses !== "") writeFileSync(join(directory, "THIRD-PARTY-LICENSES"), licenses);
@@ -20,6 +33,12 @@ export async function buildProduct(product: Product, directory: string): Promise
     join(directory, "package.json"),
     `${JSON.stringify(manifestOf(product), null, 2)}\n`,
   );
+  if (hasSbom) {
+    // This import is lazy so that it does not delay the bundle that the tests run.
+    const { billOfMaterials } = await import("./sbom.ts");
+    const sbom = billOfMaterials(product, [...libraries, ...copiedLibraries]);
+    writeFileSync(join(directory, "sbom.cdx.json"), `${sbom}\n`);
+  }
   if (product.kind === "library") {
     // This import is lazy because the container image is built without the TypeScript compiler.
     const { writeDeclarations } = await import("./declarations.ts");

@@ -1,6 +1,6 @@
 import { cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
-import { buildProduct } from "./build.ts";
+import { type BuildOptions, buildProduct } from "./build.ts";
 import { installedDirectory, readManifest } from "./checkout.ts";
 import { pruneLevelDb } from "./leveldb.ts";
 import { sordini, testing } from "./products.ts";
@@ -9,11 +9,16 @@ import { sordini, testing } from "./products.ts";
  * Builds `sordini` into `directory` and copies its dependencies for this platform from the
  * checkout. The result runs as it is, with the lockfile's versions and without a registry.
  */
-export async function buildStandalone(directory: string): Promise<void> {
-  await buildProduct(sordini, directory);
+export async function buildStandalone(
+  directory: string,
+  options: Pick<BuildOptions, "hasSbom"> = {},
+): Promise<void> {
+  const names = (sordini.optionalDependencies ?? []).flatMap(withBinaries);
+  const copiedLibraries = names.map(installedDirectory);
+  await buildProduct(sordini, directory, { ...options, copiedLibraries });
   pruneLevelDb(directory);
-  for (const name of sordini.optionalDependencies ?? []) {
-    copyLibrary(name, join(directory, "node_modules"));
+  for (const name of names) {
+    cpSync(installedDirectory(name), join(directory, "node_modules", name), { recursive: true });
   }
 }
 
@@ -28,11 +33,10 @@ export async function buildTesting(directory: string): Promise<string> {
   return join(modules, testing.name, "lib/index.js");
 }
 
-/** Copies a library and the packages with its binaries, if they are installed. */
-function copyLibrary(name: string, modules: string): void {
-  const from = installedDirectory(name);
-  if (!existsSync(from)) return;
-  cpSync(from, join(modules, name), { recursive: true });
-  const { optionalDependencies = {} } = readManifest(from);
-  for (const each of Object.keys(optionalDependencies)) copyLibrary(each, modules);
+/** Returns the names of a library and of the packages with its binaries, if they are installed. */
+function withBinaries(name: string): string[] {
+  const directory = installedDirectory(name);
+  if (!existsSync(directory)) return [];
+  const { optionalDependencies = {} } = readManifest(directory);
+  return [name, ...Object.keys(optionalDependencies).flatMap(withBinaries)];
 }

@@ -34,7 +34,7 @@ test.each(products)("$name contains only built files and passes publint", async 
   const { path, files } = tarballOf(product);
   const built = /^lib\/[\w.-]+\.(m?js|js\.map|d\.m?ts|proto|binpb)$|^THIRD-PARTY-LICENSES$/;
   const others = files.filter((file) => !built.test(file) && !file.startsWith("leveldb/"));
-  expect(others.sort()).toEqual(["LICENSE", "README.md", "package.json"]);
+  expect(others.sort()).toEqual(["LICENSE", "README.md", "package.json", "sbom.cdx.json"]);
   const tarball = new Uint8Array(readFileSync(path)).buffer;
   const { messages } = await publint({ pack: { tarball }, level: "warning", strict: true });
   expect(messages).toEqual([]);

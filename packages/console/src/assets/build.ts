@@ -21,7 +21,7 @@ export async function buildAssets(onModule?: (path: string) => void): Promise<As
     bundle(new URL("../ui/graph-layout.ts", import.meta.url), "esm"),
     readFile(new URL("../ui/shell/logo.svg", import.meta.url), "utf8"),
   ]);
-  for (const path of [...main.modules, ...layout.modules]) onModule?.(path);
+  for (const path of [...main.modules, ...theme.modules, ...layout.modules]) onModule?.(path);
   const files: Record<string, string> = {};
   const add = (name: string, text: string): string => {
     const hash = createHash("sha256").update(text).digest("hex").slice(0, 12);
