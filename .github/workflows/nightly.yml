@@ -18,13 +18,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, simulator, planted-bugs, chaos, long-run, containers, kubernetes, clients]
+        part: [audit, tests, simulator, planted-bugs, chaos, long-run, containers, kubernetes, clients]
     # This image includes Chromium, Docker, Go, Helm, Java, kind, kubectl, Maven and Python.
     runs-on: ubuntu-24.04
     timeout-minutes: 350
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with: { node-version: 24, cache: npm }
       - if: matrix.part == 'tests' || matrix.part == 'clients'
         run: |
@@ -36,7 +36,7 @@ jobs:
           echo "$RUNNER_TEMP/weed/bin" >> "$GITHUB_PATH"
       # kafka-python 2.0.2 cannot be imported in Python 3.12.
       - if: matrix.part == 'clients' || matrix.part == 'chaos'
-        uses: actions/setup-python@v6
+        uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with: { python-version: "3.11" }
       - if: matrix.part == 'chaos'
         run: pip install confluent-kafka==2.16.2
@@ -48,7 +48,7 @@ jobs:
       - run: npm ci
       - run: npm run test:nightly -- ${{ matrix.part }}
       - if: always() && matrix.part == 'long-run'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: long-run
           path: |

@@ -8,6 +8,7 @@ const java = "javac -version && mvn --version";
 
 /** `.github/workflows/nightly.yml` runs each part on its own machine. */
 const parts: Readonly<Record<string, readonly Step[]>> = {
+  audit: [{ command: "npm run task audit" }],
   tests: [
     { command: "npx vitest run --mode nightly" },
     { command: "npm run task fuzz -- --runs 1000000" },
