@@ -18,7 +18,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [audit, tests, simulator, planted-bugs, chaos, long-run, containers, kubernetes, clients]
+        part:
+          [audit, tests, simulator, planted-bugs, chaos, long-run, containers, kubernetes, clients]
     # This image includes Chromium, Docker, Go, Helm, Java, kind, kubectl, Maven and Python.
     runs-on: ubuntu-24.04
     timeout-minutes: 350

@@ -1,7 +1,12 @@
 // Shows the owner of a topic how queues affect it.
 
 import { type Admin, SordiniError } from "@sordini/client";
-import { defaultQueueGroup, queueTopicsKey, type TopicQueues } from "@sordini/model";
+import {
+  defaultQueueGroup,
+  formatQueueTopic,
+  queueTopicsKey,
+  type TopicQueues,
+} from "@sordini/model";
 import type { Terminal } from "./context.ts";
 import { DeadlineError, withDeadline } from "./deadline.ts";
 import { counted, inTime } from "./output/amounts.ts";
@@ -55,7 +60,8 @@ export function formatTopicQueues(topic: string, queues: TopicQueues, stdout: Te
       { title: "QUEUE GROUP", value: (group) => group },
       { title: "UNFINISHED JOBS DELAY RETENTION BY", value: () => inTime(retentionDelayMs) },
     ];
-    const command = `sordini config set --group GROUP --subtract ${queueTopicsKey}=${topic}`;
+    const item = formatQueueTopic({ topic, delaysRetention: false });
+    const command = `sordini config set --group GROUP --append ${queueTopicsKey}=${item}`;
     sections.push(`${formatTable(columns, retainingGroups, stdout)}To end a delay: ${command}\n`);
   }
   if (repeatingCount > 0) {

@@ -112,6 +112,19 @@ test("S45: writes only to topics that were named, and never to an internal one",
   expect(await read("payments")).toEqual([]);
 });
 
+test("the advice on a forged letter skips only that letter", async () => {
+  await create("bills", "mixed");
+  const origins = ["bills", "other", "bills"];
+  await send(
+    "mixed",
+    origins.map((name) => ({ "sordini.dead-letter.topic": name })),
+  );
+  const { stderr } = await run("topic redrive mixed --allow bills");
+  await run(/run: sordini (.* 1)/.exec(stderr)?.[1] ?? "");
+  await run("topic redrive mixed --allow bills");
+  expect((await read("bills")).map((line) => line.slice(2)).sort()).toEqual(["v0", "v2"]);
+});
+
 test("continues after an early end and after an abort, without a duplicate", async () => {
   await create("jobs", "jobs-failed");
   const letters = Array.from({ length: 50 }, () => ({}));

@@ -59,7 +59,9 @@ async function createTeam(name: string): Promise<Team> {
 
 async function valuesOf({ client }: Team, name: string) {
   await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
-  return await Array.fromAsync(consumer.subscribe({ name, value: string }), ({ value }) => value);
+  const values = [];
+  for await (const { value } of consumer.subscribe({ name, value: string })) values.push(value);
+  return values;
 }
 
 /** Lets the operator add a job, and runs a worker of the shop until it has finished one. */
@@ -113,7 +115,7 @@ async function useQueue(): Promise<void> {
   await Promise.all([queue.close(), running]);
 }
 
-test("S56: a team uses every feature within its prefix, and cannot touch another team", async () => {
+test("S56: a team uses every feature within its prefix, and touches no other team", async () => {
   const warn = vi.spyOn(console, "warn");
   const payments = { name: "bank.payments", value: string };
   await bank.admin.createTopics([payments]);
@@ -139,7 +141,7 @@ test("S56: a team uses every feature within its prefix, and cannot touch another
     `config set --group ${service.group} --append ${topicsKey}=shop.mails`,
     `config set --group ${service.group} --subtract ${topicsKey}=bank.payments`,
   ]) {
-    await expect(shop.run(line), line).rejects.toThrow("User:shop lacks");
+    await expect(shop.run(line)).rejects.toThrow("User:shop lacks");
   }
 
   await service.add({ value: "after" });
@@ -169,6 +171,7 @@ test("S57: a reader's queue delays retention only while the topic's owner allows
   const [, end = ""] = /To end a delay: sordini (.*)/.exec(await describe()) ?? [];
   await bank.run(end.replace("GROUP", "shop.prices"));
   await expect.poll(describe).not.toContain("shop.prices");
+  expect(await shop.run("config describe --group shop.prices")).toContain(" reader:bank.rates ");
 });
 
 test("a reader's queue cannot change the attempts of another in its group", async () => {

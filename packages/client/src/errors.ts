@@ -215,3 +215,16 @@ function describeCode(errorCode: number, { topic, partition }: ErrorDetails): st
   if (name === "UNKNOWN_TOPIC_OR_PARTITION") return `The broker has not found ${subject}`;
   return `The broker returned ${error} for ${subject}`;
 }
+
+/** Resolves to null if the call lacks a permission. */
+export function unlessDenied<Result>(call: Promise<Result>): Promise<Result | null> {
+  return call.catch((error: unknown) => {
+    if (isDenial(error)) return null;
+    throw error;
+  });
+}
+
+/** Returns whether a request has failed for lack of a permission. */
+export function isDenial(error: unknown): boolean {
+  return error instanceof SordiniError && error.code.endsWith("AUTHORIZATION_FAILED");
+}

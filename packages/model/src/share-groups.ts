@@ -92,7 +92,7 @@ export const queueTopicsKey = "sordini.share.queue.topics";
 
 const readerPrefix = "reader:";
 
-/** An item of `queueTopicsKey`: `orders` delays that topic's retention, `reader:orders` does not. */
+/** An item of `queueTopicsKey`: `orders` delays retention, and `reader:orders` does not. */
 export interface QueueTopic {
   readonly topic: string;
   readonly delaysRetention: boolean;

@@ -13,7 +13,7 @@ import { callAny, needsSordini } from "../cluster/calls.ts";
 import { throwIfError } from "../cluster/coordinators.ts";
 import type { TopicInfo } from "../cluster/metadata.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
-import { isUnknownTopic, SordiniError } from "../errors.ts";
+import { isDenial, isUnknownTopic, SordiniError, unlessDenied } from "../errors.ts";
 import { throwIfFatal } from "../fatal-errors.ts";
 import { lagMsMax } from "../limits.ts";
 import { warnUser } from "../logger.ts";
@@ -387,16 +387,4 @@ async function withAclAdvice<Result>(
     const message = `The queue cannot ${action} (${cause.message}).${fix}`;
     throw new SordiniError(cause.code, message, { cause });
   }
-}
-
-/** Resolves to null if the call lacks a permission. */
-function unlessDenied<Result>(call: Promise<Result>): Promise<Result | null> {
-  return call.catch((error: unknown) => {
-    if (isDenial(error)) return null;
-    throw error;
-  });
-}
-
-function isDenial(error: unknown): boolean {
-  return error instanceof SordiniError && error.code.endsWith("AUTHORIZATION_FAILED");
 }

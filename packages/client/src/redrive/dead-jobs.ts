@@ -1,5 +1,6 @@
 import { BoundedMap, groupTextLengthMax, utf8Decode } from "@sordini/base";
 import { formatJobId, formerRedriveGroupOf, offsetsPerSharePage } from "@sordini/model";
+import { unlessDenied } from "../errors.ts";
 import type { Admin } from "../types/admin.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { DeadJob, HandledJobs } from "../types/jobs.ts";
@@ -62,10 +63,11 @@ export class HandledLetters {
       const handled = await this.#admin.listHandledJobs({ queue: { group: "", topic }, id });
       if (handled.formerOffset !== undefined) return handled.formerOffset;
     }
-    // Kafka and the brokers of 1.0.0-rc.1 reveal the offset only with Describe on the group.
-    const offsets = await this.#admin.listGroupOffsets(formerRedriveGroupOf(topic));
+    // Kafka and the brokers of 1.0.0-rc.1 reveal the offset only with Describe on the group. A
+    // user without that cannot have run such a redrive.
+    const offsets = await unlessDenied(this.#admin.listGroupOffsets(formerRedriveGroupOf(topic)));
     return (
-      offsets.find((each) => each.topic === topic && each.partition === partition)?.offset ?? 0
+      offsets?.find((each) => each.topic === topic && each.partition === partition)?.offset ?? 0
     );
   }
 

@@ -137,10 +137,12 @@ function consumerOptions({ maxDecompressedBytes }: RedriveSource): ConsumerOptio
 }
 
 function notAllowed({ topic, partition, offset }: ConsumedRecord, to: Origin): SordiniError {
+  const group = redriveGroupOf(topic);
   const letter = `The dead letter at offset ${offset} of ${topic}-${partition}`;
   const message =
     `${letter} belongs to topic "${to.topic}", which was not allowed. ` +
-    "Allow that topic if you expect it, or send all remaining letters to one topic (to, --to).";
+    `Allow that topic if you expect it. To skip the letter, check that the group ${group} has ` +
+    `reached it, and run: sordini group reset ${group} --topic ${topic}:${partition} --shift-by 1`;
   return new SordiniError("POLICY_VIOLATION", message, { topic, partition });
 }
 

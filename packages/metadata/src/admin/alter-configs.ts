@@ -119,18 +119,19 @@ function resourcesOf({ changes, replaced = [] }: AlterConfigs): Map<string, Conf
 /**
  * Returns whether the change only lets a queue delay the retention of the caller's topic, or ends
  * that. It needs no permission on the group, which may belong to another team. For example, the
- * owner of `orders` may append `orders` to a list that has `reader:orders`, and subtract it again.
+ * owner of `orders` may append `orders` to a list that has `reader:orders`, or the reverse.
  */
 function isDecisionOfTopicOwner(
   { resource, changes: [change, another] }: Alteration,
   permissions: PermissionChecks,
 ): boolean {
   if (resource.type !== "group" || another !== undefined) return false;
-  if (change?.key !== queueTopicsKey || change.items === undefined) return false;
-  const listed = permissions.metadata
-    .queueTopicsOf(resource.name)
-    .find(({ topic }) => topic === change.value);
-  return listed !== undefined && permissions.allows("alterConfigs", topicResource(listed.topic));
+  if (change?.key !== queueTopicsKey || change.items !== "append") return false;
+  const { topic } = parseQueueTopic(change.value ?? "");
+  return (
+    permissions.allows("alterConfigs", topicResource(topic)) &&
+    permissions.metadata.queueTopicsOf(resource.name).some((listed) => listed.topic === topic)
+  );
 }
 
 /** Checks the permissions that a change needs because it affects more than its own resource. */
@@ -311,9 +312,11 @@ function editedList(
   }
   const requestedItems = new Set(parseList(value ?? ""));
   const before = parseList(list);
+  // A group has one item for each topic, so `reader:orders` and `orders` replace each other.
+  const nameOf = (item: string) => (key === queueTopicsKey ? parseQueueTopic(item).topic : item);
   const after =
     items === "append"
-      ? [...new Set([...before, ...requestedItems])]
+      ? [...new Map([...before, ...requestedItems].map((item) => [nameOf(item), item])).values()]
       : before.filter((item) => !requestedItems.has(item));
   return { key, value: after.join(",") };
 }

@@ -297,9 +297,15 @@ function signedTokenSettings(settings: SecuritySettings, enabledBy: string): Tok
     );
   };
   const expected = (claim: string): string | null => {
-    const optOut = settings.optional(`sasl.oauthbearer.allow.unverified.${claim}`);
-    if (optOut?.toLowerCase() !== "true") return required(`expected.${claim}`);
-    return settings.optional(`sasl.oauthbearer.expected.${claim}`);
+    const key = `sasl.oauthbearer.expected.${claim}`;
+    const optOutKey = `sasl.oauthbearer.allow.unverified.${claim}`;
+    const value = settings.optional(key) ?? "";
+    if (listOf(value).length > 0) return value;
+    if (settings.optional(optOutKey)?.toLowerCase() === "true") return null;
+    throw new SaslConfigError(
+      `OAUTHBEARER requires ${key}: set it, or change ${enabledBy}. To accept the tokens of ` +
+        `any ${claim}, which is unsafe, set ${optOutKey}=true.`,
+    );
   };
   const source = settings.describe("sasl.oauthbearer.jwks.endpoint.url");
   return {

@@ -129,7 +129,7 @@ function noticesOfTokens(listener: string, { security }: ServerConfig): Notice[]
     );
   }
   const notices = ["issuer", "audience"]
-    .filter((claim) => option(`expected.${claim}`) === null)
+    .filter((claim) => parseList(option(`expected.${claim}`) ?? "").length === 0)
     .filter((claim) => option(`allow.unverified.${claim}`)?.toLowerCase() === "true")
     .flatMap((claim) =>
       warning(`${subject} accepts any ${claim}: set sasl.oauthbearer.expected.${claim}`),

@@ -118,6 +118,11 @@ test.each([
   ["", "any client can log in as any user"],
   ["http://idp/keys", "loads its keys over HTTP"],
   ["https://idp/keys\nsasl.oauthbearer.allow.unverified.issuer=true", "accepts any issuer"],
+  [
+    "https://idp/keys\nsasl.oauthbearer.allow.unverified.audience=true\n" +
+      "sasl.oauthbearer.expected.audience=",
+    "accepts any audience",
+  ],
 ])("OAUTHBEARER with the key set %j gets a warning", (url, message) => {
   const lines = `sasl.enabled.mechanisms=OAUTHBEARER\nsasl.oauthbearer.jwks.endpoint.url=${url}`;
   expect(load("A:SASL_SSL,CONTROLLER:SSL", lines).notices[0]?.message).toContain(message);

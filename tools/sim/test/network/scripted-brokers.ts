@@ -278,6 +278,7 @@ export class ScriptedBrokers {
       topicDefaults: () => [],
       setting: (key) => serverConfigValue(emptyImage, key, { staticConfigs: new Map() }),
       configuredGroups: () => [],
+      queueTopicsOf: () => [],
       consumerSessionTimeoutMs: () => 45_000,
       endpointOf: (nodeId) => ({ host: "broker", port: nodeId }),
     };
