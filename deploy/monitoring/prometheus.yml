@@ -13,7 +13,7 @@ scrape_configs:
   - job_name: sordini
     static_configs:
       - targets: ["broker-1:8080", "broker-2:8080", "broker-3:8080"]
-    # If the nodes use HTTPS and require a login:
+    # If clients must log in, Prometheus must too, as a user that may describe the cluster:
     # scheme: https
     # tls_config: { ca_file: /etc/prometheus/ca.crt }
     # basic_auth: { username: prometheus, password_file: /etc/prometheus/password }

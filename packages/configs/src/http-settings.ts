@@ -34,15 +34,22 @@ export const httpSettings: Readonly<Record<string, ServerSetting>> = {
     defaultValue: null,
     doc:
       "Requires one of these kinds of credentials: a user's password, an OAUTHBEARER token or a " +
-      "client certificate. If it is not set, metrics need no credentials, and the console and " +
-      "the schema registry require the same as the client listeners. The probes never need any.",
+      "client certificate. If it is not set, the metrics, the console and the schema registry " +
+      "require the same as the client listeners. The probes never need any.",
+  },
+  "sordini.http.allow.anonymous.metrics": {
+    type: boolean(),
+    defaultValue: "false",
+    doc:
+      "Serves the metrics without credentials on a cluster with logins. They reveal the names of " +
+      "all topics and groups. The console and the schema registry still require a login.",
   },
   "sordini.http.allow.plaintext.credentials": {
     type: boolean(),
     defaultValue: "false",
     doc:
-      "Lets the console and the schema registry accept passwords and tokens from other machines " +
-      "without HTTPS. Set it only behind a proxy that terminates TLS, or on a trusted network.",
+      "Lets the HTTP listener accept passwords and tokens from other machines without HTTPS. " +
+      "Set it only behind a proxy that terminates TLS, or on a trusted network.",
   },
   "sordini.http.allowed.hosts": {
     type: anyText("list"),

@@ -15,8 +15,8 @@ export type HttpAuthentication = "basic" | "bearer" | "certificate";
 export interface HttpConfig {
   readonly endpoints: readonly HttpEndpoint[];
   /**
-   * The accepted kinds of credentials. If it is empty, everyone may read the metrics, and the
-   * console and the schema registry follow the client listeners.
+   * The accepted kinds of credentials. If it is empty, the metrics, the console and the schema
+   * registry follow the client listeners.
    */
   readonly authentication: readonly HttpAuthentication[];
   /** In lower case. Null if the setting is absent. */

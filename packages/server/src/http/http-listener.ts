@@ -18,6 +18,7 @@ import { serveTls } from "../connections/serve-tls.ts";
 import { ServerError } from "../server-error.ts";
 import { Access } from "./access.ts";
 import type { Apps } from "./apps/apps.ts";
+import { Users, type UsersOptions } from "./apps/users.ts";
 import { serveHttp } from "./http-server.ts";
 import { connectionsMax, connectionsPerAddressMax } from "./limits.ts";
 import { Readiness } from "./readiness.ts";
@@ -42,6 +43,7 @@ export class HttpListener {
   readonly #options: HttpListenerOptions;
   readonly #acceptors: Acceptor[] = [];
   #tls: ListenerTls | null = null;
+  #users: Users | null = null;
   #apps: Promise<Apps> | null = null;
   #phase: NodePhase = { kind: "starting" };
   /** Forwards to the running node's audit log. Without a running node, no login can succeed. */
@@ -91,6 +93,7 @@ export class HttpListener {
   close(): void {
     for (const acceptor of this.#acceptors) acceptor.close();
     this.#tls?.close();
+    this.#users?.close();
     // A failure to load has been logged by the request that caused it.
     this.#apps?.then((apps) => apps.close()).catch(() => undefined);
   }
@@ -105,32 +108,33 @@ export class HttpListener {
     const results = await Promise.allSettled([access, this.#listen(this.#createServer(access))]);
     const failed = results.find((result) => result.status === "rejected");
     if (failed !== undefined) throw failed.reason as Error;
-    warnAboutExposure(http, { hasAcls: config.acls !== undefined, log });
+    warnAboutExposure(config, http, log);
   }
 
   #createServer(access: Promise<Access> | null): Serve {
     const { config, http, log } = this.#options;
     const timers = systemTimers;
     const catchUpMsMax = config.number("sordini.http.ready.timeout.ms");
+    const phase = () => this.#phase;
+    const usersOptions = { ...this.#options, phase, access, audit: this.#audit };
+    const users = new Users(usersOptions);
+    this.#users = users;
     const routes = createRoutes({
       config,
       http,
-      phase: () => this.#phase,
+      phase,
       readiness: new Readiness({ catchUpMsMax, clock: systemClock, log }),
       scrapes: new Scrapes({ timers, log }),
-      access,
-      apps: () => this.#loadApps(access),
+      users,
+      apps: () => this.#loadApps(users, usersOptions),
       log,
     });
     return serveHttp(routes, { idleMsMax: idleMsMaxOf(config), timers });
   }
 
   /** The console and the schema registry are loaded by the first request for either. */
-  #loadApps(access: Promise<Access> | null): Promise<Apps> {
-    this.#apps ??= import("./apps/apps.ts").then(({ Apps }) => {
-      const phase = () => this.#phase;
-      return new Apps({ ...this.#options, phase, access, audit: this.#audit });
-    });
+  #loadApps(users: Users, options: UsersOptions): Promise<Apps> {
+    this.#apps ??= import("./apps/apps.ts").then(({ Apps }) => new Apps(users, options));
     return this.#apps;
   }
 

@@ -2,13 +2,14 @@ import type { LogSink } from "@sordini/base";
 import { type Context, Hono } from "hono";
 import type { HttpConfig } from "../config/http.ts";
 import type { ServerConfig } from "../config/server-config.ts";
-import { type Access, callerOf } from "./access.ts";
 import type { Apps } from "./apps/apps.ts";
+import { Refusal } from "./apps/refusal.ts";
+import type { Users } from "./apps/users.ts";
 import { checkHost } from "./host-check.ts";
-import { admitConnection, type HttpEnv } from "./http-server.ts";
+import type { HttpEnv } from "./http-server.ts";
 import type { Readiness } from "./readiness.ts";
 import type { Scrapes } from "./scrapes.ts";
-import type { NodePhase, ServedNode } from "./served-node.ts";
+import type { NodePhase } from "./served-node.ts";
 
 export interface RouteOptions {
   readonly config: ServerConfig;
@@ -16,8 +17,7 @@ export interface RouteOptions {
   readonly phase: () => NodePhase;
   readonly readiness: Readiness;
   readonly scrapes: Scrapes;
-  /** Null if no authentication is required. */
-  readonly access: Promise<Access> | null;
+  readonly users: Users;
   /** Loads the console and the schema registry. */
   readonly apps: () => Promise<Apps>;
   readonly log: LogSink;
@@ -34,6 +34,9 @@ const registryPaths = [
   "associations",
   "v1/metadata",
 ];
+
+const openMetricsAdvice =
+  "To serve metrics without a login, set sordini.http.allow.anonymous.metrics=true.";
 
 /** Returns all routes of the HTTP listener. */
 export function createRoutes(options: RouteOptions): Hono<HttpEnv> {
@@ -93,31 +96,13 @@ async function scrape(
     return context.text("The node is starting or shutting down; retry\n", 503);
   }
   const { metrics } = node;
-  const access = await options.access;
-  const refusal = access === null ? null : await checkScraper(context, access, node);
-  return refusal ?? options.scrapes.respond(context, () => metrics[scope]());
-}
-
-/** Returns the response that refuses a scrape, or null if its sender may describe the cluster. */
-async function checkScraper(
-  context: Context<HttpEnv>,
-  access: Access,
-  node: ServedNode,
-): Promise<Response | null> {
-  if (!node.metadata.isCaughtUp) {
-    return context.text("The node has not loaded the users and the ACLs yet; retry\n", 503);
+  try {
+    await options.users.checkScraper(context, node);
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    const { status, message, challenges } = error;
+    const advice = status === 401 || status === 403 ? ` ${openMetricsAdvice}` : "";
+    return context.text(`${message}${advice}\n`, status, { "WWW-Authenticate": challenges });
   }
-  const identity = await access.identify(context, node);
-  if (identity.kind === "busy") {
-    return context.text("Too many logins are waiting; retry\n", 429, { "Retry-After": "1" });
-  }
-  if (identity.kind === "refused") {
-    const kinds = access.kinds.join(" or ");
-    const message = `The credentials are missing or invalid; use ${kinds} authentication\n`;
-    return context.text(message, 401, { "WWW-Authenticate": access.challenges });
-  }
-  admitConnection(context);
-  const { principal } = identity;
-  if (access.allows(callerOf(context, principal), "describe", node)) return null;
-  return context.text(`${principal} lacks the describe permission on the cluster\n`, 403);
+  return options.scrapes.respond(context, () => metrics[scope]());
 }

@@ -1,16 +1,17 @@
 import type { LogSink } from "@sordini/base";
 import { type HttpConfig, isHttps, urlOf } from "../config/http.ts";
 import { isLoopback } from "../config/machine.ts";
+import type { ServerConfig } from "../config/server-config.ts";
+import { loginPolicyOf } from "./apps/login-policy.ts";
 
 /** Warns about each listener on which other machines can learn more than the ACLs allow. */
-export function warnAboutExposure(
-  { endpoints, authentication }: HttpConfig,
-  { hasAcls, log }: { readonly hasAcls: boolean; readonly log: LogSink },
-): void {
+export function warnAboutExposure(config: ServerConfig, http: HttpConfig, log: LogSink): void {
+  const { endpoints, authentication } = http;
+  const isAnonymous = config.isBroker && loginPolicyOf(config, http).kind === "anonymous";
   const sendsSecrets = authentication.some((kind) => kind !== "certificate");
   for (const endpoint of endpoints) {
     if (isLoopback(endpoint.host)) continue;
-    if (hasAcls && authentication.length === 0) {
+    if (config.acls !== undefined && isAnonymous) {
       log.warn("Metrics reveal the names of topics and groups without authentication", {
         listener: urlOf(endpoint),
         advice: "Set sordini.http.authentication, or allow only trusted machines to reach it",

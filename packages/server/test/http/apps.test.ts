@@ -77,7 +77,7 @@ async function serve(settings: Settings = {}, host = "127.0.0.1") {
     nodeId: 1,
     metadata,
     broker: { isFenced: false, offlineDirectories: [] },
-    metrics: null,
+    metrics: { node: () => ReadableStream.from(["a"]), cluster: () => ReadableStream.from(["a"]) },
     audit: { record: () => undefined },
     controller: null,
     clientFor: (caller) => {
@@ -381,12 +381,15 @@ describe.skipIf(externalAddress === undefined)("connections from the network", (
     expect(await send("/subjects", { auth: "alice:a" })).toMatchObject(refusal);
     expect(await session("POST", { body: alice })).toMatchObject(refusal);
     expect(JSON.parse((await session("GET", {})).body)).toMatchObject({ loginMethods: [] });
+    const { body } = await send("/metrics", { auth: "alice:a" });
+    expect(body).toMatch(/only over HTTPS.*sordini.http.allow.anonymous.metrics=true/);
   });
 
   test("a setting allows passwords behind a proxy", async () => {
     const settings = { ...sasl, "sordini.http.allow.plaintext.credentials": "true" };
     const { send } = await serve(settings, externalAddress);
     expect((await send("/subjects", { auth: "alice:a" })).status).toBe(200);
+    expect((await send("/metrics", { auth: "alice:a" })).status).toBe(200);
   });
 
   test("a node whose clients must be local serves no anonymous user from the network", async () => {
@@ -458,4 +461,16 @@ test.each([
   expect(await statusOf("alice:b")).toBe(200);
   alter({ remove: ["SCRAM-SHA-512"] });
   expect([await statusOf("alice:b"), await statusOf("alice:a")]).toEqual([401, afterDeletion]);
+});
+
+test("a controller's metrics are open only while the cluster has no users", async () => {
+  const settings = { "process.roles": "controller", listeners: "CONTROLLER://localhost:9093" };
+  const { metadata, send } = await serve(settings);
+  expect((await send("/metrics")).status).toBe(200);
+  const changes = [{ user: "alice", set: [credentialFor("SCRAM-SHA-256", "a")], remove: [] }];
+  const context = { rng: new Prng(1), staticConfigs: new Map<string, string>() };
+  const planned = plan(emptyImage, { kind: "alterUsers", changes }, context);
+  if (isFailure(planned)) throw new Error(planned.message);
+  metadata.image = planned.image;
+  expect((await send("/metrics")).status).toBe(403);
 });

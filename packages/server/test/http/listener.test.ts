@@ -380,6 +380,47 @@ describe("authentication", () => {
   });
 });
 
+describe("metrics on a cluster with logins", () => {
+  const optOut = "sordini.http.allow.anonymous.metrics";
+  const broker = (protocol: string) => ({
+    listeners: "CLIENT://localhost:9092,CONTROLLER://localhost:9093",
+    "inter.broker.listener.name": "CLIENT",
+    "listener.security.protocol.map": `CLIENT:${protocol},CONTROLLER:PLAINTEXT`,
+  });
+  const sasl = {
+    ...broker("SASL_PLAINTEXT"),
+    "sasl.enabled.mechanisms": "PLAIN",
+    "listener.name.client.plain.sasl.jaas.config":
+      passwords["listener.name.http.plain.sasl.jaas.config"],
+  };
+  const controller = { "process.roles": "controller", listeners: "CONTROLLER://localhost:9093" };
+  const certificates = { "ssl.client.auth": "required" };
+  const tls = { "listener.security.protocol.map": "CONTROLLER:SSL" };
+
+  test.each([
+    ["a SASL listener", sasl],
+    ["client certificates", { ...broker("SSL"), ...certificates }],
+    ["sordini.http.authentication", passwords],
+    ["a controller with ACLs", { ...controller, ...acls }],
+    ["a controller with mutual TLS", { ...controller, ...tls, ...certificates }],
+  ])("with %s, a refusal names the setting that opens only them", async (_, settings) => {
+    const closed = await serve(settings);
+    const opened = await serve({ ...settings, [optOut]: "true" });
+    for (const path of ["/metrics", "/metrics/cluster"]) {
+      expect(await get(closed.url + path)).toMatch(new RegExp(`^40[13] .*${optOut}=true`));
+      expect(await get(opened.url + path)).toMatch(/^200 /);
+    }
+    expect(await get(`${closed.url}/healthz/live`)).toBe("200 live");
+    expect(await get(`${opened.url}/subjects`)).toMatch(/^40[134] /);
+  });
+
+  test("a user of the client listener needs the describe permission", async () => {
+    const { metrics } = await serve({ ...sasl, ...acls });
+    expect(await get(metrics, { auth: "alice:a:ä" })).toBe("200 ab");
+    expect(await get(metrics, { auth: "bob:b" })).toMatch(/^403 User:bob lacks/);
+  });
+});
+
 describe("settings", () => {
   test.each([
     [{ "sordini.http.listeners": "localhost:8080" }, "http://host:port or https://host:port"],

@@ -2,7 +2,7 @@ import type { Hono } from "hono";
 import type { HttpRequest } from "../http-server.ts";
 import type { AppEnv } from "./admit.ts";
 import type { ConsoleApp } from "./console-app.ts";
-import { Users, type UsersOptions } from "./users.ts";
+import type { Users, UsersOptions } from "./users.ts";
 
 /** Serves the console and the schema registry. Each loads on its first request. */
 export class Apps {
@@ -11,9 +11,9 @@ export class Apps {
   #console: Promise<ConsoleApp> | null = null;
   #registry: Promise<Hono<AppEnv>> | null = null;
 
-  constructor(options: UsersOptions) {
+  constructor(users: Users, options: UsersOptions) {
     this.#options = options;
-    this.#users = new Users(options);
+    this.#users = users;
   }
 
   async serveConsole({ req, env }: HttpRequest): Promise<Response> {
@@ -30,9 +30,8 @@ export class Apps {
     return (await this.#registry).fetch(req.raw, env);
   }
 
-  /** Ends the sessions, and aborts the console's calls. */
+  /** Aborts the console's calls. */
   async close(): Promise<void> {
-    this.#users.close();
     await (await this.#console)?.close();
   }
 }

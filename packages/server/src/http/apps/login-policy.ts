@@ -5,7 +5,7 @@ import { requiresAuthentication } from "../../config/listener-security.ts";
 import { isLoopback } from "../../config/machine.ts";
 import type { ServerConfig } from "../../config/server-config.ts";
 
-/** Who may use the console and the schema registry (docs/design/requests.md#http). */
+/** Who may use the console, the schema registry and the metrics (docs/design/requests.md#http). */
 export type LoginPolicy =
   /** Every request runs as `User:ANONYMOUS`, as on the client listeners. */
   | { readonly kind: "anonymous"; readonly isLoopbackOnly: boolean }
@@ -20,12 +20,13 @@ export type LoginPolicy =
   /** A login is required, but the settings do not say how to check one. */
   | { readonly kind: "closed"; readonly reason: string };
 
-/** A login is required if any client listener requires one. */
+/** A login is required if any client listener requires one, or a controller-only node's does. */
 export function loginPolicyOf(config: ServerConfig, http: HttpConfig): LoginPolicy {
   if (http.authentication.length > 0) return { kind: "configured" };
-  const secured = config.brokerListeners.filter(({ name }) => requiresAuthentication(config, name));
+  const listeners = config.isBroker ? config.brokerListeners : config.controllerListeners;
+  const secured = listeners.filter(({ name }) => requiresAuthentication(config, name));
   if (secured.length === 0) {
-    const isLoopbackOnly = config.brokerListeners.every(({ host }) => isLoopback(host));
+    const isLoopbackOnly = listeners.every(({ host }) => isLoopback(host));
     return { kind: "anonymous", isLoopbackOnly };
   }
 

@@ -3,9 +3,9 @@ import type { AuditSink } from "@sordini/model";
 import { systemClock } from "@sordini/platform/system";
 import type { HttpAuthentication, HttpConfig } from "../../config/http.ts";
 import type { ServerConfig } from "../../config/server-config.ts";
-import { Access, type Identity } from "../access.ts";
+import { Access, callerOf, type Identity } from "../access.ts";
 import { anonymousHostCheck, isLoopbackAddress } from "../host-check.ts";
-import type { HttpRequest } from "../http-server.ts";
+import { admitConnection, type HttpRequest } from "../http-server.ts";
 import type { Credentials, LoginFailure } from "../logins.ts";
 import type { NodePhase, ServedNode } from "../served-node.ts";
 import { type LoginPolicy, loginPolicyOf } from "./login-policy.ts";
@@ -44,7 +44,11 @@ const remoteRefusal =
   "This node's client listeners accept only connections from its own machine, so HTTP does too. " +
   "Bind one of `listeners` to another interface, or set sordini.http.authentication.";
 
-/** Decides who is using the console or the schema registry. Its methods throw Refusal. */
+const controllerRefusal =
+  "The cluster has users or ACLs, so this controller's metrics require a login. " +
+  "Set sordini.http.authentication to certificate, basic or bearer.";
+
+/** Decides who is using the console, the registry or the metrics. Its methods throw Refusal. */
 export class Users {
   readonly #options: UsersOptions;
   readonly #policy: LoginPolicy;
@@ -86,6 +90,24 @@ export class Users {
     if (request.req.header("Authorization") !== undefined) this.#requirePrivateConnection(request);
     const identity = accepted(await access.identify(request, node));
     return identity && this.#whileRunning(identity, node, () => true);
+  }
+
+  /** Where logins are required, refuses a scrape unless its sender may describe the cluster. */
+  async checkScraper(request: HttpRequest, node: ServedNode): Promise<void> {
+    const { config } = this.#options;
+    if (config.boolean("sordini.http.allow.anonymous.metrics")) return;
+    if (this.#policy.kind === "anonymous") {
+      // A controller's metrics name topics too, but it cannot see the brokers' listeners.
+      const hasLogins = config.acls !== undefined || node.metadata.image.scram.users.size > 0;
+      if (!config.isBroker && hasLogins) throw new Refusal(403, controllerRefusal);
+      return;
+    }
+    const identity = await this.identify(request);
+    if (identity === null) throw await this.unauthenticated(request);
+    admitConnection(request);
+    const { principal } = identity;
+    if ((await this.#access()).allows(callerOf(request, principal), "describe", node)) return;
+    throw new Refusal(403, `${principal} lacks the describe permission on the cluster.`);
   }
 
   /** Returns the error for a request without valid credentials. */
