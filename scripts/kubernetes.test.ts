@@ -22,20 +22,28 @@ test("the chart has the version of the server", () => {
   expect(parse(read("Chart.yaml"))).toMatchObject({ version, appVersion: version });
 });
 
-test.skipIf(process.platform === "win32")("an image whose server fails is refused", () => {
-  using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-hook-"));
-  writeFileSync(join(directory.path, "broker-ids"), "0,1,2");
-  writeFileSync(join(directory.path, "immutable-values"), "same");
-  const commands = `
-    BROKER_IDS=0,1,2 IMMUTABLE_VALUES=same
-    node() { echo "Cannot find module"; return 1; }
-    sordini() { return 1; }
-    sleep() { wait; }\n`;
-  const hook = read("scripts/before-upgrade.sh").replaceAll(/\/etc\/sordini\/profiles|\/tmp/g, ".");
-  const options = { cwd: directory.path, encoding: "utf8" } as const;
-  const { stdout, status } = spawnSync("bash", ["-euc", commands + hook], options);
-  expect(stdout).toContain("Cannot find module\nThe new image cannot run a server");
-  expect(status).toBe(1);
+describe.skipIf(process.platform === "win32")("the hook before an upgrade", () => {
+  const brokenImage = "Cannot find module\nThe new image cannot run a server";
+  test.each([
+    ["an image whose server fails", false, "", brokenImage],
+    ["to enable ACLs by default", true, "", "Set acls.enabled=true"],
+    ["only the image if ACLs are enabled already", true, "StandardAuthorizer", brokenImage],
+  ])("refuses %s", (...[, impliesAcls, authorizer, message]) => {
+    using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-hook-"));
+    writeFileSync(join(directory.path, "broker-ids"), "0,1,2");
+    writeFileSync(join(directory.path, "immutable-values"), "same");
+    writeFileSync(join(directory.path, "server.properties"), `authorizer.class.name=${authorizer}`);
+    const commands = `
+      BROKER_IDS=0,1,2 IMMUTABLE_VALUES=same IMPLIES_ACLS=${impliesAcls}
+      node() { echo "Cannot find module"; return 1; }
+      sordini() { return 1; }
+      sleep() { wait; }\n`;
+    const hook = read("scripts/before-upgrade.sh").replaceAll(/\/etc\/sordini\/\w+|\/tmp/g, ".");
+    const options = { cwd: directory.path, encoding: "utf8" } as const;
+    const { stdout, status } = spawnSync("bash", ["-euc", commands + hook], options);
+    expect(stdout).toContain(message);
+    expect(status).toBe(1);
+  });
 });
 
 describe.skipIf(process.platform === "win32")("a pod that is told to stop", () => {

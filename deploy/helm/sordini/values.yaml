@@ -94,6 +94,12 @@ sasl:
   # The same keys as a map, from which the chart creates the Secret. It never generates passwords.
   passwords: {}
 
+acls:
+  # With ACLs, a user other than `admin` may do only what `sordini acl allow` has granted. Without
+  # them, every user may do everything, even change the password of `admin`. `auto` enables them if
+  # clients log in or present certificates. To enable them in an installed release, use `true`.
+  enabled: auto
+
 provisioning:
   # Topics to create after each installation or upgrade. Existing topics are not changed.
   #   - name: orders
@@ -111,6 +117,8 @@ rackAwareness:
 # Gives each broker a Service of its own, for clients outside the Kubernetes cluster.
 externalAccess:
   enabled: false
+  # Allows these Services, or a console Service other than ClusterIP, without TLS or without logins.
+  allowInsecure: false
   # The host that a broker advertises, in which {id} stands for its node id. If it is empty, a
   # broker advertises the address of its load balancer, or the IP address of its Kubernetes node.
   host: ""
@@ -129,13 +137,19 @@ console:
     annotations: {}
 
 metrics:
-  # This needs the Prometheus Operator. With SASL, Prometheus logs in as `metrics` if that user is in
-  # sasl.client.users, and otherwise as `admin`.
+  # This needs the Prometheus Operator. With SASL, Prometheus logs in as `metrics`, which must be in
+  # sasl.client.users. The chart allows that user only to describe the cluster.
   serviceMonitor:
     enabled: false
     interval: 15s
     # The labels by which your Prometheus selects ServiceMonitors.
     labels: {}
+    # If clients use only certificates, Prometheus needs its own, from the same CA.
+    certificate:
+      # A Secret with tls.crt and tls.key.
+      existingSecret: ""
+      # For example User:CN=prometheus. The chart allows it only to describe the cluster.
+      principal: ""
 
 # Closes the ports between the nodes to all other pods. The lists have the format of a rule's `from`.
 networkPolicy:

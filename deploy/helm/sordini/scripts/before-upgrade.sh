@@ -13,6 +13,14 @@ if [[ $(<$installed/immutable-values) != "$IMMUTABLE_VALUES" ]]; then
   exit 1
 fi
 
+# A cluster without an authorizer accepts no ACLs, so a default must not enable one under its users.
+if [[ $IMPLIES_ACLS == true ]] && ! grep -q '^authorizer.class.name=.' /etc/sordini/chart/server.properties; then
+  echo "This upgrade would enable ACLs and deny the users that have none, so nothing was changed."
+  echo "Set acls.enabled=true, with sordini.acl.audit.only=true in extraConfig until you have granted"
+  echo "access (see docs/operations/kubernetes.md). To stay without ACLs, set acls.enabled=false."
+  exit 1
+fi
+
 # An update tells one pod of each StatefulSet to stop, and Kubernetes cannot take that back.
 # So this pod, which has the new image, first tries to run an empty node on loopback.
 node /opt/sordini/lib/server.js --config /mnt/shared/config/server.properties \

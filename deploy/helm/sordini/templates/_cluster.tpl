@@ -15,6 +15,23 @@ Everything that the templates derive from the values, as YAML. They read it with
 {{- $sasl := contains "SASL" (join "," $protocols) }}
 {{- $certificates := eq .Values.tls.sslClientAuth "required" }}
 {{- $access := .Values.externalAccess }}
+{{- $usesCertificates := and $certificates (has "SSL" $protocols) }}
+{{- $logins := or $sasl $usesCertificates }}
+{{- $clientsAuthenticate := or (contains "SASL" $client) (and (eq $client "SSL") $certificates) }}
+{{- $config := .Values.extraConfig }}
+{{- /* After `helm upgrade --reuse-values`, the values that an older chart lacked are missing. */}}
+{{- $aclChoice := .Values.acls | default dict | dig "enabled" "auto" | toString }}
+{{- $namesAuthorizer := hasKey $config "authorizer.class.name" }}
+{{- if $namesAuthorizer }}
+  {{- $named := get $config "authorizer.class.name" | empty | not | toString }}
+  {{- if not (has $aclChoice (list "auto" $named)) }}
+    {{- fail "acls.enabled contradicts authorizer.class.name. Remove that setting from extraConfig." }}
+  {{- end }}
+  {{- $aclChoice = $named }}
+{{- end }}
+{{- $impliesAcls := and $logins (eq $aclChoice "auto") }}
+{{- $acls := or $impliesAcls (eq $aclChoice "true") }}
+{{- $metricsAreOpen := or (not $logins) (eq (get $config "sordini.http.allow.anonymous.metrics" | toString) "true") }}
 name: {{ $name | quote }}
 bootstrapHost: {{ $name }}.{{ $domain }}
 podDomain: {{ $name }}-headless.{{ $domain }}
@@ -29,10 +46,16 @@ externalProtocol: {{ $external }}
 nodeProtocol: {{ if $tls }}SSL{{ else if $sasl }}SASL_PLAINTEXT{{ else }}PLAINTEXT{{ end }}
 usesTls: {{ $tls }}
 usesSasl: {{ $sasl }}
-clientsAuthenticate: {{ or (contains "SASL" $client) (and (eq $client "SSL") $certificates) }}
-usesCertificates: {{ and $certificates (has "SSL" $protocols) }}
-httpNeedsCertificate: {{ and $certificates (has "SSL" $protocols) (not $sasl) }}
-metricsUser: {{ ternary "metrics" "admin" (has "metrics" .Values.sasl.client.users) }}
+hasLogins: {{ $logins }}
+clientsAuthenticate: {{ $clientsAuthenticate }}
+usesCertificates: {{ $usesCertificates }}
+usesAcls: {{ $acls }}
+impliesAcls: {{ $impliesAcls }}
+{{- /* If only external clients log in, the hooks are anonymous, like all other clients inside. */}}
+trustsAnonymous: {{ and $acls $logins (not $clientsAuthenticate) (not $namesAuthorizer) }}
+externalIsSecure: {{ or (eq $external "SASL_SSL") (and (eq $external "SSL") $certificates) }}
+httpNeedsCertificate: {{ and $usesCertificates (not $sasl) }}
+scraperLogin: {{ if $metricsAreOpen }}none{{ else if $sasl }}password{{ else }}certificate{{ end }}
 httpScheme: {{ ternary "https" "http" $tls }}
 passwordSecret: {{ .Values.sasl.existingSecret | default (printf "%s-passwords" $name) | quote }}
 readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (empty $access.host)) }}
@@ -85,12 +108,20 @@ readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (
     {{- fail (printf "The user %s has a password, but would not be created. Add %s to sasl.client.users." . .) }}
   {{- end }}
 {{- end }}
-{{- if and .Values.metrics.serviceMonitor.enabled $cluster.usesSasl (not $cluster.usesTls) (eq $cluster.metricsUser "admin") }}
-  {{- fail "Prometheus would send the password of admin without encryption. Add metrics to sasl.client.users." }}
+{{- $monitor := .Values.metrics.serviceMonitor }}
+{{- if and $monitor.enabled (eq $cluster.scraperLogin "password") (not (has "metrics" $sasl.client.users)) }}
+  {{- fail "Prometheus needs a user of its own. Add metrics to sasl.client.users, and give it a password." }}
+{{- end }}
+{{- if and $monitor.enabled (eq $cluster.scraperLogin "certificate") (not (and ($monitor.certificate).existingSecret ($monitor.certificate).principal)) }}
+  {{- fail "Prometheus needs a certificate of its own. Set existingSecret and principal in metrics.serviceMonitor.certificate." }}
 {{- end }}
 {{- $config := .Values.extraConfig }}
-{{- $hooksAllowed := or (contains "SASL" $cluster.clientProtocol) (get $config "super.users") (get $config "allow.everyone.if.no.acl.found") }}
-{{- if and (get $config "authorizer.class.name") (not $hooksAllowed) }}
+{{- $isOpen := eq (get $config "allow.everyone.if.no.acl.found" | toString) "true" }}
+{{- $hooksAllowed := or (contains "SASL" $cluster.clientProtocol) $cluster.trustsAnonymous (get $config "super.users") $isOpen }}
+{{- if and $cluster.usesAcls (not $hooksAllowed) }}
+  {{- if $cluster.clientsAuthenticate }}
+    {{- fail "The authorizer would deny the hooks, which present the nodes' certificate. Add its subject to super.users in extraConfig, as in User:CN=sordini, or set acls.enabled=false." }}
+  {{- end }}
   {{- fail "The authorizer would deny the hooks. Use SASL in listeners.client.protocol, or add their principal to super.users in extraConfig." }}
 {{- end }}
 {{- $brokerCount := len $cluster.brokerIds }}
@@ -102,6 +133,14 @@ readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (
 {{- with .Values.externalAccess }}
   {{- if and .enabled .host (eq .service.type "LoadBalancer") (gt $brokerCount 1) (not (contains "{id}" .host)) }}
     {{- fail "All brokers would advertise the same address. externalAccess.host must contain {id}, as in kafka-{id}.example.com." }}
+  {{- end }}
+{{- end }}
+{{- if not .Values.externalAccess.allowInsecure }}
+  {{- if and .Values.externalAccess.enabled (not $cluster.externalIsSecure) }}
+    {{- fail (printf "External access needs both TLS and logins, but its protocol is %s. Set listeners.external.protocol to SASL_SSL, or set externalAccess.allowInsecure=true." $cluster.externalProtocol) }}
+  {{- end }}
+  {{- if and .Values.console.enabled (ne .Values.console.service.type "ClusterIP") (not (and $cluster.usesTls $cluster.hasLogins)) }}
+    {{- fail "External access to the console needs both TLS and logins. Set console.service.type to ClusterIP, use SASL_SSL, or set externalAccess.allowInsecure=true." }}
   {{- end }}
 {{- end }}
 {{- $reserved := list "node.id" "broker.id" "process.roles" "listeners" "advertised.listeners" "log.dir" }}

@@ -84,7 +84,10 @@ The volumes of sordini.mounts. Takes `root`, the `users` whose passwords the pod
 {{- end }}
 {{- end }}
 
-{{/* The spec of a pod that runs a shell `script` with the CLI. Also takes what sordini.volumes does. */}}
+{{/*
+The spec of a pod that runs a shell `script` with the CLI. Also takes what sordini.volumes does, and
+optionally the name of the ConfigMap with the nodes' `settings`.
+*/}}
 {{- define "sordini.cliPodSpec" -}}
 restartPolicy: Never
 {{ include "sordini.podDefaults" .root }}
@@ -105,6 +108,12 @@ containers:
       {{- end }}
     volumeMounts:
       {{- include "sordini.mounts" .root | nindent 6 }}
+      {{- if .settings }}
+      - { name: chart, mountPath: /etc/sordini/chart, readOnly: true }
+      {{- end }}
 volumes:
   {{- include "sordini.volumes" . | nindent 2 }}
+  {{- with .settings }}
+  - { name: chart, configMap: { name: {{ . }}, optional: true } }
+  {{- end }}
 {{- end }}

@@ -4,9 +4,10 @@
 {{- range $key, $value := merge (include "sordini.fixedSettings" . | fromYaml) .Values.extraConfig }}
   {{- $_ := set $settings $key $value }}
 {{- end }}
-{{- if (include "sordini.cluster" . | fromYaml).usesSasl }}
-  {{- /* The hooks log in as admin, so extraConfig can only add super users. */}}
-  {{- $superUsers := prepend (get $settings "super.users" | toString | splitList ";") "User:admin" }}
+{{- $cluster := include "sordini.cluster" . | fromYaml }}
+{{- /* The hooks need these super users, so extraConfig can only add others. */}}
+{{- with list (ternary "User:admin" "" $cluster.usesSasl) (ternary "User:ANONYMOUS" "" $cluster.trustsAnonymous) | compact }}
+  {{- $superUsers := concat . (get $settings "super.users" | toString | splitList ";") }}
   {{- $_ := set $settings "super.users" ($superUsers | compact | uniq | join ";") }}
 {{- end }}
 {{- range $key, $value := $settings }}
@@ -53,9 +54,20 @@ offsets.topic.replication.factor: {{ $replicas }}
 transaction.state.log.replication.factor: {{ $replicas }}
 min.insync.replicas: {{ max 1 (sub $replicas 1) }}
 transaction.state.log.min.isr: {{ max 1 (sub $replicas 1) }}
+{{- if $cluster.usesAcls }}
+authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer
+{{- end }}
+{{- if and (eq $cluster.scraperLogin "password") (has "metrics" .Values.sasl.client.users) (not $cluster.usesTls) }}
+# Prometheus must send its password, and this cluster has no certificate for HTTPS.
+sordini.http.allow.plaintext.credentials: true
+{{- end }}
+{{- if and .Values.controller.controllerOnly (not $cluster.hasLogins) }}
+# A node that is only a controller cannot see that clients need no login.
+sordini.http.allow.anonymous.metrics: true
+{{- end }}
 {{- if $cluster.usesSasl }}
 sasl.enabled.mechanisms: SCRAM-SHA-512,SCRAM-SHA-256,PLAIN
-# Without this, the metrics would reveal the names of topics and groups to every pod.
+# A node that is only a controller has no client listener from which to take this.
 sordini.http.authentication: basic{{ if hasKey .Values.extraConfig "sasl.oauthbearer.jwks.endpoint.url" }},bearer{{ end }}
 {{- end }}
 {{- if $cluster.httpNeedsCertificate }}

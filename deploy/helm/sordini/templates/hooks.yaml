@@ -8,8 +8,16 @@ sordini user set {{ . }} --password-stdin </etc/sordini/passwords/{{ . }}
 {{- end }}
 {{- /* If resources without ACLs are open, the first ACL on the cluster would lock out other users. */}}
 {{- $isOpen := eq (get .Values.extraConfig "allow.everyone.if.no.acl.found" | toString) "true" }}
-{{- if and (has "metrics" .Values.sasl.client.users) (get .Values.extraConfig "authorizer.class.name") (not $isOpen) }}
-sordini acl allow metrics --cluster --operation describe
+{{- $scraper := ternary "metrics" "" (has "metrics" .Values.sasl.client.users) }}
+{{- with (.Values.metrics.serviceMonitor.certificate).principal }}
+  {{- $scraper = $scraper | default (include "sordini.shellWord" .) }}
+{{- end }}
+{{- if and $scraper (include "sordini.cluster" . | fromYaml).usesAcls (not $isOpen) }}
+# During the upgrade that enables ACLs, a node refuses this until it has restarted.
+until sordini acl allow {{ $scraper }} --cluster --operation describe; do
+  ((SECONDS < 1800)) || exit 1
+  sleep 5
+done
 {{- end }}
 {{- range .Values.provisioning.topics }}
 sordini topic create {{ .name }} --if-not-exists
@@ -26,8 +34,9 @@ sordini topic create {{ .name }} --if-not-exists
   "events" "pre-upgrade,pre-rollback"
   "retries" 0
   "script" (.Files.Get "scripts/before-upgrade.sh")
-  "env" (dict "BROKER_IDS" $brokerIds "IMMUTABLE_VALUES" (include "sordini.immutableValues" .))
+  "env" (dict "BROKER_IDS" $brokerIds "IMPLIES_ACLS" $cluster.impliesAcls "IMMUTABLE_VALUES" (include "sordini.immutableValues" .))
   "users" list
+  "settings" (printf "%s-server" $cluster.name)
   "optional" true }}
 {{- $after := dict
   "name" "provision"

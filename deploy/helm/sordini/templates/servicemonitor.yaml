@@ -1,8 +1,7 @@
 {{- $monitor := .Values.metrics.serviceMonitor }}
 {{- if $monitor.enabled }}
 {{- $cluster := include "sordini.cluster" . | fromYaml }}
-{{- $secret := quote .Values.tls.existingSecret }}
-{{- if $cluster.usesSasl }}
+{{- if eq $cluster.scraperLogin "password" }}
 # A ServiceMonitor can read a user name only from a Secret.
 apiVersion: v1
 kind: Secret
@@ -10,7 +9,7 @@ metadata:
   name: {{ $cluster.name }}-metrics
   {{- include "sordini.metadata" . | nindent 2 }}
 data:
-  username: {{ b64enc $cluster.metricsUser }}
+  username: {{ b64enc "metrics" }}
 ---
 {{- end }}
 apiVersion: monitoring.coreos.com/v1
@@ -36,17 +35,18 @@ spec:
         - { action: replace, targetLabel: job, replacement: sordini-{{ .Release.Namespace }}-{{ .Release.Name }} }
         # A pod keeps its name when it restarts, but not its address.
         - { action: replace, targetLabel: instance, sourceLabels: [__meta_kubernetes_pod_name] }
-      {{- if $cluster.usesSasl }}
+      {{- if eq $cluster.scraperLogin "password" }}
       basicAuth:
         username: { name: {{ $cluster.name }}-metrics, key: username }
-        password: { name: {{ quote $cluster.passwordSecret }}, key: {{ $cluster.metricsUser }} }
+        password: { name: {{ quote $cluster.passwordSecret }}, key: metrics }
       {{- end }}
       {{- if $cluster.usesTls }}
       tlsConfig:
         serverName: {{ $cluster.bootstrapHost }}
         ca:
-          secret: { name: {{ $secret }}, key: ca.crt }
-        {{- if $cluster.httpNeedsCertificate }}
+          secret: { name: {{ quote .Values.tls.existingSecret }}, key: ca.crt }
+        {{- if eq $cluster.scraperLogin "certificate" }}
+        {{- $secret := quote $monitor.certificate.existingSecret }}
         cert:
           secret: { name: {{ $secret }}, key: tls.crt }
         keySecret: { name: {{ $secret }}, key: tls.key }

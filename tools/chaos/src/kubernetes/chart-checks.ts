@@ -4,6 +4,11 @@ import type { Namespace } from "./namespace.ts";
 
 const tls = { existingSecret: "tls" };
 const clientsUse = (protocol: string) => ({ listeners: { client: { protocol } } });
+const withSasl = { ...clientsUse("SASL_SSL"), tls, sasl: { existingSecret: "passwords" } };
+const withCertificates = { ...clientsUse("SSL"), tls: { ...tls, sslClientAuth: "required" } };
+const nodesAreSuperUsers = { extraConfig: { "super.users": "User:CN=sordini" } };
+const monitored = { metrics: { serviceMonitor: { enabled: true } } };
+const external = { externalAccess: { enabled: true } };
 const topic = { name: "orders", partitions: 6, config: { "retention.ms": 604_800_000 } };
 
 /** Values that together use every option, except for the ServiceMonitor, which needs a CRD. */
@@ -25,9 +30,11 @@ const validValues: readonly object[] = [
     tolerations: [{ key: "dedicated", operator: "Exists" }],
     podLabels: { team: "data" },
   },
+  { externalAccess: { enabled: true, allowInsecure: true } },
+  { ...withCertificates, acls: { enabled: false } },
   {
-    ...clientsUse("SSL"),
-    tls: { ...tls, sslClientAuth: "required" },
+    ...withCertificates,
+    ...nodesAreSuperUsers,
     externalAccess: { enabled: true, service: { type: "NodePort" } },
   },
   {
@@ -74,12 +81,21 @@ const invalidValues: readonly (readonly [values: object, message: RegExp])[] = [
     /applies only to a listener with the protocol SSL/,
   ],
   [{ extraConfig: { "controller.quorum.voters": "" } }, /The chart sets/],
+  [external, /allowInsecure=true/],
+  [{ ...external, ...clientsUse("SSL"), tls }, /allowInsecure=true/],
+  [{ ...external, ...clientsUse("SASL_PLAINTEXT"), sasl: withSasl.sasl }, /allowInsecure=true/],
+  [{ console: { service: { type: "LoadBalancer" } } }, /allowInsecure=true/],
+  [withCertificates, /Add its subject to super.users/],
+  [{ ...withSasl, ...monitored }, /needs a user of its own/],
+  [{ ...withCertificates, ...nodesAreSuperUsers, ...monitored }, /needs a certificate of its own/],
+  [{ acls: { enabled: true }, extraConfig: { "authorizer.class.name": "" } }, /contradicts/],
 ];
 
 /** Checks what needs only helm. */
 export async function checkRendering(): Promise<void> {
   await run(["helm", "lint", "--strict", chartDirectory]);
   await checkMetricsLogin();
+  await checkAuthorizer();
   await checkRevisions();
   for (const values of validValues) {
     const [first, second] = await Promise.all([render(values), render(values)]);
@@ -146,16 +162,36 @@ async function checkRevisions(): Promise<void> {
   assert.equal(revisions.size, changes.length, "An outdated controller would count as updated");
 }
 
-/** With SASL, the metrics need a login, and Prometheus gets one that may read them. */
+/** Logins imply the authorizer, and anonymous clients are trusted only where the hooks are too. */
+async function checkAuthorizer(): Promise<void> {
+  const authorizer = /^ +authorizer.class.name=org/m;
+  const onlyOutside = {
+    ...withSasl,
+    ...external,
+    listeners: { external: { protocol: "SASL_SSL" } },
+  };
+  for (const values of [withSasl, onlyOutside, { ...withCertificates, ...nodesAreSuperUsers }]) {
+    const manifests = await render(values);
+    assert.match(manifests, authorizer);
+    assert.equal(manifests.includes("User:ANONYMOUS"), values === onlyOutside);
+    assert.doesNotMatch(await render({ ...values, acls: { enabled: false } }), authorizer);
+  }
+}
+
+/** With logins, Prometheus gets credentials of its own, which may only read the metrics. */
 async function checkMetricsLogin(): Promise<void> {
-  const manifests = await render({
-    ...clientsUse("SASL_SSL"),
-    tls,
-    sasl: { existingSecret: "passwords", client: { users: ["metrics"] } },
-    extraConfig: { "authorizer.class.name": "StandardAuthorizer" },
-    metrics: { serviceMonitor: { enabled: true } },
-  });
+  const sasl = { existingSecret: "passwords", client: { users: ["metrics"] } };
+  const manifests = await render({ ...withSasl, ...monitored, sasl });
   assert.match(manifests, /sordini.http.authentication=basic/);
   assert.match(manifests, /password: \{ name: "passwords", key: metrics \}/);
   assert.match(manifests, /sordini acl allow metrics --cluster --operation describe/);
+  const plaintext = /allow.plaintext.credentials=true/;
+  assert.doesNotMatch(manifests, plaintext);
+  assert.match(await render({ ...clientsUse("SASL_PLAINTEXT"), ...monitored, sasl }), plaintext);
+
+  const certificate = { existingSecret: "scraper", principal: "User:CN=scraper" };
+  const metrics = { serviceMonitor: { enabled: true, certificate } };
+  const mutual = await render({ ...withCertificates, ...nodesAreSuperUsers, metrics });
+  assert.match(mutual, /keySecret: \{ name: "scraper"/);
+  assert.match(mutual, /sordini acl allow 'User:CN=scraper' --cluster --operation describe/);
 }

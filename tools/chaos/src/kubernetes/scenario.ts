@@ -33,6 +33,8 @@ export async function runScenario({ namespace, image, print }: ScenarioOptions):
 
   using load = await LoadPod.create(namespace, image);
   await release.install(valuesWith(image));
+  await release.sordini("acl", "allow", username, "--topic", topic, "--operation", "all");
+  await release.sordini("acl", "allow", username, "--cluster", "--operation", "describe");
   const sasl = { mechanism: "scram-sha-512", username, password } as const;
   const credentials = { tls: { ca: tls["ca.crt"] }, sasl };
   await load.start({ bootstrap: `${release.bootstrapHost}:9092`, credentials, topic, partitions });
