@@ -5,8 +5,9 @@ import type { PermissionChecks } from "../src/authorization.ts";
 
 const denial = failure("TOPIC_AUTHORIZATION_FAILED", "The topic belongs to another tenant");
 const permissions: PermissionChecks = {
-  allows: (_, { name }) => name.startsWith("own"),
-  check: (_, { name }) => (name.startsWith("own") ? null : denial),
+  // The caller may read and write every topic, but owns only some.
+  allows: (operation, { name }) => operation !== "alterConfigs" || name.startsWith("own"),
+  check: (operation, resource) => (permissions.allows(operation, resource) ? null : denial),
   metadata: { queueTopicsOf: () => [] },
   checkTopicId: () => denial,
 };

@@ -57,7 +57,7 @@ transaction.state.log.min.isr: {{ max 1 (sub $replicas 1) }}
 {{- if $cluster.usesAcls }}
 authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer
 {{- end }}
-{{- if and (eq $cluster.scraperLogin "password") (has "metrics" .Values.sasl.client.users) (not $cluster.usesTls) }}
+{{- if and (eq $cluster.scraperLogin "password") .Values.metrics.serviceMonitor.enabled (not $cluster.usesTls) }}
 # Prometheus must send its password, and this cluster has no certificate for HTTPS.
 sordini.http.allow.plaintext.credentials: true
 {{- end }}

@@ -226,11 +226,11 @@ async function appendTopic(context: QueueContext, { current, wanted }: Change): 
   const { admin, signal, group, topic } = context;
   const resource = { type: "group", name: group } as const;
   const items = itemsOf(current);
-  const all = { ...wanted, [topicsKey]: [...items, topic.name].join(",") };
-  const advice = adviceOnChanges(resource, changesOf({ current, wanted: all }));
   const append = async (delaysRetention: boolean): Promise<string> => {
     const value = formatQueueTopic({ topic: topic.name, delaysRetention });
     if (items.includes(value)) return value;
+    const all = { ...wanted, [topicsKey]: [...items, value].join(",") };
+    const advice = adviceOnChanges(resource, changesOf({ current, wanted: all }));
     signal?.throwIfAborted();
     const change = { resource, key: topicsKey, value, items: "append" } as const;
     await withAclAdvice(admin.alterConfigs([change]), advice);

@@ -154,7 +154,7 @@ function checkEffects(
 
 interface TopicAccess {
   readonly topic: string;
-  readonly operation: "read" | "write" | "alterConfigs";
+  readonly operation: "read" | "alterConfigs";
 }
 
 /**
@@ -163,7 +163,7 @@ interface TopicAccess {
  * that to the topics of other teams.
  */
 const accessToNamedTopics = new Map<string, (item: string) => TopicAccess>([
-  ["errors.deadletterqueue.topic.name", (topic) => ({ topic, operation: "write" })],
+  ["errors.deadletterqueue.topic.name", (topic) => ({ topic, operation: "alterConfigs" })],
   [
     queueTopicsKey,
     (item) => {

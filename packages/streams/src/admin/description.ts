@@ -81,6 +81,10 @@ const encoded = v.pipe(
     ({ subtopologies, nodes }) =>
       Math.max(subtopologies.length, subtopologies.flat().length) <= nodes.length,
   ),
+  // A topic has one source. If it could repeat, a few partitions would make millions of tasks.
+  v.check(
+    ({ subtopologies }) => new Set(subtopologies.flat()).size === subtopologies.flat().length,
+  ),
   v.check(({ parts }) => parts.flatMap(({ sources }) => sources).length <= nodesAndInputsMax),
   v.check(
     ({ nodes }) =>

@@ -242,8 +242,10 @@ function tasksOf(
     const memberId = inputs[0]?.memberId ?? null;
     const [metadata] = own.flatMap((each) => ownMetadataOf(each) ?? []);
     const address = memberId === null ? null : (metadata?.address ?? null);
+    // A description can name a thousand topics that do not exist, which no task may repeat.
+    const known = new Set(inputs.map(({ topic }) => topic));
     return {
-      topics,
+      topics: topics.filter((topic) => known.has(topic)),
       partition,
       memberId,
       address,
@@ -284,13 +286,14 @@ function holderFinder(
   description: AppDescription,
   { partitions, offsets: all }: Inputs,
 ): HolderFinder {
-  const largestMs = byWatermark(all).at(-1)?.watermarkMs;
+  const sorted = byWatermark(all);
+  const largestMs = sorted.at(-1)?.watermarkMs;
   const lagging = new Set(partitions.filter(({ lag }) => lag).map(nameOf));
   const repartitions = description.nodes.filter(({ kind }) => kind === "repartition");
   const upstream = new Map(
     repartitions.map(({ label }) => {
-      const topics = topicsBefore(description, label);
-      return [label, byWatermark(all.filter(({ topic }) => topics.includes(topic)))[0]];
+      const topics = new Set(topicsBefore(description, label));
+      return [label, sorted.find(({ topic }) => topics.has(topic))];
     }),
   );
   return (offsets) => {

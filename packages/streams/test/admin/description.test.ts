@@ -23,6 +23,7 @@ test.each([
   { nodeCount: 1_001 },
   { inputCount: 10_000 },
   { sourceCount: 10_000 },
+  { nodeCount: 2, sourceCount: 2 },
   { labelLength: 1_000_000 },
 ])("a description that could block a broker is refused: %o", (size) =>
   expect(decodeDescription(encode(size))).toBeNull(),
