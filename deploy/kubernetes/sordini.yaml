@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.
-# Digest: c73f1cba7474cddf
+# Digest: 78424e14373b2ac0
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.

@@ -9,6 +9,7 @@ import { contextOf, runIn } from "./support/console.ts";
 const requiredWords: Readonly<Record<string, string>> = {
   "topic alter": "t -p 2",
   "topic delete-records": "t --before 1 --partition 0",
+  "topic redrive": "t --to u",
   "queue reset": "g --to earliest",
   "group reset": "g --to 1",
   "group delete-offsets": "g --topic t",

@@ -137,7 +137,7 @@ readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (
 {{- end }}
 {{- if not .Values.externalAccess.allowInsecure }}
   {{- if and .Values.externalAccess.enabled (not $cluster.externalIsSecure) }}
-    {{- fail (printf "External access needs both TLS and logins, but its protocol is %s. Set listeners.external.protocol to SASL_SSL, or set externalAccess.allowInsecure=true." $cluster.externalProtocol) }}
+    {{- fail (printf "External access needs both TLS and logins, but its protocol is %s. Set listeners.client.protocol and listeners.external.protocol to SASL_SSL, or set externalAccess.allowInsecure=true." $cluster.externalProtocol) }}
   {{- end }}
   {{- if and .Values.console.enabled (ne .Values.console.service.type "ClusterIP") (not (and $cluster.usesTls $cluster.hasLogins)) }}
     {{- fail "External access to the console needs both TLS and logins. Set console.service.type to ClusterIP, use SASL_SSL, or set externalAccess.allowInsecure=true." }}

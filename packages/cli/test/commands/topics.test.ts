@@ -26,6 +26,9 @@ const cluster: Partial<Admin> = {
       ].map((partition) => ({ ...partition, adding: [], removing: [], elr: [], lastKnownElr: [] })),
     })),
   describeConfigs: async (resources) => resources.map((resource) => ({ resource, entries })),
+  describeTopicQueues: async () => {
+    return { retainingGroups: [], retentionDelayMs: 0, repeatingJobs: [], repeatingCount: 0 };
+  },
   listOffsets: async (sources, at) =>
     (sources as TopicPartition[]).map((each) => {
       return { ...each, offset: at === "earliest" ? 2 : 40, timestampMs: null, leaderEpoch: 0 };

@@ -91,6 +91,21 @@ export interface TaskReport extends DetailedProgress {
   readonly address: string | null;
 }
 
+/** What an app's status topic and group contain. It can be sent to another thread. */
+export interface PublishedApp {
+  readonly app: string;
+  readonly description: AppDescription;
+  readonly group: GroupLag | undefined;
+  readonly committed: readonly GroupOffset[];
+  readonly outcome: AppOutcome;
+}
+
+export interface InspectOptions {
+  readonly signal?: AbortSignal;
+  /** Runs `reportOf`. A broker's console runs it in a thread with limits on time and memory. */
+  readonly analyze?: (published: PublishedApp) => AppReport | Promise<AppReport>;
+}
+
 /** Lists the apps whose status topic the client may describe. */
 export async function listApps(
   client: ClientApi,
@@ -125,7 +140,7 @@ export async function listApps(
 export async function inspectApp(
   client: ClientApi,
   app: string,
-  signal?: AbortSignal,
+  { signal, analyze = reportOf }: InspectOptions = {},
 ): Promise<AppReport> {
   const admin = client.admin();
   const description = await inspectDescription(client, app, signal).catch(ignoreMissingTopic);
@@ -140,6 +155,13 @@ export async function inspectApp(
     admin.describeGroupLag([app]).catch(recoverFrom("GROUP_ID_NOT_FOUND")),
     admin.listGroupOffsets(app),
   ]);
+  // An instance reports its end before it leaves, so this must be read after the group.
+  const outcome = await readOutcome(client, app, signal);
+  return analyze({ app, description, group, committed, outcome });
+}
+
+/** Analyzes what an app has published. The app's owner can forge that to make this slow. */
+export function reportOf({ app, description, group, committed, outcome }: PublishedApp): AppReport {
   const sources = new Set(description.subtopologies.flat());
   const offsets = committed.filter(({ topic }) => sources.has(topic));
   const partitions = group?.partitions.filter(({ topic }) => sources.has(topic)) ?? [];
@@ -153,8 +175,6 @@ export async function inspectApp(
     const address = owned[0]?.address ?? null;
     return { memberId, clientId, host, address, taskCount: owned.length };
   });
-  // An instance reports its end before it leaves, so this must be read after the group.
-  const outcome = await readOutcome(client, app, signal);
   return {
     app,
     state: stateOf(group?.state ?? "Empty", outcome),

@@ -8,9 +8,9 @@ import { listed, StreamsError } from "../errors.ts";
 import { bufferOf, stateKey } from "../operators/codecs.ts";
 import { keyedBy, losslessText, textKeys } from "../operators/keys.ts";
 import { type StoredValue, storedValuesIn } from "../operators/stored-values.ts";
-import { inspectApp } from "./inspect.ts";
+import { inspectApp, type InspectOptions } from "./inspect.ts";
 
-export interface KeyLookup {
+export interface KeyLookup extends InspectOptions {
   readonly app: string;
   readonly store: string;
   /** The key as its serde writes it, without a schema id. */
@@ -52,7 +52,7 @@ const windowsMax = 1 << 18;
  * and with QUERY_FAILED if the store is retired.
  */
 export async function lookUpKey(client: ClientApi, lookup: KeyLookup): Promise<LookupResult> {
-  const { stores, retired, catchingUp } = await inspectApp(client, lookup.app);
+  const { stores, retired, catchingUp } = await inspectApp(client, lookup.app, lookup);
   if (retired.some(({ kind, name }) => kind === "store" && name === lookup.store)) {
     throw new StreamsError(
       "QUERY_FAILED",

@@ -19,9 +19,10 @@ export const appEndpoints = {
 
   "apps.list": query(v.object({}), (_, { client }) => listApps(client)),
 
-  "apps.describe": query(ofApp, ({ app }, { client, signal }) =>
-    inspectApp(client, app, signal).catch(explain),
-  ),
+  "apps.describe": query(ofApp, ({ app }, call) => {
+    const options = { signal: call.signal, analyze: inspectionOf(call).analyzeApp };
+    return inspectApp(call.client, app, options).catch(explain);
+  }),
 
   "apps.lookUp": query(
     v.object({ ...ofApp.entries, store: v.string(), key: content }),

@@ -1,6 +1,7 @@
 import { type ClientApi, SordiniError } from "@sordini/client";
 import { BoundedWorker, type CallResult, SchemaError } from "@sordini/schemas";
 import { resolveSchema } from "@sordini/schemas/wire";
+import type { AppReport, PublishedApp } from "@sordini/streams/tools";
 import { EndpointError } from "../failures.ts";
 import { schemaLookupMs, schemaLookupsMax, schemasLengthMax, workerDeadlineMs } from "./limits.ts";
 import type { RawRecord, RecordContent, Rendering } from "./model.ts";
@@ -66,6 +67,10 @@ export class Inspection {
     return valueOf(await this.#worker.call("sample", { request, schemas: this.#schemas }));
   }
 
+  /** Analyzes a Streams app's description and commits, which are as untrusted as any record. */
+  readonly analyzeApp = async (published: PublishedApp): Promise<AppReport> =>
+    valueOf(await this.#worker.call("analyzeApp", published), "Use `sordini streams describe`.");
+
   /** Returns false if no schema is missing, or if the request may look up no more. */
   async #lookUpMissing(missing: readonly SchemaKey[]): Promise<boolean> {
     const wanted = missing.slice(0, schemaLookupsMax - this.#schemas.size);
@@ -107,13 +112,14 @@ export class Inspection {
   }
 }
 
-function valueOf<T>(result: CallResult<T>): T {
+function valueOf<T>(
+  result: CallResult<T>,
+  advice = "Simplify the filter, or choose the decoder Text or Hex.",
+): T {
   if (result.ok) return result.value;
   const { reason, message } = result;
   if (reason === "threw") throw new EndpointError(message);
   if (reason === "unavailable")
     throw new EndpointError(`${message}.`, { status: 429, code: "THROTTLING_QUOTA_EXCEEDED" });
-  throw new EndpointError(
-    `${message} and was stopped. Simplify the filter, or choose the decoder Text or Hex.`,
-  );
+  throw new EndpointError(`${message} and was stopped. ${advice}`);
 }

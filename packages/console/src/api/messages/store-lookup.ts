@@ -42,7 +42,8 @@ export async function lookUpInStore(
     const [failure] = [...unavailable, ...scan.unavailable];
     if (failure) throw new EndpointError(`Cannot read ${topic}-${partition}. ${failure.reason}`);
   }
-  const found = await lookUpKey(client, { ...request, key, search, timeLimit });
+  const analyze = inspection.analyzeApp;
+  const found = await lookUpKey(client, { ...request, key, search, timeLimit, analyze });
   const shown = found.values.slice(-windowsMax);
   const decoded = await inspection.decode(
     shown.map(({ bytes, schemaIdHeader }) => {

@@ -1,5 +1,6 @@
 // The entry of the worker thread, in which records are decompressed, decoded, searched and encoded.
 import { serveCalls } from "@sordini/schemas";
+import type { PublishedApp } from "@sordini/streams/tools";
 import { sampleLengthMax, schemaLookupsMax } from "../limits.ts";
 import type { RawRecord } from "../model.ts";
 import { Codecs, type SchemaLookups } from "./codecs.ts";
@@ -24,6 +25,9 @@ const functions = {
     const codecs = await Codecs.load(schemas);
     const contents = request.map((record) => renderContent(record, codecs));
     return { contents, missing: [...codecs.missing].slice(0, schemaLookupsMax) };
+  },
+  async analyzeApp(published: PublishedApp) {
+    return (await import("@sordini/streams/tools")).reportOf(published);
   },
   toJsonLine: (record: RawRecord) => toJsonLine(record, { timestampMs: record.timestampMs }),
   async sample({ request, schemas }: Call<{ schemaId: number; messageName?: string | undefined }>) {
