@@ -47,6 +47,10 @@ export const reconnectsPerBackoffStep = 3;
 export const waitingAfterMs = 1_000;
 /** The interval between later `onWaiting` calls. */
 export const waitingAgainMs = 5_000;
+/** A wait of this length is no longer an ordinary failover. */
+export const outageAfterMs = 10_000;
+/** How long `consumer.lag` waits, unless the network is slow. */
+export const lagTimeoutMs = 5_000;
 /** How long the client distrusts metadata that appears older than its cache. */
 export const lagMsMax = 10_000;
 /** How long a deleted topic must be unused before the client frees its state. */

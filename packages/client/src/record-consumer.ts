@@ -1,3 +1,4 @@
+import { uniquePartitions } from "./cluster/leader-calls.ts";
 import { listOffsets, offsetKinds, timestampOf } from "./cluster/offsets.ts";
 import { toTopicPartition } from "./cluster/topic-partitions.ts";
 import type { AssignedPartition } from "./consumer/assigned-partition.ts";
@@ -6,7 +7,7 @@ import { NamedPartitions } from "./consumer/named-partitions.ts";
 import type { FetchedRecord } from "./consumer/record.ts";
 import { RecordIteration } from "./consumer/record-iteration.ts";
 import { checkOffset, isPartitionSource } from "./consumer/start.ts";
-import { SordiniError } from "./errors.ts";
+import { SordiniError, TimeoutError } from "./errors.ts";
 import type { ActiveWork } from "./group/active-work.ts";
 import { groupLoop } from "./group/group-loop.ts";
 import { Membership, type MembershipOptions } from "./group/membership.ts";
@@ -52,7 +53,10 @@ import type {
 } from "./types/group.ts";
 import type { CloseOptions, Producer, ProducerOptions } from "./types/producer.ts";
 import type { Topic, TopicPartition } from "./types/topic.ts";
-import { abortable } from "./waiting.ts";
+import { abortable, inSeconds, withinDeadline } from "./waiting.ts";
+import { lagTimeoutMs } from "./limits.ts";
+import { notAlive, notReady, probeContact } from "./probe.ts";
+import type { Probe } from "./types/diagnostics.ts";
 
 export interface ConsumerContext extends Omit<IterationContext, "provider" | "signal" | "onEnd"> {
   readonly group: GroupSettings | null;
@@ -79,9 +83,12 @@ export class RecordConsumer implements Consumer, OffsetSource {
   readonly #context: ConsumerContext;
   readonly #closing = new AbortController();
   #running: Running | null = null;
+  /** The error that ended the previous iteration. */
+  #failure: BatchIteration["failure"] = null;
   /** The work of the latest membership, even if that has ended. */
   #latestWork: ActiveWork | null = null;
   readonly #onEnd = (): void => {
+    this.#failure = this.#running?.iteration.failure ?? null;
     this.#running = null;
     this.#context.iterating.delete(this);
   };
@@ -209,12 +216,21 @@ export class RecordConsumer implements Consumer, OffsetSource {
     });
   }
 
+  probe(): Probe {
+    const { iteration, membership } = this.#running ?? {};
+    const failure = iteration === undefined ? this.#failure : iteration.failure;
+    if (failure !== null) return notAlive(failure.reason);
+    if (iteration === undefined || iteration.isOver) return notReady("The consumer is not running");
+    if (membership) return membership.probe();
+    if (iteration.partitionCount === 0) return notReady("The consumer has no partitions yet");
+    const { runtime, connections } = this.#context;
+    return probeContact(runtime.clock.monotonicMs() - connections.failingSinceMs);
+  }
+
   async lag(): Promise<ConsumerLag[]> {
-    const requested = this.assignment.map((topicPartition) => ({
-      ...topicPartition,
-      timestampMs: offsetKinds.latest,
-    }));
-    const ends = await listOffsets(this.#context.offsets, requested);
+    this.#throwIfLagIsUnknown();
+    const ends = await this.#endOffsets();
+    this.#throwIfLagIsUnknown();
     return ends.flatMap(({ topic, partition, offset }) => {
       const position = this.position({ topic, partition });
       return position === undefined
@@ -274,6 +290,34 @@ export class RecordConsumer implements Consumer, OffsetSource {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  /** A member loses its partitions in a long outage, which must not look like having no lag. */
+  #throwIfLagIsUnknown(): void {
+    if (this.assignment.length > 0) return;
+    const { isAlive, isReady, reason } = this.probe();
+    if (this.#running === null ? isAlive : isReady && this.member !== undefined) return;
+    const message = `The lag is unknown. ${reason ?? "The consumer is rejoining its group"}`;
+    throw new SordiniError(isAlive ? "COORDINATOR_NOT_AVAILABLE" : "INVALID_REQUEST", message);
+  }
+
+  async #endOffsets() {
+    const { runtime, offsets } = this.#context;
+    const timeoutMs = Math.max(lagTimeoutMs, offsets.brokers.surveyTimeoutMs);
+    // The assignment lacks the partitions that have had no leader since the member got them.
+    const owned = this.#running?.membership?.ownerships.owned ?? this.assignment;
+    const queries = uniquePartitions(owned).map(({ topic, partition }) => {
+      return { topic, partition, timestampMs: offsetKinds.latest };
+    });
+    const overdue = new AbortController();
+    const ends =
+      queries.length === 0
+        ? offsets.brokers.fetchLive({ timeoutMs }).then(() => [])
+        : listOffsets({ ...offsets, signal: overdue.signal }, queries);
+    if (await withinDeadline(runtime, ends, timeoutMs)) return ends;
+    const message = `The lag is unknown. No end offsets arrived within ${inSeconds(timeoutMs)}`;
+    overdue.abort(new TimeoutError(message));
+    throw overdue.signal.reason;
   }
 
   #beginLoop(sources: readonly (Source | RegExp)[], options: IterationOptions): Running {

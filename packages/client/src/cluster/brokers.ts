@@ -184,6 +184,11 @@ export class Brokers {
       hasConnected: () => this.#hasConnected,
       avoid: (address) => {
         hasAvoided = true;
+        const { connections } = this;
+        connections.failingSinceMs = Math.min(
+          connections.failingSinceMs,
+          runtime.clock.monotonicMs(),
+        );
         this.avoid([address]);
       },
       send: async (address, leftMs) => {

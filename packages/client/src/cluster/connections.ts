@@ -38,6 +38,8 @@ interface Peer {
 export class Connections {
   /** Null until a connection has become ready. */
   latestCapabilities: Capabilities | null = null;
+  /** When a call to any broker first failed, or Infinity if a broker has responded since. */
+  failingSinceMs = Infinity;
   readonly #runtime: Runtime;
   readonly #options: ConnectionsOptions;
   readonly #peers = new Map<string, Peer>();
@@ -85,6 +87,7 @@ export class Connections {
         events.onReady?.(capabilities);
       },
       onResponse: (throttleTimeMs) => {
+        this.failingSinceMs = Infinity;
         if (awaitsFirstResponse) this.#onReached(peer);
         awaitsFirstResponse = false;
         events.onResponse?.(throttleTimeMs);

@@ -257,7 +257,7 @@ function noLeader(queries: readonly TopicPartition[]): string {
 }
 
 /** Returns each partition once, even if several queries refer to it. */
-function uniquePartitions(queries: readonly TopicPartition[]): TopicPartition[] {
+export function uniquePartitions(queries: readonly TopicPartition[]): TopicPartition[] {
   const topicPartitions = new Map(queries.map((each) => [`${each.topic}-${each.partition}`, each]));
   return [...topicPartitions.values()];
 }

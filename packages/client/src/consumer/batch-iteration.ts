@@ -140,6 +140,12 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     return this.#isEnded || this.#failure !== null;
   }
 
+  /** The error that has ended the iteration, unless the application has aborted it. */
+  get failure(): { readonly reason: unknown } | null {
+    const { signal } = this.#context;
+    return signal?.aborted && signal.reason === this.#failure?.reason ? null : this.#failure;
+  }
+
   next(): Promise<IteratorResult<FetchedBatch, undefined>> {
     if (!this.#slice.hasTime()) return this.#slice.ended.then(() => this.next());
     try {

@@ -23,6 +23,7 @@ import { Session } from "./session.ts";
 import { type GroupSettings, onStartsCommitted } from "./settings.ts";
 import { Starts } from "./starts.ts";
 import type { Subscription } from "./subscription.ts";
+import type { Probe } from "../types/diagnostics.ts";
 
 export interface MembershipOptions extends Omit<IterationContext, "provider"> {
   readonly group: GroupSettings;
@@ -153,6 +154,10 @@ export class Membership {
   /** Whether a record may be delivered now. Recheck after `changes` is notified. */
   get mayDeliver(): boolean {
     return !this.ownerships.isExclusive && this.#nowMs < this.#session.leaseUntilMs;
+  }
+
+  probe(): Probe {
+    return this.#session.probe();
   }
 
   /** Starts to join the group once `ready` has resolved. Any error fails the iteration. */

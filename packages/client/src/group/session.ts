@@ -16,6 +16,8 @@ import { ConsumerProtocol } from "./consumer-protocol.ts";
 import { CoordinatorChannel } from "./coordinator-channel.ts";
 import { GroupTopics } from "./group-topics.ts";
 import type { GroupProtocol, ProtocolHost } from "./protocol.ts";
+import { notReady, probeContact } from "../probe.ts";
+import type { Probe } from "../types/diagnostics.ts";
 
 type Member = Omit<ProtocolHost, "runtime" | "topics" | "renewLease" | "lose" | "heartbeatSoon">;
 
@@ -64,6 +66,7 @@ export class Session {
   #leaving: { readonly isTemporary: boolean } | null = null;
   #heartbeatAtMs: Millis = 0;
   #isHeartbeatDue = true;
+  #hasJoined = false;
   /** When the last accepted heartbeat was sent. Null if the member has never joined. */
   #lastHeartbeatMs: Millis | null = null;
   /** Until this time, the member may start new work. */
@@ -98,10 +101,18 @@ export class Session {
     return this.#channel?.isOpen === true && this.failures === null;
   }
 
+  probe(): Probe {
+    if (!this.#hasJoined && this.member === undefined) {
+      return notReady("The consumer has not joined its group yet");
+    }
+    return probeContact(this.#nowMs - this.#heartbeatAtMs, this.failures);
+  }
+
   /** Joins the group and runs until the member leaves. Rejects with a fatal error. */
   async run(): Promise<void> {
     const { runtime, signal, group } = this.#options;
     const backoff = new Backoff(runtime, signal);
+    this.#heartbeatAtMs = this.#nowMs;
     while (this.#leaving === null) {
       try {
         await this.#step();
@@ -216,6 +227,7 @@ export class Session {
     this.#isHeartbeatDue = false;
     const sentMs = this.#nowMs;
     const intervalMs = Math.min(await protocol.heartbeat(channel), this.#leaseMs / 2);
+    this.#hasJoined ||= this.member !== undefined;
     // After a late response, the next heartbeat is urgent. The short pause lets a commit go first.
     this.#heartbeatAtMs = Math.max(sentMs + intervalMs, this.#nowMs + intervalMs / 10);
   }

@@ -27,6 +27,9 @@ import { decodePage } from "./listed-jobs.ts";
 import { checkJobId, checkRepeat, needsScheduler, workerSettings } from "./settings.ts";
 import { Shutdown } from "./shutdown.ts";
 import type { runWorker, WorkerOptions } from "./worker.ts";
+import type { ShareMember } from "./share-member.ts";
+import { notAlive, notReady } from "../probe.ts";
+import type { Probe } from "../types/diagnostics.ts";
 
 /** A stopping queue still accepts jobs, because running handlers may add some. */
 type State = "open" | "stopping" | "closed";
@@ -59,6 +62,9 @@ export class JobQueue<T extends Topic> implements Queue<T> {
   readonly #delayed: DelayedJobs;
   readonly #delayedCalls = new Set<Promise<unknown>>();
   readonly #workers = new Map<Shutdown, Promise<void>>();
+  readonly #members = new WeakMap<Shutdown, ShareMember>();
+  /** Set if a worker has failed since the latest call of `run`. */
+  #failure: Probe | null = null;
   #state: State = "open";
 
   constructor(options: JobQueueOptions) {
@@ -112,19 +118,33 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     const shutdown = new Shutdown(context.runtime.clock);
     const stop = (): void => shutdown.request();
     signal?.addEventListener("abort", stop);
-    const worker = { context, settings, shutdown, handler } as WorkerOptions;
+    this.#failure = null;
+    const onMember = (member: ShareMember): void => void this.#members.set(shutdown, member);
+    const worker = { context, settings, shutdown, onMember, handler } as WorkerOptions;
     const running = loadQueueWorker().then((run) => run(worker));
     this.#workers.set(shutdown, running);
     this.#updateBusy();
     try {
       await running;
+      shutdown.throwIfFailed();
+    } catch (error) {
+      if (this.#state === "open" && !signal?.aborted) this.#failure = notAlive(error);
+      throw error;
     } finally {
       this.#workers.delete(shutdown);
       this.#updateBusy();
       signal?.removeEventListener("abort", stop);
     }
-    shutdown.throwIfFailed();
     signal?.throwIfAborted();
+  }
+
+  probe(): Probe {
+    if (this.#failure !== null) return this.#failure;
+    const joining = notReady("The worker has not joined its group yet");
+    const probes = [...this.#workers.keys()]
+      .filter(({ signal }) => !signal.aborted)
+      .map((shutdown) => this.#members.get(shutdown)?.probe() ?? joining);
+    return probes.find(({ isReady }) => !isReady) ?? probes[0] ?? notReady("No worker is running");
   }
 
   async counts({ signal }: SendOptions = {}): Promise<JobCounts> {

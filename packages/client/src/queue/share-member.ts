@@ -8,6 +8,8 @@ import { leaveWaitMs } from "../limits.ts";
 import { Wait } from "../wait-reporter.ts";
 import { abortable, pause } from "../waiting.ts";
 import type { QueueContext } from "./context.ts";
+import { probeContact } from "../probe.ts";
+import type { Probe } from "../types/diagnostics.ts";
 
 /** Kafka assigns nothing until it has initialized the group's partitions. */
 const unassignedPollMs = 200;
@@ -26,10 +28,17 @@ export class ShareMember {
   readonly #context: QueueContext;
   #channel: CoordinatorChannel | null = null;
   #epoch = 0;
+  #heartbeatAtMs: number | null = null;
 
   constructor(context: QueueContext) {
     this.#context = context;
     this.id = randomUuid(context.runtime.rng);
+  }
+
+  /** Returns null until the first heartbeat has succeeded. */
+  probe(): Probe | null {
+    if (this.#heartbeatAtMs === null) return null;
+    return probeContact(this.#context.runtime.clock.monotonicMs() - this.#heartbeatAtMs, this.wait);
   }
 
   /** Sends heartbeats until the signal is aborted or an error is final. Then leaves and rejects. */
@@ -80,6 +89,7 @@ export class ShareMember {
       runtime.log?.info({ group: groupId, memberId: this.id }, "Joined a share group");
     }
     this.#epoch = memberEpoch;
+    this.#heartbeatAtMs = runtime.clock.monotonicMs() + heartbeatIntervalMs;
     this.wait = null;
     this.hasJoined ||= (assignment?.topicPartitions.length ?? 0) > 0;
     return heartbeatIntervalMs;

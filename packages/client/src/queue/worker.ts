@@ -23,6 +23,8 @@ export interface WorkerOptions {
   readonly settings: WorkerSettings;
   readonly handler: Handler<FetchedRecord>;
   readonly shutdown: Shutdown;
+  /** Called once the queue is set up, with the member that is about to join. */
+  readonly onMember: (member: ShareMember) => void;
 }
 
 /** How long a stopping worker waits for the confirmation of its last acknowledgements. */
@@ -66,6 +68,7 @@ class Worker {
     this.#options = options;
     this.#reporter = new WaitReporter(context.runtime, context.onWaiting);
     this.#member = new ShareMember(context);
+    options.onMember(this.#member);
     this.#jobs = new JobRunner({
       context,
       settings,

@@ -13,6 +13,7 @@ import type {
 import type { CloseOptions } from "./producer.ts";
 import type { ReceivedKey, ReceivedValue, Topic, TopicPartition } from "./topic.ts";
 import type { OnWaiting } from "./waiting.ts";
+import type { Probe } from "./diagnostics.ts";
 
 /**
  * Where to start reading. A number is an offset. A time selects the first record at or after it.
@@ -330,7 +331,15 @@ export interface Consumer extends AsyncDisposable {
   commit(offsets?: readonly OffsetToCommit[]): Promise<void>;
   /** Returns the group's committed offsets for `partitions`, by default the current assignment. */
   committed(partitions?: readonly TopicPartition[]): Promise<ConsumerOffset[]>;
-  /** Returns the lag of each assigned partition. */
+  /**
+   * Returns the state of the latest `run` or loop, without a request. A handler that exceeds
+   * `maxProcessingMs` counts as an error.
+   */
+  probe(): Probe;
+  /**
+   * Returns the lag of each assigned partition. Rejects within about five seconds if that is
+   * unknown: during an outage, until the consumer has joined its group, or after it has failed.
+   */
   lag(): Promise<ConsumerLag[]>;
   /** The member's id and epoch, or undefined while the consumer is not in a group. */
   readonly member: MemberIdentity | undefined;

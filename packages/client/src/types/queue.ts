@@ -3,6 +3,7 @@ import type { FailedAttempt, Handler, RetryOptions } from "./group.ts";
 import type { JobPage, JobPageOptions, JobRef, JobState } from "./jobs.ts";
 import type { BatchingOptions, CloseOptions, RecordFor, SendOptions } from "./producer.ts";
 import type { ReceivedKey, ReceivedValue, Topic } from "./topic.ts";
+import type { Probe } from "./diagnostics.ts";
 
 /** Options for `client.queue()`. */
 export interface QueueOptions {
@@ -165,6 +166,12 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
    * only once a user with AlterConfigs on the topic has allowed that. Until then, `run` warns.
    */
   run(handler: Handler<Job<T>>, options?: QueueRunOptions): Promise<void>;
+
+  /**
+   * Returns the state of this object's workers, without a request. It is not ready without a `run`.
+   * A job that exceeds `maxProcessingMs` only fails its attempt, so its worker stays alive.
+   */
+  probe(): Probe;
 
   /** Counts the jobs, as of a fraction of a second ago. Rejects if a count is unavailable. */
   counts(options?: SendOptions): Promise<JobCounts>;

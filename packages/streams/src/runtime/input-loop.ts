@@ -25,12 +25,16 @@ export interface InputLoopOptions {
   readonly writers: WriterWatcher;
 }
 
+/** How long an instance stays ready while it leaves its group in order to join again. */
+const rejoinGraceMs = 10_000;
+
 /** Keeps the instance in its group, and passes what its consumer reads to the tasks. */
 export class InputLoop {
   readonly #context: InstanceContext;
   readonly #options: InputLoopOptions;
   #membership = new AbortController();
   #hasJoined = false;
+  #readyUntilMs = -Infinity;
   /**
    * Set if the consumer's loop has ended because this position in a repartition topic was out of
    * range.
@@ -40,6 +44,12 @@ export class InputLoop {
   constructor(context: InstanceContext, options: InputLoopOptions) {
     this.#context = context;
     this.#options = options;
+  }
+
+  /** Why the instance is not ready, or null if it is. */
+  get unreadyReason(): string | null {
+    if (this.#context.clock.monotonicMs() < this.#readyUntilMs) return null;
+    return this.#options.consumer.probe().reason;
   }
 
   /** Resolves once the instance has joined its group, or has stopped. */
@@ -55,6 +65,9 @@ export class InputLoop {
 
   /** Closes all tasks and joins the group again, so that they start at the committed offsets. */
   rejoin(): void {
+    if (this.#options.consumer.probe().isReady) {
+      this.#readyUntilMs = this.#context.clock.monotonicMs() + rejoinGraceMs;
+    }
     this.#options.tasks.closeAll();
     this.#membership.abort();
   }

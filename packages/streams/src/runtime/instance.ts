@@ -1,5 +1,5 @@
 import { type Clock, type Rng, type Timers, within } from "@sordini/base";
-import type { ClientApi } from "@sordini/client";
+import type { ClientApi, Probe } from "@sordini/client";
 import { type PreparedApp, prepareApp } from "../admin/prepare.ts";
 import { readStartMs } from "../admin/status-topic.ts";
 import type { Plan } from "../contracts/plan.ts";
@@ -90,6 +90,16 @@ class Instance implements App<unknown> {
 
   get stopped(): Promise<void> {
     return this.#stopped.promise;
+  }
+
+  probe(): Probe {
+    if (this.#failure !== null) {
+      const reason = `Stopped after an error: ${String(this.#failure.error)}`;
+      return { isAlive: false, isReady: false, reason };
+    }
+    const reason =
+      this.#shutdown === null ? (this.#worker as Worker).unreadyReason : "The app is closed";
+    return { isAlive: true, isReady: reason === null, reason };
   }
 
   async start(): Promise<void> {

@@ -140,6 +140,10 @@ export class Worker {
     });
   }
 
+  get unreadyReason(): string | null {
+    return this.#input.unreadyReason;
+  }
+
   get counts(): RecordCounts {
     return this.#committer.counts;
   }

@@ -1,4 +1,4 @@
-import type { ClientLogger, Topic, TransactionalProducerOptions } from "@sordini/client";
+import type { ClientLogger, Probe, Topic, TransactionalProducerOptions } from "@sordini/client";
 import type { Readers } from "./queries.ts";
 
 /** The options that affect the results of a topology. */
@@ -113,6 +113,8 @@ export interface App<Tables> extends AsyncDisposable {
    * its group and closed its stores. If nothing handles that rejection, it ends the process.
    */
   readonly stopped: Promise<void>;
+  /** Returns the instance's state, without a request. It is ready while its tasks hydrate. */
+  probe(): Probe;
   /**
    * Commits, leaves the group and closes the stores, but not the client. Work that is not committed
    * within `timeoutMs` (default: 30 s) is done again by the next owner of its task. The first call

@@ -15,6 +15,7 @@ import {
 } from "./options.ts";
 import { createProducer, ProducerAdapter } from "./producer-adapter.ts";
 import { ReplyWriter } from "./reply-writer.ts";
+import type { Probe } from "../../types/diagnostics.ts";
 
 const gracePeriodDefault = 10_000;
 const deadLetterAttempts = 5;
@@ -82,6 +83,11 @@ export class SordiniServer extends ServerKafka {
   override close(): Promise<void> {
     this.#closed ??= this.#close();
     return this.#closed;
+  }
+
+  /** Returns the state of the server's consumer, which runs only if there is a handler. */
+  probe(): Probe {
+    return this.#consumer.probe();
   }
 
   /** Returns the SDK's `Client`. */
