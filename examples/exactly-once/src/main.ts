@@ -13,7 +13,6 @@ const payouts = { name: "payouts", key: string, value: json<Payout>() } as const
 await using client = new Client({
   bootstrap,
   clientId: transactionalId,
-  onWaiting: ({ message }) => console.warn(message),
 });
 const consumer = client.consumer({
   group: "payouts",

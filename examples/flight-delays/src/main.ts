@@ -15,7 +15,6 @@ const stateDir = process.env.STATE_DIR ?? `/tmp/flight-delays/${name}`;
 await using client = new Client({
   bootstrap,
   clientId: name,
-  onWaiting: ({ message }) => console.warn(message),
 });
 await using app = await flightDelays.start(client, { stateDir, deadLetter: "flights-invalid" });
 process.once("SIGTERM", () => void app.close());

@@ -18,7 +18,6 @@ const pool = createPool();
 const db = await pool.connect();
 await using client = new Client({
   bootstrap: process.env.SORDINI_BOOTSTRAP ?? "127.0.0.1:9092",
-  onWaiting: ({ message }) => console.warn(message),
 });
 
 /** New records reuse the offsets after the backup's end, so a sink must not skip those. */

@@ -9,7 +9,6 @@ import { publishOutbox } from "./outbox.ts";
 const pool = createPool();
 await using client = new Client({
   bootstrap: process.env.SORDINI_BOOTSTRAP ?? "127.0.0.1:9092",
-  onWaiting: ({ message }) => console.warn(message),
 });
 const producer = client.producer({
   transactionalId: `outbox-${randomUUID()}`,

@@ -10,7 +10,6 @@ const pool = createPool();
 const offsets = new StoredOffsets(pool, group);
 await using client = new Client({
   bootstrap: process.env.SORDINI_BOOTSTRAP ?? "127.0.0.1:9092",
-  onWaiting: ({ message }) => console.warn(message),
 });
 const consumer = client.consumer({
   group,

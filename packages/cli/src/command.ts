@@ -6,7 +6,7 @@ import { resolveConnection } from "./connection/resolve.ts";
 import type { Context } from "./context.ts";
 import { withDeadline } from "./deadline.ts";
 import { UserError } from "./errors.ts";
-import { waitingLines } from "./output/waiting.ts";
+import { type OnWaiting, waitingLines, waitLogger } from "./output/waiting.ts";
 import { type WatchOptions, watch, withWatch } from "./watch.ts";
 
 /** Creates a command whose `--help` ends with examples. */
@@ -61,12 +61,15 @@ export function isDebugged(command: Command): boolean {
 export async function connect(
   context: Context,
   command: Command,
-  { timeoutMs }: { readonly timeoutMs: number | undefined },
+  {
+    timeoutMs,
+    report = waitingLines(context),
+  }: { readonly timeoutMs: number | undefined; readonly report?: OnWaiting },
 ): Promise<ClientApi> {
   const { bootstrap, ...connection } = await resolveConnection(context, command);
   return context.connect(bootstrap, {
     ...connection,
-    onWaiting: waitingLines(context),
+    logger: waitLogger(report),
     ...(timeoutMs === undefined ? {} : { requestTimeoutMs: timeoutMs }),
   });
 }

@@ -18,7 +18,7 @@ export interface Context {
 /** The client options that a command can set. */
 export type ConnectSettings = Pick<
   ClientOptions,
-  "clientId" | "onWaiting" | "requestTimeoutMs" | "tls" | "sasl" | "schemaRegistry"
+  "clientId" | "logger" | "requestTimeoutMs" | "tls" | "sasl" | "schemaRegistry"
 >;
 
 /** An output stream that may be a terminal. */

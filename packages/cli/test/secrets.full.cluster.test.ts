@@ -11,6 +11,7 @@ import { saltPassword, scramCredentialOf } from "@sordini/security/sasl-client";
 import { type Cluster, createCluster, freePorts } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runInProcess } from "./support/console.ts";
+import { waitLogger } from "../src/output/waiting.ts";
 
 // These tests use every kind of secret on a node with debug logging, and then search for them.
 
@@ -74,8 +75,8 @@ test("S52: deleting a user ends its open stream, and the user cannot log in agai
   const sasl = { mechanism: "scram-sha-512", username: "doomed", password: "planted-a" } as const;
   const tls = { ca: readFileSync(caFile) };
   let report = "";
-  const onWaiting = ({ message }: { message: string }) => (report = message);
-  await using client = new Client({ bootstrap: secure, tls, sasl, onWaiting });
+  const logger = waitLogger(({ reason }) => (report = reason));
+  await using client = new Client({ bootstrap: secure, tls, sasl, logger });
   await using consumer = client.consumer({ from: "earliest" });
   const records = consumer.subscribe(["t"]);
   await records.next();

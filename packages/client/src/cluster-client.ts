@@ -17,7 +17,7 @@ import {
   topicTimeoutMsDefault,
 } from "./limits.ts";
 import { lazyAdmin } from "./lazy-admin.ts";
-import { guardedLogger, withWaitsLogged } from "./logger.ts";
+import { guardedLogger, waitWarnings, warnUser } from "./logger.ts";
 import {
   checkNumbers,
   closeTimeoutMs,
@@ -44,7 +44,6 @@ import {
 } from "./transactions/settings.ts";
 import type { Admin } from "./types/admin.ts";
 import type { ClientApi, ClientOptions } from "./types/client.ts";
-import type { OnWaiting } from "./types/waiting.ts";
 import type { Consumer, ConsumerOptions } from "./types/consumer.ts";
 import type {
   CloseOptions,
@@ -67,7 +66,6 @@ export class ClusterClient implements ClientApi {
   readonly #brokers: Brokers;
   readonly #metadata: Metadata;
   readonly #requestTimeoutMs: number;
-  readonly #onWaiting: OnWaiting | undefined;
   readonly #producers: ProducerPool;
   readonly #consumers = new Set<RecordConsumer>();
   readonly #queues: ClientQueues = { busy: new Set(), state: "open" };
@@ -88,7 +86,8 @@ export class ClusterClient implements ClientApi {
    */
   constructor(options: Omit<ClientOptions, "tls">, given: Runtime) {
     const { logger } = options;
-    const runtime = logger === undefined ? given : { ...given, log: guardedLogger(logger) };
+    const logging =
+      logger === undefined ? given : { ...given, log: guardedLogger(logger, given.clock) };
     const {
       clientId = clientIdDefault,
       connectTimeoutMs = connectTimeoutMsDefault,
@@ -98,9 +97,10 @@ export class ClusterClient implements ClientApi {
     const times = { connectTimeoutMs, requestTimeoutMs, metadataMaxAgeMs };
     checkNumbers(times, { connectTimeoutMs: 1, requestTimeoutMs: 1, metadataMaxAgeMs: 1 });
     const bootstrap = parseBootstrap(options.bootstrap);
+    const reportWait = waitWarnings(logging, bootstrap, () => this.#brokers.hasConnected);
+    const runtime = { ...logging, reportWait };
     // The timeout is also sent to brokers, in a 32-bit field.
     this.#requestTimeoutMs = Math.min(requestTimeoutMs, requestTimeoutMsMax);
-    this.#onWaiting = options.onWaiting;
     this.#restRegistry = options.schemaRegistry;
     this.#runtime = runtime;
     this.#connections = new Connections(runtime, {
@@ -131,7 +131,7 @@ export class ClusterClient implements ClientApi {
 
   consumer(options: ConsumerOptions = {}): Consumer {
     this.#throwIfClosed();
-    const settings = this.#withOnWaiting(consumerSettings(options));
+    const settings = consumerSettings(options);
     return new RecordConsumer({
       runtime: this.#runtime,
       connections: this.#connections,
@@ -165,7 +165,6 @@ export class ClusterClient implements ClientApi {
       scheduledRecords: () => this.#scheduledRecords(definition.name),
       preparations: this.#preparations,
       admin: (this.#queueAdmin ??= this.admin()),
-      onWaiting: withWaitsLogged(this.#runtime.log, this.#onWaiting),
       newProducer: (given: ProducerOptions) => this.#plainProducer(producerSettings(given)),
       queues: this.#queues,
     });
@@ -176,6 +175,11 @@ export class ClusterClient implements ClientApi {
     return this.#leaders(topicTimeoutMsDefault);
   }
 
+  /** @internal */
+  warnUser(fields: Record<string, unknown>, message: string): void {
+    warnUser(this.#runtime, fields, message);
+  }
+
   admin(): Admin {
     this.#throwIfClosed();
     return lazyAdmin({
@@ -183,7 +187,6 @@ export class ClusterClient implements ClientApi {
       brokers: this.#brokers,
       metadata: this.#metadata,
       leaders: this.#leaders(topicTimeoutMsDefault),
-      onWaiting: withWaitsLogged(this.#runtime.log, this.#onWaiting),
     });
   }
 
@@ -218,12 +221,11 @@ export class ClusterClient implements ClientApi {
   }
 
   #plainProducer(settings: ProducerSettings): Producer {
-    const { partitioner, onWaiting = this.#onWaiting } = settings;
     return new RecordProducer({
       runtime: this.#runtime,
       accumulator: this.#producers.accumulatorFor(settings),
       preparations: this.#preparations,
-      settings: { partitioner, onWaiting },
+      settings: { partitioner: settings.partitioner },
       tracesSends: true,
     });
   }
@@ -236,7 +238,7 @@ export class ClusterClient implements ClientApi {
       ...this.#clusterContext(),
       preparations: this.#preparations,
       tracesSends,
-      settings: { ...settings, onWaiting: settings.onWaiting ?? this.#onWaiting },
+      settings,
       pool: this.#producers,
     });
   }
@@ -256,7 +258,6 @@ export class ClusterClient implements ClientApi {
       closed: this.#closed.signal,
       runtime: this.#runtime,
       brokers: this.#brokers,
-      onWaiting: withWaitsLogged(this.#runtime.log, this.#onWaiting),
     });
     return this.#schemaRegistry;
   }
@@ -269,11 +270,6 @@ export class ClusterClient implements ClientApi {
       brokers: this.#brokers,
       requestTimeoutMs: this.#requestTimeoutMs,
     };
-  }
-
-  #withOnWaiting<S extends { readonly onWaiting: OnWaiting | undefined }>(settings: S): S {
-    const onWaiting = withWaitsLogged(this.#runtime.log, settings.onWaiting ?? this.#onWaiting);
-    return { ...settings, onWaiting };
   }
 
   #leaders(topicTimeoutMs: number): LeadersContext {

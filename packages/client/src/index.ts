@@ -77,4 +77,3 @@ export type * from "./types/traffic-admin.ts";
 export type * from "./types/transaction.ts";
 export type * from "./types/transaction-admin.ts";
 export type * from "./types/user-admin.ts";
-export type * from "./types/waiting.ts";

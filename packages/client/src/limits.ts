@@ -43,9 +43,9 @@ export const bulkRetryDelayMsMax = 500;
  * within a second.
  */
 export const reconnectsPerBackoffStep = 3;
-/** How long an operation must be blocked before `onWaiting` is called. */
+/** How long an operation must be blocked before it is logged. */
 export const waitingAfterMs = 1_000;
-/** The interval between later `onWaiting` calls. */
+/** The interval between later reports of a blocked operation. */
 export const waitingAgainMs = 5_000;
 /** A wait of this length is no longer an ordinary failover. */
 export const outageAfterMs = 10_000;

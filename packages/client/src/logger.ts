@@ -1,12 +1,19 @@
+import { type Clock, formatEndpoint } from "@sordini/base";
+import { outageAfterMs, waitingAgainMs } from "./limits.ts";
+import type { Address } from "./runtime/address.ts";
 import { formatValue, invalid } from "./options.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 import type { ClientLogger, LogMethod } from "./types/diagnostics.ts";
-import type { OnWaiting } from "./types/waiting.ts";
 
 const levels = ["debug", "info", "warn"] as const;
+const printedWaitIntervalMs = 60_000;
+const loggedRetryIntervalMs = 1_000;
 
 /** Wraps a logger so that it cannot throw. Throws INVALID_CONFIG if it lacks a method. */
-export function guardedLogger(logger: ClientLogger): ClientLogger {
+export function guardedLogger(
+  logger: ClientLogger,
+  clock: Pick<Clock, "monotonicMs">,
+): ClientLogger {
   const missing = levels.find((level) => typeof logger?.[level] !== "function");
   if (missing !== undefined) {
     throw invalid(
@@ -24,7 +31,11 @@ export function guardedLogger(logger: ClientLogger): ClientLogger {
       }
     };
   };
-  return { debug: guarded("debug"), info: guarded("info"), warn: guarded("warn") };
+  return {
+    debug: withBriefRetries(guarded("debug"), clock),
+    info: guarded("info"),
+    warn: guarded("warn"),
+  };
 }
 
 /** Logs a warning on which the user must act. Without a logger, it goes to stderr. */
@@ -37,15 +48,38 @@ export function warnUser(
   else log.warn(fields, message);
 }
 
-/** Returns a callback that logs each report of a blocked operation, and then calls `onWaiting`. */
-export function withWaitsLogged(
-  log: ClientLogger | undefined,
-  onWaiting: OnWaiting | undefined,
-): OnWaiting | undefined {
-  if (log === undefined) return onWaiting;
-  return (waiting) => {
-    const { topic, partition, waitedMs, attempts, message: reason } = waiting;
-    log.warn({ topic, partition, waitedMs, attempts, reason }, "An operation is blocked");
-    onWaiting?.(waiting);
+/**
+ * Returns one client's `reportWait`. A logger gets every report. Without one, only a wait that
+ * outlasts a failover is printed, or a shorter one if the address has never worked.
+ */
+export function waitWarnings(
+  runtime: Runtime,
+  bootstrap: readonly Address[],
+  hasConnected: () => boolean,
+): Runtime["reportWait"] {
+  const { log, printWarning, clock } = runtime;
+  if (log !== undefined) return (waiting) => log.warn(waiting, "An operation is blocked");
+  if (printWarning === undefined) return undefined;
+  const addresses = bootstrap.map(formatEndpoint).join(",");
+  let quietUntilMs = -Infinity;
+  return ({ waitedMs, reason }) => {
+    const nowMs = clock.monotonicMs();
+    if (nowMs < quietUntilMs || waitedMs < (hasConnected() ? outageAfterMs : waitingAgainMs))
+      return;
+    quietUntilMs = nowMs + printedWaitIntervalMs;
+    printWarning(`The client of ${addresses} has been ${reason.replaceAll(/\s+/g, " ")}`);
+  };
+}
+
+/** A retry is routine, so each kind is logged at most once a second, and without a stack trace. */
+function withBriefRetries(debug: LogMethod, clock: Pick<Clock, "monotonicMs">): LogMethod {
+  const quietUntilMs = new Map<string, number>();
+  return (fields, message) => {
+    const { err, ...others } = fields;
+    if (!(err instanceof Error)) return debug(fields, message);
+    const nowMs = clock.monotonicMs();
+    if (nowMs < (quietUntilMs.get(message) ?? nowMs)) return;
+    quietUntilMs.set(message, nowMs + loggedRetryIntervalMs);
+    debug({ ...others, reason: err.message }, message);
   };
 }

@@ -36,6 +36,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
 /** Advice on options that belong elsewhere or have no equivalent. */
 const advice: readonly (readonly [names: readonly string[], text: string])[] = [
   [["priority"], "jobs have no priorities, so use a separate queue for urgent ones"],
+  [["onWaiting"], "the client warns on stderr by default, or through new Client({ logger })"],
   [["ssl"], "use new Client({ tls: true }) or new Client({ tls: { ca, cert, key } })"],
   [["tls", "sasl"], "pass it to new Client(options)"],
   [

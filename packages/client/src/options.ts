@@ -18,7 +18,6 @@ import { adviceOnOption, suggestOption } from "./option-hints.ts";
 import * as is from "./option-schemas.ts";
 import type { ClientOptions } from "./types/client.ts";
 import type { TopicDefinition } from "./types/topic.ts";
-import type { OnWaiting } from "./types/waiting.ts";
 import type { OutOfRangePolicy, PartitionPosition, ConsumerOptions } from "./types/consumer.ts";
 import type { GroupOptions } from "./types/group.ts";
 import type { Acks, CloseOptions, Partitioner, ProducerOptions } from "./types/producer.ts";
@@ -35,13 +34,12 @@ const clientOptionNames: readonly (keyof ClientOptions)[] = [
   "connectTimeoutMs",
   "requestTimeoutMs",
   "metadataMaxAgeMs",
-  "onWaiting",
   "logger",
 ];
 
 export function checkClientOptions(options: ClientOptions): void {
   checkOptionNames(options, { subject: "a client", known: clientOptionNames });
-  checkTypes(options, { clientId: is.string, onWaiting: is.callback });
+  checkTypes(options, { clientId: is.string });
   const length = options.clientId?.length ?? 0;
   if (length > clientIdLengthMax) {
     throw invalid(`clientId must have at most ${clientIdLengthMax} characters, got ${length}`);
@@ -57,12 +55,10 @@ export function closeTimeoutMs({ timeoutMs = closeTimeoutMsDefault }: CloseOptio
   return Math.max(0, timeoutMs);
 }
 
-export interface ProducerSettings
-  extends Required<Omit<ProducerOptions, "acks" | "partitioner" | "onWaiting">> {
+export interface ProducerSettings extends Required<Omit<ProducerOptions, "acks" | "partitioner">> {
   /** The wire value, in which "all" is -1. */
   readonly acks: number;
   readonly partitioner: Partitioner | undefined;
-  readonly onWaiting: OnWaiting | undefined;
 }
 
 export function producerSettings(options: ProducerOptions): ProducerSettings {
@@ -78,7 +74,6 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     topicTimeoutMs: options.topicTimeoutMs ?? topicTimeoutMsDefault,
     autoCreateTopics: options.autoCreateTopics ?? false,
     partitioner: options.partitioner,
-    onWaiting: options.onWaiting,
   };
   checkOptionNames(options, {
     subject: "a producer",
@@ -86,7 +81,7 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
   });
   rejectTransactionOptions(options, ["transactionTimeoutMs"]);
   checkTypes(settings, { idempotent: is.boolean, autoCreateTopics: is.boolean });
-  checkTypes(settings, { partitioner: is.callback, onWaiting: is.callback });
+  checkTypes(settings, { partitioner: is.callback });
   const codec = v.picklist(compressionCodecs, `one of ${compressionCodecs.join(", ")}`);
   checkTypes(settings, { compression: codec });
   if (settings.idempotent && settings.acks !== -1) {
@@ -114,10 +109,7 @@ function acksNumber(acks: Acks): number {
   );
 }
 
-export interface ConsumerSettings
-  extends Required<Omit<ConsumerOptions, keyof GroupOptions | "onWaiting">> {
-  readonly onWaiting: OnWaiting | undefined;
-}
+export type ConsumerSettings = Required<Omit<ConsumerOptions, keyof GroupOptions>>;
 
 export const groupOptionNames: readonly (keyof GroupOptions)[] = [
   "group",
@@ -147,7 +139,6 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
     maxDecompressedBytes: options.maxDecompressedBytes ?? recordBatchBytesMax,
     topicTimeoutMs: options.topicTimeoutMs ?? topicTimeoutMsDefault,
     autoCreateTopics: options.autoCreateTopics ?? false,
-    onWaiting: options.onWaiting,
   } as const;
   checkOptionNames(options, {
     subject: "a consumer",
@@ -159,7 +150,6 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
     rack: is.string,
     stopAtEnd: is.boolean,
     autoCreateTopics: is.boolean,
-    onWaiting: is.callback,
   });
   checkTypes(settings, { isolation: is.oneOf(["read_committed", "read_uncommitted"]) });
   if (typeof settings.outOfRange !== "function") checkOutOfRange(settings);

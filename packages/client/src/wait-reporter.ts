@@ -1,9 +1,8 @@
 import type { Clock, Millis, Timer } from "@sordini/base";
 import type { SordiniError } from "./errors.ts";
 import { waitingAfterMs, waitingAgainMs } from "./limits.ts";
-import type { Runtime } from "./runtime/runtime.ts";
-import type { OnWaiting, Waiting } from "./types/waiting.ts";
-import { callBack, inSeconds } from "./waiting.ts";
+import type { Runtime, Waiting } from "./runtime/runtime.ts";
+import { inSeconds } from "./waiting.ts";
 
 /** What is awaited: a partition, a topic (`partition` is null) or any broker (both are null). */
 export interface WaitTarget {
@@ -44,24 +43,22 @@ export class Wait {
 }
 
 /**
- * Periodically reports blocked operations to `onWaiting`. Retries are otherwise silent, so a user
+ * Periodically reports blocked operations to the logger. Retries are otherwise silent, so a user
  * could not tell a retrying client from a hung one.
  */
 export class WaitReporter {
-  readonly #runtime: Pick<Runtime, "clock" | "timers">;
-  readonly #onWaiting: OnWaiting | undefined;
+  readonly #runtime: Pick<Runtime, "clock" | "timers" | "reportWait">;
   readonly #open = new Set<Wait>();
   #ticking: Timer | null = null;
   #notBeforeMs = Number.NEGATIVE_INFINITY;
 
-  constructor(runtime: Pick<Runtime, "clock" | "timers">, onWaiting: OnWaiting | undefined) {
+  constructor(runtime: Pick<Runtime, "clock" | "timers" | "reportWait">) {
     this.#runtime = runtime;
-    this.#onWaiting = onWaiting;
   }
 
   /** Awaits `action`, and includes `wait` in reports until it settles. */
   async during<T>(wait: Wait, action: Promise<T>): Promise<T> {
-    if (this.#onWaiting === undefined) return action;
+    if (this.#runtime.reportWait === undefined) return action;
     this.#open.add(wait);
     this.#ticking ??= this.#tickLater();
     try {
@@ -77,9 +74,9 @@ export class WaitReporter {
 
   /** Reports the longest wait, if a report is due. Call it often with everything that is stuck. */
   report(stuck: Iterable<Stuck>): void {
-    const onWaiting = this.#onWaiting;
+    const { reportWait } = this.#runtime;
     const now = this.#runtime.clock.monotonicMs();
-    if (onWaiting === undefined || now < this.#notBeforeMs) return;
+    if (reportWait === undefined || now < this.#notBeforeMs) return;
     let longest: Stuck | null = null;
     // Several calls may be waiting for the same partition.
     const partitions = new Set<string>();
@@ -90,8 +87,7 @@ export class WaitReporter {
     }
     if (longest === null) return;
     this.#notBeforeMs = now + waitingAgainMs;
-    const waiting = describe(longest, { now, partitions: partitions.size });
-    callBack(() => onWaiting(waiting));
+    reportWait(describe(longest, { now, partitions: partitions.size }));
   }
 
   *#all(stuck: Iterable<Stuck>): Generator<Stuck> {
@@ -115,9 +111,9 @@ function describe(
   const waitedMs = Math.round(now - sinceMs);
   const others = partition === null ? partitions : partitions - 1;
   const more = others === 0 ? "" : ` and ${others} more`;
-  const reason = error === null ? "no response yet" : error.message;
-  const message = `waiting for ${nameOf(target)}${more} for ${inSeconds(waitedMs)}: ${reason}`;
-  return { topic, partition, partitions, waitedMs, attempts, error, message };
+  const detail = error === null ? "no response yet" : error.message;
+  const reason = `waiting for ${nameOf(target)}${more} for ${inSeconds(waitedMs)}: ${detail}`;
+  return { topic, partition, partitions, waitedMs, attempts, code: error?.code ?? null, reason };
 }
 
 function nameOf({ topic, partition }: WaitTarget): string {

@@ -1,7 +1,8 @@
 import { connect, createServer } from "node:net";
 import { describe, expect, test } from "vitest";
-import { Client, type Waiting } from "../src/index.ts";
+import { Client } from "../src/index.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
+import { type Waiting, waitLogger } from "./fake/wait-logger.ts";
 
 /**
  * A port that refuses connections and cannot be reassigned during the tests, because it is the
@@ -26,13 +27,23 @@ async function failureOf(promise: Promise<unknown>): Promise<Error> {
 interface Fixture extends AsyncDisposable {
   readonly cluster: FakeCluster;
   readonly client: Client;
+  readonly reports: Waiting[];
+  readonly reported: Promise<Waiting>;
 }
 
 async function setUp(): Promise<Fixture> {
   const cluster = await FakeCluster.start(1);
   cluster.createTopic("t", 1);
-  const client = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs: 3_000 });
+  const reports: Waiting[] = [];
+  const { promise: reported, resolve } = Promise.withResolvers<Waiting>();
+  const logger = waitLogger((waiting) => {
+    reports.push(waiting);
+    resolve(waiting);
+  });
+  const client = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs: 3_000, logger });
   return {
+    reports,
+    reported,
     cluster,
     client,
     [Symbol.asyncDispose]: async () => {
@@ -49,10 +60,10 @@ describe.concurrent("while no broker is reachable", () => {
     await using client = new Client({
       bootstrap: `127.0.0.1:${port},127.0.0.1:${port}`,
       connectTimeoutMs: 100,
+      logger: waitLogger((waiting) => reports.push(waiting)),
     });
     const producer = client.producer({
       deliveryTimeoutMs: 3_000,
-      onWaiting: (waiting) => reports.push(waiting),
     });
     const startMs = performance.now();
     const error = await failureOf(producer.send("t", { value: "x" }));
@@ -64,14 +75,17 @@ describe.concurrent("while no broker is reachable", () => {
     expect(reports).toHaveLength(1);
     expect(reports[0]).toMatchObject({ topic: "t", partition: null, partitions: 0 });
     expect(reports[0]?.attempts).toBeGreaterThan(1);
-    expect(reports[0]?.message).toMatch(/^waiting for topic "t" for \d+\.\d s: /);
-    expect(reports[0]?.message).toContain(reason);
+    expect(reports[0]?.reason).toMatch(/^waiting for topic "t" for \d+\.\d s: /);
+    expect(reports[0]?.reason).toContain(reason);
   });
 
   test("each record has its own deadline", async () => {
-    await using client = new Client({ bootstrap: `127.0.0.1:${closedPort}` });
     const reported = Promise.withResolvers<Waiting>();
-    const producer = client.producer({ deliveryTimeoutMs: 3_000, onWaiting: reported.resolve });
+    await using client = new Client({
+      bootstrap: `127.0.0.1:${closedPort}`,
+      logger: waitLogger(reported.resolve),
+    });
+    const producer = client.producer({ deliveryTimeoutMs: 3_000 });
     const failed: string[] = [];
     const send = async (value: string): Promise<void> => {
       const startMs = performance.now();
@@ -93,7 +107,7 @@ describe.concurrent("while no broker is reachable", () => {
         bootstrap: `127.0.0.1:${port}`,
         connectTimeoutMs: 100,
         requestTimeoutMs: 3_000,
-        onWaiting: (waiting) => reports.push(waiting),
+        logger: waitLogger((waiting) => reports.push(waiting)),
       });
       const admin = client.admin();
       const called = {
@@ -106,7 +120,7 @@ describe.concurrent("while no broker is reachable", () => {
       expect(error.message).toMatch(/^No broker could be reached within \d+\.\d s\. Tried /);
       expect(error.message).toMatch(new RegExp(`${reason}$`));
       const subject = call === "listOffsets" ? 'topic "t"' : "a broker";
-      expect(reports.map(({ message }) => message)).toEqual([
+      expect(reports.map((report) => report.reason)).toEqual([
         expect.stringMatching(`^waiting for ${subject} for \\d+\\.\\d s: ${reason}$`),
       ]);
     },
@@ -116,17 +130,21 @@ describe.concurrent("while no broker is reachable", () => {
     using cluster = await FakeCluster.start(1);
     cluster.createTopic("t", 1);
     cluster.broker(0).close();
-    const client = new Client({ bootstrap: cluster.bootstrap, connectTimeoutMs: 100 });
+    const first = Promise.withResolvers<Waiting>();
+    const client = new Client({
+      bootstrap: cluster.bootstrap,
+      connectTimeoutMs: 100,
+      logger: waitLogger(first.resolve),
+    });
     const admin = client.admin();
-    const reports = Promise.withResolvers<Waiting>();
-    const consumer = client.consumer({ from: "earliest", onWaiting: reports.resolve });
+    const consumer = client.consumer({ from: "earliest" });
     const waiting = Promise.all([
       client.producer().send("t", { value: "x" }),
       consumer.subscribe(["t"]).next(),
       admin.listTopics(),
       admin.createTopics([{ name: "u" }]),
     ]);
-    expect((await reports.promise).message).toContain("connect ECONNREFUSED");
+    expect((await first.promise).reason).toContain("connect ECONNREFUSED");
     await cluster.broker(0).listen();
     const [metadata, record] = await waiting;
     expect(metadata).toMatchObject({ offset: 0 });
@@ -146,14 +164,14 @@ describe.concurrent("while no broker is reachable", () => {
 
 test.concurrent("the client reports that it is waiting for an unknown topic", async () => {
   await using w = await setUp();
-  const reports: string[] = [];
   const producer = w.client.producer({
     topicTimeoutMs: 3_000,
-    onWaiting: ({ message }) => reports.push(message),
   });
   const error = await failureOf(producer.send("ordesr", { value: "x" }));
   expect(error).toMatchObject({ code: "UNKNOWN_TOPIC_OR_PARTITION", topic: "ordesr" });
-  expect(reports).toEqual([expect.stringMatching(/^waiting for topic "ordesr" for \d+\.\d s: /)]);
+  expect(w.reports.map(({ reason }) => reason)).toEqual([
+    expect.stringMatching(/^waiting for topic "ordesr" for \d+\.\d s: /),
+  ]);
 });
 
 test.concurrent("the client waits longer for starting brokers than for a topic", async () => {
@@ -171,10 +189,9 @@ test.concurrent("an unreachable leader is reported with its connection error", a
   await using w = await setUp();
   const port = closedPort;
   w.cluster.advertisedPorts.set(0, port);
-  const reports: Waiting[] = [];
+  const { reports } = w;
   const producer = w.client.producer({
     deliveryTimeoutMs: 3_000,
-    onWaiting: (waiting) => reports.push(waiting),
   });
   const sent = producer.send("t", { value: "x" });
   const error = (await sent.catch((e: unknown) => e)) as Error;
@@ -191,18 +208,17 @@ test.concurrent("an unreachable leader is reported with its connection error", a
   expect(reports).toHaveLength(1);
   expect(reports[0]).toMatchObject({ topic: "t", partition: 0, partitions: 1 });
   expect(reports[0]?.attempts).toBeGreaterThan(1);
-  expect(reports[0]?.message).toMatch(/^waiting for t-0 for \d+\.\d s: /);
-  expect(reports[0]?.message).toContain(reason);
+  expect(reports[0]?.reason).toMatch(/^waiting for t-0 for \d+\.\d s: /);
+  expect(reports[0]?.reason).toContain(reason);
 });
 
 test.concurrent.each([0, "earliest"] as const)("a read from %j reports it too", async (from) => {
   await using w = await setUp();
   const port = closedPort;
   w.cluster.advertisedPorts.set(0, port);
-  const reports = Promise.withResolvers<Waiting>();
-  const consumer = w.client.consumer({ from, onWaiting: reports.resolve });
+  const consumer = w.client.consumer({ from });
   const next = consumer.subscribe(["t"]).next();
-  const { message } = await reports.promise;
+  const { reason: message } = await w.reported;
   expect(message).toContain(`connect ECONNREFUSED 127.0.0.1:${port}`);
   expect(message).toContain("this broker is either down or advertises");
   await consumer.close();
@@ -212,10 +228,9 @@ test.concurrent.each([0, "earliest"] as const)("a read from %j reports it too", 
 test.concurrent("the client reports that it is waiting for in-sync replicas", async () => {
   await using w = await setUp();
   w.cluster.onProduce = () => ({ error: "NOT_ENOUGH_REPLICAS" });
-  const reports = Promise.withResolvers<Waiting>();
-  const producer = w.client.producer({ onWaiting: reports.resolve });
+  const producer = w.client.producer();
   const sent = producer.send("t", { value: "x" });
-  expect(await reports.promise).toMatchObject({ error: { code: "NOT_ENOUGH_REPLICAS" } });
+  expect(await w.reported).toMatchObject({ code: "NOT_ENOUGH_REPLICAS" });
   w.cluster.onProduce = () => "append";
   expect(await sent).toMatchObject({ offset: 0 });
 });
@@ -223,21 +238,17 @@ test.concurrent("the client reports that it is waiting for in-sync replicas", as
 test.concurrent("the client reports that it is waiting for a response", async () => {
   await using w = await setUp();
   w.cluster.onProduce = () => "ignore";
-  const reports = Promise.withResolvers<Waiting>();
-  const producer = w.client.producer({ onWaiting: reports.resolve, deliveryTimeoutMs: 3_000 });
+  const producer = w.client.producer({ deliveryTimeoutMs: 3_000 });
   producer.send("t", { value: "x" }).catch(() => {});
-  expect((await reports.promise).message).toMatch(
-    /^waiting for t-0 for \d+\.\d s: no response yet$/,
-  );
+  expect((await w.reported).reason).toMatch(/^waiting for t-0 for \d+\.\d s: no response yet$/);
 });
 
 test.concurrent("idle and recovered partitions are not reported as waiting", async () => {
   await using w = await setUp();
-  const reports: Waiting[] = [];
-  const onWaiting = (waiting: Waiting): unknown => reports.push(waiting);
-  const producer = w.client.producer({ onWaiting });
+  const { reports } = w;
+  const producer = w.client.producer();
   await producer.send("t", { value: "x" });
-  const records = w.client.consumer({ from: "earliest", onWaiting }).subscribe(["t"]);
+  const records = w.client.consumer({ from: "earliest" }).subscribe(["t"]);
   await records.next();
   w.cluster.broker(0).close();
   await new Promise((resolve) => setTimeout(resolve, 300));

@@ -27,6 +27,8 @@ export async function startApp(
       throw error;
     },
   );
+  const warn = (message: string) =>
+    client.warnUser?.({ app }, `${message} For further warnings, pass a logger to start.`);
   return startInstance(plan, {
     ...settings,
     ...(logger && { logger }),
@@ -37,10 +39,6 @@ export async function startApp(
     stores,
     newSecret: () => randomBytes(32).toString("base64url"),
     startQueries: (source) => startQueryService({ ...source, client, plan, listener }),
-    warnWithoutLogger: logger === undefined ? emitWarning : undefined,
+    warnWithoutLogger: logger === undefined ? warn : undefined,
   });
-}
-
-function emitWarning(message: string): void {
-  process.emitWarning(`${message} For further warnings, pass a logger to start.`, "SordiniWarning");
 }

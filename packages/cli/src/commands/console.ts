@@ -6,7 +6,7 @@ import { resolveConnection } from "../connection/resolve.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";
-import { waitingLines } from "../output/waiting.ts";
+import { waitingLines, waitLogger } from "../output/waiting.ts";
 import { interruptible, whenAborted } from "../signals.ts";
 
 /** `sordini console` */
@@ -26,7 +26,7 @@ export function webConsole(context: Context): Command {
       const client = await context.connect(bootstrap, {
         ...settings,
         clientId: "sordini-console",
-        onWaiting: waitingLines(context),
+        logger: waitLogger(waitingLines(context)),
       });
       try {
         // This call also reports a wrong address or password before a URL is printed.

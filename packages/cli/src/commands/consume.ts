@@ -88,17 +88,17 @@ export function consume(context: Context): Command {
       ) {
         command.error("error: --from -N cannot be used with --group");
       }
-      await using client = await connect(context, command, { timeoutMs: options.timeout });
-      const range = await findRange(client.admin(), topics, options);
       const givenUp = new AbortController();
       const timeoutMs = options.timeout ?? Number.POSITIVE_INFINITY;
+      const report = waitingUntil(context, { timeoutMs, givenUp });
+      await using client = await connect(context, command, { timeoutMs: options.timeout, report });
+      const range = await findRange(client.admin(), topics, options);
       await using consumer = client.consumer({
         group: options.group,
         from: range.from,
         isolation: options.isolation,
         ...(options.rack !== undefined && { rack: options.rack }),
         stopAtEnd: options.exitAtEnd === true || options.until !== undefined,
-        onWaiting: waitingUntil(context, { timeoutMs, givenUp }),
       });
       await interruptible(context, (interrupted) => {
         const stop = AbortSignal.any([interrupted, givenUp.signal]);

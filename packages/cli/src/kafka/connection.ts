@@ -6,6 +6,7 @@ import type { Context } from "../context.ts";
 import { oneLine, UserError } from "../errors.ts";
 import { withPropertyAdvice } from "../security-advice.ts";
 import { type Options, text, unsupported, UsageError } from "./flags.ts";
+import { waitLogger } from "../output/waiting.ts";
 
 /** The flags with which every tool finds its cluster. */
 export const connectionFlags = {
@@ -69,8 +70,9 @@ export function connect(
     tls,
     sasl,
     requestTimeoutMs: timeoutMs,
-    onWaiting: ({ message }) =>
-      context.stderr.write(`WARN ${oneLine(withPropertyAdvice(message))}\n`),
+    logger: waitLogger(({ reason }) =>
+      context.stderr.write(`WARN ${oneLine(withPropertyAdvice(reason))}\n`),
+    ),
   });
 }
 

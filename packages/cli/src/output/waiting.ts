@@ -1,17 +1,38 @@
-import type { OnWaiting } from "@sordini/client";
+import type { ClientLogger } from "@sordini/client";
 import type { Context } from "../context.ts";
 import { oneLine, UserError } from "../errors.ts";
 import { withCliAdvice } from "../security-advice.ts";
+
+/** The fields of the SDK's warning about a blocked operation. */
+type Waiting = {
+  readonly reason: string;
+  readonly waitedMs: number;
+  readonly partition: number | null;
+  readonly code: string | null;
+};
+
+export type OnWaiting = (waiting: Waiting) => void;
+
+/** Returns a logger that passes on the blocked operations, and discards every other message. */
+export function waitLogger(report: OnWaiting): ClientLogger {
+  return {
+    debug() {},
+    info() {},
+    warn(fields, message) {
+      if (message === "An operation is blocked") report(fields as Waiting);
+    },
+  };
+}
 
 /**
  * Prints what the client is waiting for to stderr, so that a retrying command does not look hung.
  */
 export function waitingLines({ stderr }: Pick<Context, "stderr">): OnWaiting {
-  return ({ message, partition, error }) => {
+  return ({ reason, partition, code }) => {
     // Stay quiet for a missing topic, because the command is about to fail with that error.
-    if (partition === null && error?.code === "UNKNOWN_TOPIC_OR_PARTITION") return;
+    if (partition === null && code === "UNKNOWN_TOPIC_OR_PARTITION") return;
     const overProgress = stderr.isTTY === true ? "\r\x1b[K" : "";
-    stderr.write(`${overProgress}sordini: ${oneLine(withCliAdvice(message))}\n`);
+    stderr.write(`${overProgress}sordini: ${oneLine(withCliAdvice(reason))}\n`);
   };
 }
 
@@ -23,6 +44,6 @@ export function waitingUntil(
   const report = waitingLines(context);
   return (waiting) => {
     if (waiting.waitedMs < timeoutMs) report(waiting);
-    else givenUp.abort(new UserError(`gave up ${oneLine(withCliAdvice(waiting.message))}`));
+    else givenUp.abort(new UserError(`gave up ${oneLine(withCliAdvice(waiting.reason))}`));
   };
 }

@@ -29,7 +29,9 @@ export class Sample implements AsyncDisposable {
   readonly #finished: Promise<void>;
 
   constructor(options: ClientOptions, stateDir: string, report: (message: string) => void) {
-    this.#client = new Client({ ...options, clientId: "sordini-sample" });
+    // Users stop brokers on purpose here, and this client is not theirs to fix.
+    const logger = { debug() {}, info() {}, warn() {} };
+    this.#client = new Client({ ...options, logger, clientId: "sordini-sample" });
     this.#report = report;
     this.#finished = this.#run(stateDir);
   }

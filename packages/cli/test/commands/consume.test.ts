@@ -14,7 +14,7 @@ const batches = [
 async function consume(options: readonly string[], parts: FakeParts = { batches }) {
   const client = new FakeClient(parts);
   const ran = await runIn({ client }, ["consume", "flights", ...options]);
-  const { onWaiting: _, ...consumerOptions } = client.consumerOptions ?? {};
+  const consumerOptions = client.consumerOptions ?? {};
   return { ...ran, consumerOptions, sources: client.sources };
 }
 

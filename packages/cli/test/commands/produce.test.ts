@@ -10,7 +10,7 @@ async function produce(
 ) {
   const client = new FakeClient({ producer });
   const ran = await runIn({ client, stdin }, ["produce", "flights", ...options]);
-  const { onWaiting: _, ...producerOptions } = client.producerOptions ?? {};
+  const producerOptions = client.producerOptions ?? {};
   return { ...ran, sent: producer.sent, producerOptions };
 }
 

@@ -1,14 +1,13 @@
 import { expect, test } from "vitest";
-import { SordiniError } from "@sordini/client";
 import { waitingLines, waitingUntil } from "../../src/output/waiting.ts";
 import { Recorder } from "../support/console.ts";
 
 function waitingFor(waitedMs: number) {
-  const topicPartition = { topic: "t", partition: 0, partitions: 1, attempts: 3, error: null };
+  const topicPartition = { topic: "t", partition: 0, partitions: 1, attempts: 3, code: null };
   return {
     ...topicPartition,
     waitedMs,
-    message: "waiting for t-0: connect\nECONNREFUSED 127.0.0.1:9999",
+    reason: "waiting for t-0: connect\nECONNREFUSED 127.0.0.1:9999",
   };
 }
 
@@ -20,8 +19,8 @@ test("prints a wait on one line, even if the message has two", () => {
 
 test("prints nothing for a missing topic, because the error follows shortly", () => {
   const stderr = new Recorder();
-  const error = new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", "no such topic");
-  waitingLines({ stderr })({ ...waitingFor(1_000), partition: null, error });
+  const code = "UNKNOWN_TOPIC_OR_PARTITION";
+  waitingLines({ stderr })({ ...waitingFor(1_000), partition: null, code });
   expect(stderr.text).toBe("");
 });
 

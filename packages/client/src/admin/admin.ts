@@ -56,7 +56,6 @@ import type {
 } from "../types/traffic-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "../types/transaction-admin.ts";
 import type { NewUser, UserDescription } from "../types/user-admin.ts";
-import type { OnWaiting } from "../types/waiting.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import * as is from "../option-schemas.ts";
@@ -109,7 +108,6 @@ export interface AdminContext {
   readonly brokers: Brokers;
   readonly metadata: Metadata;
   readonly leaders: LeadersContext;
-  readonly onWaiting: OnWaiting | undefined;
 }
 
 /** Read-only calls can safely be retried on another broker when one is slow. */
@@ -137,11 +135,11 @@ export class ClusterAdmin implements Omit<Admin, keyof (MoveAdmin & BackupAdmin 
   }
 
   private constructor(context: AdminContext) {
-    const { runtime, onWaiting } = context;
+    const { runtime } = context;
     this.#context = context;
     // A failure while reporting a wait must not fail the admin call.
     const timers = new Guard(() => undefined).timers(runtime.timers);
-    this.#waits = new WaitReporter({ clock: runtime.clock, timers }, onWaiting);
+    this.#waits = new WaitReporter({ ...runtime, timers });
   }
 
   createTopics(
@@ -445,7 +443,7 @@ export class ClusterAdmin implements Omit<Admin, keyof (MoveAdmin & BackupAdmin 
     return this.close();
   }
 
-  /** Runs a call, and reports it to `onWaiting` if it is slow. */
+  /** Runs a call, and reports it to the logger if it is slow. */
   #withRequestContext<T>(call: (context: LeadersContext) => Promise<T>): Promise<T> {
     const wait = new Wait(this.#context.runtime.clock);
     return this.#waits.during(wait, call({ ...this.#context.leaders, wait }));

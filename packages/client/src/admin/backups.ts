@@ -12,7 +12,7 @@ export function backupAdmin(calls: AdminCalls): BackupAdmin {
   return {
     async createBackup(options = {}) {
       checkOptions(options, { subject: "createBackup", fields: { reupload: is.string } });
-      // An unreachable cluster is reported to `onWaiting`, and fails after the usual timeout. The
+      // An unreachable cluster is reported to the logger, and fails after the usual timeout. The
       // backup itself is not reported, because it is expected to take long.
       const brokers = await calls.run(async (context) => {
         await context.brokers.capabilities();

@@ -10,6 +10,6 @@ export interface AdminCalls {
     name: Name,
     request: CallRequest<Name>,
   ): Promise<CallResponse<Name>>;
-  /** Runs requests of Kafka's protocol, and reports them to `onWaiting` if they are slow. */
+  /** Runs requests of Kafka's protocol, and reports them to the logger if they are slow. */
   run<T>(send: (context: RequestContext) => Promise<T>): Promise<T>;
 }

@@ -28,7 +28,7 @@ export interface LeadersContext {
   /** If true, a call ends after `Brokers.surveyTimeoutMs` instead of the request timeout. */
   readonly isSurvey?: boolean;
   readonly signal?: AbortSignal | undefined;
-  /** Tracks what the call is waiting for, for `onWaiting`. */
+  /** Tracks what the call is waiting for, for the logger. */
   readonly wait?: Wait | undefined;
 }
 

@@ -107,7 +107,7 @@ export class AssignedPartition implements TopicPartition {
     return this.nextOffset >= this.endOffset;
   }
 
-  /** The state to report to `onWaiting`, or null if the partition is healthy. */
+  /** The state to report to the logger, or null if the partition is healthy. */
   get stuck(): Stuck | null {
     const sinceMs = this.#stuckSinceMs;
     if (sinceMs === null) return null;

@@ -104,11 +104,11 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   };
 
   constructor(context: IterationContext) {
-    const { runtime, settings, onProgress } = context;
+    const { runtime, onProgress } = context;
     this.#context = context;
     this.#runtime = { ...runtime, timers: this.#guard.timers(runtime.timers) };
     this.#slice = new TimeSlice(this.#runtime);
-    this.#waits = new WaitReporter(this.#runtime, settings.onWaiting);
+    this.#waits = new WaitReporter(this.#runtime);
     checkTypes(context, { signal: is.signal, onProgress: is.callback, onMarker: is.callback });
     const { timers } = this.#runtime;
     this.#progress = onProgress
@@ -407,7 +407,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     }
   }
 
-  /** Runs a request that is aborted when the iteration ends and is reported to `onWaiting`. */
+  /** Runs a request that is aborted when the iteration ends and is reported to the logger. */
   withRequestContext<T>(send: (context: LeadersContext) => Promise<T>): Promise<T> {
     const wait = new Wait(this.#runtime.clock);
     const { signal } = this.#ending;

@@ -79,7 +79,7 @@ export class Membership {
     this.#options = options;
     this.#runtime = { ...options.runtime, timers: guard.timers(options.runtime.timers) };
     this.slice = new TimeSlice(this.#runtime);
-    this.#waits = new WaitReporter(this.#runtime, settings.onWaiting);
+    this.#waits = new WaitReporter(this.#runtime);
     this.#starts = new Starts({ ...options, groupId: group.group });
     this.#hooks = new Hooks(group, this.#runtime);
     this.activeWork = new ActiveWork(this.#runtime.clock, options.previousWork);
@@ -336,7 +336,7 @@ export class Membership {
     if (due.length > 0) await this.ownerships.autoCommit(due);
   }
 
-  /** Reports slow work to `onWaiting`. Throws if the application exceeds `maxProcessingMs`. */
+  /** Reports slow work to the logger. Throws if the application exceeds `maxProcessingMs`. */
   #watch(): void {
     const { maxProcessingMs } = this.#options.group;
     const stuck: Stuck[] = [...(this.#session.failures?.stuck ?? [])];

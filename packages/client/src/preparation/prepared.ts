@@ -8,7 +8,7 @@ import { abortable, inSeconds, withinDeadline } from "../waiting.ts";
 /** Describes one caller's wait for a preparation. */
 export interface PreparationWait {
   readonly runtime: Runtime;
-  /** Receives the failed attempts, for `onWaiting`. */
+  /** Receives the failed attempts, for the logger. */
   readonly wait: Wait;
   readonly signal: AbortSignal;
   /** Counted from the start of the wait or from the first attempt, whichever is later. */

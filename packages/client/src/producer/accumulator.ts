@@ -6,15 +6,13 @@ import type { Connections } from "../cluster/connections.ts";
 import type { Metadata, StopListening, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
 import { batchSpanFraction, deletedTopicIdleMs, senderTickMs } from "../limits.ts";
-import { withWaitsLogged } from "../logger.ts";
 import type { ProducerSettings } from "../options.ts";
 import type { Framing } from "../preparation/framing.ts";
 import { Guard } from "../runtime/guard.ts";
 import { RunningClock } from "../runtime/running-clock.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { Waiting } from "../types/waiting.ts";
 import { WaitReporter } from "../wait-reporter.ts";
-import { callBack, withinDeadline } from "../waiting.ts";
+import { withinDeadline } from "../waiting.ts";
 import { BufferSpace } from "./buffer-space.ts";
 import { BuilderPool } from "./builder-pool.ts";
 import type { Deliveries } from "./batch.ts";
@@ -87,8 +85,7 @@ export class Accumulator {
       tickMs: senderTickMs,
     });
     const space = new BufferSpace(settings.bufferBytes, () => this.#waiting.serveSoon());
-    const onWaiting = withWaitsLogged(runtime.log, (waiting) => this.#reportWait(waiting));
-    const waits = new WaitReporter(runtime, onWaiting);
+    const waits = new WaitReporter(runtime);
     this.#context = { ...context, runtime };
     this.runningClock = runningClock;
     this.#space = space;
@@ -233,11 +230,6 @@ export class Accumulator {
     } finally {
       this.#context.onEnded(error);
     }
-  }
-
-  #reportWait(waiting: Waiting): void {
-    const callbacks = new Set(Array.from(this.busyOwners, ({ settings }) => settings.onWaiting));
-    for (const onWaiting of callbacks) callBack(() => onWaiting?.(waiting));
   }
 
   #onLookedUp(entry: TopicEntry, info: TopicInfo | null): void {

@@ -10,7 +10,7 @@ export interface Pending {
 }
 
 /** The options that may differ between producers that share an accumulator. */
-export type OwnSettings = Pick<ProducerSettings, "partitioner" | "onWaiting">;
+export type OwnSettings = Pick<ProducerSettings, "partitioner">;
 
 /** Tracks what one producer has pending in an accumulator that it shares with others. */
 export class Owner {

@@ -150,7 +150,7 @@ export class PartitionQueue {
     return this.#closed.length > 0;
   }
 
-  /** The state to report to `onWaiting`, or null if the queue is making progress. */
+  /** The state to report to the logger, or null if the queue is making progress. */
   get stuck(): Stuck | null {
     const { topicPartition, failures: attempts, lastError: error } = this;
     const sinceMs = this.#stuckSinceMs;

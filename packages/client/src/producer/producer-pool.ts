@@ -30,7 +30,7 @@ export class ProducerPool {
 
   /** Returns the accumulator for producers with these settings, apart from their functions. */
   accumulatorFor(given: ProducerSettings): Accumulator {
-    const settings = { ...given, partitioner: undefined, onWaiting: undefined };
+    const settings = { ...given, partitioner: undefined };
     const key = Object.values(settings).join();
     const known = this.#byOptions.get(key);
     if (known !== undefined) return known;

@@ -17,7 +17,7 @@ export interface WaitQueuesOptions {
   readonly runningClock: RunningClock;
   readonly guard: Guard;
   readonly metadata: Metadata;
-  readonly settings: Omit<ProducerSettings, "partitioner" | "onWaiting">;
+  readonly settings: Omit<ProducerSettings, "partitioner">;
   readonly space: BufferSpace;
   readonly waits: WaitReporter;
   /** Called when a lookup has ended. `info` is null if it has failed. */

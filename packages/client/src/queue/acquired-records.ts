@@ -74,7 +74,7 @@ function decompress(bytes: Uint8Array, batch: LocatedBatch): Uint8Array | Promis
 }
 
 async function withDecoders(
-  { runtime, topic, preparations, signal, onWaiting }: Context,
+  { runtime, topic, preparations, signal }: Context,
   source: RecordSource,
   views: readonly RecordView[],
 ): Promise<RecordSource> {
@@ -84,7 +84,7 @@ async function withDecoders(
   if (!decoders.isComplete) {
     const wait = new Wait(runtime.clock);
     const options = { runtime, wait, signal, timeoutMs: Infinity, sinceMs: wait.sinceMs };
-    await new WaitReporter(runtime, onWaiting).during(wait, decoders.complete(options));
+    await new WaitReporter(runtime).during(wait, decoders.complete(options));
   }
   return { ...source, decoders };
 }

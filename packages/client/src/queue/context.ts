@@ -3,7 +3,6 @@ import type { Preparations } from "../preparation/preparations.ts";
 import type { Admin } from "../types/admin.ts";
 import type { Producer, ProducerOptions } from "../types/producer.ts";
 import type { TopicDefinition } from "../types/topic.ts";
-import type { OnWaiting } from "../types/waiting.ts";
 
 /** One queue, and the parts of its client that it uses. */
 export interface QueueContext extends LeadersContext {
@@ -11,7 +10,6 @@ export interface QueueContext extends LeadersContext {
   readonly group: string;
   readonly preparations: Preparations;
   readonly admin: Admin;
-  readonly onWaiting: OnWaiting | undefined;
   /** Creates a producer, even while the client closes, because running jobs may still fail. */
   readonly newProducer: (options: ProducerOptions) => Producer;
 }

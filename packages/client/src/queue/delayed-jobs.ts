@@ -132,12 +132,12 @@ export class DelayedJobs {
   }
 
   #prepare(framing: Framing): Promise<void> {
-    const { runtime, brokers, onWaiting } = this.#context;
+    const { runtime, brokers } = this.#context;
     const { signal } = this.#closed;
     const wait = new Wait(runtime.clock);
     const times = { timeoutMs: brokers.requestTimeoutMs, sinceMs: wait.sinceMs };
     const prepared = framing.prepare({ runtime, wait, signal, ...times });
-    const preparing = new WaitReporter(runtime, onWaiting).during(wait, prepared);
+    const preparing = new WaitReporter(runtime).during(wait, prepared);
     // The waiting calls resume directly after this callback, so no new call can overtake them. They
     // also receive any error.
     const clear = () => (this.#preparing = null);

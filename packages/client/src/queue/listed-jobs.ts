@@ -6,7 +6,7 @@ import type { QueueContext } from "./context.ts";
 
 /** Applies the topic's serdes to a page. A bad key or value throws only when it is read. */
 export async function decodePage(
-  { runtime, brokers, topic, preparations, onWaiting }: QueueContext,
+  { runtime, brokers, topic, preparations }: QueueContext,
   { jobs, cursor }: JobPage,
 ): Promise<JobPage<unknown, unknown>> {
   const decoders = new BatchDecoders({ withoutSerdes: () => jobs }, topic, preparations);
@@ -15,7 +15,7 @@ export async function decodePage(
     const { signal } = new AbortController();
     const times = { timeoutMs: brokers.requestTimeoutMs, sinceMs: wait.sinceMs };
     const completed = decoders.complete({ runtime, wait, signal, ...times });
-    await new WaitReporter(runtime, onWaiting).during(wait, completed);
+    await new WaitReporter(runtime).during(wait, completed);
   }
   const decode = (job: ListedJob): ListedJob<unknown, unknown> => {
     const decoded = { ...job };

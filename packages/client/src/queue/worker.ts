@@ -37,7 +37,7 @@ export async function runWorker(options: WorkerOptions): Promise<void> {
   if (signal.aborted) return;
   const wait = new Wait(context.runtime.clock);
   const setup = abortable(setUpQueue({ ...context, signal, wait }, settings), signal);
-  const policy = await new WaitReporter(context.runtime, context.onWaiting)
+  const policy = await new WaitReporter(context.runtime)
     .during(wait, setup)
     .catch((error: unknown) => {
       if (!signal.aborted) shutdown.fail(error);
@@ -66,7 +66,7 @@ class Worker {
     setMaxListeners(0, context.signal);
     const events = { onChange: this.#wake, onFailed: (error: unknown) => shutdown.fail(error) };
     this.#options = options;
-    this.#reporter = new WaitReporter(context.runtime, context.onWaiting);
+    this.#reporter = new WaitReporter(context.runtime);
     this.#member = new ShareMember(context);
     options.onMember(this.#member);
     this.#jobs = new JobRunner({

@@ -14,7 +14,6 @@ import type { Address } from "../runtime/address.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { RegistryCallOptions, SchemaRegistryOptions } from "../types/schema-registry.ts";
-import type { OnWaiting } from "../types/waiting.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { abortable } from "../waiting.ts";
 import { checkRequest } from "./requests.ts";
@@ -26,7 +25,6 @@ export interface RegistryContext {
   readonly closed: AbortSignal;
   readonly runtime: Runtime;
   readonly brokers: Brokers;
-  readonly onWaiting: OnWaiting | undefined;
 }
 
 interface CallOptions extends RegistryCallOptions {
@@ -53,11 +51,11 @@ export class RegistryCalls {
   #lookup: Promise<Address> | null = null;
 
   constructor(context: RegistryContext) {
-    const { runtime, onWaiting } = context;
+    const { runtime } = context;
     this.#context = context;
     // A failure while reporting a wait must not fail the call.
     const timers = new Guard(() => undefined).timers(runtime.timers);
-    this.#waits = new WaitReporter({ clock: runtime.clock, timers }, onWaiting);
+    this.#waits = new WaitReporter({ ...runtime, timers });
   }
 
   /**

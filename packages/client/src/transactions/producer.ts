@@ -1,7 +1,6 @@
 import { assert } from "@sordini/base";
 import type { ProducerIdentity } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
-import { withWaitsLogged } from "../logger.ts";
 import * as is from "../option-schemas.ts";
 import { checkOptions, closeTimeoutMs } from "../options.ts";
 import { Accumulator, type ClusterContext, producerClosed } from "../producer/accumulator.ts";
@@ -42,7 +41,7 @@ export class TransactionalRecordProducer implements TransactionalProducer, Poole
   #isClosed = false;
 
   constructor(context: TransactionalProducerContext) {
-    const { transactionalId, transactionTimeoutMs, onWaiting } = context.settings;
+    const { transactionalId, transactionTimeoutMs } = context.settings;
     const guard = new Guard((error) => this.#manager.fail(error));
     const runtime = { ...context.runtime, timers: guard.timers(context.runtime.timers) };
     this.transactionalId = transactionalId;
@@ -57,7 +56,7 @@ export class TransactionalRecordProducer implements TransactionalProducer, Poole
       isFencedByGroup: context.settings.isFencedByGroup ?? false,
       topicTimeoutMs: context.settings.topicTimeoutMs,
       onAdded: guard.wrap(() => this.#accumulator.sender.wake()),
-      waits: new WaitReporter(runtime, withWaitsLogged(runtime.log, onWaiting)),
+      waits: new WaitReporter(runtime),
     });
     this.#accumulator = new Accumulator({
       ...context,

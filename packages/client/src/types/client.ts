@@ -12,7 +12,6 @@ import type { SchemaRegistry, SchemaRegistryOptions } from "./schema-registry.ts
 import type { SaslOptions, TlsOptions } from "./security.ts";
 import type { Topic } from "./topic.ts";
 import type { TransactionalProducer } from "./transaction.ts";
-import type { OnWaiting } from "./waiting.ts";
 
 /** Options for `new Client()`. */
 export interface ClientOptions {
@@ -54,19 +53,17 @@ export interface ClientOptions {
    */
   readonly metadataMaxAgeMs?: number;
   /**
-   * Called when an admin call has been blocked for one second, and then every five seconds. It is
-   * also the default for the client's producers and consumers.
-   */
-  readonly onWaiting?: OnWaiting;
-  /**
    * Receives messages about connections, leaders, rebalances, retries and transactions. Pass a pino
-   * logger, or an object with the same methods. By default, the client logs nothing.
+   * logger, or an object with the same methods. Without it, the client prints only the
+   * warnings that need action, such as an outage, on stderr.
    */
   readonly logger?: ClientLogger | undefined;
 }
 
 /** The methods of `Client`. */
 export interface ClientApi extends AsyncDisposable {
+  /** @internal Lets Streams warn through the logger of this client, or else on stderr. */
+  warnUser?(fields: Record<string, unknown>, message: string): void;
   /** Creates a producer that sends in transactions. Throws if an option is unknown or invalid. */
   producer(options: TransactionalProducerOptions): TransactionalProducer;
   /**

@@ -12,7 +12,6 @@ import type {
 } from "./group.ts";
 import type { CloseOptions } from "./producer.ts";
 import type { ReceivedKey, ReceivedValue, Topic, TopicPartition } from "./topic.ts";
-import type { OnWaiting } from "./waiting.ts";
 import type { Probe } from "./diagnostics.ts";
 
 /**
@@ -194,11 +193,6 @@ export interface ConsumerOptions extends GroupOptions {
    * The broker does so only if `auto.create.topics.enable` is set. Default: false.
    */
   readonly autoCreateTopics?: boolean;
-  /**
-   * Called when reading has been blocked for one second, for example by a missing leader, and then
-   * every five seconds. Default: the client's `onWaiting`.
-   */
-  readonly onWaiting?: OnWaiting;
 }
 
 /** Options for `subscribe` and `batches`. */

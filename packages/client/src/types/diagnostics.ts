@@ -19,7 +19,7 @@ export interface Probe {
   readonly reason: string | null;
 }
 
-/** Logs one message, with pino's order of arguments. An error is in the field `err`. */
+/** Logs one message, with pino's order of arguments. A warning's error is in the field `err`. */
 export type LogMethod = (fields: Record<string, unknown>, message: string) => void;
 
 /** The part of pino's interface that the client uses. An exception from a method is ignored. */

@@ -66,7 +66,7 @@ export interface GroupOptions {
    * Returns the offset at which to start a newly assigned partition, for offsets that you store in
    * a database. It overrides the committed offset and `from`, unless it returns undefined.
    *
-   * A call that throws or exceeds `maxProcessingMs` is reported to `onWaiting` and retried, without
+   * A call that throws or exceeds `maxProcessingMs` is reported to the logger and retried, without
    * delaying rebalances. Throw a `NonRetriableError` to end the consumer instead.
    */
   readonly startAt?: (

@@ -2,7 +2,6 @@ import type { CompressionCodec } from "@sordini/records";
 import type { SordiniError } from "../errors.ts";
 import type { Bytes } from "./serde.ts";
 import type { SentKey, SentValue, Topic } from "./topic.ts";
-import type { OnWaiting } from "./waiting.ts";
 
 export type { CompressionCodec };
 
@@ -115,11 +114,6 @@ export interface ProducerOptions {
    * unacknowledged data.
    */
   readonly partitioner?: Partitioner;
-  /**
-   * Called when sending has been blocked for one second, for example by a missing leader or too few
-   * in-sync replicas, and then every five seconds. Default: the client's `onWaiting`.
-   */
-  readonly onWaiting?: OnWaiting;
 }
 
 /** The producer options that also apply to transactions, which are always idempotent. */

@@ -1,18 +1,19 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { NamedPartitions } from "../../src/consumer/named-partitions.ts";
-import { Client, type ConsumerOptions, type Waiting } from "../../src/index.ts";
+import { Client, type ClientLogger, type ConsumerOptions } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
+import { type Waiting, waitLogger } from "../fake/wait-logger.ts";
 
-/** This is shorter than the time until `onWaiting` is first called. */
+/** This is shorter than the time until a wait is first logged. */
 const requestTimeoutMs = 800;
 
 /** Creates topic `t` with one record in each of three partitions. Partition 1 has no leader. */
-async function setUp() {
+async function setUp(logger?: ClientLogger) {
   const cluster = await FakeCluster.start(2);
   cluster.createTopic("t", 3);
   for (const partition of [0, 1, 2]) cluster.log("t", partition).write([{ value: "x" }]);
   cluster.moveLeader("t", 1, -1);
-  const client = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs });
+  const client = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs, logger });
   return {
     cluster,
     client,
@@ -26,9 +27,9 @@ async function setUp() {
 test.each(["earliest", { timestampMs: 1 }] as const)(
   "from %j: a leaderless partition is awaited without blocking the others",
   async (from) => {
-    await using w = await setUp();
     const reports: Waiting[] = [];
-    const consumer = w.client.consumer({ from, onWaiting: (waiting) => reports.push(waiting) });
+    await using w = await setUp(waitLogger((waiting) => reports.push(waiting)));
+    const consumer = w.client.consumer({ from });
     const records = consumer.subscribe(["t"]);
     const first = [await records.next(), await records.next()];
     expect(new Set(first.map(({ value }) => value?.partition))).toEqual(new Set([0, 2]));
@@ -39,7 +40,7 @@ test.each(["earliest", { timestampMs: 1 }] as const)(
         topic: "t",
         partition: 1,
         partitions: 1,
-        error: { message: "No leader is known for t-1" },
+        reason: expect.stringContaining("No leader is known for t-1"),
       });
     w.cluster.moveLeader("t", 1, 1);
     expect((await next).value).toMatchObject({ partition: 1, offset: 0 });
@@ -69,7 +70,7 @@ test("a partition that two calls wait for is counted once", async () => {
   const reports = Promise.withResolvers<Waiting>();
   const client = new Client({
     bootstrap: w.cluster.bootstrap,
-    onWaiting: reports.resolve,
+    logger: waitLogger(reports.resolve),
   });
   const admin = client.admin();
   const calls = [admin.listOffsets(["t"], "earliest"), admin.listOffsets(["t"], "latest")];

@@ -30,7 +30,7 @@ const toEnd = { from: "earliest", stopAtEnd: true } as const;
 export const patterns = {
   send: cheap(({ client, name }) => client.producer().send(typed(name), { key: "k", value: 1 })),
   sendWithOptions: cheap(async ({ client, name, signal }) => {
-    await using producer = client.producer({ partitioner: () => 0, onWaiting() {} });
+    await using producer = client.producer({ partitioner: () => 0 });
     await producer.sendMany(name, [{ value: "1" }], { signal });
   }),
   sendWithSchema: cheap(

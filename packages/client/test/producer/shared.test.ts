@@ -91,18 +91,6 @@ describe("producers with equal options", () => {
     await client.producer().send("t", { value: "b" });
     expect(cluster.log("t").values()).toEqual(["a", "abandoned", "b"]);
   });
-
-  test("report a wait only to those that have records pending", async () => {
-    const [idle, busy] = [vi.fn<() => void>(), vi.fn<() => void>()];
-    await client.producer({ onWaiting: idle }).send("t", { value: "a" });
-    idle.mockClear();
-    hold();
-    void errorOf(client.producer({ onWaiting: busy }).send("t", { value: "b" }));
-    await requests(2);
-    time.passTime(6_000);
-    expect(busy).toHaveBeenCalled();
-    expect(idle).not.toHaveBeenCalled();
-  });
 });
 
 test("an idle producer gives up its connection to newer ones, and resumes later", async () => {

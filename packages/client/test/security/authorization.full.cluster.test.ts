@@ -2,6 +2,7 @@ import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cl
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Client, type NewAcl, type SordiniError } from "../../src/index.ts";
 import { clientFor, collect, eventually, failureOf } from "./support.ts";
+import { waitLogger } from "../fake/wait-logger.ts";
 
 // A denial must end every kind of operation with a non-retriable error. The timeouts are longer
 // than a test may take, so an operation that retries fails its test.
@@ -166,7 +167,10 @@ test.skipIf(isKafka)("deleting a user disconnects its consumer", async () => {
   await superUser.producer().send(name, { value: "x" });
   const { clientOptions } = await cluster.security.createUser(name, { consume: [name] });
   let report = "";
-  const client = clientFor({ ...clientOptions, onWaiting: ({ message }) => (report = message) });
+  const client = clientFor({
+    ...clientOptions,
+    logger: waitLogger(({ reason }) => (report = reason)),
+  });
   const values: string[] = [];
   void collect(client.consumer(fromStart).subscribe(name), values);
   await expect.poll(() => values, eventually).toEqual(["x"]);

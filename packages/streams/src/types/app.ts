@@ -49,7 +49,7 @@ export interface StartOptions extends ProcessingOptions {
   >;
   /** Called when the hydration of a store partition begins, once a second, and when it ends. */
   readonly onHydration?: (progress: HydrationProgress) => void;
-  /** Receives the instance's log messages. Without it, warnings are discarded. */
+  /** Receives the instance's log messages. Without it, the client warns of missing results. */
   readonly logger?: ClientLogger;
 }
 

@@ -257,10 +257,10 @@ test("with idleMs, a window closes although no record follows", async () => {
 });
 
 describe("late records", () => {
-  /** Runs an app until it has dropped two records, and returns the process warnings. */
+  /** Runs an app until it has dropped two records, and returns the printed warnings. */
   async function dropTwo(name: string, options: Pick<StartOptions, "logger">) {
-    const emitWarning = vi.spyOn(process, "emitWarning").mockReturnValue();
-    onTestFinished(() => emitWarning.mockRestore());
+    const printed = vi.spyOn(console, "warn").mockReturnValue();
+    onTestFinished(() => printed.mockRestore());
     const input = { name: `${name}-in`, value: string } as const;
     await createTopics(client, 1, [input]);
     const windows = tumbling({ sizeMs: 100, graceMs: 0 });
@@ -273,8 +273,9 @@ describe("late records", () => {
     for (const count of [1, 2]) {
       await send(input.name, ["500", "1"]);
       await until(() => app.counts.late === count);
+      expect(app.probe()).toEqual({ isAlive: true, isReady: true, reason: null });
     }
-    return emitWarning.mock.calls;
+    return printed.mock.calls;
   }
 
   test("are reported to the logger", async () => {
@@ -286,9 +287,9 @@ describe("late records", () => {
     );
   });
 
-  test("cause one process warning if there is no logger", async () => {
+  test("cause one printed warning if there is no logger", async () => {
     expect(await dropTwo("unlogged", {})).toEqual([
-      [expect.stringContaining('App "unlogged" has dropped late records'), "SordiniWarning"],
+      [expect.stringContaining('App "unlogged" has dropped late records')],
     ]);
   });
 });

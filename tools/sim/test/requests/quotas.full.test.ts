@@ -9,6 +9,7 @@ import { createSdk } from "../../src/workload/sdk-client.ts";
 import type { SimProcess } from "../../src/world/sim-process.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 import { errorsIn } from "./guarded-cluster.ts";
+import { waitLogger } from "../wait-logger.ts";
 
 // These tests check quotas with the production listener and SDK in virtual time.
 
@@ -27,7 +28,9 @@ beforeEach(async () => {
   await small.pass(1_000);
   client = small.cluster.newClient();
   waits = [];
-  sdk = createSdk(small.cluster, client, { onWaiting: ({ message }) => void waits.push(message) });
+  sdk = createSdk(small.cluster, client, {
+    logger: waitLogger((message) => void waits.push(message)),
+  });
   await run(async () => {
     const config = {
       "compression.type": "producer",

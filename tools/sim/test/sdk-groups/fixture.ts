@@ -1,5 +1,11 @@
 import { offsetsTopic, coordinatorPartitionOf } from "@sordini/broker";
-import { type ConsumedRecord, type Consumer, type ConsumerOptions, string } from "@sordini/client";
+import {
+  type ClientOptions,
+  type ConsumedRecord,
+  type Consumer,
+  type ConsumerOptions,
+  string,
+} from "@sordini/client";
 import { topicByName } from "@sordini/metadata";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import type { SimProcess } from "../../src/world/sim-process.ts";
@@ -7,6 +13,7 @@ import { SmallCluster } from "../cluster/small-cluster.ts";
 
 export const orders = { name: "orders", key: string, value: string } as const;
 export type Order = ConsumedRecord<string, string>;
+type ServiceOptions = ConsumerOptions & Pick<ClientOptions, "logger">;
 const group = "billing";
 
 /** A group member in its own process. */
@@ -49,10 +56,10 @@ export class GroupFixture {
     await producer.sendMany(orders, records);
   }
 
-  service(options: ConsumerOptions = {}): Service {
+  service({ logger, ...options }: ServiceOptions = {}): Service {
     const process = this.small.cluster.newClient();
     const hookCalls: string[] = [];
-    const consumer = createSdk(this.small.cluster, process).consumer({
+    const consumer = createSdk(this.small.cluster, process, { logger }).consumer({
       group,
       from: "earliest",
       onAssigned: ({ length }) => hookCalls.push(`assigned ${length}`),
@@ -64,7 +71,7 @@ export class GroupFixture {
   }
 
   /** Starts a service whose loop takes `workMs` for each record. */
-  reader(options: ConsumerOptions = {}, workMs = 1): Service & { readonly ended: Promise<void> } {
+  reader(options: ServiceOptions = {}, workMs = 1): Service & { readonly ended: Promise<void> } {
     const service = this.service(options);
     const read = async (): Promise<void> => {
       for await (const { value } of service.consumer.subscribe(orders)) {

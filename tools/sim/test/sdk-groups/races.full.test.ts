@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type Order, orders, ordersPartition, type Service, withCluster } from "./fixture.ts";
+import { waitLogger } from "../wait-logger.ts";
 
 const never = new Promise<never>(() => {});
 
@@ -149,7 +150,7 @@ test(
     const stuck = fixture.reader({
       maxProcessingMs: 4_000,
       onAssigned: () => never,
-      onWaiting: ({ message }) => reports.push(message),
+      logger: waitLogger((message) => reports.push(message)),
     });
     const ended = stuck.ended.catch((error: unknown) => error);
     await fixture.untilEachHas(1, stuck);

@@ -1,6 +1,7 @@
 import { json, NonRetriableError } from "@sordini/client";
 import { describe, expect, test } from "vitest";
 import { type Order, orders, ordersPartition, withCluster } from "./fixture.ts";
+import { waitLogger } from "../wait-logger.ts";
 
 const never = new Promise<never>(() => {});
 
@@ -213,7 +214,7 @@ describe("consumer.run", () => {
       const reports: string[] = [];
       const stuck = fixture.service({
         maxProcessingMs: 4_000,
-        onWaiting: ({ message }) => reports.push(message),
+        logger: waitLogger((message) => reports.push(message)),
       });
       const ran = stuck.consumer.run(orders, ({ offset }, { signal }) => {
         if (offset === 0) return null;

@@ -1,6 +1,7 @@
 import { NonRetriableError } from "@sordini/client";
 import { expect, test } from "vitest";
 import { withCluster } from "./fixture.ts";
+import { waitLogger } from "../wait-logger.ts";
 
 test(
   "startAt overrides the committed offset in both directions, unless it returns undefined",
@@ -31,7 +32,7 @@ test(
     const first = fixture.reader({
       maxProcessingMs: 1000,
       startAt: () => database(),
-      onWaiting: ({ message }) => void (report = message),
+      logger: waitLogger((message) => void (report = message)),
     });
     await fixture.until(() => /startAt failed for orders-.*the database is down/.test(report));
     database = () => new Promise(() => {});

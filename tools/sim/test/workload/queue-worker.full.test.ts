@@ -5,6 +5,7 @@ import { createSdk } from "../../src/workload/sdk-client.ts";
 import type { SimProcess } from "../../src/world/sim-process.ts";
 import { orders } from "../sdk-groups/fixture.ts";
 import { SlowWorld } from "../slow-world/world.ts";
+import { waitLogger } from "../wait-logger.ts";
 
 type Work = (job: number, process: SimProcess, context: { signal: AbortSignal }) => unknown;
 
@@ -23,7 +24,9 @@ class Fleet {
   start(work: Work, options: QueueRunOptions) {
     const { cluster } = this.world.small;
     const process = cluster.newClient();
-    const client = createSdk(cluster, process, { onWaiting: () => void this.blockedReports++ });
+    const client = createSdk(cluster, process, {
+      logger: waitLogger(() => void this.blockedReports++),
+    });
     void client.queue(orders).run(({ value }, context) => {
       if (process.isDead) return undefined;
       this.starts.push(Number(value));
