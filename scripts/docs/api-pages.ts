@@ -16,7 +16,7 @@ export const sdkSubjects: Readonly<Record<string, Subject>> = {
     title: "Client",
     summary: "`new Client()` connects to a cluster, optionally with TLS and a login.",
     sections: {
-      "Creating a client": ["client.ts", "types/client.ts"],
+      "Creating a client": ["client.ts", "types/client.ts", "types/probe.ts"],
       "TLS and SASL": ["types/security.ts"],
     },
   },

@@ -53,6 +53,7 @@ export type * from "./types/group.ts";
 export type * from "./types/group-admin.ts";
 export type * from "./types/health-admin.ts";
 export type * from "./types/move-admin.ts";
+export type * from "./types/probe.ts";
 export type * from "./types/producer.ts";
 export type * from "./types/jobs.ts";
 export type * from "./types/queue.ts";

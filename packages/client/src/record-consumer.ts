@@ -56,7 +56,7 @@ import type { Topic, TopicPartition } from "./types/topic.ts";
 import { abortable, inSeconds, withinDeadline } from "./waiting.ts";
 import { lagTimeoutMs } from "./limits.ts";
 import { notAlive, notReady, probeContact } from "./probe.ts";
-import type { Probe } from "./types/diagnostics.ts";
+import type { Probe } from "./types/probe.ts";
 
 export interface ConsumerContext extends Omit<IterationContext, "provider" | "signal" | "onEnd"> {
   readonly group: GroupSettings | null;

@@ -23,7 +23,7 @@ import { Session } from "./session.ts";
 import { type GroupSettings, onStartsCommitted } from "./settings.ts";
 import { Starts } from "./starts.ts";
 import type { Subscription } from "./subscription.ts";
-import type { Probe } from "../types/diagnostics.ts";
+import type { Probe } from "../types/probe.ts";
 
 export interface MembershipOptions extends Omit<IterationContext, "provider"> {
   readonly group: GroupSettings;

@@ -17,7 +17,7 @@ import { CoordinatorChannel } from "./coordinator-channel.ts";
 import { GroupTopics } from "./group-topics.ts";
 import type { GroupProtocol, ProtocolHost } from "./protocol.ts";
 import { notReady, probeContact } from "../probe.ts";
-import type { Probe } from "../types/diagnostics.ts";
+import type { Probe } from "../types/probe.ts";
 
 type Member = Omit<ProtocolHost, "runtime" | "topics" | "renewLease" | "lose" | "heartbeatSoon">;
 

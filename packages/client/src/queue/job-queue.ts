@@ -29,7 +29,7 @@ import { Shutdown } from "./shutdown.ts";
 import type { runWorker, WorkerOptions } from "./worker.ts";
 import type { ShareMember } from "./share-member.ts";
 import { notAlive, notReady } from "../probe.ts";
-import type { Probe } from "../types/diagnostics.ts";
+import type { Probe } from "../types/probe.ts";
 
 /** A stopping queue still accepts jobs, because running handlers may add some. */
 type State = "open" | "stopping" | "closed";

@@ -9,7 +9,7 @@ import { Wait } from "../wait-reporter.ts";
 import { abortable, pause } from "../waiting.ts";
 import type { QueueContext } from "./context.ts";
 import { probeContact } from "../probe.ts";
-import type { Probe } from "../types/diagnostics.ts";
+import type { Probe } from "../types/probe.ts";
 
 /** Kafka assigns nothing until it has initialized the group's partitions. */
 const unassignedPollMs = 200;

@@ -12,7 +12,7 @@ import type {
 } from "./group.ts";
 import type { CloseOptions } from "./producer.ts";
 import type { ReceivedKey, ReceivedValue, Topic, TopicPartition } from "./topic.ts";
-import type { Probe } from "./diagnostics.ts";
+import type { Probe } from "./probe.ts";
 
 /**
  * Where to start reading. A number is an offset. A time selects the first record at or after it.

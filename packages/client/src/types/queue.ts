@@ -3,7 +3,7 @@ import type { FailedAttempt, Handler, RetryOptions } from "./group.ts";
 import type { JobPage, JobPageOptions, JobRef, JobState } from "./jobs.ts";
 import type { BatchingOptions, CloseOptions, RecordFor, SendOptions } from "./producer.ts";
 import type { ReceivedKey, ReceivedValue, Topic } from "./topic.ts";
-import type { Probe } from "./diagnostics.ts";
+import type { Probe } from "./probe.ts";
 
 /** Options for `client.queue()`. */
 export interface QueueOptions {

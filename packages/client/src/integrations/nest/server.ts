@@ -15,7 +15,7 @@ import {
 } from "./options.ts";
 import { createProducer, ProducerAdapter } from "./producer-adapter.ts";
 import { ReplyWriter } from "./reply-writer.ts";
-import type { Probe } from "../../types/diagnostics.ts";
+import type { Probe } from "../../types/probe.ts";
 
 const gracePeriodDefault = 10_000;
 const deadLetterAttempts = 5;
