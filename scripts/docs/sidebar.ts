@@ -23,12 +23,12 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
   Guides: {
     SDK: {
       "Produce and consume": "sdk/guide",
+      "A service": "sdk/service",
       "Typed topics": "sdk/typed-topics",
       "Retries and dead letters": "sdk/dead-letters",
       "Exactly once": "exactly-once",
       "PostgreSQL and the outbox": "integrations/postgres",
       Testing: "sdk/testing",
-      "Graceful shutdown": "sdk/shutdown",
       "Errors that end a service": "sdk/errors",
       "Logging and tracing": "sdk/observability",
       "With Apache Kafka": "sdk/kafka",

@@ -148,7 +148,7 @@ export class ClusterClient implements ClientApi {
       newTransactionalProducer: (producer) =>
         this.#transactionalProducer(producer, { tracesSends: false }),
       iterating: this.#consumers,
-      throwIfClientClosed: () => this.#throwIfClosed(),
+      throwIfClientClosed: () => this.#throwIfClosed(this.#isClosed),
     });
   }
 
@@ -281,7 +281,8 @@ export class ClusterClient implements ClientApi {
     };
   }
 
-  #throwIfClosed(): void {
-    if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "The client is closed");
+  /** By default, it allows calls while `close` waits for handlers, which may still need to send. */
+  #throwIfClosed(isClosed = this.#queues.state === "closed"): void {
+    if (isClosed) throw new SordiniError("CLIENT_CLOSED", "The client is closed");
   }
 }

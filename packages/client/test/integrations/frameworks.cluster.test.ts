@@ -66,3 +66,35 @@ test("a handler runs in a child span of the send, which records its failure", as
     },
   ]);
 });
+
+test("the output of an exactly-once handler stays in the trace of its input", async () => {
+  const exporter = new InMemorySpanExporter();
+  const provider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
+  provider.register();
+  const instrumentation = new SordiniInstrumentation();
+  onTestFinished(() => instrumentation.disable());
+  instrumentation.setTracerProvider(provider);
+  await client.admin().createTopics([{ name: "sales" }, { name: "bills" }]);
+  await client.producer().send("sales", { value: "violin" });
+  await client
+    .consumer({ group: "sales", from: "earliest", stopAtEnd: true })
+    .run("sales", ({ value }, { tx }) => tx.send("bills", { value }), { transactionalId: "sales" });
+  const mailer = client.consumer({ group: "bills", from: "earliest" });
+  await mailer.run("bills", () => void mailer.close());
+
+  const spans = exporter.getFinishedSpans();
+  const links = spans.map(({ name, parentSpanContext }) => {
+    const parent = spans.find((each) => each.spanContext().spanId === parentSpanContext?.spanId);
+    return `${parent?.name ?? "root"} > ${name}`;
+  });
+  // The number of transactions depends on timing.
+  expect(new Set(links)).toEqual(
+    new Set([
+      "root > send sales",
+      "send sales > process sales",
+      "process sales > send bills",
+      "send bills > process bills",
+      "root > transaction",
+    ]),
+  );
+});

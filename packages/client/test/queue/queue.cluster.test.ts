@@ -176,3 +176,17 @@ describe.skipIf(lacksQueues)("a queue", () => {
     await expect(running).rejects.toThrow(refusal);
   });
 });
+
+test.skipIf(lacksQueues)("a handler can use the client while `close` waits for it", async () => {
+  const own = new Client({ bootstrap: cluster.bootstrap });
+  const { topic, open } = await createQueue(own);
+  await open().add({ value: 0 });
+  const offsets: number[] = [];
+  await open().run(async () => {
+    void own.close();
+    await open().add({ value: 1 });
+    offsets.push((await own.producer().send(topic, { value: 2 })).offset);
+  });
+  await own.close();
+  expect(offsets).toEqual([2]);
+});
