@@ -12,6 +12,10 @@ export interface Task {
   /** Tasks with the same order key run sequentially. Null means that there is no ordering. */
   readonly orderKey: string | null;
   readonly round: number;
+  /** The number of the running or next attempt, starting at 1. */
+  attempt: number;
+  /** In `runBatches`, the records that every attempt gets, and their decompressed size. */
+  gathered: { readonly records: readonly FetchedRecord[]; readonly bytes: number } | null;
 }
 
 /** Counts the decompressed bytes of batches, each until its last record has started. */
@@ -24,7 +28,7 @@ interface HeldBatch {
   readonly leaderEpoch: number;
   readonly account: Account;
   readonly records: RecordIterator;
-  /** The batch's tasks that have not started. */
+  /** The batch's tasks that have not started, or that wait for a retry. */
   waiting: number;
 }
 
@@ -44,9 +48,16 @@ export class Backlog {
   /** For each order key with a running or ready task, the tasks that are queued behind it. */
   readonly #queuesByKey = new Map<string, Fifo<Task> | null>();
   readonly #ready = new Fifo<Task>();
+  readonly #dueRetries = new Fifo<Task>();
+  /** How many more tasks may start. A task counts until it ends, also between its attempts. */
+  #freeSlots: number;
   #round: number;
 
-  constructor(ownership: Ownership, orderBy: RunSettings["orderBy"]) {
+  constructor(
+    ownership: Ownership,
+    { orderBy, concurrency }: Pick<RunSettings, "orderBy" | "concurrency">,
+  ) {
+    this.#freeSlots = concurrency;
     this.ownership = ownership;
     this.topic = ownership.topic;
     this.#orderBy = orderBy;
@@ -62,21 +73,24 @@ export class Backlog {
     return this.#unread !== null;
   }
 
+  get hasDueRetry(): boolean {
+    return this.#dueRetries.length > 0;
+  }
+
   /** Adds the next batch. Requires that `hasUnread` is false. */
   add(batch: FetchedBatch, account: Account): void {
     this.#forgetIfMoved();
     const { uncompressedBytes: bytes, leaderEpoch } = batch;
     this.#unread = { bytes, leaderEpoch, account, records: batch[Symbol.iterator](), waiting: 0 };
-    this.#held.add(this.#unread);
-    this.bytes += bytes;
-    account.bytes += bytes;
+    this.#hold(this.#unread);
   }
 
   /** Returns a task that may start now, or null. Throws CORRUPT_MESSAGE for a corrupt batch. */
   take(): Task | null {
     this.#forgetIfMoved();
-    const task = this.#nextReady();
+    const task = this.#dueRetries.shift() ?? (this.#freeSlots > 0 ? this.#nextReady() : null);
     if (task === null) return null;
+    if (task.attempt === 1) this.#freeSlots -= 1;
     task.batch.waiting -= 1;
     if (task.batch.waiting === 0 && task.batch !== this.#unread) this.#release(task.batch);
     return task;
@@ -97,8 +111,25 @@ export class Backlog {
     return { record, bytes: batch.records.bytesPerRecord };
   }
 
-  /** Unblocks the next task with the same order key. */
-  end({ orderKey }: Task): void {
+  /** Counts a failed task's batch again, because its record keeps that batch in memory. */
+  postpone({ batch }: Task): void {
+    batch.waiting += 1;
+    this.#hold(batch);
+  }
+
+  /** Lets `take` return a postponed task for its next attempt. */
+  retry(task: Task): void {
+    task.attempt += 1;
+    this.#dueRetries.push(task);
+  }
+
+  /** Ends a task that `take` has returned. */
+  end(task: Task): void {
+    this.#freeSlots += 1;
+    this.#unblockKey(task);
+  }
+
+  #unblockKey({ orderKey }: Task): void {
     if (orderKey === null) return;
     const next = this.#queuesByKey.get(orderKey)?.shift();
     if (next === undefined) this.#queuesByKey.delete(orderKey);
@@ -114,7 +145,7 @@ export class Backlog {
   #nextReady(): Task | null {
     for (let task = this.#ready.shift(); task !== undefined; task = this.#ready.shift()) {
       if (task.round === this.#round) return task;
-      this.end(task);
+      this.#unblockKey(task);
     }
     const openMax = this.#orderBy === "partition" ? 1 : openRecordsMax;
     while (this.ownership.openCount < openMax) {
@@ -143,7 +174,15 @@ export class Backlog {
     batch.waiting += 1;
     const work = this.ownership.open({ offset: record.offset, nextOffset: record.offset + 1 });
     const orderKey = this.#orderKeyOf(record);
-    return { backlog: this, batch, record, work, orderKey, round: this.#round };
+    const round = this.#round;
+    return { backlog: this, batch, record, work, orderKey, round, attempt: 1, gathered: null };
+  }
+
+  #hold(batch: HeldBatch): void {
+    if (this.#held.has(batch)) return;
+    this.#held.add(batch);
+    this.bytes += batch.bytes;
+    batch.account.bytes += batch.bytes;
   }
 
   #release(batch: HeldBatch): void {

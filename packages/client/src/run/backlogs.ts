@@ -1,6 +1,6 @@
 import type { Timer, Timers } from "@sordini/base";
 import type { AssignedPartition } from "../consumer/assigned-partition.ts";
-import type { FetchedBatch, FetchedRecord } from "../consumer/record.ts";
+import type { FetchedBatch } from "../consumer/record.ts";
 import { RoundRobin } from "../consumer/round-robin.ts";
 import type { Membership } from "../group/membership.ts";
 import { bufferStallMs, slowHandlersFraction } from "../limits.ts";
@@ -8,7 +8,7 @@ import { Notifier } from "../notifier.ts";
 import { type Account, Backlog, type Task } from "./backlog.ts";
 import type { RunSettings } from "./settings.ts";
 
-export interface BacklogsOptions extends Pick<RunSettings, "orderBy"> {
+export interface BacklogsOptions extends Pick<RunSettings, "orderBy" | "concurrency"> {
   readonly timers: Timers;
   readonly membership: Membership;
   /** The limit for whole decompressed batches, and also the limit for the heads of batches. */
@@ -34,6 +34,8 @@ export class Backlogs {
   #timer: Timer | null = null;
   #startedBytes = 0;
   #isSlow = false;
+  /** The tasks that are in their backoff, and the size of the records that they have gathered. */
+  readonly #postponed = { count: 0, bytes: 0 };
 
   constructor(options: BacklogsOptions) {
     this.#options = options;
@@ -76,15 +78,18 @@ export class Backlogs {
   }
 
   /**
-   * Extends a task with the fetched records that follow it, and returns all of its records. It
+   * Extends a task with the fetched records that follow it, and sets its `gathered`. It
    * stops at a limit, or after an event-loop tick in which `fill` has added nothing.
    */
-  async gather(task: Task, max: { records: number; bytes: number }): Promise<FetchedRecord[]> {
-    const { timers, membership } = this.#options;
+  async gather(task: Task, recordsMax: number): Promise<void> {
+    const { timers, membership, bytesMax, concurrency } = this.#options;
+    // Every partition may have a failed batch, so the number of slots does not bound their memory.
+    const allowedBytes = this.#postponed.bytes < bytesMax ? bytesMax : this.#portionBytes;
+    const taskBytesMax = Math.min(allowedBytes, bytesMax / concurrency);
     const { backlog } = task;
     const records = [task.record];
     let bytes = task.batch.records.bytesPerRecord;
-    const wantsMore = () => records.length < max.records && bytes < max.bytes;
+    const wantsMore = () => records.length < recordsMax && bytes < taskBytesMax;
     backlog.onAdded = () => {
       while (wantsMore()) {
         const next = backlog.extend(task);
@@ -103,7 +108,22 @@ export class Backlogs {
       await new Promise<void>((resolve) => timers.soon(resolve));
     }
     backlog.onAdded = null;
-    return records;
+    task.gathered = { records, bytes };
+  }
+
+  /** Hands a failed task out again once `backoff` has resolved, unless its partition is revoked. */
+  async retryAfter(task: Task, backoff: Promise<void>): Promise<void> {
+    const { backlog } = task;
+    const bytes = task.gathered?.bytes ?? 0;
+    backlog.postpone(task);
+    this.#measureIfFull();
+    this.#postponed.count += 1;
+    this.#postponed.bytes += bytes;
+    await backoff;
+    this.#postponed.count -= 1;
+    this.#postponed.bytes -= bytes;
+    backlog.retry(task);
+    this.#wake(backlog);
   }
 
   end(task: Task): void {
@@ -133,7 +153,7 @@ export class Backlogs {
       if (this.#backlogs.get(assigned) === backlog) this.#backlogs.delete(assigned);
       return null;
     }
-    if (assigned.pauses.has("application")) return null;
+    if (assigned.pauses.has("application") && !backlog.hasDueRetry) return null;
     const task = backlog.take();
     // If records wait for their keys, the next batch may have other keys.
     const wantsMore =
@@ -147,12 +167,12 @@ export class Backlogs {
   }
 
   #add(batch: FetchedBatch): void {
-    const { membership, orderBy } = this.#options;
+    const { membership } = this.#options;
     const { ownerships, iteration } = membership;
     const ownership = ownerships.find(batch);
     if (ownership === undefined || iteration.isOver) return;
     const { assigned } = ownership;
-    const backlog = this.#backlogs.get(assigned) ?? new Backlog(ownership, orderBy);
+    const backlog = this.#backlogs.get(assigned) ?? new Backlog(ownership, this.#options);
     this.#backlogs.set(assigned, backlog);
     iteration.setBusy(assigned, true);
     if (this.#isFull) {
@@ -161,7 +181,7 @@ export class Backlogs {
       if (head.nextOffset < batch.nextOffset) iteration.putBackRest(assigned, head.nextOffset);
     } else {
       backlog.add(batch, this.#whole);
-      if (this.#isFull && this.#timer === null) this.#measure();
+      this.#measureIfFull();
     }
     backlog.onAdded?.();
     this.#wake(backlog);
@@ -173,13 +193,16 @@ export class Backlogs {
   }
 
   /** Quick handlers soon free the memory, and would only lose time by decompressing twice. */
-  #measure(): void {
-    const { timers, bytesMax } = this.#options;
+  #measureIfFull(): void {
+    const { timers, bytesMax, membership } = this.#options;
+    if (!this.#isFull || this.#timer !== null || membership.iteration.isOver) return;
     this.#startedBytes = 0;
     this.#timer = timers.after(bufferStallMs, () => {
       this.#timer = null;
-      this.#isSlow = this.#isFull && this.#startedBytes < bytesMax * slowHandlersFraction;
-      if (this.#isFull) this.#measure();
+      const isQuick = this.#startedBytes >= bytesMax * slowHandlersFraction;
+      // A partition that waits for a retry frees no memory, however quick the other handlers are.
+      this.#isSlow = this.#isFull && (!isQuick || this.#postponed.count > 0);
+      this.#measureIfFull();
       this.#demand.notify();
     });
   }

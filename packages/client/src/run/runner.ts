@@ -29,11 +29,17 @@ export class Runner<Output> {
   readonly #dispatcher: Dispatcher<Task>;
 
   constructor(options: RunnerOptions<Output>) {
-    const { runtime, membership, processor, orderBy, backlogBytesMax: bytesMax } = options;
+    const { runtime, membership, processor, orderBy, concurrency } = options;
     this.#options = options;
-    this.#backlogs = new Backlogs({ timers: runtime.timers, membership, orderBy, bytesMax });
+    this.#backlogs = new Backlogs({
+      timers: runtime.timers,
+      membership,
+      orderBy,
+      concurrency,
+      bytesMax: options.backlogBytesMax,
+    });
     this.#dispatcher = new Dispatcher({
-      concurrency: options.concurrency,
+      concurrency,
       slice: membership.slice,
       changes: membership.changes,
       isOver: () => membership.iteration.isOver,
@@ -66,68 +72,59 @@ export class Runner<Output> {
     return task;
   }
 
+  /** A slot is held for one attempt, so a record's backoff delays no other partition. */
   async #work(task: Task): Promise<void> {
     const { membership, maxRecords } = this.#options;
+    const { ownership } = task.work;
     try {
-      await this.#process(task, maxRecords ? await this.#gather(task, maxRecords) : undefined);
+      if (maxRecords && task.gathered === null) {
+        await this.#backlogs.gather(task, maxRecords);
+        await membership.changes.until(() => ownership.isRevoked || membership.mayDeliver);
+      }
+      if ((await this.#attempt(task)) === "ended") {
+        this.#backlogs.end(task);
+      } else {
+        this.#backlogs
+          .retryAfter(task, this.#backOff(ownership, task.attempt))
+          .catch((error: unknown) => membership.fail(error));
+      }
     } catch (error) {
       membership.fail(error);
+      this.#backlogs.end(task);
     }
-    this.#backlogs.end(task);
     membership.activeWork.end(task.work);
     this.#dispatcher.freeSlot();
   }
 
-  async #gather(task: Task, records: number): Promise<PartitionRecords<FetchedRecord>> {
-    const { membership, backlogBytesMax, concurrency } = this.#options;
-    const bytes = backlogBytesMax / concurrency;
-    const batch = await this.#backlogs.gather(task, { records, bytes });
-    await membership.changes.until(() => task.work.ownership.isRevoked || membership.mayDeliver);
-    const { topic, topicId, partition } = task.work.ownership;
-    const { leaderEpoch } = task.batch;
-    const nextOffset = (batch.at(-1) ?? task.record).offset + 1;
-    return { topic, topicId, partition, leaderEpoch, records: batch, nextOffset };
-  }
-
-  /** Finishes the record or its batch, unless a rebalance, seek or shutdown intervenes. */
-  async #process(
-    { record, work, round }: Task,
-    batch?: PartitionRecords<FetchedRecord>,
-  ): Promise<void> {
+  /** Tries to finish the record or its batch, unless a rebalance, seek or shutdown intervenes. */
+  async #attempt(task: Task): Promise<"ended" | "retry"> {
     const { runtime, groupId, membership, processor, attempts, deadLetter, onError } =
       this.#options;
+    const { record, work, round, attempt } = task;
     const { ownership } = work;
-    for (let attempt = 1; !ownership.isRevoked && ownership.round === round; attempt++) {
-      membership.activeWork.begin(work);
-      try {
-        const context = ownership.contextOf(attempt);
-        const event = { group: groupId, record, attempt };
-        const handle = () => processor.handle(record, context, batch);
-        return processor.finish(work, await traced(event, handle));
-      } catch (error) {
-        const isLast = attempt >= attempts || !isRetriable(error);
-        const { topic, partition, offset } = record;
-        const fields = { group: groupId, topic, partition, offset, attempt, isLast, err: error };
-        runtime.log?.warn(fields, "A handler failed");
-        // The work is still active here, so a hanging `onError` is detected like a handler.
-        if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
-        membership.activeWork.stopTimer(work);
-        if (ownership.isReleased || ownership.round !== round) return;
-        if (isLast) {
-          if (deadLetter === undefined) throw error;
-          // During shutdown, handlers often fail on closed resources. The record is not to blame.
-          if (membership.iteration.isOver) return;
-          const failure = { error, attempts: attempt };
-          return processor.finish(work, await processor.deadLetter(record, failure));
-        }
-      }
-      await this.#backOff(ownership, attempt);
-      while (!ownership.isRevoked) {
-        if (!membership.mayDeliver) await membership.changes.next();
-        else if (membership.slice.hasTime()) break;
-        else await membership.slice.ended;
-      }
+    if (ownership.isRevoked || ownership.round !== round) return "ended";
+    membership.activeWork.begin(work);
+    try {
+      const context = ownership.contextOf(attempt);
+      const event = { group: groupId, record, attempt };
+      const handle = () => processor.handle(record, context, batchOf(task));
+      processor.finish(work, await traced(event, handle));
+    } catch (error) {
+      const isLast = attempt >= attempts || !isRetriable(error);
+      const { topic, partition, offset } = record;
+      const fields = { group: groupId, topic, partition, offset, attempt, isLast, err: error };
+      runtime.log?.warn(fields, "A handler failed");
+      // The work is still active here, so a hanging `onError` is detected like a handler.
+      if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
+      membership.activeWork.stopTimer(work);
+      if (ownership.isReleased || ownership.round !== round) return "ended";
+      if (!isLast) return "retry";
+      if (deadLetter === undefined) throw error;
+      // During shutdown, handlers often fail on closed resources. The record is not to blame.
+      if (membership.iteration.isOver) return "ended";
+      processor.finish(work, await processor.deadLetter(record, { error, attempts: attempt }));
     }
+    return "ended";
   }
 
   /** Waits until the next attempt is due or the partition is revoked. */
@@ -140,6 +137,14 @@ export class Runner<Output> {
       },
     );
   }
+}
+
+function batchOf(task: Task): PartitionRecords<FetchedRecord> | undefined {
+  if (task.gathered === null) return undefined;
+  const { records } = task.gathered;
+  const { topic, topicId, partition } = task.work.ownership;
+  const nextOffset = (records.at(-1) ?? task.record).offset + 1;
+  return { topic, topicId, partition, leaderEpoch: task.batch.leaderEpoch, records, nextOffset };
 }
 
 function isRetriable(error: unknown): boolean {

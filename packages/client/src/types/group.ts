@@ -138,7 +138,8 @@ export interface RunOptions {
   readonly orderBy?: "partition" | "key";
   /**
    * How to retry a failed record. Default: no retries. A `NonRetriableError` or a
-   * `SerializationError` is never retried.
+   * `SerializationError` is never retried. A record that waits for its retry delays no other
+   * partition. Within its own partition, it still counts against `concurrency`.
    */
   readonly retry?: RetryOptions;
   /**
