@@ -14,6 +14,8 @@ export interface CommitNote {
   readonly topicId?: string | undefined;
   /** The latest leader epochs, each with the offset from which the group has read it. */
   readonly epochs: readonly EpochStart[];
+  /** How many partitions the topic had when the group began to read it. 1.0.0-rc.1 omits this. */
+  readonly initialPartitions?: number | undefined;
   readonly streams?: StreamsProgress | undefined;
 }
 
@@ -39,12 +41,13 @@ const prefix = "sordini:";
 
 /** Returns text such as `sordini:{"offset":7,"epochs":[[2,0],[3,5]]}`. */
 export function encodeCommitNote(note: CommitNote): string {
-  const { offset, clusterId, topicId, streams } = note;
+  const { offset, clusterId, topicId, initialPartitions, streams } = note;
   const epochs = note.epochs.map(({ epoch, start }) => [epoch, start]);
   // JSON would turn an infinite time into null, so such a number is written as a string.
   const replacer = (_key: string, value: unknown) =>
     typeof value === "number" && !Number.isFinite(value) ? String(value) : value;
-  return prefix + JSON.stringify({ offset, clusterId, topicId, epochs, streams }, replacer);
+  const fields = { offset, clusterId, topicId, epochs, initialPartitions, streams };
+  return prefix + JSON.stringify(fields, replacer);
 }
 
 /** Returns null unless the whole text is a valid note. Any other text is the application's. */
@@ -56,13 +59,14 @@ export function decodeCommitNote(metadata: string): CommitNote | null {
   } catch {
     return null;
   }
-  const { offset, clusterId, topicId, epochs: pairs } = parsed;
+  const { offset, clusterId, topicId, epochs: pairs, initialPartitions } = parsed;
   if (!isNatural(offset) || !isOptionalText(clusterId) || !isOptionalText(topicId)) return null;
   if (!Array.isArray(pairs) || !pairs.every(isEpochPair)) return null;
+  if (initialPartitions !== undefined && !isNatural(initialPartitions)) return null;
   const streams = parsed.streams === undefined ? undefined : progressOf(parsed.streams);
   if (streams === null) return null;
   const epochs = pairs.map(([epoch, start]) => ({ epoch, start }));
-  return { offset, clusterId, topicId, epochs, streams };
+  return { offset, clusterId, topicId, epochs, initialPartitions, streams };
 }
 
 /**

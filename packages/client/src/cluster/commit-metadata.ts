@@ -1,6 +1,6 @@
-// A commit has no field for the epochs that the group has read, and in older versions none for the
-// topic id. The SDK stores this origin as the metadata, unless the application uses that field
-// (docs/design/sdk.md#commit-metadata).
+// A commit has no field for the epochs that the group has read or for the topic's initial partition
+// count, and in older versions none for the topic id. The SDK stores this origin as the metadata,
+// unless the application uses that field (docs/design/sdk.md#commit-metadata).
 
 import type { EpochStart } from "@sordini/base";
 import { type CommitNote, decodeCommitNote, encodeCommitNote } from "@sordini/model";
@@ -22,6 +22,7 @@ interface CommittedPosition {
   readonly offset: number;
   readonly leaderEpoch: number;
   readonly epochs?: readonly EpochStart[];
+  readonly initialPartitions?: number | undefined;
   readonly metadata: string;
 }
 
@@ -64,7 +65,10 @@ function withOrigin<Position extends CommittedPosition>(
   // Epoch 0 begins at offset 0, so it needs no history.
   const read =
     leaderEpoch > 0 ? history.filter(({ epoch, start }) => epoch >= 0 && start < offset) : [];
-  if (offset <= 0 || (topicId === undefined && read.length === 0)) return position;
+  const hasHistory = offset > 0 && (topicId !== undefined || read.length > 0);
+  // Streams passes its own note, and records where its sources start in its manifest.
+  const initialPartitions = position.metadata === "" ? position.initialPartitions : undefined;
+  if (!hasHistory && initialPartitions === undefined) return position;
   const given = decodeCommitNote(position.metadata);
   const streams = given?.offset === offset ? given.streams : undefined;
   if (position.metadata !== "" && streams === undefined) {
@@ -75,7 +79,14 @@ function withOrigin<Position extends CommittedPosition>(
     return position;
   }
   const epochs = read.length > 0 ? latestEpochs(read, epochsMax) : (given?.epochs ?? []);
-  const metadata = encodeCommitNote({ offset, clusterId, topicId, epochs, streams });
+  const metadata = encodeCommitNote({
+    offset,
+    clusterId,
+    topicId,
+    epochs,
+    initialPartitions,
+    streams,
+  });
   return { ...position, metadata };
 }
 

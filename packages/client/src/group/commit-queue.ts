@@ -95,5 +95,6 @@ export function offsetOf({ ownership, progress, metadata }: ReturnType<typeof du
     metadata,
     leaderEpoch: offset > position ? -1 : leaderEpoch,
     epochs: epochs.entries,
+    initialPartitions: ownership.initialPartitions,
   };
 }

@@ -1,4 +1,5 @@
 import { Backoff } from "@sordini/base";
+import { sendWithOrigins } from "../cluster/commit-metadata.ts";
 import { withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { splitIntoRequests } from "../cluster/offset-commits.ts";
@@ -15,7 +16,10 @@ export interface FirstOffsets {
   readonly group: GroupSettings;
   /** Returns undefined while the member is not in the group. */
   readonly member: () => MemberIdentity | undefined;
-  readonly offsets: readonly (GroupPartition & { readonly offset: number })[];
+  readonly offsets: readonly (GroupPartition & {
+    readonly offset: number;
+    readonly initialPartitions: number;
+  })[];
 }
 
 /**
@@ -59,10 +63,14 @@ function tryCommit(context: LeadersContext, first: FirstOffsets): Promise<boolea
         memberId: member.id,
         generationIdOrMemberEpoch: member.epoch,
       };
-      const topics = await commitOffsets(committer, missing, (request) =>
-        context.brokers.connections.request(address, { ...request, timeoutMs }),
-      );
-      for (const result of flattenTopics(topics)) checkPartition(result);
+      const { clusterId } = context.metadata;
+      const target = { clusterId, namesTopics: false, log: context.runtime.log };
+      await sendWithOrigins(missing, target, async (offsets) => {
+        const topics = await commitOffsets(committer, offsets, (request) =>
+          context.brokers.connections.request(address, { ...request, timeoutMs }),
+        );
+        for (const result of flattenTopics(topics)) checkPartition(result);
+      });
     }
     return true;
   });

@@ -44,6 +44,8 @@ export class Ownership implements GroupPartition {
   isAccepted = false;
   /** Output from this time or earlier may belong to an earlier ownership of the partition. */
   earlierOwnershipsEndedMs: Millis = Number.NEGATIVE_INFINITY;
+  /** Every commit passes this on to later members. See `CommitNote.initialPartitions`. */
+  initialPartitions: number | undefined;
   readonly #firstAttempt: HandlerContext = { attempt: 1, signal: this.released.signal };
   /** Work in offset order. The first entry is always unfinished. */
   readonly #open = new Fifo<Work>();

@@ -6,9 +6,9 @@ import { checkNumbers, checkTypes, groupOptionNames, invalid } from "../options.
 import type { GroupOptions } from "../types/group.ts";
 
 /**
- * The key of an internal option. With it, a member commits "latest" for all partitions of the
- * topics that are new to its group, and then calls this function. It is not the default, because
- * one leaderless partition delays all others.
+ * The key of an internal option. With it, a member commits "latest" for all partitions that
+ * start there, whichever member owns them, and then calls this function. It is not the default,
+ * because one leaderless partition delays all others.
  */
 export const onStartsCommitted = Symbol.for("sordini.onStartsCommitted");
 

@@ -34,9 +34,9 @@ export interface StartSearch {
 /** Finds the start offsets of a member's newly assigned partitions. */
 export class Starts {
   readonly #options: StartsOptions;
-  /** By topic id, the partition counts of the topics that were new to the group at the join. */
+  /** With "latest", the result of `initialPartitionsOf` at the join, by topic id. */
   readonly #sizes = new Map<string, number>();
-  /** With `onStartsCommitted`, the end offsets of those topics. */
+  /** With `onStartsCommitted`, the end offsets of the partitions that start at "latest". */
   #ends: FirstOffsets["offsets"] = [];
   #endsCommitted: Promise<void> | null = null;
 
@@ -56,17 +56,18 @@ export class Starts {
     const partitions = subscribed.flatMap(({ name: topic, topicId, partitions: { length } }) =>
       Array.from({ length }, (_, partition) => ({ topic, topicId, partition })),
     );
-    // After the join, the first commits of members that start together would look like history.
     const stored = await fetchCommitted(context, { groupId, partitions, requireStable: false });
-    const known = new Set(stored.filter(({ offset }) => offset >= 0).map(({ topic }) => topic));
-    for (const topic of subscribed) {
-      if (!known.has(topic.name)) this.#sizes.set(topic.topicId, topic.partitions.length);
+    const byTopic = Map.groupBy(stored, ({ topic }) => topic);
+    for (const { name, topicId } of subscribed) {
+      const commits = byTopic.get(name) ?? [];
+      this.#sizes.set(topicId, initialPartitionsOf(commits, context.metadata.clusterId));
     }
     if (!this.#options.group[onStartsCommitted]) return;
-    const queries = partitions
-      .filter(({ topic }) => !known.has(topic))
+    const queries = stored
+      .filter((each) => this.#startOf(each) === "latest")
       .map(({ topic, partition }) => ({ topic, partition, timestampMs: offsetKinds.latest }));
-    this.#ends = await listOffsets(context, queries);
+    const ends = await listOffsets(context, queries);
+    this.#ends = ends.map((end) => ({ ...end, initialPartitions: this.#sizeOf(end.topicId) }));
   }
 
   /** Implements `onStartsCommitted`. It must be called when the member starts to join. */
@@ -125,7 +126,15 @@ export class Starts {
       onFound: (found) => {
         const ownerships = found.flatMap((assigned) => {
           const known = committed.get(partitionName(assigned));
-          return known?.topicId === assigned.topicId ? [new Ownership(assigned, known.offset)] : [];
+          if (known?.topicId !== assigned.topicId) return [];
+          const ownership = new Ownership(assigned, known.offset);
+          // The count is recorded with any `from`, because the next deployment may use "latest".
+          ownership.initialPartitions =
+            settings.from === "latest"
+              ? this.#sizeOf(assigned.topicId)
+              : (known.origin?.initialPartitions ??
+                context.metadata.topic(assigned.topic)?.partitions.length);
+          return [ownership];
         });
         onFound(ownerships);
       },
@@ -136,12 +145,35 @@ export class Starts {
     if (offset >= 0) return offset;
     const { from } = this.#options.settings;
     // A partition created after the group began to read holds only records newer than "latest".
-    const isNew = from === "latest" && partition >= (this.#sizes.get(topicId) ?? 0);
+    const isNew = from === "latest" && partition >= this.#sizeOf(topicId);
     return isNew || offset === offsetKinds.earliest ? "earliest" : from;
+  }
+
+  /** A topic that has appeared since the join has only new partitions. */
+  #sizeOf(topicId: string): number {
+    return this.#sizes.get(topicId) ?? 0;
   }
 }
 
 type Committed = Awaited<ReturnType<typeof fetchCommitted>>[number];
+
+/**
+ * Returns how many partitions a topic had when the group began to read it, given an entry for each
+ * current partition in order. A missing offset alone proves nothing: kafkajs, for example, commits
+ * only the partitions in which it has handled a record.
+ */
+function initialPartitionsOf(commits: readonly Committed[], clusterId: string): number {
+  // The notes of 1.0.0-rc.1 have no count, but by default it committed every partition that it had.
+  const committedCount = commits.findLastIndex(({ offset }) => offset >= 0) + 1;
+  let count = commits.length;
+  for (const commit of commits) {
+    if (commit.origin === null) continue;
+    const isRecreated = applyOrigin(commit, clusterId).offset === offsetKinds.earliest;
+    if (isRecreated) return 0;
+    count = Math.min(count, commit.origin.initialPartitions ?? committedCount);
+  }
+  return count;
+}
 
 /** Adds the epochs that the group has read, and discards an offset of a deleted topic. */
 function applyOrigin(committed: Committed, clusterId: string) {

@@ -33,6 +33,7 @@ export interface GroupOffsets {
     readonly metadata: string;
     readonly leaderEpoch: number;
     readonly epochs?: readonly EpochStart[];
+    readonly initialPartitions?: number | undefined;
   }[];
 }
 

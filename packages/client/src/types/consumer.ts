@@ -141,8 +141,8 @@ export interface PartitionPosition extends TopicPartition {
 export interface ConsumerOptions extends GroupOptions {
   /**
    * Where to start reading. Default: "latest". In a group, this applies only to partitions without
-   * a committed offset, and "latest" only to topics in which the group has no offset at all.
-   * Partitions that are added later are therefore read from their beginning.
+   * a committed offset. With "latest", a partition is read from its beginning if it was added while
+   * the member ran, or if the SDK's earlier commits show that the group began without it.
    */
   readonly from?: StartPosition;
   /**

@@ -16,3 +16,28 @@ test(
     expect(fixture.seen).toEqual(["added"]);
   }),
 );
+
+test.each([
+  ["skips the history beside a manual commit", "", ["added"]],
+  ["skips everything beside a commit without a note", "other client", []],
+  ["skips nothing above the notes of rc.1", 'sordini:{"offset":0,"epochs":[]}', ["1", "added"]],
+])('"latest" %s', (_, metadata, expected) =>
+  withCluster(2, async (fixture) => {
+    const commitFirstPartition = async () => {
+      const member = fixture.reader({ from: "latest", autoCommitMs: false });
+      await fixture.until(() => member.consumer.assignment.length >= 2);
+      await member.consumer.commit([{ topic: orders.name, partition: 0, offset: 1, metadata }]);
+      await member.consumer.close();
+    };
+    await fixture.send(2);
+    await commitFirstPartition();
+    await fixture.sdk.admin().createPartitions([{ name: orders.name, count: 3 }]);
+    // A commit after the growth must not erase what the group knows.
+    await commitFirstPartition();
+    fixture.seen.length = 0;
+    await using producer = createSdk(fixture.small.cluster, fixture.process).producer();
+    await producer.send(orders, { key: null, value: "added", partition: 2 });
+    await fixture.reader({ from: "latest", stopAtEnd: true }).ended;
+    expect(new Set(fixture.seen)).toEqual(new Set(expected));
+  })(),
+);
