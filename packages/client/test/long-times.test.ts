@@ -44,16 +44,24 @@ test("close with an infinite timeout delivers buffered records", async () => {
   expect(await sent).toMatchObject({ offset: 0 });
 });
 
-test("the SDK's timers support a delay of 40 days", () => {
+test("the SDK's timers support a delay of 40 days", async () => {
+  const { timers } = systemRuntime({ connectTimeoutMs: 1 });
+  const onTime = vi.fn<() => void>();
+  const timer = timers.after(40 * dayMs, onTime);
+  // Node fires a timer that overflows after 1 ms.
+  await new Promise<void>((resolve) => timers.after(5, resolve));
+  timer.cancel();
+  expect(onTime).not.toHaveBeenCalled();
+});
+
+test("a send completes under fake timers", async () => {
+  using cluster = await FakeCluster.start(1);
+  cluster.createTopic("t", 1);
   vi.useFakeTimers();
   try {
-    const { timers } = systemRuntime({ connectTimeoutMs: 1 });
-    const onTime = vi.fn<() => void>();
-    timers.after(40 * dayMs, onTime);
-    vi.advanceTimersByTime(39 * dayMs);
-    expect(onTime).not.toHaveBeenCalled();
-    vi.advanceTimersByTime(dayMs);
-    expect(onTime).toHaveBeenCalledOnce();
+    await using client = new Client({ bootstrap: cluster.bootstrap });
+    const producer = client.producer({ lingerMs: 5 });
+    expect(await producer.send("t", { value: "x" })).toMatchObject({ offset: 0 });
   } finally {
     vi.useRealTimers();
   }

@@ -1,10 +1,10 @@
-import { systemClock, systemTimers } from "@sordini/platform/system";
 import type { ClientSecurity } from "@sordini/security";
 import type { Api } from "@sordini/wire";
 import type { Address } from "../runtime/address.ts";
 import { nodeSockets } from "../runtime/node-sockets.ts";
 import { BrokerConnection } from "./broker-connection.ts";
 import type { Body, Response } from "./request.ts";
+import { realTime } from "../runtime/real-time.ts";
 
 /** A listener, and how to connect to it. */
 export interface ExactConnectionOptions extends Address, ClientSecurity {
@@ -24,7 +24,7 @@ export class ExactConnection implements Disposable {
   constructor(options: ExactConnectionOptions) {
     const { host, port, tls, sasl, clientId = "sordini-tool", timeoutMs = 600_000 } = options;
     const sockets = nodeSockets({ tls, connectTimeoutMs: timeoutMs });
-    const runtime = { clock: systemClock, timers: systemTimers, sockets };
+    const runtime = { ...realTime, sockets };
     const address = { host, port };
     this.#connection = new BrokerConnection({ runtime, address, clientId, sasl, isExact: true });
     this.#timeoutMs = timeoutMs;

@@ -1,12 +1,12 @@
 import { type IncomingMessage, request as requestHttp } from "node:http";
 import { type RequestOptions, request as requestHttps } from "node:https";
 import { bounded, errorName } from "@sordini/base";
-import { systemClock, systemTimers } from "@sordini/platform/system";
 import { AuthenticationError, ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
 import { Deadline } from "../runtime/deadline.ts";
 import type { SchemaRegistryOptions } from "../types/schema-registry.ts";
 import type { Secret } from "../types/security.ts";
 import { abortable } from "../waiting.ts";
+import { realTime } from "../runtime/real-time.ts";
 
 export interface HttpRequest {
   readonly method: string;
@@ -31,8 +31,7 @@ export async function requestJson(
   // The origin has no credentials, so it is safe to log.
   const target = `The schema registry at ${new URL(registry.url).origin}`;
   const timeout = new AbortController();
-  const abortAfter = (ms: number) =>
-    new Deadline({ clock: systemClock, timers: systemTimers }, ms, () => timeout.abort());
+  const abortAfter = (ms: number) => new Deadline(realTime, ms, () => timeout.abort());
   let deadline = abortAfter(request.timeoutMs);
   // An idle connection may have been dropped silently, so leave time for a second attempt.
   const onReused = (): void => {

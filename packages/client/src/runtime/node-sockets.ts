@@ -1,18 +1,17 @@
 import { connect, type OnReadOpts, type Socket as NetSocket } from "node:net";
-import { systemClock, systemTimers } from "@sordini/platform/system";
 import { type ClientSecurity, ConnectError, secureStepMsMax } from "@sordini/security";
 import { apis, encodeRequest } from "@sordini/wire";
 import { keepAliveMs, silentBrokerMs } from "../limits.ts";
 import type { Address } from "./address.ts";
 import { Deadline } from "./deadline.ts";
 import type { Socket, SocketHandlers, Sockets } from "./sockets.ts";
+import { realTime } from "./real-time.ts";
 
 export interface NodeSocketsOptions extends Pick<ClientSecurity, "tls"> {
   /** The time limit of the TCP handshake, for an address whose packets are dropped. */
   readonly connectTimeoutMs: number;
 }
 
-const systemTime = { clock: systemClock, timers: systemTimers };
 const readBufferBytes = 256 << 10;
 /** All sockets share it, because Node fills it and calls back in one synchronous step. */
 let readBuffer: Uint8Array | undefined;
@@ -35,7 +34,7 @@ function open(
   let socket = tcpSocket;
   let isClosed = false;
   const onClosed = (cause?: unknown): void => handlers.onClosed(reasonOf(cause));
-  const deadline = new Deadline(systemTime, connectTimeoutMs, () =>
+  const deadline = new Deadline(realTime, connectTimeoutMs, () =>
     onClosed(new Error(`no connection within ${connectTimeoutMs} ms`)),
   );
   const start = (connected: NetSocket): void => {
@@ -51,7 +50,7 @@ function open(
       if (socket !== tcpSocket) onClosed(reason);
     };
     const startTimer = (onLate: () => void) =>
-      new Deadline(systemTime, Math.max(connectTimeoutMs, secureStepMsMax), onLate);
+      new Deadline(realTime, Math.max(connectTimeoutMs, secureStepMsMax), onLate);
     import("@sordini/security/tls-client")
       .then(({ startTls }) => startTls(tcpSocket, { host, tls, startTimer }, onOutcome))
       .then(start, async (cause: unknown) => {
