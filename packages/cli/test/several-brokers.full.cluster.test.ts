@@ -85,7 +85,7 @@ async function run({ bootstrap }: Machine, line: string): Promise<string> {
 /** Creates a topic with one record in each of four partitions, and returns their replicas. */
 async function fill({ bootstrap }: Machine, name: string, replicationFactor: number) {
   await using client = new Client({ bootstrap });
-  await using admin = client.admin();
+  const admin = client.admin();
   await using producer = client.producer();
   await admin.createTopics([{ name, partitions: 4, replicationFactor }]);
   for (const partition of [0, 1, 2, 3]) await producer.send(name, { partition, value: name });
@@ -161,7 +161,7 @@ test(
     }
 
     await using client = new Client({ bootstrap: first.bootstrap });
-    await using admin = client.admin();
+    const admin = client.admin();
     const { findings } = await admin.checkHealth();
     expect(findings).toMatchObject([{ code: "replicas-share-hosts", count: 4 }]);
     expect(await admin.checkStop(1001)).toMatchObject({ nodeIds: [1001], canStop: true });

@@ -30,7 +30,7 @@ test("Kafka clients and the SDK read a compacted topic", async () => {
   });
   const brokers = cluster.bootstrap.split(",");
   await using client = new Client({ bootstrap: cluster.bootstrap });
-  await using admin = client.admin();
+  const admin = client.admin();
   await admin.createTopics([{ name: topic, partitions: 1, replicationFactor: 1, config }]);
   const kafka = new Kafka({ clientId: "writer", brokers, logLevel: logLevel.NOTHING });
   const producer = kafka.producer();

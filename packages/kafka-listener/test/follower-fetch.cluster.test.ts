@@ -20,7 +20,7 @@ beforeAll(async () => {
   });
   addresses = cluster.bootstrap.split(",");
   await using client = new Client({ bootstrap: cluster.bootstrap });
-  await using admin = client.admin();
+  const admin = client.admin();
   await admin.createTopics([{ name: topic, assignments: [{ partition: 0, replicas: [1, 2, 3] }] }]);
   await using producer = client.producer();
   await producer.sendMany(

@@ -16,7 +16,7 @@ beforeAll(async () => {
     settings: { "group.consumer.heartbeat.interval.ms": "500" },
   });
   await using client = new Client({ bootstrap: cluster.bootstrap });
-  await using admin = client.admin();
+  const admin = client.admin();
   await admin.createTopics([{ name: topic, partitions: 4, replicationFactor: 3 }]);
 });
 afterAll(() => cluster.close());

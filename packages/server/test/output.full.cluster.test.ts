@@ -37,7 +37,7 @@ function run(redirections: string, nodeOptions = ""): ChildProcess {
 /** Generates more log lines than a pipe or socket can buffer. Each topic logs about ten. */
 async function work(): Promise<void> {
   await using client = new Client({ bootstrap: cluster.bootstrap });
-  await using admin = client.admin();
+  const admin = client.admin();
   for (let round = 0; round < 4; round++) {
     const names = Array.from({ length: 25 }, (_, index) => `t-${round}-${index}`);
     await admin.createTopics(names.map((name) => ({ name, partitions: 10, replicationFactor: 1 })));
@@ -75,7 +75,7 @@ test("an uncaught exception ends the process even if stderr is never read", asyn
 async function isServing(): Promise<boolean> {
   try {
     await using client = new Client({ bootstrap: cluster.bootstrap });
-    await using admin = client.admin();
+    const admin = client.admin();
     const { brokers } = await admin.describeCluster();
     return brokers.some((broker) => !broker.fenced);
   } catch {

@@ -70,7 +70,7 @@ async function send(value: string): Promise<void> {
 async function createTopicWith(...values: string[]): Promise<void> {
   {
     await using client = new Client({ bootstrap: cluster.bootstrap });
-    await using admin = client.admin();
+    const admin = client.admin();
     await admin.createTopics([{ name: "t", partitions: 1, replicationFactor: 1 }]);
   }
   for (const value of values) await send(value);

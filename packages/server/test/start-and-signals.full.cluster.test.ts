@@ -36,7 +36,7 @@ function run(...overrides: string[]) {
 
 async function createTopic(): Promise<void> {
   await using client = new Client({ bootstrap: cluster.bootstrap });
-  await using admin = client.admin();
+  const admin = client.admin();
   await admin.createTopics([{ name: "t", partitions: 1, replicationFactor: 1 }]);
 }
 

@@ -30,7 +30,7 @@ const nodeDirectory = () => join(cluster.directory, "node-1");
 
 async function createTopic(): Promise<void> {
   await using client = new Client({ bootstrap: cluster.bootstrap });
-  await using admin = client.admin();
+  const admin = client.admin();
   await admin.createTopics([{ name: "t", partitions: 1, replicationFactor: 1 }]);
 }
 

@@ -48,7 +48,7 @@ export async function runFrameworks(
 ): Promise<readonly Result[]> {
   const java = await javaCommand({ logLevel: "error", version: connectorsVersion });
   await using sordini = new Client({ bootstrap });
-  await using admin = sordini.admin();
+  const admin = sordini.admin();
   const results: Result[] = [];
   for (const [name, create] of Object.entries(pipelines)) {
     using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-compat-"));
@@ -103,7 +103,7 @@ async function killAndRestart(program: Program, pipeline: Pipeline, environment:
 
 async function wordCount({ bootstrap, sordini, directory, output }: Environment) {
   const input = `${output}-input`;
-  await using admin = sordini.admin();
+  const admin = sordini.admin();
   await admin.createTopics([{ name: input, partitions: 3 }]);
   return {
     args: [join(adaptersDirectory, "java", "WordCount.java"), bootstrap, directory, input, output],

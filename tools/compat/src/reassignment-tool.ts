@@ -70,7 +70,7 @@ export async function runReassignmentTool(
 ): Promise<readonly Result[]> {
   const java = await javaCommand();
   await using sordini = new Client({ bootstrap });
-  await using admin = sordini.admin();
+  const admin = sordini.admin();
   const results: Result[] = [];
   const runAll = async (calls: readonly ToolCall[]): Promise<void> => {
     for (const call of calls) {

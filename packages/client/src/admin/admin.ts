@@ -436,13 +436,6 @@ export class ClusterAdmin implements Omit<Admin, keyof (MoveAdmin & BackupAdmin 
     return this.#withRequestContext((context) => abortTransaction(context, transactionalId));
   }
 
-  /** Does nothing, because the connections belong to the client. */
-  async close(): Promise<void> {}
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.close();
-  }
-
   /** Runs a call, and reports it to the logger if it is slow. */
   #withRequestContext<T>(call: (context: LeadersContext) => Promise<T>): Promise<T> {
     const wait = new Wait(this.#context.runtime.clock);

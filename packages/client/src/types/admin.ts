@@ -290,8 +290,7 @@ export interface Admin
     HealthAdmin,
     MoveAdmin,
     UserAdmin,
-    QuotaAdmin,
-    AsyncDisposable {
+    QuotaAdmin {
   /**
    * Creates topics, and waits up to 5 s for their partitions to have leaders. Rejects with
    * `TOPIC_ALREADY_EXISTS` if a name is taken, unless `ifNotExists` is set.
@@ -462,7 +461,4 @@ export interface Admin
    * On Kafka, this also fences the producer.
    */
   abortTransaction(transactionalId: string): Promise<{ readonly wasOpen: boolean }>;
-
-  /** Does nothing, because the client owns the connections. It exists for `await using`. */
-  close(): Promise<void>;
 }

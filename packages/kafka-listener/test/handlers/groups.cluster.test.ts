@@ -16,7 +16,7 @@ beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 });
   broker = await Conversation.open(cluster.bootstrap);
   await using client = new Client({ bootstrap: cluster.bootstrap });
-  await using admin = client.admin();
+  const admin = client.admin();
   await admin.createTopics([{ name: topic, partitions: 2 }]);
   const { topics } = await broker.send(apis.metadata, 12, { topics: [{ name: topic }] });
   topicId = topics[0]?.topicId ?? zeroUuid;

@@ -62,7 +62,7 @@ const checkMsMax = 180_000;
 export async function runChecks(options: RunChecksOptions): Promise<readonly Result[]> {
   const { client, prepared, cluster, onResult } = options;
   await using sordini = new Client({ bootstrap: cluster.bootstrap });
-  await using admin = sordini.admin();
+  const admin = sordini.admin();
   const results: Result[] = [];
   for (const [index, check] of options.checks.entries()) {
     const topic = `${client.name.replaceAll(/[^a-z]/g, "-")}-${index}-${process.pid}`;

@@ -23,7 +23,7 @@ export const transactionFailoverChecks: readonly Check[] = [
       const proxy = new DisconnectingProxy();
       await using cluster = await startCluster({ brokers: 1, proxy: (each) => proxy.add(each) });
       await using sordini = new Client({ bootstrap: cluster.bootstrap });
-      await using admin = sordini.admin();
+      const admin = sordini.admin();
       await admin.createTopics([{ name: topic, partitions }]);
       const adapter = await openAnother({ bootstrap: cluster.bootstrap });
       await using _closing = { [Symbol.asyncDispose]: () => adapter.close() };

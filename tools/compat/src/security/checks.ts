@@ -64,7 +64,7 @@ export async function runSecurityChecks(
   options: RunSecurityChecksOptions,
 ): Promise<readonly Result[]> {
   const { client, prepared, cluster, checks, onResult } = options;
-  await using admin = cluster.sordini.admin();
+  const admin = cluster.sordini.admin();
   const results: Result[] = [];
   for (const [index, check] of checks.entries()) {
     const topic = `${client.name.replaceAll(/[^a-z]/g, "-")}-${index}`;

@@ -36,7 +36,7 @@ function suiteOf(client: string, version: string, install: () => Promise<readonl
     const command = await install();
     const cluster = await clusters.plaintext();
     await using sordini = new Client({ bootstrap: cluster.bootstrap });
-    await using admin = sordini.admin();
+    const admin = sordini.admin();
     const start = () => startAdapter([...command, `127.0.0.1:1,${cluster.bootstrap}`, "{}"]);
     let adapter = start();
     const results: Result[] = [];

@@ -31,7 +31,7 @@ export async function runShareTools(
 ): Promise<readonly Result[]> {
   const java = await javaCommand();
   await using sordini = new Client({ bootstrap });
-  await using admin = sordini.admin();
+  const admin = sordini.admin();
   await using producer = sordini.producer();
   await createQueue({ admin, topic: "jobs" });
   await producer.sendMany("jobs", recordsOf(10));

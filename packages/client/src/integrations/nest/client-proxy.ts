@@ -246,7 +246,7 @@ export class SordiniClientProxy extends ClientProxy {
 }
 
 async function reach(client: Client): Promise<void> {
-  await using admin = client.admin();
+  const admin = client.admin();
   await admin.listTopics();
 }
 

@@ -38,7 +38,7 @@ export class ReplyReader {
   async #choose(topic: string): Promise<Source> {
     const { client, producer } = this.#options;
     await producer.ready(topic); // This creates a missing topic, and needs no permission to write.
-    await using admin = client.admin();
+    const admin = client.admin();
     const ends = await admin.listOffsets([topic], "latest");
     const { partition, offset } = ends[randomInt(ends.length)] as (typeof ends)[number];
     return { topic, partition, from: offset ?? "earliest" };
