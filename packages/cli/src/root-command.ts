@@ -1,5 +1,5 @@
 import { sordiniVersion } from "@sordini/server/version";
-import { Command } from "commander";
+import { Command, Help } from "commander";
 import { withDebug } from "./command.ts";
 import { withConnectionOptions } from "./connection/options.ts";
 import type { Context } from "./context.ts";
@@ -19,7 +19,7 @@ export function configureTree(command: Command, context: Context): void {
     .exitOverride()
     .enablePositionalOptions() // Keeps a parent command from consuming its child's -b.
     .helpCommand(command.parent !== null && command.commands.length > 0)
-    .configureHelp({ helpWidth: 80 })
+    .configureHelp({ helpWidth: 80, formatHelp })
     .configureOutput({
       writeOut: (text) => context.stdout.write(text),
       writeErr: (text) => context.stderr.write(text),
@@ -29,4 +29,11 @@ export function configureTree(command: Command, context: Context): void {
       },
     });
   for (const child of command.commands) configureTree(child, context);
+}
+
+/** Moves the connection options below the commands, which most readers are looking for. */
+function formatHelp(command: Command, helper: Help): string {
+  const text = Help.prototype.formatHelp.call(helper, command, helper);
+  const [options = ""] = /\nConnection options:\n(?:.+\n)+/.exec(text) ?? [];
+  return text.replace(options, "") + options;
 }

@@ -106,7 +106,9 @@ describe("connection options", () => {
   });
 
   test("are listed in the top-level help only", async () => {
-    expect((await sordini("--help")).stdout).toMatch(/^Connection options:\n[^]*--tls-ca/m);
+    expect((await sordini("--help")).stdout).toMatch(
+      /^ {2}topic[^]*^Connection options:\n[^]*--tls-ca/m,
+    );
     const { stdout } = await sordini("topic list --help");
     expect(stdout).not.toContain("--tls-ca");
     expect(stdout).toContain("see the connection options in `sordini --help`");

@@ -14,7 +14,9 @@ interface Options {
 /** `sordini health [--config FILE]` */
 export function health({ environment, stdout }: Context): Command {
   return describedCommand("health", {
-    summary: "Check whether the local server is serving. Exits with code 0 if it is, or else 1.",
+    summary:
+      "Check whether the local server is serving. Exits with code 0 if it is, or else 1.\n" +
+      "To check a whole cluster, use `sordini cluster health`.",
     examples: [
       "sordini health",
       "sordini health --config server.properties",
@@ -42,6 +44,11 @@ export function health({ environment, stdout }: Context): Command {
             { configFile: config, environment, overrides: override },
             timeoutMs,
           ));
+      if (problem !== null && config === undefined) {
+        throw new UserError(
+          `${problem} (to check a whole cluster, use \`sordini cluster health\`)`,
+        );
+      }
       if (problem !== null) throw new UserError(problem);
       await write(stdout, "serving\n");
     });

@@ -10,6 +10,7 @@ export function topicDelete(context: Context): Command {
     examples: ["sordini topic delete flights", "sordini topic delete old-1 old-2"],
   })
     .argument("<topics...>")
+    .option("--yes", "Has no effect, because this command never asks for confirmation")
     .action(async (names: readonly string[], _: object, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         const line = (name: string): string => `deleted topic ${name}`;

@@ -32,6 +32,11 @@ export interface OptionHint {
 }
 
 export const optionHints: readonly OptionHint[] = [
+  ...["-b", "--bootstrap", "--profile"].map((flag) => ({
+    flag,
+    command: "health",
+    advice: "use `sordini cluster health`, because `health` checks only the local server",
+  })),
   { flag: "--reset-offsets", command: "queue", advice: "use `sordini queue reset`" },
   { flag: "--reset-offsets", command: "group", advice: "use `sordini group reset`" },
   { flag: "--alter", command: "config", advice: "use `sordini config set` or `config delete`" },
