@@ -140,6 +140,7 @@ groups:
         expr: |
           max by (job, queue) (
             last_over_time(sordini_queue_oldest_job_age_seconds{job=~"sordini.*"}[2m])
+            unless on (job, queue, topic) last_over_time(sordini_queue_paused[2m]) == 1
           ) > 300
           and max by (job, queue) (max_over_time(sordini_queue_workers[2m])) == 0
         for: 5m

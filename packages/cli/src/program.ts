@@ -62,6 +62,7 @@ import { queueDelete } from "./commands/queue-delete.ts";
 import { queueDescribe } from "./commands/queue-describe.ts";
 import { queueJobs } from "./commands/queue-jobs.ts";
 import { queueList } from "./commands/queue-list.ts";
+import { queuePause } from "./commands/queue-pause.ts";
 import { queueReset } from "./commands/queue-reset.ts";
 import { quorumAdd } from "./commands/quorum-add.ts";
 import { quorumRecover } from "./commands/quorum-recover.ts";
@@ -157,6 +158,8 @@ function administration(context: Context): Command[] {
       queueChangeJobs(context, "retry"),
       queueChangeJobs(context, "promote"),
       queueChangeJobs(context, "remove"),
+      queuePause(context, "pause"),
+      queuePause(context, "resume"),
       queueReset(context),
       queueDelete(context),
     ]),

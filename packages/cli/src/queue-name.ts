@@ -1,30 +1,42 @@
 import { Option } from "commander";
 import type { Admin, QueueName } from "@sordini/client";
 import { defaultQueueGroup } from "@sordini/model";
-import { requireSordini } from "./command.ts";
-import { isSdkError, UserError } from "./errors.ts";
+import { UserError } from "./errors.ts";
 
-/** Creates the `--topic` option of the commands that work on single jobs. */
-export function queueTopicOption(): Option {
-  const help = "The jobs' topic, if the queue has several, or no worker has run yet";
-  return new Option("--topic <topic>", help);
+/** Creates the `--group` option of the commands that name a queue by its topic. */
+export function queueGroupOption(): Option {
+  const help = `The group (default: the topic's only one, or ${defaultQueueGroup("TOPIC")})`;
+  return new Option("--group <share-group>", help);
 }
 
-/** Completes a queue's name with its only topic. Throws UserError if the user must choose one. */
+/**
+ * Completes a queue's name with the only group of its topic that the user may describe, or with the
+ * SDK's default before any worker has run. Throws UserError if the user must choose the group.
+ */
 export async function findQueue(
   admin: Admin,
-  { group, topic }: { readonly group: string; readonly topic: string | undefined },
+  { topic, group }: { readonly topic: string; readonly group?: string | undefined },
 ): Promise<QueueName> {
-  await requireSordini(admin, "working with single jobs");
-  if (topic !== undefined) return { group, topic };
-  const { topics } = await admin.describeQueue(group).catch((error: unknown) => {
-    if (!isSdkError(error) || error.code !== "GROUP_ID_NOT_FOUND") throw error;
+  if (group !== undefined) return { group, topic };
+  const { queues, complete, warnings } = await admin.listQueues();
+  const groups = queues.filter(({ topics }) => topics.includes(topic)).map((each) => each.group);
+  if (groups.length > 1) {
     throw new UserError(
-      `queue ${group} not found; a queue has the name of its group, by default ` +
-        `${defaultQueueGroup("TOPIC")}. If no worker has run yet, add --topic`,
+      `topic ${topic} has queues in the groups ${groups.join(", ")}; choose one with --group`,
     );
-  });
-  if (topics.length === 1) return { group, topic: topics[0] as string };
-  const found = topics.length === 0 ? "no topic yet" : `the topics ${topics.join(", ")}`;
-  throw new UserError(`queue ${group} has ${found}; choose one with --topic`);
+  }
+  if (!complete) {
+    throw new UserError(`cannot find the group of queue ${topic}; add --group. ${warnings[0]}`);
+  }
+  const mistaken = groups.length === 0 && queues.find((each) => each.group === topic);
+  if (mistaken) {
+    const name = `${mistaken.topics[0] ?? "TOPIC"} --group ${topic}`;
+    throw new UserError(`${topic} is a group; name its queue by the topic: ${name}`);
+  }
+  return { group: groups[0] ?? defaultQueueGroup(topic), topic };
+}
+
+/** Returns, for example, `queue emails (group emails.queue)`. */
+export function formatQueueName({ topic, group }: QueueName): string {
+  return `queue ${topic} (group ${group})`;
 }

@@ -67,7 +67,7 @@ export function formatTopicQueues(topic: string, queues: TopicQueues, stdout: Te
   if (repeatingCount > 0) {
     const omitted = repeatingCount - repeatingJobs.length;
     const more = omitted === 0 ? "" : `The list omits ${counted(omitted, "job")}.\n`;
-    const command = `sordini queue remove ${defaultQueueGroup(topic)} --topic ${topic} JOB`;
+    const command = `sordini queue remove ${topic} JOB --group ${defaultQueueGroup(topic)}`;
     sections.push(
       `${formatTable(jobColumns, repeatingJobs, stdout)}${more}To end a job: ${command}\n`,
     );

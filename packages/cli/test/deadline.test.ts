@@ -10,6 +10,7 @@ const requiredWords: Readonly<Record<string, string>> = {
   "topic alter": "t -p 2",
   "topic delete-records": "t --before 1 --partition 0",
   "topic redrive": "t --to u",
+  "queue retry": "t --all",
   "queue reset": "g --to earliest",
   "group reset": "g --to 1",
   "group delete-offsets": "g --topic t",

@@ -23,7 +23,7 @@ test("the CLI, the console and the metrics of each broker agree on the findings"
   const run = (line: string) => runAt(cluster.bootstrap, line);
   await run("topic create scans --partitions 2 --config retention.ms=3600000");
   await client.producer().send("scans", { value: "old", timestampMs: Date.now() - 3_000_000 });
-  await run("queue reset scanner --create --topic scans --to earliest");
+  await run("queue reset scans --create --group scanner --to earliest");
   await run("broker maintenance 2");
 
   const patient = { timeout: 30_000, interval: 500 };

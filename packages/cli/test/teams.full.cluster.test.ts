@@ -108,6 +108,9 @@ async function useQueue(): Promise<void> {
   await queue.add({ value: "receipt" });
   await expect.poll(() => queue.counts()).toMatchObject({ dead: 1 });
   isBroken = false;
+  await shop.run("queue pause shop.mails");
+  expect(await shop.run("queue describe shop.mails")).toContain("paused");
+  await shop.run("queue resume shop.mails");
   await shop.run("topic redrive shop.mails.queue.dlq --allow shop.mails");
   await expect.poll(() => sent).toEqual(new Set(["digest", "receipt"]));
   await expect.poll(() => queue.counts()).toMatchObject({ dead: 0 });

@@ -83,6 +83,13 @@ export const effectiveGroupConfigs = {
       "retention, so adding one needs AlterConfigs on it. An item such as `reader:orders` " +
       "needs only Read, and delays nothing. Appending one form replaces the other.",
   },
+  "sordini.share.paused.topics": {
+    type: anyText("list"),
+    inherits: { defaultValue: "" },
+    doc:
+      "The topics from which a share group gets no records. Its members can still finish the " +
+      "records that they hold. `sordini queue pause` and `sordini queue resume` edit this list.",
+  },
   "sordini.share.retry.backoff.ms": {
     type: integer("int", { min: 0, max: retryDelayMsMax }),
     inherits: { defaultValue: "0" },

@@ -1,6 +1,7 @@
 import { parseList } from "@sordini/configs";
 import {
   parseQueueTopic,
+  pausedTopicsKey,
   type QueueTopic,
   queueTopicsKey,
   type ShareGroupSettings,
@@ -29,6 +30,7 @@ export function shareGroupSettings(
     backoffMsMax: Math.max(backoffMs, value("sordini.share.retry.backoff.max.ms")),
     deadLetterTopic: value("errors.deadletterqueue.topic.name"),
     copiesDeadLetters: value("errors.deadletterqueue.copy.record.enable"),
+    pausedTopics: pausedTopicsOf(image, groupId),
   };
 }
 
@@ -36,4 +38,10 @@ export function shareGroupSettings(
 export function queueTopicsOf(image: Image, groupId: string): readonly QueueTopic[] {
   const configs = configsOf(image, { type: "group", name: groupId });
   return parseList(configs.get(queueTopicsKey) ?? "").map(parseQueueTopic);
+}
+
+/** Returns the topics from which a share group gets no records until it is resumed. */
+export function pausedTopicsOf(image: Image, groupId: string): ReadonlySet<string> {
+  const configs = configsOf(image, { type: "group", name: groupId });
+  return new Set(parseList(configs.get(pausedTopicsKey) ?? ""));
 }

@@ -30,6 +30,8 @@ export interface ShareGroupSettings {
   readonly deadLetterTopic: string | null;
   /** `errors.deadletterqueue.copy.record.enable`. */
   readonly copiesDeadLetters: boolean;
+  /** `sordini.share.paused.topics`. */
+  readonly pausedTopics: ReadonlySet<string>;
 }
 
 /** The number of records in each state, for one group and partition. */
@@ -89,6 +91,9 @@ export function defaultQueueGroup(topic: string): string {
 
 /** The group config that lists the topics for which a share group is a job queue. */
 export const queueTopicsKey = "sordini.share.queue.topics";
+
+/** The group config that lists the topics whose queues are paused. */
+export const pausedTopicsKey = "sordini.share.paused.topics";
 
 const readerPrefix = "reader:";
 

@@ -252,6 +252,7 @@ describe("queues", () => {
     oldestAgeMs: 600_000,
     retentionUsed: 0,
     hasRecentLoss: false,
+    isPaused: false,
     messageBytesMax: 9,
   };
   const queue = {

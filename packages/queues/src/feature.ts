@@ -98,7 +98,10 @@ export function createQueues(options: BrokerOptions, core: Components): Queues {
     healthFacts: (scope) => queueFacts({ ...core, scheduler }, scope),
     clusterHealthFacts: (scope) => inspectQueues(core, scope),
     onLeader: (leader) => scheduler.onLeader(leader),
-    onMetadata: () => scheduler.onMetadata(),
+    onMetadata: () => {
+      scheduler.onMetadata();
+      share.onMetadata();
+    },
     stop: () => scheduler.stop(),
   };
 }

@@ -158,7 +158,8 @@ function backlogFacts(core: Components, queue: QueueProgress, backlogs: Backlogs
     }
     const retentionUsed = retentionUsedBy(core, { name, isDelayed, oldestAgeMs, largestBytes });
     const messageBytesMax = view.topicSetting(name, "max.message.bytes");
-    return { name, oldestAgeMs, retentionUsed, hasRecentLoss, messageBytesMax };
+    const isPaused = view.shareGroupSettings(queue.groupId).pausedTopics.has(name);
+    return { name, isPaused, oldestAgeMs, retentionUsed, hasRecentLoss, messageBytesMax };
   });
   return { group: queue.groupId, workers: queue.memberCount, waiting, expired, topics };
 }

@@ -265,3 +265,28 @@ test("health shows a queue and its configs only to callers who may describe them
   });
   for (denied of ["group", "topic"]) expect(await inspect()).toMatchObject({ queues: [] });
 });
+
+test("a pause lets held records finish, survives a failover, and ends at once", async () => {
+  const key = "sordini.share.paused.topics";
+  const { cluster, add, member } = await start({ [key]: "other" });
+  const setPaused = (value: string) => {
+    const changes = [{ resource: { type: "group", name: groupId } as const, key, value }];
+    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  };
+  const first = member("first");
+  await add("a");
+  expect(await first.fetch()).toEqual(["a:1"]);
+  setPaused("other,jobs");
+  await cluster.time.advance(100);
+  await add("b");
+  expect(await first.fetch({ maxWaitMs: 1_000 })).toEqual([]);
+  expect(await first.acknowledge(0, [accept])).toBe("NONE");
+  cluster.killAndFence(1);
+  await cluster.time.advance(500);
+  const second = member("second");
+  expect(await second.fetch({ maxWaitMs: 1_000 })).toEqual([]);
+  const resumeAtMs = cluster.time.monotonicMs() + 700;
+  cluster.time.after(700, () => setPaused("other"));
+  expect(await second.fetch({ maxWaitMs: 20_000 })).toEqual(["b:1"]);
+  expect(cluster.time.monotonicMs() - resumeAtMs).toBeLessThan(200);
+});

@@ -26,6 +26,7 @@ const defaults: ShareGroupSettings = {
   backoffMsMax: 50,
   deadLetterTopic: null,
   copiesDeadLetters: true,
+  pausedTopics: new Set<string>(),
 };
 
 const load = { lockDurationMs: defaults.lockDurationMs, stateEpoch: 1 };

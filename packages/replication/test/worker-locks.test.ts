@@ -22,6 +22,7 @@ const defaults: ShareGroupSettings = {
   backoffMsMax: 0,
   deadLetterTopic: "failed",
   copiesDeadLetters: true,
+  pausedTopics: new Set<string>(),
 };
 
 interface Lock extends AcquiredRange {

@@ -42,7 +42,7 @@ async function describeOrExplain(admin: Admin, name: string): Promise<GroupLag[]
     if (!isSdkError(error) || error.code !== "GROUP_ID_NOT_FOUND") throw error;
     // The hint is optional, so its failure must not hide the actual error.
     if ((await admin.describeQueue(name).catch(() => null)) === null) throw error;
-    throw new UserError(`Group "${name}" is a share group. Use \`sordini queue describe\`.`);
+    throw new UserError(`Group "${name}" is a share group. See \`sordini queue list\`.`);
   }
 }
 

@@ -2,13 +2,19 @@ import type { Command } from "commander";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
+import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
 import { printable } from "../output/printable.ts";
-import { findQueue, queueTopicOption } from "../queue-name.ts";
+import { findQueue, queueGroupOption } from "../queue-name.ts";
+
+interface Options {
+  readonly group?: string;
+  readonly all?: boolean;
+}
 
 const changes = {
   retry: {
-    summary: "Run dead jobs again, with all their attempts.\nFor all of them, see `topic redrive`.",
+    summary: "Run dead jobs again, with all their attempts.",
     done: "retried",
     states: "dead",
     example: "dead:0:mailer.dlq:0:3",
@@ -27,25 +33,35 @@ const changes = {
   },
 } as const;
 
-/** `sordini queue retry|promote|remove QUEUE IDS...` */
+/** `sordini queue retry|promote|remove TOPIC IDS...` */
 export function queueChangeJobs(context: Context, change: keyof typeof changes): Command {
   const { summary, done, states, example } = changes[change];
   const command = adminCommand(change, {
     summary,
-    examples: [`sordini queue ${change} mailer ${example}`],
+    examples: [`sordini queue ${change} emails ${example}`],
   });
+  if (change === "retry") command.option("--all", "Retry all dead jobs");
   return command
-    .argument("<queue>")
-    .argument("<ids...>", "The ids that `queue jobs` shows, or that the jobs were added with")
-    .addOption(queueTopicOption())
-    .action(async (group: string, ids: string[], { topic }: { topic?: string }) => {
+    .argument("<topic>")
+    .argument(
+      change === "retry" ? "[ids...]" : "<ids...>",
+      "The ids that `queue jobs` shows, or that the jobs were added with",
+    )
+    .addOption(queueGroupOption())
+    .action(async (topic: string, ids: string[], { group, all = false }: Options) => {
+      const hasIds = ids.length > 0;
+      if (all === hasIds) throw new UserError("give either the ids of dead jobs or --all");
       await withAdmin(context, command, async (admin) => {
         const queue = await findQueue(admin, { group, topic });
+        if (all) {
+          const count = await admin.retryAllJobs(queue);
+          return write(context.stdout, `retried ${counted(count, "job")}\n`);
+        }
         const errors = [];
         for (const id of ids) {
           const isDone = await admin[`${change}Job`](queue, id);
           if (isDone) await write(context.stdout, `${done} job ${printable(id)}\n`);
-          else errors.push(new UserError(`queue ${group} has no ${states} job ${id}`));
+          else errors.push(new UserError(`queue ${topic} has no ${states} job ${id}`));
         }
         if (errors.length > 0) throw new AggregateError(errors);
       });

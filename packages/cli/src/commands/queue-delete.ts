@@ -1,33 +1,30 @@
 import type { Command } from "commander";
-import { collected } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { printDone } from "../output/items.ts";
+import { findQueue, formatQueueName, queueGroupOption } from "../queue-name.ts";
 
-/** `sordini queue delete QUEUE` */
+/** `sordini queue delete TOPIC` */
 export function queueDelete(context: Context): Command {
   return adminCommand("delete", {
     summary:
       "Delete a queue's progress. Stop its workers first.\n" +
-      "The topics keep their records, so a worker that starts later may run all jobs again.",
-    examples: ["sordini queue delete mailer", "sordini queue delete mailer --topic old-emails"],
+      "The topic keeps its records, so a worker that starts later may run all jobs again.",
+    examples: ["sordini queue delete emails", "sordini queue delete orders --group packer"],
   })
-    .argument("<queue>")
-    .option(
-      "--topic <topic>",
-      "Delete only the progress in this topic; repeatable",
-      collected((name) => name),
-    )
-    .action(async (queue: string, { topic: topics }: { topic?: string[] }, command: Command) => {
+    .argument("<topic>")
+    .addOption(queueGroupOption())
+    .action(async (topic: string, options: { group?: string }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
-        // DeleteGroups would also delete a consumer group with this name.
-        await admin.describeQueue(queue);
-        if (topics === undefined) {
-          const line = (): string => `deleted queue ${queue}`;
-          return printDone(context, admin.deleteGroups([queue]), { names: [queue], line });
+        const { group } = await findQueue(admin, { topic, group: options.group });
+        // This fails for a consumer group, which DeleteGroups would also delete.
+        const { topics } = await admin.describeQueue(group);
+        const line = (): string => `deleted ${formatQueueName({ topic, group })}`;
+        if (topics.every((each) => each === topic)) {
+          return printDone(context, admin.deleteGroups([group]), { names: [group], line });
         }
-        const line = (topic: string): string => `removed topic ${topic} from queue ${queue}`;
-        return printDone(context, admin.deleteQueueOffsets(queue, topics), { names: topics, line });
+        const names = [topic];
+        return printDone(context, admin.deleteQueueOffsets(group, names), { names, line });
       });
     });
 }

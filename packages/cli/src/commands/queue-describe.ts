@@ -1,6 +1,5 @@
 import type { Command } from "commander";
 import type { QueueDescription, QueuePartition, QueueWorker } from "@sordini/client";
-import { collected } from "../arguments.ts";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context, Terminal } from "../context.ts";
 import { oneLine } from "../errors.ts";
@@ -10,10 +9,11 @@ import { type OutputFormat, outputOption, printObject, printWarnings } from "../
 import { partitionColumns } from "../output/partition-columns.ts";
 import { backlogColumns } from "../output/queue-columns.ts";
 import { type Column, formatTable } from "../output/table.ts";
+import { findQueue, formatQueueName, queueGroupOption } from "../queue-name.ts";
 import { assignmentText } from "./group-describe.ts";
 
 interface Options {
-  readonly topic?: readonly string[];
+  readonly group?: string;
   readonly output: OutputFormat;
 }
 
@@ -31,36 +31,34 @@ const columns: readonly Column<QueuePartition>[] = [
   ...backlogColumns,
 ];
 
-/** `sordini queue describe QUEUE` */
+/** `sordini queue describe TOPIC` */
 export function queueDescribe(context: Context): Command {
   return watchableCommand("describe", {
     summary: "Show a queue's workers, and its jobs in each partition.",
     examples: [
-      "sordini queue describe mailer --watch",
-      "sordini queue describe mailer --topic emails -o json | jq .ready",
+      "sordini queue describe emails --watch",
+      "sordini queue describe emails --group mailer -o json | jq .ready",
     ],
   })
-    .argument("<queue>")
-    .option(
-      "--topic <topic>",
-      "Count only this topic, even if no worker has run yet; repeatable",
-      collected((name) => name),
-    )
+    .argument("<topic>")
+    .addOption(queueGroupOption())
     .addOption(outputOption())
-    .action(async (name: string, { topic: topics, output }: Options, command: Command) => {
+    .action(async (topic: string, { group, output }: Options, command: Command) => {
       await withAdmin(context, command, async (admin) => {
-        const queue = await admin.describeQueue(name, { topics });
-        const text = (): string => describe(queue, context.stdout);
+        const name = await findQueue(admin, { topic, group });
+        const queue = await admin.describeQueue(name.group, { topics: [topic] });
+        const text = (): string => describe(topic, queue, context.stdout);
         await printObject(context, output, { object: queue, text });
         printWarnings(context, queue.warnings);
       });
     });
 }
 
-function describe(queue: QueueDescription, stdout: Terminal): string {
+function describe(topic: string, queue: QueueDescription, stdout: Terminal): string {
   const { group, workers, partitions, deadLettering, expired, oldestAgeMs } = queue;
   const states = ["ready", "active", "retrying", "scheduled", "dead"] as const;
   const summary = [
+    ...(queue.pausedTopics?.includes(topic) ? ["paused"] : []),
     counted(workers.length, "worker"),
     ...states.flatMap((state) => (queue[state] === null ? [] : `${queue[state]} ${state}`)),
     ...(deadLettering ? [`${deadLettering} waiting for the dead-letter topic`] : []),
@@ -68,7 +66,7 @@ function describe(queue: QueueDescription, stdout: Terminal): string {
     ...(oldestAgeMs ? [`oldest ${inWholeSeconds(oldestAgeMs)}`] : []),
   ];
   return [
-    `${oneLine(`queue ${group}: ${summary.join(", ")}`)}\n`,
+    `${oneLine(`${formatQueueName({ topic, group })}: ${summary.join(", ")}`)}\n`,
     ...(workers.length === 0 ? [] : [formatTable(workerColumns, workers, stdout)]),
     ...(partitions.length === 0 ? [] : [formatTable(columns, partitions, stdout)]),
   ].join("\n");

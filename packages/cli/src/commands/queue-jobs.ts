@@ -13,38 +13,38 @@ import {
   printWarnings,
 } from "../output/listing.ts";
 import { shellWord } from "../output/shell-word.ts";
-import { findQueue, queueTopicOption } from "../queue-name.ts";
+import { findQueue, queueGroupOption } from "../queue-name.ts";
 import { RecordDecoder } from "../serdes/decode.ts";
 import { formatJob, jobColumns, type ShownJob, toShownJob } from "../shown-jobs.ts";
 
 interface Options {
-  readonly topic?: string;
+  readonly group?: string;
   readonly state?: JobState;
   readonly limit: number;
   readonly cursor?: string;
   readonly output: OutputFormat;
 }
 
-/** `sordini queue jobs QUEUE [ID]` */
+/** `sordini queue jobs TOPIC [ID]` */
 export function queueJobs(context: Context): Command {
   const command = watchableCommand("jobs", {
     summary: "List a queue's jobs, or show one with its whole value and stack trace.",
     examples: [
-      "sordini queue jobs mailer",
-      "sordini queue jobs mailer 0:17",
-      "sordini queue jobs mailer --state dead -o jsonl | jq .error.message",
+      "sordini queue jobs emails",
+      "sordini queue jobs emails 0:17",
+      "sordini queue jobs emails --state dead -o jsonl | jq .error.message",
     ],
   });
   return command
-    .argument("<queue>")
+    .argument("<topic>")
     .argument("[id]", "An id from the list, or the one that the job was added with")
     .option("--state <state>", `Only jobs in this state: ${jobStates.join(", ")}`, oneOf(jobStates))
     .option("--limit <count>", "The most jobs of each state", wholeNumber(1, 100_000), 20)
     .option("--cursor <cursor>", "Continue an earlier list of the same --state")
-    .addOption(queueTopicOption())
+    .addOption(queueGroupOption())
     .addOption(outputOption())
-    .action(async (group: string, id: string | undefined, options: Options) => {
-      const { topic, state: only, output } = options;
+    .action(async (topic: string, id: string | undefined, options: Options) => {
+      const { group, state: only, output } = options;
       if (options.cursor !== undefined && only === undefined) {
         throw new UserError("--cursor needs the --state of the list that it continues");
       }
@@ -98,5 +98,5 @@ async function findJob(
     const [job] = (await admin.listJobs(queue, { state, id, limit: 1 })).jobs;
     if (job !== undefined) return job;
   }
-  throw new UserError(`job ${id} not found in queue ${queue.group}; it may have finished`);
+  throw new UserError(`job ${id} not found in queue ${queue.topic}; it may have finished`);
 }

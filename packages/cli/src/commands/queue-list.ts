@@ -13,11 +13,12 @@ interface Options extends WatchOptions {
 }
 
 const columns: readonly Column<QueueDescription>[] = [
-  { title: "QUEUE", value: ({ group }) => group },
-  { title: "TOPICS", value: ({ topics }) => topics.join(",") || null },
+  { title: "TOPIC", value: ({ topics }) => topics.join(",") || null },
+  { title: "GROUP", value: ({ group }) => group },
   { title: "WORKERS", value: ({ workers }) => workers.length, align: "right" },
   { title: "SCHEDULED", value: ({ scheduled }) => scheduled, align: "right" },
   ...backlogColumns,
+  { title: "PAUSED", value: pausedText },
 ];
 
 /** `sordini queue list` */
@@ -36,4 +37,11 @@ export function queueList(context: Context): Command {
         if (!complete && watch !== true) throw new Exit(exitCodes.error);
       });
     });
+}
+
+/** Names the paused topics if the group also has others. */
+function pausedText({ topics, pausedTopics }: QueueDescription): string | null {
+  if (pausedTopics === null) return null;
+  if (pausedTopics.length === 0) return "no";
+  return pausedTopics.length === topics.length ? "yes" : pausedTopics.join(",");
 }

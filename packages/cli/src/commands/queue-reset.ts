@@ -7,10 +7,11 @@ import { printEach } from "../output/items.ts";
 import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
 import { partitionColumns } from "../output/partition-columns.ts";
 import type { Column } from "../output/table.ts";
+import { findQueue, formatQueueName, queueGroupOption } from "../queue-name.ts";
 
 interface Options {
   readonly to: StartPosition;
-  readonly topic?: TopicsOrPartitions;
+  readonly group?: string;
   readonly create?: boolean;
   readonly dryRun?: boolean;
   readonly output: OutputFormat;
@@ -23,7 +24,7 @@ const columns: readonly Column<ResetOffset>[] = [
   { title: "READY", value: ({ offset, endOffset }) => endOffset - offset, align: "right" },
 ];
 
-/** `sordini queue reset QUEUE` */
+/** `sordini queue reset TOPIC` */
 export function queueReset(context: Context): Command {
   return adminCommand("reset", {
     summary:
@@ -31,31 +32,29 @@ export function queueReset(context: Context): Command {
       "Every job from the position on becomes ready, and the earlier ones count as finished.\n" +
       "Scheduled jobs are not affected.",
     examples: [
-      "sordini queue reset mailer --to latest",
-      "sordini queue reset mailer --topic emails --to @-1h --dry-run",
+      "sordini queue reset emails --to latest",
+      "sordini queue reset emails --group mailer --to @-1h --dry-run",
     ],
   })
-    .argument("<queue>")
+    .argument("<topic>", "TOPIC, or TOPIC:0,1,2 for some of its partitions", topicsOrPartitions)
     .requiredOption(
       "--to <position>",
       "Reset to latest (a purge), earliest, an offset or @TIME",
       startPosition(context.now),
     )
-    .option(
-      "--topic <topic>",
-      "Reset TOPIC or TOPIC:0,1,2; repeatable (default: all topics of the queue)",
-      topicsOrPartitions,
-    )
-    .option("--create", "Create the queue if it does not exist; needs --topic")
+    .addOption(queueGroupOption())
+    .option("--create", "Create the group that --group names, if it does not exist")
     .option("--dry-run", "Show the old and new start offsets without changing them")
     .addOption(outputOption())
-    .action(async (queue: string, options: Options, command: Command) => {
-      const { to, topic: topics, create = false, dryRun = false, output } = options;
-      const heading = `${dryRun ? "would reset" : "reset"} queue ${queue}`;
+    .action(async (topics: TopicsOrPartitions, options: Options, command: Command) => {
+      const { to, group, create = false, dryRun = false, output } = options;
+      const [topic = ""] = topics.map((each) => (typeof each === "string" ? each : each.topic));
       await withAdmin(context, command, async (admin) => {
-        // A mistyped name must not create a queue.
-        if (!create) await admin.describeQueue(queue);
-        const reset = admin.resetQueue(queue, { to, topics }, { validateOnly: dryRun });
+        const queue = await findQueue(admin, { topic, group });
+        const heading = `${dryRun ? "would reset" : "reset"} ${formatQueueName(queue)}`;
+        // A mistyped name must not create a group.
+        if (group !== undefined && !create) await admin.describeQueue(group);
+        const reset = admin.resetQueue(queue.group, { to, topics }, { validateOnly: dryRun });
         await printEach(reset, (items) =>
           printListing(context, output, { items, columns, heading }),
         );

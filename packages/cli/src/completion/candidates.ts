@@ -98,12 +98,12 @@ async function valuesOf(
   let values = target.argChoices ?? suggestionsOf(target.parseArg);
   if (kinds.includes("topic") || target.parseArg === topicsOrPartitions) {
     values = await lookUp((admin) => topicNames(admin, typed));
-  } else if (kinds.includes("group")) {
-    values = await lookUp(async (admin) => (await admin.listGroups()).map(({ group }) => group));
-  } else if (kinds.includes("queue")) {
+  } else if (kinds.includes("share-group")) {
     values = await lookUp(async (admin) =>
       (await admin.listQueues()).queues.map(({ group }) => group),
     );
+  } else if (kinds.includes("group")) {
+    values = await lookUp(async (admin) => (await admin.listGroups()).map(({ group }) => group));
   } else if (kinds.includes("profile")) {
     values = new ProfileStore(context).names();
   }

@@ -45,7 +45,7 @@ import type {
 } from "../types/group-admin.ts";
 import type { GroupSummaryFilter, HealthOptions, StopOptions } from "../types/health-admin.ts";
 import type { MoveAdmin } from "../types/move-admin.ts";
-import type { JobAdmin } from "../types/jobs.ts";
+import type { JobAdmin, QueueName } from "../types/jobs.ts";
 import type { DescribeQueueOptions } from "../types/queue-admin.ts";
 import type { QuotaChange, QuotaDescription, QuotaEntity } from "../types/quota-admin.ts";
 import type {
@@ -82,6 +82,7 @@ import { brokerWaitMs } from "../limits.ts";
 import { moveAdmin } from "./moves/move-admin.ts";
 import { describeQueue, listQueues } from "./queues/describe.ts";
 import { jobAdmin } from "./queues/jobs.ts";
+import { pauseQueue, resumeQueue } from "./queues/pause.ts";
 import { deleteQueueOffsets, startOffsetStore } from "./queues/share-groups.ts";
 import { alterQuotas, describeQuotas } from "./quotas.ts";
 import { describeGroupLag } from "./group-lag.ts";
@@ -394,6 +395,14 @@ export class ClusterAdmin implements Omit<Admin, keyof (MoveAdmin & BackupAdmin 
   async resetQueue(group: string, reset: GroupReset, options: ChangeOptions = {}) {
     const request = { reset, validateOnly: isValidateOnly(options), store: startOffsetStore };
     return this.#withRequestContext((context) => resetOffsets(context, group, request));
+  }
+
+  pauseQueue(queue: QueueName): Promise<void> {
+    return this.#withRequestContext((context) => pauseQueue(context, queue));
+  }
+
+  resumeQueue(queue: QueueName): Promise<void> {
+    return this.#withRequestContext((context) => resumeQueue(context, queue));
   }
 
   deleteQueueOffsets(group: string, topics: readonly string[]): Promise<void> {

@@ -149,7 +149,8 @@ export class JobQueue<T extends Topic> implements Queue<T> {
 
   async counts({ signal }: SendOptions = {}): Promise<JobCounts> {
     const { admin, group, topic } = this.#context;
-    const queue = await abortable(admin.describeQueue(group, { topics: [topic.name] }), signal);
+    const options = { topics: [topic.name], onlyCounts: true };
+    const queue = await abortable(admin.describeQueue(group, options), signal);
     const ready = queue.ready ?? queue.unfinished;
     if (ready === null || (queue.scheduled === null && (await admin.isSordini()))) {
       const cause = queue.partitions.find(({ error }) => error !== null)?.error ?? undefined;
@@ -176,12 +177,24 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     return this.#context.admin.retryJob(this.#name, job);
   }
 
+  retryAll(): Promise<number> {
+    return this.#context.admin.retryAllJobs(this.#name);
+  }
+
   promote(job: JobRef): Promise<boolean> {
     return this.#context.admin.promoteJob(this.#name, job);
   }
 
   remove(job: JobRef): Promise<boolean> {
     return this.#context.admin.removeJob(this.#name, job);
+  }
+
+  pause(): Promise<void> {
+    return this.#context.admin.pauseQueue(this.#name);
+  }
+
+  resume(): Promise<void> {
+    return this.#context.admin.resumeQueue(this.#name);
   }
 
   /** Stops the workers and waits for them. Each reports its failure through its own `run`. */

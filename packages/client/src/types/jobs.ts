@@ -128,6 +128,11 @@ export interface JobAdmin {
    */
   retryJob(queue: QueueName, job: JobRef): Promise<boolean>;
   /**
+   * Calls `retryJob` once for each dead job, and resolves to the number that it has retried. If a
+   * job cannot be retried because its content is gone, it rejects after retrying the others.
+   */
+  retryAllJobs(queue: QueueName): Promise<number>;
+  /**
    * Makes a scheduled or retrying job ready now. A scheduled job needs Write on the topic, and
    * also AlterConfigs if it repeats. Any other needs Read on the group and the topic.
    */

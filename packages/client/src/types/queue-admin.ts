@@ -1,6 +1,7 @@
 import type { SordiniError } from "../errors.ts";
 import type { ChangeOptions } from "./change-options.ts";
 import type { GroupReset, ResetOffset } from "./group-admin.ts";
+import type { QueueName } from "./jobs.ts";
 import type { TopicPartition } from "./topic.ts";
 
 // The types for the queue methods of `Admin`. A queue is a share group (KIP-932), its jobs are
@@ -60,6 +61,8 @@ export interface QueueDescription extends QueueBacklog {
   readonly group: string;
   /** Sorted by name. */
   readonly topics: readonly string[];
+  /** Those of `topics` that are paused. It is null without DescribeConfigs on the group. */
+  readonly pausedTopics: readonly string[] | null;
   /** The delayed jobs not yet appended to the topics. Every queue on those topics counts them. */
   readonly scheduled: number | null;
   readonly workers: readonly QueueWorker[];
@@ -77,6 +80,8 @@ export interface DescribeQueueOptions {
    * group has read or subscribes to.
    */
   readonly topics?: readonly string[] | undefined;
+  /** @internal Leaves `pausedTopics` empty, which saves a request and a permission. */
+  readonly onlyCounts?: boolean | undefined;
 }
 
 /** The result of `listQueues`. */
@@ -101,6 +106,15 @@ export interface QueueAdmin {
    * `GROUP_ID_NOT_FOUND` if there is no such share group and no `topics` are given.
    */
   describeQueue(group: string, options?: DescribeQueueOptions): Promise<QueueDescription>;
+  /**
+   * Stops the delivery of a topic's jobs to a group, which need not exist yet. It resolves once
+   * every live broker has applied the pause. Workers finish the jobs that they have fetched. A
+   * pause uses no attempts, and does not extend retention. Needs AlterConfigs on the group. Rejects
+   * with `UNSUPPORTED_VERSION` on Apache Kafka, and while a broker runs 1.0.0-rc.1.
+   */
+  pauseQueue(queue: QueueName): Promise<void>;
+  /** Ends a pause, if there is one. Needs Sordini, and AlterConfigs on the group. */
+  resumeQueue(queue: QueueName): Promise<void>;
   /**
    * Makes every job from the new position on ready, finishes the earlier ones, and forgets all
    * attempts. `{ to: "latest" }` purges the queue. Scheduled jobs stay. It creates a missing group,

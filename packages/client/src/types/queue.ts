@@ -126,7 +126,7 @@ export interface JobCounts {
  * A job is delivered until it succeeds or becomes a dead letter, so it can run more than once.
  */
 export interface Queue<T extends Topic = string> extends AsyncDisposable {
-  /** The share group, which names the queue in the admin API, the CLI and the console. */
+  /** The share group, which tells this queue from others on the same topic. */
   readonly group: string;
 
   /**
@@ -177,7 +177,7 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
   counts(options?: SendOptions): Promise<JobCounts>;
 
   /**
-   * Lists the jobs in one state, a page at a time. This method and the next three need Sordini.
+   * Lists the jobs in one state, a page at a time. This method and the next four need Sordini.
    * `JobAdmin` has their permissions.
    *
    * @example const { jobs, cursor } = await queue.list("dead", { limit: 50 });
@@ -190,11 +190,23 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
   /** Makes a dead job ready, with all its attempts. Resolves to false if it is no longer dead. */
   retry(job: JobRef): Promise<boolean>;
 
+  /** Retries every dead job once, and resolves to their number. */
+  retryAll(): Promise<number>;
+
   /** Makes a scheduled or retrying job ready now. Resolves to false for any other job. */
   promote(job: JobRef): Promise<boolean>;
 
   /** Removes a job, so that it never runs. Resolves to false if it is active or gone. */
   remove(job: JobRef): Promise<boolean>;
+
+  /**
+   * Pauses the queue for all of its workers, until `resume`. Running jobs finish, and `add` still
+   * works. Needs Sordini. `QueueAdmin.pauseQueue` has the permissions and the errors.
+   */
+  pause(): Promise<void>;
+
+  /** Ends a pause, so that waiting workers get jobs at once. Does nothing if there is none. */
+  resume(): Promise<void>;
 
   /**
    * Stops taking jobs, waits up to `timeoutMs` for the running ones, and stores their results. Jobs

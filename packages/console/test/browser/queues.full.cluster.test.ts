@@ -11,7 +11,7 @@ async function countsOn(page: Page): Promise<string> {
 }
 
 describeConsole("the pages of queues", { brokers: 1, secure: true }, (fixture) => {
-  test("a queue shows its jobs, and can be redriven and purged", async () => {
+  test("a queue shows its jobs, and can be paused, retried and purged", async () => {
     await fixture.client.admin().createTopics([{ name: "emails", partitions: 2 }]);
     // These are the ACLs that docs/operations/queues.md lists for a producer and a worker.
     const user = await fixture.cluster.security.createUser("mailer", {
@@ -52,9 +52,15 @@ describeConsole("the pages of queues", { brokers: 1, secure: true }, (fixture) =
 
     const queueUrl = page.url();
     await page.getByRole("link", { name: /^Dead/ }).click();
-    await page.getByRole("link", { name: "Redrive all" }).click();
-    await page.getByRole("dialog").getByRole("button", { name: "Redrive" }).click();
-    await page.getByText("Sent 1 dead letter.").waitFor();
+    await page.getByRole("button", { name: "Pause", exact: true }).click();
+    await page.getByRole("button", { name: "Pause queue" }).click();
+    await page.getByText("Paused", { exact: true }).waitFor();
+    await page.getByRole("button", { name: "Retry all" }).click();
+    await page.getByRole("button", { name: "Retry jobs" }).click();
+    await page.getByText("Retried 1 job.").waitFor();
+    await page.getByRole("button", { name: "Resume", exact: true }).click();
+    await page.getByRole("button", { name: "Resume queue" }).click();
+    await page.getByText("Paused", { exact: true }).waitFor({ state: "detached" });
 
     await page.goto(queueUrl);
     await page.getByRole("button", { name: "Purge" }).click();

@@ -178,6 +178,7 @@ export interface QueueFacts {
     readonly retentionUsed: number;
     /** True if the group is a job queue, and has lost unfinished jobs within the last hour. */
     readonly hasRecentLoss: boolean;
+    readonly isPaused: boolean;
     readonly messageBytesMax: number;
   }[];
   /** True if its dead letters keep failing, or if they wait for a worker to start. */

@@ -42,14 +42,14 @@ export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
   const sampleTopics = (matches: (topic: QueueFacts["topics"][number]) => boolean) =>
     sample(({ topics }) => {
       const topic = topics.find(matches);
-      return topic === undefined ? null : `topic ${topic.name}`;
+      return topic === undefined ? null : `topic ${topic.name}${topic.isPaused ? ", paused" : ""}`;
     });
   const expiring = sampleTopics(({ retentionUsed }) => retentionUsed > expiringFraction);
   const lost = sampleTopics(({ hasRecentLoss }) => hasRecentLoss);
   const expired = sample((queue) => (queue.expired > 0 ? `${queue.expired} removed` : null));
   const unattended = sample(({ workers, waiting, topics }) => {
-    const isOld = topics.some(({ oldestAgeMs }) => oldestAgeMs > unattendedMs);
-    return workers === 0 && waiting > 0 && isOld ? `${waiting} waiting` : null;
+    const old = topics.find(({ oldestAgeMs, isPaused }) => !isPaused && oldestAgeMs > unattendedMs);
+    return workers === 0 && waiting > 0 && old ? `topic ${old.name}, ${waiting} waiting` : null;
   });
   return [
     ...finding("dead-letters-blocked", blocked, {
@@ -63,7 +63,8 @@ export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
     }),
     ...finding("jobs-expiring", expiring, {
       message: `Retention is about to remove unfinished jobs of queues: ${listed(expiring)}`,
-      advice: "Raise the topic's retention, add workers, or delete a queue that is not used.",
+      advice:
+        "Raise the topic's retention, add workers, resume a paused queue, or delete an unused one.",
     }),
     ...finding("jobs-expired", expired, {
       message: `Retention or a deletion has removed unfinished jobs of queues: ${listed(expired)}`,
@@ -71,7 +72,8 @@ export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
     }),
     ...finding("queues-without-workers", unattended, {
       message: `Queues have old jobs and no worker: ${listed(unattended)}`,
-      advice: "Start a worker, or remove a queue that is not used with `sordini queue delete`.",
+      advice:
+        "Start a worker, or remove the queue with `sordini queue delete TOPIC --group GROUP`.",
     }),
   ];
 }

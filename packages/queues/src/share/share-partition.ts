@@ -121,6 +121,7 @@ export class SharePartition implements ReplicaObserver {
   /** The producer of the last batch of dead letters. All batches of this load share its id. */
   #producer: ProducerIdentity | null = null;
   #chargedCost = 0;
+  #isPaused = false;
 
   constructor(host: SharePartitionHost, options: SharePartitionOptions) {
     this.#host = host;
@@ -129,6 +130,7 @@ export class SharePartition implements ReplicaObserver {
     this.#sweepAtMs = host.clock.monotonicMs() + sweepIntervalMs;
     options.leader.observe(this);
     this.#charge(shareCosts.window);
+    this.onMetadata();
     void this.#load();
   }
 
@@ -154,7 +156,7 @@ export class SharePartition implements ReplicaObserver {
 
   /** The first offsets that a fetch could acquire now, or null. */
   get acquirable(): OffsetSpan | null {
-    if (this.#loaded === null) return null;
+    if (this.#loaded === null || this.#isPaused) return null;
     const context = this.#context;
     const end = readableEnd(boundsOf(this.#options.leader), context.settings.isolation);
     return this.#loaded.window.firstAcquirable(end, context);
@@ -251,6 +253,16 @@ export class SharePartition implements ReplicaObserver {
   endLocks(member: string, graceMs: Millis): void {
     this.#loaded?.window.endLocks(member, graceMs, this.#context);
     this.#onChanged();
+  }
+
+  /** Applies a pause of the queue (I140). A resume wakes the waiting fetches. */
+  onMetadata(): void {
+    const { view } = this.#host;
+    const { groupId, leader } = this.#options;
+    const wasPaused = this.#isPaused;
+    const topic = view.topicName(leader.ref.topicId) ?? "";
+    this.#isPaused = view.shareGroupSettings(groupId).pausedTopics.has(topic);
+    if (wasPaused) this.onCommitted();
   }
 
   onEpochStarted(): void {

@@ -27,7 +27,7 @@ import {
   principalOf,
   type ReplicaLookup,
 } from "@sordini/broker/feature";
-import type { PartitionRef } from "@sordini/metadata";
+import type { Image, PartitionRef } from "@sordini/metadata";
 import { checkAcknowledgements } from "@sordini/replication";
 import {
   shareCachedChunksMax,
@@ -84,6 +84,7 @@ export class SharePath {
   readonly #sessions = new Map<string, ShareSession>();
   readonly #sessionCounts: Budget;
   readonly #partitions = new Map<string, SharePartition>();
+  #appliedConfigs: Image["configs"] | null = null;
 
   constructor(options: SharePathOptions) {
     const { view, partitions, timers, clock, log, budgets } = options;
@@ -171,6 +172,14 @@ export class SharePath {
   /** Tries once to open a window that no member uses. It stores its progress, and closes itself. */
   refresh(groupId: string, ref: PartitionRef): void {
     this.open(groupId, ref, { caller: { principal: "" } });
+  }
+
+  /** Tells the open windows when configs have changed. */
+  onMetadata(): void {
+    const { configs } = this.#host.view.image;
+    if (configs === this.#appliedConfigs) return;
+    this.#appliedConfigs = configs;
+    for (const share of this.#partitions.values()) share.onMetadata();
   }
 
   get reader(): FetchReader {

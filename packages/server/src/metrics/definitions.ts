@@ -81,6 +81,7 @@ const ofQueueTopic = ["queue", "topic"] as const;
 
 const queues = {
   sordini_queue_workers: gauge("The number of members of the share group.", ["queue"]),
+  sordini_queue_paused: gauge("1 if the queue is paused, or else 0.", ofQueueTopic),
   sordini_queue_ready_jobs: gauge("The jobs that a worker could take now.", ofQueueTopic),
   sordini_queue_active_jobs: gauge("The jobs that workers hold.", ofQueueTopic),
   sordini_queue_retrying_jobs: gauge("The jobs that wait for their backoff to end.", ofQueueTopic),

@@ -1,7 +1,7 @@
 import type { Steps } from "@sordini/base";
 import { type GroupReport, noShareCounts, type QueueTopicProgress } from "@sordini/broker";
 import type { ScheduleStatistics } from "@sordini/queues";
-import type { Image } from "@sordini/metadata";
+import { type Image, pausedTopicsOf } from "@sordini/metadata";
 import type { ShareCounts } from "@sordini/model";
 import type { QueueBacklog } from "./exchange-round.ts";
 import type { KnownOffsets } from "./known-offsets.ts";
@@ -14,6 +14,7 @@ export interface QueueContext {
 
 interface TopicRow extends QueueBacklog {
   readonly labels: Labels<"queue" | "topic">;
+  readonly isPaused: boolean;
 }
 
 const states = Object.keys(noShareCounts) as (keyof ShareCounts)[];
@@ -27,14 +28,17 @@ export function* queueLines(reports: readonly GroupReport[], context: QueueConte
     if (queues.has(queue.groupId)) continue;
     const labels = labelsOf({ queue: queue.groupId });
     queues.set(queue.groupId, { labels, memberCount: queue.memberCount });
+    const paused = pausedTopicsOf(context.image, queue.groupId);
     for (const progress of queue.topics) {
       const topic = context.image.topics.get(progress.topicId)?.name;
       if (topic === undefined) continue; // The topic was deleted after the report.
       const total = yield* totalOf(queue.groupId, progress, context);
-      if (total !== null) rows.push({ ...total, labels: withLabels(labels, { topic }) });
+      if (total === null) continue;
+      rows.push({ ...total, isPaused: paused.has(topic), labels: withLabels(labels, { topic }) });
     }
   }
   yield* family("sordini_queue_workers", queues.values(), ({ memberCount }) => memberCount);
+  yield* family("sordini_queue_paused", rows, ({ isPaused }) => Number(isPaused));
   yield* family("sordini_queue_ready_jobs", rows, ({ counts }) => counts.ready);
   yield* family("sordini_queue_active_jobs", rows, ({ counts }) => counts.active);
   yield* family("sordini_queue_retrying_jobs", rows, ({ counts }) => counts.retrying);

@@ -101,6 +101,7 @@ const activities: Readonly<Record<string, string>> = {
   "share accepts confirmed": "share accepts confirmed",
   "share releases confirmed": "share releases confirmed",
   "share dead letters checked": "share dead letters checked",
+  "share groups paused": "share groups paused",
   "share groups drained": "share groups drained",
   "queue jobs completed": "queue jobs completed",
   "remote records read": "remote records read",

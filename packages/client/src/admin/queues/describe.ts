@@ -8,7 +8,7 @@ import {
   partitionName,
   sortPartitions,
 } from "../../cluster/topic-partitions.ts";
-import { errorOf, SordiniError } from "../../errors.ts";
+import { errorOf, isDenial, SordiniError } from "../../errors.ts";
 import { concurrentGroupsMax } from "../../limits.ts";
 import { checkOptionNames } from "../../options.ts";
 import type {
@@ -24,6 +24,7 @@ import { listMatchingGroups } from "../groups.ts";
 import { settled } from "../items.ts";
 import { maxOf, sumOf } from "../totals.ts";
 import { Warnings } from "../warnings.ts";
+import { readPausedTopics } from "./pause.ts";
 import { countScheduled } from "./schedules.ts";
 import {
   checkTopicNames,
@@ -38,7 +39,7 @@ export async function describeQueue(
   group: string,
   options: DescribeQueueOptions,
 ): Promise<QueueDescription> {
-  checkOptionNames(options, { subject: "describeQueue", known: ["topics"] });
+  checkOptionNames(options, { subject: "describeQueue", known: ["topics", "onlyCounts"] });
   const { topics } = options;
   if (topics !== undefined) checkTopicNames(topics);
   const found = await readShareGroup(context, group);
@@ -47,7 +48,7 @@ export async function describeQueue(
     throw new SordiniError("GROUP_ID_NOT_FOUND", message);
   }
   if (topics !== undefined) await expandPartitions(context, topics);
-  const [queue] = await measure({ ...context, isSurvey: true }, [found], topics);
+  const [queue] = await measure({ ...context, isSurvey: true }, [found], options);
   return queue as QueueDescription;
 }
 
@@ -88,7 +89,7 @@ interface Position extends TopicPartition {
 async function measure(
   context: LeadersContext,
   groups: readonly ShareGroup[],
-  onlyTopics?: readonly string[],
+  { topics: onlyTopics, onlyCounts }: DescribeQueueOptions = {},
 ): Promise<QueueDescription[]> {
   const { isSordini } = await context.brokers.capabilities();
   // The cached metadata may lack partitions that were added recently.
@@ -96,9 +97,10 @@ async function measure(
   const positions = await Promise.all(groups.map((each) => positionsOf(context, each, onlyTopics)));
   const all = positions.flat();
   const allTopics = all.map(({ topic }) => topic);
-  const [backlogOf, schedules] = await Promise.all([
+  const [backlogOf, schedules, pauses] = await Promise.all([
     measureBacklogs(context, all),
     countScheduled(context, allTopics),
+    readPausedTopics(context, isSordini && !onlyCounts ? groups.map(({ group }) => group) : []),
   ]);
   return groups.map(({ group, workers, coordinator }, index) => {
     const partitions = (positions[index] ?? []).map((each) => toPartition(each, backlogOf(each)));
@@ -108,9 +110,13 @@ async function measure(
     const scheduled = topics.map((topic) =>
       warnings.valueOrNull(schedules.get(topic) ?? 0, "The number of scheduled jobs is unknown"),
     );
+    const paused = pauses.get(group) ?? [];
+    const isUnknown = paused instanceof SordiniError;
+    if (isUnknown && !isDenial(paused)) warnings.add("Some queues may be paused", paused);
     return {
       group,
       topics,
+      pausedTopics: isUnknown ? null : topics.filter((topic) => paused.includes(topic)),
       ...totalBacklog(partitions),
       scheduled: sumOf(scheduled),
       workers,

@@ -27,6 +27,7 @@ import type {
   ListJobsOptions,
   QueueName,
 } from "../../types/jobs.ts";
+import { retryAllJobs } from "./retry-all.ts";
 
 /** A page can take long, so unlike other reads it is not sent to a second broker meanwhile. */
 const repeatable = { isIdempotent: true };
@@ -54,9 +55,10 @@ export function jobAdmin(
     const { id, topicId = null } = typeof job === "string" ? { id: job } : { ...job };
     return run((context) => changeJob(context, queue, { action, id, topicId }));
   };
-  return {
+  const admin: JobAdmin = {
     listJobs: (queue, options) => run((context) => listJobs(context, queue, options)),
     retryJob: change("retry"),
+    retryAllJobs: (queue) => retryAllJobs(admin, queue),
     promoteJob: change("promote"),
     removeJob: change("remove"),
     listHandledJobs: (job) => run((context) => listHandledJobs(context, job)),
@@ -65,6 +67,7 @@ export function jobAdmin(
         callAny(context, { name: "describeTopicQueues", request: { topic } }, repeatable),
       ),
   };
+  return admin;
 }
 
 async function listJobs(context: LeadersContext, queue: QueueName, options: ListJobsOptions) {
@@ -198,7 +201,7 @@ async function listHandledJobs(
 }
 
 /** Fails early on Kafka and for a missing topic, and returns the fields that name the queue. */
-async function checkQueue(context: LeadersContext, queue: QueueName) {
+export async function checkQueue(context: LeadersContext, queue: QueueName) {
   if (typeof queue?.group !== "string" || typeof queue.topic !== "string") {
     throw invalid("A queue must be named as { group, topic }, with two strings");
   }

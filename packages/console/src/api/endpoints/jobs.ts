@@ -16,7 +16,7 @@ const page = v.object({
 });
 
 const refusals = {
-  retry: "The job is no longer dead. It has been retried, redriven, removed or purged.",
+  retry: "The job is no longer dead. It has been retried, removed or purged.",
   promote: "The job is no longer waiting. It has become ready, or has been removed.",
   remove: "The job cannot be removed now. It has started, moved on, or is already removed.",
 };

@@ -3,6 +3,7 @@ import * as v from "valibot";
 import { change, query } from "../endpoint.ts";
 
 const ofQueue = v.object({ group: v.string() });
+const queueName = v.object({ group: v.string(), topic: v.string() });
 const ofTopic = v.object({ group: v.string(), topic: v.nullish(v.string()) });
 
 export const queueEndpoints = {
@@ -29,6 +30,12 @@ export const queueEndpoints = {
       copiesRecords: get("errors.deadletterqueue.copy.record.enable") === "true",
     };
   }),
+
+  "queues.pause": change(queueName, (queue, { admin }) => admin.pauseQueue(queue)),
+
+  "queues.resume": change(queueName, (queue, { admin }) => admin.resumeQueue(queue)),
+
+  "queues.retryAll": change(queueName, (queue, { admin }) => admin.retryAllJobs(queue)),
 
   "queues.purge": change(ofQueue, ({ group }, { admin }) =>
     admin.resetQueue(group, { to: "latest" }),

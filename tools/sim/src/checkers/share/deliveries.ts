@@ -18,6 +18,7 @@ export function checkDeliveries(history: ShareHistory, { jobs }: ShareTruth): vo
         invariant,
         `${history.name} got ${offset} at ${receivedAtMs}, ${text}`,
       );
+    if (delivery.isDuringPause) throw violation("I140", "although the queue was paused");
     const job = jobs.get(offset);
     if (job === undefined) throw violation("I89", "which is not a replicated record");
     if (value === null ? job.isCommitted && !job.isSuperseded : value !== job.value) {

@@ -23,6 +23,8 @@ export interface Delivery {
   /** When the fetch was sent. */
   readonly sentAtMs: Millis;
   readonly receivedAtMs: Millis;
+  /** True if the group was paused from before the fetch until after its response. */
+  readonly isDuringPause?: boolean;
   /** The committed state epoch when the response arrived. Each load of the state changes it. */
   readonly stateEpoch: number;
   /** The worst clock fault so far. Brokers can detect one wrong clock, but not drift or several. */

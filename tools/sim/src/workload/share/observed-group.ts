@@ -44,6 +44,8 @@ export class ObservedGroup {
   readonly handlerErrors = new Counts();
   /** Once this is false, members accept every record and have no more faults. */
   isChurning = true;
+  /** Since when all running brokers have known of a pause. Otherwise, it is Infinity. */
+  pausedSinceMs: Millis = Infinity;
   readonly #cluster: SimCluster;
   readonly #histories: readonly ShareHistory[];
   readonly #groupLog: CommittedLog;
@@ -88,6 +90,7 @@ export class ObservedGroup {
     this.#histories[partition]?.deliveries.push({
       ...seen,
       receivedAtMs,
+      isDuringPause: seen.sentAtMs > this.pausedSinceMs,
       stateEpoch,
       clockFault,
       clockRateMax,
@@ -115,7 +118,7 @@ export class ObservedGroup {
     return sent;
   }
 
-  /** Throws a violation of I86 to I89 or I112. Returns why it has not drained, or null. */
+  /** Throws a violation of I86 to I89, I112 or I140. Returns why it has not drained, or null. */
   check(partition: number, log: JobLog): string | null {
     const history = this.#histories[partition] as ShareHistory;
     const stored = this.#storedOf(partition);

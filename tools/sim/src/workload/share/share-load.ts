@@ -11,6 +11,7 @@ import { JobFeeder } from "./job-feeder.ts";
 import { JobLog } from "./job-log.ts";
 import { KafkaMember } from "./kafka-member.ts";
 import { type GroupSettings, ObservedGroup } from "./observed-group.ts";
+import { pauseOnce } from "./pause.ts";
 import { QueueWorker } from "./queue-worker.ts";
 import { configureGroup, createDeadLetterTopic, createJobsTopic, resetGroup } from "./setup.ts";
 
@@ -87,6 +88,9 @@ export class ShareLoad {
 
   start(): void {
     void this.#checkUntilDrained();
+    if (this.#client.chance.isHit(0.3)) {
+      void pauseOnce(this.#client, this.#group, () => this.outstanding !== null);
+    }
   }
 
   /** Ends the input and the faults of the members, which run until the group has drained. */

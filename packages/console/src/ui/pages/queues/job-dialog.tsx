@@ -37,15 +37,14 @@ export function JobDialog({
       action={`${label} job`}
       endpoint="jobs.change"
       input={{ action, queue, id, topicId }}
-      command={cli(`queue ${action}`, [queue.group, id], { topic: queue.topic })}
+      command={cli(`queue ${action}`, [queue.topic, id], { group: queue.group })}
       warning={action === "remove" ? `${loss} This cannot be undone.` : undefined}
       success={success}
       {...handlers}
     >
       {action === "retry" && (
         <p>
-          The queue <strong>{queue.group}</strong> runs this job again, with all of its attempts. A
-          later redrive skips its dead letter.
+          The queue <strong>{queue.group}</strong> runs this job again, with all of its attempts.
         </p>
       )}
       {action === "promote" && (

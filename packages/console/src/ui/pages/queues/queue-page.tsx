@@ -31,6 +31,7 @@ import { formatTimeLag } from "../groups/lag.tsx";
 import { formatAssignment } from "../groups/members.tsx";
 import { JobList } from "./job-list.tsx";
 import { stateNames, StateTabs } from "./job-states.tsx";
+import { PauseButton, RetryAllButton } from "./queue-actions.tsx";
 import { backlogColumns } from "./queue-table.tsx";
 import "./queues.css";
 
@@ -49,7 +50,7 @@ export function QueuePage({ group }: ViewProps<"queue">) {
     refreshMs: 30_000,
   });
   const { data } = query;
-  const actions = whole.data && (
+  const actions = (
     <>
       {hasChoice && (
         <SelectField
@@ -60,7 +61,8 @@ export function QueuePage({ group }: ViewProps<"queue">) {
           onChange={(name) => setUrlParameters({ topic: name, cursor: null, job: null })}
         />
       )}
-      <Purge queue={whole.data} />
+      {data && <PauseAction queue={data} />}
+      {whole.data && <Purge queue={whole.data} />}
     </>
   );
   return (
@@ -69,7 +71,7 @@ export function QueuePage({ group }: ViewProps<"queue">) {
       breadcrumbs={[{ label: "Queues", href: link("queues") }]}
       actions={actions}
       description={data && <Summary queue={data} />}
-      badges={data && <WorkersBadge queue={data} />}
+      badges={data && <Badges queue={data} />}
     >
       <QueryView query={query}>
         {(queue) => (
@@ -85,7 +87,7 @@ export function QueuePage({ group }: ViewProps<"queue">) {
                 No worker has joined this queue yet, so its jobs wait for the first one.
               </Notice>
             )}
-            <Jobs queue={queue} settings={settings} />
+            <Jobs queue={queue} />
             {whole.data && <DeadLetters queue={queue} query={settings} />}
             <Partitions queue={queue} />
             <Workers workers={queue.workers} />
@@ -93,6 +95,21 @@ export function QueuePage({ group }: ViewProps<"queue">) {
         )}
       </QueryView>
     </Page>
+  );
+}
+
+function PauseAction({ queue: { group, topics, pausedTopics } }: { queue: Queue }) {
+  const [topic] = topics;
+  if (!isSordini() || topic === undefined || pausedTopics === null) return null;
+  return <PauseButton queue={{ group, topic }} isPaused={pausedTopics.includes(topic)} />;
+}
+
+function Badges({ queue }: { queue: Queue }) {
+  return (
+    <>
+      {Boolean(queue.pausedTopics?.length) && <Badge tone="warning">Paused</Badge>}
+      <WorkersBadge queue={queue} />
+    </>
   );
 }
 
@@ -113,7 +130,7 @@ function Summary({ queue: { topics, oldestAgeMs } }: { queue: Queue }) {
   );
 }
 
-function Jobs({ queue, settings }: { queue: Queue; settings: Settings }) {
+function Jobs({ queue }: { queue: Queue }) {
   // The first state that has jobs is chosen only once, so that the page never changes by itself.
   const [initial] = useState(() => stateNames.find((name) => queue[name]) ?? "ready");
   const state = stateNames.find((name) => name === urlParameter("state")) ?? initial;
@@ -133,12 +150,17 @@ function Jobs({ queue, settings }: { queue: Queue; settings: Settings }) {
         queue={{ group: queue.group, topic }}
         state={state}
         workers={queue.workers}
-        actions={state === "dead" && Boolean(queue.dead) && <Redrive settings={settings} />}
+        actions={
+          state === "dead" && (
+            <RetryAllButton queue={{ group: queue.group, topic }} hasJobs={Boolean(queue.dead)} />
+          )
+        }
       />
     </>
   );
 }
 
+/** Apache Kafka cannot retry a job, so its dead letters are copied back instead. */
 function Redrive({ settings: { data } }: { settings: Settings }) {
   if (!data?.copiesRecords || data.deadLetterTopic === null) return null;
   return (
@@ -239,7 +261,7 @@ function Workers({ workers }: { workers: readonly QueueWorker[] }) {
   );
 }
 
-function Purge({ queue: { group, workers, partitions, unfinished } }: { queue: Queue }) {
+function Purge({ queue: { group, topics, workers, partitions, unfinished } }: { queue: Queue }) {
   const [isOpen, setOpen] = useState(false);
   const count = unfinished === null ? "" : ` (${formatNumber(unfinished)} now)`;
   return (
@@ -253,7 +275,7 @@ function Purge({ queue: { group, workers, partitions, unfinished } }: { queue: Q
           action="Purge queue"
           endpoint="queues.purge"
           input={workers.length === 0 ? { group } : null}
-          command={cli("queue reset", [group], { to: "latest" })}
+          command={topics.map((topic) => cli("queue reset", [topic], { group, to: "latest" }))}
           warning={`The queue skips all of its unfinished jobs${count}.`}
           confirmName={group}
           success={`Purged queue "${group}".`}

@@ -3,6 +3,7 @@ import { ListChecks } from "lucide-preact";
 import type { Output } from "../../client/calls.ts";
 import { isSordini } from "../../client/features.ts";
 import {
+  Badge,
   type Column,
   EmptyState,
   numberColumn,
@@ -45,7 +46,16 @@ export function queueColumns(): Column<Row>[] {
       id: "name",
       header: "Name",
       sortBy: ({ group }) => group,
-      cell: ({ group }) => <a href={link("queue", { group })}>{group}</a>,
+      cell: ({ group, topics, pausedTopics }) => (
+        <>
+          <a href={link("queue", { group })}>{group}</a>{" "}
+          {Boolean(pausedTopics?.length) && (
+            <Badge tone="warning">
+              {pausedTopics?.length === topics.length ? "Paused" : "Partly paused"}
+            </Badge>
+          )}
+        </>
+      ),
     },
     textColumn("Topics", ({ topics }) => topics.join(", "), { width: 160, wideOnly: true }),
     numberColumn("Workers", (row) => row.workers, { width: 88, optional: true }),

@@ -1,0 +1,32 @@
+import type { Command } from "commander";
+import { adminCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { write } from "../output/byte-sink.ts";
+import { printWarnings } from "../output/listing.ts";
+import { printable } from "../output/printable.ts";
+import { findQueue, formatQueueName, queueGroupOption } from "../queue-name.ts";
+
+const summaries = {
+  pause: "Stop giving jobs to a queue's workers.\nRunning jobs finish, and new ones can be added.",
+  resume: "Let the workers of a paused queue take jobs again.",
+};
+
+/** `sordini queue pause|resume TOPIC` */
+export function queuePause(context: Context, verb: keyof typeof summaries): Command {
+  return adminCommand(verb, {
+    summary: summaries[verb],
+    examples: [`sordini queue ${verb} emails`, `sordini queue ${verb} orders --group packer`],
+  })
+    .argument("<topic>")
+    .addOption(queueGroupOption())
+    .action(async (topic: string, { group }: { group?: string }, command: Command) => {
+      await withAdmin(context, command, async (admin) => {
+        const queue = await findQueue(admin, { topic, group });
+        // A mistyped group can be paused too, so the user is told when no worker is affected.
+        const { workers } = await admin.describeQueue(queue.group, { topics: [topic] });
+        await admin[`${verb}Queue`](queue);
+        await write(context.stdout, `${verb}d ${printable(formatQueueName(queue))}\n`);
+        if (workers.length === 0) printWarnings(context, ["this group has no workers now"]);
+      });
+    });
+}
