@@ -32,6 +32,7 @@ import { ProducerPool } from "./producer/producer-pool.ts";
 import { type ClientQueues, JobQueue } from "./queue/job-queue.ts";
 import { ScheduledRecords } from "./queue/scheduled.ts";
 import { checkQueue } from "./queue/settings.ts";
+import { type CodecContext, decodeRecord, encodeRecord } from "./record-codec.ts";
 import { RecordConsumer } from "./record-consumer.ts";
 import { createSchemaRegistry } from "./registry/schema-registry.ts";
 import { Deadline } from "./runtime/deadline.ts";
@@ -47,8 +48,11 @@ import type { ClientApi, ClientOptions } from "./types/client.ts";
 import type { Consumer, ConsumerOptions } from "./types/consumer.ts";
 import type {
   CloseOptions,
+  OutgoingRecord,
   Producer,
   ProducerOptions,
+  RecordFor,
+  SendOptions,
   TransactionalProducerOptions,
 } from "./types/producer.ts";
 import type { Queue, QueueOptions } from "./types/queue.ts";
@@ -170,6 +174,14 @@ export class ClusterClient implements ClientApi {
     });
   }
 
+  encode<const T extends Topic>(topic: T, record: RecordFor<T>, options?: SendOptions) {
+    return encodeRecord(topic, record, this.#codecContext(options?.signal));
+  }
+
+  decode<const T extends Topic>(topic: T, record: OutgoingRecord, options?: SendOptions) {
+    return decodeRecord(topic, record, this.#codecContext(options?.signal));
+  }
+
   /** @internal Lets a restore send its private requests on this client's connections. */
   leadersContext(): LeadersContext {
     return this.#leaders(topicTimeoutMsDefault);
@@ -260,6 +272,16 @@ export class ClusterClient implements ClientApi {
       brokers: this.#brokers,
     });
     return this.#schemaRegistry;
+  }
+
+  #codecContext(signal: AbortSignal | undefined): CodecContext {
+    const closed = this.#closed.signal;
+    return {
+      runtime: this.#runtime,
+      preparations: this.#preparations,
+      timeoutMs: this.#requestTimeoutMs,
+      signal: signal === undefined ? closed : AbortSignal.any([closed, signal]),
+    };
   }
 
   #clusterContext(): ClusterContext {

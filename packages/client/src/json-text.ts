@@ -16,7 +16,7 @@ export interface Change {
  */
 export function findNonJson(
   value: unknown,
-  isAllowed: (part: unknown) => boolean,
+  isAllowed: (part: unknown, depth: number) => boolean,
   depth = 0,
 ): Change | null {
   if (typeof value === "string" || typeof value === "boolean" || value === null) return null;
@@ -31,7 +31,9 @@ export function findNonJson(
     }
     return null;
   }
-  if (!isRecord(value) || hasToJson(value)) return isAllowed(value) ? null : { path: [], value };
+  if (!isRecord(value) || hasToJson(value)) {
+    return isAllowed(value, depth) ? null : { path: [], value };
+  }
   for (const key in value) {
     // An omitted property still reads as undefined.
     if (value[key] === undefined) continue;
@@ -135,8 +137,9 @@ export function hasToJson(value: unknown): boolean {
 export function refuseChange(change: Change | null): void {
   if (change === null) return;
   const { path, value } = change;
+  const isInvalidDate = value instanceof Date && Number.isNaN(value.getTime());
   const name =
-    typeof value === "number" || value === undefined
+    typeof value === "number" || value === undefined || isInvalidDate
       ? String(value)
       : String(Object(value).constructor?.name);
   const where = path.length === 0 ? "" : ` at ${quoted(path.join("."))}`;

@@ -1,4 +1,5 @@
 import { utf8DecodeExact } from "@sordini/base";
+import { readFrame } from "@sordini/schemas/wire";
 import { SerializationError } from "./errors.ts";
 import {
   findChangedType,
@@ -15,7 +16,7 @@ import {
 } from "./json-text.ts";
 import { loneSurrogateProblem } from "./options.ts";
 import { type SchemaRunner, withDefaults } from "./serdes/defaults.ts";
-import type { Serde } from "./types/serde.ts";
+import type { ParsedJson, Serde } from "./types/serde.ts";
 import type { SchemaIssue, SchemaResult, StandardSchema } from "./types/standard-schema.ts";
 import { deleteUnknownKeys } from "./unknown-keys.ts";
 
@@ -47,10 +48,11 @@ export const bytes: Serde<Uint8Array> = {
 };
 
 /**
- * Returns a serde for JSON values of type `T`, which is not validated. It throws for a value that
- * JSON would change, such as NaN, a Map or a Date, and for an integer that reading would round.
+ * Returns a serde for JSON values of type `T`, which is not validated. An object with `toJSON` is
+ * stored as that method's result, so a Date is received as a string, and typed as one. It throws
+ * for a value that JSON would lose, such as NaN or a Map, and for an integer that it would round.
  */
-export function json<T = unknown>(): Serde<T>;
+export function json<T = unknown>(): Serde<T, ParsedJson<T>>;
 /**
  * Returns a serde for JSON that is validated by a synchronous Standard Schema, such as one from
  * zod, Valibot or ArkType. Values are validated when sent, and validated and transformed when
@@ -63,7 +65,7 @@ export function json(schema?: StandardSchema): Serde<unknown> {
   if (schema === undefined) return { serialize: toJson, deserialize: fromJson };
   return {
     serialize: (value) => toValidatedJson(schema, value),
-    deserialize: (value) => outputOf(read(schema, string.deserialize(value))),
+    deserialize: (value) => outputOf(read(schema, jsonTextOf(value))),
   };
 }
 
@@ -72,12 +74,28 @@ type InputOf<S extends StandardSchema> = TypesOf<S>["input"];
 type OutputOf<S extends StandardSchema> = TypesOf<S>["output"];
 
 function toJson(value: unknown): string {
-  refuseChange(findNonJson(value, Number.isFinite));
+  refuseChange(findNonJson(value, hasJsonForm));
   return JSON.stringify(value);
 }
 
+/** The `toJSON` of an invalid Date returns null, and that of a Buffer an array of numbers. */
+function hasJsonForm(part: unknown, depth: number): boolean {
+  if (!hasToJson(part) || part instanceof Uint8Array) return Number.isFinite(part);
+  const converted = (part as { toJSON(): unknown }).toJSON();
+  if (part instanceof Date && converted === null) return false;
+  return findNonJson(converted, hasJsonForm, depth + 1) === null;
+}
+
+function jsonTextOf(bytes: Uint8Array): string {
+  if (readFrame(bytes) === null) return string.deserialize(bytes);
+  throw new SerializationError(
+    "invalid JSON: it seems to start with a schema id, which json() cannot read. " +
+      'Use jsonSchema(schema) from "@sordini/client/json-schema", or the avro or protobuf serde.',
+  );
+}
+
 function fromJson(bytes: Uint8Array): unknown {
-  const text = string.deserialize(bytes);
+  const text = jsonTextOf(bytes);
   const value = parseJson(text);
   if (hasLargeNumber(value)) refuseRounding(text);
   return value;

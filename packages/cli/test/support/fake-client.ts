@@ -89,6 +89,14 @@ export class FakeClient implements ClientApi {
     throw new Error("The command line reaches queues only through the admin");
   }
 
+  encode(): never {
+    throw new Error("The command line encodes records itself");
+  }
+
+  decode(): never {
+    throw new Error("The command line decodes records itself");
+  }
+
   admin(): Admin {
     return { isSordini: async () => true, ...this.#parts.admin } as Admin;
   }

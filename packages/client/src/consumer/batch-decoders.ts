@@ -3,7 +3,7 @@ import type { Preparations } from "../preparation/preparations.ts";
 import type { PreparationWait, Prepared } from "../preparation/prepared.ts";
 import type { Decoder, RecordSide, SchemaId, SerdeHeaders } from "../types/serde.ts";
 import type { TopicDefinition } from "../types/topic.ts";
-import type { FetchedRecord, RecordDecoders } from "./record.ts";
+import type { RecordDecoders } from "./record.ts";
 
 const sides = ["key", "value"] as const;
 
@@ -32,7 +32,7 @@ export class BatchDecoders implements RecordDecoders {
   readonly #missing: MissingDecoder[] = [];
 
   constructor(
-    batch: { withoutSerdes(): Iterable<Pick<FetchedRecord, RecordSide | "headers">> },
+    batch: { withoutSerdes(): Iterable<Record<RecordSide, unknown> & { headers: SerdeHeaders }> },
     topic: TopicDefinition,
     preparations: Preparations,
   ) {

@@ -96,7 +96,7 @@ function toBytes(serde: AnySerde | undefined, value: unknown, part: Part): Bytes
 // The cast is safe because the topic definition's types already constrain the value.
 function serialize(serde: AnySerde, value: unknown, { topic, side }: Part): unknown {
   try {
-    return serde.serialize(value as never);
+    return (serde.payload ?? serde).serialize(value as never);
   } catch (error) {
     const isSerde = typeof serde?.serialize === "function";
     const reason = isSerde ? (error as Error).message : notASerde(side, serde);

@@ -11,7 +11,7 @@ import type { Serde } from "../types/serde.ts";
 import type { AvroInput, AvroOutput } from "./avro-types.ts";
 import { localSchema, parseLocal } from "./local-schema.ts";
 import { checkRegistryOptions, type ReferencedSchema, type RegistryOptions } from "./options.ts";
-import { type RegisteredFormat, registeredPreparation } from "./registered.ts";
+import { type RegisteredFormat, registeredSerde } from "./registered.ts";
 
 export type { AvroInput, AvroOutput, ReferencedSchema, RegistryOptions };
 
@@ -71,9 +71,9 @@ export function avro(schema: AvroSchema, options: AvroOptions = {}): Serde<unkno
       return (payload) => avroFromValue(pair.reader, read(payload));
     },
   };
-  return {
+  const payloadSerde: Serde<unknown> = {
     serialize: (value) => avroFromValue(own, value),
     deserialize: avroValueReader({ reader: own, writer: own }),
-    preparation: registeredPreparation(format, options),
   };
+  return registeredSerde(payloadSerde, format, options);
 }

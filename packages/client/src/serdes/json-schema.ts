@@ -4,11 +4,11 @@ import { jsonValidator } from "@sordini/schemas/json";
 import { isRecord } from "../json-text.ts";
 import { invalid } from "../options.ts";
 import { json, string } from "../serializers.ts";
-import type { Serde } from "../types/serde.ts";
+import type { ParsedJson, Serde } from "../types/serde.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
 import { localSchema, parseLocal } from "./local-schema.ts";
 import { checkRegistryOptions, type ReferencedSchema, type RegistryOptions } from "./options.ts";
-import { type RegisteredFormat, registeredPreparation } from "./registered.ts";
+import { type RegisteredFormat, registeredSerde } from "./registered.ts";
 import { declaredPart, describeZod, isZod } from "./zod.ts";
 
 export type { ReferencedSchema, RegistryOptions };
@@ -55,7 +55,7 @@ export function jsonSchema<S extends StandardJsonSchema>(
 export function jsonSchema<Value = unknown>(
   schema: JsonSchema,
   options?: JsonSchemaOptions,
-): Serde<Value>;
+): Serde<Value, ParsedJson<Value>>;
 export function jsonSchema(
   schema: StandardJsonSchema | JsonSchema,
   options: JsonSchemaOptions = {},
@@ -80,7 +80,7 @@ export function jsonSchema(
       };
     },
   };
-  return { ...serde, preparation: registeredPreparation(format, options) };
+  return registeredSerde(serde, format, options);
 }
 
 /** Throws if the schema removes or changes a part of the payload. It may add defaults. */

@@ -25,7 +25,7 @@ import type { Serde } from "../types/serde.ts";
 import { type LocalSchema, localSchema, parseLocal } from "./local-schema.ts";
 import { checkRegistryOptions, type ReferencedSchema, type RegistryOptions } from "./options.ts";
 import { checkMessage, exactDecoder } from "./protobuf-values.ts";
-import { type RegisteredFormat, registeredPreparation } from "./registered.ts";
+import { type RegisteredFormat, registeredSerde } from "./registered.ts";
 
 export type { ReferencedSchema, RegistryOptions };
 
@@ -82,11 +82,11 @@ export function protobuf(
       return (payload) => Buffer.concat([path, payload.subarray(ownPath.length)]);
     },
   };
-  return {
+  const payloadSerde: Serde<object, Message> = {
     serialize: (value) => Buffer.concat([ownPath, toBinary(message, toMessage(message, value))]),
     deserialize: readerOf(indexed, message),
-    preparation: registeredPreparation(format, options),
   };
+  return registeredSerde(payloadSerde, format, options);
 }
 
 interface LocalMessage {

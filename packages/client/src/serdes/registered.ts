@@ -10,6 +10,7 @@ import type {
   Framer,
   RecordSide,
   SchemaId,
+  Serde,
   SerdeContext,
   SerdeHeaders,
   SerdePreparation,
@@ -27,8 +28,33 @@ export interface RegisteredFormat<Received> {
   readerOf(writer: ResolvedSchema, context: SerdeContext): (payload: Uint8Array) => Received;
 }
 
+/**
+ * Returns a serde whose public methods throw. Without the registry, `serialize` could only return
+ * bytes that consumers refuse, and `deserialize` would take a schema id for the first fields.
+ */
+export function registeredSerde<Sent, Received>(
+  payload: Serde<Sent, Received>,
+  format: RegisteredFormat<Received>,
+  options: RegistryOptions,
+): Serde<Sent, Received> {
+  const serde = {
+    serialize: () => refuseCall("encode"),
+    deserialize: () => refuseCall("decode"),
+    preparation: registeredPreparation(format, options),
+  };
+  // If the property were enumerable, the method in `{ ...serde, serialize }` would be ignored.
+  return Object.defineProperty(serde, "payload", { value: payload });
+}
+
+function refuseCall(method: "encode" | "decode"): never {
+  throw new SerializationError(
+    "A serde that uses the schema registry cannot be called directly, copied or wrapped. " +
+      `Put it in a topic definition, and use await client.${method}(topic, { key, value }).`,
+  );
+}
+
 /** Returns the steps that register the local schema, and that fetch the schemas of writers. */
-export function registeredPreparation<Received>(
+function registeredPreparation<Received>(
   format: RegisteredFormat<Received>,
   options: RegistryOptions,
 ): SerdePreparation<Received> {
@@ -147,7 +173,8 @@ function frameOf(bytes: Uint8Array, headers: SerdeHeaders, side: RecordSide) {
   const frame = readRecordFrame(bytes, headers.getAll(schemaIdHeaders[side]).at(-1));
   if (frame !== null) return frame;
   throw new SerializationError(
-    `it has no schema id, which is either a 5-byte prefix or a ${schemaIdHeaders[side]} header`,
+    `it has no schema id, which is either a 5-byte prefix or a ${schemaIdHeaders[side]} header. ` +
+      "If it is plain JSON, read it with json() or json(schema), not with jsonSchema(schema).",
   );
 }
 

@@ -3,14 +3,18 @@ import type { Consumer, ConsumerOptions } from "./consumer.ts";
 import type { ClientLogger } from "./diagnostics.ts";
 import type {
   CloseOptions,
+  OutgoingRecord,
   Producer,
   ProducerOptions,
+  RecordFor,
+  SendOptions,
   TransactionalProducerOptions,
 } from "./producer.ts";
 import type { Queue, QueueOptions } from "./queue.ts";
 import type { SchemaRegistry, SchemaRegistryOptions } from "./schema-registry.ts";
 import type { SaslOptions, TlsOptions } from "./security.ts";
-import type { Topic } from "./topic.ts";
+import type { Bytes } from "./serde.ts";
+import type { ReceivedKey, ReceivedValue, Topic } from "./topic.ts";
 import type { TransactionalProducer } from "./transaction.ts";
 
 /** Options for `new Client()`. */
@@ -75,6 +79,36 @@ export interface ClientApi extends AsyncDisposable {
   consumer(options?: ConsumerOptions): Consumer;
   /** Opens a job queue on an existing topic. Throws if an option is unknown or invalid. */
   queue<const T extends Topic>(topic: T, options?: QueueOptions): Queue<T>;
+  /**
+   * Returns a record as a producer would write it, with its schema ids, so that you can store it
+   * and later call `producer.send(topic.name, encoded)`. Only the first call for a topic needs the
+   * schema registry. Rejects with `SerializationError` for an invalid record, and with
+   * `TimeoutError` if the registry is unavailable for `requestTimeoutMs`.
+   */
+  encode<const T extends Topic>(
+    topic: T,
+    record: RecordFor<T>,
+    options?: SendOptions,
+  ): Promise<{
+    key: Uint8Array | null;
+    value: Uint8Array | null;
+    headers: [name: string, value: Bytes | null][];
+    timestampMs?: number;
+    partition?: number;
+  }>;
+  /**
+   * Returns the key and the value that a consumer would read from these bytes. It fetches each
+   * schema once, and rejects like `encode`.
+   */
+  decode<const T extends Topic>(
+    topic: T,
+    record: OutgoingRecord,
+    options?: SendOptions,
+  ): Promise<{
+    key: ReceivedKey<T> | null;
+    value: ReceivedValue<T> | null;
+    headers: [name: string, value: Bytes | null][];
+  }>;
   /** Creates an admin client. */
   admin(): Admin;
   /** Returns the cluster's schema registry. */

@@ -3,7 +3,10 @@ import type { SchemaRegistry } from "./schema-registry.ts";
 /** A key or value without a serde. A string is written as UTF-8. */
 export type Bytes = Uint8Array | string;
 
-/** A serializer and deserializer for a record's key or value. */
+/**
+ * A serializer and deserializer for a record's key or value. Both methods throw if the serde uses
+ * the schema registry, which only a client can reach. Use `client.encode` and `client.decode`.
+ */
 export interface Serde<Sent, Received = Sent> {
   /** Encodes a value. A returned string is written as UTF-8. Throws if the value is invalid. */
   serialize(value: Sent): Uint8Array | string;
@@ -11,7 +14,20 @@ export interface Serde<Sent, Received = Sent> {
   deserialize(bytes: Uint8Array): Received;
   /** @internal The asynchronous steps of a serde that uses the schema registry. Default: none. */
   readonly preparation?: SerdePreparation<Received> | undefined;
+  /** @internal The serde for the bytes after the schema id. Default: this serde. */
+  readonly payload?: Serde<Sent, Received> | undefined;
 }
+
+/** A value after a JSON round trip, which turns a Date into a string, for example. */
+export type ParsedJson<T> = T extends AfterToJson<T> ? T : AfterToJson<T>;
+
+type AfterToJson<T> = T extends { toJSON(): infer Json }
+  ? Json
+  : T extends string | number | boolean | ((...args: never[]) => unknown)
+    ? T
+    : T extends object
+      ? { [Key in keyof T]: AfterToJson<T[Key]> }
+      : T;
 
 /**
  * The steps of a serde that depend on the topic or on the cluster. Each step returns a synchronous

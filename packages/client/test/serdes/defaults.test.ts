@@ -75,7 +75,7 @@ test("every serde registers the same schema, and stores its defaults", async () 
   const registry = { lookUp } as unknown as SchemaRegistry;
   for (const serde of [jsonSchema(Schema), jsonSchema(Schema)]) {
     await serde.preparation?.prepareFramer({ registry, topic: "t", side: "value" });
-    expect(serde.serialize({ events: [{}] })).toMatch(/"default":.*"id":.*"atMs":/);
+    expect(serde.payload!.serialize({ events: [{}] })).toMatch(/"default":.*"id":.*"atMs":/);
   }
   const [first, second] = lookUp.mock.calls.map(([, { schema }]) => JSON.parse(schema));
   expect(second).toEqual(first);

@@ -43,11 +43,11 @@ describe("avro", () => {
     expectTypeOf(avro(JSON.stringify(Address))).toEqualTypeOf<Serde<unknown>>();
     expectTypeOf(avro<{ city: string }>(Address)).toEqualTypeOf<Serde<{ city: string }>>();
     // @ts-expect-error The symbol does not exist.
-    expect(() => orders.serialize({ ...order, state: "LOST" })).toThrow(
+    expect(() => orders.payload!.serialize({ ...order, state: "LOST" })).toThrow(
       'at field "state": expected one of NEW, PAID, but got "LOST"',
     );
     // @ts-expect-error A field without a default is required.
-    expect(() => orders.serialize({ ...order, address: {} })).toThrow('"address.city"');
+    expect(() => orders.payload!.serialize({ ...order, address: {} })).toThrow('"address.city"');
   });
 
   test("has unknown values if the schema lacks `as const`", () => {
@@ -56,20 +56,20 @@ describe("avro", () => {
   });
 
   test("fills in defaults, and keeps longs exact", () => {
-    const bytes = orders.serialize({ ...order, id: 2n ** 63n - 1n, parent: order });
+    const bytes = orders.payload!.serialize({ ...order, id: 2n ** 63n - 1n, parent: order });
     const parent = { ...order, id: 1n, history: [], parent: null };
-    expect(orders.deserialize(bytes as Uint8Array)).toEqual({
+    expect(orders.payload!.deserialize(bytes as Uint8Array)).toEqual({
       ...parent,
       id: 2n ** 63n - 1n,
       parent,
     });
-    expect(() => orders.serialize({ ...order, id: 2 ** 53 })).toThrow("a safe integer");
+    expect(() => orders.payload!.serialize({ ...order, id: 2 ** 53 })).toThrow("a safe integer");
   });
 
   test("tells the records of a union apart by $typeName", () => {
     const events = avro([Address, { ...Address, name: "Branch" }]);
-    const bytes = events.serialize({ $typeName: "shop.Branch", city: "Oslo" });
-    expect(events.deserialize(bytes as Uint8Array).$typeName).toBe("shop.Branch");
+    const bytes = events.payload!.serialize({ $typeName: "shop.Branch", city: "Oslo" });
+    expect(events.payload!.deserialize(bytes as Uint8Array).$typeName).toBe("shop.Branch");
   });
 
   test("refuses an invalid schema or option at once", () => {
@@ -96,11 +96,13 @@ describe("protobuf", () => {
     { related: { a: misnamed } },
     { result: { case: "retry", value: misnamed } },
   ])("refuses a field under its .proto name instead of dropping it: %j", (value) => {
-    expect(() => scans.serialize(value)).toThrow('"depot_name" of Scan must be set as depotName');
+    expect(() => scans.payload!.serialize(value)).toThrow(
+      '"depot_name" of Scan must be set as depotName',
+    );
   });
 
   test("refuses a field outside of its oneof instead of dropping it", () => {
-    expect(() => scans.serialize({ signedBy: "Ann" })).toThrow(
+    expect(() => scans.payload!.serialize({ signedBy: "Ann" })).toThrow(
       'result: { case: "signedBy", value }',
     );
   });
@@ -109,7 +111,9 @@ describe("protobuf", () => {
     const result = { case: "signedBy", value: "Ann" };
     const extra = { fields: { a: { string_value: "b" } } };
     const value = { depotName: "Oslo", earlier: [{ result }], extra };
-    expect(scans.deserialize(scans.serialize(value) as Uint8Array)).toMatchObject(value);
+    expect(scans.payload!.deserialize(scans.payload!.serialize(value) as Uint8Array)).toMatchObject(
+      value,
+    );
   });
 });
 
@@ -120,13 +124,15 @@ describe("times in Avro", () => {
     parseAvro({ schemaType: "AVRO", schema: JSON.stringify(schema), dependencies: [] }).type;
   const read = (value: bigint, { writer, reader }: { writer: unknown; reader: unknown }) =>
     avroValueReader({ writer: typeOf(writer), reader: typeOf(reader) })(
-      avro("long").serialize(value) as Uint8Array,
+      avro("long").payload!.serialize(value) as Uint8Array,
     );
 
   test("a type takes a Date only if it returns one", () => {
     expectTypeOf(avro(millis)).toEqualTypeOf<Serde<Date | number | bigint, Date>>();
     // @ts-expect-error A Date cannot hold the microseconds of other producers.
-    expect(() => avro(micros).serialize(new Date())).toThrow("timestamp-millis take a Date");
+    expect(() => avro(micros).payload!.serialize(new Date())).toThrow(
+      "timestamp-millis take a Date",
+    );
   });
 
   test("another unit is converted exactly, or refused", () => {
@@ -139,7 +145,7 @@ describe("times in Avro", () => {
   test("a time beyond the range of a Date is refused, unless its field is skipped", () => {
     const never = 2n ** 63n - 1n;
     const writer = { type: "record", name: "R", fields: [{ name: "at", type: millis }] };
-    expect(() => avro(millis).serialize(never)).toThrow("a valid Date");
+    expect(() => avro(millis).payload!.serialize(never)).toThrow("a valid Date");
     expect(() => read(never, { writer, reader: writer })).toThrow("range of a Date");
     expect(read(never, { writer, reader: { ...writer, fields: [] } })).toEqual({});
   });
@@ -151,9 +157,9 @@ describe("jsonSchema", () => {
     expectTypeOf(lengths).toEqualTypeOf<Serde<string, number>>();
     const numbers = jsonSchema<number>({ type: "number" });
     expectTypeOf(numbers).toEqualTypeOf<Serde<number>>();
-    expect(lengths.deserialize(Buffer.from('"four"'))).toBe(4);
-    expect(() => numbers.serialize("1" as never)).toThrow("must be number");
-    expect(() => numbers.deserialize(Buffer.from("[]"))).toThrow("must be number");
+    expect(lengths.payload!.deserialize(Buffer.from('"four"'))).toBe(4);
+    expect(() => numbers.payload!.serialize("1" as never)).toThrow("must be number");
+    expect(() => numbers.payload!.deserialize(Buffer.from("[]"))).toThrow("must be number");
   });
 
   test("refuses a schema that JSON Schema cannot describe", () => {

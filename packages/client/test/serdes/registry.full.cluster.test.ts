@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, expectTypeOf, test, vi } from "vitest";
 import { z } from "zod";
 import {
   Client,
+  json,
   type ReceivedValue,
   type Serde,
   SordiniError,
@@ -204,4 +205,35 @@ test("an exactly-once run outlasts an outage, and dead-letters only the bad reco
   // The markers are written after the commit has been acknowledged.
   await expect.poll(() => read({ name: "out", value: string })).toEqual(["1:a", "1:c"]);
   await expect.poll(() => read({ name: "dead", value: string })).toEqual(["404:b", "1:refused"]);
+});
+
+test.each<[string, Serde<{ n: number }, unknown>]>([
+  ["avro", avro({ type: "record", name: "R", fields: [{ name: "n", type: "int" }] })],
+  ["protobuf", protobuf('syntax = "proto3"; message M { int32 n = 1; }')],
+  ["jsonSchema", jsonSchema(z.object({ n: z.number() }))],
+  ["json", json()],
+])("consumers and decode read what encode returns for %s", async (kind, serde) => {
+  const topic = { name: `encoded-${kind}`, key: serde, value: serde };
+  await client.admin().createTopics([{ name: topic.name, partitions: 1 }]);
+  const record = { key: { n: 1 }, value: { n: 2 }, headers: [["a", "b"]] } as const;
+  const encoded = await client.encode(topic, record);
+  await client.producer().send(topic.name, encoded);
+  expect(await read(topic)).toMatchObject([record.value]);
+  expect(await client.decode(topic, encoded)).toMatchObject(record);
+  const tombstone = await client.encode(topic, { value: null });
+  expect(await client.decode(topic, tombstone)).toEqual({ key: null, value: null, headers: [] });
+});
+
+test("json and jsonSchema name each other when they get the other's record", async () => {
+  const plain = { name: "alike", value: json(z.number()) };
+  const registered = { name: "alike", value: jsonSchema(z.number()) };
+  const framed = await client.encode(registered, { value: 1 });
+  await expect(client.decode(plain, framed)).rejects.toThrow("Use jsonSchema(schema)");
+  await expect(client.decode(registered, { value: "1" })).rejects.toThrow("or json(schema)");
+});
+
+test("encode gives up on a registry that it cannot reach", async () => {
+  await using offline = new Client({ bootstrap: "127.0.0.1:1", requestTimeoutMs: 50 });
+  const encoded = offline.encode({ name: "t", value: avro("int") }, { value: 1 });
+  await expect(encoded).rejects.toThrow("The schema registry was not available");
 });

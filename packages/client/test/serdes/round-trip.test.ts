@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import * as fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, expectTypeOf, test } from "vitest";
 import { z } from "zod";
 import { json, type Serde, string } from "../../src/index.ts";
 import { contentOf } from "../../src/producer/content.ts";
@@ -10,8 +10,10 @@ import { protobuf } from "../../src/serdes/protobuf.ts";
 
 type AnySerde = Serde<never, unknown>;
 
-const write = (serde: AnySerde, value: unknown) => Buffer.from(serde.serialize(value as never));
-const roundTrip = (serde: AnySerde, value: unknown) => serde.deserialize(write(serde, value));
+const write = (serde: AnySerde, value: unknown) =>
+  Buffer.from((serde.payload ?? serde).serialize(value as never));
+const read = (serde: AnySerde, bytes: Uint8Array) => (serde.payload ?? serde).deserialize(bytes);
+const roundTrip = (serde: AnySerde, value: unknown) => read(serde, write(serde, value));
 
 function unlessThrown<T>(action: () => T): T[] {
   try {
@@ -66,6 +68,15 @@ function comparable(value: unknown): unknown {
   return { entries: Object.entries(value as object).map(comparable) };
 }
 
+function withDatesAsText(value: unknown): unknown {
+  if (value instanceof Date) return value.toISOString();
+  if (Array.isArray(value)) return value.map(withDatesAsText);
+  if (Object.prototype.toString.call(value) !== "[object Object]") return value;
+  return Object.fromEntries(
+    Object.entries(value as object).map(([key, each]) => [key, withDatesAsText(each)]),
+  );
+}
+
 const avroField = (type: unknown) =>
   avro({ type: "record", name: "R", fields: [{ name: "f", type }] });
 const protoField = (type: string, syntax = "proto3") =>
@@ -101,9 +112,10 @@ describe.each<[string, AnySerde, fc.Arbitrary<unknown>]>([
   ["Protobuf integer map", protoField("map<int32, string>"), fc.record({ 7: validText })],
   ["Protobuf wrapper", protoField("google.protobuf.StringValue"), validText],
   ["Protobuf Struct", protoField("google.protobuf.Struct"), textMap],
-])("%s", (_name, serde, valid) => {
+])("%s", (name, serde, valid) => {
   const expectField = (bytes: Uint8Array, f: unknown) => {
-    expect(comparable((serde.deserialize(bytes) as { f: unknown }).f)).toEqual(comparable(f));
+    const expected = comparable(name.startsWith("JSON") ? withDatesAsText(f) : f);
+    expect(comparable((read(serde, bytes) as { f: unknown }).f)).toEqual(expected);
   };
 
   test("round-trips its own values", () => {
@@ -146,7 +158,7 @@ test.each<[string, AnySerde, (bytes: number[]) => number[]]>([
   const unit = fc.constantFrom([97], [0xc8], [0x80], [0xef, 0xbb, 0xbf], [0xef, 0xbf, 0xbd]);
   const property = fc.property(fc.array(unit, { maxLength: 3 }), (units) => {
     const bytes = Buffer.from(frame(units.flat()));
-    const written = unlessThrown(() => write(serde, serde.deserialize(bytes)));
+    const written = unlessThrown(() => write(serde, read(serde, bytes)));
     expect(written).toEqual(isUtf8(Buffer.from(units.flat())) ? [bytes] : []);
   });
   fc.assert(property);
@@ -157,10 +169,10 @@ test("JSON keeps the digits of an integer or throws, unless its schema ignores t
   const [exact, ignoring] = [zodField(z.coerce.bigint()), json(z.object({}))];
   const property = fc.property(long, (f) => {
     const bytes = Buffer.from(`{"f":${f}}`);
-    for (const value of numbers.flatMap((serde) => unlessThrown(() => serde.deserialize(bytes)))) {
+    for (const value of numbers.flatMap((serde) => unlessThrown(() => read(serde, bytes)))) {
       expect(JSON.stringify(value)).toBe(String(bytes));
     }
-    expect([exact.deserialize(bytes), write(exact, { f })]).toEqual([{ f }, bytes]);
+    expect([read(exact, bytes), write(exact, { f })]).toEqual([{ f }, bytes]);
     expect(ignoring.deserialize(bytes)).toEqual({});
   });
   fc.assert(property);
@@ -173,7 +185,9 @@ test("JSON takes class instances and undefined properties, and names what it ref
     readonly note = undefined;
   }
   expect(json().serialize(new Order())).toBe('{"id":1}');
-  expect(() => json().serialize({ a: [new Date()] })).toThrow(/Date at "a.0".*z.coerce.date/);
+  expect(() => json(z.unknown()).serialize({ a: [new Date()] })).toThrow(
+    /Date at "a.0".*z.coerce.date/,
+  );
   const circular: unknown[] = [];
   circular.push(circular);
   expect(() => json().serialize(circular)).toThrow("circular");
@@ -185,11 +199,11 @@ test("a Date is sent where the schema has a time, and nowhere else", () => {
   expect(roundTrip(json(withRandomDefault), { f })).toMatchObject({ f });
   expect(() => zodField(z.date())).toThrow("Use z.coerce.date()");
   const millis = avro(["null", { type: "long", logicalType: "timestamp-millis" }]);
-  expect(millis.deserialize(Buffer.from(millis.serialize(f)))).toEqual(f);
-  expect(() => millis.serialize(new Date(Number.NaN))).toThrow("Date");
+  expect(roundTrip(millis, f)).toEqual(f);
+  expect(() => write(millis, new Date(Number.NaN))).toThrow("Date");
   const days = avro({ type: "int", logicalType: "date" });
   expect(roundTrip(days, f)).toEqual(f);
-  expect(() => days.serialize(new Date(1))).toThrow("midnight UTC");
+  expect(() => write(days, new Date(1))).toThrow("midnight UTC");
   expect(() => write(protoField("M"), { f })).toThrow("Expected a M object");
 });
 
@@ -198,4 +212,21 @@ test("a float may round but not overflow, and a oneof needs a known case", () =>
   expect(() => write(avro("float"), 1e300)).toThrow("float");
   const choice = protobuf('syntax = "proto3"; message M { oneof o { string a = 1; } }');
   expect(() => write(choice, { o: { case: "b", value: "" } })).toThrow('{ case: "a", value }');
+});
+
+test("JSON stores the result of toJSON, and gives received values its type", () => {
+  const row = { at: [new Date(0)], price: { toJSON: () => 9.95 } };
+  const serde = json<typeof row>();
+  const received = serde.deserialize(write(serde, row));
+  expectTypeOf(received).toEqualTypeOf<{ at: string[]; price: number }>();
+  expect(received).toEqual({ at: ["1970-01-01T00:00:00.000Z"], price: 9.95 });
+  expect(() => write(serde, { at: new Date(Number.NaN) })).toThrow('Invalid Date at "at"');
+  expect(() => write(serde, { toJSON: () => [Number.NaN] })).toThrow("not a JSON value");
+});
+
+test("a serde of the registry refuses to work without a client", () => {
+  for (const serde of [avroField("int"), protoField("int32"), zodField(z.number())]) {
+    expect(() => serde.serialize({ f: 1 } as never)).toThrow("client.encode");
+    expect(() => serde.deserialize(Buffer.of(0, 0, 0, 0, 1, 2))).toThrow("client.decode");
+  }
 });

@@ -18,7 +18,7 @@ async function registered(schema: z.ZodType): Promise<ResolvedSchema> {
 }
 
 const stored = (schema: z.ZodType, value: unknown) =>
-  Buffer.from(jsonSchema(schema).serialize(value));
+  Buffer.from(jsonSchema(schema).payload!.serialize(value));
 const objects = { object: z.object, strictObject: z.strictObject };
 const other = z.strictObject({ kind: z.literal("other") });
 
@@ -55,10 +55,10 @@ describe.each<[string, (item: z.ZodObject) => z.ZodType, (item: object) => unkno
     expect(jsonFormat.compare({ reader, writer })).toEqual([]);
     const bytes = stored(after, newValue);
     jsonValidator(reader)(JSON.parse(String(bytes)));
-    expect(jsonSchema(after).deserialize(bytes)).toEqual(newValue);
-    expect(jsonSchema(before).deserialize(bytes)).toEqual(oldValue);
+    expect(jsonSchema(after).payload!.deserialize(bytes)).toEqual(newValue);
+    expect(jsonSchema(before).payload!.deserialize(bytes)).toEqual(oldValue);
     expect(json(before).deserialize(bytes)).toEqual(oldValue);
-    expect(jsonSchema(after).deserialize(stored(before, oldValue))).toEqual(oldValue);
+    expect(jsonSchema(after).payload!.deserialize(stored(before, oldValue))).toEqual(oldValue);
   });
 
   test("is stored without undeclared properties", () => {
@@ -73,7 +73,9 @@ test("a strict object refuses to send an unknown property, and a loose one keeps
 });
 
 test("an unknown property does not excuse an invalid one", () => {
-  expect(() => jsonSchema(other).deserialize(Buffer.from('{"kind":1,"extra":1}'))).toThrow("kind");
+  expect(() => jsonSchema(other).payload!.deserialize(Buffer.from('{"kind":1,"extra":1}'))).toThrow(
+    "kind",
+  );
 });
 
 test("an intersection that Zod cannot merge still matches its records", async () => {

@@ -1,5 +1,5 @@
 // The test driver has no schema registry, so its records carry no schema ids. It ignores a serde's
-// `preparation`, and calls only `serialize` and `deserialize`.
+// `preparation`, and reads and writes only payloads.
 import {
   type Bytes,
   type HeadersInput,
@@ -9,7 +9,7 @@ import {
   type Topic,
 } from "@sordini/client";
 import type { Header } from "../contracts/plan.ts";
-import { checkedText } from "../operators/codecs.ts";
+import { checkedText, payloadOf } from "../operators/codecs.ts";
 import { copyOf, serdeOf } from "../task/stored-records.ts";
 import { topicNameOf } from "../topics.ts";
 import type { NewRecord } from "./memory-topic.ts";
@@ -62,7 +62,7 @@ function checkRecord(record: OutgoingRecord<unknown, unknown>, partitionCount: n
 function encode(topic: Topic, side: RecordSide, value: unknown): Bytes | null {
   if (value === null) return null;
   const serde = serdeOf(topic, side);
-  const bytes = serde === undefined ? value : serde.serialize(value);
+  const bytes = serde === undefined ? value : payloadOf(serde).serialize(value);
   if (typeof bytes === "string") return copyOf(checkedText(bytes));
   if (bytes instanceof Uint8Array) return copyOf(bytes);
   throw new TypeError(`its ${side} must be a string or bytes, or have a serde that returns one`);

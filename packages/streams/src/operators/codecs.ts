@@ -34,7 +34,7 @@ export function valueCodecOf(serde: AnySerde | undefined): Codec {
   return {
     description: "values from a serde",
     encode: (value) => bufferOf(serializeWith(serde, value)).toString("base64"),
-    decode: (text) => serde.deserialize(new Uint8Array(Buffer.from(text, "base64"))),
+    decode: (text) => payloadOf(serde).deserialize(new Uint8Array(Buffer.from(text, "base64"))),
   };
 }
 
@@ -44,7 +44,8 @@ export function valueCodecOf(serde: AnySerde | undefined): Codec {
  * both directions, which validates it, adds the defaults of new fields and revives its class.
  */
 function schemaValues(serde: AnySerde): Codec {
-  const deserialize = (bytes: Bytes) => serde.deserialize(new Uint8Array(bufferOf(bytes)));
+  const deserialize = (bytes: Bytes) =>
+    payloadOf(serde).deserialize(new Uint8Array(bufferOf(bytes)));
   return {
     description: jsonValues.description,
     encode(value) {
@@ -61,10 +62,15 @@ function schemaValues(serde: AnySerde): Codec {
   };
 }
 
+/** Returns the serde that reads and writes the same format without a schema id. */
+export function payloadOf(serde: AnySerde): AnySerde {
+  return serde.payload ?? serde;
+}
+
 /** Serializes a key or value. Without a serde, it must already be bytes or a string. */
 export function serializeWith(serde: AnySerde | undefined, value: unknown): Bytes {
   if (value === undefined) throw undefinedError();
-  const bytes = serde === undefined ? value : serde.serialize(value);
+  const bytes = serde === undefined ? value : payloadOf(serde).serialize(value);
   if (typeof bytes === "string") return checkedText(bytes);
   if (bytes instanceof Uint8Array) return bytes;
   throw new TypeError(

@@ -3,7 +3,7 @@
 import { escapedBytesOf, utf8DecodeEscaped } from "@sordini/base";
 import { type Bytes, type Serde, string } from "@sordini/client";
 import type { Keyed } from "../contracts/operator.ts";
-import { type AnySerde, bufferOf, checkedText, serializeWith } from "./codecs.ts";
+import { type AnySerde, bufferOf, checkedText, payloadOf, serializeWith } from "./codecs.ts";
 
 /** Converts keys to the text of stores. */
 export interface KeyCodec {
@@ -61,7 +61,7 @@ export function keyCodecOf(serde: AnySerde): KeyCodec {
     encode: (keyed) => bufferOf(serialize(keyed)).toString("hex"),
     decode(text) {
       const keyBytes = Buffer.from(text, "hex");
-      return { key: serde.deserialize(new Uint8Array(keyBytes)), keyBytes };
+      return { key: payloadOf(serde).deserialize(new Uint8Array(keyBytes)), keyBytes };
     },
   };
 }

@@ -15,7 +15,14 @@ import {
 } from "@sordini/client";
 import type { InputRecord } from "../contracts/plan.ts";
 import type { WriterSchemas } from "../contracts/schemas.ts";
-import { type AnySerde, bufferOf, type Codec, originalPrefix, valueCodecOf } from "./codecs.ts";
+import {
+  type AnySerde,
+  bufferOf,
+  type Codec,
+  originalPrefix,
+  payloadOf,
+  valueCodecOf,
+} from "./codecs.ts";
 
 export interface OriginalValue {
   readonly topic: string;
@@ -182,7 +189,7 @@ export class OriginalValues implements WriterSchemas {
       );
     }
     try {
-      if (id === "" || serde.preparation === undefined) return serde.deserialize(bytes);
+      if (id === "" || serde.preparation === undefined) return payloadOf(serde).deserialize(bytes);
       const decoder = this.#decoders?.get(`${topic}:${id}`);
       if (decoder === undefined) throw new Error(`its schema id ${parseId(id)} is not loaded`);
       return decoder(bytes, { getAll: (name) => (name === idHeader ? [schemaIdHeader] : []) });
@@ -209,8 +216,8 @@ function withFallback(text: string, fallback: string): string {
 
 function withPreparation(serde: AnySerde, preparation: SerdePreparation<unknown>): AnySerde {
   return {
-    serialize: (value) => serde.serialize(value),
-    deserialize: (bytes) => serde.deserialize(bytes),
+    serialize: (value) => payloadOf(serde).serialize(value),
+    deserialize: (bytes) => payloadOf(serde).deserialize(bytes),
     preparation,
   };
 }

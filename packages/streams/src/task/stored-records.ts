@@ -7,6 +7,7 @@ import {
   type Topic,
 } from "@sordini/client";
 import type { Header, InputRecord } from "../contracts/plan.ts";
+import { payloadOf } from "../operators/codecs.ts";
 import { HeaderList } from "../operators/headers.ts";
 
 /** A record in a topic of the test driver, or in the store that sorts a repartition topic. */
@@ -53,7 +54,7 @@ function decode(topic: Topic, side: RecordSide, stored: StoredRecord): unknown {
   const serde = serdeOf(topic, side);
   if (bytes === null || serde === undefined) return bytes;
   try {
-    return serde.deserialize(bytes);
+    return payloadOf(serde).deserialize(bytes);
   } catch (cause) {
     const { partition, offset } = stored;
     const where = `${side} of ${stored.topic}-${partition} at offset ${offset}`;

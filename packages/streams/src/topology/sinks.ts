@@ -10,6 +10,7 @@ import {
   decodeTimed,
   encodeMessage,
   haveSameBytes,
+  payloadOf,
   serializeWith,
 } from "../operators/codecs.ts";
 import { asBytes, HeaderList, receivedHeaders } from "../operators/headers.ts";
@@ -63,7 +64,7 @@ function keyWriter({ keySources }: Outlet, serde: AnySerde): (keyed: Keyed) => B
     const own = copied(serializeWith(serde, key));
     if (haveSameBytes(own, keyBytes)) return own;
     try {
-      const reread = serializeWith(serde, serde.deserialize(bufferOf(keyBytes)));
+      const reread = serializeWith(serde, payloadOf(serde).deserialize(bufferOf(keyBytes)));
       return haveSameBytes(reread, own) ? keyBytes : own;
     } catch {
       // The sink's serde cannot read the source's format, so the key is converted.
@@ -153,7 +154,7 @@ function passThrough(serde: AnySerde | undefined): AnySerde {
 function withoutSchemaId(serde: AnySerde): AnySerde {
   if (serde.preparation === undefined) return serde;
   return {
-    serialize: (key) => serde.serialize(key),
-    deserialize: (bytes) => serde.deserialize(bytes),
+    serialize: (key) => payloadOf(serde).serialize(key),
+    deserialize: (bytes) => payloadOf(serde).deserialize(bytes),
   };
 }

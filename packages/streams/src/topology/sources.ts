@@ -3,7 +3,7 @@ import type { SourceMessage } from "../contracts/operator.ts";
 import type { InputRecord, PlanNode, SourceNode } from "../contracts/plan.ts";
 import { clockSkewMsMax } from "../contracts/time.ts";
 import { checkedTime, checkSynchronous, formatValue } from "../operators/checks.ts";
-import type { AnySerde } from "../operators/codecs.ts";
+import { type AnySerde, payloadOf } from "../operators/codecs.ts";
 import { receivedHeaders } from "../operators/headers.ts";
 import { losslessText } from "../operators/keys.ts";
 import { filterMessages } from "../operators/stateless.ts";
@@ -130,8 +130,8 @@ function consumedKeySerde(keys: KeySource): AnySerde {
   const { preparation } = serde;
   if (preparation === undefined) return serde;
   return {
-    serialize: (key) => serde.serialize(key),
-    deserialize: (bytes) => serde.deserialize(bytes),
+    serialize: (key) => payloadOf(serde).serialize(key),
+    deserialize: (bytes) => payloadOf(serde).deserialize(bytes),
     preparation: {
       prepareFramer: (context) => preparation.prepareFramer(context),
       schemaIdOf: (bytes, headers, side) => preparation.schemaIdOf(bytes, headers, side),

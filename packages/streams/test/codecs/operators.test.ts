@@ -58,11 +58,11 @@ const protoKey = protobuf<{ id: bigint }>('syntax = "proto3"; message Key { int6
 const ids = [200, 201, 202];
 const kinds = [
   { kind: "binary", serde: () => undefined, keys: ids.map((id) => Uint8Array.of(0, 0, 0, id)) },
-  { kind: "Avro", serde: () => avroKey, keys: ids.map((id) => avroKey.serialize({ id })) },
+  { kind: "Avro", serde: () => avroKey, keys: ids.map((id) => avroKey.payload!.serialize({ id })) },
   {
     kind: "Protobuf",
     serde: () => protoKey,
-    keys: ids.map((id) => protoKey.serialize({ id: BigInt(id) })),
+    keys: ids.map((id) => protoKey.payload!.serialize({ id: BigInt(id) })),
   },
   { kind: "formatted JSON", serde: () => json(), keys: ['{"id": 1}', '{"id":1}', '{"id":1.0}'] },
 ];
@@ -115,7 +115,7 @@ test("a sink with another format converts the key", async () => {
 test.each([
   ["spaces", json<object>(), '{"a": 1,"b":2}'],
   ["another order", json<object>(), '{"b":2,"a":1}'],
-  ["another format", avroKey, avroKey.serialize({ id: 1 })],
+  ["another format", avroKey, avroKey.payload!.serialize({ id: 1 })],
 ])("a join refuses a key with %s instead of missing it", async (name, serde, key) => {
   const app = topology("app", ({ stream, table }) => {
     const plain = json<object>();

@@ -85,8 +85,11 @@ test("a proto2 message keeps its defaults, its unset fields and its unknown fiel
   const serde = protobuf('syntax = "proto2"; message M { optional int64 n = 1 [default = 5]; }');
   const payload = Buffer.from([0, 0x10, 1]);
   for (const codec of [jsonValues, valueCodecOf(serde)]) {
-    const message = roundTrip(codec, serde.deserialize(payload)) as Record<string, unknown>;
-    expect([message["n"], serde.serialize(message)]).toEqual([5n, payload]);
+    const message = roundTrip(codec, serde.payload!.deserialize(payload)) as Record<
+      string,
+      unknown
+    >;
+    expect([message["n"], serde.payload!.serialize(message)]).toEqual([5n, payload]);
   }
 });
 
@@ -110,7 +113,10 @@ test("every key keeps its bytes in a store, with or without a serde", () => {
   fc.assert(
     fc.property(keys, serdes, (raw, serde) => {
       const codec = keyCodecOf(serde);
-      const keyed = { key: serde.deserialize(raw), keyBytes: serde === losslessText ? null : raw };
+      const keyed = {
+        key: (serde.payload ?? serde).deserialize(raw),
+        keyBytes: serde === losslessText ? null : raw,
+      };
       expect(bufferOf(codec.serialize(codec.decode(stored(codec.encode(keyed)))))).toEqual(raw);
     }),
     { numRuns: 500 },
