@@ -12,7 +12,7 @@ import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import kafkajs from "kafkajs";
 import { lastValueFrom, toArray } from "rxjs";
 import { afterAll, beforeAll, onTestFinished } from "vitest";
-import { Client } from "../../src/index.ts";
+import { Client, type Topic } from "../../src/index.ts";
 import {
   SordiniClientProxy,
   type SordiniClientProxyOptions,
@@ -43,11 +43,11 @@ export function controller<Data = string>(
 }
 
 /** Sends a request, and returns all of its replies. */
-export function request(proxy: Proxy, topic: string, data: unknown = "x"): Promise<unknown[]> {
+export function request(proxy: Proxy, topic: Topic, data: unknown = "x"): Promise<unknown[]> {
   return lastValueFrom(proxy.send(topic, data).pipe(toArray()));
 }
 
-export function emit(proxy: Proxy, topic: string, data: unknown) {
+export function emit(proxy: Proxy, topic: Topic, data: unknown) {
   return lastValueFrom(proxy.emit<{ partition: number }[]>(topic, data));
 }
 
@@ -81,6 +81,7 @@ export function useNestApps() {
   });
   return {
     sdk: () => sdk,
+    clientOptions: () => cluster.clientOptions,
     createTopics: (names: string[], partitions = 1) =>
       sdk.admin().createTopics(names.map((name) => ({ name, partitions }))),
     sordiniServer: (

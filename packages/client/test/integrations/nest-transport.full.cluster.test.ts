@@ -1,11 +1,13 @@
 import { EventPattern, type KafkaContext, MessagePattern } from "@nestjs/microservices";
+import { startRegistry } from "@sordini/compat/test-cluster";
 import { concat, NEVER, of, Subject } from "rxjs";
-import { expect, test } from "vitest";
-import { TimeoutError } from "../../src/index.ts";
+import { expect, onTestFinished, test } from "vitest";
+import { json, TimeoutError } from "../../src/index.ts";
 import { SordiniClientProxy, SordiniServer } from "../../src/integrations/nestjs.ts";
+import { avro } from "../../src/serdes/avro.ts";
 import { controller, emit, request, useNestApps } from "./nest-apps.ts";
 
-const { sdk, createTopics, sordiniServer, sordiniProxy } = useNestApps();
+const { sdk, clientOptions, createTopics, sordiniServer, sordiniProxy } = useNestApps();
 
 function fail(): never {
   throw new Error("The database is down");
@@ -20,6 +22,41 @@ test("missing topics are created, and several clients share a reply partition", 
   await sordiniServer("echo", [controller([MessagePattern("echo")], (text) => text)]);
   const replies = ["a", "b", "c"].map((text) => request(sordiniProxy(), "echo", text));
   expect(await Promise.all(replies)).toEqual([["a"], ["b"], ["c"]]);
+});
+
+test("handlers and clients take typed topics, and an invalid record is a dead letter", async () => {
+  const registry = await startRegistry();
+  onTestFinished(() => registry.close());
+  const client = { ...clientOptions(), ...registry.clientOptions };
+  const events = { name: "typed", key: json<number>(), value: avro("long") };
+  const doubles = { name: "doubles", value: avro("int") };
+  await createTopics(["typed", "typed.dead"]);
+  const seen: unknown[] = [];
+  const controllers = [
+    controller([EventPattern(events)], (value, context) =>
+      seen.push(context.getMessage().key, value),
+    ),
+    controller<number>([MessagePattern(doubles)], (n) => ({ n: n + n })),
+  ];
+  const run = { deadLetter: "typed.dead", retry: { attempts: 1 } };
+  await sordiniServer("typed", controllers, { client, run });
+  const proxy = sordiniProxy({ client });
+  await emit(proxy, events.name, "invalid");
+  await expect(emit(proxy, events, "invalid")).rejects.toThrow("Cannot serialize the value");
+  await emit(proxy, events, { key: 7, value: 2n ** 60n });
+  await expect.poll(() => seen).toEqual([7, 2n ** 60n]);
+  expect(await request(proxy, doubles, 21)).toEqual([{ n: 42 }]);
+  await expect
+    .poll(() => sdk().admin().listOffsets(["typed.dead"], "latest"))
+    .toMatchObject([{ offset: 1 }]);
+});
+
+test("an invalid record does not stop a server that has no dead-letter topic", async () => {
+  const errors: unknown[] = [];
+  const strict = controller([EventPattern({ name: "strict", value: json() })], () => {});
+  await sordiniServer("strict", [strict], { run: { onError: (error) => void errors.push(error) } });
+  await emit(sordiniProxy(), "strict", "invalid");
+  await expect.poll(() => String(errors[1])).toContain("run.deadLetter");
 });
 
 test("a shutdown finishes a running handler and its replies, and commits", async () => {

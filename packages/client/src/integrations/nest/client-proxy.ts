@@ -12,7 +12,13 @@ import { KafkaResponseDeserializer } from "@nestjs/microservices/deserializers/i
 import type { Message } from "@nestjs/microservices/external/kafka.interface.js";
 import { KafkaRequestSerializer } from "@nestjs/microservices/serializers/index.js";
 import type { Observable } from "rxjs";
-import { type Client, type ConsumedRecord, SordiniError, TimeoutError } from "../../index.ts";
+import {
+  type Client,
+  type ConsumedRecord,
+  SordiniError,
+  TimeoutError,
+  type Topic,
+} from "../../index.ts";
 import { checkNumbers } from "../../options.ts";
 import { inSeconds } from "../../waiting.ts";
 import { toMessage } from "./messages.ts";
@@ -23,6 +29,7 @@ import {
 } from "./options.ts";
 import { createProducer, ProducerAdapter } from "./producer-adapter.ts";
 import { ReplyReader } from "./reply-reader.ts";
+import { isTypedTopic, toTypedMessage } from "./typed-topics.ts";
 
 const replyTimeoutMsDefault = 300_000;
 
@@ -51,7 +58,8 @@ class EventBatch {
 }
 
 /**
- * A client proxy that replaces `ClientKafka`, and sends the same records.
+ * A client proxy that replaces `ClientKafka`, and sends the same records. A pattern can also be a
+ * typed topic, whose serdes then replace the `serializer`.
  *
  * @example
  * ClientsModule.register([
@@ -149,11 +157,15 @@ export class SordiniClientProxy extends ClientProxy {
     return `${pattern}.reply`;
   }
 
+  protected override normalizePattern(pattern: MsPattern): string {
+    return isTypedTopic(pattern) ? pattern.name : super.normalizePattern(pattern);
+  }
+
   protected async dispatchEvent<T>(packet: ReadPacket): Promise<T> {
     const { producer } = this.#connected();
     const events = packet.data instanceof EventBatch ? packet.data.messages : [packet.data];
     const messages = await Promise.all(events.map((data) => this.#serialize({ ...packet, data })));
-    return (await producer.send({ topic: this.normalizePattern(packet.pattern), messages })) as T;
+    return (await producer.send({ topic: this.#topicOf(packet), messages })) as T;
   }
 
   /** rxjs calls the returned function however the request ends, also if its caller unsubscribes. */
@@ -168,7 +180,7 @@ export class SordiniClientProxy extends ClientProxy {
       callback({ err: new TimeoutError(message) });
     }, this.#replyTimeoutMs);
     this.#requests.set(id, { replyTopic, timer, callback });
-    this.#request(packet, { id, topic, replyTopic }).catch((err: unknown) => callback({ err }));
+    this.#request(packet, { id, replyTopic }).catch((err: unknown) => callback({ err }));
     return () => {
       clearTimeout(timer);
       this.#requests.delete(id);
@@ -177,7 +189,7 @@ export class SordiniClientProxy extends ClientProxy {
 
   async #request(
     packet: ReadPacket,
-    { id, topic, replyTopic }: Record<"id" | "topic" | "replyTopic", string>,
+    { id, replyTopic }: Record<"id" | "replyTopic", string>,
   ): Promise<void> {
     const { producer, replies } = this.#connected();
     const [message, [source]] = await Promise.all([
@@ -191,13 +203,17 @@ export class SordiniClientProxy extends ClientProxy {
       [KafkaHeaders.REPLY_TOPIC]: replyTopic,
       [KafkaHeaders.REPLY_PARTITION]: String(source?.partition),
     };
-    await producer.send({ topic, messages: [{ ...message, headers }] });
+    await producer.send({ topic: this.#topicOf(packet), messages: [{ ...message, headers }] });
+  }
+
+  #topicOf({ pattern }: ReadPacket): Topic {
+    return isTypedTopic(pattern) ? pattern : this.normalizePattern(pattern);
   }
 
   async #serialize({ pattern, data, metadata }: ReadPacket): Promise<Message> {
-    const message: Message = await this.serializer.serialize(data, {
-      pattern: this.normalizePattern(pattern),
-    });
+    const message: Message = await (isTypedTopic(pattern)
+      ? toTypedMessage(pattern, data)
+      : this.serializer.serialize(data, { pattern: this.normalizePattern(pattern) }));
     const headers = { ...metadata, ...message.headers };
     // Headers that are forwarded from a request must not turn an event into a request.
     delete headers[KafkaHeaders.REPLY_TOPIC];

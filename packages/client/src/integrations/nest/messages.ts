@@ -4,14 +4,14 @@ import type { Bytes, ConsumedRecord, OutgoingRecord } from "../../index.ts";
 // Converts between the SDK's records and kafkajs's messages, which Nest and its applications use.
 
 /** A header that occurs more than once becomes an array. */
-export function toMessage(record: ConsumedRecord): KafkaMessage {
+export function toMessage(record: ConsumedRecord<unknown, unknown>): KafkaMessage {
   const headers = [...Map.groupBy(record.headers, ([name]) => name)].map(([name, entries]) => {
     const values = entries.map(([, value]) => toBuffer(value));
     return [name, values.length === 1 ? values[0] : values];
   });
   return {
-    key: toBuffer(record.key),
-    value: toBuffer(record.value),
+    key: toBuffer(record.rawKey),
+    value: toBuffer(record.rawValue),
     headers: Object.fromEntries(headers),
     offset: String(record.offset),
     timestamp: String(record.timestampMs),

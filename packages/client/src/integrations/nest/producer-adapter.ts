@@ -4,10 +4,11 @@ import type {
   ProducerRecord,
   RecordMetadata,
 } from "@nestjs/microservices/external/kafka.interface.js";
-import type { Client, Partitioner, Producer } from "../../index.ts";
+import type { Client, Partitioner, Producer, Topic } from "../../index.ts";
 import { invalid } from "../../options.ts";
 import { toRecord } from "./messages.ts";
 import type { TransportOptions } from "./options.ts";
+import { isTypedTopic, typedSidesOf, withoutTypedSides } from "./typed-topics.ts";
 
 /** The sending methods of a kafkajs producer, as `KafkaContext.getProducer()` returns them. */
 export class ProducerAdapter {
@@ -18,10 +19,20 @@ export class ProducerAdapter {
   }
 
   /** Resolves to the first offset in each partition, once all messages are acknowledged. */
-  async send({ topic, messages }: ProducerRecord): Promise<RecordMetadata[]> {
-    const stored = await this.#producer.sendMany(topic, messages.map(toRecord));
+  async send({
+    topic,
+    messages,
+  }: Omit<ProducerRecord, "topic"> & { topic: Topic }): Promise<RecordMetadata[]> {
+    const definition = isTypedTopic(topic) ? topic : { name: topic };
+    const records = messages.map((message) =>
+      Object.assign(
+        toRecord(withoutTypedSides(definition, message)),
+        typedSidesOf(definition, message),
+      ),
+    );
+    const stored = await this.#producer.sendMany(definition, records);
     return [...Map.groupBy(stored, ({ partition }) => partition)].map(([partition, [first]]) => ({
-      topicName: topic,
+      topicName: definition.name,
       partition,
       errorCode: 0,
       baseOffset: String(first?.offset),

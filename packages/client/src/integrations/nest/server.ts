@@ -3,7 +3,13 @@ import { type KafkaStatus, ServerKafka, type WritePacket } from "@nestjs/microse
 import type * as kafkajs from "@nestjs/microservices/external/kafka.interface.js";
 import type { Observable, Subscription } from "rxjs";
 import { onStartsCommitted } from "../../group/settings.ts";
-import { type Client, type ConsumedRecord, type Consumer, SordiniError } from "../../index.ts";
+import {
+  type Client,
+  type ConsumedRecord,
+  type Consumer,
+  SordiniError,
+  type TopicDefinition,
+} from "../../index.ts";
 import { maxProcessingMsDefault } from "../../limits.ts";
 import { checkNumbers, invalid } from "../../options.ts";
 import { ConsumerAdapter } from "./consumer-adapter.ts";
@@ -16,6 +22,7 @@ import {
 import { createProducer, ProducerAdapter } from "./producer-adapter.ts";
 import { ReplyWriter } from "./reply-writer.ts";
 import type { Probe } from "../../types/probe.ts";
+import { isTypedTopic, TypedParser, typedSidesOf } from "./typed-topics.ts";
 
 const gracePeriodDefault = 10_000;
 const deadLetterAttempts = 5;
@@ -37,6 +44,8 @@ export class SordiniServer extends ServerKafka {
   readonly #client: Client;
   readonly #consumer: Consumer;
   readonly #adapter: ConsumerAdapter;
+  readonly #parser: TypedParser;
+  readonly #topics = new Map<string, TopicDefinition>();
   readonly #replies = new Set<ReplyWriter>();
   /** After this, any instance of a new group gets the events that are sent from then on. */
   readonly #startsCommitted = Promise.withResolvers<void>();
@@ -48,6 +57,8 @@ export class SordiniServer extends ServerKafka {
     super(toNestOptions(options));
     const { groupId: _groupId, ...consumer } = options.consumer ?? {};
     this.#options = options;
+    this.#parser = new TypedParser(options.parser);
+    this.parser = this.#parser;
     this.#client = createTransportClient(options, "-server");
     const defaults = { autoCreateTopics: true, [onStartsCommitted]: this.#startsCommitted.resolve };
     this.#consumer = this.#client.consumer({
@@ -65,6 +76,22 @@ export class SordiniServer extends ServerKafka {
     const producer = new ProducerAdapter(createProducer(this.#client, options));
     this.producer = producer as unknown as kafkajs.Producer;
     this.consumer = this.#adapter as unknown as kafkajs.Consumer;
+  }
+
+  /**
+   * Nest calls this for each handler, whose pattern may be a typed topic. Throws `INVALID_CONFIG`
+   * if the handlers of one topic have different serdes, because they all get the same payload.
+   */
+  override addHandler(...[pattern, ...rest]: Parameters<ServerKafka["addHandler"]>): void {
+    const topic = isTypedTopic(pattern) ? pattern : { name: this.normalizePattern(pattern) };
+    const known = this.#topics.get(topic.name) ?? topic;
+    if (known.key !== topic.key || known.value !== topic.value) {
+      throw invalid(
+        `The handlers of "${topic.name}" have different serdes. Give them the same topic definition.`,
+      );
+    }
+    this.#topics.set(topic.name, topic);
+    super.addHandler(isTypedTopic(pattern) ? pattern.name : pattern, ...rest);
   }
 
   /** Calls `callback` once the server has joined its group, or with the error that prevents it. */
@@ -118,7 +145,7 @@ export class SordiniServer extends ServerKafka {
   async #start(): Promise<void> {
     const { run, onConsumerError } = this.#options;
     const retry = { attempts: run?.deadLetter === undefined ? Infinity : deadLetterAttempts };
-    const topics = [...this.messageHandlers.keys()];
+    const topics = [...this.messageHandlers.keys()].map((name) => this.#topics.get(name) ?? name);
     const running = this.#consumer.run(topics, (record) => this.#handle(record), { retry, ...run });
     await Promise.race([running, this.#joined()]);
     if (this.#closed !== null) {
@@ -148,6 +175,8 @@ export class SordiniServer extends ServerKafka {
     const { topic, partition, offset } = record;
     // The SDK sends its heartbeats in the background.
     const payload = { topic, partition, message: toMessage(record), heartbeat: async () => {} };
+    // The record is decoded here because Nest would skip it if its parser threw.
+    this.#parser.decoded.set(payload.message, this.#decode(record));
     try {
       await this.handleMessage(payload as kafkajs.EachMessagePayload);
     } catch (error) {
@@ -155,6 +184,17 @@ export class SordiniServer extends ServerKafka {
       if (this.#adapter.isPaused(record))
         await this.#consumer.seek({ topic, partition, to: offset });
       throw error;
+    }
+  }
+
+  #decode(record: ConsumedRecord): object {
+    try {
+      return typedSidesOf(this.#topics.get(record.topic), record);
+    } catch (cause) {
+      if (this.#options.run?.deadLetter !== undefined) throw cause;
+      // A SerializationError is never retried, so it would stop the server's other topics too.
+      const advice = "To get past invalid records, set the server's run.deadLetter";
+      throw new Error(`${advice}. ${(cause as Error).message}`, { cause });
     }
   }
 
