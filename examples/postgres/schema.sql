@@ -11,10 +11,13 @@ CREATE TABLE payments (
 CREATE TABLE outbox (
   id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   topic text NOT NULL,
-  key text NOT NULL,
-  value text NOT NULL,
+  key bytea,
+  value bytea,
+  headers jsonb NOT NULL,
   -- A row that the broker refuses would block all later ones.
-  CONSTRAINT fits_in_a_record CHECK (octet_length(key) + octet_length(value) < 1000000)
+  CONSTRAINT fits_in_a_record CHECK (
+    coalesce(length(key), 0) + coalesce(length(value), 0) + octet_length(headers::text) < 1000000
+  )
 );
 
 -- The published rows. A restored cluster lacks those that were published after its backup.

@@ -17,7 +17,7 @@ The [PostgreSQL guide](./postgres.md) uses these files. They are not part of the
 in your project's directory, and change them as you need.
 
 ${paths.map(sectionOf).join("\n")}
-Check that you have all of them, and then return to [the guide](./postgres.md#start-postgres):
+Check that you have all of them, and then return to [the guide](./postgres.md#run-several-relays):
 
 \`\`\`sh
 ls ${paths.map((path) => basename(path)).join(" ")}

@@ -64,7 +64,7 @@ for (const topic of topics) {
     `WITH lost AS (
        DELETE FROM outbox_history WHERE topic = $1 AND published_at >= $2
        AND NOT EXISTS (SELECT FROM restored WHERE outbox_id = id::text)
-       RETURNING id, topic, key, value
+       RETURNING id, topic, key, value, headers
      )
      INSERT INTO outbox OVERRIDING SYSTEM VALUE SELECT * FROM lost`,
     [topic, await retainedSince(topic)],

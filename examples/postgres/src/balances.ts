@@ -1,10 +1,15 @@
-import { type ConsumedRecord, json, SerializationError, string } from "@sordini/client";
+import { type ConsumedRecord, SerializationError, string } from "@sordini/client";
+import { jsonSchema } from "@sordini/client/json-schema";
 import type { PoolClient } from "pg";
 
 export const payments = {
   name: "payments",
   key: string,
-  value: json<{ cents: number }>(),
+  value: jsonSchema<{ cents: number }>({
+    type: "object",
+    properties: { cents: { type: "integer" } },
+    required: ["cents"],
+  }),
 } as const;
 
 type PaymentRecord = ConsumedRecord<string, { cents: number }>;
@@ -41,7 +46,7 @@ function parse(record: PaymentRecord): Payment | null {
     const { key: account, value, headers } = record;
     const outboxId = headers.get("outbox-id") ?? null;
     if (account === null || !isIndexable(account) || !isIndexable(outboxId ?? "")) return null;
-    if (!value || !Number.isInteger(value.cents) || Math.abs(value.cents) >= 2 ** 31) return null;
+    if (!value || Math.abs(value.cents) >= 2 ** 31) return null;
     return { account, cents: value.cents, outboxId };
   } catch (error) {
     if (error instanceof SerializationError) return null;

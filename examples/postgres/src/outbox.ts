@@ -1,18 +1,28 @@
-import type { TransactionalProducer } from "@sordini/client";
+import { context, propagation } from "@opentelemetry/api";
+import type { Client, TransactionalProducer } from "@sordini/client";
 import type { Pool, PoolClient } from "pg";
 import { transaction } from "./database.ts";
 
-export interface OutboxRecord {
+/** A topic's name and a result of `client.encode`. */
+export interface OutboxRecord extends Awaited<ReturnType<Client["encode"]>> {
   readonly topic: string;
-  readonly key: string;
-  readonly value: string;
 }
 
-/** Adds a record to the outbox. It is published if the open transaction of `db` commits. */
-export async function addToOutbox(db: PoolClient, { topic, key, value }: OutboxRecord) {
+/**
+ * Adds a record to the outbox, with the current trace. It is published if the open transaction of
+ * `db` commits. Only its key, value and headers are stored, and the headers must be text.
+ */
+export async function addToOutbox(db: PoolClient, { topic, key, value, headers }: OutboxRecord) {
+  if (headers.some(([, each]) => each instanceof Uint8Array)) {
+    throw new TypeError("The outbox stores headers as JSON. Pass strings instead of bytes.");
+  }
+  const trace = {};
+  propagation.inject(context.active(), trace);
+  const row = [topic, key, value, JSON.stringify([...headers, ...Object.entries(trace)])];
   // The next writer of this key waits for our commit, so the ids of one key commit in order.
-  await db.query("SELECT pg_advisory_xact_lock(hashtext($1), hashtext($2))", [topic, key]);
-  await db.query("INSERT INTO outbox (topic, key, value) VALUES ($1, $2, $3)", [topic, key, value]);
+  const lock = "SELECT pg_advisory_xact_lock(hashtext($1), hashtext(encode($2, 'hex')))";
+  await db.query(lock, [topic, key]);
+  await db.query("INSERT INTO outbox (topic, key, value, headers) VALUES ($1, $2, $3, $4)", row);
 }
 
 /**
@@ -25,15 +35,18 @@ export function publishOutbox(pool: Pool, producer: TransactionalProducer): Prom
     const lock = await db.query("SELECT WHERE pg_try_advisory_xact_lock(hashtext('outbox'))");
     if (lock.rowCount === 0) return 0;
     const { rows } = await db.query<OutboxRecord & { id: string }>(
-      "SELECT id, topic, key, value FROM outbox ORDER BY id LIMIT 500",
+      "SELECT id, topic, key, value, headers FROM outbox ORDER BY id LIMIT 500",
     );
     if (rows.length === 0) return 0;
 
     // Without a transaction, one send could fail while a later one with the same key succeeds.
     await using tx = await producer.transaction();
     await Promise.all(
-      rows.map(({ id, topic, key, value }) =>
-        tx.send(topic, { key, value, headers: { "outbox-id": id } }),
+      rows.map(({ id, topic, key, value, headers }) =>
+        // A relay with tracing would otherwise replace the writer's trace with a new one.
+        context.with(propagation.extract(context.active(), Object.fromEntries(headers)), () =>
+          tx.send(topic, { key, value, headers: [...headers, ["outbox-id", id]] }),
+        ),
       ),
     );
     await tx.commit();

@@ -1,5 +1,7 @@
-// Stores a payment and its record in one transaction. It does not connect to the cluster.
+// Stores a payment and its record in one transaction.
 
+import { Client } from "@sordini/client";
+import { payments } from "./balances.ts";
 import { createPool, transaction } from "./database.ts";
 import { addToOutbox } from "./outbox.ts";
 
@@ -10,9 +12,12 @@ if (account === undefined || !Number.isInteger(cents)) {
   process.exit(2);
 }
 
+await using client = new Client({ bootstrap: process.env.SORDINI_BOOTSTRAP ?? "127.0.0.1:9092" });
+// Only a client's first call needs the cluster, so a running service outlasts an outage.
+const encoded = await client.encode(payments, { key: account, value: { cents } });
 const pool = createPool();
 await transaction(pool, async (db) => {
   await db.query("INSERT INTO payments (account, cents) VALUES ($1, $2)", [account, cents]);
-  await addToOutbox(db, { topic: "payments", key: account, value: JSON.stringify({ cents }) });
+  await addToOutbox(db, { topic: payments.name, ...encoded });
 });
 await pool.end();

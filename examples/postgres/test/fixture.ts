@@ -51,6 +51,7 @@ export class Fixture {
     await pool.query("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
     await pool.query(readFileSync(join(root, "schema.sql"), "utf8"));
     await client.admin().createTopics([{ name: payments.name, partitions: 4, config }]);
+    await client.encode(payments, { value: null }); // This registers the schema.
     return fixture;
   }
 
@@ -101,15 +102,16 @@ export class Fixture {
     return payment;
   }
 
-  nextRow(account?: string) {
-    const { key, value } = this.next(account);
-    return { topic: payments.name, key, value: JSON.stringify(value) };
+  async nextRow(account?: string) {
+    return { topic: payments.name, ...(await this.client.encode(payments, this.next(account))) };
   }
 
   /** Makes payments through the outbox. */
   pay(count: number, account?: string): Promise<void> {
     return transaction(this.pool, async (db) => {
-      for (let index = 0; index < count; index++) await addToOutbox(db, this.nextRow(account));
+      for (let index = 0; index < count; index++) {
+        await addToOutbox(db, await this.nextRow(account));
+      }
     });
   }
 

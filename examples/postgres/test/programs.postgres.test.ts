@@ -2,11 +2,14 @@
 
 import { globSync, readFileSync, rmSync, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { beforeAll, describe, expect, test } from "vitest";
+import { NodeTracerProvider } from "@opentelemetry/sdk-trace-node";
+import type { Bytes } from "@sordini/client";
+import { SordiniInstrumentation } from "@sordini/client/opentelemetry";
+import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { addToBalances, payments } from "../src/balances.ts";
 import { transaction } from "../src/database.ts";
 import { StoredOffsets } from "../src/offsets.ts";
-import { addToOutbox } from "../src/outbox.ts";
+import { addToOutbox, publishOutbox } from "../src/outbox.ts";
 import { Fixture } from "./fixture.ts";
 import { PostgresServer, programs } from "./postgres-server.ts";
 
@@ -28,7 +31,7 @@ describe.runIf(programs)("the relay", () => {
   test("publishes a row that commits after a row with a higher id was read", async () => {
     const fixture = await Fixture.start(server);
     await transaction(fixture.pool, async (db) => {
-      await addToOutbox(db, fixture.nextRow("slow"));
+      await addToOutbox(db, await fixture.nextRow("slow"));
       await fixture.pay(1, "quick");
       // The relay reads row 2, and cannot delete it before row 1 has committed.
       await db.query("LOCK outbox IN SHARE MODE");
@@ -42,7 +45,7 @@ describe.runIf(programs)("the relay", () => {
     const fixture = await Fixture.start(server);
     const relays = [1, 2, 3].map(() => fixture.spawn("relay"));
     const { later } = await transaction(fixture.pool, async (db) => {
-      await addToOutbox(db, fixture.nextRow("ada"));
+      await addToOutbox(db, await fixture.nextRow("ada"));
       const blocked = fixture.pay(1, "ada");
       await fixture.untilBlocked();
       return { later: blocked };
@@ -80,6 +83,24 @@ describe.runIf(programs)("the relay", () => {
       await fixture.expectBalances();
     },
   );
+
+  test("continues the writer's trace, whether or not it has tracing itself", async () => {
+    const fixture = await Fixture.start(server);
+    const provider = new NodeTracerProvider();
+    provider.register();
+    const producer = fixture.client.producer({ transactionalId: "traced" });
+    for (const enabled of [false, true]) {
+      const instrumentation = new SordiniInstrumentation({ enabled });
+      onTestFinished(() => instrumentation.disable());
+      const { traceId } = await provider.getTracer("test").startActiveSpan("pay", async (span) => {
+        await fixture.pay(1, "ada");
+        return span.spanContext();
+      });
+      await publishOutbox(fixture.pool, producer);
+      await fixture.expectPublished();
+      expect((await fixture.published()).at(-1)?.headers.get("traceparent")).toContain(traceId);
+    }
+  });
 
   test("survives a broker outage that outlasts its lock", async () => {
     const fixture = await Fixture.start(server);
@@ -146,16 +167,18 @@ describe.runIf(programs)("the sink", () => {
       "segment.ms": "100",
     });
     const producer = fixture.client.producer({ transactionalId: "gaps" });
-    const write = async (end: "commit" | "abort", key: string, value: string) => {
+    const write = async (end: "commit" | "abort", key: string, value: Bytes | null) => {
       await using tx = await producer.transaction();
       await tx.send("payments", { key, value, partition: 0 });
       await tx[end]();
     };
-    const pay = (key: string) => write("commit", key, fixture.nextRow(key).value);
+    const pay = async (key: string) => write("commit", key, (await fixture.nextRow(key)).value);
+    const encode = async (cents: number) =>
+      (await fixture.client.encode(payments, { value: { cents } })).value;
     for (const key of ["ada", "bob"]) {
-      await write("commit", key, '{"cents":-1}');
-      await write("abort", `aborted-${key}`, '{"cents":-2}');
-      await write("commit", `invalid-${key}`, key === "ada" ? "{" : '{"cents":"many"}');
+      await write("commit", key, await encode(-1));
+      await write("abort", `aborted-${key}`, await encode(-2));
+      await write("commit", `invalid-${key}`, key === "ada" ? "{" : await encode(2 ** 31));
       await pay(key);
       const countAfterRoll = async () => {
         await pay(`filler-${fixture.expected.length}`);
@@ -265,7 +288,7 @@ describe.runIf(programs)("a restored topic", () => {
     await relay.stop();
     await fixture.pool.query(
       `UPDATE outbox_history SET published_at = now() - interval '6 days';
-       INSERT INTO outbox_history VALUES (0, 'payments', 'ada', '', now() - interval '8 days')`,
+       INSERT INTO outbox_history VALUES (0, 'payments', 'ada', '', '[]', now() - interval '8 days')`,
     );
     const { id } = await fixture.client.admin().createBackup();
     const backupTime = new Date().toISOString();
