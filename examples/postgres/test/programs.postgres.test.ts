@@ -288,7 +288,8 @@ describe.runIf(programs)("a restored topic", () => {
     await relay.stop();
     await fixture.pool.query(
       `UPDATE outbox_history SET published_at = now() - interval '6 days';
-       INSERT INTO outbox_history VALUES (0, 'payments', 'ada', '', '[]', now() - interval '8 days')`,
+       INSERT INTO outbox_history
+       VALUES (0, 'payments', 'ada', '', '[]', now() - interval '8 days')`,
     );
     const { id } = await fixture.client.admin().createBackup();
     const backupTime = new Date().toISOString();

@@ -226,7 +226,7 @@ test("JSON stores the result of toJSON, and gives received values its type", () 
 
 test("a serde of the registry refuses to work without a client", () => {
   for (const serde of [avroField("int"), protoField("int32"), zodField(z.number())]) {
-    expect(() => serde.serialize({ f: 1 } as never)).toThrow("client.encode");
+    expect(() => serde.serialize({ f: 1 })).toThrow("client.encode");
     expect(() => serde.deserialize(Buffer.of(0, 0, 0, 0, 1, 2))).toThrow("client.decode");
   }
 });

@@ -87,7 +87,7 @@ export class SordiniServer extends ServerKafka {
     const known = this.#topics.get(topic.name) ?? topic;
     if (known.key !== topic.key || known.value !== topic.value) {
       throw invalid(
-        `The handlers of "${topic.name}" have different serdes. Give them the same topic definition.`,
+        `The handlers of "${topic.name}" have different serdes. Give them one topic definition.`,
       );
     }
     this.#topics.set(topic.name, topic);
