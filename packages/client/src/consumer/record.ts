@@ -248,15 +248,15 @@ export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
   }
 
   toJSON(): object {
-    return this.#plain((side) => asJson(side, this[side]));
+    return this.plain((side) => asJson(side, this[side]));
   }
 
   [inspect.custom](): object {
-    return this.#plain((side) => ({ [side]: readable(this[side]) }));
+    return this.plain((side) => ({ [side]: readable(this[side]) }));
   }
 
   /** Never throws, so that a bad record can be logged: it shows the raw bytes and the error. */
-  #plain(show: (side: RecordSide) => object): object {
+  protected plain(show: (side: RecordSide) => object): object {
     const fieldsOf = (side: RecordSide): object => {
       try {
         return show(side);

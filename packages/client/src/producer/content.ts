@@ -43,10 +43,10 @@ function isRecordField(field: string): boolean {
 
 const recordFields = ["key", "value", "headers", "timestampMs", "partition"];
 
-/** Throws for a field that would be dropped, unless it is the position of a forwarded record. */
+/** Throws for a field that would be dropped, unless it identifies a forwarded record or job. */
 function checkOtherField(record: object, field: string, topic: string): void {
-  const isPosition = field === "topic" || field === "offset";
-  if (isPosition && "topic" in record && "offset" in record) return;
+  const isIdentity = ["topic", "offset", "id", "tickMs"].includes(field);
+  if (isIdentity && "topic" in record && "offset" in record) return;
   if (!Object.hasOwn(record, field)) return;
   const suggestion = suggestOption(field, recordFields);
   const hint = suggestion === undefined ? "" : ` (did you mean ${suggestion}?)`;

@@ -19,6 +19,7 @@ import {
 import { decompressOffLoop, isForOffLoop } from "../off-loop.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import type { QueueContext } from "./context.ts";
+import { FetchedJob } from "./job.ts";
 import type { Lock } from "./locks.ts";
 
 type Context = QueueContext & { readonly signal: AbortSignal };
@@ -32,9 +33,9 @@ export async function readAcquired(
   context: Context,
   locks: readonly Lock[],
   bytes: Uint8Array,
-): Promise<FetchedRecord[]> {
+): Promise<FetchedJob[]> {
   const { topicPartition } = (locks[0] as Lock).owner;
-  const records: FetchedRecord[] = [];
+  const records: FetchedJob[] = [];
   let index = 0;
   const firstAcquiredFrom = (offset: number): number => {
     while (index < locks.length && (locks[index] as Lock).offset < offset) index++;
@@ -56,7 +57,7 @@ export async function readAcquired(
       throw toCorruptError(source, error);
     }
     if (needsDecoders(context.topic)) source = await withDecoders(context, source, views);
-    for (const view of views) records.push(new FetchedRecord(view, source));
+    for (const view of views) records.push(new FetchedJob(view, source));
   }
   return records;
 }

@@ -1,12 +1,12 @@
 import type { Millis } from "@sordini/base";
-import type { FetchedRecord } from "../consumer/record.ts";
 import type { HandlerContext } from "../types/group.ts";
+import type { FetchedJob } from "./job.ts";
 import type { Lock } from "./locks.ts";
 
 /** One delivery of a job to this worker. */
 export class Attempt {
   readonly lock: Lock;
-  readonly record: FetchedRecord;
+  readonly record: FetchedJob;
   state: "waiting" | "running" | "failing" | "ended" = "waiting";
   /** When the attempt began to wait for a slot, or to run. The latter is in running time. */
   sinceMs: Millis;
@@ -14,7 +14,7 @@ export class Attempt {
   #controller: AbortController | null = null;
   #abortReason: Error | null = null;
 
-  constructor(lock: Lock, record: FetchedRecord, sinceMs: Millis) {
+  constructor(lock: Lock, record: FetchedJob, sinceMs: Millis) {
     this.lock = lock;
     this.record = record;
     this.sinceMs = sinceMs;

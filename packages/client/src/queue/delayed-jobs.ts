@@ -1,5 +1,5 @@
 import { randomUuid } from "@sordini/base";
-import { jobIdHeader, jobTickHeader } from "@sordini/model";
+import { jobIdHeader } from "@sordini/model";
 import { SerializationError, SordiniError, TimeoutError } from "../errors.ts";
 import type { Framing } from "../preparation/framing.ts";
 import { type AnyRecord, contentOf, copyOf } from "../producer/content.ts";
@@ -11,6 +11,7 @@ import type { AddedJob, AddJobOptions, AddJobsOptions, RepeatJobOptions } from "
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { abortable } from "../waiting.ts";
 import type { QueueContext } from "./context.ts";
+import { toNewJob } from "./job.ts";
 import type { ScheduledRecords } from "./scheduled.ts";
 
 export interface DelayedJobsContext extends QueueContext {
@@ -48,7 +49,7 @@ export class DelayedJobs {
     const { id = randomUuid(runtime.rng), delayMs, at, cron, timeZone, signal } = options;
     const hasId = options.id !== undefined;
     const { deduplicateMs = hasId ? deduplicateMsDefault : 0 } = options;
-    const content = copyOf(contentOf(topic, record));
+    const content = copyOf(contentOf(topic, toNewJob(topic, record)));
     if (record.timestampMs !== undefined && !("offset" in record)) {
       throw new SerializationError(
         "A job with a delay or an id gets its timestampMs at delivery, so omit it",
@@ -70,10 +71,7 @@ export class DelayedJobs {
         // The ticks of a repeating job do not belong to the trace of the call that has created it.
         const traced = trace && cron === undefined ? trace.withAddedHeaders(content) : content;
         const { key, value, headers: framed } = framing?.apply(traced) ?? traced;
-        // A handler that adds its own job again must not pass on that job's id and tick.
-        const headers = (framed ?? [])
-          .map((header) => ({ ...header, key: header.key as string }))
-          .filter((header) => header.key !== jobIdHeader && header.key !== jobTickHeader);
+        const headers = (framed ?? []).map((header) => ({ ...header, key: header.key as string }));
         headers.push({ key: jobIdHeader, value: id });
         return scheduled.schedule({ ...target, key, value, headers }, { signal, isAbandoned });
       });

@@ -23,6 +23,7 @@ import type {
 import type { Topic } from "../types/topic.ts";
 import { abortable, withinDeadline } from "../waiting.ts";
 import { DelayedJobs, type DelayedJobsContext } from "./delayed-jobs.ts";
+import { toNewJob } from "./job.ts";
 import { decodePage } from "./listed-jobs.ts";
 import { checkJobId, checkRepeat, needsScheduler, workerSettings } from "./settings.ts";
 import { Shutdown } from "./shutdown.ts";
@@ -83,7 +84,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
       return this.#track(this.#delayed.add(job, options), options);
     }
     const { producer, topic } = this.#context;
-    return toAdded(await producer.send(topic as T, job, options));
+    return toAdded(await producer.send(topic as T, toNewJob(topic, job), options));
   }
 
   async addMany(jobs: Iterable<RecordFor<T>>, options: AddJobsOptions = {}): Promise<AddedJob[]> {
@@ -93,7 +94,8 @@ export class JobQueue<T extends Topic> implements Queue<T> {
       return this.#track(this.#delayed.addMany(jobs, options), options);
     }
     const { producer, topic } = this.#context;
-    return (await producer.sendMany(topic as T, jobs, options)).map(toAdded);
+    const records = Iterator.from(jobs).map((job) => toNewJob(topic, job));
+    return (await producer.sendMany(topic as T, records, options)).map(toAdded);
   }
 
   async repeat(job: RecordFor<T>, options: RepeatJobOptions): Promise<void> {
@@ -120,7 +122,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     signal?.addEventListener("abort", stop);
     this.#failure = null;
     const onMember = (member: ShareMember): void => void this.#members.set(shutdown, member);
-    const worker = { context, settings, shutdown, onMember, handler } as WorkerOptions;
+    const worker = { context, settings, shutdown, onMember, handler } as unknown as WorkerOptions;
     const running = loadQueueWorker().then((run) => run(worker));
     this.#workers.set(shutdown, running);
     this.#updateBusy();

@@ -11,6 +11,7 @@ import { readAcquired } from "./acquired-records.ts";
 import { Attempt } from "./attempt.ts";
 import { FailedJobs, type FailedJobsOptions } from "./failed-jobs.ts";
 import { Isolation } from "./isolation.ts";
+import { refuseNull } from "./job.ts";
 import { type Lock, type Outcome, outcomes } from "./locks.ts";
 import { RateLimiter } from "./rate-limiter.ts";
 
@@ -237,6 +238,7 @@ export class JobRunner {
       if (!policy.isSordini && event.attempt > policy.attempts) {
         throw new NonRetriableError("The job's last attempt lost its worker or its lock");
       }
+      refuseNull(context.topic, record);
       const result = traced(event, () => handler(record, attempt.context()));
       const isLimited = this.#fetchLimit < settings.concurrency;
       if (isLimited && this.#runningClock.nowMs() - attempt.sinceMs < tickMs) this.#fetchLimit++;

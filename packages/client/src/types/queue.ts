@@ -2,7 +2,7 @@ import type { ConsumedRecord } from "./consumer.ts";
 import type { FailedAttempt, Handler, RetryOptions } from "./group.ts";
 import type { JobPage, JobPageOptions, JobRef, JobState } from "./jobs.ts";
 import type { BatchingOptions, CloseOptions, RecordFor, SendOptions } from "./producer.ts";
-import type { ReceivedKey, ReceivedValue, Topic } from "./topic.ts";
+import type { ReceivedKey, ReceivedValue, SentValue, Topic } from "./topic.ts";
 import type { Probe } from "./probe.ts";
 
 /** Options for `client.queue()`. */
@@ -18,7 +18,21 @@ export interface QueueOptions {
 }
 
 /** The record that a queue's handler receives. */
-export type Job<T extends Topic = string> = ConsumedRecord<ReceivedKey<T>, ReceivedValue<T>>;
+export interface Job<T extends Topic = string>
+  extends ConsumedRecord<ReceivedKey<T>, ReceivedValue<T>> {
+  /**
+   * The id that `add` has returned. It is the same in every attempt, in the lists, and after a dead
+   * job's retry or redrive. Each tick of a repeating job has its own, as in `digest@1767250800000`.
+   */
+  readonly id: string;
+  /** When this tick of a repeating job was due, in milliseconds since 1970. Null for other jobs. */
+  readonly tickMs: number | null;
+  /**
+   * The value. Reading it can throw `SerializationError`. Unless the serde's schema allows null,
+   * `add` refuses null, and such a record from another producer becomes a dead letter.
+   */
+  readonly value: ReceivedValue<T>;
+}
 
 /** Options for `queue.addMany()`. Delays need Sordini. On Kafka they fail with an error. */
 export interface AddJobsOptions extends SendOptions {
@@ -134,10 +148,16 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
    *
    * @example await jobs.add({ value: { to: "ada" } }, { id: "remind-7", delayMs: 60_000 });
    */
-  add(job: RecordFor<T>, options?: AddJobOptions): Promise<AddedJob>;
+  add(
+    job: RecordFor<T> & { readonly value: SentValue<T> },
+    options?: AddJobOptions,
+  ): Promise<AddedJob>;
 
   /** Adds several jobs. Rejects with the first failure, in which case some may be stored. */
-  addMany(jobs: Iterable<RecordFor<T>>, options?: AddJobsOptions): Promise<AddedJob[]>;
+  addMany(
+    jobs: Iterable<RecordFor<T> & { readonly value: SentValue<T> }>,
+    options?: AddJobsOptions,
+  ): Promise<AddedJob[]>;
 
   /**
    * Makes the cluster add a job at each tick of a cron expression, until `cancel(id)`. Every
@@ -150,7 +170,10 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
    *
    * @example await jobs.repeat({ value: "digest" }, { id: "digest", cron: "0 7 * * *" });
    */
-  repeat(job: RecordFor<T>, options: RepeatJobOptions): Promise<void>;
+  repeat(
+    job: RecordFor<T> & { readonly value: SentValue<T> },
+    options: RepeatJobOptions,
+  ): Promise<void>;
 
   /** Cancels a delayed or repeating job. Resolves to false if none with this id is scheduled. */
   cancel(id: string, options?: SendOptions): Promise<boolean>;
