@@ -11,7 +11,7 @@ import type { Column } from "./output/table.ts";
 type Content = string | { readonly base64: string } | null;
 
 /** A job as `-o json` prints it. */
-export interface ShownJob extends Omit<ListedJob, "key" | "value" | "headers"> {
+export interface ShownJob extends Omit<ListedJob, "key" | "value" | "headers" | "handle"> {
   readonly key: Content;
   readonly value: Content;
   readonly headers: readonly { readonly name: string; readonly value: Content }[];
@@ -21,7 +21,7 @@ const cellLengthMax = 48;
 
 /** Decodes a job of `topic`. A key or value with a schema becomes JSON text. */
 export async function toShownJob(
-  job: ListedJob,
+  { handle: _handle, ...job }: ListedJob,
   topic: string,
   decoder: RecordDecoder,
 ): Promise<ShownJob> {
@@ -72,7 +72,7 @@ export function formatJob(job: ShownJob): string {
   const dateOf = (ms: number | null) => (ms === null ? null : new Date(ms).toJSON());
   const fields: (readonly [string, string | number | null])[] = [
     ["id", job.id],
-    ["added as", job.customId],
+    ["tick", dateOf(job.tickMs)],
     ["state", job.state],
     ["attempts", job.attempts],
     ["partition", job.partition],

@@ -95,8 +95,9 @@ export interface TopicQueues {
 const scheduledPrefix = "scheduled:";
 
 /**
- * Returns a job's id: `0:17` for a record, `dead:0:emails.dlq:0:3` for a dead job, and the id of a
- * scheduled job as it is. If that could be taken for another kind, `scheduled:` precedes it.
+ * Returns the id by which brokers find a job, unlike the lasting one of `jobIdentityOf`: `0:17` for
+ * a record, `dead:0:emails.dlq:0:3` for a dead job, and the id of a scheduled job as it is. If that
+ * could be taken for another kind, `scheduled:` precedes it.
  */
 export function formatJobId(job: JobLocation): string {
   if (job.kind === "record") return `${job.partition}:${job.offset}`;

@@ -160,7 +160,7 @@ async function expectSchemas(client: Client): Promise<void> {
 async function expectQueue(client: Client): Promise<void> {
   await using queue = client.queue(fixture.emails);
   expect(await queue.add({ value: "again" }, { id: "once" })).toMatchObject({ isDuplicate: true });
-  expect((await queue.list("ready")).jobs).toMatchObject([{ value: "ready", customId: "once" }]);
+  expect((await queue.list("ready")).jobs).toMatchObject([{ value: "ready", id: "once" }]);
   expect((await queue.list("retrying")).jobs).toMatchObject([
     { value: "retrying", attempts: 1, error: { message: "busy" } },
   ]);
@@ -168,8 +168,8 @@ async function expectQueue(client: Client): Promise<void> {
     { value: "dead", error: { message: "no mailbox" } },
   ]);
   expect((await queue.list("scheduled")).jobs).toMatchObject([
-    { value: "digest", customId: "daily", dueAtMs: writtenAtMs + 7 * hourMs, cron: "0 7 * * *" },
-    { value: "delayed", customId: "later", dueAtMs: writtenAtMs + 24 * hourMs },
+    { value: "digest", id: "daily", dueAtMs: writtenAtMs + 7 * hourMs, cron: "0 7 * * *" },
+    { value: "delayed", id: "later", dueAtMs: writtenAtMs + 24 * hourMs },
   ]);
 }
 

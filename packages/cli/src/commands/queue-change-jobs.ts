@@ -17,7 +17,7 @@ const changes = {
     summary: "Run dead jobs again, with all their attempts.",
     done: "retried",
     states: "dead",
-    example: "dead:0:mailer.dlq:0:3",
+    example: "0:17",
   },
   promote: {
     summary: "Make scheduled or retrying jobs ready now.",

@@ -1,5 +1,6 @@
 import type { Command } from "commander";
 import type { Admin, JobState, ListedJob, QueueName } from "@sordini/client";
+import { onlyJob, unlessDenied } from "@sordini/client/internal";
 import { jobPageMax, jobStates } from "@sordini/model";
 import { oneOf, wholeNumber } from "../arguments.ts";
 import { watchableCommand, withAdmin } from "../command.ts";
@@ -94,9 +95,14 @@ async function findJob(
   queue: QueueName,
   { id, states }: { readonly id: string; readonly states: readonly JobState[] },
 ): Promise<ListedJob> {
+  const found: ListedJob[] = [];
   for (const state of states) {
-    const [job] = (await admin.listJobs(queue, { state, id, limit: 1 })).jobs;
-    if (job !== undefined) return job;
+    const listing = admin.listJobs(queue, { state, id });
+    // Only dead jobs need Read on the dead-letter topic.
+    const page = await (found.length === 0 ? listing : unlessDenied(listing));
+    found.push(...(page?.jobs ?? []));
   }
+  const job = onlyJob(id, found);
+  if (job !== undefined) return job;
   throw new UserError(`job ${id} not found in queue ${queue.topic}; it may have finished`);
 }

@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import { acknowledgeTypes, describeError } from "@sordini/model";
+import { acknowledgeTypes, describeError, jobIdHeader } from "@sordini/model";
 import { needsSordini } from "../cluster/calls.ts";
 import { NonRetriableError, RetryAfter, SerializationError } from "../errors.ts";
 import { waitingAgainMs } from "../limits.ts";
@@ -80,12 +80,16 @@ export class FailedJobs {
     const { runtime, group, signal, newProducer } = this.#options.context;
     const { deadLetter: topic, attempts: attemptsMax } = this.#options.policy;
     const attempts = Math.min(lock.delivery.deliveryCount, attemptsMax);
+    // A redrive gives the job another position, so the letter must state its id.
+    const added = record.headers.has(jobIdHeader) ? [] : [[jobIdHeader, record.id] as const];
     while (!lock.isLost && lock.outcome === null) {
       signal.throwIfAborted();
       const producer = (this.#producer ??= newProducer(deadLetterOptions));
       try {
         const reason = { group, error, attempts };
-        await sendDeadLetter(record, reason, (letter) => producer.send(topic, letter));
+        await sendDeadLetter(record, reason, (letter) =>
+          producer.send(topic, { ...letter, headers: [...added, ...letter.headers] }),
+        );
         return outcomes.accept;
       } catch (err) {
         runtime.log?.warn({ group, topic, err }, "Could not write a dead letter");

@@ -59,6 +59,7 @@ export async function loadQueueWorker(): Promise<typeof runWorker> {
 
 /** Implements `Queue`. */
 export class JobQueue<T extends Topic> implements Queue<T> {
+  skippedTicks = 0;
   readonly #context: JobQueueOptions;
   readonly #delayed: DelayedJobs;
   readonly #delayedCalls = new Set<Promise<unknown>>();
@@ -122,7 +123,9 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     signal?.addEventListener("abort", stop);
     this.#failure = null;
     const onMember = (member: ShareMember): void => void this.#members.set(shutdown, member);
-    const worker = { context, settings, shutdown, onMember, handler } as unknown as WorkerOptions;
+    const onSkippedTick = (): void => void this.skippedTicks++;
+    const callbacks = { onMember, onSkippedTick, handler: handler as Handler<unknown> };
+    const worker: WorkerOptions = { context, settings, shutdown, ...callbacks };
     const running = loadQueueWorker().then((run) => run(worker));
     this.#workers.set(shutdown, running);
     this.#updateBusy();

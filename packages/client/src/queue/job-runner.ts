@@ -13,10 +13,12 @@ import { FailedJobs, type FailedJobsOptions } from "./failed-jobs.ts";
 import { Isolation } from "./isolation.ts";
 import { refuseNull } from "./job.ts";
 import { type Lock, type Outcome, outcomes } from "./locks.ts";
+import { OverdueTicks } from "./overdue-ticks.ts";
 import { RateLimiter } from "./rate-limiter.ts";
 
 export interface JobRunnerOptions extends FailedJobsOptions {
   readonly handler: Handler<FetchedRecord>;
+  readonly onSkippedTick: () => void;
   /** Called when a slot has become free or an acknowledgement is due. */
   readonly onChange: () => void;
   /** Called after each job that ends while the worker's timer is a whole tick late. */
@@ -44,6 +46,7 @@ export class JobRunner {
   readonly #waiting = new Fifo<Attempt>();
   /** The attempts that hold a slot. */
   readonly #active = new Set<Attempt>();
+  readonly #ticks = new OverdueTicks();
   readonly #changes = new Notifier();
   readonly #dispatcher: Dispatcher<Attempt>;
   readonly #limiter: RateLimiter | undefined;
@@ -132,6 +135,7 @@ export class JobRunner {
         if (record?.offset === lock.offset) {
           const attempt = new Attempt(lock, record, nowMs);
           if (lock.delivery.mustRunAlone) this.isolation.add(attempt);
+          else if (this.#ticks.skips(attempt)) this.#skip(attempt);
           else this.#waiting.push(attempt);
           index++;
         } else lock.owner.settle(lock, outcomes.gap);
@@ -213,6 +217,14 @@ export class JobRunner {
     for (const lock of [...this.#reading].flat()) lock.owner.settle(lock, outcomes.unstarted);
     this.#changes.notify();
     for (const attempt of this.#waiting.drain()) this.#end(attempt, outcomes.unstarted);
+  }
+
+  #skip(attempt: Attempt): void {
+    const { context, onSkippedTick } = this.#options;
+    const { topic, id } = attempt.record;
+    context.runtime.log?.info({ group: context.group, topic, id }, "Skipped an overdue tick");
+    onSkippedTick();
+    this.#end(attempt, outcomes.accept);
   }
 
   #take(): Attempt | null {

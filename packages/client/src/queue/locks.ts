@@ -33,6 +33,8 @@ export interface Delivery {
   /** Two deliveries of an offset are the same job if their tokens are equal. */
   readonly recordToken?: number | undefined;
   readonly mustRunAlone?: boolean | undefined;
+  /** The cluster's time, or 0 if the group has had the records before, even without an attempt. */
+  readonly firstDeliveryMs?: Millis | undefined;
 }
 
 /** One acquired offset, until its job has ended and its outcome is confirmed or void. */

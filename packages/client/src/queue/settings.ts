@@ -1,4 +1,5 @@
 import { deduplicateMsMax, formatJobId, retryDelayMsMax } from "@sordini/model";
+import { isPositionName } from "../admin/queues/job-names.ts";
 import { groupSettings } from "../group/settings.ts";
 import { maxProcessingMsDefault } from "../limits.ts";
 import * as is from "../option-schemas.ts";
@@ -110,7 +111,7 @@ export function checkRepeat(options: RepeatJobOptions): void {
 /** Refuses an id such as `0:17`, with which `remove` would remove the job at that offset. */
 function checkNewId(id: string): void {
   checkJobId(id);
-  if (formatJobId({ kind: "scheduled", id }) === id) return;
+  if (formatJobId({ kind: "scheduled", id }) === id && !isPositionName(id)) return;
   throw invalid(
     `The id ${formatValue(id)} has the form of the ids that the queue gives to other jobs. ` +
       `Add a prefix, as in ${formatValue(`job-${id}`)}`,

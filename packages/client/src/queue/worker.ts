@@ -25,6 +25,7 @@ export interface WorkerOptions {
   readonly shutdown: Shutdown;
   /** Called once the queue is set up, with the member that is about to join. */
   readonly onMember: (member: ShareMember) => void;
+  readonly onSkippedTick: () => void;
 }
 
 /** How long a stopping worker waits for the confirmation of its last acknowledgements. */
@@ -75,6 +76,7 @@ class Worker {
       policy,
       handler,
       ...events,
+      onSkippedTick: options.onSkippedTick,
       onBlocked: (nowMs, remainingMs) => this.#sessions.keepAlive(nowMs, remainingMs),
       isQuiet: () => this.#sessions.isQuiet,
     });

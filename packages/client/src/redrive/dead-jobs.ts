@@ -1,5 +1,11 @@
 import { BoundedMap, groupTextLengthMax, utf8Decode } from "@sordini/base";
-import { formatJobId, formerRedriveGroupOf, offsetsPerSharePage } from "@sordini/model";
+import {
+  formatJobId,
+  formerRedriveGroupOf,
+  jobIdentityOf,
+  offsetsPerSharePage,
+} from "@sordini/model";
+import { toJobHandle } from "../admin/queues/job-names.ts";
 import { unlessDenied } from "../errors.ts";
 import type { Admin } from "../types/admin.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";
@@ -21,8 +27,14 @@ export function deadJobOf(letter: Letter): DeadJob | null {
   if (!/^[\w.-]{1,249}$/.test(queue.topic)) return null;
   if (!/^\d{1,9}$/.test(field("partition")) || !/^\d{1,15}$/.test(field("offset"))) return null;
   const partition = Number(field("partition"));
-  const id = formatJobId({ kind: "dead", partition, letter });
-  return { queue, id, partition, offset: Number(field("offset")) };
+  const offset = Number(field("offset"));
+  const { id } = jobIdentityOf((name) => letter.headers.getAll(name).at(-1));
+  const handle = handleOf(letter, partition);
+  return { queue, id: id ?? `${partition}:${offset}`, handle, partition, offset };
+}
+
+function handleOf(letter: Letter, partition: number): string {
+  return toJobHandle({ id: formatJobId({ kind: "dead", partition, letter }), topicId: null });
 }
 
 const entriesMax = 1_000;
@@ -59,8 +71,8 @@ export class HandledLetters {
   async #readFormer(letter: Letter): Promise<number> {
     const { topic, partition } = letter;
     if (this.#isSordini) {
-      const id = formatJobId({ kind: "dead", partition, letter });
-      const handled = await this.#admin.listHandledJobs({ queue: { group: "", topic }, id });
+      const handle = handleOf(letter, partition);
+      const handled = await this.#admin.listHandledJobs({ queue: { group: "", topic }, handle });
       if (handled.formerOffset !== undefined) return handled.formerOffset;
     }
     // Kafka and the brokers of 1.0.0-rc.1 reveal the offset only with Describe on the group. A

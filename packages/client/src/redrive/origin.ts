@@ -1,8 +1,9 @@
-import { utf8Decode } from "@sordini/base";
-import { deadLetterPrefix } from "@sordini/model";
+import { utf8Decode, utf8Encode } from "@sordini/base";
+import { deadLetterPrefix, jobIdHeader } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { RedriveSource } from "../types/redrive.ts";
+import { deadJobOf } from "./dead-jobs.ts";
 
 /** Where a dead letter was consumed before it failed. */
 export interface Origin {
@@ -72,13 +73,22 @@ export function destinationOf(letter: Letter, { to }: Pick<RedriveSource, "to">)
   return { topic: to, partition: undefined };
 }
 
-/** Returns the record that a dead letter is sent back as. */
-export function originalOf(letter: Letter) {
+/** Returns the record that a dead letter is sent as, by default to its original topic. */
+export function originalOf(
+  letter: Letter & Pick<ConsumedRecord, "partition" | "offset">,
+  to?: string,
+) {
+  const headers = originalHeaders(letter);
+  const job = letter.headers.has(jobIdHeader) ? null : deadJobOf(letter);
+  // A job keeps an id such as `0:17` only in its own topic, because another has its own `0:17`.
+  if (job !== null && (to === undefined || to === job.queue.topic)) {
+    headers.push([jobIdHeader, utf8Encode(job.id)]);
+  }
   return {
     // A Streams app adds a key if its dead-letter topic is compacted.
     key: letter.headers.has(`${deadLetterPrefix}keyless`) ? null : letter.rawKey,
     value: letter.rawValue,
-    headers: originalHeaders(letter),
+    headers,
     timestampMs: streamsTimestampOf(letter),
   };
 }

@@ -97,7 +97,7 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
     if (destination === null) return;
     if (!allowedTopics.includes(destination.topic)) throw notAllowed(letter, destination);
     const partition = await partitionOf(destination);
-    tx.send(destination.topic, { ...originalOf(letter), partition });
+    tx.send(destination.topic, { ...originalOf(letter, destination.topic), partition });
   };
   // A dead letter may fit its topic's size limit only when it is compressed.
   await consumer.run(topic, send, {

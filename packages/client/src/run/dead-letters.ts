@@ -50,7 +50,7 @@ export function deadLetterOf(
 export async function sendDeadLetter(
   record: ConsumedRecord<unknown, unknown>,
   reason: DeadLetterReason,
-  send: (letter: OutgoingRecord) => Promise<unknown>,
+  send: (letter: ReturnType<typeof buildLetter>) => Promise<unknown>,
 ): Promise<void> {
   try {
     await send(buildLetter(record, reason));
@@ -69,7 +69,7 @@ export function isTooLarge(error: unknown): boolean {
 function buildLetter(
   record: ConsumedRecord<unknown, unknown>,
   { group, error, attempts = 1, omitsStack }: DeadLetterReason & LetterForm,
-): OutgoingRecord {
+) {
   const { topic, partition, offset, timestampMs: timestamp } = record;
   const { name, message, stack } = describeError(error, inspect);
   const details = omitsStack ? { message } : { message, stack };

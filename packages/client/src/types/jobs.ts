@@ -20,16 +20,12 @@ export interface JobError {
 
 /** A job in a list. A field is null if it does not apply to the job's state. */
 export interface ListedJob<Key = Uint8Array, Value = Uint8Array> {
-  /**
-   * Identifies the job for a retry, a promotion or a removal. It changes when a scheduled job is
-   * appended to its topic, and each time the job becomes a dead letter. The id that `add` has
-   * returned works in every state, but may need a search.
-   */
+  /** The id that `add` has returned and the handler sees. It is the same in every state. */
   readonly id: string;
-  /** The id of the topic that has the job's record or dead letter. */
-  readonly topicId: string | null;
-  /** The id that `add` has returned, if the job was added with an id or a delay. */
-  readonly customId: string | null;
+  /** When this tick of a repeating job was due. */
+  readonly tickMs: number | null;
+  /** An opaque value by which `retry`, `promote` and `remove` find this entry without a search. */
+  readonly handle: string;
   readonly state: JobState;
   /** The job's partition in the queue's topic. A scheduled job has none yet. */
   readonly partition: number | null;
@@ -64,10 +60,11 @@ export interface ListedJob<Key = Uint8Array, Value = Uint8Array> {
 }
 
 /**
- * A job or its id. Prefer a listed job: if its topic has been deleted since, a change fails with
- * `INVALID_RECORD_STATE`, whereas its id can name a job of a new topic with the same name.
+ * A job or its id. Prefer a listed job, because an id needs a search through the queue, and can
+ * name a job of a new topic with the same name. An id that several jobs have is refused with
+ * `INVALID_REQUEST`, whose message has a name for each, such as `@0:17` for partition 0, offset 17.
  */
-export type JobRef = string | { readonly id: string; readonly topicId?: string | null | undefined };
+export type JobRef = string | { readonly id: string; readonly handle?: string | undefined };
 
 /** Selects a page of jobs. */
 export interface JobPageOptions {
@@ -80,7 +77,7 @@ export interface JobPageOptions {
 /** Options for `listJobs`. */
 export interface ListJobsOptions extends JobPageOptions {
   readonly state: JobState;
-  /** Lists only the job with this id, if it is in that state. */
+  /** Lists only the jobs with this id, up to `limit` and in a single page. */
   readonly id?: string | undefined;
 }
 
@@ -99,6 +96,7 @@ export interface JobPage<Key = Uint8Array, Value = Uint8Array> {
 export interface DeadJob {
   readonly queue: QueueName;
   readonly id: string;
+  readonly handle: string;
   readonly partition: number;
   readonly offset: number;
 }
@@ -140,7 +138,7 @@ export interface JobAdmin {
   /** Removes a job that is not active, so that it never runs. Needs the ACLs of `promoteJob`. */
   removeJob(queue: QueueName, job: JobRef): Promise<boolean>;
   /** @internal Tells `redrive` which dead letters to skip. Needs Read on the dead-letter topic. */
-  listHandledJobs(near: Pick<DeadJob, "queue" | "id">): Promise<HandledJobs>;
+  listHandledJobs(near: Pick<DeadJob, "queue" | "handle">): Promise<HandledJobs>;
   /** @internal Serves `sordini topic describe`. Needs DescribeConfigs on the topic. */
   describeTopicQueues(topic: string): Promise<TopicQueues>;
 }

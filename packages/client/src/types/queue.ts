@@ -142,6 +142,8 @@ export interface JobCounts {
 export interface Queue<T extends Topic = string> extends AsyncDisposable {
   /** The share group, which tells this queue from others on the same topic. */
   readonly group: string;
+  /** The overdue ticks that this object's workers have finished without a run. See `repeat`. */
+  readonly skippedTicks: number;
 
   /**
    * Adds a job, and resolves once it is stored durably. Concurrent calls share requests.
@@ -163,7 +165,8 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
    * Makes the cluster add a job at each tick of a cron expression, until `cancel(id)`. Every
    * instance of an application may call it at its start: a further call replaces the job's content
    * and expression, and neither adds nor skips a tick if the expression is the same. The ticks that
-   * an outage of the cluster has missed become one job. Needs Sordini.
+   * an outage of the cluster has missed become one job. A worker that finds several overdue ticks
+   * runs the first, and counts the others in `skippedTicks`. Needs Sordini.
    *
    * Creating, changing or cancelling a repeating job needs Write and AlterConfigs on the topic, or
    * rejects with `TOPIC_AUTHORIZATION_FAILED`. A call that changes nothing needs only Write.

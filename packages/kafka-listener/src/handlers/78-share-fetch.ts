@@ -98,12 +98,13 @@ function toPartition(result: SharePartitionResult, errors: PartitionErrors) {
     currentLeader: (fetchError === null ? acknowledged : fetched).currentLeader,
     records: joinBytes(records.batches),
     acquiredRecords: records.ranges.map(
-      ({ from, to, deliveryCount, recordToken, mustRunAlone }) => ({
+      ({ from, to, deliveryCount, recordToken, mustRunAlone, firstDeliveryMs }) => ({
         firstOffset: from,
         lastOffset: to - 1,
         deliveryCount,
         recordToken,
         mustRunAlone,
+        firstDeliveryMs,
       }),
     ),
     staleRecords: staleRecordsOf(result),

@@ -1,5 +1,19 @@
-import { escapedBytesOf, type Failure, failure, isFailure, type Offset } from "@sordini/base";
-import { type JobChange, type JobEntry, type LetterPosition, parseJobId } from "@sordini/model";
+import {
+  escapedBytesOf,
+  type Failure,
+  failure,
+  isFailure,
+  type Offset,
+  utf8Encode,
+} from "@sordini/base";
+import {
+  type JobChange,
+  type JobEntry,
+  jobIdentityOf,
+  jobIdHeader,
+  type LetterPosition,
+  parseJobId,
+} from "@sordini/model";
 import { BatchBuilder, iterateRecords, readBatchHeader, recordBytesOf } from "@sordini/records";
 import { only } from "@sordini/replication";
 import { sendIntended } from "../append-once.ts";
@@ -158,6 +172,11 @@ async function buildCopy({ host, leader }: PartitionScope, job: JobEntry, produc
     const headers = record
       .readHeaders()
       .map(({ key, value }) => ({ key: escapedBytesOf(key) ?? key, value }));
+    if (jobIdentityOf((name) => headers.findLast(({ key }) => key === name)?.value).id === null) {
+      // The job's id was its position, which the copy does not share.
+      const value = utf8Encode(`${leader.ref.partition}:${job.offset}`);
+      headers.push({ key: jobIdHeader, value });
+    }
     builder.append({ key: record.key, value: record.value, headers }, host.clock.wallMs());
   }
   const topic = host.view.topicName(leader.ref.topicId) ?? "";

@@ -1,12 +1,6 @@
-import { type Failure, isFailure, type Offset, utf8Decode } from "@sordini/base";
+import { type Failure, isFailure, type Offset } from "@sordini/base";
 import { configsOf } from "@sordini/metadata";
-import {
-  formatJobId,
-  type JobEntries,
-  type JobEntry,
-  jobIdHeader,
-  jobTickHeader,
-} from "@sordini/model";
+import { formatJobId, type JobEntries, type JobEntry, jobIdentityOf } from "@sordini/model";
 import type { RecordView } from "@sordini/records";
 import { type Delivery, type OffsetSpan, only } from "@sordini/replication";
 import { jobPageReadsMax, jobSearchReadsMax } from "../limits.ts";
@@ -16,7 +10,7 @@ import type { PartitionScope } from "./scope.ts";
 export interface PageLimits {
   readonly limit: number;
   readonly bytesMax: number;
-  /** Limits the page to the jobs that were added with this id. */
+  /** Limits the page to the jobs whose headers state this id. */
   readonly customId?: string | null;
 }
 
@@ -68,11 +62,9 @@ function readSpans(scope: PartitionScope, spans: readonly Span[], limits: PageLi
   return readEntries(leader, { ...limits, readsMax, spans, isolation, toEntry }, host);
 }
 
-/** The id of a repeating job does not name its ticks. */
 function customIdOf(record: RecordView): string | null {
   const { headers } = contentOf(record);
-  const id = headers.findLast(({ key }) => key === jobIdHeader)?.value;
-  return id && !headers.some(({ key }) => key === jobTickHeader) ? utf8Decode(id) : null;
+  return jobIdentityOf((name) => headers.findLast(({ key }) => key === name)?.value).id;
 }
 
 function describe(delivery: Delivery, { host: { clock } }: PartitionScope) {

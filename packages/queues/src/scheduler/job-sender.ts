@@ -17,7 +17,6 @@ import {
   type LoadedJob,
   type Schedule,
   type SchedulerCommand,
-  withTick,
 } from "@sordini/coordinators/scheduler";
 import type { TopicImage } from "@sordini/metadata";
 import { producerEpochMax, type ProducerIdentity } from "@sordini/model";
@@ -25,7 +24,7 @@ import { BatchBuilder, defaultPartitionOf } from "@sordini/records";
 import { yieldToEventLoop } from "@sordini/storage";
 import { nextTickOf } from "./cron.ts";
 import { readJobs } from "./read-jobs.ts";
-import { RecordRules } from "./record-rules.ts";
+import { RecordRules, tickRecordOf } from "./record-rules.ts";
 import type { DeliveryOptions } from "./types.ts";
 import type { WaitingJobs } from "./waiting-jobs.ts";
 
@@ -230,7 +229,7 @@ export class JobSender {
     for (const job of jobs) {
       const content = contents.get(job.offset) ?? missing;
       if (isFailure<JobContent>(content)) return content;
-      builder.append(recordOf(job, content), timestamp);
+      builder.append(recordOf(job, content, intent), timestamp);
     }
     const producer = { id: producerId, epoch: producerEpoch, baseSequence: 0 };
     const batch = builder.build({ crc32c, producer });
@@ -265,8 +264,8 @@ function load(
   return rules.check(recordOf(job, content)) ?? { job, content, nextDueMs };
 }
 
-function recordOf(job: Job, content: JobContent): JobContent {
-  return job.repeat === undefined ? content : withTick(content, job.dueMs);
+function recordOf(job: Job, content: JobContent, batch?: ProducerIdentity): JobContent {
+  return job.repeat === undefined ? content : tickRecordOf(content, job.dueMs, batch);
 }
 
 /** Returns as many of the jobs as fit in one batch. */

@@ -1,4 +1,4 @@
-import type { Crc32c, Offset } from "@sordini/base";
+import type { Crc32c, Millis, Offset } from "@sordini/base";
 import { extractRecords, recordBytesOf, withExtractedRecords } from "@sordini/records";
 import type { AcquiredRange, Demand, ShareWindow, WindowContext } from "@sordini/replication";
 import type { AcquiredRecords } from "./api.ts";
@@ -16,18 +16,21 @@ export interface AcquireOptions {
   readonly demand: FetchDemand;
   readonly context: WindowContext;
   readonly crc32c: Crc32c;
+  readonly wallMs: Millis;
 }
 
 /** Acquires records from a chunk, and finishes the offsets between them that have no record. */
 export function acquireChunk(
   window: ShareWindow,
   chunk: Chunk,
-  { offset, demand, context, crc32c }: AcquireOptions,
+  { offset, demand, context, crc32c, wallMs }: AcquireOptions,
 ): AcquiredRecords {
   const batches: Uint8Array[] = [];
   const ranges: AcquiredRange[] = [];
   let sizeBytes = 0;
   let from = offset;
+  const firstNew = demand.isWorker ? window.next : Infinity;
+  const firstDeliveryMs = Math.floor(wallMs);
   for (const batch of chunk.batches) {
     if (batch.to <= offset) continue;
     if (from < batch.from) window.skip({ from, to: batch.from });
@@ -43,7 +46,7 @@ export function acquireChunk(
     for (const range of acquired) {
       const lengthMax =
         range.from === batch.from && !demand.isExact ? demand.recordsPerRange : Infinity;
-      addRange(ranges, range, lengthMax);
+      addRange(ranges, range.from < firstNew ? range : { ...range, firstDeliveryMs }, lengthMax);
     }
   }
   window.skip({ from, to: chunk.to });
@@ -74,6 +77,7 @@ function addRange(ranges: AcquiredRange[], range: AcquiredRange, lengthMax: numb
     last?.to === range.from &&
     last.deliveryCount === range.deliveryCount &&
     last.recordToken === range.recordToken &&
+    last.firstDeliveryMs === range.firstDeliveryMs &&
     last.mustRunAlone === range.mustRunAlone;
   if (isContinued && range.from - last.from < lengthMax) {
     ranges[ranges.length - 1] = { ...last, to: range.to };

@@ -219,7 +219,8 @@ export class SharePartition implements ReplicaObserver {
     const first = this.acquirable?.from ?? Infinity;
     if (this.#loaded === null || first >= chunk.to) return null;
     const offset = Math.max(first, chunk.from);
-    const options = { offset, demand, context: this.#context, crc32c: this.#host.crc32c };
+    const { crc32c, clock } = this.#host;
+    const options = { offset, demand, context: this.#context, crc32c, wallMs: clock.wallMs() };
     const records = acquireChunk(this.#loaded.window, chunk, options);
     this.#onChanged();
     return records;

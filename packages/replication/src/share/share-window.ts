@@ -51,6 +51,8 @@ export interface AcquiredRange extends OffsetSpan {
   /** Only workers get these two fields. See `Delivery.token` and `isSuspect`. */
   readonly recordToken?: number;
   readonly mustRunAlone?: boolean;
+  /** For a worker: the cluster's time, unless the records were delivered before. */
+  readonly firstDeliveryMs?: number;
 }
 
 export interface StoredWindow {

@@ -81,6 +81,8 @@ export const shareFetch = api({
           recordToken: privateField(0, int32()),
           /** Tells a worker that the record was lost twice, and may be what kills workers. */
           mustRunAlone: privateField(1, bool()),
+          /** For a worker: the cluster's time if the group never had the records before, or 0. */
+          firstDeliveryMs: privateField(2, int64()),
         }),
         staleRecords,
       }),

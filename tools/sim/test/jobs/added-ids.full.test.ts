@@ -1,3 +1,4 @@
+import { json, redrive } from "@sordini/client";
 import { expect, test } from "vitest";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import { threeBrokers, withQueue } from "./job-cluster.ts";
@@ -44,7 +45,7 @@ test("a second removal of a repeating job leaves its earlier ticks alone", () =>
 
 test("an id that would name another job is refused", () =>
   withQueue({}, async ({ queue }) => {
-    for (const id of ["0:0", "dead:0:failed:0:0", "scheduled:a"]) {
+    for (const id of ["0:0", "@0:0", "dead:0:failed:0:0", "scheduled:a"]) {
       await expect(queue.add({ value: "a" }, { id })).rejects.toThrow(`"job-${id}"`);
       await expect(queue.repeat({ value: "a" }, { id, cron: "@daily" })).rejects.toThrow("prefix");
     }
@@ -54,7 +55,9 @@ test("a search continues through a backlog that takes many reads", () =>
   withQueue({}, async ({ sdk, queue }) => {
     const compressed = sdk.queue("jobs", { producer: { compression: "gzip" } });
     for (let i = 0; i < 40; i++) await compressed.add({ value: "x".repeat(500) });
-    await compressed.add({ value: "a", headers: { "sordini.job.id": "a" } });
+    await sdk
+      .producer({ compression: "gzip" })
+      .send("jobs", { value: "a", headers: { "sordini.job.id": "a" } });
     expect([await queue.remove("b"), await queue.remove("a")]).toEqual([false, true]);
   }));
 
@@ -104,4 +107,72 @@ test("a removal does not report a job as gone while its append is stuck", () =>
     leader().kill();
     await process.sleep(25_000);
     await expect(queue.remove(added)).rejects.toThrow("still being appended");
+  }));
+
+test.each([{}, { id: "mail" }])("a job added with %j keeps its id through copies", (options) =>
+  withQueue({}, async ({ sdk, admin, queue, until, values }) => {
+    const { id } = await queue.add({ value: "a" }, options);
+    const seen: string[] = [];
+    const fail = (job: { id: string }) => Promise.reject(new Error(`${seen.push(job.id)}`));
+    void queue.run(fail, { deadLetter: "failed", retry: { attempts: 1 } });
+    const dies = async (runs: number) => {
+      await until(async () => seen.length === runs && (await values("dead")).length === 1);
+      expect((await queue.list("dead")).jobs).toMatchObject([{ id, tickMs: null }]);
+    };
+    await dies(1);
+    await queue.retry(id);
+    await dies(2);
+    await admin.deleteRecords([{ topic: "jobs", partition: 0, beforeOffset: 1 }]);
+    await queue.retry(id);
+    await dies(3);
+    await redrive(sdk, { topic: "failed", allowedTopics: ["jobs"] });
+    await dies(4);
+    expect(seen).toEqual([id, id, id, id]);
+  }),
+);
+
+test("a redriven job is found by the id that was its position", () =>
+  withQueue({}, async ({ sdk, queue, add, work }) => {
+    await add("bad");
+    await work();
+    await redrive(sdk, { topic: "failed", allowedTopics: ["jobs"] });
+    expect((await queue.list("ready")).jobs).toMatchObject([{ id: "0:0", offset: 1 }]);
+    expect([await queue.remove("0:1"), await queue.remove("0:0")]).toEqual([false, true]);
+  }));
+
+test("an id that several jobs have is refused, with a name for each", () =>
+  withQueue({}, async ({ queue, work, values, until }) => {
+    const options = { id: "a", deduplicateMs: 0 };
+    for (const value of ["bad", "ready"]) {
+      await queue.add({ value }, options);
+      await until(async () => (await values("scheduled")).length === 0);
+      if (value === "bad") await work();
+    }
+    await queue.add({ value: "later" }, { ...options, delayMs: 3_600_000 });
+    const choices = "scheduled:a (scheduled), @0:1 (ready), @0:0 (dead)";
+    await expect(queue.remove("a")).rejects.toThrow(choices);
+    for (const each of ["scheduled:a", "@0:1", "@0:0"]) {
+      expect([await queue.remove(each), await queue.remove(each)]).toEqual([true, false]);
+    }
+  }));
+
+test("a null value is refused or becomes a dead letter, unless the schema allows it", () =>
+  withQueue({}, async ({ sdk, until }) => {
+    const strict = sdk.queue({ name: "jobs", value: json<number>() });
+    // @ts-expect-error The type refuses it too.
+    await expect(strict.add({ value: null })).rejects.toThrow("must not be null");
+    for (const options of [{}, { delayMs: 1 }]) {
+      await expect(strict.addMany([{ value: null as never }], options)).rejects.toThrow("be null");
+    }
+    const validate = (value: unknown) =>
+      value === null ? { value } : { issues: [{ message: "Expected null" }] };
+    const value = json({ "~standard": { version: 1, vendor: "test", validate } });
+    const lenient = sdk.queue({ name: "jobs", value }, { group: "lenient" });
+    await lenient.add({ value: null });
+    await sdk.producer().send("jobs", { value: "null" });
+    const seen: unknown[] = [];
+    void strict.run((job) => void seen.push(job.value satisfies number));
+    void lenient.run((job) => void seen.push(job.value));
+    await until(async () => seen.length >= 2 && (await strict.counts()).dead === 2);
+    expect(seen).toEqual([null, null]);
   }));

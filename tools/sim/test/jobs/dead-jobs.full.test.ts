@@ -82,7 +82,9 @@ test.each([true, false])("a successor finishes an intent's letters (appended: %s
     leader().kill();
     append.mockRestore();
     await work();
-    expect((await queue.list("dead")).jobs).toMatchObject([{ id: "dead:0:failed:0:1" }]);
+    expect((await queue.list("dead")).jobs).toMatchObject([
+      { id: "0:1", failedAtMs: expect.any(Number) },
+    ]);
     await redrive(sdk, failed);
     expect(await values("ready")).toEqual(["bad-2"]);
   }),

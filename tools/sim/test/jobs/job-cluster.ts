@@ -54,11 +54,11 @@ function fixtureOf({ cluster }: SmallCluster) {
     const started: string[] = [];
     const running = worker.run(
       ({ value }, { attempt }) => {
-        started.push(`${value?.slice(0, 20)}#${attempt}`);
+        started.push(`${value.slice(0, 20)}#${attempt}`);
         if (isFixed) return;
-        if (value?.startsWith("bad")) throw new NonRetriableError(`Invalid for ${group}`);
-        if (value?.startsWith("later")) throw new RetryAfter(3_600_000);
-        if (value?.startsWith("flaky")) throw new RangeError("Try again");
+        if (value.startsWith("bad")) throw new NonRetriableError(`Invalid for ${group}`);
+        if (value.startsWith("later")) throw new RetryAfter(3_600_000);
+        if (value.startsWith("flaky")) throw new RangeError("Try again");
       },
       { concurrency: 100, deadLetter: "failed", ...options },
     );

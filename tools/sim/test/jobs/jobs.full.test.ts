@@ -163,12 +163,12 @@ test("scheduled jobs are listed by due time", () =>
     expect(await values("scheduled")).toEqual(["a", "c"]);
     expect(await queue.promote("c")).toBe(true);
     await until(async () => (await values("scheduled")).length === 1);
-    expect((await queue.list("ready")).jobs).toMatchObject([{ id: "0:0", customId: "c" }]);
+    expect((await queue.list("ready")).jobs).toMatchObject([{ id: "c", offset: 0 }]);
     const yearly = { id: "yearly", cron: "0 7 1 7 *", timeZone: "Europe/Berlin" };
     await queue.repeat({ value: "report" }, yearly);
     const name = { group: "g", topic: "jobs" };
     const found = await admin.listJobs(name, { state: "scheduled", id: "yearly" });
-    expect(found.jobs).toMatchObject([{ ...yearly, customId: "yearly" }]);
+    expect(found.jobs).toMatchObject([yearly]);
   }));
 
 test("bad input is refused with its reason", () =>

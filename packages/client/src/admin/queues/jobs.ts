@@ -1,11 +1,10 @@
-import { ByteReader, quoted, randomUuid, sleep, utf8Decode } from "@sordini/base";
+import { ByteReader, quoted, randomUuid, sleep } from "@sordini/base";
 import {
   type JobChange,
   type JobEntry,
-  jobIdHeader,
+  jobIdentityOf,
   jobPageMax,
   jobStates,
-  jobTickHeader,
   parseJobId,
 } from "@sordini/model";
 import { readBatchHeader, recordBytesOf, RecordView } from "@sordini/records";
@@ -14,7 +13,7 @@ import type { LeadersContext } from "../../cluster/leader-calls.ts";
 import { expandPartitions } from "../../cluster/topic-partitions.ts";
 import { SchedulerRoute } from "../../cluster/scheduler-route.ts";
 import { FetchedRecord } from "../../consumer/record.ts";
-import { errorOf, SordiniError, TimeoutError } from "../../errors.ts";
+import { errorOf, isDenial, TimeoutError, unlessDenied } from "../../errors.ts";
 import * as is from "../../option-schemas.ts";
 import { checkOptions, invalid } from "../../options.ts";
 import type {
@@ -27,13 +26,11 @@ import type {
   ListJobsOptions,
   QueueName,
 } from "../../types/jobs.ts";
+import { exactNameOf, isPositionName, onlyJob, parseJobHandle, toJobHandle } from "./job-names.ts";
 import { retryAllJobs } from "./retry-all.ts";
 
 /** A page can take long, so unlike other reads it is not sent to a second broker meanwhile. */
 const repeatable = { isIdempotent: true };
-
-/** No index leads from a job to its dead letter, so a search reads the list of dead jobs. */
-const searchPagesMax = 100;
 
 /** How a removal waits for a job that the scheduler is appending to its topic. */
 const appendWait = { pollMs: 100, pollsMax: 100 };
@@ -46,14 +43,15 @@ const changeableStates = {
 } as const;
 
 type Change = Pick<JobChange, "action" | "id" | "topicId">;
+type NamedChange = Pick<JobChange, "action"> & Exclude<JobRef, string>;
 
 /** Implements the methods of `JobAdmin`. */
 export function jobAdmin(
   run: <T>(send: (context: LeadersContext) => Promise<T>) => Promise<T>,
 ): JobAdmin {
   const change = (action: JobChange["action"]) => (queue: QueueName, job: JobRef) => {
-    const { id, topicId = null } = typeof job === "string" ? { id: job } : { ...job };
-    return run((context) => changeJob(context, queue, { action, id, topicId }));
+    const { id, handle } = typeof job === "string" ? { id: job, handle: undefined } : { ...job };
+    return run((context) => changeJob(context, queue, { action, id, handle }));
   };
   const admin: JobAdmin = {
     listJobs: (queue, options) => run((context) => listJobs(context, queue, options)),
@@ -71,44 +69,46 @@ export function jobAdmin(
 }
 
 async function listJobs(context: LeadersContext, queue: QueueName, options: ListJobsOptions) {
-  const page = await readPage(context, queue, options);
-  const { state, id } = options;
-  if (state !== "dead" || typeof id !== "string" || page.jobs.length > 0) return page;
-  const moved = await findMoved(context, queue, { state, id });
-  return moved === null ? page : { jobs: [moved], cursor: null };
+  const fields = { state: is.string, limit: is.anything, cursor: is.anything, id: is.string };
+  checkOptions(options, { subject: "listJobs", fields, required: ["state"] });
+  const { state, limit = 50, id } = options;
+  if (!jobStates.includes(state)) {
+    throw invalid(`The state must be one of ${jobStates.join(", ")}, but is ${quoted(state)}`);
+  }
+  if (!Number.isInteger(limit) || limit < 1 || limit > jobPageMax.count) {
+    throw invalid(`limit must be an integer from 1 to ${jobPageMax.count}, but is ${limit}`);
+  }
+  if (id === undefined) return readPage(context, queue, options);
+  return {
+    jobs: (await findJobs(context, queue, { state, id, limit })).slice(0, limit),
+    cursor: null,
+  };
 }
 
-/**
- * Finds a job by an id that it had earlier. For example, the scheduled job `order-7` becomes the
- * record `0:17`, and then a dead letter. The id of a repeating job does not name its ticks.
- */
-async function findMoved(
+/** Finds the jobs in one state that have an id or an exact name, and stops at about `limit`. */
+async function findJobs(
   context: LeadersContext,
   queue: QueueName,
-  { state, id }: { readonly state: JobState; readonly id: string },
-): Promise<ListedJob | null> {
-  const was = parseJobId(id);
-  if (was.kind === "dead") return null;
-  if (state !== "dead") {
-    if (was.kind === "record") return null;
-    return (await readPage(context, queue, { state, id, limit: 1 })).jobs[0] ?? null;
+  { state, id, limit = 10 }: ListJobsOptions & { readonly id: string },
+): Promise<ListedJob[]> {
+  const isPosition = isPositionName(id);
+  const isExact = isPosition || id.startsWith("scheduled:");
+  const found: ListedJob[] = [];
+  const search = async (query: Pick<ListJobsOptions, "id" | "limit">): Promise<void> => {
+    for (let cursor: string | null | undefined; cursor !== null && found.length < limit; ) {
+      const page = await readPage(context, queue, { ...query, state, cursor });
+      found.push(...page.jobs.filter((job) => (isExact ? exactNameOf(job) : job.id) === id));
+      ({ cursor } = page);
+    }
+  };
+  // No index leads from a job to its dead letter.
+  if (state === "dead") await search({ limit: jobPageMax.count });
+  else {
+    await search({ id: isPosition ? id.slice(1) : id, limit });
+    // A redriven copy of `0:17` has that id in a header, which the prefix makes the broker search.
+    if (parseJobId(id).kind !== "scheduled") await search({ id: `scheduled:${id}`, limit });
   }
-  const matches = (job: ListedJob): boolean =>
-    was.kind === "record"
-      ? job.partition === was.partition && job.offset === was.offset
-      : job.customId === was.id && job.headers.getAll(jobTickHeader).length === 0;
-  let cursor: string | null = null;
-  for (let pages = 0; pages < searchPagesMax; pages++) {
-    const page = await readPage(context, queue, { state, cursor, limit: jobPageMax.count });
-    const found = page.jobs.find(matches) ?? null;
-    if (found !== null || page.cursor === null) return found;
-    ({ cursor } = page);
-  }
-  throw new SordiniError(
-    "POLICY_VIOLATION",
-    `Job ${quoted(id)} is not in the first ${searchPagesMax} pages of ${state} jobs. ` +
-      "List the jobs, and pass the id that the list shows.",
-  );
+  return found;
 }
 
 async function readPage(
@@ -116,15 +116,7 @@ async function readPage(
   queue: QueueName,
   options: ListJobsOptions,
 ): Promise<JobPage> {
-  const fields = { state: is.string, limit: is.anything, cursor: is.anything, id: is.string };
-  checkOptions(options, { subject: "listJobs", fields, required: ["state"] });
   const { state, limit = 50, id = null } = options;
-  if (!jobStates.includes(state)) {
-    throw invalid(`The state must be one of ${jobStates.join(", ")}, but is ${quoted(state)}`);
-  }
-  if (!Number.isInteger(limit) || limit < 1 || limit > jobPageMax.count) {
-    throw invalid(`limit must be an integer from 1 to ${jobPageMax.count}, but is ${limit}`);
-  }
   const query = { ...(await checkQueue(context, queue)), state, id };
   let { cursor = null } = options;
   const jobs: ListedJob[] = [];
@@ -142,26 +134,58 @@ async function readPage(
   return { jobs, cursor };
 }
 
-/** Changes a job where its id says that it is, or else where it has moved since. */
-async function changeJob(context: LeadersContext, queue: QueueName, change: Change) {
-  const { action, id } = change;
-  for (let polls = 0; ; polls++) {
-    if (await changeInPlace(context, queue, change)) return true;
-    if (action !== "remove" || parseJobId(id).kind !== "scheduled") break;
-    // A job whose append has begun cannot be cancelled, and is not in the topic yet.
-    const [job] = (await readPage(context, queue, { state: "scheduled", id })).jobs;
-    if (job === undefined || job.cron !== null) break;
-    if (polls === appendWait.pollsMax) {
-      const message = `Job ${quoted(id)} is still being appended to its topic. Try again.`;
-      throw new TimeoutError(message, { topic: queue.topic });
+/** Changes a listed job where it was or has moved since, or else the only job with an id. */
+async function changeJob(context: LeadersContext, queue: QueueName, change: NamedChange) {
+  const { action, id, handle } = change;
+  if (typeof id !== "string" || id === "") {
+    throw invalid("A job's id must be a non-empty string. Take it from the list of jobs.");
+  }
+  if (handle === undefined) return changeById(context, queue, change);
+  const address = parseJobHandle(handle);
+  if (await changeInPlace(context, queue, { ...address, action })) return true;
+  const { kind } = parseJobId(address.id);
+  if (kind === "dead") return false;
+  return changeById(context, queue, { action, id: kind === "record" ? `@${address.id}` : id });
+}
+
+async function changeById(context: LeadersContext, queue: QueueName, { action, id }: NamedChange) {
+  const mayBeScheduled =
+    action !== "retry" && parseJobId(id).kind === "scheduled" && !isPositionName(id);
+  const find = (state: JobState) => findJobs(context, queue, { state, id });
+  for (let polls = 0; polls <= appendWait.pollsMax; polls++) {
+    const scheduled = mayBeScheduled ? await unlessDenied(find("scheduled")) : [];
+    // A producer may change a scheduled job without the permission to list any.
+    if (
+      scheduled === null &&
+      (await changeInPlace(context, queue, { action, id, topicId: null }))
+    ) {
+      return true;
+    }
+    const found = [...(scheduled ?? [])];
+    try {
+      for (const state of changeableStates[action]) found.push(...(await find(state)));
+    } catch (error) {
+      // Only dead jobs need Read on the dead-letter topic.
+      if (!isDenial(error) || found.length === 0) throw error;
+    }
+    if (!isBeingAppended(found) || polls === appendWait.pollsMax) {
+      const job = onlyJob(id, found);
+      if (job === undefined) return false;
+      const address = parseJobHandle(job.handle);
+      if (await changeInPlace(context, queue, { ...address, action })) return true;
+      // A job whose append has begun cannot be cancelled, and is not in the topic yet.
+      if (action !== "remove" || job.state !== "scheduled" || job.cron !== null) return false;
     }
     await sleep(context.runtime.timers, appendWait.pollMs);
   }
-  for (const state of changeableStates[action]) {
-    const moved = await findMoved(context, queue, { state, id });
-    if (moved !== null) return changeInPlace(context, queue, { ...moved, action });
-  }
-  return false;
+  const message = `Job ${quoted(id)} is still being appended to its topic. Try again.`;
+  throw new TimeoutError(message, { topic: queue.topic });
+}
+
+/** For a moment after its append, one job is both scheduled and in its topic. */
+function isBeingAppended([first, ...others]: readonly ListedJob[]): boolean {
+  if (first?.state !== "scheduled") return false;
+  return others.some(({ timestampMs }) => (timestampMs ?? 0) >= (first.dueAtMs ?? Infinity));
 }
 
 async function changeInPlace(
@@ -169,9 +193,6 @@ async function changeInPlace(
   queue: QueueName,
   { action, id, topicId }: Change,
 ): Promise<boolean> {
-  if (typeof id !== "string" || id === "") {
-    throw invalid("A job's id must be a non-empty string. Take it from the list of jobs.");
-  }
   const request = { ...(await checkQueue(context, queue)), action, id, topicId };
   const job = parseJobId(id);
   if (job.kind !== "scheduled" || action === "retry") {
@@ -191,8 +212,9 @@ async function changeInPlace(
 
 async function listHandledJobs(
   context: LeadersContext,
-  { queue, id }: Pick<DeadJob, "queue" | "id">,
+  { queue, handle }: Pick<DeadJob, "queue" | "handle">,
 ) {
+  const { id } = parseJobHandle(handle);
   const job = parseJobId(id);
   if (job.kind !== "dead") throw invalid(`${quoted(id)} is not the id of a dead job`);
   const { partition, letter } = job;
@@ -211,7 +233,7 @@ export async function checkQueue(context: LeadersContext, queue: QueueName) {
 }
 
 function toJob(entry: JobEntry<string>, { topic }: QueueName, state: JobState): ListedJob {
-  const { batch, ...facts } = entry;
+  const { batch, topicId, ...facts } = entry;
   const location = parseJobId(entry.id);
   const partition = location.kind === "scheduled" ? null : location.partition;
   const bytes = new Uint8Array(Buffer.from(batch, "base64"));
@@ -220,7 +242,16 @@ function toJob(entry: JobEntry<string>, { topic }: QueueName, state: JobState): 
   const view = new RecordView(reader, header);
   const topicPartition = { topic, partition: partition ?? -1 };
   const { headers } = new FetchedRecord(view, { topicPartition, header, definition: undefined });
-  const idBytes = headers.getAll(jobIdHeader).at(-1);
-  const customId = idBytes ? utf8Decode(idBytes) : null;
-  return { ...facts, customId, state, partition, key: view.key, value: view.value, headers };
+  const stated = jobIdentityOf((name) => headers.getAll(name).at(-1));
+  return {
+    ...facts,
+    id: location.kind === "scheduled" ? location.id : (stated.id ?? `${partition}:${entry.offset}`),
+    tickMs: stated.tickMs,
+    handle: toJobHandle({ id: entry.id, topicId }),
+    state,
+    partition,
+    key: view.key,
+    value: view.value,
+    headers,
+  };
 }

@@ -43,7 +43,7 @@ export const jobEndpoints = {
     v.object({
       queue: queueName,
       id: v.string(),
-      topicId: v.nullish(v.string()),
+      handle: v.optional(v.string()),
       action: v.picklist(["retry", "promote", "remove"]),
     }),
     async ({ queue, action, ...job }, { admin }) => {

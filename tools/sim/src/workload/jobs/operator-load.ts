@@ -8,6 +8,7 @@ import {
   RetryAfter,
   SordiniError,
 } from "@sordini/client";
+import { parseJobHandle } from "@sordini/client/internal";
 import { partitionsOf, type PartitionState, topicByName } from "@sordini/metadata";
 import { JobHistory, type SeenJob } from "../../checkers/job-history.ts";
 import { jobPartitions, jobsTopic } from "../../checkers/share/history.ts";
@@ -128,7 +129,7 @@ export class JobOperatorLoad {
     this.#killWorker();
     await this.#redriving;
     const page = await unlessOutage(this.#queue.list("dead"));
-    const letters = page?.jobs.filter(({ id }) => id.startsWith("dead:")) ?? [];
+    const letters = page?.jobs.filter(({ failedAtMs }) => failedAtMs !== null) ?? [];
     const kept = new Set(letters.map(({ value }) => textOf(value)));
     for (const value of this.#inDoubt) kept.delete(value);
     this.#history.onPurgeStarted(this.#values.filter((value) => !kept.has(value)));
@@ -161,8 +162,10 @@ export class JobOperatorLoad {
       const limit = chance.pick([2, 50]);
       const page = await unlessOutage(this.#queue.list(state, { limit, cursor }));
       if (page === null) return;
-      const jobs = page.jobs.map(({ id, value, partition, offset, timestampMs }) => ({
-        id,
+      const jobs = page.jobs.map(({ handle, value, partition, offset, timestampMs }) => ({
+        // The checker tells the dead letters of one job apart, so it needs their locations.
+        id: parseJobHandle(handle).id,
+        handle,
         value: textOf(value),
         position: `${partition}:${offset}`,
         isAged: process.wallMs() - (timestampMs ?? 0) > agedMs / 2,
@@ -174,7 +177,7 @@ export class JobOperatorLoad {
     }
   }
 
-  async #change(job: SeenJob, state: JobState): Promise<void> {
+  async #change(job: SeenJob & { handle: string }, state: JobState): Promise<void> {
     const { chance, cluster } = this.#client;
     const helpful = state === "dead" ? "retry" : "promote";
     const action = chance.isHit(0.3) ? "remove" : helpful;

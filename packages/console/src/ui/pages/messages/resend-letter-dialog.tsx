@@ -19,7 +19,7 @@ export function ResendLetterDialog({ source, message, isEditing, ...handlers }: 
   const { job, copy } = query.data ?? {};
   if (job && !wantsCopy && !isEditing) {
     return (
-      <JobDialog action="retry" queue={job.queue} id={job.id} {...handlers}>
+      <JobDialog action="retry" queue={job.queue} id={job.id} handle={job.handle} {...handlers}>
         {copy && (
           <div>
             <Button small onClick={() => setWantsCopy(true)}>

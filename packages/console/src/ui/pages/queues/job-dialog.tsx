@@ -24,7 +24,7 @@ export function JobDialog({
   action,
   queue,
   id,
-  topicId,
+  handle,
   isRepeating,
   children,
   ...handlers
@@ -36,7 +36,7 @@ export function JobDialog({
       title={`${label} the job`}
       action={`${label} job`}
       endpoint="jobs.change"
-      input={{ action, queue, id, topicId }}
+      input={{ action, queue, id, handle }}
       command={cli(`queue ${action}`, [queue.topic, id], { group: queue.group })}
       warning={action === "remove" ? `${loss} This cannot be undone.` : undefined}
       success={success}

@@ -23,9 +23,13 @@ export function JobList({ queue, state, workers, actions }: JobListProps) {
   const cursor = urlParameter("cursor");
   const query = useQuery("jobs.list", { queue, state, cursor }, { refreshMs: 3000 });
   const { allowed, isReadOnly } = useActions(queue, state);
-  const openId = urlParameter("job");
+  const openHandle = urlParameter("job");
   const [change, setChange] = useState<{ job: Job; action: JobAction } | null>(null);
-  const { page, list, isPaused, onChanged } = useSteadyPage(query.data, openId, change !== null);
+  const { page, list, isPaused, onChanged } = useSteadyPage(
+    query.data,
+    openHandle,
+    change !== null,
+  );
   const { label, empty } = jobStates[state];
   const status = (
     <>
@@ -42,15 +46,15 @@ export function JobList({ queue, state, workers, actions }: JobListProps) {
             <ul class="queues-jobs" aria-label={`${label} jobs`} tabIndex={-1} {...list}>
               {jobs.map((job) => (
                 <JobRow
-                  key={job.id}
+                  key={job.handle}
                   job={job}
                   topic={queue.topic}
                   nowMs={query.data?.nowMs ?? nowMs}
                   worker={workers.find(({ memberId }) => memberId === job.worker)}
                   actions={allowed}
-                  isOpen={job.id === openId}
+                  isOpen={job.handle === openHandle}
                   onToggle={() =>
-                    setUrlParameters({ state, job: job.id === openId ? null : job.id })
+                    setUrlParameters({ state, job: job.handle === openHandle ? null : job.handle })
                   }
                   onAction={(action) => setChange({ job, action })}
                 />
@@ -70,7 +74,7 @@ export function JobList({ queue, state, workers, actions }: JobListProps) {
           action={change.action}
           queue={queue}
           id={change.job.id}
-          topicId={change.job.topicId}
+          handle={change.job.handle}
           isRepeating={change.job.cron !== null}
           onDone={() => onChanged(change.job)}
           onClose={() => setChange(null)}
@@ -103,7 +107,7 @@ type JobPage = Output<"jobs.list">;
  * Keeps the rows in place while a job or a dialog is open, or while the mouse or the keyboard's
  * focus is in the list. Otherwise a click on Remove could hit the job that has just moved there.
  */
-function useSteadyPage(latest: JobPage | undefined, openId: string | null, hasDialog: boolean) {
+function useSteadyPage(latest: JobPage | undefined, openHandle: string | null, hasDialog: boolean) {
   const ref = useRef<HTMLUListElement>(null);
   const shown = useRef({ page: latest, latest, changed: null as Job | null }).current;
   const [, setEventCount] = useState(0);
@@ -111,12 +115,13 @@ function useSteadyPage(latest: JobPage | undefined, openId: string | null, hasDi
   // On a touch screen, :hover would last until the next touch.
   const isPointedAt = matchMedia("(hover: hover)").matches && ref.current?.matches(":hover");
   const isInUse = hasDialog || isPointedAt || ref.current?.querySelector(":focus-visible");
-  const isPaused = () => shown.page?.jobs.some(({ id }) => isInUse || id === openId) ?? false;
+  const isPaused = () =>
+    shown.page?.jobs.some(({ handle }) => isInUse || handle === openHandle) ?? false;
   if (latest === undefined || !isPaused()) shown.page = latest;
   const { changed } = shown;
   if (changed && latest !== shown.latest) {
     // A promoted job stays scheduled for a moment, until the scheduler has appended it.
-    const remains = ({ id, cron }: Job) => id !== changed.id || cron !== null;
+    const remains = ({ handle, cron }: Job) => handle !== changed.handle || cron !== null;
     shown.page = latest && { ...latest, jobs: latest.jobs.filter(remains) };
     shown.changed = null;
     // The button that has the focus is about to disappear with its job.

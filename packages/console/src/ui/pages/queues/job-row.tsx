@@ -26,9 +26,7 @@ const previewLengthMax = 300;
 /** One job in a few lines, which expand to everything that is known about it. */
 export function JobRow(props: JobRowProps) {
   const { job, nowMs, worker, actions, isOpen, onToggle, onAction } = props;
-  // A dead job keeps the name that it had before, although its id has changed.
-  const name =
-    job.customId ?? (job.offset === null ? job.id : `Job ${job.partition}:${job.offset}`);
+  const name = /^\d+:\d+$/.test(job.id) ? `Job ${job.id}` : job.id;
   return (
     <li class="queues-job">
       <div class="queues-job-summary">
@@ -120,6 +118,7 @@ function JobDetails({ job, topic }: { job: Job; topic: string }) {
     ),
     Key: key ? <InlineField field={key} /> : undefined,
     Record: offset === null ? undefined : record,
+    Tick: timeOf(job.tickMs),
     Added: timeOf(job.timestampMs),
     Due: timeOf(job.dueAtMs),
     Failed: timeOf(job.failedAtMs),
