@@ -23,7 +23,7 @@ import type {
 import type { Topic } from "../types/topic.ts";
 import { abortable, withinDeadline } from "../waiting.ts";
 import { DelayedJobs, type DelayedJobsContext } from "./delayed-jobs.ts";
-import { toNewJob } from "./job.ts";
+import { toNewJob, toNewJobs } from "./job.ts";
 import { decodePage } from "./listed-jobs.ts";
 import { checkJobId, checkRepeat, needsScheduler, workerSettings } from "./settings.ts";
 import { Shutdown } from "./shutdown.ts";
@@ -95,7 +95,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
       return this.#track(this.#delayed.addMany(jobs, options), options);
     }
     const { producer, topic } = this.#context;
-    const records = Iterator.from(jobs).map((job) => toNewJob(topic, job));
+    const records = toNewJobs(topic, jobs);
     return (await producer.sendMany(topic as T, records, options)).map(toAdded);
   }
 

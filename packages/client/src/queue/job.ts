@@ -44,10 +44,15 @@ export function toNewJob<Added extends AnyRecord>(topic: TopicDefinition, job: A
   return { ...job, headers: own };
 }
 
+/** Applies `toNewJob` lazily, because the jobs may not fit in memory together. */
+export function* toNewJobs<Added extends AnyRecord>(topic: TopicDefinition, jobs: Iterable<Added>) {
+  for (const job of jobs) yield toNewJob(topic, job);
+}
+
 /** Throws SerializationError if a job's value is null, unless the topic's serde allows that. */
 export function refuseNull(topic: TopicDefinition, job: { readonly value: unknown }): void {
   // An invalid value throws where the handler reads it, because the handler may use `rawValue`.
-  if (!holds(() => job.value === null) || allowsNull(topic.value as Serde<unknown>)) return;
+  if (!holds(() => job.value === null) || allowsNull(topic.value)) return;
   throw new SerializationError(
     "A job's value must not be null. Give the job a value, or give its topic a serde whose " +
       "schema allows null, such as json(schema.nullable()).",
