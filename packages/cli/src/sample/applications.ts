@@ -68,7 +68,7 @@ export const billSlowly: Application = async (client, signal) => {
 export const requestRefunds: Application = async (client, signal) => {
   await using queue = client.queue(refundsTopic, { group: groups.queue });
   await queue.repeat(
-    { value: flights[0] ?? null },
+    { value: flights[0] as (typeof flights)[number] },
     { id: "nightly-test-refund", cron: "0 3 * * *", signal },
   );
   for (;;) {

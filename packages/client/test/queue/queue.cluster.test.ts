@@ -78,7 +78,7 @@ describe.skipIf(lacksQueues)("a queue", () => {
     subscribe("tracing:sordini:process:asyncEnd", traced);
     const running = jobs.run(
       ({ value }) => {
-        expectTypeOf(value).toEqualTypeOf<number | null>();
+        expectTypeOf(value).toEqualTypeOf<number>();
         seen.push(value ?? -1);
       },
       { concurrency: 7 },

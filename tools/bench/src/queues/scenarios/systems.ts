@@ -57,7 +57,7 @@ async function openSordini(bootstrap: string, settings: QueueSettings): Promise<
       const limit = max === undefined ? {} : { rateLimit: { max, durationMs: 1_000 } };
       return queue.run(
         async ({ value }) => {
-          if ((await handler(value as Work)) === "postpone") throw new RetryAfter(postponeMs);
+          if ((await handler(value)) === "postpone") throw new RetryAfter(postponeMs);
         },
         { concurrency, retry: { attempts, backoffMs }, ...limit },
       );
