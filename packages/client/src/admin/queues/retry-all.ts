@@ -16,7 +16,7 @@ export async function retryAllJobs(admin: JobAdmin, queue: QueueName): Promise<n
   do {
     const page: JobPage = await admin.listJobs(queue, { ...query, cursor });
     // Only the fields that identify a job are kept, because its content may be large.
-    for (const { id, topicId } of page.jobs) jobs.push({ id, topicId });
+    for (const { id, handle } of page.jobs) jobs.push({ id, handle });
     ({ cursor } = page);
   } while (cursor !== null);
   const outcomes = await inChunks(jobs, concurrentRetriesMax, async (chunk) => {
