@@ -24,7 +24,7 @@ export function lazyAdmin(context: AdminContext): Admin {
       return Reflect.apply(admin[name], admin, parameters);
     };
   const forwarded = Object.keys(methods).map((name) => [name, forward(name as MethodName)]);
-  return { ...Object.fromEntries(forwarded), [Symbol.asyncDispose]: forward("close") } as Admin;
+  return Object.fromEntries(forwarded) as Admin;
 }
 
 /** The type makes a missing method a compile error. */
@@ -39,7 +39,6 @@ const methods: Record<MethodName, true> = {
   checkAcl: true,
   checkHealth: true,
   checkStop: true,
-  close: true,
   createAcls: true,
   adoptObjectStore: true,
   forgetObjectStore: true,

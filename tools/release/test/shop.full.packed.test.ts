@@ -2,7 +2,6 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { expect, inject, onTestFinished, test } from "vitest";
-import { readManifest } from "../src/checkout.ts";
 import { UserShell } from "./user-shell.ts";
 
 const root = join(import.meta.dirname, "../../..");
@@ -21,7 +20,8 @@ test("the shop passes its tests when it is installed from tarballs as the guide 
   await new UserShell(join(scratch, "checkout")).runInBackground("bash", "-ec", recipe);
 
   const project = new UserShell(join(scratch, "my-app"));
-  const libraries = Object.entries(readManifest(shop).dependencies ?? {})
+  const { dependencies } = JSON.parse(readFileSync(join(shop, "package.json"), "utf8"));
+  const libraries = Object.entries<string>(dependencies)
     .filter(([name]) => !name.startsWith("@sordini/"))
     .map(([name, version]) => `${name}@${version}`);
   await project.runInBackground("npm", "install", ...libraries);

@@ -195,7 +195,6 @@ export class Worker {
       this.#consumer.close({ timeoutMs }),
       this.#transactions.close({ timeoutMs }),
       this.#started.close(),
-      this.#admin[Symbol.asyncDispose](),
     ]);
     await this.#committer.settled();
   }

@@ -34,7 +34,7 @@ export function work(
 ): Promise<void> {
   return queue.run(
     async ({ value }, { attempt }) => {
-      const { id, kind, workMs } = value as ChaosJob;
+      const { id, kind, workMs } = value;
       note(id, "started");
       await sleep(workMs);
       const fails = kind === "poison" || (kind === "failing" && attempt < 3);
