@@ -2,6 +2,7 @@
 
 import {
   deadLetterPrefix,
+  jobBatchHeader,
   jobIdHeader,
   jobTickHeader,
   scheduledRecordsTopic,
@@ -15,7 +16,8 @@ export const recordHeaders: Readonly<Record<string, string>> = {
     "why it failed (`attempts`, `error`, `message`, `stack`). Streams can add `node`, `store`, " +
     "`replayed-topic` and `keyless`. `omitted` and `omitted-headers` report what was not copied.",
   "__dlq.errors.*": "Kafka's headers for the dead letters of a queue (KIP-1191).",
-  [jobIdHeader]: "The id of a job that was added with an id or a delay.",
+  [jobIdHeader]: "The id of a job that was added with an id or a delay, or that was copied.",
+  [jobBatchHeader]: "The scheduler's batch of a tick, which tells the tick from a copy of it.",
   [jobTickHeader]: "When a run of a repeating job was due, in milliseconds since 1970.",
   "sordini.refused-time": "The event time that Streams has refused, in a topic for late records.",
   "sordini.owner": "The principal whose limits an entry in an internal topic counts against.",

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { defaultQueueGroup } from "@sordini/model";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { printDone } from "../output/items.ts";
@@ -20,7 +21,9 @@ export function queueDelete(context: Context): Command {
         // This fails for a consumer group, which DeleteGroups would also delete.
         const { topics } = await admin.describeQueue(group);
         const line = (): string => `deleted ${formatQueueName({ topic, group })}`;
-        if (topics.every((each) => each === topic)) {
+        // The list lacks the topics that the user may not describe, so an empty one proves little.
+        const isOfTopic = topics.includes(topic) || group === defaultQueueGroup(topic);
+        if (isOfTopic && topics.every((each) => each === topic)) {
           return printDone(context, admin.deleteGroups([group]), { names: [group], line });
         }
         const names = [topic];

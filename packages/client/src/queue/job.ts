@@ -52,7 +52,7 @@ export function* toNewJobs<Added extends AnyRecord>(topic: TopicDefinition, jobs
 /** Throws SerializationError if a job's value is null, unless the topic's serde allows that. */
 export function refuseNull(topic: TopicDefinition, job: { readonly value: unknown }): void {
   // An invalid value throws where the handler reads it, because the handler may use `rawValue`.
-  if (!holds(() => job.value === null) || allowsNull(topic.value)) return;
+  if (!holds(() => job.value === null) || allowsNull(topic.value?.payload ?? topic.value)) return;
   throw new SerializationError(
     "A job's value must not be null. Give the job a value, or give its topic a serde whose " +
       "schema allows null, such as json(schema.nullable()).",
@@ -69,8 +69,7 @@ function allowsNull(serde: Serde<unknown> | undefined): boolean {
   };
   const accepts = (value: unknown) => holds(() => encode(value) instanceof Uint8Array);
   if (!accepts(null) || [0, "", {}].every(accepts)) return false;
-  // The bytes of a registered serde cannot be decoded until they have a schema id.
-  return serde.preparation !== undefined || holds(() => serde.deserialize(encode(null)) === null);
+  return holds(() => serde.deserialize(encode(null)) === null);
 }
 
 /** Evaluates a condition that calls a serde, which refuses a value by throwing. */

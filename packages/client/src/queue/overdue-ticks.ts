@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import { BoundedMap, type Millis, utf8Decode } from "@sordini/base";
-import { jobBatchHeader, jobBatchOf } from "@sordini/model";
+import { jobBatchHeader, jobBatchOf, jobHeaders } from "@sordini/model";
 import type { Attempt } from "./attempt.ts";
 import type { FetchedJob } from "./job.ts";
 
@@ -33,6 +33,9 @@ export class OverdueTicks {
     if (tickMs === null || !deliveredMs || !isWanted || !isFromScheduler(record)) return false;
     // A run cannot stand for a tick whose content `repeat` has changed.
     const parts = [id.slice(0, id.lastIndexOf("@")), rawKey ?? "", rawValue ?? ""];
+    for (const [name, value] of record.headers) {
+      if (!jobHeaders.has(name)) parts.push(name, value ?? "");
+    }
     const key = parts.map((part) => hash("sha256", part, "base64")).join();
     const kept = this.#kept.get(key);
     if (kept !== undefined && tickMs <= kept.deliveredMs) {

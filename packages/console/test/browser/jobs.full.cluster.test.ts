@@ -82,7 +82,7 @@ describeConsole("single jobs and dead letters", { brokers: 1, secure: true }, (f
       await page.getByText("cy@example.com").click();
       await page.getByRole("group", { name: "stack trace" }).waitFor();
       await screenshot(page, "letter");
-      await button(page, "Resend").click();
+      await button(page, "Retry").click();
       await button(page, "Retry job").click();
       await page.getByText(outcome).waitFor();
     }

@@ -156,6 +156,17 @@ test("an id that several jobs have is refused, with a name for each", () =>
     }
   }));
 
+test("removing a listed job twice leaves an older job with its id alone", () =>
+  withQueue({}, async ({ queue, values, until }) => {
+    const options = { id: "a", deduplicateMs: 0 };
+    await queue.add({ value: "older" }, options);
+    await until(async () => (await values("scheduled")).length === 0);
+    await queue.add({ value: "later" }, { ...options, delayMs: 3_600_000 });
+    const [job = ""] = (await queue.list("scheduled")).jobs;
+    expect([await queue.remove(job), await queue.remove(job)]).toEqual([true, false]);
+    expect(await values("ready")).toEqual(["older"]);
+  }));
+
 test("a null value is refused or becomes a dead letter, unless the schema allows it", () =>
   withQueue({}, async ({ sdk, until }) => {
     const strict = sdk.queue({ name: "jobs", value: json<number>() });

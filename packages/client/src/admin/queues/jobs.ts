@@ -145,13 +145,21 @@ async function changeJob(context: LeadersContext, queue: QueueName, change: Name
   if (await changeInPlace(context, queue, { ...address, action })) return true;
   const { kind } = parseJobId(address.id);
   if (kind === "dead") return false;
-  return changeById(context, queue, { action, id: kind === "record" ? `@${address.id}` : id });
+  if (kind === "record") return changeById(context, queue, { action, id: `@${address.id}` });
+  return changeById(context, queue, { action, id, sinceMs: address.dueAtMs });
 }
 
-async function changeById(context: LeadersContext, queue: QueueName, { action, id }: NamedChange) {
+async function changeById(
+  context: LeadersContext,
+  queue: QueueName,
+  { action, id, sinceMs = -Infinity }: NamedChange & { readonly sinceMs?: number | undefined },
+) {
   const mayBeScheduled =
     action !== "retry" && parseJobId(id).kind === "scheduled" && !isPositionName(id);
-  const find = (state: JobState) => findJobs(context, queue, { state, id });
+  const find = async (state: JobState) => {
+    const jobs = await findJobs(context, queue, { state, id });
+    return jobs.filter(({ timestampMs }) => (timestampMs ?? Infinity) >= sinceMs);
+  };
   for (let polls = 0; polls <= appendWait.pollsMax; polls++) {
     const scheduled = mayBeScheduled ? await unlessDenied(find("scheduled")) : [];
     // A producer may change a scheduled job without the permission to list any.
@@ -162,8 +170,11 @@ async function changeById(context: LeadersContext, queue: QueueName, { action, i
       return true;
     }
     const found = [...(scheduled ?? [])];
+    // The other states need a scan of the queue. Ticks have their own ids, so they cannot match.
+    const isOnlyScheduled = id.startsWith("scheduled:") || found.some(({ cron }) => cron !== null);
+    const states = isOnlyScheduled ? [] : changeableStates[action];
     try {
-      for (const state of changeableStates[action]) found.push(...(await find(state)));
+      for (const state of states) found.push(...(await find(state)));
     } catch (error) {
       // Only dead jobs need Read on the dead-letter topic.
       if (!isDenial(error) || found.length === 0) throw error;
@@ -242,12 +253,13 @@ function toJob(entry: JobEntry<string>, { topic }: QueueName, state: JobState): 
   const view = new RecordView(reader, header);
   const topicPartition = { topic, partition: partition ?? -1 };
   const { headers } = new FetchedRecord(view, { topicPartition, header, definition: undefined });
+  const dueAtMs = location.kind === "scheduled" && entry.cron === null ? (entry.dueAtMs ?? 0) : 0;
   const stated = jobIdentityOf((name) => headers.getAll(name).at(-1));
   return {
     ...facts,
     id: location.kind === "scheduled" ? location.id : (stated.id ?? `${partition}:${entry.offset}`),
     tickMs: stated.tickMs,
-    handle: toJobHandle({ id: entry.id, topicId }),
+    handle: toJobHandle({ id: entry.id, topicId, dueAtMs }),
     state,
     partition,
     key: view.key,

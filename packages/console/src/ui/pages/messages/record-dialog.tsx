@@ -40,6 +40,7 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
     { refreshMs: null },
   );
   const message = query.data && !("problem" in query.data) ? query.data : undefined;
+  const isDeadJob = message?.headers.some(({ name }) => name === "__dlq.errors.group");
   const close = () => setUrlParameters({ record: null, dialog: null });
   const onDone = () => {
     close();
@@ -71,7 +72,7 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
             Edit and resend
           </Button>
           <Button icon={Send} onClick={() => openDialog("resend")}>
-            Resend
+            {isDeadJob ? "Retry" : "Resend"}
           </Button>
         </>
       )}
