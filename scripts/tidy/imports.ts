@@ -283,10 +283,11 @@ export function filesAreAlive(repository: Repository): string[] {
   return allPackages(repository).flatMap((user) => {
     const sources = user.files.filter(({ isTest }) => !isTest).map(({ path }) => path);
     const tests = user.files.filter(({ isTest }) => isTest).map(({ path }) => path);
-    const fromEntries = reachableFrom(graph, entriesOf(user, repository.root));
+    const entries = entriesOf(user, repository.root);
+    const fromEntries = reachableFrom(graph, entries);
     const fromTests = reachableFrom(
       graph,
-      tests.filter((path) => path.endsWith(".test.ts")),
+      tests.filter((path) => path.endsWith(".test.ts") || entries.includes(path)),
     );
     const isRoot = user.directory === "";
     return [
