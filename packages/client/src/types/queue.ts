@@ -222,7 +222,10 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
   /** Makes a scheduled or retrying job ready now. Resolves to false for any other job. */
   promote(job: JobRef): Promise<boolean>;
 
-  /** Removes a job, so that it never runs. Resolves to false if it is active or gone. */
+  /**
+   * Removes a job, so that it never runs. Resolves to false if it is active or gone, or if it was
+   * listed as scheduled and no longer is. Its id finds it in any state.
+   */
   remove(job: JobRef): Promise<boolean>;
 
   /**

@@ -8,22 +8,19 @@ import type { ListedJob } from "../../types/jobs.ts";
 export interface JobAddress {
   readonly id: string;
   readonly topicId: string | null;
-  /** When a scheduled job is due. An older job with the same id is another job. */
-  readonly dueAtMs?: number;
 }
 
 const choicesMax = 10;
 
 /** Returns the `handle` of a listed job. */
-export function toJobHandle({ id, topicId, dueAtMs = 0 }: JobAddress): string {
-  return Buffer.from(`${topicId ?? ""} ${Math.floor(dueAtMs)} ${id}`).toString("base64url");
+export function toJobHandle({ id, topicId }: JobAddress): string {
+  return Buffer.from(`${topicId ?? ""} ${id}`).toString("base64url");
 }
 
 /** The inverse of `toJobHandle`. Throws INVALID_CONFIG for any other text. */
 export function parseJobHandle(handle: string): JobAddress {
-  const text = Buffer.from(handle, "base64url").toString();
-  const [, topicId, due, id] = /^(\S*) (\d+) (.+)$/s.exec(text) ?? [];
-  if (id !== undefined) return { id, topicId: topicId || null, dueAtMs: Number(due) };
+  const [, topicId, id] = /^(\S*) (.+)$/s.exec(Buffer.from(handle, "base64url").toString()) ?? [];
+  if (id !== undefined) return { id, topicId: topicId || null };
   const message = `The handle ${quoted(handle)} is invalid. Pass the job as it was listed.`;
   throw new SordiniError("INVALID_CONFIG", message);
 }

@@ -143,23 +143,15 @@ async function changeJob(context: LeadersContext, queue: QueueName, change: Name
   if (handle === undefined) return changeById(context, queue, change);
   const address = parseJobHandle(handle);
   if (await changeInPlace(context, queue, { ...address, action })) return true;
-  const { kind } = parseJobId(address.id);
-  if (kind === "dead") return false;
-  if (kind === "record") return changeById(context, queue, { action, id: `@${address.id}` });
-  return changeById(context, queue, { action, id, sinceMs: address.dueAtMs });
+  // Only a position proves where a job has gone. Another job may have a scheduled job's id.
+  if (parseJobId(address.id).kind !== "record") return false;
+  return changeById(context, queue, { action, id: `@${address.id}` });
 }
 
-async function changeById(
-  context: LeadersContext,
-  queue: QueueName,
-  { action, id, sinceMs = -Infinity }: NamedChange & { readonly sinceMs?: number | undefined },
-) {
+async function changeById(context: LeadersContext, queue: QueueName, { action, id }: NamedChange) {
   const mayBeScheduled =
     action !== "retry" && parseJobId(id).kind === "scheduled" && !isPositionName(id);
-  const find = async (state: JobState) => {
-    const jobs = await findJobs(context, queue, { state, id });
-    return jobs.filter(({ timestampMs }) => (timestampMs ?? Infinity) >= sinceMs);
-  };
+  const find = (state: JobState) => findJobs(context, queue, { state, id });
   for (let polls = 0; polls <= appendWait.pollsMax; polls++) {
     const scheduled = mayBeScheduled ? await unlessDenied(find("scheduled")) : [];
     // A producer may change a scheduled job without the permission to list any.
@@ -253,13 +245,12 @@ function toJob(entry: JobEntry<string>, { topic }: QueueName, state: JobState): 
   const view = new RecordView(reader, header);
   const topicPartition = { topic, partition: partition ?? -1 };
   const { headers } = new FetchedRecord(view, { topicPartition, header, definition: undefined });
-  const dueAtMs = location.kind === "scheduled" && entry.cron === null ? (entry.dueAtMs ?? 0) : 0;
   const stated = jobIdentityOf((name) => headers.getAll(name).at(-1));
   return {
     ...facts,
     id: location.kind === "scheduled" ? location.id : (stated.id ?? `${partition}:${entry.offset}`),
     tickMs: stated.tickMs,
-    handle: toJobHandle({ id: entry.id, topicId, dueAtMs }),
+    handle: toJobHandle({ id: entry.id, topicId }),
     state,
     partition,
     key: view.key,
