@@ -12,7 +12,9 @@ const outcomeOf = (result: object) => (isFailure(result) ? result.error : "ok");
 describe("the topic", () => {
   test("is created by the first write, and not by reads or refused writes", async () => {
     const cluster = await RegistryCluster.create();
-    expect(await cluster.call("findSchemaRegistry", {}, { at: 2 })).toEqual({ nodeId: 2 });
+    for (const at of [1, 2, 3]) {
+      expect(await cluster.call("findSchemaRegistry", {}, { at })).toEqual({ nodeId: 1 });
+    }
     expect(cluster.opened).toEqual([]);
     expect(await cluster.call("listSubjects", {})).toEqual([]);
     expect(await cluster.register("a", "!")).toEqual(failed("INVALID_SCHEMA"));

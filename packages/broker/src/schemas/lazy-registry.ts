@@ -1,6 +1,6 @@
 import { type Budget, type Failure, failure, type NodeId } from "@sordini/base";
 import { schemasTopic } from "@sordini/model/schemas";
-import { topicByName } from "@sordini/metadata";
+import { brokersOf, topicByName } from "@sordini/metadata";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type {
   OpenSchemaRegistry,
@@ -28,11 +28,15 @@ export class LazySchemaRegistry {
 
   /**
    * Returns the leader of `_schemas`. While that topic does not exist, any broker can serve the
-   * empty registry, so a client that only reads never creates it.
+   * empty registry, so a client that only reads never creates it. All brokers then name the same
+   * one, because a client abandons a slow request when another broker is named.
    */
   find(): { readonly nodeId: NodeId } | Failure {
     const { view, nodeId } = this.#ports;
-    const leader = topicByName(view.image, schemasTopic)?.partitions.get(0)?.leader ?? nodeId;
+    const leader =
+      topicByName(view.image, schemasTopic)?.partitions.get(0)?.leader ??
+      brokersOf(view.image).find(({ fenced }) => !fenced)?.nodeId ??
+      nodeId;
     if (leader >= 0) return { nodeId: leader };
     return failure("COORDINATOR_NOT_AVAILABLE", `Partition ${schemasTopic}-0 has no leader; retry`);
   }
