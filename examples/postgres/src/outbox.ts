@@ -43,10 +43,7 @@ export function publishOutbox(pool: Pool, producer: TransactionalProducer): Prom
     await using tx = await producer.transaction();
     await Promise.all(
       rows.map(({ id, topic, key, value, headers }) =>
-        // A relay with tracing would otherwise replace the writer's trace with a new one.
-        context.with(propagation.extract(context.active(), Object.fromEntries(headers)), () =>
-          tx.send(topic, { key, value, headers: [...headers, ["outbox-id", id]] }),
-        ),
+        tx.send(topic, { key, value, headers: [...headers, ["outbox-id", id]] }),
       ),
     );
     await tx.commit();

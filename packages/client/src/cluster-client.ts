@@ -125,12 +125,16 @@ export class ClusterClient implements ClientApi {
 
   producer(options: TransactionalProducerOptions): TransactionalProducer;
   producer(options?: ProducerOptions): Producer;
-  producer(options: ProducerOptions = {}): Producer | TransactionalProducer {
+  producer(given: ProducerOptions & { isTraced?: false } = {}): Producer | TransactionalProducer {
     this.#throwIfClosed();
+    const { isTraced = true, ...others } = given ?? {};
+    // The checks must see the caller's own value, which may not be an object.
+    const options = isTraced ? given : others;
     if (isTransactional(options)) {
-      return this.#transactionalProducer(transactionalSettings(options));
+      const tracing = { tracesSends: isTraced, tracesTransactions: isTraced };
+      return this.#transactionalProducer(transactionalSettings(options), tracing);
     }
-    return this.#plainProducer(producerSettings(options));
+    return this.#plainProducer(producerSettings(options), { tracesSends: isTraced });
   }
 
   consumer(options: ConsumerOptions = {}): Consumer {
@@ -150,7 +154,7 @@ export class ClusterClient implements ClientApi {
       group: groupSettings(options),
       newProducer: (producerOptions) => this.producer(producerOptions),
       newTransactionalProducer: (producer) =>
-        this.#transactionalProducer(producer, { tracesSends: false }),
+        this.#transactionalProducer(producer, { tracesSends: false, tracesTransactions: true }),
       iterating: this.#consumers,
       throwIfClientClosed: () => this.#throwIfClosed(this.#isClosed),
     });
@@ -232,24 +236,24 @@ export class ClusterClient implements ClientApi {
     return this.close();
   }
 
-  #plainProducer(settings: ProducerSettings): Producer {
+  #plainProducer(settings: ProducerSettings, { tracesSends } = { tracesSends: true }): Producer {
     return new RecordProducer({
       runtime: this.#runtime,
       accumulator: this.#producers.accumulatorFor(settings),
       preparations: this.#preparations,
       settings: { partitioner: settings.partitioner },
-      tracesSends: true,
+      tracesSends,
     });
   }
 
   #transactionalProducer(
     settings: TransactionalSettings,
-    { tracesSends } = { tracesSends: true },
+    tracing: { readonly tracesSends: boolean; readonly tracesTransactions: boolean },
   ): TransactionalRecordProducer {
     return new TransactionalRecordProducer({
       ...this.#clusterContext(),
       preparations: this.#preparations,
-      tracesSends,
+      ...tracing,
       settings,
       pool: this.#producers,
     });

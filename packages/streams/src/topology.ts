@@ -1,4 +1,5 @@
 import type { ClientApi } from "@sordini/client";
+import { inTraceOf, noHeaders } from "./operators/headers.ts";
 import { buildPlan } from "./topology/build-plan.ts";
 import { describePlan } from "./topology/describe.ts";
 import { withPlan } from "./topology/plans.ts";
@@ -32,7 +33,8 @@ export function topology<Tables extends TopologyResult<Tables> = void>(
     async start(client, options) {
       // The import is dynamic, so that the test driver never loads `level` or the runtime.
       const { startApp } = await import("./start.ts");
-      return (await startApp(plan, client, options)) as App<Tables>;
+      // An app outlives this call, so its work must not join the caller's trace.
+      return (await inTraceOf(noHeaders, () => startApp(plan, client, options))) as App<Tables>;
     },
     async view<Name extends keyof Tables & string>(
       client: ClientApi,
@@ -40,7 +42,8 @@ export function topology<Tables extends TopologyResult<Tables> = void>(
       options: ViewOptions = {},
     ) {
       const { openView } = await import("./view.ts");
-      return (await openView(plan, client, { table, options })) as View<ReaderOf<Tables[Name]>>;
+      const view = await inTraceOf(noHeaders, () => openView(plan, client, { table, options }));
+      return view as View<ReaderOf<Tables[Name]>>;
     },
   };
   return withPlan(definition, plan);

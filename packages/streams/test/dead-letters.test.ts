@@ -117,3 +117,27 @@ test("a first failure in a replay is counted, also where a retired store has rea
   await driver.deploy(version("new", BigInt));
   expect(driver.counts).toMatchObject({ processed: 1, skippedInReplay: 1 });
 });
+
+test.each([1, 2_000])(
+  "a record of %i bytes that has waited in a store keeps its trace",
+  async (size) => {
+    const fail = (): never => {
+      throw new Error("Invalid");
+    };
+    const waiting = topology("app", ({ stream }) => {
+      stream(input).leftJoin(stream(text("other")), fail, { name: "j", withinMs: 5, graceMs: 0 });
+      stream(input)
+        .keyBy("k", () => "k")
+        .process<number, string>("p", { onRecord: fail, onTimer() {} });
+    });
+    const options = { partitions: 2, idlePartitions: false, configs: { failed: small } };
+    const driver = testDriver(waiting, { ...options, deadLetter: failed });
+    const headers = { traceparent: "trace" };
+    await driver.send(input, { key: "k", value: "x".repeat(size), timestampMs: 10, headers });
+    await driver.advanceTime(100);
+    expect(driver.read(failed).map((letter) => letter.headers?.get("traceparent"))).toEqual([
+      "trace",
+      "trace",
+    ]);
+  },
+);

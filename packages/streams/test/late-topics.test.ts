@@ -50,7 +50,7 @@ test("a topic for late records must fit them, and must not feed the window", () 
   // @ts-expect-error The topic's values are strings.
   build(({ stream }) => stream(sales).window(tenMs, { late: notes }));
   // @ts-expect-error The topic is not wrapped in an object of options.
-  expect(build(({ stream }) => stream(sales).window(tenMs, late))).toThrow("{ late: topic }");
+  expect(build(({ stream }) => stream(sales).window(tenMs, late))).toThrow("Valid options: late");
   const loop = build(({ stream }) =>
     stream(sales)
       .keyBy("by-shop", ({ shop }) => shop)

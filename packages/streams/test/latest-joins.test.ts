@@ -134,7 +134,7 @@ test.each<[string, (sources: Sources) => unknown]>([
     (s) => s.stream(orders).join(s.table(customers), rowOf, { version: "newest" as never }),
   ],
   [
-    'got the option "asOf"',
+    'Unknown option "asOf"',
     (s) => s.stream(orders).join(s.table(customers), rowOf, { asOf: true } as never),
   ],
   ["also feeds the stream", (s) => s.stream(orders).join(s.table(orders), rowOf, latest)],

@@ -180,7 +180,14 @@ describe("an invalid topology is refused", () => {
     ["Only tables can be queried", (s) => ({ a: s.stream(a) })],
     ["must be a function, got 5", (s) => s.stream(a).map(wrong)],
     ["onRecord", (s) => s.stream(a).process<number, never>("p", wrong)],
-    ["merge option", (s) => s.stream(a).window(sessions).aggregate("s", Number, same, wrong)],
+    [
+      "merge option",
+      (s) =>
+        s
+          .stream(a)
+          .window(sessions)
+          .aggregate("s", Number, same, {} as never),
+    ],
     ["must be a stream or a table", (s) => s.stream(a).join(wrong, same)],
     ["needs the options", (s) => s.stream(a).join(s.stream(b), same, wrong)],
     ["withinMs", (s) => s.stream(a).join(s.stream(b), same, { ...within, withinMs: -1 })],
@@ -252,4 +259,39 @@ test("describe returns a Mermaid flowchart", () => {
       node3 --> node4
       node4 --> topic3"
   `);
+});
+
+describe("an unknown option", () => {
+  const zone = { timeZone: "Europe/Oslo" } as never;
+  const day = tumbling({ sizeMs: 86_400_000, graceMs: 0 });
+  const join = { name: "j", withinMs: 1, graceMs: 0 };
+
+  test.each(
+    Object.entries<Define>({
+      stream: ({ stream }) => stream(a, zone),
+      table: ({ table }) => table(a, zone),
+      tumbling: () => tumbling(zone),
+      hopping: () => hopping(zone),
+      session: () => session(zone),
+      "copied windows": ({ stream }) => stream(a).window({ ...day, ...(zone as object) }),
+      window: ({ stream }) => stream(a).window(day, zone),
+      mapAsync: ({ stream }) => stream(a).mapAsync(async () => 1, zone),
+      keyBy: ({ stream }) => stream(a).keyBy("k", same, zone),
+      aggregate: ({ stream }) => stream(a).aggregate("n", () => 0, same, zone),
+      toTable: ({ stream }) => stream(a).toTable("t", zone),
+      process: ({ stream }) => stream(a).process("p", { onRecord() {} }, zone),
+      "a table join": ({ stream, table }) => stream(a).join(table(b), same, zone),
+      "a stream join": ({ stream }) => stream(a).join(stream(b), same, zone),
+      withinMs: ({ stream }) => stream(a).join(stream(b), same, { ...join, withinMs: zone }),
+      late: ({ stream }) => stream(a).join(stream(b), same, { ...join, late: zone }),
+    }),
+  )("of %s is refused with advice", (_name, define) => {
+    expect(() => buildPlan("app", define)).toThrow(
+      failure("INVALID_TOPOLOGY", "Totals by local day"),
+    );
+  });
+
+  test("is compared with the valid ones", () => {
+    expect(() => session({ gapMS: 1 } as never)).toThrow("(did you mean gapMs?)");
+  });
 });

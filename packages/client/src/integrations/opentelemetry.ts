@@ -1,19 +1,25 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import {
   type Attributes,
+  type Context,
   context,
   propagation,
   ROOT_CONTEXT,
   type Span,
   SpanKind,
   SpanStatusCode,
-  type TextMapGetter,
   type TracerProvider,
   trace,
 } from "@opentelemetry/api";
 import { utf8Decode } from "@sordini/base";
 import { RetryAfter, SordiniError } from "../errors.ts";
-import type { ProcessEvent, RecordHeaders, SendEvent, TransactionEvent } from "../index.ts";
+import type {
+  ContextEvent,
+  HeadersInput,
+  ProcessEvent,
+  SendEvent,
+  TransactionEvent,
+} from "../index.ts";
 
 /** Options for `SordiniInstrumentation`. */
 export interface SordiniInstrumentationConfig {
@@ -40,12 +46,14 @@ export class SordiniInstrumentation {
   #isEnabled = false;
   readonly #spans = new WeakMap<TracedEvent, Span>();
   readonly #subscribers = Object.entries<(event: unknown) => void>({
-    "send:start": (event) => this.#startSend(event as SendEvent),
-    "send:asyncEnd": (event) => this.#endSend(event as SendEvent),
-    "process:start": (event) => this.#startProcess(event as ProcessEvent),
-    "process:asyncEnd": (event) => this.#end(event as ProcessEvent),
-    "transaction:start": (event) => this.#startTransaction(event as TransactionEvent),
-    "transaction:asyncEnd": (event) => this.#end(event as TransactionEvent),
+    "tracing:sordini:send:start": (event) => this.#startSend(event as SendEvent),
+    "tracing:sordini:send:asyncEnd": (event) => this.#endSend(event as SendEvent),
+    "tracing:sordini:process:start": (event) => this.#startProcess(event as ProcessEvent),
+    "tracing:sordini:process:asyncEnd": (event) => this.#end(event as ProcessEvent),
+    "tracing:sordini:transaction:start": (event) =>
+      this.#startTransaction(event as TransactionEvent),
+    "tracing:sordini:transaction:asyncEnd": (event) => this.#end(event as TransactionEvent),
+    "sordini:context": (event) => bindToRecord(event as ContextEvent),
   });
 
   constructor(config: SordiniInstrumentationConfig = {}) {
@@ -57,15 +65,13 @@ export class SordiniInstrumentation {
   enable(): void {
     if (this.#isEnabled) return;
     this.#isEnabled = true;
-    for (const [name, listener] of this.#subscribers)
-      subscribe(`tracing:sordini:${name}`, listener);
+    for (const [name, listener] of this.#subscribers) subscribe(name, listener);
   }
 
   /** Stops tracing. The spans of unfinished operations are dropped. */
   disable(): void {
     this.#isEnabled = false;
-    for (const [name, listener] of this.#subscribers)
-      unsubscribe(`tracing:sordini:${name}`, listener);
+    for (const [name, listener] of this.#subscribers) unsubscribe(name, listener);
   }
 
   /** Uses this provider instead of the global one. */
@@ -84,14 +90,25 @@ export class SordiniInstrumentation {
     this.#config = { enabled };
   }
 
+  /**
+   * A record that already belongs to another trace stays in it, and its span links to the sender's.
+   * For example, a dead letter is sent after its handler's span has ended, and an outbox relay
+   * sends the records of many traces.
+   */
   #startSend(event: SendEvent): void {
-    const attributes = operationAttributes("send", event.topic);
-    const span = this.#tracer.startSpan(`send ${event.topic}`, {
+    const carried = contextOf(event.record.headers ?? []);
+    const traceId = trace.getSpanContext(carried)?.traceId;
+    const sender = trace.getSpanContext(context.active());
+    const isForwarded = traceId !== undefined && traceId !== sender?.traceId;
+    const parent = isForwarded ? carried : context.active();
+    const options = {
       kind: SpanKind.PRODUCER,
-      attributes,
-    });
+      attributes: operationAttributes("send", event.topic),
+      links: isForwarded && sender !== undefined ? [{ context: sender }] : [],
+    };
+    const span = this.#tracer.startSpan(`send ${event.topic}`, options, parent);
     this.#spans.set(event, span);
-    propagation.inject(trace.setSpan(context.active(), span), event.addedHeaders);
+    propagation.inject(trace.setSpan(parent, span), event.addedHeaders);
   }
 
   #endSend(event: SendEvent): void {
@@ -102,7 +119,7 @@ export class SordiniInstrumentation {
   /** Starts a child of the span that sent the record, which may have run in another process. */
   #startProcess(event: ProcessEvent): void {
     const { group, record, wrapHandler = (handle) => handle() } = event;
-    const parent = propagation.extract(ROOT_CONTEXT, record.headers, headerGetter);
+    const parent = contextOf(record.headers);
     const attributes = {
       ...operationAttributes("process", record.topic),
       ...positionAttributes(record),
@@ -134,14 +151,21 @@ export class SordiniInstrumentation {
   }
 }
 
-const headerGetter: TextMapGetter<RecordHeaders> = {
-  keys: (headers) => Array.from(headers, ([name]) => name),
-  get(headers, name) {
-    // A binary header must not fail the record, so this does not use `headers.get`.
-    const bytes = headers.getAll(name).at(-1);
-    return bytes ? utf8Decode(bytes) : undefined;
-  },
-};
+function bindToRecord(event: ContextEvent): void {
+  event.run = context.bind(contextOf(event.headers), event.run);
+}
+
+/** Returns the context that headers carry. Of several headers with one name, the last counts. */
+function contextOf(headers: HeadersInput): Context {
+  const values = new Map(Symbol.iterator in headers ? headers : Object.entries(headers));
+  return propagation.extract(ROOT_CONTEXT, values, {
+    keys: () => [...values.keys()],
+    get(_values, name) {
+      const value = values.get(name) ?? undefined;
+      return typeof value === "object" ? utf8Decode(value) : value;
+    },
+  });
+}
 
 function operationAttributes(operation: "send" | "process", topic: string): Attributes {
   return {

@@ -40,7 +40,7 @@ export interface ProducerContext {
   readonly accumulator: Accumulator;
   readonly preparations: Preparations;
   readonly settings: OwnSettings & { readonly transactionalId?: string };
-  /** False for the producer of an exactly-once `run`, whose handlers publish their own sends. */
+  /** False for Streams, and for an exactly-once `run`, whose handlers publish their own sends. */
   readonly tracesSends: boolean;
 }
 

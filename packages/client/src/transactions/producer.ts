@@ -22,6 +22,7 @@ export interface TransactionalProducerContext
     Omit<ProducerContext, "accumulator"> {
   readonly settings: TransactionalSettings;
   readonly pool: ProducerPool;
+  readonly tracesTransactions: boolean;
 }
 
 /**
@@ -107,6 +108,7 @@ export class TransactionalRecordProducer implements TransactionalProducer, Poole
         transactionalId,
         producer,
         records,
+        isTraced: this.#context.tracesTransactions,
         manager,
         leaders,
       });

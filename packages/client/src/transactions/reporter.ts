@@ -15,19 +15,21 @@ const logLines = {
 export class TransactionReporter {
   readonly #transactionalId: string;
   readonly #log: ClientLogger | undefined;
+  readonly #isTraced: boolean;
   #state: "empty" | "open" | keyof typeof logLines = "empty";
   #trace: Trace<TransactionEvent> | null = null;
 
-  constructor(transactionalId: string, log: ClientLogger | undefined) {
+  constructor(transactionalId: string, log: ClientLogger | undefined, isTraced: boolean) {
     this.#transactionalId = transactionalId;
     this.#log = log;
+    this.#isTraced = isTraced;
   }
 
   /** Call this before each write. */
   onWrite(): void {
     if (this.#state !== "empty") return;
     this.#state = "open";
-    if (!transactionChannel.hasSubscribers) return;
+    if (!this.#isTraced || !transactionChannel.hasSubscribers) return;
     this.#trace = new Trace(transactionChannel, { transactionalId: this.#transactionalId });
   }
 

@@ -27,6 +27,7 @@ export interface ProducerTransactionContext {
   readonly records: RecordProducer;
   readonly manager: TransactionManager;
   readonly leaders: LeadersContext;
+  readonly isTraced: boolean;
 }
 
 /** Implements `Transaction`. It counts its writes, and commits only if all of them succeeded. */
@@ -54,7 +55,11 @@ export class ProducerTransaction implements Transaction {
 
   constructor(context: ProducerTransactionContext) {
     this.#context = context;
-    this.#reporter = new TransactionReporter(context.transactionalId, context.leaders.runtime.log);
+    this.#reporter = new TransactionReporter(
+      context.transactionalId,
+      context.leaders.runtime.log,
+      context.isTraced,
+    );
     context.manager.begin((cause) => this.fail(cause));
   }
 

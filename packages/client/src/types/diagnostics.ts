@@ -73,3 +73,13 @@ export interface TransactionEvent {
   /** Set before `error` and `asyncEnd` unless the transaction is committed. */
   error?: unknown;
 }
+
+/**
+ * The message of `channel("sordini:context")`, with which Streams runs code in a record's trace.
+ * @internal
+ */
+export interface ContextEvent<Result = unknown> {
+  readonly headers: ConsumedRecord["headers"];
+  /** The publisher calls this afterwards. A subscriber replaces it with a wrapper. */
+  run: () => Result;
+}

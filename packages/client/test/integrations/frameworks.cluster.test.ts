@@ -7,7 +7,7 @@ import {
 } from "@opentelemetry/sdk-trace-node";
 import { startCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { Client, NonRetriableError, type Producer, string } from "../../src/index.ts";
+import { Client, NonRetriableError, type Producer, redrive, string } from "../../src/index.ts";
 import { producerToken, SordiniModule } from "../../src/integrations/nestjs.ts";
 import { SordiniInstrumentation } from "../../src/integrations/opentelemetry.ts";
 
@@ -97,4 +97,27 @@ test("the output of an exactly-once handler stays in the trace of its input", as
       "root > transaction",
     ]),
   );
+});
+
+test("a record keeps its trace through a relay, a dead letter and a redrive", async () => {
+  const provider = new NodeTracerProvider();
+  provider.register();
+  const instrumentation = new SordiniInstrumentation();
+  onTestFinished(() => instrumentation.disable());
+  await client.admin().createTopics([{ name: "mail" }, { name: "mail.dlq" }]);
+  const traceId = "a".repeat(32);
+  const headers = { traceparent: `00-${traceId}-${"b".repeat(16)}-01` };
+  const toEnd = { from: "earliest", stopAtEnd: true } as const;
+  await provider.getTracer("test").startActiveSpan("unrelated", async () => {
+    await client.producer().send("mail", { value: "hello", headers });
+    await client
+      .consumer({ ...toEnd, group: "mail" })
+      .run("mail", reject, { deadLetter: "mail.dlq" });
+    await redrive(client, { topic: "mail.dlq", to: "mail" });
+  });
+  const traceIds = [];
+  for await (const record of client.consumer(toEnd).subscribe(["mail", "mail.dlq"])) {
+    traceIds.push(record.headers.get("traceparent")?.split("-")[1]);
+  }
+  expect(traceIds).toEqual([traceId, traceId, traceId]);
 });

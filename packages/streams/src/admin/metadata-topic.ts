@@ -57,7 +57,7 @@ export async function appendEntry(
   app: string,
   entry: MetadataEntry,
 ): Promise<AppMetadata> {
-  await using producer = client.producer();
+  await using producer = client.producer({ isTraced: false });
   await sendEntry(producer, app, entry);
   return await rereadMetadata(client, app);
 }

@@ -199,7 +199,7 @@ async function prepareSinkSchemas(client: ClientApi, plan: Plan): Promise<void> 
     if (node.kind !== "sink" || typeof node.topic === "string") continue;
     const { name: topic, key, value } = node.topic;
     if (key?.preparation === undefined && value?.preparation === undefined) continue;
-    await using producer = client.producer({ idempotent: false });
+    await using producer = client.producer({ isTraced: false, idempotent: false });
     await producer.ready(node.topic).catch((cause: unknown) => {
       if (!(cause instanceof SordiniError) || cause.retriable) throw cause;
       throw new SordiniError(

@@ -141,6 +141,6 @@ export async function appendStatus(
   record: OutgoingRecord,
 ): Promise<number> {
   // A repeated record is harmless, so the producer does not need a producer id.
-  await using producer = client.producer({ idempotent: false });
+  await using producer = client.producer({ isTraced: false, idempotent: false });
   return (await producer.send(statusTopicOf(app), record)).offset;
 }

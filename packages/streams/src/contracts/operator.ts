@@ -70,6 +70,8 @@ export interface OperatorContext {
   store(name: string): Store;
   /** Counts the current message as ignored. A late one also goes to the topic for late records. */
   drop(reason: DropReason): void;
+  /** Reports that the due entry holds this record, so that a dead letter keeps its trace. */
+  onResumed?(meta: Meta): void;
   /** Returns the largest time so far in the current record's partition, if that is a user's. */
   partitionTimeMs?(): number | undefined;
 }

@@ -1,4 +1,4 @@
-import type { Bytes, HeadersInput } from "@sordini/client";
+import type { Bytes, HeadersInput, RecordHeaders } from "@sordini/client";
 import type { RecordCounts } from "../types/app.ts";
 import type { ChainFields, WriterState } from "./chains.ts";
 import type { Keyed } from "./operator.ts";
@@ -208,6 +208,8 @@ export interface Output {
 
 export interface DeadLetter {
   readonly origin: Origin;
+  /** Set if the origin is an entry in which a record has waited. */
+  readonly headers?: RecordHeaders | undefined;
   /** The node that failed. */
   readonly node: Pick<PlanNode, "label">;
   /** The error that the callback or the serde threw. */

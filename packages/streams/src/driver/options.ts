@@ -1,6 +1,7 @@
 import type { Plan } from "../contracts/plan.ts";
 import { invalidOption, listed } from "../errors.ts";
 import { topicNameOf } from "../topics.ts";
+import { optionAdvice } from "../topology/validation.ts";
 import type { TestDeployOptions, TestDriverOptions } from "../types/driver.ts";
 import { checkConfigs } from "./limits.ts";
 import type { MemoryAppOptions } from "./memory-app.ts";
@@ -16,10 +17,8 @@ export function parseOptions(plan: Plan, options: TestDriverOptions): MemoryAppO
     throw invalidOption("testDriver has no clock, so it has no idleMs. Call advanceTime instead.");
   }
   if (unknown !== undefined) {
-    throw invalidOption(
-      `testDriver has no option "${unknown}". ` +
-        "It has partitions, idlePartitions, configs, seed and deadLetter.",
-    );
+    const known = ["partitions", "idlePartitions", "configs", "seed", "deadLetter"];
+    throw invalidOption(`testDriver has no option "${unknown}"${optionAdvice(unknown, known)}`);
   }
   if (typeof idlePartitions !== "boolean") {
     throw invalidOption("idlePartitions must be true or false.");

@@ -84,7 +84,7 @@ export class Changelogs {
   writeBarrier(target: TopicPartition, signal: AbortSignal): Promise<number> {
     return this.#retry(target, signal, async () => {
       // A repeated barrier is harmless, so the producer does not need a producer id.
-      this.#producer ??= this.#options.client.producer({ idempotent: false });
+      this.#producer ??= this.#options.client.producer({ isTraced: false, idempotent: false });
       const barrier = { key: barrierKey, value: null, partition: target.partition };
       const { offset } = await this.#producer.send(target.topic, barrier);
       return offset;

@@ -1,4 +1,11 @@
-import { type Bytes, type RecordHeaders, type RecordSide, string } from "@sordini/client";
+import { channel } from "node:diagnostics_channel";
+import {
+  type Bytes,
+  type ContextEvent,
+  type RecordHeaders,
+  type RecordSide,
+  string,
+} from "@sordini/client";
 import type { Header, InputRecord } from "../contracts/plan.ts";
 import { haveSameBytes } from "./codecs.ts";
 import { parseExtended, stringifyExtended } from "./extended-json.ts";
@@ -78,4 +85,13 @@ export function encodeHeaders(headers: RecordHeaders, bytes: RecordBytes): strin
 
 export function decodeHeaders(text: string, bytes: RecordBytes): RecordHeaders {
   return text === "" ? noHeaders : new HeaderList(parseExtended(text) as Header[], bytes);
+}
+
+const contextChannel = channel("sordini:context");
+
+/** With the SDK's instrumentation, calls `run` in the trace of these headers, or else in none. */
+export function inTraceOf<Result>(headers: RecordHeaders, run: () => Result): Result {
+  const event: ContextEvent<Result> = { headers, run };
+  contextChannel.publish(event);
+  return event.run();
 }

@@ -23,7 +23,11 @@ export function orderInput({ store: name, keys, values, delayMs }: OrderedInput)
     return {
       schedule: {
         delayMs,
-        onDue: (entry) => context.emit(waiting.read(entry) as Message),
+        onDue(entry) {
+          const message = waiting.read(entry) as Message;
+          context.onResumed?.(message.meta);
+          context.emit(message);
+        },
       },
       process(message, input) {
         if (input > 0) return;

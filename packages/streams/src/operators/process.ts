@@ -39,7 +39,10 @@ export function runProcessor(
     };
     const onDue = (entry: ScheduledEntry): void => {
       const message = waiting.read(entry);
-      if (message !== null) return onRecord(message);
+      if (message !== null) {
+        context.onResumed?.(message.meta);
+        return onRecord(message);
+      }
       const meta = { timeMs: entry.atMs, headers: noHeaders };
       const call = { keyed: keys.decode(entry.id), encodedKey: entry.id, meta, isTimer: true };
       using keyContext = new KeyContext(scope, call);

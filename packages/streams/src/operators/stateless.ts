@@ -2,6 +2,7 @@ import type { Message, Operator, OperatorContext } from "../contracts/operator.t
 import type { AsyncNode } from "../contracts/plan.ts";
 import type { Callback, Meta } from "../types/stream.ts";
 import { checkSynchronous, formatValue } from "./checks.ts";
+import { inTraceOf } from "./headers.ts";
 
 /** Creates the operator of one task. */
 export type OperatorFactory = (context: OperatorContext) => Operator;
@@ -63,6 +64,7 @@ export function selectKey(keyOf: AnyCallback): OperatorFactory {
 export function callAsync(mapper: AnyCallback): AsyncNode["call"] {
   return async ({ key, keyBytes, value, meta }, signal) => {
     const metaWithSignal = { ...meta, signal };
-    return { key, keyBytes, value: await mapper(value, key, metaWithSignal), meta };
+    const result = await inTraceOf(meta.headers, () => mapper(value, key, metaWithSignal));
+    return { key, keyBytes, value: result, meta };
   };
 }

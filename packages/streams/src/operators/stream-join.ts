@@ -149,6 +149,7 @@ export class StreamJoinOperator implements Operator {
     const { timeMs, value } = decodeTimed(leftValues, timed);
     const bytes = { key: keys.serialize(keyed), value: asBytes(value) };
     const meta = { timeMs, headers: decodeHeaders(encodedHeaders, bytes) };
+    this.#context.onResumed?.(meta);
     this.#emitUnmatched({ ...keyed, value, meta });
   }
 

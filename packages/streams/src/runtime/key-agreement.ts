@@ -44,7 +44,7 @@ export class KeyAgreement {
     while (conventions.pending.length > 0 && !signal.aborted) {
       const pins = conventions.pending.slice(0, pinsPerEntryMax);
       // A repeated entry is harmless, so the producer does not need a producer id.
-      const producer = this.#options.client.producer({ idempotent: false });
+      const producer = this.#options.client.producer({ isTraced: false, idempotent: false });
       const close = () => void producer.close({ timeoutMs: 0 });
       signal.addEventListener("abort", close);
       try {

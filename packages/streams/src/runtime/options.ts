@@ -1,9 +1,10 @@
-import { nearestNames, quoted } from "@sordini/base";
+import { quoted } from "@sordini/base";
 import type { ClientLogger, LogMethod } from "@sordini/client";
 import * as v from "valibot";
 import { invalidOption } from "../errors.ts";
 import { formatValue } from "../operators/checks.ts";
 import { parseAdvertised } from "../queries/address.ts";
+import { optionAdvice } from "../topology/validation.ts";
 import type { StartOptions, ViewOptions } from "../types/app.ts";
 
 // The message of each schema completes the sentence "The option must be ...".
@@ -138,9 +139,7 @@ function object<Name extends string>(fields: Record<Name, v.GenericSchema>): v.G
   const known = Object.keys(fields);
   const schema = v.strictObject(fields as v.ObjectEntries, ({ expected, input }) => {
     if (expected !== "never") return "an object";
-    const [nearest] = nearestNames(String(input), known);
-    const hint = nearest === undefined ? "" : ` (did you mean ${nearest}?)`;
-    return `${hint}. Valid options: ${known.join(", ")}`;
+    return optionAdvice(String(input), known);
   });
   return v.partial(schema);
 }

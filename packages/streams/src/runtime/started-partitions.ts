@@ -28,7 +28,7 @@ export class StartedPartitions {
     this.#client = client;
     this.#consumer = consumer;
     // A repeated entry is harmless, so the producer does not need a producer id.
-    this.#producer = client.producer({ idempotent: false });
+    this.#producer = client.producer({ isTraced: false, idempotent: false });
   }
 
   includes(partitions: readonly TopicPartition[]): boolean {

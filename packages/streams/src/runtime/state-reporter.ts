@@ -67,7 +67,7 @@ export class StateReporter {
 
   async #send(state: InstanceState, failure: Failure): Promise<void> {
     // The producer is idempotent, so a delayed "running" cannot follow "closed".
-    const producer = (this.#producer ??= this.#client.producer());
+    const producer = (this.#producer ??= this.#client.producer({ isTraced: false }));
     const send = (partition: number, key: string, value: string) =>
       producer.send(this.#topic, { partition, key, value });
     await Promise.all([

@@ -269,7 +269,11 @@ export class Worker {
     const transactionalId = `${this.#context.app}-${instanceId}`;
     return new Transactions(this.#context, {
       newProducer: (suffix) =>
-        client.producer({ ...producer, transactionalId: transactionalId + suffix }),
+        client.producer({
+          isTraced: false,
+          ...producer,
+          transactionalId: transactionalId + suffix,
+        }),
       copies: this.#copies,
       consumer: this.#consumer,
       deadLetterTopic: this.#deadLetterTopic,

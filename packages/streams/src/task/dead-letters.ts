@@ -26,7 +26,7 @@ export interface DeadLetterTarget {
 /**
  * Returns the most complete form of a dead letter that its topic accepts. A key that names the
  * record's position is added if the topic needs one. A letter that is too large loses its stack
- * first, and then has only that key and the reason.
+ * first, and then has only that key, its trace and the reason.
  */
 export function deadLetterRecordOf(letter: DeadLetter, target: DeadLetterTarget): DeadLetterRecord {
   const { group, partition, limit } = target;
@@ -49,7 +49,9 @@ export function deadLetterRecordOf(letter: DeadLetter, target: DeadLetterTarget)
   // The value is not null, because a compacted topic would delete a tombstone.
   const bare = { key, value: "", headers: deadLetterHeaders({ omitted: "true" }) };
   for (const length of [Infinity, 80]) {
-    const details = withoutStack.map(([name, text]) => [name, shortened(text, length)] as const);
+    const details = [...own.filter(isTraceParent), ...withoutStack].map(
+      ([name, text]) => [name, shortened(text, length)] as const,
+    );
     const reference = { ...bare, headers: [...details, ...bare.headers] };
     if (fits(reference)) return reference;
   }
@@ -57,12 +59,15 @@ export function deadLetterRecordOf(letter: DeadLetter, target: DeadLetterTarget)
 }
 
 /** A store entry has no source topic, so its headers name the store instead. */
-function partsOf({ origin, node: failed, error, isReplayed }: DeadLetter, group: string) {
+function partsOf(letter: DeadLetter, group: string) {
+  const { origin, node: failed, error, isReplayed } = letter;
   const node = failed.label;
   if (origin.kind === "entry") {
     const { name, message, stack } = describeError(error, inspect);
     const fields = { store: origin.store, group, error: name, message, stack, node };
-    return { key: origin.key, value: origin.value, own: [], added: deadLetterHeaders(fields) };
+    // Other headers describe the record and not the entry, and could make a redrive send it.
+    const own = [...(letter.headers ?? [])].filter(isTraceParent);
+    return { key: origin.key, value: origin.value, own, added: deadLetterHeaders(fields) };
   }
   const { key, value, headers } = deadLetterOf(origin.record, { group, error }) as DeadLetterRecord;
   const own = headers.filter(([name]) => !name.startsWith(deadLetterPrefix));
@@ -72,6 +77,10 @@ function partsOf({ origin, node: failed, error, isReplayed }: DeadLetter, group:
     return [isHidden ? `${deadLetterPrefix}replayed-topic` : name, text] as const;
   });
   return { key, value, own, added: [...added, ...deadLetterHeaders({ node })] };
+}
+
+function isTraceParent([name]: readonly [string, unknown]): boolean {
+  return name === "traceparent";
 }
 
 function shortened(text: Bytes | null, length: number): Bytes | null {

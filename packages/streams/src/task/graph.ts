@@ -153,6 +153,9 @@ function createOperator(
         emit,
         store: storeOf,
         partitionTimeMs: () => executor.job.sourceTime?.timeMs,
+        onResumed({ headers }) {
+          executor.job.headers = headers;
+        },
         drop(reason) {
           executor.job.addEffect(reason);
           if (reason === "late" || reason === "unmatched") {

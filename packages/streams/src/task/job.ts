@@ -1,3 +1,4 @@
+import type { RecordHeaders } from "@sordini/client";
 import type { Message } from "../contracts/operator.ts";
 import type { Origin, Output } from "../contracts/task.ts";
 import type { RecordsTime, Watermarks } from "../contracts/time.ts";
@@ -14,6 +15,8 @@ export type Receiver = (message: Message) => void;
  */
 export class Job {
   readonly origin: Origin;
+  /** Set if the origin is an entry in which a record has waited. */
+  headers: RecordHeaders | undefined;
   /** The newest of the job's writes to stores, which links to the earlier ones. */
   lastWrite: Write | null = null;
   /** The job's outputs, the reason for each dropped message, and counters from `counterOf`. */

@@ -41,10 +41,10 @@ export class Results {
     return this.#sizeBytes;
   }
 
-  add({ origin, effects, failure, role }: Job): void {
+  add({ origin, headers, effects, failure, role }: Job): void {
     if (origin.kind === "record" && (role !== "receive" || failure !== null))
       this.#counts.processed++;
-    if (failure !== null) this.#addDeadLetter({ origin, ...failure });
+    if (failure !== null) this.#addDeadLetter({ origin, headers, ...failure });
     if (effects === null) return;
     for (const effect of effects) {
       if (typeof effect === "number") this.#counters.add(effect);

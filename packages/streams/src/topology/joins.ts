@@ -1,15 +1,17 @@
 import { formatValue } from "../operators/checks.ts";
 import { StreamJoinOperator } from "../operators/stream-join.ts";
 import { type Joiner, joinWithTable } from "../operators/tables.ts";
-import type { JoinOptions, TableJoinOptions } from "../types/stream.ts";
+import type { JoinOptions, LateJoinOptions, TableJoinOptions } from "../types/stream.ts";
 import { addOperator, checkSameGraph, labelOf, type Outlet, valueCodecAfter } from "./graph.ts";
-import { addLateSinks, checkedLateOptions } from "./late-sinks.ts";
+import { addLateSinks } from "./late-sinks.ts";
 import { checkedKeyCodec } from "./key-sources.ts";
 import type { TableBuilder } from "./table.ts";
 import { timeUseOf } from "./traversal.ts";
-import { checkedInteger, invalidTopology } from "./validation.ts";
+import { checkedInteger, checkOptionNames, invalidTopology } from "./validation.ts";
 
-export type AnyJoinOptions = JoinOptions<unknown, unknown> & { readonly late?: unknown };
+export type AnyJoinOptions = JoinOptions<unknown, unknown> & LateJoinOptions;
+
+const streamJoinOptions = ["name", "withinMs", "graceMs", "leftSerde", "rightSerde", "late"];
 
 export interface JoinSpec {
   readonly operator: "join" | "leftJoin";
@@ -38,13 +40,12 @@ export function addTableJoin(stream: Outlet, table: TableBuilder, spec: JoinSpec
 }
 
 function checkedVersion(options: unknown, label: string): TableJoinOptions["version"] {
-  const { version, ...others } = (options ?? {}) as TableJoinOptions;
-  const [unknown] = Object.keys(others);
-  if (unknown === undefined && [undefined, "latest", "as-of"].includes(version)) return version;
-  const given = unknown === undefined ? formatValue(version) : `the option "${unknown}"`;
+  checkOptionNames(options, ["version"], `the ${label}`);
+  const { version } = (options ?? {}) as TableJoinOptions;
+  if ([undefined, "latest", "as-of"].includes(version)) return version;
   throw invalidTopology(
     `The options of the ${label} must be { version: "latest" } or { version: "as-of" }, ` +
-      `got ${typeof options === "object" ? given : formatValue(options)}.`,
+      `got ${formatValue(version)}.`,
   );
 }
 
@@ -57,6 +58,7 @@ export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outl
         "argument.",
     );
   }
+  checkOptionNames(options, streamJoinOptions, `a ${operator} of two streams`);
   const label = labelOf(operator, options.name);
   const join = {
     store: options.name,
@@ -83,8 +85,8 @@ export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outl
     },
     create: (context) => new StreamJoinOperator(context, join),
   });
-  const late = checkedLateOptions(options.late, ["left", "right"], `The late option of ${label}`);
-  addLateSinks(outlet, [late.left, late.right]);
+  checkOptionNames(options.late, ["left", "right"], `the late option of ${label}`);
+  addLateSinks(outlet, [options.late?.left, options.late?.right]);
   return outlet;
 }
 
@@ -96,6 +98,7 @@ function checkedBounds(
     const boundMs = checkedInteger(withinMs, 0, `The withinMs of ${label}`);
     return { beforeMs: boundMs, afterMs: boundMs };
   }
+  checkOptionNames(withinMs, ["before", "after"], `the withinMs of ${label}`);
   return {
     beforeMs: checkedInteger(withinMs.before, 0, `The withinMs.before of ${label}`),
     afterMs: checkedInteger(withinMs.after, 0, `The withinMs.after of ${label}`),

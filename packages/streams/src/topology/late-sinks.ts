@@ -33,16 +33,3 @@ function readsTopic(graph: Graph, node: PlanNode, topic: string): boolean {
   }
   return false;
 }
-
-/** Returns an object of options, and throws for a misspelled name, which would lose records. */
-export function checkedLateOptions<Name extends string>(
-  options: unknown,
-  names: readonly Name[],
-  subject: string,
-): Partial<Record<Name, Topic>> {
-  if (options === undefined) return {};
-  const isObject = typeof options === "object" && options !== null;
-  if (isObject && Object.keys(options).every((key) => names.includes(key as Name))) return options;
-  const example = names.map((name) => `${name}: topic`).join(", ");
-  throw invalidTopology(`${subject} must have the form { ${example} }.`);
-}

@@ -13,7 +13,13 @@ import { KeySource } from "./key-sources.ts";
 import { addRepartitionTopic } from "./sinks.ts";
 import { addLatestTable, StreamBuilder } from "./stream.ts";
 import type { TableBuilder } from "./table.ts";
-import { checkedInteger, checkedTopic, checkFunction, invalidTopology } from "./validation.ts";
+import {
+  checkedInteger,
+  checkedTopic,
+  checkFunction,
+  checkOptionNames,
+  invalidTopology,
+} from "./validation.ts";
 
 type TimeExtractor = (value: unknown, record: InputRecord) => unknown;
 type TimeValidator = (timeMs: number, record: InputRecord) => unknown;
@@ -27,6 +33,8 @@ export interface AnySourceOptions {
   readonly tombstones?: boolean;
   readonly name?: string;
 }
+
+const sourceOptions = ["time", "validTime", "maxFutureMs", "partitioner", "repartition"];
 
 /** How a topic is read. All streams and tables of one topic must agree on it. */
 interface Decoding {
@@ -153,6 +161,7 @@ export class SourceBuilder {
   }
 
   stream(topic: Topic, options?: AnySourceOptions): StreamBuilder {
+    checkOptionNames(options, [...sourceOptions, "tombstones"], "stream");
     const source = this.#sourceOf(topic, options, "stream");
     if (options?.tombstones === true) {
       source.readsTombstones = true;
@@ -165,6 +174,7 @@ export class SourceBuilder {
   }
 
   table(topic: Topic, options?: AnySourceOptions): TableBuilder {
+    checkOptionNames(options, [...sourceOptions, "name"], "table");
     const source = this.#sourceOf(topic, options, "table");
     const name = options?.name ?? source.topicName;
     const existing = source.tables.get(name);

@@ -14,7 +14,12 @@ import {
   selectKey,
 } from "../operators/stateless.ts";
 import { aggregateByKey, type Joiner, storedLookup, storeLatest } from "../operators/tables.ts";
-import type { MapAsyncOptions, SessionWindows, TimeWindows } from "../types/stream.ts";
+import type {
+  MapAsyncOptions,
+  SessionWindows,
+  TimeWindows,
+  WindowOptions,
+} from "../types/stream.ts";
 import {
   addKeyedStore,
   addOperator,
@@ -26,10 +31,10 @@ import {
   valueCodecAfter,
 } from "./graph.ts";
 import { type AnyJoinOptions, addStreamJoin, addTableJoin, type JoinSpec } from "./joins.ts";
-import { addLateSinks, checkedLateOptions } from "./late-sinks.ts";
+import { addLateSinks } from "./late-sinks.ts";
 import { addRepartition, addSink, type RepartitionOptions } from "./sinks.ts";
 import { TableBuilder } from "./table.ts";
-import { checkedInteger, checkFunction, invalidTopology } from "./validation.ts";
+import { checkedInteger, checkFunction, checkOptionNames, invalidTopology } from "./validation.ts";
 import {
   type AggregateArguments,
   type AggregationSpec,
@@ -70,6 +75,7 @@ export class StreamBuilder {
 
   mapAsync(mapper: AnyCallback, options?: MapAsyncOptions): StreamBuilder {
     checkFunction(mapper, "The first argument of mapAsync");
+    checkOptionNames(options, ["concurrency"], "mapAsync");
     const concurrency = options?.concurrency ?? concurrencyDefault;
     const node = this.#outlet.graph.add<AsyncNode>({
       kind: "async",
@@ -96,12 +102,13 @@ export class StreamBuilder {
   keyBy(name: string, keyOf: AnyCallback, options?: RepartitionOptions): StreamBuilder {
     const label = labelOf("keyBy", name);
     checkFunction(keyOf, `The second argument of ${label}`);
+    checkOptionNames(options, ["keySerde", "serde"], label);
     const keyed = addOperator([this.#outlet], { label, create: selectKey(keyOf) });
     return toStream(addRepartition(keyed, name, options));
   }
 
-  count(name: string): TableBuilder {
-    return this.#aggregate(countSpec(name));
+  count(name: string, options?: never): TableBuilder {
+    return this.#aggregate(countSpec(name, options));
   }
 
   aggregate(...parameters: AggregateArguments): TableBuilder {
@@ -109,11 +116,13 @@ export class StreamBuilder {
   }
 
   toTable(name: string, options?: StateOptions): TableBuilder {
+    checkOptionNames(options, ["serde"], "toTable");
     return addLatestTable(this.#outlet, { operator: "toTable", name, serde: options?.serde });
   }
 
-  window(windows: TimeWindows | SessionWindows, options?: unknown): WindowedStreamBuilder {
-    const { late } = checkedLateOptions(options, ["late"], "The second argument of window");
+  window(windows: TimeWindows | SessionWindows, options?: WindowOptions): WindowedStreamBuilder {
+    checkOptionNames(options, ["late"], "window");
+    const late = options?.late;
     return new WindowedStreamBuilder(this.#outlet, checkedWindows(windows), { toStream, late });
   }
 
@@ -126,6 +135,7 @@ export class StreamBuilder {
   }
 
   process(name: string, processor: AnyProcessor, options?: ProcessOptions): StreamBuilder {
+    checkOptionNames(options, ["serde", "inputSerde", "late"], "process");
     const input = options?.inputSerde === undefined ? "" : " whose input has a serde";
     const timers = processor?.onTimer === undefined ? "" : " and timers";
     const contents = `the state${timers} of a processor${input}`;
@@ -143,7 +153,8 @@ export class StreamBuilder {
     return toStream(outlet);
   }
 
-  to(topic: Topic): void {
+  to(topic: Topic, options?: never): void {
+    checkOptionNames(options, [], "to()");
     addSink(this.#outlet, topic, { keepsLastOnly: false });
   }
 

@@ -15,7 +15,7 @@ import {
 import { addOperator, checkSameGraph, type Outlet } from "./graph.ts";
 import { checkedKeyCodec } from "./key-sources.ts";
 import { addSink } from "./sinks.ts";
-import { checkFunction, invalidTopology } from "./validation.ts";
+import { checkFunction, checkOptionNames, invalidTopology } from "./validation.ts";
 
 /** Wraps an output as a stream. Tables receive this function, to avoid an import cycle. */
 export type StreamFactory = (outlet: Outlet) => object;
@@ -52,11 +52,13 @@ export class TableBuilder {
     );
   }
 
-  join(other: unknown, joiner: Joiner): TableBuilder {
+  join(other: unknown, joiner: Joiner, options?: never): TableBuilder {
+    checkOptionNames(options, [], "A join of two tables");
     return this.#join("join", other, joiner);
   }
 
-  leftJoin(other: unknown, joiner: Joiner): TableBuilder {
+  leftJoin(other: unknown, joiner: Joiner, options?: never): TableBuilder {
+    checkOptionNames(options, [], "A join of two tables");
     return this.#join("leftJoin", other, joiner);
   }
 
@@ -65,7 +67,8 @@ export class TableBuilder {
     return this.#toStream(addOperator([this.outlet], { label: "changes", create: forwardAll }));
   }
 
-  to(topic: Topic): void {
+  to(topic: Topic, options?: never): void {
+    checkOptionNames(options, [], "to()");
     addSink(this.outlet, topic, { keepsLastOnly: true });
   }
 

@@ -1,4 +1,4 @@
-import { quoted } from "@sordini/base";
+import { nearestNames, quoted } from "@sordini/base";
 import type { Topic } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
 import { formatValue } from "../operators/checks.ts";
@@ -64,6 +64,30 @@ export function checkedTopic(topic: Topic, operator: string): CheckedTopic {
     key: checkedSerde(definition.key, `The key serde of the topic "${name}"`),
     value: checkedSerde(definition.value, `The value serde of the topic "${name}"`),
   };
+}
+
+/** Throws unless `options` is absent, or is an object whose properties are all `known`. */
+export function checkOptionNames(options: unknown, known: readonly string[], owner: string): void {
+  if (options === undefined) return;
+  if (known.length === 0) throw invalidTopology(`${owner} takes no options. Remove them.`);
+  if (typeof options !== "object" || options === null) {
+    throw invalidTopology(
+      `Expected an object { ${known.join(", ")} } for ${owner}, got ${formatValue(options)}.`,
+    );
+  }
+  const name = Object.keys(options).find((each) => !known.includes(each));
+  if (name === undefined) return;
+  throw invalidTopology(`Unknown option ${quoted(name)} for ${owner}${optionAdvice(name, known)}`);
+}
+
+/** Completes a message that has just named an unknown option. */
+export function optionAdvice(name: string, known: readonly string[]): string {
+  if (/^(time_?zone|zone|tz)$/i.test(name)) {
+    return '. Windows follow UTC. See "Totals by local day" in docs/streams/windows-and-joins.md.';
+  }
+  const [nearest] = nearestNames(name, known);
+  const hint = nearest === undefined ? "" : ` (did you mean ${nearest}?)`;
+  return `${hint}. Valid options: ${known.join(", ")}`;
 }
 
 /** In this function and the next two, `subject` names the value in the error message. */

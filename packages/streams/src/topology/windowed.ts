@@ -10,7 +10,7 @@ import type { SessionWindows, TimeWindows } from "../types/stream.ts";
 import { addKeyedStore, addOperator, type Outlet, type StoreSpec } from "./graph.ts";
 import { addLateSinks } from "./late-sinks.ts";
 import type { StreamFactory } from "./table.ts";
-import { checkFunction } from "./validation.ts";
+import { checkFunction, checkOptionNames } from "./validation.ts";
 import { describeWindows } from "./windows.ts";
 
 /** The options of `aggregate`. Only sessions need `merge`. */
@@ -29,7 +29,8 @@ export type AggregateArguments = [
 /** A call of `count` or `aggregate`, with or without windows. */
 export type AggregationSpec = StoreSpec & Aggregator & Pick<AggregateOptions, "merge">;
 
-export function countSpec(name: string): AggregationSpec {
+export function countSpec(name: string, options: unknown): AggregationSpec {
+  checkOptionNames(options, [], "count()");
   return {
     operator: "count",
     name,
@@ -42,6 +43,7 @@ export function countSpec(name: string): AggregationSpec {
 }
 
 export function aggregateSpec([name, initial, add, options]: AggregateArguments): AggregationSpec {
+  checkOptionNames(options, ["serde", "merge"], "aggregate");
   checkFunction(initial, "The second argument of aggregate, which returns the initial value,");
   checkFunction(add, "The third argument of aggregate, which adds a value,");
   return {
@@ -73,8 +75,8 @@ export class WindowedStreamBuilder {
     this.#toStream = toStream;
   }
 
-  count(name: string): WindowedTableBuilder {
-    return this.#aggregate(countSpec(name));
+  count(name: string, options?: never): WindowedTableBuilder {
+    return this.#aggregate(countSpec(name, options));
   }
 
   aggregate(...parameters: AggregateArguments): WindowedTableBuilder {

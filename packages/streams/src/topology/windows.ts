@@ -1,6 +1,6 @@
 import { formatValue } from "../operators/checks.ts";
 import type { SessionWindows, TimeWindows } from "../types/stream.ts";
-import { checkedInteger, invalidTopology } from "./validation.ts";
+import { checkedInteger, checkOptionNames, invalidTopology } from "./validation.ts";
 
 /** A record updates all of its windows in one step, which must not block the event loop. */
 const windowsPerRecordMax = 10_000;
@@ -10,6 +10,7 @@ const windowsPerRecordMax = 10_000;
  * time reaches its end plus `graceMs`, and later records for it are dropped as late.
  */
 export function tumbling(options: Pick<TimeWindows, "sizeMs" | "graceMs">): TimeWindows {
+  checkOptionNames(options, ["sizeMs", "graceMs"], "tumbling");
   return hopping({ ...options, advanceMs: options?.sizeMs });
 }
 
@@ -18,6 +19,7 @@ export function tumbling(options: Pick<TimeWindows, "sizeMs" | "graceMs">): Time
  * of its windows that is still open. No window starts before 1970.
  */
 export function hopping(options: Omit<TimeWindows, "kind">): TimeWindows {
+  checkOptionNames(options, ["sizeMs", "advanceMs", "graceMs"], "hopping");
   const sizeMs = checkedInteger(options?.sizeMs, 1, "The sizeMs of a window");
   const advanceMs = checkedInteger(options.advanceMs, 1, "The advanceMs of a window");
   const graceMs = checkedInteger(options.graceMs, 0, "The graceMs of a window");
@@ -41,6 +43,7 @@ export function hopping(options: Omit<TimeWindows, "kind">): TimeWindows {
  * when event time exceeds the time of its last record plus `gapMs` and `graceMs`.
  */
 export function session(options: Omit<SessionWindows, "kind">): SessionWindows {
+  checkOptionNames(options, ["gapMs", "graceMs"], "session");
   const gapMs = checkedInteger(options?.gapMs, 1, "The gapMs of a session");
   const graceMs = checkedInteger(options.graceMs, 0, "The graceMs of a session");
   return { kind: "session", gapMs, graceMs };
@@ -50,8 +53,9 @@ export function session(options: Omit<SessionWindows, "kind">): SessionWindows {
 export function checkedWindows(
   windows: TimeWindows | SessionWindows,
 ): TimeWindows | SessionWindows {
-  if (windows?.kind === "time") return hopping(windows);
-  if (windows?.kind === "session") return session(windows);
+  const { kind, ...options } = windows ?? {};
+  if (kind === "time") return hopping(options as TimeWindows);
+  if (kind === "session") return session(options as SessionWindows);
   throw invalidTopology(
     "The argument of window must be the result of tumbling, hopping or session, " +
       `got ${formatValue(windows)}.`,

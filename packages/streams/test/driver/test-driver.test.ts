@@ -182,7 +182,7 @@ describe("mistakes", () => {
     [{ partitions: 0 }, "partitions must be an integer from 1 to 1000, got 0."],
     [{ partitions: { orders: "2" } }, 'count of "orders" must be an integer from 1 to 1000'],
     [{ partitions: { order: 2 } }, 'names "order", but the topics are "orders", "totals".'],
-    [{ partition: 2 }, 'testDriver has no option "partition".'],
+    [{ partition: 2 }, 'testDriver has no option "partition" (did you mean partitions?)'],
     [{ idleMs: 5 }, "Call advanceTime instead."],
     [{ deadLetter: null }, "deadLetter must be the name or the definition of a topic."],
     [{ deadLetter: orders }, 'The dead-letter topic "orders" is a source of the topology'],
