@@ -11,6 +11,21 @@ export function expectsInstance(lastState: string | null): boolean {
   return lastState === "running" || lastState === "failed";
 }
 
+/** A commit note's field with this prefix names an app that the partition waits for. */
+export const awaitedPrefix = "waits:";
+
+/** Returns the apps that a partition waits for, given the fields of its commit note. */
+export function awaitedAppsIn(fields: object): string[] {
+  return Object.keys(fields)
+    .filter((field) => field.startsWith(awaitedPrefix))
+    .map((field) => field.slice(awaitedPrefix.length));
+}
+
+/** What to do about a stopped app that another app waits for. */
+export const stoppedAppAdvice =
+  "Start a stopped app again. Only if it is retired for good, run `sordini streams reset APP` " +
+  "for it instead. A reset deletes its state.";
+
 /** How long dropped records and errors count as recent. */
 export const appProblemRecentMs = 10 * 60_000;
 

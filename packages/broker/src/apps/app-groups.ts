@@ -1,6 +1,12 @@
 import type { Millis, Steps } from "@sordini/base";
-import type { CoordinatorState } from "@sordini/coordinators";
-import { appProblemRecentMs, decodeCommitNote, type DropTimes } from "@sordini/model";
+import { consumerGroupOf, type CoordinatorState } from "@sordini/coordinators";
+import { topicNameLengthMax } from "@sordini/metadata";
+import {
+  appProblemRecentMs,
+  awaitedAppsIn,
+  decodeCommitNote,
+  type DropTimes,
+} from "@sordini/model";
 import * as v from "valibot";
 import { peerMethod, quantity } from "../peer-calls.ts";
 import { memberCountOf } from "../statistics/group-progress.ts";
@@ -16,11 +22,16 @@ const appCountNames = [
   "nullValue",
 ] as const;
 
+// An app's owner can commit any names. A real one is part of a topic's name.
+const awaitedAppsMax = 8;
+
 const appGroup = v.object({
   app: v.string(),
   instances: quantity,
   hasDropped: v.boolean(),
   hasDiverted: v.boolean(),
+  /** The apps that its commits claim to wait for. 1.0.0-rc.1 omits this. */
+  awaited: v.optional(v.array(v.string())),
   counts: v.record(v.string(), v.number()),
 });
 
@@ -54,7 +65,10 @@ function* describe(state: CoordinatorState, app: string, wallMs: Millis): Steps<
   const counts: Record<string, number> = {};
   let hasDropped = false;
   let hasDiverted = false;
-  for (const commits of state.image.offsets.get(app)?.values() ?? []) {
+  const awaited = new Set<string>();
+  for (const [topic, commits] of state.image.offsets.get(app) ?? []) {
+    // A task commits when a wait begins or ends, so a commit of any age counts while it is read.
+    const isRead = consumerGroupOf(state.image, app)?.topics.has(topic) ?? true;
     for (const { metadata, committedAt } of commits.values()) {
       yield;
       const fields = decodeCommitNote(metadata)?.streams?.fields ?? {};
@@ -63,11 +77,15 @@ function* describe(state: CoordinatorState, app: string, wallMs: Millis): Steps<
         // An infinite count would make the response invalid for all apps.
         if (Number.isSafeInteger(count)) counts[name] = (counts[name] ?? 0) + count;
       }
+      for (const other of isRead ? awaitedAppsIn(fields) : []) {
+        if (awaited.size < awaitedAppsMax && other.length <= topicNameLengthMax) awaited.add(other);
+      }
       if (wallMs - committedAt >= appProblemRecentMs) continue;
       const { droppedAt, divertedAt }: DropTimes = fields;
       hasDropped ||= droppedAt !== undefined;
       hasDiverted ||= divertedAt !== undefined;
     }
   }
-  return { app, instances: memberCountOf(state, app), hasDropped, hasDiverted, counts };
+  const instances = memberCountOf(state, app);
+  return { app, instances, hasDropped, hasDiverted, awaited: [...awaited], counts };
 }

@@ -24,6 +24,8 @@ export interface InspectedApp {
 /** How long a broker may take to respond. The apps of a slower one count as not checked. */
 const responseMs = 750;
 const appsMax = 1_000;
+/** An app that has closed less than this long ago is probably being restarted. */
+const restartMs = 45_000;
 
 export const createAppMonitor: FeatureFactory = (_options, core) => new AppMonitor(core);
 
@@ -63,8 +65,11 @@ class AppMonitor implements BrokerFeature {
     const names = appsAmong([...view.topics()]).filter((app) => this.#partitionOf(app, "error"));
     const apps = await this.#inspect(names.slice(0, appsMax));
     this.#latest = { apps, atMs: clock.monotonicMs() };
-    const isVisible = ({ app }: AppFacts) => mayNameGroup(app) && mayName(statusTopicOf(app));
-    return { apps: apps.map(({ facts }) => facts).filter(isVisible), appCount: names.length };
+    const isVisible = (app: string) => mayNameGroup(app) && mayName(statusTopicOf(app));
+    const visible = apps
+      .filter(({ facts }) => isVisible(facts.app))
+      .map(({ facts }) => ({ ...facts, blockedBy: facts.blockedBy?.filter(isVisible) ?? [] }));
+    return { apps: visible, appCount: names.length };
   };
 
   /**
@@ -82,6 +87,14 @@ class AppMonitor implements BrokerFeature {
     );
     const later = await this.#readGroups(suspects);
     const wallMs = this.#core.clock.wallMs();
+    const isStopped = (app: string) => {
+      const state = states.get(app);
+      if (state === undefined) return false;
+      if (later.groups.has(app)) return later.groups.get(app)?.instances === 0;
+      // The group of an app that was retired long ago has expired.
+      const isEmpty = groups.has(app) ? groups.get(app)?.instances === 0 : isComplete;
+      return isEmpty && Math.abs(wallMs - state.timeMs) >= restartMs;
+    };
     return apps.flatMap((app) => {
       const group = groups.get(app);
       const error = errors.get(app);
@@ -91,7 +104,8 @@ class AppMonitor implements BrokerFeature {
       const hasCrashed = later.groups.get(app)?.instances === 0;
       const hasFailed =
         error.key === "error" && Math.abs(wallMs - error.timeMs) < appProblemRecentMs;
-      return { facts: { app, hasCrashed, hasFailed, hasDropped, hasDiverted }, counts };
+      const blockedBy = group?.instances ? (group.awaited ?? []).filter(isStopped) : [];
+      return { facts: { app, hasCrashed, hasFailed, hasDropped, hasDiverted, blockedBy }, counts };
     });
   }
 

@@ -1,4 +1,5 @@
 import { quoted } from "@sordini/base";
+import { stoppedAppAdvice } from "../streams-status.ts";
 import type { AppFacts, FeatureFacts } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { SkippedHealthChecks } from "./types.ts";
@@ -12,7 +13,7 @@ export function skippedApps({ apps = [], appCount = 0 }: FeatureFacts): SkippedH
   return [{ checks: ["apps"], reason }];
 }
 
-/** Finds the Streams apps that have crashed, or whose results lack records. */
+/** Finds the Streams apps that have crashed or are blocked, or whose results lack records. */
 export function checkApps({ apps = [] }: FeatureFacts): Finding[] {
   const sample = (matches: (app: AppFacts) => boolean) =>
     sampleOf(apps.filter(matches).map(({ app }) => quoted(app)));
@@ -20,12 +21,21 @@ export function checkApps({ apps = [] }: FeatureFacts): Finding[] {
   const dropping = sample(({ hasDropped }) => hasDropped);
   const failing = sample(({ hasFailed, hasCrashed }) => hasFailed && !hasCrashed);
   const skipping = sample(({ hasDiverted }) => hasDiverted);
+  const blocked = sampleOf(
+    apps.flatMap(({ app, blockedBy = [] }) =>
+      blockedBy.map((other) => `${quoted(app)} waits for ${quoted(other)}`),
+    ),
+  );
   return [
     ...finding("apps-crashed", crashed, {
       message: `Streams apps have crashed, and no instance is running: ${listed(crashed)}`,
       advice:
         "Read the last error with `sordini streams describe`, and start the app. To stop an app " +
         "without this finding, call `app.close()`.",
+    }),
+    ...finding("apps-blocked", blocked, {
+      message: `Streams apps hold back results until a stopped app runs: ${listed(blocked)}`,
+      advice: stoppedAppAdvice,
     }),
     ...finding("apps-dropping-records", dropping, {
       message: `Streams apps have recently dropped late records: ${listed(dropping)}`,

@@ -207,4 +207,6 @@ export interface AppFacts {
   readonly hasDropped: boolean;
   /** True if it has recently written to a late topic or to its dead-letter topic. */
   readonly hasDiverted: boolean;
+  /** The stopped apps that its instances wait for. 1.0.0-rc.1 omits this. */
+  readonly blockedBy?: readonly string[];
 }

@@ -41,6 +41,7 @@ export const severities = {
   "jobs-expiring": "warning",
   "scheduled-jobs-overdue": "warning",
   "apps-crashed": "warning",
+  "apps-blocked": "warning",
   "apps-dropping-records": "warning",
   "backup-incomplete": "info",
   "jobs-expired": "info",

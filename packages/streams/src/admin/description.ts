@@ -35,6 +35,8 @@ const schema = v.object({
       reads: texts,
       /** Set if the inputs after the first are tables that the node only waits for. */
       awaitsTables: v.optional(v.boolean()),
+      /** For a left join of streams, how far it holds back the watermark of what follows it. */
+      waitMs: v.optional(v.pipe(v.number(), v.finite())),
       /** The ids of its counts. A topic has one for its source, and one for each of its sinks. */
       ids: texts,
     }),
@@ -138,12 +140,14 @@ export function retiredPartsOf({ parts }: Manifest): AppDescription["retired"] {
 function describeNode(node: PlanNode): Omit<DescribedNode, "inputs" | "ids"> {
   const { label } = node;
   if (node.kind === "operator") {
+    const { holdBack, needsOrder, finalAfterMs = 0 } = node.time ?? {};
     return {
       kind: "operator",
       label,
       store: node.store,
       reads: [...node.reads],
       ...(node.time?.awaitsTables && { awaitsTables: true }),
+      ...(holdBack && !needsOrder && finalAfterMs > 0 && { waitMs: finalAfterMs }),
     };
   }
   if (node.kind === "async") return { kind: "operator", label, store: null, reads: [] };

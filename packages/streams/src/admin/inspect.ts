@@ -10,8 +10,8 @@ import {
   SordiniError,
   type TopicPartition,
 } from "@sordini/client";
+import { awaitedAppsIn, stoppedAppAdvice } from "@sordini/model";
 import { appsAmong, isNamedAfterApp, statusTopicOf } from "@sordini/model/internal-topics";
-import { awaitedPrefix } from "../contracts/chains.ts";
 import { ownMetadataOf } from "../contracts/commit-metadata.ts";
 import type { NodeCounts } from "../contracts/task.ts";
 import { smallestWatermarkOf, timeOfCommit } from "../contracts/time.ts";
@@ -333,10 +333,7 @@ function nameOf({ topic, partition }: TopicPartition): string {
 
 function awaitedIn(offsets: readonly GroupOffset[]): AppReport["waitsFor"] {
   return [...Map.groupBy(offsets, ({ topic }) => topic)].flatMap(([topic, own]) => {
-    const apps = own
-      .flatMap((each) => Object.keys(ownMetadataOf(each)?.fields ?? {}))
-      .filter((field) => field.startsWith(awaitedPrefix))
-      .map((field) => field.slice(awaitedPrefix.length));
+    const apps = own.flatMap((each) => awaitedAppsIn(ownMetadataOf(each)?.fields ?? {}));
     return apps.length === 0 ? [] : [{ topic, apps: [...new Set(apps)] }];
   });
 }
@@ -344,8 +341,8 @@ function awaitedIn(offsets: readonly GroupOffset[]): AppReport["waitsFor"] {
 function describeWait({ topic, apps }: AppReport["waitsFor"][number]): string {
   return (
     `The results from topic "${topic}" wait for app ${listed(apps)}, which feeds that topic. ` +
-    "It is stopped, is behind, or needs idleMs to close the windows of an idle partition. " +
-    "To go on without it, start this app with waitForApps: false."
+    "It is behind, needs idleMs to close the windows of an idle partition, or is stopped. " +
+    stoppedAppAdvice
   );
 }
 

@@ -71,7 +71,7 @@ export function decodeEntry(app: string, text: string): MetadataEntry | null {
     throw new StreamsError(
       "INVALID_INTERNAL_TOPIC",
       `A development version of @sordini/streams wrote the metadata of app "${app}". ` +
-        "Reset the app with that version, or give it a new name.",
+        "Reset the app with that version, which deletes its state.",
     );
   }
   return entry.version === formatVersion && isEntry(app, entry) ? entry : null;

@@ -1,6 +1,15 @@
 // One rule carries a watermark across every topic between the producers and the reader: if the
 // topic's writers had committed watermark W before a partition ended at offset E, then a task that
 // has committed E has watermark W (docs/design/streams.md#chains).
+//
+// For example, "enrich" copies two partitions to the topic "sales", which "report" reads:
+//
+//   Times of enrich   End of sales   New mark       Offset of report   Its watermark
+//   10:02, 10:10      722            10:02 at 722   500                none
+//   10:07, 10:11      900            10:07 at 900   800                10:02
+//   10:12, 10:11      950            10:11 at 950   950                10:11
+//
+// In the second snapshot, 10:07 would be wrong: offset 850 may have a record from 10:03.
 
 import { type ChainFields, nothingHeld, sinkFieldOf, type Upstream } from "../contracts/chains.ts";
 import { type Writer, type Writers, writersBefore } from "./writers.ts";
@@ -158,7 +167,14 @@ export class Follower {
       // This ends the recursion if a malformed description has a cycle of repartition topics.
       this.#written.set(topic, noProgress);
       const writers = this.#writers.get(topic) ?? [];
-      this.#written.set(topic, slowestOf(writers.map((each) => this.#writeBy(each, snapshot))));
+      const all = writers.map((each) => ({ ...this.#writeBy(each, snapshot), app: each.app }));
+      const slowest = slowestOf(all);
+      // An app without input is not behind, but its open window can hold back its successor's time.
+      const idle = all.find(({ isIdle, heldMs }) => isIdle && heldMs === slowest.watermarkMs);
+      const isPassed =
+        idle && all.some(({ app, watermarkMs }) => app !== idle.app && watermarkMs > idle.heldMs);
+      const awaitedApp = slowest.awaitedApp ?? (isPassed ? idle.app : null);
+      this.#written.set(topic, { ...slowest, awaitedApp });
     }
     return this.#written.get(topic) as Progress;
   }
@@ -243,7 +259,9 @@ function slowestOf(all: readonly Progress[]): Progress {
     watermarkMs: Math.min(a.watermarkMs, b.watermarkMs),
     heldMs: Math.min(a.heldMs, b.heldMs),
     isIdle: a.isIdle && b.isIdle,
-    awaitedApp: a.awaitedApp ?? b.awaitedApp,
+    // An app that is merely slow must not hide one that has stopped.
+    awaitedApp:
+      (b.completeAtMs < a.completeAtMs ? b : a).awaitedApp ?? a.awaitedApp ?? b.awaitedApp,
     completeAtMs: Math.min(a.completeAtMs, b.completeAtMs),
   }));
 }

@@ -18,9 +18,6 @@ export type ChainFields = CommitMetadata["fields"] & {
   readonly follows?: number;
 };
 
-/** The field with this prefix and an app's name says that the partition waits for that app. */
-export const awaitedPrefix = "waits:";
-
 /** The value of a sink's field while the task has no result for that sink in its state. */
 export const nothingHeld = -2;
 

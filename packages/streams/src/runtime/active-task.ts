@@ -7,7 +7,7 @@ import {
   SordiniError,
   type TopicPartition,
 } from "@sordini/client";
-import { awaitedPrefix } from "../contracts/chains.ts";
+import { awaitedPrefix } from "@sordini/model";
 import {
   type CommitMetadata,
   encodeCommitMetadata,

@@ -25,7 +25,7 @@ export function replayOptionsOf(
     const fields = { app, parts, partition, ...offsets };
     if (step.replay !== last?.replay) {
       hydratedRecords = 0;
-      logger?.info(fields, "Replaying input for the parts of a task that are behind");
+      logger?.info(fields, "Replaying input for the stores and sinks that are behind");
     }
     last = step;
     hydratedRecords += step.recordCount;

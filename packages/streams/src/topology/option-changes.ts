@@ -49,7 +49,7 @@ function timeOptionsOf(graph: Graph, parts: readonly Subtopology[]): FixedOption
       value: hasTimeFunction ? "the time option" : "the record's timestamp",
       advice:
         "The app's watermarks and repartitioned records have the old times. " +
-        "Undo the change, give the app a new name, or reset the whole app.",
+        "Undo the change, or reset the whole app, which deletes its state.",
     }));
 }
 

@@ -141,6 +141,58 @@ for (const way of ["start", "reset", "dropped sink", "waitForApps"]) {
   );
 }
 
+async function blocked(f: GroupFixture) {
+  const { findings } = await f.sdk.admin().checkHealth();
+  return findings.find(({ code }) => code === "apps-blocked");
+}
+
+test.each(["start", "reset", "dropped source", "closed reader"])(
+  "health names a stopped writer after the time for a restart, until: %s",
+  (way) =>
+    chained(async (f) => {
+      await stopWithBacklog(f);
+      const stoppedAtMs = f.process.wallMs();
+      const { closed, options } = revenue();
+      const { app } = await start(f, "r", options);
+      const successor = planned("enrich-v2", (sources) => times(sources).to(sales));
+      if (way === "reset") await start(f, "v2", successor);
+      while (!(await blocked(f))) await f.process.sleep(3_000);
+      expect(f.process.wallMs() - stoppedAtMs).toBeGreaterThan(40_000);
+      expect(f.process.wallMs() - stoppedAtMs).toBeLessThan(60_000);
+      expect(await blocked(f)).toMatchObject({
+        message: expect.stringContaining('"revenue" waits for "enrich"'),
+        advice: expect.stringMatching(/^Start.*retired for good.*reset deletes its state/),
+      });
+      expect(closed).toEqual([]);
+
+      const scope = {
+        mayName: () => true,
+        mayNameGroup: (group: string) => group === "revenue",
+        mayDescribeConfigs: () => true,
+        pause: () => undefined,
+      };
+      const features = f.small.cluster.node(1).broker?.features ?? [];
+      const facts = await Promise.all(features.map(async (it) => it.clusterHealthFacts?.(scope)));
+      expect(facts.flatMap((it) => it?.apps ?? [])).toMatchObject([{ blockedBy: [] }]);
+
+      if (way === "start" || way === "reset") {
+        await (way === "start" ? start(f, "w", enrich) : resetApp(f.sdk, "enrich"));
+        await f.until(() => closed.join() === "10,10,10");
+      } else {
+        await app.close();
+      }
+      if (way === "dropped source") {
+        const next = await start(
+          f,
+          "r",
+          planned("revenue", (s) => s.stream(orders).count("m")),
+        );
+        await f.until(() => runs(next.app, 2));
+      }
+      expect(await blocked(f)).toBeUndefined();
+    })(),
+);
+
 test(
   "I137: a latest join waits for the app that writes its table",
   chained(async (f) => {

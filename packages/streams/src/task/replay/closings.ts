@@ -1,7 +1,16 @@
 // A watermark does not always say which results are final: a grace period may have changed, or only
 // some of the due windows may have been committed. So each part commits a mark for each store whose
 // final results it receives. Another store may take over from that store only if it would have the
-// same mark.
+// same mark. The terms are defined in docs/design/streams.md#terms-in-the-code.
+//
+// For example, the holder "old" counts per minute without a grace period, and feeds a sink:
+//
+// 1. At watermark 10:01:10, the sink has the count for 10:00, and the level mark of these options.
+// 2. A deployment raises the grace period to 30 s, so that window would not be due until 10:01:30.
+//    The store is now ahead of its clock, and the sink gets an "A" mark, which no other store has.
+// 3. Replacing "old" by "new" is a conflict, because "new" would close the same window again.
+// 4. At 10:01:40, the clock has caught up. The sink gets the level mark for 30 s, which "new" would
+//    have too, so "new" may take over.
 
 import type { Part, Replay } from "../../contracts/parts.ts";
 import type { OperatorNode, PlanNode } from "../../contracts/plan.ts";
@@ -38,7 +47,7 @@ export class Closings {
   /** Returns the parts that could repeat or miss final results if the task went on. */
   conflicts(): ClosingConflict[] {
     return this.#positions.parts.flatMap((reader) => {
-      const holders = reader.sources.flatMap((topic) => this.#misfitsOf(reader, topic));
+      const holders = reader.sources.flatMap((topic) => this.#conflictsOf(reader, topic));
       if (holders.length === 0) return [];
       const reason =
         `Final results of ${listed(new Set(holders.map(({ name }) => name)))} could be repeated ` +
@@ -74,7 +83,7 @@ export class Closings {
     }
   }
 
-  #misfitsOf(reader: Part, topic: string): Part[] {
+  #conflictsOf(reader: Part, topic: string): Part[] {
     const positions = this.#positions;
     const received = positions.marksOf(reader, topic).slice(1);
     if (received.length === 0) return [];

@@ -189,8 +189,8 @@ export class ReplayPlanner {
     if (lost.length === 0) return null;
     return (
       `The position of ${namesOf(lost)} is no longer valid, because the app's offsets were moved ` +
-      "back or too many other parts were retired since. Use a new sink topic for a sink, and a " +
-      "new name or `sordini streams reset APP --store NAME` for a store."
+      "back or too many stores or sinks were removed since. Use a new sink topic for a sink, " +
+      "and a new name or `sordini streams reset APP --store NAME` for a store."
     );
   }
 }

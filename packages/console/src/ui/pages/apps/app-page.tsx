@@ -21,7 +21,13 @@ import {
 } from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
 import { setUrlParameters, useUrlFlag, useUrlState } from "../../routing/location.ts";
-import { formatBytes, formatDateTime, formatNumber, formatTime } from "../../text/format.ts";
+import {
+  formatBytes,
+  formatDateTime,
+  formatDuration,
+  formatNumber,
+  formatTime,
+} from "../../text/format.ts";
 import { LagChart } from "../groups/lag.tsx";
 import { LookupDialog } from "./lookup-dialog.tsx";
 import { type App, AppStateBadge, progressColumns } from "./progress.tsx";
@@ -124,10 +130,16 @@ function LastError({ app: { state, lastError } }: { app: App }) {
 function Summary({ app }: { app: App }) {
   const { counts, watermarkMs, heldBy, lateTopics, deadLetterTopic } = app;
   const awaited = [...new Set(app.waitsFor.flatMap(({ apps }) => apps))];
+  const joins = app.nodes.filter(({ waitMs }) => waitMs !== undefined);
   const watermarkDetail = (
     <>
       <div>{watermarkMs === null ? "None" : formatDateTime(watermarkMs).split(" ")[0]}</div>
       {heldBy !== null && <div>Held back by {heldBy}</div>}
+      {joins.map(({ label, waitMs = 0 }) => (
+        <div key={label}>
+          Windows behind {label} close {formatDuration(waitMs)} later
+        </div>
+      ))}
       {awaited.map((other) => (
         <div key={other}>
           Waits for <a href={link("app", { app: other })}>{other}</a>

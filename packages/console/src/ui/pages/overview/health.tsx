@@ -62,6 +62,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "backup-incomplete": backups,
   "dead-letters-blocked": queues,
   "apps-crashed": apps,
+  "apps-blocked": apps,
   "apps-dropping-records": apps,
   "apps-failing": apps,
   "apps-skipping-records": apps,
