@@ -12,7 +12,6 @@ const outcomeOf = (result: object) => (isFailure(result) ? result.error : "ok");
 describe("the topic", () => {
   test("is created by the first write, and not by reads or refused writes", async () => {
     const cluster = await RegistryCluster.create();
-    await cluster.time.advance(50);
     for (const at of [1, 2, 3]) {
       expect(await cluster.call("findSchemaRegistry", {}, { at })).toEqual({ nodeId: 1 });
     }

@@ -35,7 +35,7 @@ export class LazySchemaRegistry {
     const { view, nodeId } = this.#ports;
     const leader =
       topicByName(view.image, schemasTopic)?.partitions.get(0)?.leader ??
-      brokersOf(view.image).find(({ fenced }) => !fenced)?.nodeId ??
+      brokersOf(view.image).find(({ fenced }) => !fenced)?.brokerId ??
       nodeId;
     if (leader >= 0) return { nodeId: leader };
     return failure("COORDINATOR_NOT_AVAILABLE", `Partition ${schemasTopic}-0 has no leader; retry`);
