@@ -38,6 +38,7 @@ const custom = keys.map((key) => ({ key, value: key, partition: Number(key.at(-1
 test.each([
   ["CRC-32", byCrc, {}],
   ["a custom partitioner", custom, byLastByte],
+  ["an unknown partitioner", custom, {}],
 ])("a topic that %s has partitioned can be counted and queried", async (_, records, options) => {
   const driver = testDriver(counter(options), { partitions: 3 });
   await driver.sendMany(clicks, [...records, ...records]);
@@ -64,11 +65,24 @@ test.each([0, 1, 2])("a count refuses a key in a second partition (first: %i)", 
   }
 });
 
-test("a custom partitioner must be given, and is then verified", async () => {
-  const send = (options: Options, records: typeof custom) =>
-    testDriver(counter(options), { partitions: 3 }).sendMany(clicks, records);
-  await expect(send({}, custom)).rejects.toMatchObject({ code: "WRONG_PARTITION" });
-  await expect(send(byLastByte, byCrc)).rejects.toThrow("the partitioner option chooses");
+test("a join needs a custom partitioner, which can be added later and is verified", async () => {
+  const version = (options: Options) =>
+    topology("app", ({ stream, table }) => {
+      stream(clicks).join(table(users, options), String).to(output);
+    });
+  const sent = testDriver(version({}), { partitions: 3 }).sendMany(users, custom);
+  await expect(sent).rejects.toMatchObject({ code: "WRONG_PARTITION" });
+  const driver = await testDriver(version({}), { partitions: 3 }).deploy(version(byLastByte));
+  for (const topic of [users, clicks]) await driver.sendMany(topic, custom);
+  expect(driver.read(output)).toHaveLength(keys.length);
+  await expect(driver.sendMany(clicks, byCrc)).rejects.toThrow("the partitioner option chooses");
+});
+
+test("a count derives no partitioner from its first keys", async () => {
+  const driver = testDriver(counter(), { partitions: 3 });
+  const many = Array.from({ length: 150 }, (_, index) => ({ key: `user${index}`, value: "" }));
+  await driver.sendMany(clicks, [...many, ...custom]);
+  expect(await collect(driver.tables.counts.entries())).toHaveLength(150 + keys.length);
 });
 
 test("topics that meet cannot have two partitioners", () => {

@@ -6,6 +6,7 @@ import type { Replay, ReplayRange } from "../contracts/parts.ts";
 import type { Plan } from "../contracts/plan.ts";
 import { listed } from "../errors.ts";
 import { branchAdvice } from "../task/replay/replay-plan.ts";
+import { canContinue } from "../topology/option-changes.ts";
 import { repartitionAdvice } from "../topology/partition-counts.ts";
 import type { DeploymentStep } from "../types/deployment.ts";
 import { findPart, isLive, type Manifest, type RecordedPart, resetCommand } from "./manifest.ts";
@@ -17,7 +18,7 @@ import {
   type Proposal,
   wasLive,
 } from "./proposal.ts";
-import { hasClosedWindows, passesThrough } from "./routes.ts";
+import { closedWindowsOf, passesThrough } from "./routes.ts";
 import { asOfStreamsOf } from "./stored-inputs.ts";
 
 export interface Subject {
@@ -40,7 +41,7 @@ export interface NeededRange extends OffsetRange, Pick<ReplayRange, "needsAll" |
 type Action = Exclude<DeploymentStep["action"], "refuse">;
 type Row = (subject: Subject) => string | null;
 
-const misfits = [
+const stateRefusals = [
   changedPartitions,
   changedLayout,
   changedSources,
@@ -51,13 +52,16 @@ const misfits = [
   lateSource,
 ];
 const replayRefusals = [repeatedResults, replayObstacle, missingRecords, misplacedKeys];
-const replayWarnings = [partialHistory, mutedHistory, repeatedCalls, mixedOrder];
+const replayWarnings = [partialHistory, repeatedPeriods, mutedHistory, repeatedCalls, mixedOrder];
 
 const table: Readonly<Record<Action, { refusals: readonly Row[]; warnings: readonly Row[] }>> = {
-  keep: { refusals: misfits, warnings: [] },
-  fill: { refusals: [...misfits, ...replayRefusals, shortKeyBy], warnings: replayWarnings },
-  "catch up": { refusals: [...misfits, ...replayRefusals], warnings: replayWarnings },
-  "start empty": { refusals: [...misfits, reopenedWindows], warnings: [partialWindows] },
+  keep: { refusals: stateRefusals, warnings: [] },
+  fill: { refusals: [...stateRefusals, ...replayRefusals], warnings: replayWarnings },
+  "catch up": { refusals: [...stateRefusals, ...replayRefusals], warnings: replayWarnings },
+  "start empty": {
+    refusals: [...stateRefusals, reopenedWindows],
+    warnings: [partialWindows, repeatedPeriods],
+  },
   retire: { refusals: [strandedRecords, strandedBuffer], warnings: [waitingRecords] },
 };
 
@@ -89,7 +93,7 @@ function changedPartitions({ part, before }: Subject): string | null {
 
 function changedLayout(subject: Subject): string | null {
   const { part, before } = subject;
-  if (before === undefined || before.layout === part.layout) return null;
+  if (before === undefined || canContinue(before.layout, part.layout)) return null;
   if (part.sources.includes(part.owner ?? "")) {
     return part.holdsRecords
       ? "Its keyBy would now be sorted, for timers or an as-of join. Give those their own keyBy."
@@ -186,28 +190,49 @@ function lateSource(subject: Subject): string | null {
 }
 
 function repeatedResults(subject: Subject): string | null {
-  const targets = repeatedTargetsOf(subject);
-  if (targets.length === 0) return null;
-  const reset = subject.before === undefined ? "" : ` after ${resetOf(subject)}`;
-  const empty = `, or start empty with from: "latest"${reset}`;
+  if (repeatedTargetsOf(subject) === "") return null;
   return (
-    `Its history would reach ${targets}, which has had the results of those records through ` +
-    "another keyBy or with other time limits, so results could be repeated or missing. Use a new " +
-    `sink topic or name there${reopenedTargetsOf(subject) === "" ? empty : ""}.`
+    "The results of its history have already been written, through another keyBy or with other " +
+    `time limits, so they could be repeated or missing.${targetAdvice(subject)}`
   );
 }
 
-/** Lists the sinks and parts that a replay for this part would reach by a new route. */
+function targetAdvice(subject: Subject): string {
+  const targets = repeatedTargetsOf(subject);
+  if (targets === "") return "";
+  const empty = ' To keep those, start it empty, with from: "latest" and a new name.';
+  return ` Filling it also needs ${targets}.${reopenedTargetsOf(subject) === "" ? empty : ""}`;
+}
+
+/** Says what must be new, because a replay for this part would reach it by a new route. */
 function repeatedTargetsOf({ part, proposal }: Subject, among = proposal.replacements): string {
   const targets = among
-    .filter(({ path }) => path.parts.includes(part.topic))
-    .map(({ path }) => findPart(proposal.manifest, path.target)?.name ?? path.target);
-  return listed(new Set(targets));
+    .filter(({ path, isResized }) => !isResized && path.parts.includes(part.topic))
+    .map(({ path }) => {
+      const target = findPart(proposal.manifest, path.target);
+      if (target === undefined) return `a new sink topic instead of "${path.target}"`;
+      const { kind, name } = findPart(proposal.manifest, target.owner ?? "") ?? target;
+      return `a new name for the ${kind} "${name}"`;
+    });
+  return [...new Set(targets)].join(" and ");
+}
+
+function repeatedPeriods({ part, before, proposal }: Subject): string | null {
+  const sinks = proposal.replacements
+    .filter(({ path, isResized }) => isResized && path.parts.includes(part.topic))
+    .map(({ path }) => path.target);
+  if (sinks.length === 0) return null;
+  const periods = part.startsEmpty && !before ? "The current period may" : "Old periods will";
+  return (
+    `${periods} be written again to ${listed(new Set(sinks))}, in windows of the new size. ` +
+    "Readers must not add those to the earlier results."
+  );
 }
 
 function reopenedTargetsOf(subject: Subject): string {
+  if (subject.part.layout.startsWith("a left join")) return "";
   const { replacements } = subject.proposal;
-  const closed = replacements.filter(({ replaced }) => hasClosedWindows(replaced));
+  const closed = replacements.filter(({ replaced }) => closedWindowsOf(replaced) !== "");
   return repeatedTargetsOf(subject, closed);
 }
 
@@ -217,8 +242,8 @@ function reopenedWindows(subject: Subject): string | null {
   const targets = holdsRecords && owner === null ? reopenedTargetsOf(subject) : "";
   if (targets === "") return null;
   return (
-    `Its results could repeat or overlap the closed windows that ${targets} has had through ` +
-    "another keyBy or with other time limits. Use a new sink topic or name there."
+    "Its results could repeat or overlap windows that were closed behind another keyBy or with " +
+    `other time limits. Use ${targets}.`
   );
 }
 
@@ -247,20 +272,6 @@ function misplacedKeys(subject: Subject): string | null {
   return (
     `Topic "${range.topic}" has gained partitions, so the older records of a key are in another ` +
     `partition than the newer ones. ${repartitionAdvice}`
-  );
-}
-
-/** A new app would get more history than an existing `keyBy` can give. */
-function shortKeyBy(subject: Subject): string | null {
-  const { facts, proposal } = subject;
-  const isComplete = (topic: string) => facts.logsOf(topic).every(({ start }) => start === 0);
-  const keyBy = incompleteSourcesOf(subject)
-    .flatMap((topic) => findPart(proposal.manifest, topic) ?? [])
-    .find(({ topic }) => proposal.paths.every((p) => p.target !== topic || isComplete(p.root)));
-  if (keyBy === undefined) return null;
-  return (
-    `The keyBy "${keyBy.name}" before it lacks records that its source still has. Give it a ` +
-    'keyBy of its own, or start it empty with from: "latest".'
   );
 }
 
@@ -342,6 +353,7 @@ function mutedHistory({ part, before, facts, proposal }: Subject): string | null
   const used = facts.recorded?.routes.filter(({ removedIn }) => removedIn === null) ?? [];
   const targets = proposal.paths
     .filter(({ parts }) => parts.includes(part.topic))
+    .filter(({ target }) => proposal.manifest.sinks?.[target] !== facts.revision)
     .filter(({ root, target, keyBys }) =>
       used.some(
         (route) =>
@@ -451,10 +463,11 @@ function rebuildAdvice(subject: Subject): string {
   const renamed = owner ?? part;
   const name = owner === undefined ? "it" : `the ${owner.kind} "${owner.name}"`;
   const names = renamed.kind === "keyBy" ? "and the stores behind it new names" : "a new name";
-  const targets = repeatedTargetsOf(subject);
+  const more = targetAdvice(subject);
+  // A reset deletes state, so it is offered only where nothing else must change.
+  const reset = more === "" ? `, which allows a rollback, or run ${resetOf(subject)}` : "";
   return (
-    `To rebuild it from the records that remain, give ${name} ${names}, which allows a ` +
-    `rollback, or run ${resetOf(subject)}. The other stores are kept.` +
-    (targets === "" ? "" : ` Also replace ${targets}, which has had the earlier results.`)
+    `To rebuild it from the records that remain, give ${name} ${names}${reset}.` +
+    (more || " The other stores are kept.")
   );
 }

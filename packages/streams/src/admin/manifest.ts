@@ -4,12 +4,12 @@
 import { statusPartitions } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import * as v from "valibot";
-import type { PartLives } from "../contracts/parts.ts";
+import type { PartLife, PartLives } from "../contracts/parts.ts";
 import { listed, StreamsError } from "../errors.ts";
 
-const text = v.pipe(v.string(), v.nonEmpty());
-const natural = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const positive = v.pipe(natural, v.minValue(1));
+export const text = v.pipe(v.string(), v.nonEmpty());
+export const natural = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+export const positive = v.pipe(natural, v.minValue(1));
 
 const inputSchema = v.object({
   topic: text,
@@ -67,6 +67,8 @@ export const manifestSchema = v.object({
   routes: v.array(routeSchema),
   /** The value of each fixed option that any topology has had, by its subject. */
   fixedOptions: v.record(text, text),
+  /** The generation of each sink whose windows have changed their size, by its topic. */
+  sinks: v.optional(v.record(text, natural)),
 });
 
 export type Manifest = v.InferOutput<typeof manifestSchema>;
@@ -108,10 +110,15 @@ export function findPart(
   return manifest?.parts.find((part) => part.topic === topic);
 }
 
-export function livesOf({ parts }: Manifest): PartLives {
-  return new Map(
-    parts.map(({ topic, generation, startsEmpty }) => [topic, { generation, startsEmpty }]),
-  );
+export function livesOf({ parts, sinks = {} }: Manifest): PartLives {
+  const lives = new Map<string, PartLife>();
+  for (const [topic, generation] of Object.entries(sinks)) {
+    lives.set(topic, { generation, startsEmpty: false });
+  }
+  for (const { topic, generation, startsEmpty } of parts) {
+    lives.set(topic, { generation, startsEmpty });
+  }
+  return lives;
 }
 
 /**

@@ -7,7 +7,7 @@ import { statusTopicOf } from "@sordini/model/internal-topics";
 import * as v from "valibot";
 import type { KeyPin } from "../contracts/task.ts";
 import { StreamsError } from "../errors.ts";
-import { findPart, type Manifest, manifestSchema } from "./manifest.ts";
+import { findPart, type Manifest, manifestSchema, natural, positive, text } from "./manifest.ts";
 import type { SourceStart } from "./start-offsets.ts";
 
 export type MetadataEntry =
@@ -51,30 +51,47 @@ export interface AppMetadata {
 }
 
 const formatVersion = 2;
+const envelopeSchema = v.object({ format: v.literal(streamsEntryFormat), version: positive });
+const integer = v.pipe(v.number(), v.safeInteger());
+const rules = v.pipe(v.array(text), v.nonEmpty());
+const pinSchema = v.object({ subject: integer, key: integer, value: integer, rules });
+const entrySchema: v.GenericSchema<MetadataEntry> = v.variant("kind", [
+  v.object({ kind: v.literal("header"), app: text, secret: text }),
+  v.object({ kind: v.literal("reserve"), topics: v.array(text) }),
+  v.object({
+    kind: v.literal("manifest"),
+    revision: positive,
+    manifest: manifestSchema,
+    topicIds: v.record(text, text),
+    sourceStarts: v.array(v.object({ topic: text, topicId: text, offsets: v.array(natural) })),
+  }),
+  v.object({ kind: v.literal("keys"), pins: v.array(pinSchema) }),
+  v.object({ kind: v.literal("started"), partitions: v.array(text) }),
+]);
 
 export function encodeEntry(entry: MetadataEntry): string {
   return JSON.stringify({ format: streamsEntryFormat, version: formatVersion, ...entry });
 }
 
 /** Returns null unless the text is a valid entry of `app`. Throws for another format. */
-export function decodeEntry(app: string, text: string): MetadataEntry | null {
-  const entry = parseJson(text);
-  if (!isObject(entry) || entry.format !== streamsEntryFormat) return null;
-  if (isCount(entry.version) && entry.version > formatVersion) {
+export function decodeEntry(app: string, json: string): MetadataEntry | null {
+  const entry = parseJson(json);
+  if (!v.is(envelopeSchema, entry)) return null;
+  if (entry.version > formatVersion) {
     throw new StreamsError(
       "INVALID_INTERNAL_TOPIC",
       `A newer version of @sordini/streams wrote the metadata of app "${app}". ` +
         "Upgrade the package.",
     );
   }
-  if (isCount(entry.version) && entry.version < formatVersion) {
+  if (entry.version < formatVersion) {
     throw new StreamsError(
       "INVALID_INTERNAL_TOPIC",
       `A development version of @sordini/streams wrote the metadata of app "${app}". ` +
         "Reset the app with that version, which deletes its state.",
     );
   }
-  return entry.version === formatVersion && isEntry(app, entry) ? entry : null;
+  return v.is(entrySchema, entry) && belongsTo(app, entry) ? entry : null;
 }
 
 /** Returns the metadata of an app that has written only its header. */
@@ -124,82 +141,20 @@ function applyManifest(metadata: AppMetadata, entry: ManifestEntry): AppMetadata
   };
 }
 
-type Fields = Readonly<Record<string, unknown>>;
-
-function isEntry(app: string, entry: Fields): entry is Fields & MetadataEntry {
-  switch (entry.kind) {
-    case "header":
-      return entry.app === app && isText(entry.secret);
-    case "reserve":
-      return isListOf(entry.topics, (topic) => isInternalName(app, topic));
-    case "manifest":
-      return (
-        isCount(entry.revision) &&
-        isManifest(app, entry.manifest) &&
-        isObject(entry.topicIds) &&
-        Object.values(entry.topicIds).every(isText) &&
-        isListOf(entry.sourceStarts, isSourceStart)
-      );
-    case "keys":
-      return isListOf(entry.pins, isKeyPin);
-    case "started":
-      return isListOf(entry.partitions, isText);
-    default:
-      return false;
-  }
-}
-
-function isManifest(app: string, manifest: unknown): boolean {
-  return (
-    v.is(manifestSchema, manifest) &&
-    manifest.parts.every(({ topic }) => isInternalName(app, topic))
-  );
-}
-
-function isKeyPin(pin: unknown): boolean {
-  return (
-    isObject(pin) &&
-    [pin.subject, pin.key, pin.value].every(Number.isSafeInteger) &&
-    isListOf(pin.rules, isText) &&
-    (pin.rules as string[]).length > 0
-  );
-}
-
-function isSourceStart(start: unknown): boolean {
-  return (
-    isObject(start) &&
-    isText(start.topic) &&
-    isText(start.topicId) &&
-    isListOf(start.offsets, (offset) => offset === 0 || isCount(offset))
-  );
-}
-
 /** A reset deletes the topics that entries name, so an entry must not name arbitrary topics. */
-function isInternalName(app: string, topic: unknown): boolean {
-  if (topic === statusTopicOf(app)) return true;
-  return isText(topic) && topic.startsWith(`${app}-`) && /-(changelog|repartition)$/.test(topic);
+function belongsTo(app: string, entry: MetadataEntry): boolean {
+  const isInternal = (topic: string) =>
+    topic === statusTopicOf(app) ||
+    (topic.startsWith(`${app}-`) && /-(changelog|repartition)$/.test(topic));
+  if (entry.kind === "header") return entry.app === app;
+  if (entry.kind === "reserve") return entry.topics.every(isInternal);
+  return entry.kind !== "manifest" || entry.manifest.parts.every(({ topic }) => isInternal(topic));
 }
 
-function parseJson(text: string): unknown {
+function parseJson(json: string): unknown {
   try {
-    return JSON.parse(text);
+    return JSON.parse(json);
   } catch {
     return undefined;
   }
-}
-
-function isObject(value: unknown): value is Fields {
-  return typeof value === "object" && value !== null;
-}
-
-function isText(value: unknown): value is string {
-  return typeof value === "string" && value !== "";
-}
-
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) > 0;
-}
-
-function isListOf(value: unknown, isItem: (item: unknown) => boolean): boolean {
-  return Array.isArray(value) && value.every(isItem);
 }

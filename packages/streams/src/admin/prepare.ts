@@ -294,8 +294,8 @@ function oldInstancesError(app: string, memberCount: number): StreamsError {
   return new StreamsError(
     "APP_RUNNING",
     `App "${app}" still has ${counted(memberCount, "instance")} with the previous topology, ` +
-      "which cannot run beside this one: records take another route, or a store could not " +
-      "catch up. Stop all instances, and then start the new version. A killed instance " +
+      "which cannot run beside this one: a keyBy, window or join was replaced, or a store could " +
+      "not catch up. Stop all instances, and then start the new version. A killed instance " +
       "counts until its session expires.",
   );
 }

@@ -76,7 +76,9 @@ export function propose(plan: Plan, facts: Facts): Proposal {
   const paths = pathsOf(plan);
   const routesWith = (parts: RecordedPart[]) => {
     const generationOf = (topic: string) => findPart({ parts }, topic)?.generation as number;
-    return compareRoutes(paths, { recorded: recorded?.routes ?? [], revision, generationOf });
+    const isInternal = (topic: string) => findPart({ parts }, topic) !== undefined;
+    const known = recorded?.routes ?? [];
+    return compareRoutes(paths, { recorded: known, revision, generationOf, isInternal });
   };
   const continued = defined.map((part) => continuedPart(part, facts));
   const arriving = continued.filter(({ topic }) => !wasLive(recorded, topic));
@@ -89,11 +91,20 @@ export function propose(plan: Plan, facts: Facts): Proposal {
     .map((part) => ({ ...part, retiredAtMs: part.retiredAtMs ?? facts.nowMs }));
   const { routes, replacements } = routesWith(live);
   const parts = [...live, ...retired].sort(byTopic);
+  // A new generation makes the replay write to the sink. If it were muted, a change from hours to
+  // minutes at 10:30 would leave the time from 10:00 to 10:30 without any result.
+  let sinks = recorded?.sinks;
+  for (const { path } of replacements.filter(({ isResized }) => isResized)) {
+    if (arriving.some(({ topic }) => path.parts.includes(topic))) {
+      sinks = { ...sinks, [path.target]: revision };
+    }
+  }
   const manifest = {
     inputs: recordedInputsOf(plan, facts),
     parts,
     routes,
     fixedOptions: recordOptions(plan, facts),
+    ...(sinks && { sinks }),
   };
   return { manifest, partitionCounts, defined, paths, replacements };
 }
@@ -141,7 +152,7 @@ function takesOver(
   return (
     arriving.includes(part) &&
     !isUserStore(part) &&
-    replacements.some(({ path }) => path.parts.includes(part.topic)) &&
+    replacements.some(({ path, isResized }) => !isResized && path.parts.includes(part.topic)) &&
     !arriving.filter(isUserStore).some(isFed)
   );
 }

@@ -21,6 +21,8 @@ export interface Replacement {
   readonly replaced: Route;
   /** Whether the `keyBy`s differ, and not only the timing. */
   readonly isRerouted: boolean;
+  /** Whether a sink gets closed windows of another size, which are new results and no repeats. */
+  readonly isResized: boolean;
 }
 
 type Prefix = Omit<Path, "target">;
@@ -91,12 +93,13 @@ interface RouteHistory {
   readonly recorded: readonly Route[];
   readonly revision: number;
   readonly generationOf: (repartitionTopic: string) => number;
+  readonly isInternal: (topic: string) => boolean;
 }
 
 /** Returns the routes of the next manifest, and the paths that replace recorded routes. */
 export function compareRoutes(
   paths: readonly Path[],
-  { recorded, revision, generationOf }: RouteHistory,
+  { recorded, revision, generationOf, isInternal }: RouteHistory,
 ): { routes: Route[]; replacements: Replacement[] } {
   const repartitions = new Set(paths.flatMap(({ keyBys }) => keyBys));
   const lifeOf = (name: string) =>
@@ -117,19 +120,28 @@ export function compareRoutes(
     .map((route) => ({ ...route, removedIn: route.removedIn ?? revision + 1 }));
   const replacements = paths.flatMap((path) => {
     const route = routeOf(path);
+    // A store behind the target would add up the old and the new windows of the same period.
+    const leavesApp = !isInternal(path.target) && !paths.some(({ root }) => root === path.target);
     return removed
       .filter(({ root, target }) => root === path.root && target === path.target)
       .filter(({ removedIn }) => removedIn > (usedUntil.get(keyOf(route)) ?? 0))
       .map((replaced) => {
-        return { path, replaced, isRerouted: replaced.keyBys.join() !== route.keyBys.join() };
+        const isRerouted = replaced.keyBys.join() !== route.keyBys.join();
+        const [before, now] = [closedWindowsOf(replaced), closedWindowsOf(route)];
+        const isResized = leavesApp && before !== "" && now !== "" && before !== now;
+        return { path, replaced, isRerouted, isResized };
       });
   });
   const routes = [...wanted.values(), ...removed].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   return { routes, replacements };
 }
 
-export function hasClosedWindows({ timing }: Route): boolean {
-  return timing.some((each) => each.startsWith("closed() "));
+/** Describes the size and the advance of the windows that a route closes. It may be empty. */
+export function closedWindowsOf({ timing }: Route): string {
+  return Array.from(
+    timing.join().matchAll(/closed\(\) (\d+)\/(\d*)\/(\d+)/g),
+    ([, spanMs, advanceMs, graceMs]) => `${Number(spanMs) - Number(graceMs)}/${advanceMs}`,
+  ).join();
 }
 
 export function passesThrough({ keyBys }: Route, repartitionTopic: string): boolean {

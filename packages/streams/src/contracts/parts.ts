@@ -25,7 +25,7 @@ export interface PartLife {
   readonly startsEmpty: boolean;
 }
 
-/** By changelog or repartition topic. Any other part has generation 0, and is filled. */
+/** By the topic that a part writes. Any other part has generation 0, and is filled. */
 export type PartLives = ReadonlyMap<string, PartLife>;
 
 /** How far a part has processed one source partition. */

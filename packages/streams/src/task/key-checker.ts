@@ -32,6 +32,14 @@ export class KeyChecker implements KeyCheck {
       if (expected === partition) return;
       throw wrongPartition(group, record, `the partitioner option chooses partition ${expected}`);
     }
+    if (group.topics.length === 1) {
+      // Any partitioner will do, so these pins favor none, and only a pinned key can be refused.
+      // They have their own subject, because 1.0.0-rc.1 would derive a partitioner from them.
+      const subject = this.#subjectOf(group) + partitionCount;
+      const pin = { subject, key: hashOf(key), value: partition, rules: partitionerNames };
+      if (this.conventions.propose(pin)) return;
+      throw wrongPartition(group, record, "an earlier record had its key in another partition");
+    }
     // The keys that were pinned before a topic gained partitions no longer apply.
     const subject = this.#subjectOf(group) - partitionCount;
     const explains = (name: string) => partitioners[name]?.(key, partitionCount) === partition;
@@ -57,20 +65,17 @@ export class KeyChecker implements KeyCheck {
     const subject = hashOf(`${this.#subjectOf(keyGroup)} ${shapeOf(sorted)}`);
     const value = hashOf(shapeOf(key));
     if (this.conventions.ruleOf(subject) === String(value)) return;
+    if (!this.conventions.has(subject) && this.conventions.size >= conventionsMax) return;
     const sortedBytes = copied(serializeWith(serde, sorted));
-    const hasCapacity = this.conventions.has(subject) || this.conventions.size < conventionsMax;
     const pin = { subject, key: hashOf(sortedBytes), value, rules: [String(value)] };
-    if (hasCapacity && this.conventions.propose(pin)) return;
+    if (this.conventions.propose(pin)) return;
     // The order has no effect in a format such as Protobuf.
     const reversed = reordered(sorted, (names) => names.reverse());
     if (haveSameBytes(sortedBytes, serializeWith(serde, reversed))) return;
-    const problem = hasCapacity
-      ? "has its properties in another order than earlier keys"
-      : `cannot be verified, because keys have more than ${conventionsMax} sets of properties`;
     throw new TypeError(
-      `The key ${quoted(bufferOf(keyBytes).toString())} ${problem}, so it could miss an equal ` +
-        `key in ${listed(keyGroup.topics)}. Call keyBy on each input, and build the new keys ` +
-        "as strings or with the same order of properties.",
+      `The key ${quoted(bufferOf(keyBytes).toString())} has its properties in another order than ` +
+        `earlier keys, so it could miss an equal key in ${listed(keyGroup.topics)}. Call keyBy ` +
+        "on each input, and build the new keys as strings or with the same order of properties.",
     );
   }
 

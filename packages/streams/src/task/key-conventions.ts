@@ -1,7 +1,8 @@
 // Equal keys meet only if producers treat them alike, but a task sees only its own partition. So
 // the app pins each of its first keys to the partition, or the order of properties, with which it
 // first appears. Once one rule, such as a partitioner, clearly matches most of those keys, that
-// rule applies to all other keys.
+// rule applies to all other keys. The pins must outlast the process: after a restart, a join sees
+// only new records of its stream, and could not tell that its table had another partitioner.
 
 import type { KeyPin } from "../contracts/task.ts";
 

@@ -31,10 +31,9 @@ export interface SourceOptions<T extends Topic, V = ReceivedValue<T>> {
     record: ConsumedRecord<KeyOf<T>, ReceivedValue<T>>,
   ) => boolean;
   /**
-   * The producers' partitioner, if it is not the default of Java, librdkafka or Sarama. It also
-   * applies to the topics that this one is joined with, and gets the same `topic` for all of them.
-   * If the topic reaches state without a `keyBy`, a record in another partition fails with
-   * `WRONG_PARTITION`.
+   * The producers' partitioner. Topics that meet in a join or a store need it, unless it is the
+   * default of Java, librdkafka or Sarama. It applies to all of them, and gets the same `topic` for
+   * each. Without a `keyBy`, a record in another partition fails with `WRONG_PARTITION`.
    */
   readonly partitioner?: SourcePartitioner;
   /**

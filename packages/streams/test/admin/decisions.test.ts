@@ -140,15 +140,18 @@ test("a changed layout or input needs a new name or a reset", () => {
   const app = new App(windowed({}));
   expect(app.steps(windowed({ sizeMs: 20 })).w).toMatch(/^refuse.*a new name.*--store w/);
   expect(app.steps(windowed({ sizeMs: 20, name: "w2", sink: "new" })).w2).toMatch(/^fill/);
+  const warning = /^fill: Old periods will be written again to "out"[^:]*$/;
+  expect(app.steps(windowed({ sizeMs: 20, name: "w2" })).w2).toMatch(warning);
   app.reset("w");
-  expect(app.steps(windowed({ sizeMs: 20, sink: "new" })).w).toMatch(/^fill/);
+  expect(app.steps(windowed({ sizeMs: 20 })).w).toMatch(warning);
+  app.run(windowed({ sizeMs: 20 }));
   expect(new App(one).steps(keyed).x).toMatch(/^refuse: It was computed from "in"/);
 });
 
 test.each([{ keyBy: "k2" }, { graceMs: 5 }])("no rebuild with %j repeats results", (change) => {
   const app = new App(windowed({}));
   const next = { ...change, name: "w2" };
-  expect(app.steps(windowed(next)).w2).toMatch(/^refuse: Its history would reach "out"/);
+  expect(app.steps(windowed(next)).w2).toMatch(/^refuse.*new sink topic instead of "out"/);
   expect(app.steps(windowed(next), { from: "latest" }).w2).toMatch(/^refuse/);
   app.run(windowed({ ...next, sink: "new" }));
   expect(app.steps(windowed({})).w).toBe("catch up");
@@ -178,16 +181,18 @@ test("a keyBy that replaces another begins at the committed offsets, also in a r
   expect(app.steps(via("k"))).toEqual({ k: "start empty", l: "retire" });
 });
 
-test("a store is refused behind a keyBy that has less history than its complete source", () => {
+test("a store gets a warning behind a keyBy that lacks some history", () => {
   const more: Version = (input, sources) => two(input.keyBy("k", String), sources);
   const app = new App(keyed);
-  expect(app.steps(more, expired(5, "a-k-repartition")).y).toMatch(/^refuse.*keyBy of its own/);
+  expect(app.steps(more, expired(5, "a-k-repartition")).y).toMatch(/^fill: It will lack/);
   expect(app.steps(more, expired(5)).y).toMatch(/^fill: It will lack/);
 });
 
 test("a keyBy whose offsets have expired cannot come back", () => {
   const app = new App(keyed, (input) => input.count("y"));
   expect(app.steps(keyed, { commitsOf: () => ["lost"] }).k).toMatch(/^refuse.*have expired/);
+  app.reset("k", "x");
+  expect(app.plan(keyed, { commitsOf: () => ["lost"] }).report.isRefused).toBe(false);
 });
 
 test("a window refuses the history of an additional source", () => {

@@ -163,9 +163,7 @@ describe.concurrent("prepareApp", () => {
       await using _ = await join("grow");
       expect(await prepare(after)).toMatchObject({ secret });
       await prepare(before);
-      await expect(prepare(rerouted)).rejects.toMatchObject(
-        failure("APP_RUNNING", "another route"),
-      );
+      await expect(prepare(rerouted)).rejects.toMatchObject(failure("APP_RUNNING", "was replaced"));
     }
     await prepare(rerouted);
     expect(await topicsOf("grow")).toContain("grow-more-changelog");

@@ -77,11 +77,13 @@ const cases: Record<string, Partial<History> & { readonly reaches: readonly Boun
   },
   "the keys show their partitioner": {
     reaches: ["leadMin"],
+    trunk: ["latestTable"],
     partitions: 2,
     episodes: [episode(2_000, "rename")],
   },
   "the keys do not show their partitioner": {
     reaches: ["pinsMax"],
+    trunk: ["leftJoin"],
     partitions: 2,
     episodes: [episode(2_000, "rename", () => ({ key: pick(...ambiguousKeys) }))],
   },

@@ -104,7 +104,7 @@ const cases: Record<Edge, () => Promise<void> | void> = {
       maps,
       Array.from({ length: 300 }, (_, index) => ({ key: { a: 1, [`b${index}`]: 1 }, value: "v" })),
     );
-    expect([driver.read(out).length, driver.deadLetters.length]).toEqual([256, 44]);
+    expect([driver.read(out).length, driver.deadLetters.length]).toEqual([300, 0]);
   },
   historyLengthMax() {
     const watermarkAt = idleWatermarks(10_500);

@@ -17,7 +17,27 @@ function version(options: Partial<typeof defaults>, sink = "out") {
   });
 }
 
-test.for([{ sizeMs: 20 }, { advanceMs: 5 }, { graceMs: 100 }, { keyBy: "k" }, { isFinal: false }])(
+test.for(["", "k"])("a new window size leaves no period out (keyBy: %j)", async (keyBy) => {
+  const [long, short] = [version({ keyBy, sizeMs: 100, advanceMs: 100 }), { keyBy, name: "new" }];
+  for (const seed of [1, 2]) {
+    const driver = testDriver(long, { seed, partitions: 2 });
+    const read = () => driver.read(text("out")).map((each) => `${each.timestampMs}: ${each.value}`);
+    await driver.sendMany(input, [at(1), at(15), at(101), at(150)]);
+    expect(read()).toEqual(["15: 2"]);
+    await driver.deploy(version(short));
+    expect(read()).toEqual(["1: 1", "15: 1", "101: 1"]);
+    await driver.deploy(version({ ...short, name: "renamed" }));
+    await driver.send(input, at(250));
+    expect(read()).toEqual(["150: 1"]);
+    await driver.deploy(long);
+    expect(read()).toEqual(["150: 2"]);
+    await driver.deploy(version({ ...short, name: "empty" }), { from: "latest" });
+    await driver.sendMany(input, [at(265), at(290)]);
+    expect(read()).toEqual(["265: 1"]);
+  }
+});
+
+test.for([{ graceMs: 100 }, { keyBy: "k" }, { isFinal: false }])(
   "windows with %j need a new sink, even if they start empty",
   async (change) => {
     const driver = testDriver(version({}));
@@ -30,6 +50,25 @@ test.for([{ sizeMs: 20 }, { advanceMs: 5 }, { graceMs: 100 }, { keyBy: "k" }, { 
     expect(driver.read(text("out"))).toHaveLength(1);
   },
 );
+
+test("a join with a shorter wait starts empty, and the windows behind it continue", async () => {
+  const joined = (withinMs: number) =>
+    topology("app", ({ stream }) => {
+      const options = { name: `within-${withinMs}`, withinMs, graceMs: 0 };
+      const all = stream(input).leftJoin(stream(text("other")), String, options);
+      const windows = hopping({ sizeMs: 100, advanceMs: 100, graceMs: 0 });
+      all.keyBy("all", String).window(windows).count("n").closed().map(String).to(text("out"));
+    });
+  const driver = testDriver(joined(20));
+  await driver.send(input, at(1));
+  await driver.advanceTime(30);
+  await driver.deploy(joined(5), { from: "latest" });
+  await driver.send(input, at(40));
+  await driver.crash();
+  await driver.deploy(joined(5));
+  await driver.advanceTime(200);
+  expect(driver.read(text("out")).map(({ value }) => value)).toEqual(["2"]);
+});
 
 test("equal windows that start empty reopen nothing", async () => {
   const driver = testDriver(version({}));
