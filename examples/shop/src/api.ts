@@ -10,7 +10,7 @@ const tracer = trace.getTracer("shop");
 export function createApi(client: Client, parts: readonly Pick<Consumer, "probe">[]) {
   const api = Fastify();
   // A caller is waiting, so a send gives up well before the default of two minutes.
-  const producer = client.producer({ deliveryTimeoutMs: 10_000 });
+  const producer = client.producer({ deliveryTimeoutMs: 30_000 });
 
   api.post("/orders", async (request, reply) => {
     const { data: order, error } = Order.safeParse(request.body);

@@ -34,7 +34,7 @@ const { clientOptions } = await cluster.security.createUser("shop", { acls });
 const client = new Client(clientOptions);
 const state = await mkdtempDisposable(join(tmpdir(), "shop-"));
 const options = { cluster: clientOptions, providers, stateDir: state.path };
-const shop = await startShop({ ...options, windowMs: 1_000, digestCron: "* * * * * *" });
+let shop = await startShop({ ...options, windowMs: 1_000, digestCron: "* * * * * *" });
 
 after(async () => {
   await Promise.all([shop.close(), shop.stopped, client.close()]);
@@ -78,6 +78,25 @@ void test("in an outage the shop is alive but not ready, and then it recovers", 
   await until(() => responds("/ready"));
   const id = await placeOrder(shop.url, { ...tea, item: "cake" });
   await until(() => mailed.has(`receipt-${id}`));
+});
+
+void test("a new deployment changes the window's size, and keeps the output topic", async () => {
+  await Promise.all([shop.close(), shop.stopped]);
+  shop = await startShop({ ...options, windowMs: 5_000 });
+  await placeOrder(shop.url, tea);
+  // The new store also counts the earlier orders.
+  await until(async () => (await centsOfTea(5_000)) === 5_100);
+});
+
+void test("an idle minute writes next to nothing", async () => {
+  const admin = client.admin();
+  const names = (await admin.listTopics()).map(({ name }) => name);
+  const entries = async () =>
+    (await admin.listOffsets(names, "latest")).reduce((sum, { offset }) => sum + (offset ?? 0), 0);
+  const before = await entries();
+  await setTimeout(60_000);
+  const written = (await entries()) - before;
+  assert.ok(written < 120, `The shop's topics grew by ${written} records and markers`);
 });
 
 async function responds(path: string): Promise<boolean> {
