@@ -90,10 +90,10 @@ async function checkApps(
   client: ClientApi,
   { name, yes, dryRun }: Options & { readonly name: string },
 ): Promise<void> {
-  const { broken, unchecked } = await withStreamsTools((tools) =>
+  const { broken, warnings } = await withStreamsTools((tools) =>
     tools.checkAddedPartitions(client, name),
   );
-  for (const sentence of [...broken, ...unchecked]) stderr.write(`${printable(sentence)}\n`);
+  for (const sentence of [...broken, ...warnings]) stderr.write(`${printable(sentence)}\n`);
   if (broken.length === 0 || yes === true || dryRun === true) return;
   throw new UserError(
     "partitions cannot be removed again. Nothing was changed. Run again with --yes to proceed.",

@@ -10,8 +10,8 @@ import { inspectDescription } from "./status-topic.ts";
 export interface AddedPartitionsReport {
   /** The apps that would stop. */
   readonly broken: readonly string[];
-  /** The apps whose description could not be read. */
-  readonly unchecked: readonly string[];
+  /** The apps that could drop records as late, or whose description could not be read. */
+  readonly warnings: readonly string[];
 }
 
 const timeoutMs = 10_000;
@@ -22,7 +22,7 @@ export async function checkAddedPartitions(
   topic: string,
 ): Promise<AddedPartitionsReport> {
   const broken: string[] = [];
-  const unchecked: string[] = [];
+  const warnings: string[] = [];
   const apps = appsAmong(await client.admin().listTopics());
   const signal = AbortSignal.timeout(timeoutMs);
   const check = async (app: string): Promise<void> => {
@@ -30,14 +30,28 @@ export async function checkAddedPartitions(
       const description = await abortable(inspectDescription(client, app, signal), signal);
       const reason = description && reasonToStop(description, topic);
       if (reason) broken.push(`Streams app "${app}" would stop, because ${reason}`);
+      else if (description && sendsWatermarks(description, topic)) {
+        warnings.push(
+          `If Streams app "${app}" is running, it can drop the first records of the new ` +
+            "partitions as late. Stop it first, or write to the topic only once it has tasks for them.",
+        );
+      }
     } catch (error) {
       if (!(error instanceof SordiniError || signal.aborted)) throw error;
       const { message } = error as Error;
-      unchecked.push(`Cannot tell whether Streams app "${app}" would stop: ${message}`);
+      warnings.push(`Cannot tell whether Streams app "${app}" would stop: ${message}`);
     }
   };
   await Promise.all(apps.map(check));
-  return { broken: broken.sort(), unchecked: unchecked.sort() };
+  return { broken: broken.sort(), warnings: warnings.sort() };
+}
+
+/** Whether the app reads the topic, and combines the watermarks of partitions behind a `keyBy`. */
+function sendsWatermarks({ stores, subtopologies }: AppDescription, topic: string): boolean {
+  return (
+    subtopologies.flat().includes(topic) &&
+    stores.some(({ layout }) => layout.startsWith("watermarks"))
+  );
 }
 
 function reasonToStop({ nodes, subtopologies }: AppDescription, topic: string): string | null {

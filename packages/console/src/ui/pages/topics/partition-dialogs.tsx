@@ -38,7 +38,7 @@ export function AddPartitionsDialog({ topic, current, onClose }: Props) {
         value={text}
         onChange={setText}
       />
-      {[...(apps?.broken ?? []), ...(apps?.unchecked ?? [])].map((sentence) => (
+      {[...(apps?.broken ?? []), ...(apps?.warnings ?? [])].map((sentence) => (
         <Notice key={sentence} tone="warning">
           {sentence}
         </Notice>
