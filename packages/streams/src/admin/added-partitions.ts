@@ -33,7 +33,7 @@ export async function checkAddedPartitions(
       else if (description && sendsWatermarks(description, topic)) {
         warnings.push(
           `If Streams app "${app}" is running, it can drop the first records of the new ` +
-            "partitions as late. Stop it first, or write to the topic only once it has tasks for them.",
+            "partitions as late. Stop it first, or write to the topic only once it reads them.",
         );
       }
     } catch (error) {

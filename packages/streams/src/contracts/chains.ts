@@ -16,7 +16,12 @@ export type ChainFields = CommitMetadata["fields"] & {
   readonly restamped?: number;
   /** 1 while the partition's watermark comes from its writers instead of its records. */
   readonly follows?: number;
+  /** No window or timer of the task is due before this time. It is -1 or absent if unknown. */
+  readonly due?: number;
 };
+
+/** The value of `due` while a task has no window, timer or waiting record. */
+export const neverDue = Number.MAX_SAFE_INTEGER;
 
 /** The value of a sink's field while the task has no result for that sink in its state. */
 export const nothingHeld = -2;

@@ -112,6 +112,11 @@ export class ActiveTask {
     return this.#state === "closed" ? 0 : this.#task.uncommittedBytes;
   }
 
+  /** The sum of the positions in all inputs, which changes whenever the task receives anything. */
+  get positionSum(): number {
+    return [...this.#inputs.values()].reduce((sum, { nextOffset }) => sum + nextOffset, 0);
+  }
+
   get isReplaying(): boolean {
     return this.#task.isReplaying;
   }

@@ -34,6 +34,10 @@ export const runsPerSliceMax = 32;
 export const idlePartitionMsDefault = 2_000;
 /** How often an app with watermarks reads the progress of its other instances. */
 export const timePollMs = { min: 50, max: 250 } as const;
+/** How often it does so while no offset moves. It can be waiting for a window, timer or app. */
+export const restingPollMs = { waiting: 1_000, finished: 3_000 } as const;
+/** How long no offset must have moved before an instance polls at the resting interval. */
+export const restAfterMs = 5_000;
 export const topicCheckIntervalMs = 5_000;
 /** How often the settings of the topics that an instance writes are read. */
 export const limitCheckIntervalMs = 10_000;

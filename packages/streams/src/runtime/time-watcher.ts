@@ -2,11 +2,12 @@ import { sleep } from "@sordini/base";
 import { type Admin, type GroupOffset, SordiniError } from "@sordini/client";
 import type { ChainCommit, ChainSnapshot } from "../chains/follower.ts";
 import type { Writer } from "../chains/writers.ts";
+import { neverDue } from "../contracts/chains.ts";
 import { type CommitMetadata, decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import { clockSkewMsMax, timeOfCommit } from "../contracts/time.ts";
 import type { PartitionState, TimeAdvisor } from "../task/time/advisor.ts";
 import type { InstanceContext } from "./context.ts";
-import { idlePartitionMsDefault, timePollMs } from "./limits.ts";
+import { idlePartitionMsDefault, restAfterMs, restingPollMs, timePollMs } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { TaskManager } from "./task-manager.ts";
 import type { Part, PartLives } from "../contracts/parts.ts";
@@ -38,6 +39,8 @@ export async function watchTime(
   const intervalMs = Math.max(timePollMs.min, Math.min(idlePartitionMs, timePollMs.max));
   const runOnMs = (quietMs: number) => quietMs - idleMs;
   let snapshot: PartitionState[] | null = [];
+  let dueTimes = [-1];
+  const isPollDue = pollSchedule(tasks);
   for (;;) {
     await sleep(timers, advisor.mayPause(snapshot ?? []) ? timePollMs.min : intervalMs, signal);
     if (signal.aborted) return;
@@ -45,11 +48,16 @@ export async function watchTime(
     isNeeded ||= chain.length > 0;
     if (!isNeeded || tasks.inputCount === 0) continue;
     const requestedMs = clock.monotonicMs();
+    const isWaiting = chain.length > 0 || dueTimes.some((dueMs) => dueMs !== neverDue);
+    const restingMs = isWaiting ? restingPollMs.waiting : restingPollMs.finished;
+    if (!isPollDue(requestedMs, snapshot ?? [], restingMs)) continue;
     try {
       const read = await readSnapshot(context, chain, options);
       if (read.error !== undefined) writers.reportUnreadable(read.error);
       const times = { requestedMs, monotonicMs: clock.monotonicMs(), idlePartitionMs };
       snapshot = chains.apply(read.states, { ...read, ...times });
+      const commits = advisor.timedTopics.flatMap((topic) => read.commitsOf(app, topic));
+      dueTimes = [...new Set(commits.map((commit) => commit?.fields.due ?? -1))];
     } catch (error) {
       if (signal.aborted || !(error instanceof SordiniError)) throw error;
       if (snapshot !== null) {
@@ -59,7 +67,12 @@ export async function watchTime(
       continue;
     }
     const now = { requestedMs, monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() };
-    for (const advised of advisor.advise(snapshot, { ...now, idlePartitionMs, runOnMs })) {
+    for (const advised of advisor.advise(snapshot, {
+      ...now,
+      idlePartitionMs,
+      runOnMs,
+      dueTimes,
+    })) {
       const task = tasks.find(advised);
       if (task === undefined) continue;
       task.advise(advised.topic, advised.advice);
@@ -68,6 +81,20 @@ export async function watchTime(
       scheduler.wake(task);
     }
   }
+}
+
+/** Skips polls while no offset moves. Input for one of the instance's tasks ends that at once. */
+function pollSchedule(tasks: TaskManager) {
+  let last = { offsets: "", movedAtMs: 0 };
+  let polledAtMs = 0;
+  return (nowMs: number, snapshot: readonly PartitionState[], restingMs: number): boolean => {
+    const own = Array.from(tasks.running, (task) => task.positionSum);
+    const offsets = [own, snapshot.map((each) => each.offset + each.endOffset)].join();
+    if (offsets !== last.offsets) last = { offsets, movedAtMs: nowMs };
+    const isDue = nowMs - last.movedAtMs < restAfterMs || nowMs - polledAtMs >= restingMs;
+    if (isDue) polledAtMs = nowMs;
+    return isDue;
+  };
 }
 
 /** Another app, whose clock or commit may be wrong, must not close the windows of the future. */

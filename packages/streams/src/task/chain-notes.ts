@@ -1,6 +1,7 @@
 import {
   type ChainFields,
   followedSinksMax,
+  neverDue,
   nothingHeld,
   sinkFieldOf,
 } from "../contracts/chains.ts";
@@ -72,7 +73,11 @@ export class ChainNotes {
   }
 
   /** `isEmpty` says whether a store certainly has no window, timer or waiting record. */
-  checkpoint(time: TaskTime | null, isEmpty: (store: string) => boolean): Map<string, ChainFields> {
+  checkpoint(
+    time: TaskTime | null,
+    isEmpty: (store: string) => boolean,
+    dueMs: number,
+  ): Map<string, ChainFields> {
     const held = this.#sinks.map(([field, nodes]) => {
       const heldMs = time?.heldBefore(nodes, isEmpty) ?? Infinity;
       return [field, heldMs === Infinity ? nothingHeld : Math.max(-1, heldMs)] as const;
@@ -80,6 +85,7 @@ export class ChainNotes {
     const fieldsOf = ({ source, seenMs, stampMs, unconfirmedMs }: SourceNotes): ChainFields => ({
       ...Object.fromEntries(held),
       seen: seenMs,
+      ...(time !== null && { due: Math.min(dueMs, neverDue) }),
       ...(unconfirmedMs > seenMs && { unconfirmed: unconfirmedMs }),
       ...(source.hasTimeFunction && { stamp: stampMs }),
       ...(time?.feed.follows(source) && { follows: 1 }),

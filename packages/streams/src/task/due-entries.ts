@@ -63,6 +63,14 @@ export class DueEntries {
     return this.#scanFrom === end && this.peek(Number.MAX_SAFE_INTEGER) === null;
   }
 
+  /** No entry is due before this time. It is -1 until the first scan has finished. */
+  get firstDueMs(): number {
+    if (this.isEmpty) return Infinity;
+    if (this.#scanFrom === start) return -1;
+    const { atMs } = this.#candidates.peek() ?? end;
+    return Math.min(atMs, this.#scanFrom.atMs) + this.#options.delayMs;
+  }
+
   /**
    * Returns the first due entry, which the caller must delete, or null if none is due. Returns
    * "scanning" if that will be known only after `onReady`. Call it only between steps.

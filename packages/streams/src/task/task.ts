@@ -68,6 +68,8 @@ class StagedTask implements Task {
   #isInMidStep = false;
   readonly #clocks = new Map<string, WatermarkOf>();
   #hasWorked = false;
+  /** When the first entry of any store was due, as of the last checkpoint. */
+  #dueMs = Infinity;
   #checkpointedPositions: readonly number[];
   #isReleased = true;
 
@@ -144,10 +146,11 @@ class StagedTask implements Task {
     const inFlight = [...this.#held, ...this.#queues.flatMap((queue) => [...queue.jobs])];
     const isEmpty = (store: string) =>
       inFlight.length === 0 && this.#entries.get(required(this.#stores, store))?.isEmpty === true;
+    this.#dueMs = Math.min(...Array.from(this.#entries.values(), (each) => each.firstDueMs));
     const checkpoint = {
       ...this.#results.take(),
       ...(this.#time?.checkpoint() ?? { times: new Map(), watermarks: [] }),
-      notes: this.#notes.checkpoint(this.#time, isEmpty),
+      notes: this.#notes.checkpoint(this.#time, isEmpty, this.#dueMs),
       offsets: offsetsBefore(inFlight, this.#inputs),
       changes: this.#schemas.addTo(takeChangesBefore(inFlight, this.#stores)),
       closings: this.#closings(),
@@ -315,8 +318,8 @@ class StagedTask implements Task {
       delayMs,
       scanLimit: this.#options.scanLimit ?? defaultScanLimit,
       onReady: () => {
-        // The readers of the sinks must learn that the store holds nothing back.
-        this.#hasWorked ||= entries.size === 0;
+        // A commit must publish that the store holds nothing back, or what is due first.
+        this.#hasWorked ||= entries.size === 0 || this.#dueMs < 0;
         this.#onReady();
       },
       onError: this.#onError,

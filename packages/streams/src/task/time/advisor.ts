@@ -1,4 +1,4 @@
-import type { Upstream } from "../../contracts/chains.ts";
+import { neverDue, type Upstream } from "../../contracts/chains.ts";
 import type { Subtopology } from "../../contracts/plan.ts";
 import {
   clockSkewMsMax,
@@ -31,6 +31,8 @@ export interface AdviceOptions {
   readonly idlePartitionMs: number;
   /** Returns how far time runs on once all partitions of a group have been quiet for `quietMs`. */
   readonly runOnMs: (quietMs: number) => number;
+  /** The `due` fields that the app's tasks have committed. By default, they are unknown. */
+  readonly dueTimes?: readonly number[];
 }
 
 export interface AdvisedPartition extends PartitionState {
@@ -56,6 +58,8 @@ interface IdleSubgroup {
 }
 
 const historyLengthMax = 10_000;
+/** The bounds of the steps in which time that runs on is committed. See `isWorthCommitting`. */
+const stepMs = { overdueMin: 500, min: 5_000, max: 30_000 } as const;
 
 /** The changes of a value, oldest first. */
 type History = { readonly seenAtMs: number; readonly value: number }[];
@@ -65,6 +69,8 @@ interface GroupHistory {
   readonly times: History;
   /** The event time from which time is running on, or null if it is not. */
   runsFromMs: number | null;
+  /** How far time has run on. An old record interrupts that, but must not undo it. */
+  ranToMs: number;
 }
 
 /**
@@ -76,6 +82,8 @@ interface GroupHistory {
 export class TimeAdvisor {
   /** The topics that a snapshot must cover. */
   readonly topics: readonly string[];
+  /** The topics whose tasks can have windows or timers. */
+  readonly timedTopics: readonly string[];
   /** Whether any record or watermark can have to wait for advice. */
   readonly isNeeded: boolean;
   readonly #plan: TimePlan;
@@ -102,6 +110,7 @@ export class TimeAdvisor {
     const sortingTopics = this.#sorting.flatMap(({ own, awaited }) => [...own, ...awaited]);
     const joinedTopics = plan.joins.flatMap(({ stream, table }) => [...stream, ...table]);
     this.topics = [...new Set([...plan.groups.keys(), ...sortingTopics, ...joinedTopics])];
+    this.timedTopics = [...plan.groups.keys(), ...plan.repartitions.keys()];
     this.isNeeded =
       plan.joins.length > 0 ||
       // Times that are ahead of their timestamps may count only once the partition is idle.
@@ -187,11 +196,11 @@ export class TimeAdvisor {
       group: { scope },
     } = subgroup;
     const neededMs = neededMsOf(subgroup);
-    const groupMs = this.#targetMsOf(subgroup, options);
+    const targetOf = this.#targetOf(subgroup, options);
     for (const member of members) {
-      const targetMs = Math.min(groupMs, member.upstream?.heldMs ?? Infinity);
       const isIdle = member.quietMs >= options.idlePartitionMs;
       const watermarkMs = member.time.watermarks[scope] ?? -1;
+      const targetMs = Math.min(targetOf(watermarkMs), member.upstream?.heldMs ?? Infinity);
       if (isIdle && targetMs > watermarkMs) {
         member.advice.idleWatermarks = { ...member.advice.idleWatermarks, [scope]: targetMs };
       }
@@ -200,12 +209,12 @@ export class TimeAdvisor {
   }
 
   /**
-   * Returns the time to which idle partitions rise: the one that the fastest partition had
+   * Returns the time to which an idle watermark rises: the one that the fastest partition had
    * `idlePartitionMs` ago or, with `idleMs`, the one to which time has run on.
    */
-  #targetMsOf(subgroup: IdleSubgroup, options: AdviceOptions): number {
+  #targetOf(subgroup: IdleSubgroup, options: AdviceOptions): (watermarkMs: number) => number {
     const { id, group, members, streams } = subgroup;
-    const history = this.#histories.get(id) ?? { times: [], runsFromMs: null };
+    const history = this.#histories.get(id) ?? { times: [], runsFromMs: null, ranToMs: -1 };
     this.#histories.set(id, history);
     const reached = [...members, ...streams].map(({ time }) => reachedMs(time, group.scope));
     const fastestMs = Math.max(neededMsOf(subgroup), ...reached);
@@ -215,10 +224,18 @@ export class TimeAdvisor {
     const runOnMs = quietMs < 0 ? 0 : Math.floor(options.runOnMs(quietMs));
     if (runOnMs <= 0 || fastestMs < 0) {
       history.runsFromMs = null;
-      return earlierMs;
+      return () => earlierMs;
     }
-    history.runsFromMs ??= fastestMs;
-    return Math.max(earlierMs, history.runsFromMs + runOnMs);
+    history.runsFromMs ??= Math.max(fastestMs, history.ranToMs);
+    const toMs = Math.max(earlierMs, history.runsFromMs + runOnMs);
+    const { dueTimes = [-1] } = options;
+    const heldMs = Math.max(...members.map(({ upstream }) => upstream?.heldMs ?? Infinity));
+    const isDeferred = dueTimes.some((dueMs) => dueMs >= 0 && dueMs < neverDue);
+    history.ranToMs = isDeferred ? Math.min(toMs, heldMs, fastestMs + stepMs.max) : -1;
+    return (fromMs) =>
+      dueTimes.some((dueMs) => isWorthCommitting(dueMs, { fromMs, toMs, runOnMs }))
+        ? toMs
+        : earlierMs;
   }
 
   /**
@@ -251,6 +268,23 @@ export class TimeAdvisor {
       advice.slowestMs = Math.min(advice.slowestMs ?? streamMs, streamMs);
     }
   }
+}
+
+/**
+ * Whether a task whose first window or timer is due at `dueMs` needs a watermark to run on. Suppose
+ * that a window is due at 11:00. The watermark rises as soon as time has run on to 11:00. Before
+ * that, it rises in growing steps, because a restart continues from it and other apps may wait for
+ * it. If the window is still open after 11:00, an earlier operator holds its watermark back by an
+ * unknown amount, so the steps start small again.
+ */
+function isWorthCommitting(
+  dueMs: number,
+  { fromMs, toMs, runOnMs }: Readonly<Record<"fromMs" | "toMs" | "runOnMs", number>>,
+): boolean {
+  if (dueMs === neverDue) return false;
+  if (dueMs < 0 || (fromMs < dueMs && dueMs <= toMs)) return true;
+  const overdueMs = dueMs <= fromMs ? Math.max(stepMs.overdueMin, (fromMs - dueMs) / 4) : Infinity;
+  return toMs - fromMs >= Math.min(Math.max(stepMs.min, runOnMs / 4), overdueMs, stepMs.max);
 }
 
 /**
