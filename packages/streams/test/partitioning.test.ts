@@ -2,6 +2,7 @@ import { crc32 } from "node:zlib";
 import { json, partitionOfKey, string } from "@sordini/client";
 import { expect, test } from "vitest";
 import { type SourceOptions, session, testDriver, topology, tumbling } from "../src/index.ts";
+import { KeyChecker } from "../src/task/key-checker.ts";
 import { collect } from "./runtime/support.ts";
 
 const text = (name: string) => ({ name, key: string, value: string }) as const;
@@ -65,20 +66,52 @@ test.each([0, 1, 2])("a count refuses a key in a second partition (first: %i)", 
   }
 });
 
-test("a join needs a custom partitioner, which can be added later and is verified", async () => {
+test("a join needs the option for a custom partitioner, which is then verified", async () => {
   const version = (options: Options) =>
     topology("app", ({ stream, table }) => {
       stream(clicks).join(table(users, options), String).to(output);
     });
   const sent = testDriver(version({}), { partitions: 3 }).sendMany(users, custom);
   await expect(sent).rejects.toMatchObject({ code: "WRONG_PARTITION" });
-  const driver = await testDriver(version({}), { partitions: 3 }).deploy(version(byLastByte));
+  const driver = testDriver(version(byLastByte), { partitions: 3 });
   for (const topic of [users, clicks]) await driver.sendMany(topic, custom);
   expect(driver.read(output)).toHaveLength(keys.length);
   await expect(driver.sendMany(clicks, byCrc)).rejects.toThrow("the partitioner option chooses");
 });
 
-test("a count derives no partitioner from its first keys", async () => {
+test("a join that is added later refuses stored rows with another partitioner", async () => {
+  const alone = topology("app", ({ table }) => void table(users));
+  const joined = (options: Options & { name?: string }) =>
+    topology("app", ({ stream, table }) => {
+      stream(clicks).join(table(users, options), String, { version: "latest" }).to(output);
+    });
+  const start = async () => {
+    const driver = testDriver(alone, { partitions: 3 });
+    await driver.sendMany(users, custom);
+    return driver;
+  };
+  const refused = await (await start()).deploy(joined({}));
+  await expect(refused.send(clicks, { key: "k", value: "" })).rejects.toThrow(
+    "another partitioner",
+  );
+  const advised = await (await start()).deploy(joined({ ...byLastByte, name: "renamed" }));
+  await advised.sendMany(clicks, custom);
+  expect(advised.read(output)).toHaveLength(keys.length);
+});
+
+test("a count reports a key that does not match the partitioner of its first keys", () => {
+  const reported: string[] = [];
+  const checker = new KeyChecker((topic) => reported.push(topic));
+  const group = { topics: ["clicks"], hasRepartition: false } as never;
+  for (let index = 0; index <= 200; index++) {
+    const rawKey = Buffer.from(`user${index}`);
+    const partition = (partitionOfKey(rawKey, 3) + Number(index === 200)) % 3;
+    checker.checkPartition(group, { topic: "clicks", rawKey, partition } as never, 3);
+  }
+  expect(reported).toEqual(["clicks"]);
+});
+
+test("a count does not enforce the partitioner of its first keys", async () => {
   const driver = testDriver(counter(), { partitions: 3 });
   const many = Array.from({ length: 150 }, (_, index) => ({ key: `user${index}`, value: "" }));
   await driver.sendMany(clicks, [...many, ...custom]);

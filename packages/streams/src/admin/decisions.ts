@@ -6,7 +6,6 @@ import type { Replay, ReplayRange } from "../contracts/parts.ts";
 import type { Plan } from "../contracts/plan.ts";
 import { listed } from "../errors.ts";
 import { branchAdvice } from "../task/replay/replay-plan.ts";
-import { canContinue } from "../topology/option-changes.ts";
 import { repartitionAdvice } from "../topology/partition-counts.ts";
 import type { DeploymentStep } from "../types/deployment.ts";
 import { findPart, isLive, type Manifest, type RecordedPart, resetCommand } from "./manifest.ts";
@@ -93,7 +92,7 @@ function changedPartitions({ part, before }: Subject): string | null {
 
 function changedLayout(subject: Subject): string | null {
   const { part, before } = subject;
-  if (before === undefined || canContinue(before.layout, part.layout)) return null;
+  if (before === undefined || before.layout === part.layout) return null;
   if (part.sources.includes(part.owner ?? "")) {
     return part.holdsRecords
       ? "Its keyBy would now be sorted, for timers or an as-of join. Give those their own keyBy."
@@ -200,8 +199,10 @@ function repeatedResults(subject: Subject): string | null {
 function targetAdvice(subject: Subject): string {
   const targets = repeatedTargetsOf(subject);
   if (targets === "") return "";
-  const empty = ' To keep those, start it empty, with from: "latest" and a new name.';
-  return ` Filling it also needs ${targets}.${reopenedTargetsOf(subject) === "" ? empty : ""}`;
+  const empty = ' Or start it empty, with from: "latest" and a new name.';
+  // An empty left join would report its first records as unmatched, so that is refused too.
+  const mayStartEmpty = !subject.part.holdsRecords && reopenedTargetsOf(subject) === "";
+  return ` Filling it needs ${targets}.${mayStartEmpty ? empty : ""}`;
 }
 
 /** Says what must be new, because a replay for this part would reach it by a new route. */
@@ -230,7 +231,6 @@ function repeatedPeriods({ part, before, proposal }: Subject): string | null {
 }
 
 function reopenedTargetsOf(subject: Subject): string {
-  if (subject.part.layout.startsWith("a left join")) return "";
   const { replacements } = subject.proposal;
   const closed = replacements.filter(({ replaced }) => closedWindowsOf(replaced) !== "");
   return repeatedTargetsOf(subject, closed);

@@ -342,7 +342,7 @@ function describeWait({ topic, apps }: AppReport["waitsFor"][number]): string {
   return (
     `The results from topic "${topic}" wait for app ${listed(apps)}, which feeds that topic. ` +
     "It is behind, needs idleMs to close the windows of an idle partition, or is stopped. " +
-    stoppedAppAdvice
+    `${stoppedAppAdvice} To go on without it, start this app with waitForApps: false.`
   );
 }
 

@@ -122,13 +122,19 @@ export function compareRoutes(
     const route = routeOf(path);
     // A store behind the target would add up the old and the new windows of the same period.
     const leavesApp = !isInternal(path.target) && !paths.some(({ root }) => root === path.target);
+    // The replay writes to the sink again, which would repeat the results of any other writer.
+    const writerOf = (each: Path) => `${each.parts.at(-1)} ${closedWindowsOf(each)}`;
+    const isOnlyWriter = paths.every(
+      (each) => each.target !== path.target || writerOf(each) === writerOf(path),
+    );
     return removed
       .filter(({ root, target }) => root === path.root && target === path.target)
       .filter(({ removedIn }) => removedIn > (usedUntil.get(keyOf(route)) ?? 0))
       .map((replaced) => {
         const isRerouted = replaced.keyBys.join() !== route.keyBys.join();
         const [before, now] = [closedWindowsOf(replaced), closedWindowsOf(route)];
-        const isResized = leavesApp && before !== "" && now !== "" && before !== now;
+        const isResized =
+          leavesApp && isOnlyWriter && before !== "" && now !== "" && before !== now;
         return { path, replaced, isRerouted, isResized };
       });
   });
@@ -137,7 +143,7 @@ export function compareRoutes(
 }
 
 /** Describes the size and the advance of the windows that a route closes. It may be empty. */
-export function closedWindowsOf({ timing }: Route): string {
+export function closedWindowsOf({ timing }: Pick<Route, "timing">): string {
   return Array.from(
     timing.join().matchAll(/closed\(\) (\d+)\/(\d*)\/(\d+)/g),
     ([, spanMs, advanceMs, graceMs]) => `${Number(spanMs) - Number(graceMs)}/${advanceMs}`,

@@ -19,7 +19,8 @@ const pinsPerEntryMax = 1_000;
  * new `KeyPin` to the metadata topic before it commits the record in which it saw that key.
  */
 export class KeyAgreement {
-  readonly checker = new KeyChecker();
+  readonly checker = new KeyChecker((topic) => this.#warnOfPartitioners(topic));
+  readonly #warnedTopics = new Set<string>();
   readonly #context: InstanceContext;
   readonly #options: AgreementOptions;
 
@@ -55,5 +56,14 @@ export class KeyAgreement {
       }
       await this.load();
     }
+  }
+
+  #warnOfPartitioners(topic: string): void {
+    if (this.#warnedTopics.has(topic)) return;
+    this.#warnedTopics.add(topic);
+    const { app, logger, warnWithoutLogger } = this.#context;
+    const advice = "A key in two partitions gets two results. To prevent that, call keyBy first.";
+    logger?.warn({ app, topic, advice }, "The producers of a topic may use different partitioners");
+    warnWithoutLogger?.(`The producers of "${topic}" may use different partitioners. ${advice}`);
   }
 }

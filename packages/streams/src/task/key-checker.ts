@@ -16,13 +16,29 @@ const partitioners: Readonly<Record<string, (key: Uint8Array, count: number) => 
   "FNV-1a": (key, count) => Math.abs(fnv1a(key)) % count,
 };
 const partitionerNames = Object.keys(partitioners);
+const unknownPartitioner = "unknown";
 /** Bounds the metadata of an app whose keys are maps, with ever new property names. */
 const conventionsMax = 256;
+
+interface Placement {
+  readonly key: Uint8Array;
+  readonly partitionCount: number;
+  /** Whether the partitioner of this name chooses the record's partition. */
+  readonly explains: (name: string) => boolean;
+}
 
 /** Verifies that equal keys meet in the state. All tasks of an instance share this object. */
 export class KeyChecker implements KeyCheck {
   readonly conventions = new KeyConventions();
   readonly #subjects = new Map<KeyGroup, number>();
+  /** The subjects that have passed `#checkStoredKeys`. */
+  readonly #joined = new Set<number>();
+  readonly #onMixedPartitioners: (topic: string) => void;
+
+  /** The callback gets a topic in which a key does not match the partitioner of its first keys. */
+  constructor(onMixedPartitioners: (topic: string) => void = () => {}) {
+    this.#onMixedPartitioners = onMixedPartitioners;
+  }
 
   checkPartition(group: KeyGroup, record: InputRecord, partitionCount: number): void {
     const { rawKey: key, partition } = record;
@@ -32,17 +48,15 @@ export class KeyChecker implements KeyCheck {
       if (expected === partition) return;
       throw wrongPartition(group, record, `the partitioner option chooses partition ${expected}`);
     }
+    if (partitionCount === 1) return;
+    const explains = (name: string) => partitioners[name]?.(key, partitionCount) === partition;
     if (group.topics.length === 1) {
-      // Any partitioner will do, so these pins favor none, and only a pinned key can be refused.
-      // They have their own subject, because 1.0.0-rc.1 would derive a partitioner from them.
-      const subject = this.#subjectOf(group) + partitionCount;
-      const pin = { subject, key: hashOf(key), value: partition, rules: partitionerNames };
-      if (this.conventions.propose(pin)) return;
-      throw wrongPartition(group, record, "an earlier record had its key in another partition");
+      return this.#checkOneTopic(group, record, { key, partitionCount, explains });
     }
     // The keys that were pinned before a topic gained partitions no longer apply.
     const subject = this.#subjectOf(group) - partitionCount;
-    const explains = (name: string) => partitioners[name]?.(key, partitionCount) === partition;
+    if (!this.#joined.has(subject))
+      this.#checkStoredKeys(group, record, { subject, partitionCount });
     const rule = group.hasRepartition ? "murmur2" : this.conventions.ruleOf(subject);
     if (rule !== null) {
       if (explains(rule)) return;
@@ -79,6 +93,44 @@ export class KeyChecker implements KeyCheck {
     );
   }
 
+  /** Any partitioner will do for one topic, so only a key in two partitions is refused. */
+  #checkOneTopic(
+    group: KeyGroup,
+    record: InputRecord,
+    { key, partitionCount, explains }: Placement,
+  ): void {
+    // These pins have their own subject, because 1.0.0-rc.1 would enforce their partitioner.
+    const subject = this.#subjectOf(group) + partitionCount;
+    const rule = this.conventions.ruleOf(subject) ?? unknownPartitioner;
+    if (explains(rule)) return;
+    const known = partitionerNames.filter(explains);
+    const rules = known.length > 0 ? known : [unknownPartitioner];
+    const pin = { subject, key: hashOf(key), value: record.partition, rules };
+    if (this.conventions.propose(pin)) return;
+    if (this.conventions.pinsOf(subject).has(pin.key)) {
+      throw wrongPartition(group, record, "an earlier record had its key in another partition");
+    }
+    if (rule !== unknownPartitioner) this.#onMixedPartitioners(record.topic);
+  }
+
+  /** A new join must also fit the rows that a table stored while its topic was read alone. */
+  #checkStoredKeys(
+    group: KeyGroup,
+    record: InputRecord,
+    { subject, partitionCount }: { readonly subject: number; readonly partitionCount: number },
+  ): void {
+    for (const topic of group.topics) {
+      for (const pin of this.conventions.pinsOf(hashOf(topic) + partitionCount).values()) {
+        const fits = group.hasRepartition
+          ? pin.rules.includes("murmur2")
+          : !pin.rules.includes(unknownPartitioner) &&
+            this.conventions.propose({ ...pin, subject });
+        if (!fits) throw wrongPartition(group, record, `"${topic}" has another partitioner`);
+      }
+    }
+    this.#joined.add(subject);
+  }
+
   #subjectOf(group: KeyGroup): number {
     const known = this.#subjects.get(group);
     if (known !== undefined) return known;
@@ -95,9 +147,9 @@ function wrongPartition({ topics }: KeyGroup, record: InputRecord, reason: strin
     `The record at offset ${offset} of ${topic}-${partition} could miss the other records with ` +
       `its key in ${listed(topics)}, because ${reason}. If producers partition differently ` +
       "(librdkafka uses CRC-32, whereas Java, the SDK and keyBy use murmur2), or a partition " +
-      "count has changed, call keyBy before the first stateful operator. If the app has already " +
-      "run, give that operator a new name. If all producers use one custom " +
-      "partitioner, pass it as the partitioner option of the source.",
+      "count has changed, call keyBy before the first stateful operator. If all producers use " +
+      "one custom partitioner, pass it as the partitioner option of the source. In both cases, " +
+      "give the stores new names.",
   );
 }
 

@@ -31,6 +31,11 @@ export class KeyConventions {
     return convention?.exceptions.length === 0 ? convention.rule : null;
   }
 
+  /** Returns the pins of a subject, by the hashes of their keys. */
+  pinsOf(subject: number): ReadonlyMap<number, KeyPin> {
+    return this.#bySubject.get(subject)?.pins ?? new Map();
+  }
+
   /** Returns false if the pin contradicts earlier ones. Otherwise later ones must match it. */
   propose(pin: KeyPin): boolean {
     const convention = this.#bySubject.get(pin.subject) ?? new Convention();
@@ -70,24 +75,24 @@ class Convention {
   rule: string | null = null;
   /** The pinned keys that the rule does not explain. */
   exceptions: readonly KeyPin[] = [];
-  readonly #pins = new Map<number, KeyPin>();
+  readonly pins = new Map<number, KeyPin>();
   readonly #votes = new Map<string, number>();
 
   /** Returns null if nothing has been decided for the key. */
   allows({ key, value, rules }: KeyPin): boolean | null {
-    const pinned = this.#pins.get(key);
+    const pinned = this.pins.get(key);
     if (pinned !== undefined) return pinned.value === value;
     return this.rule === null ? null : rules.includes(this.rule);
   }
 
   pin(pin: KeyPin): void {
-    this.#pins.set(pin.key, pin);
+    this.pins.set(pin.key, pin);
     for (const rule of pin.rules) this.#votes.set(rule, (this.#votes.get(rule) ?? 0) + 1);
     const [best, second] = [...this.#votes].sort((a, b) => b[1] - a[1]);
     const [rule, votes] = best as [string, number];
-    if (votes - (second?.[1] ?? 0) < leadMin && this.#pins.size < pinsMax) return;
+    if (votes - (second?.[1] ?? 0) < leadMin && this.pins.size < pinsMax) return;
     this.rule = rule;
-    this.exceptions = [...this.#pins.values()].filter(({ rules }) => !rules.includes(rule));
+    this.exceptions = [...this.pins.values()].filter(({ rules }) => !rules.includes(rule));
   }
 
   /** Whether this allows every key that `old` has allowed because of its rule. */

@@ -28,12 +28,6 @@ export function addInputsToLayouts(graph: Graph): void {
   }
 }
 
-/** Whether a store can keep its entries. Merely naming the producers' partitioner moves no key. */
-export function canContinue(oldLayout: string, layout: string): boolean {
-  const unnamed = (text: string) => text.replace(/, by the partitioner \w+$/, "");
-  return oldLayout === layout || oldLayout === unnamed(layout) || unnamed(oldLayout) === layout;
-}
-
 /** Returns the options that committed watermarks, repartitioned records or sinks depend on. */
 export function fixedOptionsOf(graph: Graph, parts: readonly Subtopology[]): FixedOption[] {
   return [...timeOptionsOf(graph, parts), ...selectorOptionsOf(graph)];

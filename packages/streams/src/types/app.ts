@@ -12,7 +12,8 @@ export interface ProcessingOptions {
   readonly idlePartitionMs?: number;
   /**
    * After all input partitions of an operator have been at their ends for this long, its event
-   * time advances with the wall clock. Default: event time advances only with records.
+   * time advances with the wall clock while a window or timer is open.
+   * Default: event time advances only with records.
    */
   readonly idleMs?: number;
 }

@@ -1,4 +1,5 @@
-// Each row provokes one refusal of a deployment, and then follows each way out that it names.
+// Each row provokes one refusal of a deployment, and then follows each way out that it names,
+// except for a reset of the whole app.
 
 import { describe, expect, test } from "vitest";
 import { MemoryApp } from "../../src/driver/memory-app.ts";
@@ -112,7 +113,7 @@ const refusals: Record<string, Refusal> = {
     next: keyed("k", windows("a", { sizeMs: 20 })),
     ways: renameOrReset(keyed("k", windows("b", { sizeMs: 20 }))),
   },
-  "Filling it also needs": {
+  "Filling it needs": {
     old: windows("a", { next: count("n") }),
     next: windows("b", { sizeMs: 20, next: count("n") }),
     ways: {
@@ -126,7 +127,6 @@ const refusals: Record<string, Refusal> = {
       'a new name for the store "w" and a new sink topic': {
         version: leftJoin("b", 5, windows("v", { next: to("new") })),
       },
-      "start it empty": { version: leftJoin("b", 5, windows("w")), from: "latest" },
     },
   },
   "would now be sorted": {

@@ -51,23 +51,16 @@ test.for([{ graceMs: 100 }, { keyBy: "k" }, { isFinal: false }])(
   },
 );
 
-test("a join with a shorter wait starts empty, and the windows behind it continue", async () => {
-  const joined = (withinMs: number) =>
+test("a new window size does not repeat the other results in its sink", async () => {
+  const merged = (sizeMs: number) =>
     topology("app", ({ stream }) => {
-      const options = { name: `within-${withinMs}`, withinMs, graceMs: 0 };
-      const all = stream(input).leftJoin(stream(text("other")), String, options);
-      const windows = hopping({ sizeMs: 100, advanceMs: 100, graceMs: 0 });
-      all.keyBy("all", String).window(windows).count("n").closed().map(String).to(text("out"));
+      const windows = hopping({ sizeMs, advanceMs: sizeMs, graceMs: 0 });
+      const counts = stream(input).window(windows).count(`per-${sizeMs}`).closed().map(String);
+      counts.merge(stream(input)).to(text("out"));
     });
-  const driver = testDriver(joined(20));
-  await driver.send(input, at(1));
-  await driver.advanceTime(30);
-  await driver.deploy(joined(5), { from: "latest" });
-  await driver.send(input, at(40));
-  await driver.crash();
-  await driver.deploy(joined(5));
-  await driver.advanceTime(200);
-  expect(driver.read(text("out")).map(({ value }) => value)).toEqual(["2"]);
+  const driver = testDriver(merged(10));
+  await driver.sendMany(input, [at(1), at(50)]);
+  await expect(driver.deploy(merged(20))).rejects.toThrow("a new sink topic");
 });
 
 test("equal windows that start empty reopen nothing", async () => {

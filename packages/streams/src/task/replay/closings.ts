@@ -47,9 +47,7 @@ export class Closings {
   /** Returns the parts that could repeat or miss final results if the task went on. */
   conflicts(): ClosingConflict[] {
     return this.#positions.parts.flatMap((reader) => {
-      const holders = reader.sources
-        .flatMap((topic) => this.#conflictsOf(reader, topic))
-        .filter((store) => !this.#isEmptyJoin(store));
+      const holders = reader.sources.flatMap((topic) => this.#conflictsOf(reader, topic));
       if (holders.length === 0) return [];
       const reason =
         `Final results of ${listed(new Set(holders.map(({ name }) => name)))} could be repeated ` +
@@ -98,12 +96,6 @@ export class Closings {
     for (const store of others) takeFrom(received, levelMarkOf(store));
     if (received.some((mark) => mark !== unused)) return others;
     return others.filter((store) => !isReplayable(this.#ownMarkOf(store), store));
-  }
-
-  /** Unlike a window, a join that starts empty repeats nothing, since its records are all new. */
-  #isEmptyJoin(store: Part): boolean {
-    const isEmpty = this.#positions.lives.get(store.topic)?.startsEmpty && !this.#ownMarkOf(store);
-    return isEmpty === true && (store.nodes[0] as OperatorNode).label.startsWith("leftJoin");
   }
 
   #holdersIn(reader: Part, topic: string): Part[] {

@@ -32,16 +32,14 @@ export class Positions {
   readonly parts: readonly Part[];
   readonly offsets: ReadonlyMap<string, number>;
   readonly times: Map<string, SourceTime>;
-  readonly lives: PartLives;
   readonly #sources = new Map<string, SourceEntries>();
 
   constructor({ subtopology, offsets, times, parts, lives = new Map() }: TaskProgress) {
     this.parts = partsOf(subtopology);
     this.offsets = offsets;
-    this.lives = lives;
     this.times = new Map([...times].filter(([, time]) => hasWatermarks(time)));
     for (const { topicName } of subtopology.sources) {
-      this.#addSource(topicName, parts?.get(topicName));
+      this.#addSource(topicName, parts?.get(topicName), lives);
     }
   }
 
@@ -91,8 +89,7 @@ export class Positions {
     return this.#sources.get(topic) as SourceEntries;
   }
 
-  #addSource(topic: string, text: string | undefined): void {
-    const { lives } = this;
+  #addSource(topic: string, text: string | undefined, lives: PartLives): void {
     const committed = this.committed(topic);
     const { firstOffset, entries } = decodeEntries(text ?? String(committed.offset));
     const offset = Math.min(firstOffset, committed.offset);
