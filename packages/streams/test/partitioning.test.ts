@@ -105,7 +105,7 @@ test("a count reports a key that does not match the partitioner of its first key
   const group = { topics: ["clicks"], hasRepartition: false } as never;
   for (let index = 0; index <= 200; index++) {
     const rawKey = Buffer.from(`user${index}`);
-    const partition = (partitionOfKey(rawKey, 3) + Number(index === 200)) % 3;
+    const partition = (partitionOfKey(rawKey, 3) + Number(index % 200 === 0)) % 3;
     checker.checkPartition(group, { topic: "clicks", rawKey, partition } as never, 3);
   }
   expect(reported).toEqual(["clicks"]);

@@ -62,7 +62,9 @@ export class KeyAgreement {
     if (this.#warnedTopics.has(topic)) return;
     this.#warnedTopics.add(topic);
     const { app, logger, warnWithoutLogger } = this.#context;
-    const advice = "A key in two partitions gets two results. To prevent that, call keyBy first.";
+    const advice =
+      "A key in two partitions gets two results, unless you call keyBy first. " +
+      "If all producers use one custom partitioner, nothing is wrong.";
     logger?.warn({ app, topic, advice }, "The producers of a topic may use different partitioners");
     warnWithoutLogger?.(`The producers of "${topic}" may use different partitioners. ${advice}`);
   }

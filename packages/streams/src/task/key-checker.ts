@@ -35,7 +35,7 @@ export class KeyChecker implements KeyCheck {
   readonly #joined = new Set<number>();
   readonly #onMixedPartitioners: (topic: string) => void;
 
-  /** The callback gets a topic in which a key does not match the partitioner of its first keys. */
+  /** The callback gets a topic whose keys match no single default partitioner. */
   constructor(onMixedPartitioners: (topic: string) => void = () => {}) {
     this.#onMixedPartitioners = onMixedPartitioners;
   }
@@ -101,8 +101,8 @@ export class KeyChecker implements KeyCheck {
   ): void {
     // These pins have their own subject, because 1.0.0-rc.1 would enforce their partitioner.
     const subject = this.#subjectOf(group) + partitionCount;
-    const rule = this.conventions.ruleOf(subject) ?? unknownPartitioner;
-    if (explains(rule)) return;
+    const rule = this.conventions.ruleOf(subject);
+    if (rule !== null && explains(rule)) return;
     const known = partitionerNames.filter(explains);
     const rules = known.length > 0 ? known : [unknownPartitioner];
     const pin = { subject, key: hashOf(key), value: record.partition, rules };
@@ -110,7 +110,7 @@ export class KeyChecker implements KeyCheck {
     if (this.conventions.pinsOf(subject).has(pin.key)) {
       throw wrongPartition(group, record, "an earlier record had its key in another partition");
     }
-    if (rule !== unknownPartitioner) this.#onMixedPartitioners(record.topic);
+    this.#onMixedPartitioners(record.topic);
   }
 
   /** A new join must also fit the rows that a table stored while its topic was read alone. */
