@@ -107,9 +107,15 @@ export class Scheduler {
     const topic = checkRequest(request) ?? (await this.#findTopic(request.topic, partitionMax));
     if (isFailure<TopicImage>(topic)) return topic;
     const { topicId } = topic;
+    const { writerId, sequence, repeatDenial, isImport = false } = request;
+    // A request that is refused as a whole must neither create the internal topic nor be stored.
+    const denials =
+      repeatDenial && request.changes.every(({ cron }) => cron)
+        ? request.changes.map(() => repeatDenial)
+        : null;
+    if (denials && !(await this.#hasInternalTopic())) return denials;
     const refused = await this.#checkCoordinator(topicId, call);
     if (refused !== null) return refused;
-    const { writerId, sequence, repeatDenial, isImport = false } = request;
     // A second restore must not bring back a job that has since been delivered or cancelled, and a
     // restore must not overwrite a client's change.
     if (isImport !== isImporting(view.image, topic.name)) {
@@ -133,6 +139,7 @@ export class Scheduler {
       if (typeof isUnchanged === "object") return isUnchanged;
       changes.push(isUnchanged ? { kind: "unchanged" } : checked);
     }
+    if (denials && changes.every((change) => "job" in change)) return denials;
     const command = { topicId, writerId, sequence, changes, nowMs: time?.earliestMs ?? 0 };
     const pending = this.#runtime.newCall(call.timeoutMs, call.caller.principal);
     void this.#runtime.submit({ kind: "alter", ...command, repeatDenial }, pending);
@@ -142,11 +149,10 @@ export class Scheduler {
 
   /** Counts the scheduled records of one topic, without creating the internal topic. */
   async describe(name: string, call: Call): Promise<ScheduleCounts | SchedulerFailure> {
-    const { view, clock, sync } = this.#options;
+    const { clock } = this.#options;
     const topic = await this.#findTopic(name, 0);
     if (isFailure<TopicImage>(topic)) return topic;
-    if (!view.image.topicIds.has(scheduledRecordsTopic)) await sync.catchUp();
-    if (!view.image.topicIds.has(scheduledRecordsTopic)) return countsOf(emptySchedule, 0);
+    if (!(await this.#hasInternalTopic())) return countsOf(emptySchedule, 0);
     const { topicId } = topic;
     const state =
       (await this.#checkCoordinator(topicId, call)) ??
@@ -183,6 +189,12 @@ export class Scheduler {
         const topic = view.topicName(topicId);
         return topic === undefined ? [] : [{ topic, ...countsOf(schedule, nowMs) }];
       });
+  }
+
+  async #hasInternalTopic(): Promise<boolean> {
+    const { view, sync } = this.#options;
+    if (!view.image.topicIds.has(scheduledRecordsTopic)) await sync.catchUp();
+    return view.image.topicIds.has(scheduledRecordsTopic);
   }
 
   /** Returns whether the change describes a repeating job exactly as it is stored. */
