@@ -14,6 +14,6 @@ export { ExactConnection, type ExactConnectionOptions } from "./connection/exact
 export { restoreTargetOf } from "./admin/restore-target.ts";
 export { fatalErrors } from "./fatal-errors.ts";
 export { destinationOf, originalOf } from "./redrive/origin.ts";
-export { onlyJob, parseJobHandle } from "./admin/queues/job-names.ts";
+export { onlyJob, parseJobHandle } from "./job-names.ts";
 export { deadJobOf } from "./redrive/dead-jobs.ts";
 export { unlessDenied } from "./errors.ts";

@@ -78,8 +78,10 @@ function withBriefRetries(debug: LogMethod, clock: Pick<Clock, "monotonicMs">): 
     const { err, ...others } = fields;
     if (!(err instanceof Error)) return debug(fields, message);
     const nowMs = clock.monotonicMs();
-    if (nowMs < (quietUntilMs.get(message) ?? nowMs)) return;
-    quietUntilMs.set(message, nowMs + loggedRetryIntervalMs);
-    debug({ ...others, reason: err.message }, message);
+    const { code } = err as { readonly code?: string };
+    const kind = `${message} ${code}`;
+    if (nowMs < (quietUntilMs.get(kind) ?? nowMs)) return;
+    quietUntilMs.set(kind, nowMs + loggedRetryIntervalMs);
+    debug({ ...others, code, reason: err.message }, message);
   };
 }

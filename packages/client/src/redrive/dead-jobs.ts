@@ -5,7 +5,7 @@ import {
   jobIdentityOf,
   offsetsPerSharePage,
 } from "@sordini/model";
-import { toJobHandle } from "../admin/queues/job-names.ts";
+import { toJobHandle } from "../job-names.ts";
 import { unlessDenied } from "../errors.ts";
 import type { Admin } from "../types/admin.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";

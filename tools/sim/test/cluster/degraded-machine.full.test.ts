@@ -131,8 +131,7 @@ test("an isolated leader fails a waiting request, so that its client can move", 
   const { cluster, writes } = await start();
   const client = cluster.newClient();
   const errors: unknown[] = [];
-  const record = (fields: object) =>
-    void errors.push((fields as { err?: { code: string } }).err?.code);
+  const record = (fields: object) => void errors.push((fields as { code?: string }).code);
   const logger = { debug: record, info: record, warn: record, error: record };
   const producer = createSdk(cluster, client, { logger }).producer();
   const send = () => producer.send("liveness", { partition: 0, value: "x" });
