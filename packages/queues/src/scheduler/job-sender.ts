@@ -5,6 +5,7 @@ import {
   type Millis,
   retryBackoffMs,
   within,
+  utf8Encode,
 } from "@sordini/base";
 import { internalTimeoutMs, type ReadableReplica, slowRetryMs } from "@sordini/broker/feature";
 import {
@@ -17,14 +18,20 @@ import {
   type LoadedJob,
   type Schedule,
   type SchedulerCommand,
+  withTick,
 } from "@sordini/coordinators/scheduler";
 import type { TopicImage } from "@sordini/metadata";
-import { producerEpochMax, type ProducerIdentity } from "@sordini/model";
+import {
+  jobBatchHeader,
+  jobBatchOf,
+  producerEpochMax,
+  type ProducerIdentity,
+} from "@sordini/model";
 import { BatchBuilder, defaultPartitionOf } from "@sordini/records";
 import { yieldToEventLoop } from "@sordini/storage";
 import { nextTickOf } from "./cron.ts";
 import { readJobs } from "./read-jobs.ts";
-import { RecordRules, tickRecordOf } from "./record-rules.ts";
+import { RecordRules } from "./record-rules.ts";
 import type { DeliveryOptions } from "./types.ts";
 import type { WaitingJobs } from "./waiting-jobs.ts";
 
@@ -218,18 +225,29 @@ export class JobSender {
     this.#retries.set({ intent, failures: failures + 1 }, clock.monotonicMs() + delayMs);
   }
 
-  async #append({ topicId }: TopicImage, intent: AppendIntent, contents: Contents) {
-    const { clock, crc32c, leaders, schedule } = this.#options;
+  async #append(topic: TopicImage, intent: AppendIntent, contents: Contents) {
+    const { topicId } = topic;
+    const { view, clock, crc32c, leaders, schedule } = this.#options;
     const { partition, producerId, producerEpoch, fromOffset } = intent;
     const jobs = jobsOf(schedule(), intent);
     // The topic has been deleted, or the shard has stopped.
     if (jobs.length === 0) return null;
-    const builder = new BatchBuilder({ bytesMax: Infinity });
+    const plain: JobContent[] = [];
+    const marked: JobContent[] = [];
+    const header = { key: jobBatchHeader, value: utf8Encode(jobBatchOf(intent)) };
     const timestamp = Math.floor(clock.wallMs());
     for (const job of jobs) {
       const content = contents.get(job.offset) ?? missing;
       if (isFailure<JobContent>(content)) return content;
-      builder.append(recordOf(job, content, intent), timestamp);
+      const record = recordOf(job, content);
+      plain.push(record);
+      marked.push(job.repeat ? { ...record, headers: [...record.headers, header] } : record);
+    }
+    // The header only lets workers skip overdue ticks, so it must not make a batch too large.
+    let builder = new BatchBuilder({ bytesMax: new RecordRules(view, topic).batchBytesMax });
+    if (!marked.every((record) => builder.append(record, timestamp))) {
+      builder = new BatchBuilder({ bytesMax: Infinity });
+      for (const record of plain) builder.append(record, timestamp);
     }
     const producer = { id: producerId, epoch: producerEpoch, baseSequence: 0 };
     const batch = builder.build({ crc32c, producer });
@@ -264,8 +282,8 @@ function load(
   return rules.check(recordOf(job, content)) ?? { job, content, nextDueMs };
 }
 
-function recordOf(job: Job, content: JobContent, batch?: ProducerIdentity): JobContent {
-  return job.repeat === undefined ? content : tickRecordOf(content, job.dueMs, batch);
+function recordOf(job: Job, content: JobContent): JobContent {
+  return job.repeat === undefined ? content : withTick(content, job.dueMs);
 }
 
 /** Returns as many of the jobs as fit in one batch. */

@@ -1,8 +1,7 @@
-import { type Failure, failure, type Millis, utf8Encode } from "@sordini/base";
+import { type Failure, failure } from "@sordini/base";
 import type { ClusterView } from "@sordini/broker/feature";
-import { type JobContent, withTick } from "@sordini/coordinators/scheduler";
+import type { JobContent } from "@sordini/coordinators/scheduler";
 import type { TopicImage } from "@sordini/metadata";
-import { jobBatchHeader, jobBatchOf } from "@sordini/model";
 import { BatchBuilder } from "@sordini/records";
 
 /** Predicts whether a topic will accept a record, according to its current settings. */
@@ -45,14 +44,4 @@ export class RecordRules {
         `Make it smaller, or raise max.message.bytes of topic "${name}".`,
     );
   }
-}
-
-/** Returns the record of a tick. Without `batch`, it serves only to check the record's size. */
-export function tickRecordOf(
-  content: JobContent,
-  tickMs: Millis,
-  batch = { producerId: 0, producerEpoch: 0 },
-): JobContent {
-  const header = { key: jobBatchHeader, value: utf8Encode(jobBatchOf(batch)) };
-  return withTick({ ...content, headers: [...content.headers, header] }, tickMs);
 }

@@ -1,9 +1,14 @@
 import { type Failure, failure, isFailure, type Millis, quoted } from "@sordini/base";
-import type { JobContent, ScheduleChange, StoredJob } from "@sordini/coordinators/scheduler";
+import {
+  type JobContent,
+  type ScheduleChange,
+  type StoredJob,
+  withTick,
+} from "@sordini/coordinators/scheduler";
 import { isInternalTopic } from "@sordini/metadata";
 import { deduplicateMsMax } from "@sordini/model";
 import { nextTickOf } from "./cron.ts";
-import { type RecordRules, tickRecordOf } from "./record-rules.ts";
+import type { RecordRules } from "./record-rules.ts";
 import type { AlterScheduleRequest, RequestedChange } from "./types.ts";
 
 interface Scope {
@@ -54,7 +59,7 @@ export function toChange(
   const job = toJob(change, scope);
   if (isFailure<StoredJob>(job)) return { kind: "invalid", reason: job };
   if (scope.isImport) return { kind: "import", id, job };
-  const reason = rules.check(job.cron === "" ? job : tickRecordOf(job, job.dueMs));
+  const reason = rules.check(job.cron === "" ? job : withTick(job, job.dueMs));
   return reason === null ? { kind: action, id, job } : { kind: "invalid", reason };
 }
 

@@ -167,6 +167,16 @@ test("removing a listed job twice leaves an older job with its id alone", () =>
     expect(await values("ready")).toEqual(["older"]);
   }));
 
+test("a tick that only just fits its topic is delivered", () =>
+  withQueue(
+    { topic: { config: { "max.message.bytes": "134" } } },
+    async ({ queue, values, until }) => {
+      await queue.repeat({ value: "tick" }, { id: "r", cron: "* * * * * *" });
+      await until(async () => (await values("ready")).length > 0);
+      expect(await values("ready")).toContain("tick");
+    },
+  ));
+
 test("a null value is refused or becomes a dead letter, unless the schema allows it", () =>
   withQueue({}, async ({ sdk, until }) => {
     const strict = sdk.queue({ name: "jobs", value: json<number>() });
