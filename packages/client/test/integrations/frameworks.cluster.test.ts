@@ -42,8 +42,10 @@ test("the Nest module provides a client and a producer until the shutdown", asyn
 
 test("a handler runs in a child span of the send, which records its failure", async () => {
   const exporter = new InMemorySpanExporter();
-  new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] }).register();
+  const provider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
+  provider.register();
   const instrumentation = new SordiniInstrumentation();
+  instrumentation.setTracerProvider(provider);
   onTestFinished(() => instrumentation.disable());
   instrumentation.enable();
   await client.producer().send(traced, { value: "violin" });

@@ -25,6 +25,8 @@ test("results stay in the trace of their record, and the app makes no span", asy
   const tracer = provider.getTracer("test");
   const instrumentation = new SordiniInstrumentation();
   onTestFinished(() => instrumentation.disable());
+  // Only the first provider of a process becomes the global one, and test files share a process.
+  instrumentation.setTracerProvider(provider);
   const withSpan = (name: string) => (value: string) => {
     tracer.startSpan(name).end();
     return value;
