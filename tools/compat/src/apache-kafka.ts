@@ -42,6 +42,11 @@ export interface ApacheKafkaOptions {
   readonly formatFlags?: readonly string[];
   /** Returns more listeners for a node, each as `NAME://HOST:PORT`. */
   readonly extraListeners?: (nodeId: number) => readonly string[];
+  /** Called while the nodes start, with the brokers' and then the controllers' ports. */
+  readonly onSpawned?: (
+    nodes: readonly ApacheKafkaNode[],
+    ports: readonly number[],
+  ) => Promise<void>;
 }
 
 export interface ApacheKafka extends Disposable {
@@ -86,6 +91,7 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
       node.spawn();
       nodes.push(node);
     }
+    await options.onSpawned?.(nodes, ports);
     const { address } = nodes[0] as ApacheKafkaNode;
     await untilStarted(nodes, async () => (await listBrokers(address)).length === nodeCount);
     const pids = nodes.map(({ pid }) => pid as number);

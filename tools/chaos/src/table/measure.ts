@@ -70,7 +70,7 @@ export function secondsInGaps(timesMs: readonly number[]): number {
 
 async function prepare(
   product: Product,
-  { usesProxies = false }: Scenario,
+  { usesProxies = false, isLeaderController = false }: Scenario,
   stack: AsyncDisposableStack,
 ): Promise<ScenarioContext> {
   const directory = mkdtempSync(join(tmpdir(), "sordini-chaos-"));
@@ -83,10 +83,11 @@ async function prepare(
   const controllerId = await probe.activeController();
   const rankOf = ({ nodeId }: Machine) => Number(nodeId === controllerId);
   const ordered = nodes.toSorted((a, b) => rankOf(a) - rankOf(b));
-  const [leader, follower, controller] = ordered as [Machine, Machine, Machine];
+  if (isLeaderController) ordered.reverse();
+  const [leader, follower, third] = ordered as [Machine, Machine, Machine];
   await probe.start(ordered.map(({ nodeId }) => nodeId));
   await untilWritten(probe, recordsBeforeFault);
-  const context = { leader, follower, controller, probe, system, network };
+  const context = { leader, follower, third, probe, system, network };
   await moveLeaderBack(context);
   return context;
 }

@@ -16,7 +16,7 @@ export interface ProductCluster {
 
 export interface ProductOptions {
   readonly launcher: readonly string[];
-  /** If it is given, the brokers reach each other through its proxies. */
+  /** If it is given, the nodes reach each other through its proxies. */
   readonly network: Network | null;
   /** Disposing of it stops the nodes and deletes their data. */
   readonly stack: AsyncDisposableStack;
@@ -47,7 +47,8 @@ async function startSordini({ launcher, network, stack }: ProductOptions): Promi
 }
 
 async function startKafka({ launcher, network, stack }: ProductOptions): Promise<ProductCluster> {
-  const ports = await freePorts(nodeCount);
+  const ports = await freePorts(2 * nodeCount);
+  const voters = ports.slice(nodeCount).map((port, index) => `${index + 1}@${host}:${port}`);
   const kafka = await startApacheKafka({
     classPath: await kafkaClassPath(),
     nodeCount,
@@ -58,17 +59,22 @@ async function startKafka({ launcher, network, stack }: ProductOptions): Promise
     nodeSettings: (nodeId) =>
       network === null
         ? {}
-        : { "advertised.listeners": `PLAINTEXT://${host}:${ports[nodeId - 1]}` },
+        : {
+            "advertised.listeners": `PLAINTEXT://${host}:${ports[nodeId - 1]}`,
+            "controller.quorum.voters": voters.join(","),
+          },
+    async onSpawned(nodes, targetPorts) {
+      if (network === null) return;
+      network.serve({ nodes });
+      for (const [index, targetPort] of targetPorts.entries()) {
+        const nodeId = (index % nodeCount) + 1;
+        const proxy = network.createProxy({ nodeId, port: ports[index] as number, targetPort });
+        await proxy.open();
+        stack.defer(() => proxy.close());
+      }
+    },
   });
   const { nodes } = stack.use(kafka);
-  network?.serve(kafka);
-  for (const node of nodes) {
-    stack.defer(() => node.kill());
-    const { nodeId, address } = node;
-    const port = ports[nodeId - 1] as number;
-    const proxy = network?.createProxy({ nodeId, port, targetPort: address.port });
-    await proxy?.open();
-    stack.defer(() => proxy?.close());
-  }
+  for (const node of nodes) stack.defer(() => node.kill());
   return { nodes, addresses: new Map(nodes.map(({ nodeId, address }) => [nodeId, address])) };
 }

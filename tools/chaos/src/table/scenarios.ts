@@ -1,16 +1,17 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type DiskLoss, diskLosses, prepareLoss } from "../disks/disk-loss.ts";
-import type { Machine } from "../disks/machine.ts";
+import { type Machine, pidOf } from "../disks/machine.ts";
 import type { SystemFault, SystemFaults } from "../disks/system-faults.ts";
 import { FaultMissed } from "../faults/fault.ts";
-import type { Network } from "../network/network.ts";
+import type { Direction, Network } from "../network/network.ts";
 import type { Probe } from "./probe.ts";
 
-/** The three nodes by their roles before the fault. The active controller is also a follower. */
+/** The three nodes by their roles before the fault. */
 export interface ScenarioContext {
   readonly leader: Machine;
   readonly follower: Machine;
-  readonly controller: Machine;
+  /** The other follower. It is the active controller, unless the scenario asks otherwise. */
+  readonly third: Machine;
   readonly probe: Probe;
   readonly system: SystemFaults;
   readonly network: Network;
@@ -21,6 +22,7 @@ export interface Scenario {
   readonly name: string;
   readonly title: string;
   readonly usesProxies?: boolean;
+  readonly isLeaderController?: boolean;
   /** Injects the fault and ends it. Resolves to evidence that it took effect. */
   run(context: ScenarioContext): Promise<string>;
 }
@@ -30,6 +32,7 @@ const faultSeconds = 50;
 const clockSeconds = 10;
 /** How long a node stays down. It exceeds the session timeouts of both products. */
 const downMs = 15_000;
+const silentSeconds = 20;
 const monthSeconds = 30 * 86_400;
 
 export const scenarios: readonly Scenario[] = [
@@ -42,6 +45,25 @@ export const scenarios: readonly Scenario[] = [
     async run(context) {
       await crashAll(context);
       return `node ${context.leader.nodeId} is down`;
+    },
+  },
+  { name: "frozen", title: `The leader freezes for ${silentSeconds} s`, run: freezeLeader },
+  {
+    name: "frozen-controller",
+    title: `The leader is also the active controller, and freezes for ${silentSeconds} s`,
+    isLeaderController: true,
+    run: freezeLeader,
+  },
+  {
+    name: "cut-off",
+    title: `The leader is cut off from the other nodes for ${silentSeconds} s`,
+    usesProxies: true,
+    async run({ network, leader, follower, third }) {
+      const directions = [follower, third].flatMap(({ nodeId }) => [
+        { from: leader.nodeId, to: nodeId },
+        { from: nodeId, to: leader.nodeId },
+      ]);
+      return block(network, directions, silentSeconds);
     },
   },
   {
@@ -58,14 +80,8 @@ export const scenarios: readonly Scenario[] = [
     name: "one-way-cut",
     title: `Nothing from the leader reaches one follower for ${faultSeconds} s`,
     usesProxies: true,
-    async run({ network, leader, follower }) {
-      const link = network.link({ from: leader.nodeId, to: follower.nodeId });
-      link.set({ isBlocked: true });
-      await sleep(faultSeconds * 1000);
-      link.set({});
-      if (link.traffic.heldBytes === 0) throw new FaultMissed("No traffic was blocked");
-      return `${link.traffic.heldBytes} bytes were blocked`;
-    },
+    run: ({ network, leader, follower }) =>
+      block(network, [{ from: leader.nodeId, to: follower.nodeId }], faultSeconds),
   },
   {
     name: "wrong-clock",
@@ -73,6 +89,22 @@ export const scenarios: readonly Scenario[] = [
     run: systemFault("leader", { clockOffsetSeconds: monthSeconds }, clockSeconds),
   },
 ];
+
+async function freezeLeader({ leader }: ScenarioContext): Promise<string> {
+  process.kill(pidOf(leader), "SIGSTOP");
+  await sleep(silentSeconds * 1000);
+  process.kill(pidOf(leader), "SIGCONT");
+  return `node ${leader.nodeId} was stopped`;
+}
+
+async function block(network: Network, directions: readonly Direction[], seconds: number) {
+  const unblock = network.impose(directions, { isBlocked: true });
+  await sleep(seconds * 1000);
+  unblock();
+  const { heldBytes } = network.trafficOf(directions);
+  if (heldBytes === 0) throw new FaultMissed("No traffic was blocked");
+  return `${heldBytes} bytes were blocked`;
+}
 
 function lostDisk(loss: DiskLoss): Scenario {
   return {
@@ -107,9 +139,9 @@ function lostDiskInCrash(loss: DiskLoss, { unregisters }: { unregisters: boolean
 }
 
 /** Kills all nodes, restarts the two followers, and lets them run without the leader. */
-async function crashAll({ leader, follower, controller }: ScenarioContext): Promise<void> {
-  await Promise.all([leader, follower, controller].map((node) => node.kill()));
-  await Promise.all([follower.start(), controller.start()]);
+async function crashAll({ leader, follower, third }: ScenarioContext): Promise<void> {
+  await Promise.all([leader, follower, third].map((node) => node.kill()));
+  await Promise.all([follower.start(), third.start()]);
   await sleep(downMs);
 }
 
