@@ -56,6 +56,7 @@ export {
   costPerTickMax,
   entriesPerStepMax,
   fetchWaitMsMax,
+  busyPeerTimeoutMs,
   internalTimeoutMs,
   limitLogIntervalMs,
   memberGraceMs,

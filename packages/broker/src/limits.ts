@@ -48,6 +48,12 @@ export const requestTimeoutMsMax = 300_000;
  * node's first message on a stream. It allows for a Raft election.
  */
 export const internalTimeoutMs = 5_000;
+/**
+ * The timeout of a request that would start from the beginning if it were repeated, such as a write
+ * that must commit. On an overloaded cluster, a shorter one could expire every time. It does not
+ * delay a failover, because the calls to a broker end when it is fenced or degraded.
+ */
+export const busyPeerTimeoutMs = 20_000;
 /** The timeout of controller requests that are repeated anyway, such as ISR changes (I19). */
 export const controllerShortTimeoutMs = 2_000;
 /** The timeout of a request for producer ids doubles with each failure, up to this limit. */

@@ -94,7 +94,6 @@ export const ignoredStaticSettings: IgnoredSettings = {
   "controller.quorum.election.backoff.max.ms": [integer("int", { min: 0 }), "1000", "tuning"],
   "controller.quorum.fetch.max.bytes": [integer("int", { min: 1 }), "1048576", "tuning"],
   "controller.quorum.fetch.snapshot.max.bytes": [integer("int", { min: 1 }), "1048576", "tuning"],
-  "controller.quorum.fetch.timeout.ms": [integer("int", { min: 0 }), "2000", "tuning"],
   "controller.quorum.request.timeout.ms": [integer("int", { min: 0 }), "2000", "tuning"],
   "controller.quorum.retry.backoff.ms": [integer("int", { min: 0 }), "20", "tuning"],
   "controller.socket.timeout.ms": [integer("int"), "30000", "tuning"],

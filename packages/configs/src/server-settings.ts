@@ -233,7 +233,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "broker.session.timeout.ms",
     type: clamped(integer("int"), { min: 100 }),
-    defaultValue: "3000",
+    defaultValue: "6000",
     doc:
       "The controller fences a broker that sends no heartbeat for this long. If this is not set, " +
       "it is at least three times broker.heartbeat.interval.ms. While most brokers are silent, " +
@@ -246,12 +246,20 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     doc: "The controller fences a disconnected broker unless it reconnects within this time.",
   },
   {
+    key: "controller.quorum.fetch.timeout.ms",
+    type: integer("int", { min: 0 }),
+    defaultValue: "2000",
+    doc:
+      "How long the active controller may be silent before the election timeout of the others " +
+      "begins to run. If its connections close, they elect a successor at once.",
+  },
+  {
     key: "controller.quorum.election.timeout.ms",
     type: clamped(integer("int", { min: 0 }), { min: 20 }),
     defaultValue: "500",
     doc:
-      "A controller starts an election if it receives nothing from the leader for a random time " +
-      "between this value and twice this value.",
+      "A controller without a leader starts an election after a random time between this value " +
+      "and twice this value.",
   },
   {
     key: "metadata.log.max.record.bytes.between.snapshots",

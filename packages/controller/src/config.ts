@@ -25,7 +25,7 @@ export interface ControllerConfig {
 }
 
 export const defaultControllerConfig: ControllerConfig = {
-  sessionTimeoutMs: 3_000,
+  sessionTimeoutMs: 6_000,
   heartbeatIntervalMs: 500,
   disconnectGraceMs: 100,
   rebalanceLeaders: true,

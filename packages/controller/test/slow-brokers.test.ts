@@ -8,6 +8,7 @@ function findAmong(busy: readonly number[], ms: number, waitedFor = busy): numbe
     disk: { sustainedMs: 0, peakMs: 0 },
     sync: { sustainedMs: 0, peakMs: 0 },
     waitedFor,
+    stallMs: 0,
     slowLinks: busy
       .filter((other) => other !== id && busy.includes(id))
       .map((brokerId) => ({ brokerId, sustainedMs: ms, peakMs: ms })),
@@ -47,7 +48,13 @@ test.each([
   ({ ownMs, peerMs, expected }) => {
     const all = [1, 2, 3];
     const steady = (ms: number) => ({ sustainedMs: ms, peakMs: ms });
-    const peer = { disk: steady(peerMs), sync: steady(peerMs), waitedFor: [3], slowLinks: [] };
+    const peer = {
+      disk: steady(peerMs),
+      sync: steady(peerMs),
+      waitedFor: [3],
+      slowLinks: [],
+      stallMs: 0,
+    };
     const own = { ...peer, disk: steady(6_000), sync: steady(ownMs) };
     const peersOf = (id: number) => all.filter((other) => other !== id);
     const slow = findSlowBrokers({
@@ -57,5 +64,33 @@ test.each([
       replicaSetsOf: (id) => [peersOf(id)],
     });
     expect([...slow.keys()]).toEqual(expected);
+  },
+);
+
+test.each([
+  { slow: "disk", ms: 900, expected: [] },
+  { slow: "link", ms: 2_400, expected: [] },
+  { slow: "disk", ms: 4_000, expected: [3] },
+  { slow: "link", ms: 4_000, expected: [3] },
+])(
+  "with ticks of 700 ms, a $slow that takes $ms ms degrades $expected",
+  ({ slow, ms, expected }) => {
+    const all = [1, 2, 3];
+    const [fast, late] = [
+      { sustainedMs: 1, peakMs: 1 },
+      { sustainedMs: ms, peakMs: ms },
+    ];
+    const slowLinks = slow === "link" ? [{ brokerId: 3, ...late }] : [];
+    const idle = { disk: fast, sync: fast, waitedFor: all, slowLinks, stallMs: 0 };
+    const disk = slow === "disk" ? late : fast;
+    const busy = { ...idle, disk, sync: disk, slowLinks: [], stallMs: 700 };
+    const peersOf = (id: number) => all.filter((other) => other !== id);
+    const found = findSlowBrokers({
+      reports: new Map(all.map((id) => [id, id === 3 ? busy : idle])),
+      isDegraded: () => false,
+      peersOf,
+      replicaSetsOf: (id) => [peersOf(id)],
+    });
+    expect([...found.keys()]).toEqual(expected);
   },
 );

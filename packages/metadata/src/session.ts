@@ -81,6 +81,8 @@ export interface ProgressReport {
   readonly slowLinks: readonly LinkLatency[];
   /** The brokers, possibly including this one, for which its commits have recently waited. */
   readonly waitedFor: readonly NodeId[];
+  /** The longest recent delay of the event loop, which every other latency includes. */
+  readonly stallMs: Millis;
 }
 
 /** The round trip to another broker. It keeps growing while there is no response. */

@@ -122,5 +122,6 @@ function hasLiveLeader(context: StepContext, from: Peer): boolean {
   const leader = knownLeader(state);
   if (leader === null || isSame(leader, from)) return false;
   if (state.role.kind !== "follower") return true;
-  return now < state.role.leaderContactAt + state.options.electionTimeoutMs.min;
+  const { silenceMs, electionTimeoutMs } = state.options;
+  return now < state.role.leaderContactAt + silenceMs + electionTimeoutMs.min;
 }

@@ -58,7 +58,7 @@ export function followLeader(context: StepContext, from: Peer, message: OfLeader
   // Even an append that will be rejected proves that the leader is alive (B18).
   role.leaderContactAt = now;
   role.electionAt = now + randomElectionTimeout(state);
-  role.electionAt += state.overloadMs;
+  role.electionAt += state.options.silenceMs + state.overloadMs;
   return role;
 }
 

@@ -167,7 +167,7 @@ export function leaderTick(context: StepContext, role: Leader): Transition | nul
 /** Returns when a silent observer is dropped. Voters are never dropped. */
 function expiresAt(state: RaftState, { peer, contactAt }: Progress): Millis {
   if (isMember(currentVoters(state), peer)) return Number.POSITIVE_INFINITY;
-  return contactAt + state.options.electionTimeoutMs.max;
+  return contactAt + state.options.silenceMs + state.options.electionTimeoutMs.max;
 }
 
 /** Returns when a quorum was last in contact (B12), plus the allowances for slow nodes. */
@@ -177,7 +177,8 @@ function quorumContactAt(state: RaftState, role: Leader): Millis {
       ? Number.POSITIVE_INFINITY
       : (role.followers.get(peerKey(voter))?.contactAt ?? role.electedAt),
   );
-  return Math.max(contactAt, role.electedAt + role.electionMs) + state.overloadMs;
+  const allowedMs = state.options.silenceMs + state.overloadMs;
+  return Math.max(contactAt, role.electedAt + role.electionMs) + allowedMs;
 }
 
 export function leaderWakeAt(state: RaftState, role: Leader): Millis {

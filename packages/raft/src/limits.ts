@@ -17,6 +17,7 @@ export const voteWaitFactorMax = 32;
 export const defaultRaftOptions: RaftOptions = {
   heartbeatMs: 50,
   campaignStaggerMs: 50,
+  silenceMs: 0,
   electionTimeoutMs: { min: 150, max: 300 },
   restartWaitMs: 3_000,
   appendEntriesMax: 64,

@@ -437,8 +437,13 @@ export interface RaftOptions {
   /** The delay between nodes that would otherwise campaign together. Allow several round trips. */
   readonly campaignStaggerMs: Millis;
   /**
-   * A follower campaigns after a random time in [min, max) without a message from the leader. A
-   * leader steps down after `max` without responses from a quorum (check-quorum, I11).
+   * How long a leader and its followers may be silent before the election timeout begins to run.
+   * It delays neither an election after a closed connection nor the retry of an election.
+   */
+  readonly silenceMs: Millis;
+  /**
+   * A node without a leader campaigns after a random time in [min, max). A leader steps down after
+   * `silenceMs` plus `max` without responses from a quorum (check-quorum, I11).
    */
   readonly electionTimeoutMs: { readonly min: Millis; readonly max: Millis };
   /** How long a restarted node waits to hear from all voters before it votes (restart.ts). */

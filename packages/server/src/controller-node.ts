@@ -323,6 +323,7 @@ function createController(
     raft: {
       ...defaultRaftOptions,
       heartbeatMs: config.number("sordini.controller.heartbeat.interval.ms"),
+      silenceMs: config.number("controller.quorum.fetch.timeout.ms"),
       electionTimeoutMs: { min: electionMs, max: 2 * electionMs },
     },
     config: {

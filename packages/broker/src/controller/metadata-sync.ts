@@ -15,7 +15,7 @@ import {
   type ReplyTo,
 } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
-import { metadataCatchUpMsMax, reconnectDelayMsMin } from "../limits.ts";
+import { busyPeerTimeoutMs, metadataCatchUpMsMax, reconnectDelayMsMin } from "../limits.ts";
 import type { ControllerClient } from "./controller-client.ts";
 
 export interface MetadataSyncOptions {
@@ -118,7 +118,7 @@ export class MetadataSync {
     this.#isRequesting = true;
     while (this.#queued.size > 0) {
       const waiters = [...this.#queued];
-      const quorum = await client.describeQuorum(metadataCatchUpMsMax);
+      const quorum = await client.describeQuorum(busyPeerTimeoutMs);
       if (isFailure<QuorumDescription>(quorum)) {
         await sleep(timers, reconnectDelayMsMin);
         continue;

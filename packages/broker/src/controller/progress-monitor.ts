@@ -11,6 +11,7 @@ import {
   progressWindowMs,
   slowFactor,
   slowMsMin,
+  stallMs,
   type Timer,
   type Timers,
 } from "@sordini/base";
@@ -22,7 +23,7 @@ import {
   type LinkLatency,
   type ProgressReport,
 } from "@sordini/metadata";
-import { internalTimeoutMs } from "../limits.ts";
+import { busyPeerTimeoutMs } from "../limits.ts";
 import type { Peers } from "../ports.ts";
 
 /** Limits the probes of healthy links, so a large cluster probes each link less often. */
@@ -49,10 +50,17 @@ export interface ProgressMonitorOptions {
  */
 export class ProgressMonitor {
   /** The latest measurements, which every heartbeat carries. */
-  report: ProgressReport = { disk: noLatency, sync: noLatency, slowLinks: [], waitedFor: [] };
+  report: ProgressReport = {
+    disk: noLatency,
+    sync: noLatency,
+    slowLinks: [],
+    waitedFor: [],
+    stallMs: 0,
+  };
   readonly #options: ProgressMonitorOptions;
   readonly #disk = new LatencyWindow();
   readonly #sync = new LatencyWindow();
+  readonly #stalls = new LatencyWindow();
   /** When a commit last waited for each broker. */
   readonly #waitedAtMs = new Map<NodeId, Millis>();
   #links = new Map<BrokerEpoch, Link>();
@@ -64,9 +72,11 @@ export class ProgressMonitor {
   }
 
   start(): void {
-    this.#timer = this.#options.timers.after(livenessCheckMs, () => {
+    const { clock, timers } = this.#options;
+    const dueAt = clock.monotonicMs() + livenessCheckMs;
+    this.#timer = timers.after(livenessCheckMs, () => {
       this.start();
-      this.#sample();
+      this.#sample(dueAt);
     });
   }
 
@@ -87,7 +97,7 @@ export class ProgressMonitor {
     return slowLinks.some((link) => link.brokerId === brokerId && link.sustainedMs >= slowMsMin);
   }
 
-  #sample(): void {
+  #sample(dueAt: Millis): void {
     const { clock, sampleDisks, onSlow } = this.#options;
     this.#updateLinks();
     const now = clock.monotonicMs();
@@ -97,8 +107,10 @@ export class ProgressMonitor {
     const disk = this.#disk.add(Math.max(0, ...samples.map(({ commitMs }) => commitMs)));
     const sync = this.#sync.add(Math.max(0, ...samples.map(({ syncMs }) => syncMs)));
     const slowLinks = links.flatMap((link) => link.sample(now) ?? []);
+    const stall = this.#stalls.add(stallMs({ now, dueAt }));
+    const waitedFor = this.#sampleWaits(now);
     const wasSlow = hasSlowPeak(this.report);
-    this.report = { disk, sync, slowLinks, waitedFor: this.#sampleWaits(now) };
+    this.report = { disk, sync, slowLinks, waitedFor, stallMs: stall.peakMs };
     const due = links.filter((link) => link.isDue(now)).sort((a, b) => a.probedAtMs - b.probedAtMs);
     for (const [index, link] of due.entries()) {
       if (index < probesPerTickMax || link.isSlow(now)) void link.probe();
@@ -135,8 +147,9 @@ export class ProgressMonitor {
   }
 }
 
-function hasSlowPeak({ disk, slowLinks }: ProgressReport): boolean {
-  return [disk, ...slowLinks].some(({ peakMs }) => peakMs >= slowMsMin);
+function hasSlowPeak(report: ProgressReport): boolean {
+  const peaksMs = [report.disk, ...report.slowLinks].map(({ peakMs }) => peakMs);
+  return Math.max(report.stallMs, ...peaksMs) >= slowMsMin;
 }
 
 /** The probes of another broker's inter-broker listener. A failed probe counts as still pending. */
@@ -183,7 +196,7 @@ class Link {
     this.probedAtMs = clock.monotonicMs();
     this.#timer.start(this.probedAtMs);
     const broker = { nodeId: this.#brokerId, role: "broker", host, port } as const;
-    const isReached = await peers.ping(broker, internalTimeoutMs);
+    const isReached = await peers.ping(broker, busyPeerTimeoutMs);
     this.#isProbing = false;
     if (isReached) this.#timer.end(clock.monotonicMs());
   }

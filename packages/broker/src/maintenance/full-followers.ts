@@ -3,7 +3,7 @@ import { completeReplicas, partitionOf, type PartitionState } from "@sordini/met
 import type { PartitionLog } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
-import { slowRetryMs } from "../limits.ts";
+import { internalTimeoutMs } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 import { possibleLossesOf, unprovenColdStart } from "../replicas/quarantine.ts";
 import type { OtherReplicas } from "./other-replicas.ts";
@@ -62,7 +62,9 @@ export class FullFollowers {
   ): Promise<boolean> {
     const { nodeId, sync } = this.#options;
     const isFromLeader = log.epochs.epochOf(start - 1) === state.leaderEpoch;
-    return (isFromLeader || completeReplicas(state).includes(nodeId)) && sync.barrier(slowRetryMs);
+    return (
+      (isFromLeader || completeReplicas(state).includes(nodeId)) && sync.barrier(internalTimeoutMs)
+    );
   }
 
   /** Resolves to 0 if the broker does not respond. */

@@ -3,7 +3,7 @@ import { isDegraded } from "@sordini/metadata";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { BrokerHello } from "../controller/broker-identity.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { internalTimeoutMs, pendingEntriesMax, slowRetryMs } from "../limits.ts";
+import { busyPeerTimeoutMs, internalTimeoutMs, pendingEntriesMax } from "../limits.ts";
 import type { Endpoint, Peers } from "../ports.ts";
 import type {
   CallBroker,
@@ -47,7 +47,7 @@ export class PeerClient {
 
   #call(brokerId: NodeId, request: PeerRequest, timeoutMs: Millis): Promise<PeerOutcome> {
     const { nodeId, serveLocally } = this.#options;
-    const boundedMs = Math.min(timeoutMs, internalTimeoutMs);
+    const boundedMs = Math.min(timeoutMs, busyPeerTimeoutMs);
     if (brokerId === nodeId) return serveLocally(request, boundedMs);
     const connection = this.#connections.get(brokerId) ?? this.#connect(brokerId);
     if (connection !== null) return connection.call(request, boundedMs);
@@ -125,8 +125,8 @@ class Connection {
     this.#lastCallId += 1;
     const call = new CallInFlight(() => this.close("it did not respond in time"));
     this.#inFlight.set(this.#lastCallId, call);
-    // A healthy broker responds within its timeout, so a longer silence means a broken stream.
-    wheel.add(call, internalTimeoutMs + slowRetryMs);
+    // A healthy broker responds within its timeout, so a much longer silence means a broken stream.
+    wheel.add(call, timeoutMs + internalTimeoutMs);
     const payloadBytes = request.kind === "call" ? request.body.length : 0;
     this.#calls.add({ callId: this.#lastCallId, timeoutMs, request }, payloadBytes);
     return call.result.promise;

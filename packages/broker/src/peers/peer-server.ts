@@ -1,6 +1,6 @@
 import { type Failure, failure, type NodeId, type Timers } from "@sordini/base";
 import { checkBrokerHello, type HelloRecipient } from "../controller/broker-identity.ts";
-import { internalTimeoutMs, pendingEntriesMax } from "../limits.ts";
+import { busyPeerTimeoutMs, pendingEntriesMax } from "../limits.ts";
 import type {
   CalleeEvents,
   CalleeStream,
@@ -94,7 +94,7 @@ export class PeerServer {
     this.#callsInFlight += 1;
     const result = await this.#options.serveLocally(
       request,
-      Math.min(timeoutMs, internalTimeoutMs),
+      Math.min(timeoutMs, busyPeerTimeoutMs),
     );
     this.#callsInFlight -= 1;
     return result;

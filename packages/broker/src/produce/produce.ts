@@ -11,7 +11,7 @@ import type {
 } from "../api.ts";
 import {
   entryOverheadBytes,
-  internalTimeoutMs,
+  busyPeerTimeoutMs,
   produceInFlightOverrunMax,
   requestTimeoutMsMax,
 } from "../limits.ts";
@@ -149,7 +149,7 @@ export class ProducePath {
     if (isDuplicate(checkSequence(leader.producers, first))) return null;
     const { producerId, producerEpoch } = first;
     const request = { ...transaction, producerId, producerEpoch, partition: leader.ref };
-    const verify = () => this.#options.verifier.verify(request, internalTimeoutMs);
+    const verify = () => this.#options.verifier.verify(request, busyPeerTimeoutMs);
     return leader.verifications.hold(request, verify);
   }
 

@@ -14,6 +14,7 @@ import { topicByName, type TopicPartition } from "@sordini/metadata";
 import { Backoff } from "../controller/backoff.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import {
+  busyPeerTimeoutMs,
   entriesPerStepMax,
   internalTimeoutMs,
   limitLogIntervalMs,
@@ -90,7 +91,7 @@ export class MarkerSender {
     if (state.leader < 0) return failure("LEADER_NOT_AVAILABLE", "The partition has no leader");
     const partition = { topicId: topic.topicId, partition: target.partition };
     const request = { ...marker, partition, leaderEpoch: state.leaderEpoch };
-    return brokers.call(state.leader, { kind: "marker", ...request }, internalTimeoutMs);
+    return brokers.call(state.leader, { kind: "marker", ...request }, busyPeerTimeoutMs);
   }
 
   #logStuck(transaction: DecidedTransaction, target: TopicPartition, failed: Failure): void {

@@ -10,7 +10,7 @@ import {
   type Problem,
   problemCheckIntervalMs,
 } from "@sordini/base";
-import type { Peer, Voter } from "@sordini/raft";
+import type { Peer, RaftOptions, Voter } from "@sordini/raft";
 import { voterSilentMs } from "../limits.ts";
 
 const noLeader = "Waiting for a quorum: no controller is the leader";
@@ -21,6 +21,7 @@ export interface QuorumMonitorOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly log: LogSink;
+  readonly raft: Pick<RaftOptions, "silenceMs">;
   /** Returns this node's view of the quorum. */
   readonly quorum: () => {
     readonly self: Peer;
@@ -104,10 +105,10 @@ export class QuorumMonitor {
   }
 
   #isSilent({ nodeId }: Voter): boolean {
-    const { clock, quorum } = this.#options;
+    const { clock, quorum, raft } = this.#options;
     if (nodeId === quorum().self.nodeId) return false;
     const atMs = this.#lastContacts.get(nodeId)?.atMs ?? Number.NEGATIVE_INFINITY;
-    return atMs < clock.monotonicMs() - voterSilentMs;
+    return atMs < clock.monotonicMs() - Math.max(voterSilentMs, raft.silenceMs);
   }
 
   #hasOtherDirectory({ nodeId, directoryId }: Voter): boolean {

@@ -1,4 +1,11 @@
-import { isMuchSlower, type Millis, type NodeId, progressWindowMs, slowMsMin } from "@sordini/base";
+import {
+  isMuchSlower,
+  type Millis,
+  type NodeId,
+  progressWindowMs,
+  slowFactor,
+  slowMsMin,
+} from "@sordini/base";
 import type { LinkLatency, ProgressReport } from "@sordini/metadata";
 
 // These functions decide from the latest reports which brokers are degraded
@@ -86,9 +93,9 @@ function isHarmful({ delaysCommits, peakMs }: Symptom): boolean {
 function findDiskSymptom(
   cluster: ClusterProgress,
   brokerId: NodeId,
-  { disk, sync }: ProgressReport,
+  { disk, sync, stallMs }: ProgressReport,
 ): Symptom | null {
-  if (disk.sustainedMs < slowMsMin) return null;
+  if (disk.sustainedMs < slowMsMin || isDueToStalls(sync.sustainedMs, stallMs)) return null;
   const { reports, replicaSetsOf } = cluster;
   // A peer whose heartbeats are late may be overloaded, so it does not count as fast.
   const peers = comparablePeersOf(cluster, brokerId);
@@ -108,6 +115,16 @@ function findDiskSymptom(
     peakMs: disk.peakMs,
     delaysCommits: isWaitedFor(cluster, brokerId),
   };
+}
+
+/**
+ * Returns true if a busy event loop explains the latency. A sync or a probe needs a few ticks, so
+ * with ticks of 700 ms it takes seconds on any disk or link. The comparison with other brokers does
+ * not reveal that: they wait for the busiest one, and look fast because they are idle. Degrading it
+ * would only move its load to them. A hung disk or link soon outlasts any number of ticks.
+ */
+function isDueToStalls(latencyMs: Millis, stallMs: Millis): boolean {
+  return latencyMs < slowFactor * stallMs;
 }
 
 function comparablePeersOf({ peersOf, isDegraded }: ClusterProgress, brokerId: NodeId) {
@@ -131,7 +148,11 @@ function isSharedLoad(ownMs: Millis, replicaSetsMs: readonly (readonly Millis[])
 /** Finds the broker that best explains the slow links among `brokers`, if its links stand out. */
 function findSlowEnd(cluster: ClusterProgress, brokers: ReadonlySet<NodeId>) {
   const { reports, replicaSetsOf } = cluster;
-  const links = linksAmong(cluster, brokers);
+  const stallOf = (id: NodeId) => reports.get(id)?.stallMs ?? 0;
+  const links = linksAmong(cluster, brokers).map((link) => {
+    const stallMs = stallOf(link.from) + stallOf(link.brokerId);
+    return isDueToStalls(link.sustainedMs, stallMs) ? { ...link, sustainedMs: 0 } : link;
+  });
   const brokerId = chooseEnd(cluster, links);
   if (brokerId === undefined) return null;
   const ownLinks = links.filter((link) => hasEnd(link, brokerId));

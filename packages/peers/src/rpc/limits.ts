@@ -15,8 +15,11 @@ export const messageBytesMax = recordBatchBytesMax + (64 << 10);
  * at most half as many, because the count includes recently cancelled streams.
  */
 export const streamsPerConnectionMax = 128;
-/** A silent connection is pinged after the first interval, and closed after the second. */
+/**
+ * A silent connection is pinged after the first interval, and closed after the second. The second
+ * outlasts a broker's session, because a closed connection is taken for a crash.
+ */
 export const keepaliveTimeMs = 10_000;
-export const keepaliveTimeoutMs = keepaliveTimeMs / 2;
+export const keepaliveTimeoutMs = 10_000;
 /** The bytes in one message of a relay stream. grpc-js buffers 16 messages of a paused stream. */
 export const relayedBytesMax = 16 << 10;

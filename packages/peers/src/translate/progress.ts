@@ -7,12 +7,13 @@ interface ProgressMessage {
   readonly syncPeakMs: number;
   readonly slowLinks: LinkLatency[];
   readonly waitedFor: number[];
+  readonly stallMs: number;
 }
 
 /** Converts the progress report of a heartbeat to its protobuf message. */
 export function toProgressMessage(report: ProgressReport | undefined): ProgressMessage | null {
   if (report === undefined) return null;
-  const { disk, sync, slowLinks, waitedFor } = report;
+  const { disk, sync, slowLinks, waitedFor, stallMs } = report;
   return {
     diskSustainedMs: disk.sustainedMs,
     diskPeakMs: disk.peakMs,
@@ -20,6 +21,7 @@ export function toProgressMessage(report: ProgressReport | undefined): ProgressM
     syncPeakMs: sync.peakMs,
     slowLinks: [...slowLinks],
     waitedFor: [...waitedFor],
+    stallMs,
   };
 }
 
@@ -37,5 +39,6 @@ export function toProgressReport(
       return { brokerId, sustainedMs, peakMs };
     }),
     waitedFor: message.waitedFor,
+    stallMs: message.stallMs,
   };
 }

@@ -1,7 +1,7 @@
 import { type Failure, type Rng, sleep, type Timers } from "@sordini/base";
 import {
   Backoff,
-  internalTimeoutMs,
+  busyPeerTimeoutMs,
   reconnectDelayMsMax,
   reconnectDelayMsMin,
 } from "@sordini/broker/feature";
@@ -137,7 +137,7 @@ export class StateWriter {
       pages,
     } as const;
     while (this.#stopReason === null) {
-      this.coordinatorError = await store.writeShareState(request, internalTimeoutMs);
+      this.coordinatorError = await store.writeShareState(request, busyPeerTimeoutMs);
       if (this.coordinatorError === null) return;
       if (this.coordinatorError.error === "FENCED_STATE_EPOCH")
         return onFenced(this.coordinatorError);

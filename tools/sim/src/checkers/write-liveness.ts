@@ -7,12 +7,20 @@ const recoveryMsMax = 5_000;
 /** The longest normal write. It is shorter than one sync of a slow disk. */
 const normalMsMax = 1_500;
 
+interface TimedFault {
+  readonly description: string;
+  readonly atMs: Millis;
+  /** The session timeout if the fault can silence a broker's heartbeats, and otherwise 0. */
+  readonly silenceMs: Millis;
+}
+
 /** Checks a write that began at `startMs`, and has either just ended or is still waiting. */
 export function checkWriteTime(
-  fault: { readonly description: string; readonly atMs: Millis },
+  fault: TimedFault,
   { startMs, nowMs }: { readonly startMs: Millis; readonly nowMs: Millis },
 ): void {
-  if (nowMs <= Math.max(fault.atMs + recoveryMsMax, startMs + normalMsMax)) return;
+  const recoveryMs = Math.max(recoveryMsMax, fault.silenceMs + normalMsMax);
+  if (nowMs <= Math.max(fault.atMs + recoveryMs, startMs + normalMsMax)) return;
   const waited = `a write has waited for ${Math.round(nowMs - startMs)} ms`;
   const since = `${Math.round(nowMs - fault.atMs)} ms after ${fault.description}`;
   throw new InvariantViolation("L16", `${waited}, ${since}`);

@@ -3,6 +3,12 @@ import { type ControllerConfig, defaultControllerConfig } from "@sordini/control
 import { defaultRaftOptions, type RaftOptions } from "@sordini/raft";
 import type { Chance } from "../chance.ts";
 
+/** The timeouts of a server with the default settings. */
+export const serverTimeouts = {
+  raft: { heartbeatMs: 250, silenceMs: 2_000, electionTimeoutMs: { min: 500, max: 1_000 } },
+  controller: { heartbeatIntervalMs: 1_000, sessionTimeoutMs: 6_000, disconnectGraceMs: 100 },
+} as const;
+
 export function drawRaft(
   chance: Chance,
   { heartbeatMs, electionMs }: { readonly heartbeatMs: Millis; readonly electionMs: Millis },

@@ -2,6 +2,7 @@ import type { Millis, NodeId } from "@sordini/base";
 import type { Chance } from "../chance.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
+import { overload } from "./overload-faults.ts";
 import { restartCleanly } from "./process-faults.ts";
 
 // These events happen to any cluster, and must leave no trace (I100). Only the profile "ordinary"
@@ -71,7 +72,25 @@ const hiccup: Fault = {
   },
 };
 
-export const ordinaryEvents = [clusterRestart, longRestart, narrowLinks, briefStall, hiccup];
+/** All nodes reach their CPU limit. */
+const cpuLimits: Fault = {
+  name: "CPU limits",
+  weight: 2,
+  inject(nemesis, chance) {
+    const forMs = chance.pick([4_000, 8_000]);
+    nemesis.onEnd(overload(nemesis.cluster, chance, forMs));
+    return `for ${forMs} ms`;
+  },
+};
+
+export const ordinaryEvents = [
+  clusterRestart,
+  longRestart,
+  narrowLinks,
+  briefStall,
+  hiccup,
+  cpuLimits,
+];
 
 const narrowMs: Millis = 6_000;
 

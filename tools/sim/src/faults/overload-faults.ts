@@ -1,4 +1,4 @@
-import type { Millis } from "@sordini/base";
+import { type Millis, type NodeId, shuffled } from "@sordini/base";
 import type { Chance } from "../chance.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Fault } from "./fault.ts";
@@ -31,13 +31,31 @@ const starvation: Fault = {
 };
 
 /**
+ * Gives all nodes the same CPU limit and too much load. As on real nodes with a tenth of a core,
+ * one at a time has event-loop ticks of up to two seconds, while the others mostly wait for it.
+ * Returns a function that ends the overload early.
+ */
+export function overload(cluster: SimCluster, chance: Chance, forMs: Millis): () => void {
+  const nodeIds = shuffled(chance.rng, [...cluster.machines.keys()]);
+  const busiestMs = chance.pick([400, 800, 1_300]);
+  const startMs = cluster.nowMs;
+  const busiest = () => nodeIds[Math.floor((cluster.nowMs - startMs) / 8_000) % nodeIds.length];
+  return starve(cluster, chance, { pauseMs: (id) => (id === busiest() ? busiestMs : 40), forMs });
+}
+
+interface Starvation {
+  readonly pauseMs: Millis | ((nodeId: NodeId) => Millis);
+  readonly forMs: Millis;
+}
+
+/**
  * Imitates CPU starvation: each node alternates between a pause of about `pauseMs` and running for
  * a twentieth of that. Returns a function that prevents further pauses.
  */
 export function starve(
   cluster: SimCluster,
   chance: Chance,
-  { pauseMs, forMs }: { readonly pauseMs: Millis; readonly forMs: Millis },
+  { pauseMs, forMs }: Starvation,
 ): () => void {
   const { world } = cluster;
   let endMs = world.nowMs + forMs;
@@ -45,10 +63,11 @@ export function starve(
     const pause = (): void => {
       if (world.nowMs >= endMs) return;
       const { process } = node;
+      const ownMs = typeof pauseMs === "number" ? pauseMs : pauseMs(node.nodeId);
       process?.pause();
-      world.after(chance.within(0.5, 1.5) * pauseMs, `n${node.nodeId} gets the CPU`, () => {
+      world.after(chance.within(0.5, 1.5) * ownMs, `n${node.nodeId} gets the CPU`, () => {
         process?.resume();
-        world.after(pauseMs / 20, `n${node.nodeId} loses the CPU`, pause);
+        world.after(ownMs / 20, `n${node.nodeId} loses the CPU`, pause);
       });
     };
     pause();

@@ -12,6 +12,7 @@ import {
   degradationNames,
   type Victim,
 } from "../faults/degradation-faults.ts";
+import { overload } from "../faults/overload-faults.ts";
 import { createSdk } from "../workload/sdk-client.ts";
 import { isLive } from "../checkers/definitions.ts";
 
@@ -96,9 +97,11 @@ export class TimedWrites {
 
   /** Starts the fault, and writes for 12 s. Returns the longest write's time. */
   async withDegradation(degradation: Degradation, victim: Victim): Promise<Millis> {
-    const { world } = this.#cluster;
+    const { world, shape } = this.#cluster;
     const description = `${degradation} on n${victim.nodeId} (peer n${victim.peerId})`;
-    const fault = { description, atMs: world.nowMs };
+    const canSilence = shape.combined && degradation === "long one-way cut";
+    const silenceMs = canSilence ? shape.controller.sessionTimeoutMs : 0;
+    const fault = { description, atMs: world.nowMs, silenceMs };
     world.note(`FAULT ${description}`);
     degradations[degradation](this.#cluster, victim);
     let longestMs = 0;
@@ -124,6 +127,30 @@ export class TimedWrites {
       );
     }
     for (const id of cluster.brokerIds) cluster.node(id).disk.recover();
+  }
+
+  /** Overloads all nodes, and checks that writes continue and that nothing else happens (I100). */
+  async withOverload(chance: Chance): Promise<void> {
+    const cluster = this.#cluster;
+    const describe = () => {
+      const live = brokersOf(cluster.image)
+        .filter(isLive)
+        .map(({ brokerId }) => brokerId);
+      const term = cluster.active?.controller?.raft.core.disk.hardState.term;
+      return `term ${term} with the brokers ${live.join()}`;
+    };
+    const before = describe();
+    const check = () => {
+      checkNoneDegraded(cluster.image, "all nodes are overloaded");
+      if (describe() === before) return;
+      throw new InvariantViolation("I100", `overload has changed ${before} to ${describe()}`);
+    };
+    cluster.world.note("FAULT all nodes are overloaded");
+    const forMs = 24_000;
+    overload(cluster, chance, forMs);
+    for (const endMs = cluster.nowMs + forMs; cluster.nowMs < endMs; ) {
+      await this.complete(this.write(), check);
+    }
   }
 
   /** Slows down one disk, and checks that no broker is degraded unless a record is appended. */

@@ -2,12 +2,14 @@ import type { NodeId } from "@sordini/base";
 import { brokersOf, topicByName } from "@sordini/metadata";
 import { iterateBatches } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
+import { Chance } from "../chance.ts";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { checkDegradations, findLeftover } from "../checkers/false-alarms.ts";
 import { inspectSegments } from "../checkers/segment-files.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
 import { setBrokerMode, submitMs } from "../workload/moves/commands.ts";
 import { createSdk } from "../workload/sdk-client.ts";
+import { TimedWrites } from "./degraded-machine.ts";
 import { deadlines, type Simulation } from "./simulation.ts";
 
 const pollMs = 500;
@@ -48,6 +50,7 @@ export class OrdinaryDay {
     const sdk = createSdk(cluster, cluster.newClient());
     await this.#awaitNone(() => this.#endDrain());
     await this.#awaitNone(async () => this.#findDegraded() ?? this.#findLeftover());
+    await this.#checkOverload();
     await this.#checkBackgroundWork(sdk);
     await this.#awaitNone(async () => {
       const { findings, skipped } = await sdk.admin().checkHealth();
@@ -55,6 +58,14 @@ export class OrdinaryDay {
       return reported[0] ?? skipped[0]?.reason ?? null;
     });
     cluster.counts.add("ordinary days checked");
+  }
+
+  /** No node restarts any more, so nothing but the overload could cause an election. */
+  async #checkOverload(): Promise<void> {
+    const { cluster, world } = this.#simulation;
+    const writes = new TimedWrites(cluster);
+    await writes.prepare(cluster.brokerIds);
+    await writes.withOverload(new Chance(world.stream("overload")));
   }
 
   /** Health rightly reports a broker that the operator has left draining. */

@@ -6,6 +6,7 @@ import { diskFaults } from "../faults/disk-faults.ts";
 import type { Fault } from "../faults/fault.ts";
 import { drawActionsOf } from "../faults/index.ts";
 import { networkFaults } from "../faults/network-faults.ts";
+import { serverTimeouts } from "../cluster/quorum-shape.ts";
 import { ordinaryEvents } from "../faults/ordinary-events.ts";
 import { processFaults } from "../faults/process-faults.ts";
 import { queueEvents } from "../faults/queue-events.ts";
@@ -162,7 +163,7 @@ function drawOrdinaryDay(chance: Chance): Ingredients {
       minInsync: chance.pick([1, 2]),
       combined: chance.isHit(0.5),
       partitions: chance.pick([1, 3]),
-      controller: { heartbeatIntervalMs: 500, sessionTimeoutMs: 3_000, disconnectGraceMs: 100 },
+      ...serverTimeouts,
       replicaLagMs: 30_000,
       network: defaultNetwork,
       syncMs: { ...fastSync, spikeProbability: 0.01 },

@@ -1,8 +1,12 @@
 import { defaultControllerConfig } from "@sordini/controller";
 import { brokersOf, topicByName } from "@sordini/metadata";
+import { defaultRaftOptions } from "@sordini/raft";
 import { expect, test } from "vitest";
+import { Chance } from "../../src/chance.ts";
+import { serverTimeouts } from "../../src/cluster/quorum-shape.ts";
 import type { Shape } from "../../src/cluster/shape.ts";
 import { endDegradation, degradationNames } from "../../src/faults/degradation-faults.ts";
+import { starve } from "../../src/faults/overload-faults.ts";
 import { defaultNetwork } from "../../src/network/network.ts";
 import { TimedWrites } from "../../src/run/degraded-machine.ts";
 import { createSdk } from "../../src/workload/sdk-client.ts";
@@ -14,7 +18,8 @@ const victim = { nodeId: 3, peerId: 1 };
 async function start(shape: Partial<Shape> = {}, minInsync = 2, replicas = [1, 2, 3]) {
   const small = await SmallCluster.started({
     controllers: 1,
-    controller: { ...defaultControllerConfig, heartbeatIntervalMs: 1_000 },
+    controller: { ...defaultControllerConfig, ...serverTimeouts.controller },
+    raft: { ...defaultRaftOptions, ...serverTimeouts.raft },
     replicaLagMs: 30_000,
     expiresTransactionalIds: false,
     expiresProducers: false,
@@ -66,7 +71,8 @@ test.each([1, 2, 3])(
       nodeId,
       peerId: (nodeId % 3) + 1,
     });
-    expect(ms).toBeLessThan(5_000);
+    // A broker that cannot reach the active controller gets its whole session timeout.
+    expect(ms).toBeLessThan(7_500);
   },
 );
 
@@ -139,7 +145,7 @@ test("an isolated leader fails a waiting request, so that its client can move", 
   for (const id of cluster.machines.keys()) cluster.network.block(id, 1);
   for (const id of [2, 3]) cluster.network.block(client.nodeId, id);
   const sent = send();
-  await cluster.world.run(cluster.nowMs + 5_000);
+  await cluster.world.run(cluster.nowMs + 7_500);
   expect(errors).toContain("NOT_LEADER_OR_FOLLOWER");
   cluster.network.unblockAll();
   await writes.complete(sent);
@@ -336,4 +342,41 @@ test("catching up over a slow link neither degrades a broker nor delays other wr
     expect(degraded()).toEqual([]);
     await small.pass(100);
   }
+});
+
+test.each(["a", "b", "c", "d"])("overload %s changes no leader and no ISR", async (name) => {
+  const { cluster, writes } = await start({ combined: true, controllers: 3 });
+  await writes.withOverload(new Chance(cluster.world.stream(name)));
+  expect(writes.partitions.map((each) => each.partitionEpoch)).toEqual([0, 0, 0]);
+});
+
+test("a hung disk is found although all nodes are short of CPU", async () => {
+  const { cluster, writes, degraded } = await start();
+  starve(cluster, new Chance(cluster.world.stream("CPU")), { pauseMs: 300, forMs: 60_000 });
+  const startMs = cluster.nowMs;
+  cluster.node(3).disk.hang();
+  await writes.complete(writes.write());
+  expect(degraded()).toEqual([3]);
+  expect(cluster.nowMs - startMs).toBeLessThan(15_000);
+});
+
+test("a topic is created although each round trip takes more than a second", async () => {
+  const { cluster, writes } = await start({ controllers: 3 });
+  cluster.network.config = { ...cluster.network.config, latencyMs: { min: 600, max: 700 } };
+  const created = writes.sdk.admin().createTopics([{ name: "late" }]);
+  expect(await writes.complete(created)).toMatchObject([{ name: "late" }]);
+});
+
+test("transactions complete although every commit takes seven seconds", async () => {
+  const { cluster, writes } = await start();
+  const producer = writes.sdk.producer({ transactionalId: "slow", transactionTimeoutMs: 120_000 });
+  const transact = async () => {
+    const transaction = await writes.complete(producer.transaction());
+    await writes.complete(transaction.send("liveness", { partition: 2, value: "x" }));
+    await writes.complete(transaction.commit());
+  };
+  await transact();
+  for (const id of cluster.brokerIds) cluster.node(id).disk.slowDown(7_000);
+  await transact();
+  await expect(transact()).resolves.toBeUndefined();
 });

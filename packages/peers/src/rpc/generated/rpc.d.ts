@@ -1591,6 +1591,9 @@ export namespace sordini {
                 /** ProgressReport syncPeakMs. */
                 syncPeakMs: number;
 
+                /** ProgressReport stallMs. */
+                stallMs: number;
+
                 /**
                  * Creates a new ProgressReport instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1640,6 +1643,9 @@ export namespace sordini {
 
                     /** ProgressReport syncPeakMs */
                     syncPeakMs?: (number|null);
+
+                    /** ProgressReport stallMs */
+                    stallMs?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -2346,6 +2346,7 @@ export const sordini = $root.sordini = (() => {
                 ProgressReport.prototype.waitedFor = $util.emptyArray;
                 ProgressReport.prototype.syncSustainedMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ProgressReport.prototype.syncPeakMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ProgressReport.prototype.stallMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
 
                 ProgressReport.create = function(properties) {
                     return new ProgressReport(properties);
@@ -2371,6 +2372,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(40).int64(message.syncSustainedMs);
                     if (message.syncPeakMs != null && $Object.hasOwnProperty.call(message, "syncPeakMs") && (typeof message.syncPeakMs === "object" ? message.syncPeakMs.low || message.syncPeakMs.high : message.syncPeakMs !== 0))
                         writer.uint32(48).int64(message.syncPeakMs);
+                    if (message.stallMs != null && $Object.hasOwnProperty.call(message, "stallMs") && (typeof message.stallMs === "object" ? message.stallMs.low || message.stallMs.high : message.stallMs !== 0))
+                        writer.uint32(56).int64(message.stallMs);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2460,6 +2463,15 @@ export const sordini = $root.sordini = (() => {
                                     message.syncPeakMs = value;
                                 else
                                     delete message.syncPeakMs;
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.stallMs = value;
+                                else
+                                    delete message.stallMs;
                                 continue;
                             }
                         }

@@ -55,7 +55,8 @@ export class CheckQuorum implements RaftRule {
     recordContacts(contact, role);
     const silentMs = contact.awakeMs - quorumContactAt(contact, { core, self: peer });
     contact.overloadMs = Math.max(contact.overloadMs, core.overloadMs);
-    const timeoutMs = core.options.electionTimeoutMs.max + contact.overloadMs;
+    const { silenceMs, electionTimeoutMs } = core.options;
+    const timeoutMs = silenceMs + electionTimeoutMs.max + contact.overloadMs;
     if (silentMs <= timeoutMs * silenceMax) return;
     // After a slow election, a leader waits that much longer for its first responses.
     if (contact.awakeMs <= (timeoutMs + role.electionMs) * silenceMax) return;

@@ -41,7 +41,7 @@ export class ElectionTimeouts implements RaftRule {
     this.#contacts.delete(name);
     if (role.kind !== "prospective" || contact === undefined) return;
     const silentMs = nowMs - contact.atMs;
-    if (silentMs >= options.electionTimeoutMs.min * silenceMin) return;
+    if (silentMs >= (options.silenceMs + options.electionTimeoutMs.min) * silenceMin) return;
     const text = `${name} campaigned ${silentMs.toFixed(1)} ms after it heard from its leader`;
     throw new InvariantViolation("I11", text);
   }
