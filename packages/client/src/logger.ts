@@ -58,7 +58,9 @@ export function waitWarnings(
   hasConnected: () => boolean,
 ): Runtime["reportWait"] {
   const { log, printWarning, clock } = runtime;
-  if (log !== undefined) return (waiting) => log.warn(waiting, "An operation is blocked");
+  if (log !== undefined) {
+    return (waiting) => log.warn({ ...waiting, isBlocked: true }, "An operation is blocked");
+  }
   if (printWarning === undefined) return undefined;
   const addresses = bootstrap.map(formatEndpoint).join(",");
   let quietUntilMs = -Infinity;

@@ -18,8 +18,8 @@ export function waitLogger(report: OnWaiting): ClientLogger {
   return {
     debug() {},
     info() {},
-    warn(fields, message) {
-      if (message === "An operation is blocked") report(fields as Waiting);
+    warn(fields) {
+      if (fields.isBlocked === true) report(fields as Waiting);
     },
   };
 }

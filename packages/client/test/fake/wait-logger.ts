@@ -8,8 +8,8 @@ export function waitLogger(report: (waiting: Waiting) => unknown): ClientLogger 
   return {
     debug() {},
     info() {},
-    warn(fields, message) {
-      if (message === "An operation is blocked") report(fields as Waiting);
+    warn({ isBlocked, ...fields }) {
+      if (isBlocked === true) report(fields as Waiting);
     },
   };
 }
