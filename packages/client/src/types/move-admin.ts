@@ -13,6 +13,12 @@ export type {
   ReplicaChange,
 } from "@sordini/model/calls";
 
+/** Selects the brokers of a drain. */
+export interface DrainScope {
+  /** Includes all brokers on this broker's host. Default: false. */
+  readonly wholeHost?: boolean | undefined;
+}
+
 /** Where a partition's replicas should be, for `movePartitions`. */
 export interface NewMove extends TopicPartition {
   /** Broker ids. The first one is the preferred leader. */
@@ -173,15 +179,15 @@ export interface MoveAdmin {
    * gets no new replicas until `cancelDrain` is called. Rejects with `INVALID_REPLICATION_FACTOR`
    * if too few brokers would remain.
    */
-  drainBroker(nodeId: number, options?: ChangeOptions): Promise<BalancePlan>;
+  drainBroker(nodeId: number, options?: DrainScope & ChangeOptions): Promise<BalancePlan>;
   /**
    * Lets a draining broker hold replicas again. The moves that have started continue, and replicas
    * return only when the cluster is balanced. Rejects with `INVALID_REQUEST` if the broker is in
-   * maintenance.
+   * maintenance. With `wholeHost`, such a broker just stays in maintenance.
    */
-  cancelDrain(nodeId: number, options?: ChangeOptions): Promise<void>;
+  cancelDrain(nodeId: number, options?: DrainScope & ChangeOptions): Promise<void>;
   /** Resolves once a broker is empty. Rejects with `INVALID_REQUEST` unless it is draining. */
-  waitForDrain(nodeId: number, options?: MoveWaitOptions): Promise<void>;
+  waitForDrain(nodeId: number, options?: DrainScope & MoveWaitOptions): Promise<void>;
 
   /**
    * Hands a broker's leadership to other replicas, for example before a restart. The broker keeps

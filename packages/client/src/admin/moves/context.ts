@@ -10,6 +10,6 @@ export interface MoveContext {
   readonly calls: AdminCalls;
   readonly admin: Pick<
     Admin,
-    "describeCluster" | "describeQuorum" | "removeQuorumVoter" | "unregisterBroker"
+    "describeCluster" | "describeQuorum" | "listTopics" | "removeQuorumVoter" | "unregisterBroker"
   >;
 }

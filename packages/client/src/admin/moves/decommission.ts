@@ -58,7 +58,7 @@ async function advance(context: MoveContext, nodeId: number): Promise<MoveProgre
   const { admin } = context;
   const snapshot = await takeSnapshot(context);
   const broker = brokerOf(snapshot, nodeId);
-  const draining = await drainProgress(context, snapshot, broker);
+  const draining = await drainProgress(context, snapshot, [broker]);
   if (draining !== null) return draining;
   const voter = await findRemovableVoter(context, nodeId);
   if (voter !== undefined) await ignoreError("VOTER_NOT_FOUND", admin.removeQuorumVoter(voter));
