@@ -134,8 +134,7 @@ async function startRoles(
   const quarantine = new NodeQuarantine({ timers: systemTimers, log });
   const node = { config, clusterId, listenerContext, quarantine };
   const metrics = await loadMetrics({ ...node, directories, httpsTls });
-  const sinks = { log, warnings, events, metrics, onFailed };
-  const shared = { ...sinks, ...node, rng, nodes };
+  const shared = { ...node, log, warnings, events, metrics, onFailed, rng, nodes };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: directories.metadata })
     : null;
@@ -164,6 +163,7 @@ async function startRoles(
       controller: controller?.controller ?? null,
       broker: broker?.broker ?? null,
       isAccepted: () => (broker ?? controller)?.acceptance?.isReady ?? true,
+      hasStrictListener: nodes.hasStrictListener,
       metrics,
       audit: listenerContext.logins,
       clientFor: broker?.userClients.clientFor ?? null,

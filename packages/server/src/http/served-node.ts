@@ -35,6 +35,8 @@ export interface ServedNode {
   } | null;
   /** Returns false while the other nodes refuse this one, or have not been probed yet. */
   readonly isAccepted?: () => boolean;
+  /** Whether the settings or a certificate make other nodes prove their identity. */
+  readonly hasStrictListener?: boolean;
   readonly metrics: MetricsSource | null;
   readonly audit: AuditSink;
   /**

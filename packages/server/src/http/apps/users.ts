@@ -45,7 +45,8 @@ const remoteRefusal =
   "Bind one of `listeners` to another interface, or set sordini.http.authentication.";
 
 const controllerRefusal =
-  "The cluster has users or ACLs, so this controller's metrics require a login. " +
+  "This controller's metrics require a login, because the cluster has users or ACLs, or the " +
+  "controller's listener is not open to all. " +
   "Set sordini.http.authentication to certificate, basic or bearer.";
 
 /** Decides who is using the console, the registry or the metrics. Its methods throw Refusal. */
@@ -97,9 +98,14 @@ export class Users {
     const { config } = this.#options;
     if (config.boolean("sordini.http.allow.anonymous.metrics")) return;
     if (this.#policy.kind === "anonymous") {
-      // A controller's metrics name topics too, but it cannot see the brokers' listeners.
-      const hasLogins = config.acls !== undefined || node.metadata.image.scram.users.size > 0;
-      if (!config.isBroker && hasLogins) throw new Refusal(403, controllerRefusal);
+      if (config.isBroker) return;
+      // A controller's metrics name topics too, but it cannot see the brokers' listeners. It serves
+      // them only to a caller that could read the metadata from its listener by posing as a broker.
+      const isOutOfReach = this.#policy.isLoopbackOnly && !isLocal(request);
+      const isClosed = config.acls !== undefined || node.hasStrictListener === true || isOutOfReach;
+      if (isClosed || this.runningNode().metadata.image.scram.users.size > 0) {
+        throw new Refusal(403, controllerRefusal);
+      }
       return;
     }
     const identity = await this.identify(request);
