@@ -13,6 +13,10 @@ scrape_configs:
   - job_name: sordini
     static_configs:
       - targets: ["broker-1:8080", "broker-2:8080", "broker-3:8080"]
+    # For each server with --brokers, also add a URL that lists its further brokers. It needs no
+    # login, but with https it needs its own tls_config.
+    # http_sd_configs:
+    #   - url: http://broker-1:8080/metrics/targets
     # If clients must log in, Prometheus must too, as a user that may describe the cluster:
     # scheme: https
     # tls_config: { ca_file: /etc/prometheus/ca.crt }

@@ -2,6 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "nod
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
+import { supports } from "@sordini/platform";
 import { expect, onTestFinished, test } from "vitest";
 import { Sordini, sordini } from "./support/binary.ts";
 import { temporaryDirectory } from "./support/temporary.ts";
@@ -173,6 +174,15 @@ test(
     await expect.poll(() => admin.checkHealth(), patiently).toMatchObject({ status: "healthy" });
     expect(await run(first, "broker can-stop 2 --whole-host")).toBe("nodes 2, 1002 can stop\n");
 
+    const drained = await run(first, "broker drain 2 --whole-host");
+    expect(drained).toContain("would span fewer hosts");
+    const empty = (await admin.describeCluster()).brokers.filter((each) => each.partitions === 0);
+    expect(empty.map(({ nodeId }) => nodeId)).toEqual([2, 1002]);
+    await run(first, "broker drain 1002 --whole-host --cancel");
+    await run(first, "cluster balance");
+    await admin.createTopics([{ name: "wide", partitions: 1, replicationFactor: 3 }]);
+    await expect(admin.drainBroker(2, { wholeHost: true })).rejects.toThrow("brokers 2, 1002: ");
+
     // The brokers share the supervisor's output, which therefore closes only when they have exited.
     second.process.kill("SIGKILL");
     await second.finished;
@@ -235,6 +245,31 @@ test(
     const produce = ["produce", "pairs", ...tls.split(" ")];
     expect(await sordini(produce, { ...node, stdin: "a\n" })).toMatchObject({ exitCode: 0 });
     expect(await run(node, `cluster wait --brokers 2 ${tls}`)).toContain("all replicas in sync");
+  },
+  timeoutMs,
+);
+
+test.runIf(supports.signals)(
+  "readiness, unlike liveness, covers every broker that is not drained",
+  async () => {
+    const node = await machine(1, ["sordini.http.listeners=http://127.0.0.1:0"]);
+    const server = await serve(node, 2);
+    const [url] = /http:\S+/.exec(server.stdout) ?? [];
+    const probe = async (name = "ready") => (await fetch(`${url}/healthz/${name}`)).text();
+    await expect.poll(probe, patiently).toBe("ready\n");
+    const frozen = pidOf(server, 1001);
+    process.kill(frozen, "SIGSTOP");
+    try {
+      await expect.poll(probe, patiently).toMatch(/^Broker 1001 .* does not respond/);
+      expect(await probe("live")).toBe("live\n");
+      await run(node, "broker drain 1001");
+      await expect.poll(probe, patiently).toBe("ready\n");
+      await run(node, "broker drain 1001 --cancel");
+    } finally {
+      process.kill(frozen, "SIGKILL");
+    }
+    await expect.poll(probe, patiently).toMatch(/^Broker 1001 .* (has exited|is starting)/);
+    await expect.poll(probe, patiently).toBe("ready\n");
   },
   timeoutMs,
 );

@@ -171,7 +171,8 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     defaultValue: "1",
     doc:
       "How many brokers this server runs, each in a process of its own. The first has the " +
-      "configured id, ports and directory, and those of the others are derived from them.",
+      "configured id, ports and directory, and those of the others are derived from them. " +
+      "A value above 1 is a preview.",
   },
   {
     key: "sordini.broker.id.step",
@@ -187,7 +188,8 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     defaultValue: "10",
     doc:
       "The difference between the ports of a server's brokers. It applies to listeners, " +
-      "advertised.listeners and sordini.http.listeners.",
+      "advertised.listeners and sordini.http.listeners. Unless this is set, a broker skips " +
+      "the ports that an earlier one uses.",
   },
   {
     key: "replica.selector.class",

@@ -9,7 +9,7 @@ import type { ServerConfig } from "./config/server-config.ts";
 import { isOperatorError } from "./operator-error.ts";
 import { localSecurityOf } from "./peers/local-security.ts";
 import { ServerError } from "./server-error.ts";
-import { findServerProcess } from "./server-process.ts";
+import { brokerOverridesOf, findServerProcess } from "./server-process.ts";
 import { storedCluster } from "./stored-cluster.ts";
 
 /**
@@ -24,7 +24,8 @@ export async function checkServerHealth(
   timeoutMs: number,
 ): Promise<string | null> {
   try {
-    const { config } = readConfig(sources);
+    const overrides = [...brokerOverridesOf(sources.configFile), ...sources.overrides];
+    const { config } = readConfig({ ...sources, overrides });
     const problems = await Promise.all(
       processConfigsOf(config).map((node) => checkNodeHealth(node, timeoutMs)),
     );

@@ -6,6 +6,8 @@ import { parseArgs } from "node:util";
 import { supports } from "@sordini/platform";
 import { overridesOf } from "./config/overrides.ts";
 import type { Property } from "./config/properties.ts";
+import type { HttpListener } from "./http/http-listener.ts";
+import type { ReadinessReport } from "./http/other-brokers.ts";
 import { runServer, runSupervised } from "./run-server.ts";
 import { requestStop } from "./stop-signals.ts";
 
@@ -57,5 +59,17 @@ async function joinSupervisor(index: number): Promise<number> {
   if (!supports.signals) process.removeAllListeners("SIGINT").on("SIGINT", () => undefined);
   const [properties] = (await once(process, "message")) as [readonly Property[]];
   const onReady = (line: string): void => void process.send?.(line);
-  return runSupervised({ properties, environment: process.env }, { index, onReady });
+  const onHttpOpen = index === 0 ? receiveReadiness : sendReadiness;
+  return runSupervised({ properties, environment: process.env }, { index, onReady, onHttpOpen });
+}
+
+function receiveReadiness(http: HttpListener): void {
+  process.on("message", (message: "stop" | ReadinessReport) => {
+    if (message !== "stop") http.otherBrokers.onReport(message);
+  });
+}
+
+/** Sending fails only if the supervisor is gone, which ends this process too. */
+function sendReadiness(http: HttpListener): void {
+  http.reportReadiness((report, onSent) => void process.send?.(report, onSent));
 }

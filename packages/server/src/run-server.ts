@@ -37,6 +37,8 @@ export interface Supervised {
   readonly index: number;
   /** Receives the line that the supervisor prints once all brokers are ready. */
   readonly onReady: (line: string) => void;
+  /** Receives the HTTP listener, if there is one, so that the brokers can share their readiness. */
+  readonly onHttpOpen: (http: HttpListener) => void;
 }
 
 /**
@@ -88,7 +90,7 @@ async function runProcess(
     const reason =
       configs.length > 1 && supervised === undefined
         ? await runSupervisor(configs, { settings, log, stop, onReady: print })
-        : await runNode({ config, notices, log, stop, onReady, onFatal });
+        : await runNode({ config, notices, log, stop, onReady, onFatal }, supervised);
     if (reason === null) return 0;
     onFatal(reason);
     return 1;
@@ -115,11 +117,15 @@ async function runSupervisor(
  * Runs a node in this process. Resolves to null after a clean shutdown, and otherwise to the reason
  * for the failure.
  */
-async function runNode(node: Omit<ServerRun, "http">): Promise<string | null> {
+async function runNode(
+  node: Omit<ServerRun, "http">,
+  supervised?: Supervised,
+): Promise<string | null> {
   const { config, log, stop } = node;
   divideMemoryLimit(config.number("sordini.broker.count"));
   collectWithinLimit();
   const http = await openHttpListener(config, log);
+  if (http !== null) supervised?.onHttpOpen(http);
   const run = () => runOnce({ ...node, http });
   return runWithRestarts(run, { log, stop }).finally(() => http?.close());
 }

@@ -1,4 +1,4 @@
-import { basename } from "node:path";
+import { basename, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { listProcesses, readProcessFile, readProcessLink } from "@sordini/platform";
 import { overridesOf } from "./config/overrides.ts";
@@ -29,6 +29,20 @@ export function findServerProcess(): ServerProcess {
   if (server === undefined) throw new ServerError(`No server is running as this user. ${advice}`);
   if (others.length === 0) return server;
   throw new ServerError(`${others.length + 1} servers are running. ${advice}`);
+}
+
+/**
+ * Returns the overrides, such as that of `--brokers`, that decide which brokers the server with
+ * this file runs. Returns none unless exactly one such server is found, which requires Linux.
+ */
+export function brokerOverridesOf(configFile: string): readonly string[] {
+  const [server, ...others] = listProcesses()
+    .flatMap((pid) => readServerProcess(pid) ?? [])
+    .filter(
+      (each) => resolve(each.workingDirectory, each.sources.configFile) === resolve(configFile),
+    );
+  if (server === undefined || others.length > 0) return [];
+  return server.sources.overrides.filter((each) => each.startsWith("sordini.broker."));
 }
 
 /** Returns the settings on Node's command line, or null if that does not run a server. */

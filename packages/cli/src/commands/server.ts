@@ -18,14 +18,14 @@ export function server({ environment }: Context): Command {
     examples: [
       "sordini server --config server.properties",
       "sordini server --config server.properties --override log.dirs=/var/lib/sordini",
-      "sordini server --config server.properties --brokers 4",
+      "sordini server --config server.properties --brokers 2",
       "KAFKA_NODE_ID=2 sordini server --config server.properties",
     ],
   })
     .requiredOption("--config <file>", "The server.properties file, which uses Kafka's keys")
     .option(
       "--brokers <count>",
-      "Run this many brokers, each in a process of its own (default: sordini.broker.count, or 1)",
+      "Preview: run this many brokers, one process each (default: sordini.broker.count, or 1)",
       wholeNumber(1),
     )
     .option(

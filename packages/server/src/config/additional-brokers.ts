@@ -38,11 +38,47 @@ export function processConfigsOf(config: ServerConfig): readonly ServerConfig[] 
         `directory, so list ${count}, use --brokers ${listed}, or list one for all brokers.`,
     );
   }
-  const configs = [config];
-  for (let index = 1; index < count; index++) configs.push(additionalBroker(config, index));
+  const configs = [config, ...additionalBrokersOf(config).map((each) => configOf(config, each))];
   validatePorts(configs);
   validateAdvertised(configs);
   return configs;
+}
+
+/** A broker that a server runs besides the configured node. */
+export interface AdditionalBroker {
+  /** The position among the server's brokers, starting at 1. */
+  readonly index: number;
+  readonly nodeId: NodeId;
+  /** The number that is added to each configured port. */
+  readonly portOffset: number;
+}
+
+/**
+ * Lists the brokers that follow `first`, or none if that is itself an additional broker. With the
+ * default port step, a broker skips the ports of earlier ones. For example, with listeners on 9092
+ * and 9192, the eleventh broker gets 9202. A configured step is followed exactly.
+ */
+export function additionalBrokersOf(first: ServerConfig): AdditionalBroker[] {
+  const idStep = first.number("sordini.broker.id.step");
+  // `processConfigsOf` keeps the id of the first of several brokers below the step.
+  if (first.nodeId >= idStep) return [];
+  const portStep = first.number("sordini.broker.port.step");
+  const maySkip = !first.settings.has("sordini.broker.port.step");
+  const http = (first.http?.endpoints ?? []).map((each) => ({ ...each, name: httpListenerName }));
+  const listenersAt = (offset: number): ListenerEndpoint[] =>
+    [...first.brokerListeners, ...http].map((each) => withOffset(each, offset));
+  const taken = [...first.controllerListeners, ...listenersAt(0)];
+  const isTaken = (listener: ListenerEndpoint) => taken.some((each) => collide(each, listener));
+  const brokers: AdditionalBroker[] = [];
+  const count = first.number("sordini.broker.count");
+  for (let portOffset = portStep; brokers.length < count - 1; portOffset += portStep) {
+    const listeners = listenersAt(portOffset);
+    if (maySkip && listeners.some(isTaken)) continue;
+    taken.push(...listeners);
+    const index = brokers.length + 1;
+    brokers.push({ index, nodeId: first.nodeId + index * idStep, portOffset });
+  }
+  return brokers;
 }
 
 /** Returns the id of the additional broker that uses this subdirectory of `log.dirs`, if any. */
@@ -51,11 +87,15 @@ export function brokerOfDirectory(name: string): NodeId | null {
   return id === undefined ? null : Number(id);
 }
 
-function additionalBroker(first: ServerConfig, index: number): ServerConfig {
-  const nodeId = first.nodeId + index * first.number("sordini.broker.id.step");
-  const portOffset = index * first.number("sordini.broker.port.step");
-  const shifted = <T extends Endpoint>(endpoint: T): T =>
-    endpoint.port === 0 ? endpoint : { ...endpoint, port: endpoint.port + portOffset };
+function withOffset<T extends Endpoint>(endpoint: T, portOffset: number): T {
+  return endpoint.port === 0 ? endpoint : { ...endpoint, port: endpoint.port + portOffset };
+}
+
+function configOf(
+  first: ServerConfig,
+  { index, nodeId, portOffset }: AdditionalBroker,
+): ServerConfig {
+  const shifted = <T extends Endpoint>(endpoint: T): T => withOffset(endpoint, portOffset);
   const derived: ServerConfig = {
     ...first,
     nodeId,

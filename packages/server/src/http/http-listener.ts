@@ -1,6 +1,7 @@
 import type { LogSink } from "@sordini/base";
 import type { AuditSink } from "@sordini/model";
 import { systemClock, systemTimers } from "@sordini/platform/system";
+import { additionalBrokersOf } from "../config/additional-brokers.ts";
 import {
   type HttpConfig,
   type HttpEndpoint,
@@ -21,6 +22,7 @@ import type { Apps } from "./apps/apps.ts";
 import { Users, type UsersOptions } from "./apps/users.ts";
 import { serveHttp } from "./http-server.ts";
 import { connectionsMax, connectionsPerAddressMax } from "./limits.ts";
+import { OtherBrokers, type ReadinessReport, reportIntervalMs } from "./other-brokers.ts";
 import { Readiness } from "./readiness.ts";
 import { createRoutes } from "./routes.ts";
 import { Scrapes } from "./scrapes.ts";
@@ -40,6 +42,8 @@ export interface HttpListenerOptions {
 export class HttpListener {
   /** The addresses that are bound, with port 0 replaced by the actual port. */
   readonly urls: string[] = [];
+  readonly otherBrokers: OtherBrokers;
+  readonly #readiness: Readiness;
   readonly #options: HttpListenerOptions;
   readonly #acceptors: Acceptor[] = [];
   #tls: ListenerTls | null = null;
@@ -54,7 +58,12 @@ export class HttpListener {
   };
 
   private constructor(options: HttpListenerOptions) {
+    const { config, log } = options;
+    const catchUpMsMax = config.number("sordini.http.ready.timeout.ms");
+    const otherIds = additionalBrokersOf(config).map(({ nodeId }) => nodeId);
     this.#options = options;
+    this.#readiness = new Readiness({ catchUpMsMax, clock: systemClock, log });
+    this.otherBrokers = new OtherBrokers(otherIds, systemClock);
   }
 
   /** Opens all ports, or none. Throws ServerError. */
@@ -89,6 +98,13 @@ export class HttpListener {
     this.#phase = { kind: "stopping" };
   }
 
+  /** Sends this broker's readiness until the process exits, one report at a time. */
+  reportReadiness(send: (report: ReadinessReport, onSent: () => void) => void): void {
+    send({ nodeId: this.#options.config.nodeId, reason: this.#checkReady() }, () => {
+      setTimeout(() => this.reportReadiness(send), reportIntervalMs).unref();
+    });
+  }
+
   /** Closes the ports and all their connections immediately. */
   close(): void {
     for (const acceptor of this.#acceptors) acceptor.close();
@@ -96,6 +112,13 @@ export class HttpListener {
     this.#users?.close();
     // A failure to load has been logged by the request that caused it.
     this.#apps?.then((apps) => apps.close()).catch(() => undefined);
+  }
+
+  #checkReady(): string | null {
+    const phase = this.#phase;
+    const reason = this.#readiness.check(phase);
+    if (reason !== null || phase.kind !== "running") return reason;
+    return this.otherBrokers.check(phase.node.metadata.image);
   }
 
   async #open(): Promise<void> {
@@ -114,7 +137,6 @@ export class HttpListener {
   #createServer(access: Promise<Access> | null): Serve {
     const { config, http, log } = this.#options;
     const timers = systemTimers;
-    const catchUpMsMax = config.number("sordini.http.ready.timeout.ms");
     const phase = () => this.#phase;
     const usersOptions = { ...this.#options, phase, access, audit: this.#audit };
     const users = new Users(usersOptions);
@@ -123,7 +145,7 @@ export class HttpListener {
       config,
       http,
       phase,
-      readiness: new Readiness({ catchUpMsMax, clock: systemClock, log }),
+      checkReady: () => this.#checkReady(),
       scrapes: new Scrapes({ timers, log }),
       users,
       apps: () => this.#loadApps(users, usersOptions),

@@ -23,7 +23,7 @@ type Progress =
  * is ready, so a broker is ready only once its replicas are in sync. It then stays ready, because
  * the failure of other nodes must not take this one out of service too.
  *
- * The state advances only when a probe arrives, so the node does no work for it in between.
+ * The state advances only when it is checked, so the node does no work for it in between.
  */
 export class Readiness {
   readonly #options: ReadinessOptions;

@@ -1,5 +1,6 @@
 import type { LogSink } from "@sordini/base";
 import { type Context, Hono } from "hono";
+import { additionalBrokersOf } from "../config/additional-brokers.ts";
 import type { HttpConfig } from "../config/http.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import type { Apps } from "./apps/apps.ts";
@@ -7,7 +8,6 @@ import { Refusal } from "./apps/refusal.ts";
 import type { Users } from "./apps/users.ts";
 import { checkHost } from "./host-check.ts";
 import type { HttpEnv } from "./http-server.ts";
-import type { Readiness } from "./readiness.ts";
 import type { Scrapes } from "./scrapes.ts";
 import type { NodePhase } from "./served-node.ts";
 
@@ -15,7 +15,8 @@ export interface RouteOptions {
   readonly config: ServerConfig;
   readonly http: HttpConfig;
   readonly phase: () => NodePhase;
-  readonly readiness: Readiness;
+  /** Returns why the server is not ready, or null. */
+  readonly checkReady: () => string | null;
   readonly scrapes: Scrapes;
   readonly users: Users;
   /** Loads the console and the schema registry. */
@@ -40,7 +41,7 @@ const openMetricsAdvice =
 
 /** Returns all routes of the HTTP listener. */
 export function createRoutes(options: RouteOptions): Hono<HttpEnv> {
-  const { config, http, phase, readiness, log } = options;
+  const { config, http, checkReady, log } = options;
   const app = new Hono<HttpEnv>();
   // These are defaults, which the headers of a response replace.
   app.use(({ env: { outgoing } }, next) => {
@@ -52,15 +53,24 @@ export function createRoutes(options: RouteOptions): Hono<HttpEnv> {
   // The probes come before every check, so that no setting can make an orchestrator kill the node.
   app.get("/healthz/live", (context) => context.text("live\n"));
   app.get("/healthz/ready", (context) => {
-    const reason = readiness.check(phase());
+    const reason = checkReady();
     return reason === null ? context.text("ready\n") : context.text(`${reason}\n`, 503);
   });
 
   app.use(checkHost(config, http));
   app.get("/metrics", (context) => scrape(context, "node", options));
   app.get("/metrics/cluster", (context) => scrape(context, "cluster", options));
+  // This needs no login, because it reveals only port numbers.
+  const portOffsets = additionalBrokersOf(config).map(({ portOffset }) => portOffset);
+  app.get("/metrics/targets", (context) => listTargets(context, portOffsets));
 
-  const served = ["/healthz/live", "/healthz/ready", "/metrics", "/metrics/cluster"];
+  const served = [
+    "/healthz/live",
+    "/healthz/ready",
+    "/metrics",
+    "/metrics/cluster",
+    "/metrics/targets",
+  ];
   if (config.isBroker && config.boolean("sordini.http.console.enable")) {
     served.push("the console at /ui/");
     app.get("/", async (context, next) =>
@@ -83,6 +93,19 @@ export function createRoutes(options: RouteOptions): Hono<HttpEnv> {
     return context.text("The request failed; see the node's log\n", 500);
   });
   return app;
+}
+
+/**
+ * Lists the server's other brokers for Prometheus's HTTP service discovery, under the host name by
+ * which Prometheus has reached this one. This broker is left to a static target, which raises an
+ * alert even if the machine is down when Prometheus starts.
+ */
+function listTargets(context: Context<HttpEnv>, portOffsets: readonly number[]): Response {
+  const url = new URL(context.req.url);
+  const port = Number(url.port || (context.env.connection.identity.isEncrypted ? 443 : 80));
+  return context.json([
+    { targets: portOffsets.map((offset) => `${url.hostname}:${port + offset}`) },
+  ]);
 }
 
 async function scrape(

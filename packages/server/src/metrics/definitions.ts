@@ -295,6 +295,7 @@ const node = {
   sordini_node_info: gauge("Always 1. The labels describe this node.", [
     "node_id",
     "cluster_id",
+    "host",
     "roles",
   ]),
   sordini_disk_free_bytes: gauge("The free space of the directory's file system.", ["directory"]),

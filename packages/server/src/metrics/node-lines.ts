@@ -8,7 +8,7 @@ import { family, type Labels, labelsOf, type Lines } from "./text.ts";
 
 /** The state that every node has, regardless of its roles. */
 export interface NodeState {
-  readonly config: Pick<ServerConfig, "nodeId" | "isBroker" | "isController">;
+  readonly config: Pick<ServerConfig, "nodeId" | "hostId" | "isBroker" | "isController">;
   readonly clusterId: Uuid;
   readonly disks: readonly { readonly directory: string; readonly space: DiskSpace | null }[];
   readonly quarantined: readonly QuarantineEntry[];
@@ -21,9 +21,9 @@ export interface NodeState {
 
 /** Writes the metrics that every node has. */
 export function* nodeLines(node: NodeState): Lines {
-  const { nodeId, isBroker, isController } = node.config;
+  const { nodeId, hostId, isBroker, isController } = node.config;
   const roles = [isBroker ? ["broker"] : [], isController ? ["controller"] : []].flat().join(",");
-  const info = labelsOf({ node_id: nodeId, cluster_id: node.clusterId, roles });
+  const info = labelsOf({ node_id: nodeId, cluster_id: node.clusterId, host: hostId, roles });
   yield* family("sordini_node_info", [{ labels: info }], () => 1);
 
   const disks = node.disks.map(({ directory, space }) => ({

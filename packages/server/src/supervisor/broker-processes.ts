@@ -9,6 +9,7 @@ import { supports } from "@sordini/platform";
 import { adviceFor, FileError } from "@sordini/storage";
 import type { RawSettings } from "../config/read.ts";
 import type { ServerConfig } from "../config/server-config.ts";
+import type { ReadinessReport } from "../http/other-brokers.ts";
 import { memoryPortionBytes } from "../memory-limit.ts";
 import { serverNodeFlags } from "../node-flags.ts";
 import { checkRequiredSecurity, requiredSecurityOf } from "../peers/required-security.ts";
@@ -36,6 +37,7 @@ export async function brokerProcesses(
   for (const config of configs) await refuseDowngrade(config);
   // A later flag takes precedence, so the operator's own flags come last.
   const flags = [...serverNodeFlags, ...heapFlags(configs.length), ...process.execArgv];
+  let forward: ((report: ReadinessReport) => void) | undefined;
   return configs.map(({ nodeId, isController }, index) => ({
     nodeId,
     isController,
@@ -50,7 +52,12 @@ export async function brokerProcesses(
         });
         // Sending fails only if the process is gone, which `waitForExit` reports.
         if (child.connected) child.send(settings.properties, () => undefined);
-        child.on("message", (line: string) => onReady(line));
+        if (index === 0) forward = forwardingTo(child);
+        else child.once("exit", () => forward?.({ nodeId, reason: "Its process has exited" }));
+        child.on("message", (message: string | ReadinessReport) => {
+          if (typeof message === "string") onReady(message);
+          else forward?.(message);
+        });
         log.info("Started the process of a broker", { broker: nodeId, pid: child.pid });
         return await waitForExit(child, stop);
       } catch (error) {
@@ -61,6 +68,19 @@ export async function brokerProcesses(
       }
     },
   }));
+}
+
+/**
+ * Returns a function that sends reports to the first broker. If that is frozen, only one report of
+ * each broker waits here. Dropping a report is safe, because silence counts as not ready.
+ */
+function forwardingTo(first: ChildProcess): (report: ReadinessReport) => void {
+  const unsent = new Set<number>();
+  return (report) => {
+    if (!first.connected || unsent.has(report.nodeId)) return;
+    unsent.add(report.nodeId);
+    first.send(report, () => unsent.delete(report.nodeId));
+  };
 }
 
 /**

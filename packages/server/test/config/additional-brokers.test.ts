@@ -74,6 +74,15 @@ test("ids never collide between machines, and stay the same when brokers are add
   );
 });
 
+test("with the default step, a broker skips the ports of earlier ones", () => {
+  const ports = configsOf(
+    "listeners=PLAINTEXT://:9092,CONTROLLER://:9192,LOCAL://:9292",
+    "controller.quorum.voters=2@kafka-2:9192",
+    "sordini.broker.count=64",
+  ).map(({ brokerListeners }) => brokerListeners[0]?.port);
+  expect(ports.slice(8, 12)).toEqual([9172, 9182, 9202, 9212]);
+});
+
 test.each([
   [["sordini.broker.id.step=2"], "Use a node.id below 2, or raise sordini.broker.id.step"],
   [

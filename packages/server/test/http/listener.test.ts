@@ -69,7 +69,7 @@ async function serve(settings: Settings = {}, slices: () => Iterable<string> = (
   const started = await listen(settings);
   const audited: AuditEvent[] = [];
   const metadata = { image: emptyImage, isCaughtUp: true };
-  started.listener.onStarted({
+  const node = {
     nodeId: 1,
     metadata,
     broker: null,
@@ -79,9 +79,10 @@ async function serve(settings: Settings = {}, slices: () => Iterable<string> = (
       node: () => ReadableStream.from(slices()),
       cluster: () => ReadableStream.from(["cluster"]),
     },
-    audit: { record: (event) => void audited.push(event) },
-  });
-  return { ...started, audited, metadata, metrics: `${started.url}/metrics` };
+    audit: { record: (event: AuditEvent) => void audited.push(event) },
+  };
+  started.listener.onStarted(node);
+  return { ...started, node, audited, metadata, metrics: `${started.url}/metrics` };
 }
 
 function* endless(): Iterable<string> {
@@ -412,6 +413,22 @@ describe("metrics on a cluster with logins", () => {
     }
     expect(await get(`${closed.url}/healthz/live`)).toBe("200 live");
     expect(await get(`${opened.url}/subjects`)).toMatch(/^40[134] /);
+  });
+
+  test("a controller's metrics are open only once it knows that the cluster is", async () => {
+    const { metrics, metadata, listener, node } = await serve(controller);
+    metadata.isCaughtUp = false;
+    expect(await get(metrics)).toMatch(/^503 /);
+    metadata.isCaughtUp = true;
+    expect(await get(metrics)).toBe("200 ab");
+    listener.onStarted({ ...node, hasStrictListener: true });
+    expect(await get(metrics)).toMatch(/^403 /);
+  });
+
+  test("Prometheus discovers a server's other brokers without a login", async () => {
+    const { url } = await listen({ ...sasl, "sordini.broker.count": "3" });
+    const response = await get(`${url}/metrics/targets`, { headers: { host: "[::1]:8080" } });
+    expect(response).toBe('200 [{"targets":["[::1]:8090","[::1]:8100"]}]');
   });
 
   test("a user of the client listener needs the describe permission", async () => {
