@@ -4,8 +4,6 @@
 import { markdownTable } from "@sordini/sim/markdown-table";
 import { type Metrics, type Results, summarize } from "./results.ts";
 
-/** The fraction of its cores that a machine should use at most, which leaves time for bursts. */
-const utilization = 0.7;
 const replicationFactor = 3;
 
 /** The measured cost of one kind of work. */
@@ -60,24 +58,6 @@ export function costsOf(results: Results) {
 
 export type Costs = ReturnType<typeof costsOf>;
 
-export interface Machines {
-  readonly cores: number;
-}
-
-/**
- * Returns how many machines with this many cores are needed to supply `neededCores`, including one
- * spare. The result is at least the replication factor.
- */
-export function machinesFor(neededCores: number, { cores }: Machines): number {
-  return Math.max(replicationFactor, Math.ceil(neededCores / (cores * utilization)) + 1);
-}
-
-/** Returns how many brokers can keep a machine's cores busy, given that each has one event loop. */
-export function brokersFor({ cores }: Machines, costs: Costs): number {
-  const fraction = Math.max(costs.large.mainThreadFraction, costs.shared.mainThreadFraction);
-  return Math.ceil(cores * fraction);
-}
-
 /** Returns a table of the measured costs. */
 export function describeCosts(costs: Costs): string {
   return markdownTable([
@@ -86,38 +66,6 @@ export function describeCosts(costs: Costs): string {
       return [label, measured, `${rough(perCore)} ${unit}`];
     }),
   ]);
-}
-
-const example = { writeMbPerS: 100, requestsPerS: 10_000, groups: 3, cores: 8 };
-
-/** Returns a worked example as a table and a paragraph. */
-export function describeExample(costs: Costs): string {
-  const { writeMbPerS, requestsPerS, groups, cores } = example;
-  const readMbPerS = groups * writeMbPerS;
-  const parts = [
-    ["Pipelines write 16 KiB batches to 1,000 partitions", writeMbPerS, costs.wide],
-    ["Services write single small records", requestsPerS, costs.shared],
-    [`${groups} consumer groups read everything`, readMbPerS, costs.read],
-  ] as const;
-  const needed = parts.reduce((sum, [, rate, { perCore }]) => sum + rate / perCore, 0);
-  const count = machinesFor(needed, example);
-  const storedMbPerS = (writeMbPerS * replicationFactor) / count;
-  const sentMbPerS = (writeMbPerS * (replicationFactor - 1) + readMbPerS) / count;
-  const table = markdownTable([
-    ["Load", "Rate", "Throughput per core", "Cores"],
-    ...parts.map(([label, rate, { perCore, unit }]) => {
-      return [label, `${rough(rate)} ${unit}`, rough(perCore), (rate / perCore).toFixed(1)];
-    }),
-    ["Total", "", "", needed.toFixed(1)],
-  ]);
-  const brokers = brokersFor(example, costs);
-  const storedTbPerDay = (storedMbPerS * 86_400) / 1e6;
-  return `${table}
-
-A machine with ${cores} cores has ${rough(cores * utilization)} usable cores. With the spare
-machine, the cluster needs **${count} machines**, each with \`--brokers ${brokers}\`. Each one
-receives and stores ${rough(storedMbPerS)} MB/s, or ${rough(storedTbPerDay)} TB a day.
-It sends ${rough(sentMbPerS)} MB/s, or ${rough((sentMbPerS * 8) / 1000)} Gbit/s.`;
 }
 
 /**

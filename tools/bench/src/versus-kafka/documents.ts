@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describeScaling, readScaleResults } from "../scale-results.ts";
-import { costsOf, describeCosts, describeExample, describePartitionLimit } from "./capacity.ts";
+import { costsOf, describeCosts, describePartitionLimit } from "./capacity.ts";
 import { chartOf } from "./chart.ts";
 import { checkPublishable } from "./publishable.ts";
 import { readResults } from "./results.ts";
@@ -35,7 +35,6 @@ export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
     },
     "docs/operations/sizing.md": {
       costs: describeCosts(costs),
-      example: describeExample(costs),
       "partition-limit": describePartitionLimit(costs),
     },
   };

@@ -1,12 +1,5 @@
 import { describe, expect, test } from "vitest";
-import {
-  brokersFor,
-  costsOf,
-  describeCosts,
-  describeExample,
-  describePartitionLimit,
-  machinesFor,
-} from "../../src/versus-kafka/capacity.ts";
+import { costsOf, describeCosts, describePartitionLimit } from "../../src/versus-kafka/capacity.ts";
 import { replaceSections } from "../../src/versus-kafka/documents.ts";
 import { loads } from "../../src/versus-kafka/workloads.ts";
 import { resultsOf, runsOf } from "./fixtures.ts";
@@ -20,20 +13,8 @@ describe("the capacity model", () => {
     expect(costs.shared).toMatchObject({ perCore: 5000, unit: "requests/s" });
   });
 
-  test("a cluster has headroom, a spare machine, and a machine for each replica", () => {
-    expect([0.1, 14, 14.1].map((needed) => machinesFor(needed, { cores: 10 }))).toEqual([3, 3, 4]);
-  });
-
-  test("the number of brokers depends on the main thread's fraction of the CPU time", () => {
-    expect(brokersFor({ cores: 8 }, costs)).toBe(4);
+  test("a partition's limit depends on the main thread's fraction of the CPU time", () => {
     expect(describePartitionLimit(costs)).toContain("200 to 600 MB/s");
-  });
-
-  test("the example adds up its loads", () => {
-    const example = describeExample(costs);
-    expect(example).toMatch(/Total[ |]+6\.0 \|/);
-    expect(example).toContain("**3 machines**");
-    expect(example).toContain("stores 100 MB/s, or 8.6 TB");
   });
 
   test("the costs of compression and TLS are listed only if they were measured", () => {
