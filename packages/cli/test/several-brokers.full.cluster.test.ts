@@ -255,13 +255,14 @@ test.runIf(supports.signals)(
     const node = await machine(1, ["sordini.http.listeners=http://127.0.0.1:0"]);
     const server = await serve(node, 2);
     const [url] = /http:\S+/.exec(server.stdout) ?? [];
-    const probe = async (name = "ready") => (await fetch(`${url}/healthz/${name}`)).text();
+    const get = async (name: string) => (await fetch(`${url}/healthz/${name}`)).text();
+    const probe = () => get("ready");
     await expect.poll(probe, patiently).toBe("ready\n");
     const frozen = pidOf(server, 1001);
     process.kill(frozen, "SIGSTOP");
     try {
       await expect.poll(probe, patiently).toMatch(/^Broker 1001 .* does not respond/);
-      expect(await probe("live")).toBe("live\n");
+      expect(await get("live")).toBe("live\n");
       await run(node, "broker drain 1001");
       await expect.poll(probe, patiently).toBe("ready\n");
       await run(node, "broker drain 1001 --cancel");
