@@ -189,9 +189,7 @@ export const effectiveConfigs = {
   }),
   "remote.log.delete.on.disable": define("remote.log.delete.on.disable", "false", {
     type: boolean(),
-    doc:
-      "Allows remote.storage.enable=false, which deletes the records that are only remote. " +
-      "It also lets the topic be deleted if its last records cannot be backed up.",
+    doc: "Allows remote.storage.enable=false, which deletes the records that are only remote.",
   }),
   "errors.deadletterqueue.group.enable": define("errors.deadletterqueue.group.enable", "false", {
     type: boolean(),

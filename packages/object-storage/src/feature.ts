@@ -85,14 +85,9 @@ function createObjectStorage(options: Options, core: Components): ObjectStorage 
   const disabler = remote ? undefined : new TieringDisabler({ ...core, timers: options.timers });
   const pacer = remote && new DiskPacer(remote);
   const own = { ...core, remote, backups, restore: { ...options, ...core, pacer } };
-  const deleteTopics = deleteAfterBackup({ ...core, log: options.log, backups });
-  const host: TieredLogHost = {
-    view: core.view,
-    log: options.log,
-    remote,
-    tiering,
-    waiting: new Set(),
-  };
+  const { log, events } = options;
+  const deleteTopics = deleteAfterBackup({ ...core, log, events, backups });
+  const host: TieredLogHost = { view: core.view, log, remote, tiering, waiting: new Set() };
   return {
     storeParts: { remote, tiering, backups },
     statistics() {

@@ -1,4 +1,4 @@
-import { crc32c, sleep } from "@sordini/base";
+import { crc32c, isFailure, sleep } from "@sordini/base";
 import { callFrom } from "@sordini/broker/test-client";
 import { expect, test, vi } from "vitest";
 import { chooseBackup } from "../src/restore/index.ts";
@@ -22,13 +22,16 @@ async function start() {
     backUp: () => finish(api().createBackup({}, call)),
     choose: (topic?: string) => finish(chooseBackup({ store, crc32c, timers: time }, { topic })),
     beginRemoval,
-    acceptLoss: () => {
-      const resource = { type: "topic", name: "a" } as const;
-      const changes = [{ resource, key: "remote.log.delete.on.disable", value: "true" }];
-      cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+    /** Returns the topics about which the operator was warned. */
+    warned: async () => {
+      const request = { nodeIds: [1], after: [], sinceMs: 0, types: [] };
+      const reply = await finish(api().listEvents(request, call));
+      if (isFailure(reply)) throw new Error(reply.message);
+      return reply.events.flatMap(({ type, topic }) => (type === "topic.unsaved" ? topic : []));
     },
     remove: async (name: string, timeoutMs?: number) => {
-      await finish(beginRemoval(name, timeoutMs));
+      const reply = await finish(beginRemoval(name, timeoutMs));
+      expect(JSON.stringify(reply)).not.toMatch(/"error":"[A-Z]/);
       expect(cluster.controller.image.topicIds.has(name)).toBe(false);
     },
   };
@@ -57,46 +60,54 @@ test("another topic's offline partition does not affect the backup of a deleted 
 });
 
 test.each([
-  ["the store fails", "POLICY_VIOLATION"],
-  ["the store hangs", "REQUEST_TIMED_OUT"],
-  ["only the uploads fail", "REQUEST_TIMED_OUT"],
-  ["the broker lacks the URL", "POLICY_VIOLATION"],
-])("a deletion needs consent if %s", async (fault, error) => {
-  const { cluster, store, write, backUp, restart, beginRemoval, finish, acceptLoss, remove } =
-    await start();
+  "the store fails",
+  "the store hangs",
+  "only the uploads fail",
+  "the broker lacks the URL",
+])("a deletion warns and goes ahead within 15 seconds if %s", async (fault) => {
+  const { cluster, store, time, write, backUp, restart, remove, warned } = await start();
   await backUp();
   await write("a=1");
   if (fault === "the broker lacks the URL") await restart(1, undefined);
   else if (fault === "the store hangs") store.onCall = () => new Promise(() => {});
   else if (fault === "the store fails") store.onCall = () => "unavailable";
   else store.onCall = ({ name }) => (name.endsWith(".data") ? "unavailable" : undefined);
-  const message = expect.stringContaining("remote.log.delete.on.disable=true");
-  expect(await finish(beginRemoval("a", 2000))).toMatchObject({ error, message });
-  expect(cluster.controller.image.topicIds.has("a")).toBe(true);
-  acceptLoss();
+  const startMs = time.wallMs();
   await remove("a", 2000);
+  expect(time.wallMs() - startMs).toBeLessThan(15_500);
+  expect(await warned()).toEqual(["a"]);
+  expect(JSON.stringify(cluster.log.lines)).toContain("Deleting a topic without a complete backup");
 });
 
-test("an offline partition keeps its own topic, but not one that shares its backup", async () => {
-  const { cluster, beginRemoval, finish, remove } = await start();
+test("an offline partition's topic is deleted, and the warning names no other", async () => {
+  const { cluster, beginRemoval, finish, backUp, warned } = await start();
   cluster.killAndFence(2);
-  const refused = beginRemoval("b", 30_000);
-  await remove("a", 30_000);
-  expect(await finish(refused)).toMatchObject({ error: "POLICY_VIOLATION" });
+  await finish(Promise.all([beginRemoval("a"), beginRemoval("b")]));
+  expect(await warned()).toEqual(["b"]);
+  expect(await backUp()).toMatchObject({ problems: [], topicCount: 0 });
+});
+
+test("a retry neither postpones a deletion nor repeats its warning", async () => {
+  const { cluster, store, time, beginRemoval, finish, warned } = await start();
+  store.onCall = () => new Promise(() => {});
+  void beginRemoval("a");
+  await time.advance(10_000);
+  const retry = beginRemoval("a");
+  await time.advance(5500);
+  expect(cluster.controller.image.topicIds.has("a")).toBe(false);
+  await finish(retry);
+  expect(await warned()).toEqual(["a"]);
 });
 
 test("a deletion that goes ahead while an upload hangs saves the earlier uploads", async () => {
-  const { store, time, upload, write, remove, choose, acceptLoss } = await start();
-  acceptLoss();
+  const { store, time, upload, write, remove, choose } = await start();
   await upload("a=1");
   await write("b=2");
   const put = store.put.bind(store);
   vi.spyOn(store, "put").mockImplementation((name, ...rest) =>
     name.endsWith(".data") ? new Promise(() => {}) : put(name, ...rest),
   );
-  const startMs = time.wallMs();
   await remove("a");
-  expect(time.wallMs() - startMs).toBeLessThan(call.timeoutMs);
   await time.advance(5000);
   expect(await choose("a")).toMatchObject({
     problems: [expect.stringContaining("a-0 ends at offset 1")],
@@ -105,8 +116,7 @@ test("a deletion that goes ahead while an upload hangs saves the earlier uploads
 });
 
 test("the last records survive a deletion that goes ahead between two cuts", async () => {
-  const { cluster, time, write, remove, choose, finish, acceptLoss } = await start();
-  acceptLoss();
+  const { cluster, time, write, beginRemoval, choose, finish } = await start();
   const resource = { type: "cluster", name: "" } as const;
   const changes = [
     { resource, key: "offsets.topic.num.partitions", value: "2" },
@@ -117,7 +127,9 @@ test("the last records survive a deletion that goes ahead between two cuts", asy
   await finish(cluster.broker(1).groups.coordinatorOf("app", call));
   await write("a=1");
   cluster.killAndFence(2);
-  await remove("a", 1400);
+  void beginRemoval("a");
+  await time.advance(700);
+  cluster.controller.run({ kind: "deleteTopics", names: ["a"], topicIds: [] });
   await time.advance(10_000);
   expect(await choose("a")).toMatchObject({ topics: [{ partitions: [{ end: 1 }] }] });
 });
@@ -153,14 +165,12 @@ test("overlapping deletions each keep their topic's last records", async () => {
   }
 });
 
-test("a deletion is refused while a slow store is still taking the last records", async () => {
-  const { cluster, store, time, write, beginRemoval, remove, finish, choose } = await start();
+test("a short timeout does not cost the records that a slow store is still taking", async () => {
+  const { store, time, write, remove, choose, warned } = await start();
   store.onCall = () => sleep(time, 300);
-  const records = Array.from({ length: 40 }, (_, key) => `${key}=${"x".repeat(400)}`);
+  const records = Array.from({ length: 15 }, (_, key) => `${key}=${"x".repeat(400)}`);
   await write(...records);
-  expect(await finish(beginRemoval("a"))).toMatchObject({ error: "REQUEST_TIMED_OUT" });
-  await time.advance(20_000);
-  expect(cluster.controller.image.topicIds.has("a")).toBe(true);
-  await remove("a");
+  await remove("a", 5000);
+  expect(await warned()).toEqual([]);
   expect((await choose("a")).topics).toMatchObject([{ partitions: [{ end: records.length }] }]);
 });

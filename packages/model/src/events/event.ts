@@ -18,6 +18,7 @@ const row = (level: EventTypeRow["level"], listedMax: number, plural: string): E
 export const eventTypes = {
   "topic.created": row("info", 30, "topics were created"),
   "topic.deleted": row("info", 30, "topics were deleted"),
+  "topic.unsaved": row("warn", 30, "topics were deleted without a complete backup"),
   "topic.expanded": row("info", 30, "topics were given more partitions"),
   "config.changed": row("info", 30, "changes were made to settings"),
   "broker.registered": row("info", 100, "brokers registered"),

@@ -148,3 +148,8 @@ export type Backup = v.InferOutput<typeof backupSchema>;
 export type BackupTopic = v.InferOutput<typeof topicSchema>;
 export type BackupPartition = v.InferOutput<typeof backupPartitionSchema>;
 export type BackupGap = v.InferOutput<typeof gapSchema>;
+
+/** Returns true if a gap concerns the topic of this name. A missing group may have read any. */
+export function affectsTopic({ kind, topics }: BackupGap, name: string): boolean {
+  return kind === "groups" || topics.includes(name);
+}

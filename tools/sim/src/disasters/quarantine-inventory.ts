@@ -1,12 +1,10 @@
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
-import { alterTopic } from "../workload/remote/store-admin.ts";
 import { createSdk } from "../workload/sdk-client.ts";
 import { permanentTopic } from "../workload/topics.ts";
 import type { DisasterRun } from "./disaster-run.ts";
 
 const removalMsMax = 10_000;
-const consentKey = "remote.log.delete.on.disable";
 
 /**
  * Ends a run by checking that nothing stays on a disk unnoticed (L20). The inventory must account
@@ -41,13 +39,7 @@ export async function checkQuarantineEnds(run: DisasterRun): Promise<void> {
 
   const away = cluster.node(chance.pick(cluster.brokerIds));
   if (!away.roles.controller) away.losePower("reset");
-  const deletion = admin.deleteTopics([permanentTopic]).catch(async (error: Error) => {
-    // The failover can spoil the deletion's backup. The operator then follows the error's advice.
-    if (cluster.objectStore === null || !error.message.includes(consentKey)) throw error;
-    await alterTopic(run.client, permanentTopic, { [consentKey]: "true" });
-    await admin.deleteTopics([permanentTopic]);
-  });
-  await run.complete("the topic's deletion", deletion);
+  await run.complete("the topic's deletion", admin.deleteTopics([permanentTopic]));
   away.start();
   const findLeft = () => cluster.nodes().flatMap((node) => pathsWith(node, topicId))[0];
   for (const endMs = cluster.nowMs + removalMsMax; findLeft() !== undefined; ) {

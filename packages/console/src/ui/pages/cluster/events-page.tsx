@@ -131,7 +131,7 @@ function EventItem({ event }: { event: ClusterEvent }) {
   const subjects = event.subjects.length > 0 ? event.subjects : [event];
   const links = subjects.flatMap(({ topic, group }) => {
     if (group !== null) return [{ name: group, href: link("group", { group }) }];
-    if (topic === null || type === "topic.deleted") return [];
+    if (topic === null || type === "topic.deleted" || type === "topic.unsaved") return [];
     return [{ name: topic, href: link("topicPartitions", { topic }) }];
   });
   return (
