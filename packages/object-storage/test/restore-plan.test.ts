@@ -3,6 +3,7 @@ import { restoreSourceKey } from "@sordini/model";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test, vi } from "vitest";
 import { type Backup, backupNamesOf, putDocument, summaryOf } from "../src/format/index.ts";
+import { emptyLossReport } from "../src/format/loss-report.ts";
 import { planRestore, type RestorePorts, runRestore } from "../src/restore/index.ts";
 
 const topic = {
@@ -45,8 +46,8 @@ async function portsWith(...backups: Partial<Backup>[]): Promise<RestorePorts> {
 
 test("a whole restore passes over the empty target, and chooses among no others", async () => {
   const empty = { clusterId: "new", topics: [] };
-  const ports = await portsWith({}, { problems: ["a-0 is offline"] }, empty);
-  expect((await planRestore(ports, {})).notes[0]).toContain("a-0 is offline");
+  const ports = await portsWith({}, {}, empty);
+  expect((await planRestore(ports, {})).backup.createdAtMs).toBe(1);
   expect((await planRestore(ports, { atMs: 0 })).backup.createdAtMs).toBe(0);
   await expect(planRestore(await portsWith({}, { clusterId: "b" }), {})).rejects.toThrow("b, old");
   await expect(planRestore(await portsWith(empty), {})).rejects.toThrow("no backup");
@@ -197,4 +198,50 @@ test("a topic that was deleted twice names the backup of its first life", async 
   const partials = [topic, other, other, second].map((it) => ({ isPartial: true, topics: [it] }));
   const { notes } = await planRestore(await portsWith({}, ...partials), { topic: "a" });
   expect(notes[0]).toContain("--backup 0000000000001-00000000");
+});
+
+function lacking(name: string): Partial<Backup> {
+  const problem = `${name}-0 is offline`;
+  const names = { topics: [name], groups: [], transactions: [] };
+  return { problems: [problem], gaps: [{ kind: "records", problem, ...names }] };
+}
+
+test.each([{}, { topic: "a" }])("%o asks before it uses an incomplete backup", async (request) => {
+  const ports = await portsWith(
+    {},
+    {},
+    { isPartial: true, topics: [] },
+    lacking("a"),
+    lacking("a"),
+  );
+  const [complete, newest] = ["0000000000001-00000000", "0000000000004-00000000"];
+  await expect(planRestore(ports, request)).rejects.toThrow(
+    "The newest backup, from 1970-01-01T00:00:00.004Z, is incomplete (a-0 is offline). " +
+      `The newest complete one is from 1970-01-01T00:00:00.001Z. Add --backup ${complete} for ` +
+      `the complete one, or --backup ${newest} --accept-gaps for the newer one.`,
+  );
+  const idOf = async (more: object) =>
+    (await planRestore(ports, { ...request, ...more })).backup.id;
+  expect(await idOf({ backupId: complete })).toBe(complete);
+  expect(await idOf({ backupId: newest, acceptGaps: true })).toBe(newest);
+  expect(await idOf({ acceptGaps: true })).toBe(newest);
+});
+
+test("a topic uses its deletion's backup, whatever that lacks of other topics", async () => {
+  const ports = await portsWith({}, { ...lacking("b"), isPartial: true }, { topics: [] });
+  expect((await planRestore(ports, { topic: "a" })).backup.createdAtMs).toBe(1);
+});
+
+test("a backup of an earlier topic with the same name is not offered as complete", async () => {
+  const ports = await portsWith({ topics: [{ ...topic, topicId: "first" }] }, lacking("a"));
+  await expect(planRestore(ports, { topic: "a" })).rejects.toThrow('Topic "a" is incomplete');
+});
+
+test("a restore does not ask if the earlier backups have lost objects", async () => {
+  const ports = await portsWith({}, lacking("a"));
+  const id = "0000000000000-00000000";
+  const backups = [{ topicId: "old", partition: 0, problem: "lost", firstId: id, lastId: id }];
+  const writer = { store: ports.store as MemoryObjectStore, crc32c };
+  await putDocument(writer, "old/losses/000000000001-1", { ...emptyLossReport(), backups });
+  expect((await planRestore(ports, {})).notes[0]).toContain("a-0 is offline");
 });

@@ -1,8 +1,9 @@
 import type { Millis } from "@sordini/base";
 import { isInternalTopic } from "@sordini/model/internal-topics";
-import type { Backup, BackupTopic } from "../format/backup.ts";
+import { affectsTopic, type Backup, type BackupTopic } from "../format/backup.ts";
 import { type BackupEntry, getBackup, listBackupEntries } from "../format/backup-store.ts";
 import { listClusterIds } from "../format/cluster-ids.ts";
+import { type LossReport, withLosses } from "../format/loss-report.ts";
 import { withRetries } from "../format/retries.ts";
 import { readAhead } from "./concurrency.ts";
 import { isLoss, RestoreError, type SourcePorts } from "./ports.ts";
@@ -54,6 +55,48 @@ export async function chooseBackup(
   const [chosen] = found.values();
   if (chosen instanceof RestoreError) throw chosen;
   return chosen ?? throwNotFound(choice, isOwnOnly ? all.filter((id) => id !== targetId) : []);
+}
+
+/**
+ * Throws a RestoreError that shows both backups if `newest` is incomplete and an earlier one is
+ * complete. Only the operator knows whether recent records matter more than a consistent state.
+ * @param scope The store's lost objects, and the name of the only topic to restore, if any.
+ */
+export async function checkNewest(
+  ports: SourcePorts,
+  newest: Backup,
+  scope: { readonly report: LossReport; readonly topic: string | undefined },
+): Promise<void> {
+  const topic = newest.topics.find(({ name }) => name === scope.topic);
+  const [problem] = problemsOf(newest, scope.report, topic);
+  if (problem === undefined) return;
+  const entries = await listMatching(ports, newest.clusterId, { atMs: newest.createdAtMs - 1 });
+  for await (const earlier of readBackups(ports, entries)) {
+    if (earlier instanceof RestoreError) continue;
+    const hasTopic = earlier.topics.some(({ topicId }) => topicId === topic?.topicId);
+    if (isPartial(earlier) && !hasTopic) continue;
+    // The topic did not exist yet, even if another one had its name.
+    if (topic !== undefined && !hasTopic) return;
+    if (problemsOf(earlier, scope.report, topic).length > 0) continue;
+    throw new RestoreError(
+      `The newest backup, from ${timeOf(newest)}, is incomplete (${problem}). ` +
+        `The newest complete one is from ${timeOf(earlier)}. Add --backup ${earlier.id} for the ` +
+        `complete one, or --backup ${newest.id} --accept-gaps for the newer one.`,
+    );
+  }
+}
+
+/** Returns what a backup is known to lack, either of one topic or of the whole cluster. */
+function problemsOf(backup: Backup, report: LossReport, topic: BackupTopic | undefined): string[] {
+  if (topic === undefined) return withLosses(backup, report).problems;
+  const gaps = (backup.gaps ?? []).filter((gap) => affectsTopic(gap, topic.name));
+  const problems = gaps.map(({ problem }) => problem);
+  const backups = report.backups.filter(({ topicId }) => topicId === topic.topicId);
+  return withLosses({ ...backup, problems }, { ...report, backups }).problems;
+}
+
+function timeOf({ createdAtMs }: Backup): string {
+  return new Date(createdAtMs).toISOString();
 }
 
 /**

@@ -7,7 +7,7 @@ import {
 } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { Backup, BackupGap, BackupTopic } from "../format/backup.ts";
-import { type BackupChoice, chooseBackup, findPredecessor } from "./choose.ts";
+import { type BackupChoice, checkNewest, chooseBackup, findPredecessor } from "./choose.ts";
 import { eachConcurrently } from "./concurrency.ts";
 import { chunksOf, hasCode, type NewTopic, RestoreError, type RestorePorts } from "./ports.ts";
 import { getLossReport, withLosses } from "../format/loss-report.ts";
@@ -74,8 +74,6 @@ export async function planRestore(
   const notes = problems.map((problem) => `The backup is incomplete: ${problem}`);
   const isInUse = request.topic === undefined && hasOpenTopic(backup, [...present.values()]);
   if (isInUse) notes.push(inUseNote);
-  else if (problems.length > 0)
-    notes.push("`sordini backup list` shows whether another is complete. Choose it with --backup.");
   const sources = backup.topics
     .filter(({ name }) => name !== scheduledRecordsTopic && name === (request.topic ?? name))
     .filter(({ name }) => !isInUse || isFromWholeRestore(backup, present.get(name)));
@@ -112,6 +110,8 @@ export async function planRestore(
   const hasConfigs = request.topic === undefined && !isInUse;
   const hasAccess = isInUse ? request.repeatAccess === true : hasConfigs;
   const { topic, as = topic, acceptGaps } = request;
+  const acceptsAll = as === undefined ? acceptGaps === true : acceptsGaps(acceptGaps, as);
+  if (backupId === undefined && !acceptsAll) await checkNewest(ports, backup, { report, topic });
   const replacesDeleted = topic !== undefined && as === topic;
   if (replacesDeleted && topics[0]?.existing?.isPending !== false) notes.push(restartNote);
   if (topics.some(startsRetentionAgain)) notes.push(retentionNote);
