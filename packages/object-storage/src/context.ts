@@ -18,7 +18,7 @@ export const defaultRemoteLimits = {
    */
   uploadDelayMs: 420_000,
   /** How long retention or DeleteRecords waits for a cut's upload before that voids the cut. */
-  deletionWaitMs: 10_000,
+  deletionWaitMs: 25_000,
   /** How often the partitions that have changed are checked. */
   uploadCheckMs: 1000,
   /** The pause after an error. */
@@ -27,6 +27,8 @@ export const defaultRemoteLimits = {
   ownershipCheckMs: 60_000,
   /** How long each step of a backup waits for leaders and uploads. */
   backupWaitMs: 30_000,
+  /** No hold of a cut delays the producers for longer. Only an overloaded cluster comes near it. */
+  holdMsMax: 30_000,
   /** How long a broker waits for its first pass over the store, or after one could not begin. */
   collectIntervalMs: 300_000,
   /** The time between two passes, both of which must find an object unused. */

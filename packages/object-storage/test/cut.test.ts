@@ -1,11 +1,11 @@
-import { crc32c, isFailure, type NodeId } from "@sordini/base";
+import { crc32c, isFailure, type NodeId, sleep } from "@sordini/base";
 import type { PeerCall } from "@sordini/broker/feature";
 import type { BackupSummary, TransactionVersion } from "@sordini/model";
 import { MemoryObjectStore } from "@sordini/storage-testing";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { batchOf, callFrom, valuesOf } from "@sordini/broker/test-client";
 import { type NamedPartition, TransactionCluster } from "@sordini/broker/test-transaction-cluster";
-import { objectStorageOf } from "../src/feature.ts";
+import { objectStorageOf, type RemoteLimits } from "../src/feature.ts";
 import { type Backup, getBackup } from "../src/format/index.ts";
 import { storedPartitionsOf } from "../src/restore/read-partition.ts";
 import { committedBatchesOf } from "./stored-batches.ts";
@@ -14,9 +14,9 @@ import { remoteOf, withStore } from "./with-store.ts";
 const call = callFrom("test", 60_000);
 
 /** Broker 1 coordinates transactions, 2 leads `a`, and 3 leads `b` and coordinates groups. */
-async function start() {
+async function start(limits: Partial<RemoteLimits> = { backupWaitMs: 2000, holdMsMax: 2000 }) {
   const store = new MemoryObjectStore();
-  const brokerOptions = withStore(store, { retryMs: 100, backupWaitMs: 2000 });
+  const brokerOptions = withStore(store, { retryMs: 100, ...limits });
   const cluster = await TransactionCluster.create({ brokerOptions });
   const { time, network } = cluster;
   const resource = { type: "cluster", name: "" } as const;
@@ -42,6 +42,7 @@ async function start() {
   return {
     cluster,
     time,
+    store,
     backUp,
     create: (brokerId?: NodeId) => cluster.run(backUp(brokerId)),
     /** Returns the values that a restore of the topic would have. */
@@ -336,4 +337,37 @@ test("health reports cuts that keep failing, until one succeeds", async () => {
   });
   delayCalls(() => 0);
   await time.until(() => !hasError(), 10_000);
+});
+
+test("a backup is complete if calls take 4 seconds and metadata takes 10", async () => {
+  const { cluster, time, backUp, restored, delayCalls } = await start({});
+  await (await beginTransfer(cluster, 2)).end("commit");
+  delayCalls((name) => (name === "readCutGroups" ? 3000 : 4000));
+  for (const id of [1, 2, 3]) {
+    const { sync } = remoteOf(cluster.broker(id)).context;
+    const barrier = sync.barrier.bind(sync);
+    vi.spyOn(sync, "barrier").mockImplementation(async (timeoutMs) => {
+      await sleep(time, Math.min(timeoutMs, 10_000));
+      return timeoutMs > 10_000 && barrier(timeoutMs - 10_000);
+    });
+  }
+  const running = backUp();
+  await time.advance(60_000);
+  const backup = await cluster.run(running);
+  expect(backup).toMatchObject({ problems: [], groups: [{ groupId: "app" }] });
+  expect(await restored(backup, "a")).toEqual(["debit"]);
+});
+
+test("a backup waits longer for a slow upload than for a failing one", async () => {
+  const { cluster, time, store, create, write } = await start();
+  await cluster.run(write(cluster.a, "x"));
+  store.onCall = ({ name }) => (name.endsWith(".data") ? "unavailable" : undefined);
+  const startMs = time.monotonicMs();
+  expect((await create()).gaps).toMatchObject([{ topics: ["a"] }]);
+  expect(time.monotonicMs() - startMs).toBeLessThan(9000);
+  store.onCall = () => undefined;
+  await create();
+  await cluster.run(write(cluster.a, "y"));
+  store.onCall = ({ name }) => (name.endsWith(".data") ? sleep(time, 9000) : undefined);
+  expect((await create()).problems).toEqual([]);
 });

@@ -27,8 +27,8 @@ export type Captured = Pick<
 const retryPauseMs = 250;
 const backoffMsMin = 25;
 const backoffMsMax = 10_000;
-/** By then the hold has doubled up to its bound. */
-const voidCutsMax = 7;
+/** A backup fails only after so many void cuts, and once the hold has doubled up to its bound. */
+const voidCutsMin = 7;
 /** These take about three seconds, which covers a failover, while a deletion is waiting. */
 const partialCutsMax = 6;
 
@@ -85,18 +85,18 @@ async function capturePartial(context: BackupContext, outages: Set<string>): Pro
 async function* cutsOf(
   context: BackupContext,
 ): AsyncGenerator<{ image: Image; parts: CutParts; startMs: Millis }, never> {
-  const { clock, timers, log } = context;
+  const { clock, timers, log, limits } = context;
   let voidCount = 0;
   for (let attempt = 1; ; attempt++) {
     if (attempt > 1) await sleep(timers, Math.min(backoffMsMax, backoffMsMin * 3 ** (attempt - 2)));
     const startMs = clock.monotonicMs();
     await refreshMetadata(context);
     const participants = await findParticipants(context);
-    const holdMs = holdLimitMs(participants, voidCount);
+    const holdMs = holdLimitMs(context, participants, voidCount);
     const cut = await takeCut(context, participants, holdMs);
     if (typeof cut === "string") {
       log.info("The cut for a backup is void", { reason: cut, holdMs });
-      if (++voidCount < voidCutsMax) continue;
+      if (++voidCount < voidCutsMin || holdMs < limits.holdMsMax) continue;
       throw new BackupError(
         `Cannot pause the commits of all brokers at once within ${holdMs} ms: ${cut}. ` +
           "Check for an overloaded node or a slow network.",

@@ -5,8 +5,8 @@ import * as v from "valibot";
 import { readGrace } from "../collect/grace.ts";
 import { backupGroupSchema, backupPartitionSchema, quantity } from "../format/index.ts";
 
-/** No hold delays the producers for longer than this. */
-export const holdMsMax = 2_000;
+/** A broker of 1.0.0-rc.1 refuses a longer `holdMs`, and ignores `longHoldMs`. */
+export const shortHoldMsMax = 2_000;
 export const uploadsPerCallMax = 1_000;
 
 const cutId = v.string();
@@ -34,7 +34,12 @@ const uploadedSchema = v.object({
 });
 
 /** Unless the upload `isRunning`, only another cut can help. */
-const notUploadedSchema = v.object({ problem: v.string(), isRunning: v.boolean() });
+const notUploadedSchema = v.object({
+  problem: v.string(),
+  isRunning: v.boolean(),
+  /** Whether it is running without an error, and so only needs more time. */
+  isSlow: v.optional(v.boolean()),
+});
 
 export type CutPartition = v.InferOutput<typeof cutPartitionSchema>;
 export type CutTransaction = v.InferOutput<typeof transactionSchema>;
@@ -48,7 +53,7 @@ export const cutCalls = {
   hold: peerMethod({
     name: "holdCut",
     route: "stream",
-    request: v.object({ cutId, holdMs: v.pipe(quantity, v.maxValue(holdMsMax)) }),
+    request: v.object({ cutId, holdMs: quantity, longHoldMs: v.optional(quantity) }),
     response: v.null(),
   }),
   /** Fails if the hold has expired. */

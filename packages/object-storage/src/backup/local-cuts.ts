@@ -9,6 +9,7 @@ import {
   type Millis,
   partitionKey,
   type PartitionKey,
+  within,
 } from "@sordini/base";
 import {
   CommitHold,
@@ -26,8 +27,11 @@ import type { BackupPartition } from "../format/index.ts";
 import { isUploadedTopic } from "../remote-storage.ts";
 import type { RetainedCut } from "../upload/retained-cut.ts";
 import { type BackupContext, copyOf } from "./context.ts";
-import { cutCalls, type CutPartition, holdMsMax, type UploadResult } from "./cut-calls.ts";
+import { cutCalls, type CutPartition, type UploadResult } from "./cut-calls.ts";
 import { exportGroups, exportTransactions } from "./export-coordinators.ts";
+
+/** A call waits at most this long, which leaves the rest of its timeout for a slow round trip. */
+const pollMsMax = 2_500;
 
 /** What a leader has recorded for one cut. Its topic decides which of the parts it has. */
 interface Recorded {
@@ -42,6 +46,8 @@ interface LocalCut {
   readonly hold: CommitHold;
   /** The partitions that this process had ever led when the hold began. */
   readonly partitions: Map<PartitionKey, Recorded | Failure>;
+  /** A barrier on the metadata that began after the cut. It outlasts a call that times out. */
+  barrier?: Promise<boolean>;
   /** Discards the cut if the broker that creates the backup falls silent. */
   idleTimer?: { cancel(): void };
 }
@@ -60,7 +66,9 @@ export class LocalCuts {
   calls(): PeerCallRow[] {
     return [
       serving(cutCalls.probe, () => this.#checkRegistered() ?? this.context.partitions.list.length),
-      serving(cutCalls.hold, ({ cutId, holdMs }) => this.#hold(cutId, holdMs)),
+      serving(cutCalls.hold, ({ cutId, holdMs, longHoldMs = holdMs }) =>
+        this.#hold(cutId, Math.min(longHoldMs, this.context.limits.holdMsMax)),
+      ),
       serving(cutCalls.release, ({ cutId }) => this.#release(cutId)),
       serving(cutCalls.readTransactions, ({ cutId, shard }) => {
         const found = this.#find(this.#use(cutId), shard);
@@ -69,13 +77,17 @@ export class LocalCuts {
         return found.transactions === undefined ? loading : exportTransactions(found.transactions);
       }),
       serving(cutCalls.readGroups, async ({ cutId, shard, committed }, timeoutMs) => {
-        const { sync, view } = this.context;
-        const found = this.#find(this.#use(cutId), shard);
+        const { sync, view, limits } = this.context;
+        const cut = this.#use(cutId);
+        if (cut === undefined) return discarded;
+        const found = this.#find(cut, shard);
         if (found !== null && isFailure<Recorded>(found)) return found;
         const image = found === null ? emptyState.image : found.groups;
         if (image === undefined) return loading;
         // A queue needs a position in every partition that the backup has.
-        if (!(await sync.barrier(timeoutMs))) return outdated;
+        cut.barrier ??= sync.barrier(limits.backupWaitMs);
+        const hasEnded = await within(this.context, cut.barrier, Math.min(timeoutMs, pollMsMax));
+        if (!hasEnded || !(await cut.barrier)) return outdated;
         await backgroundOf(this.context).nextSlice();
         return exportGroups(image, view.image, committed);
       }),
@@ -158,7 +170,8 @@ export class LocalCuts {
     const cut = this.#cuts.get(cutId);
     if (cut === undefined) return undefined;
     cut.idleTimer?.cancel();
-    cut.idleTimer = timers.after(holdMsMax + limits.backupWaitMs, () => this.#discard(cutId));
+    const idleMs = limits.holdMsMax + limits.backupWaitMs;
+    cut.idleTimer = timers.after(idleMs, () => this.#discard(cutId));
     return cut;
   }
 
@@ -188,11 +201,12 @@ async function upload(found: Recorded | Failure | null, timeoutMs: Millis): Prom
   if (isFailure<Recorded>(found)) return { problem: found.message, isRunning: false };
   if (found.records === undefined) return { problem: "It is never uploaded", isRunning: false };
   const { retained, unfinished } = found.records;
-  const copy = await retained.upload(timeoutMs);
+  const copy = await retained.upload(Math.min(timeoutMs, pollMsMax));
   if (!isFailure<BackupPartition>(copy)) return { copy, unfinished };
   // A partition without records is complete even if its topic has been deleted since the cut.
   if (retained.end === 0) return { copy: copyOf(undefined), unfinished };
-  return { problem: copy.message, isRunning: copy.error === "REQUEST_TIMED_OUT" };
+  const isRunning = copy.error === "REQUEST_TIMED_OUT";
+  return { problem: copy.message, isRunning, isSlow: isRunning && !retained.isFailing };
 }
 
 const leaderChanged = failure("NOT_LEADER_OR_FOLLOWER", "Its leader was changing");

@@ -1,11 +1,5 @@
 import { type Failure, failure, quoted } from "@sordini/base";
-import {
-  internalTimeoutMs,
-  partitionFields,
-  type PeerCallRow,
-  peerMethod,
-  serving,
-} from "@sordini/broker/feature";
+import { partitionFields, type PeerCallRow, peerMethod, serving } from "@sordini/broker/feature";
 import { partitionsOf, topicByName } from "@sordini/metadata";
 import * as v from "valibot";
 import { isUploadedTopic } from "../remote-storage.ts";
@@ -29,7 +23,7 @@ export async function requestReupload(
   if (topic === undefined || !isUploadedTopic(name)) {
     return failure("INVALID_REQUEST", `No uploaded topic is named ${quoted(name)}`);
   }
-  const timeoutMs = Math.min(internalTimeoutMs / 2, limits.backupWaitMs);
+  const timeoutMs = limits.backupWaitMs;
   for (const { topicId, partition, leader: nodeId } of partitionsOf(topic)) {
     const failed =
       nodeId < 0

@@ -1,12 +1,7 @@
 // Collects the parts of a cut from the leaders, after their holds have ended.
 
-import { type Failure, failure, isFailure, type NodeId, type TopicId } from "@sordini/base";
-import {
-  internalTimeoutMs,
-  offsetsTopic,
-  type PeerMethod,
-  transactionStateTopic,
-} from "@sordini/broker/feature";
+import { type Failure, failure, isFailure, type NodeId, sleep, type TopicId } from "@sordini/base";
+import { offsetsTopic, type PeerMethod, transactionStateTopic } from "@sordini/broker/feature";
 import {
   isImporting,
   partitionsOf,
@@ -79,22 +74,27 @@ async function uploadAll(reader: Reader): Promise<CutParts["uploads"]> {
   return new Map((await Promise.all(uploads)).flatMap((each) => [...each]));
 }
 
-/** Waits for the uploads of one leader, until none has finished for the time limit of a step. */
+/**
+ * Waits for the uploads of one leader, until they have only failed for the time limit of a step.
+ * Slow uploads get a third of the time limit of a backup, which leaves time for a second cut.
+ */
 async function uploadFrom(reader: Reader, nodeId: NodeId, all: readonly PartitionState[]) {
-  const { clock, cut } = reader;
+  const { clock, cut, limits } = reader;
   const results = new Map<PartitionState, UploadResult>();
   const running = [...all];
   let progressAtMs = clock.monotonicMs();
+  const slowUntilMs = progressAtMs + limits.collectGraceMs / 6;
   const send = async (chunk: readonly PartitionState[]): Promise<void> => {
     const request = { cutId: cut.cutId, partitions: chunk.map(withEpoch) };
     const reply = await callLeader(reader, cutCalls.upload, { nodeId, request });
     for (const [index, partition] of chunk.entries()) {
-      const result = isFailure<UploadResult[]>(reply)
+      const result: UploadResult = isFailure<UploadResult[]>(reply)
         ? { problem: reply.message, isRunning: false }
         : (reply[index] ?? { problem: "Its leader did not report it", isRunning: false });
       results.set(partition, result);
-      if ("copy" in result) progressAtMs = clock.monotonicMs();
-      else if (result.isRunning) running.push(partition);
+      const nowMs = clock.monotonicMs();
+      if ("copy" in result || (result.isSlow === true && nowMs < slowUntilMs)) progressAtMs = nowMs;
+      if ("isRunning" in result && result.isRunning) running.push(partition);
     }
   };
   do {
@@ -105,17 +105,25 @@ async function uploadFrom(reader: Reader, nodeId: NodeId, all: readonly Partitio
   return results;
 }
 
-async function callLeader<Request, Response>(
-  { callPeer, limits, cut }: Reader,
+/** Repeats a call that is late or lost, for the time limit of a step. */
+async function callLeader<Request, Response extends object>(
+  reader: Reader,
   method: PeerMethod<Request, Response>,
   { nodeId, request }: { readonly nodeId: NodeId; readonly request: NoInfer<Request> },
 ): Promise<Response | Failure> {
+  const { callPeer, clock, timers, limits, cut } = reader;
   if (!cut.nodeIds.includes(nodeId)) {
     const message = nodeId < 0 ? "It has no leader" : "Its leader was starting";
     return cut.absent.get(nodeId) ?? failure("LEADER_NOT_AVAILABLE", message);
   }
-  const timeoutMs = Math.min(internalTimeoutMs / 2, limits.backupWaitMs);
-  return callPeer(method, request, { nodeId, timeoutMs });
+  const timeoutMs = limits.backupWaitMs;
+  const deadlineMs = clock.monotonicMs() + stepLimitMs(reader);
+  for (;;) {
+    const reply = await callPeer(method, request, { nodeId, timeoutMs });
+    if (!isFailure<Response>(reply) || clock.monotonicMs() >= deadlineMs) return reply;
+    if (reply.error !== "REQUEST_TIMED_OUT" && reply.error !== "NETWORK_EXCEPTION") return reply;
+    await sleep(timers, limits.uploadCheckMs);
+  }
 }
 
 function withEpoch({ topicId, partition, leaderEpoch }: PartitionState): CutPartition {

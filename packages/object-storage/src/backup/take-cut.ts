@@ -5,7 +5,7 @@ import type { PeerMethod } from "@sordini/broker/feature";
 import { brokersOf, type Image } from "@sordini/metadata";
 import { callWithin } from "../call-within.ts";
 import type { BackupContext } from "./context.ts";
-import { cutCalls, holdMsMax } from "./cut-calls.ts";
+import { cutCalls, shortHoldMsMax } from "./cut-calls.ts";
 
 const holdMsMin = 50;
 /** About twice the measured time in which a leader records and releases one partition. */
@@ -31,14 +31,14 @@ export interface Cut extends Participants {
 
 /** Finds the brokers that respond quickly enough for a hold. */
 export async function findParticipants(context: BackupContext): Promise<Participants> {
-  const { view, clock } = context;
+  const { view, clock, limits } = context;
   const unfenced = brokersOf(view.image).flatMap((each) => (each.fenced ? [] : each.brokerId));
   const absent = new Map<NodeId, Failure>();
   const startMs = clock.monotonicMs();
   let roundTripMs = 0;
   let replicaCount = 0;
   const probes = unfenced.map(async (nodeId) => {
-    const call = { nodeId, request: null, timeoutMs: holdMsMax / 2 };
+    const call = { nodeId, request: null, timeoutMs: limits.holdMsMax / 2 };
     const reply = await callWithin(context, cutCalls.probe, call);
     if (typeof reply === "number") {
       roundTripMs = clock.monotonicMs() - startMs;
@@ -57,11 +57,12 @@ export async function findParticipants(context: BackupContext): Promise<Particip
  * active controller, and one from there to the quorum. Each void cut doubles the limit.
  */
 export function holdLimitMs(
+  { limits }: BackupContext,
   { roundTripMs, replicaCount }: Participants,
   voidCount: number,
 ): Millis {
   const neededMs = 4 * roundTripMs + replicaCount * holdMsPerReplica;
-  return Math.ceil(Math.min(holdMsMax, Math.max(holdMsMin, neededMs) * 2 ** voidCount));
+  return Math.ceil(Math.min(limits.holdMsMax, Math.max(holdMsMin, neededMs) * 2 ** voidCount));
 }
 
 /**
@@ -76,13 +77,16 @@ export async function takeCut(
   const { sync, view, rng } = context;
   const cutId = randomUuid(rng);
   const { nodeIds } = participants;
+  const timeoutMs = context.limits.holdMsMax;
   const callAll = async <Request>(method: PeerMethod<Request, null>, request: Request) => {
     const replies = nodeIds.map((nodeId) =>
-      callWithin(context, method, { nodeId, request, timeoutMs: holdMsMax }),
+      callWithin(context, method, { nodeId, request, timeoutMs }),
     );
     return (await Promise.all(replies)).find((each) => each !== null)?.message;
   };
-  let problem = await callAll(cutCalls.hold, { cutId, holdMs });
+  const limit =
+    holdMs > shortHoldMsMax ? { holdMs: shortHoldMsMax, longHoldMs: holdMs } : { holdMs };
+  let problem = await callAll(cutCalls.hold, { cutId, ...limit });
   if (problem === undefined && !(await sync.barrier(holdMs))) {
     problem = "The active controller did not respond during the hold";
   }
@@ -93,8 +97,8 @@ export async function takeCut(
 }
 
 /** Frees the leaders' parts of a cut. A leader that misses the call does so after a timeout. */
-export function discardCut({ callPeer }: BackupContext, { nodeIds, cutId }: Cut): void {
+export function discardCut({ callPeer, limits }: BackupContext, { nodeIds, cutId }: Cut): void {
   for (const nodeId of nodeIds) {
-    void callPeer(cutCalls.discard, { cutId }, { nodeId, timeoutMs: holdMsMax });
+    void callPeer(cutCalls.discard, { cutId }, { nodeId, timeoutMs: limits.holdMsMax });
   }
 }

@@ -7,6 +7,7 @@ import {
   pointersPerCommitMax,
 } from "@sordini/metadata";
 import type { RemoteContext } from "../context.ts";
+import { controllerTimeoutMs } from "../ownership/store-state.ts";
 
 interface PendingChange {
   readonly change: PointerChange;
@@ -69,7 +70,7 @@ export class PointerCommitter {
       if (storeId === undefined) break;
       const changes = batch.map(({ change }) => change);
       const command = { kind: "commitPointers", ...sender(), storeId, changes } as const;
-      const reply = await client.submit(command, internalTimeoutMs);
+      const reply = await client.submit(command, controllerTimeoutMs);
       this.error = isFailure(reply) ? reply.message : null;
       const isUndecided = () => batch.some((each) => this.#pending.has(each));
       if (isUndecided() && this.error === null) await sync.barrier(internalTimeoutMs);

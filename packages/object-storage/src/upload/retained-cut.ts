@@ -10,6 +10,8 @@ export interface RetainedCut {
   readonly logStart: Offset;
   /** The high watermark at the cut. */
   readonly end: Offset;
+  /** Whether an error holds up the uploads of this partition. */
+  readonly isFailing: boolean;
   /**
    * Uploads what the store lacks. The result's `omitted` does not cover the transactions that were
    * open at the cut. After REQUEST_TIMED_OUT the upload continues, and this may be called again.
@@ -65,6 +67,10 @@ export class PendingCut implements RetainedCut, LogPin {
     this.#takenAtMs = context.clock.monotonicMs();
     this.#expiresAtMs = this.#takenAtMs + options.retainMs;
     partition.pins.add(this);
+  }
+
+  get isFailing(): boolean {
+    return this.#options.explain() !== null;
   }
 
   get isFinished(): boolean {

@@ -51,6 +51,7 @@ export function remoteLimitsOf(shape: StoreShape & Speeds): Partial<RemoteLimits
     collectIntervalMs: 1_000,
     collectGraceMs: isFast ? 2_000 : 8_000,
     backupWaitMs: 600,
+    holdMsMax: 2_000,
   };
 }
 
