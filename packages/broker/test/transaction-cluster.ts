@@ -67,11 +67,14 @@ export class TransactionCluster extends TestCluster {
     }
   }
 
-  async producer(version: TransactionVersion, { hasSession = false } = {}): Promise<TestProducer> {
-    const request = { transactionalId, transactionTimeoutMs: 10_000, known: null, hasSession };
+  async producer(
+    version: TransactionVersion,
+    { hasSession = false, id = transactionalId } = {},
+  ): Promise<TestProducer> {
+    const request = { transactionalId: id, transactionTimeoutMs: 10_000, known: null, hasSession };
     const identity = await this.retry((transactions) => transactions.init(request, call));
     if (isFailure(identity)) throw new Error(identity.message);
-    return new TestProducer(this, { transactionalId, ...identity }, version);
+    return new TestProducer(this, { transactionalId: id, ...identity }, version);
   }
 
   async transactionState(): Promise<string> {
@@ -131,7 +134,7 @@ export class TestProducer {
     this.#sequences.set(key, baseSequence + 1);
     const stamp = { id, epoch, baseSequence, isTransactional: true };
     const partitions = [{ topicId, partition, leaderEpoch: -1, batches: batchOf([value], stamp) }];
-    const transaction = { transactionalId, version: this.#version };
+    const transaction = { transactionalId: this.identity.transactionalId, version: this.#version };
     const { api } = this.#cluster.broker(this.#cluster.state({ topicId, partition }).leader);
     return new Promise<ProduceSuccess | PartitionFailure>((resolve) => {
       const onResult = (_: number, result: ProduceSuccess | PartitionFailure) => resolve(result);
@@ -148,7 +151,7 @@ export class TestProducer {
   async end(result: TransactionResult): Promise<string | null> {
     const next = await this.#cluster.retry((transactions) => this.tryEnd(result, transactions));
     if (isFailure(next)) return next.error;
-    this.identity = { transactionalId, ...next };
+    this.identity = { ...this.identity, ...next };
     return null;
   }
 }

@@ -77,14 +77,14 @@ async function beginTransfer(cluster: TransactionCluster, version: TransactionVe
   const producer = await cluster.producer(version);
   await producer.send(cluster.a, "debit");
   await producer.send(cluster.b, "credit");
-  await sendOffset(cluster, producer, version);
+  await sendOffset(cluster, producer, { version });
   return producer;
 }
 
 async function sendOffset(
   cluster: TransactionCluster,
   producer: Awaited<ReturnType<TransactionCluster["producer"]>>,
-  version: TransactionVersion,
+  { version, groupId = "app" }: { version: TransactionVersion; groupId?: string },
 ) {
   const partitions = [{ topic: "__consumer_offsets", partition: 0 }];
   if (version === 1) {
@@ -93,7 +93,7 @@ async function sendOffset(
     );
   }
   const offsets = [{ topic: "a", partition: 0, offset: 1, leaderEpoch: -1, metadata: "" }];
-  const sender = { groupId: "app", memberId: "", instanceId: null, generation: -1 };
+  const sender = { groupId, memberId: "", instanceId: null, generation: -1 };
   const transaction = { ...producer.identity, version };
   const command = {
     kind: "commitOffsets",
@@ -125,6 +125,40 @@ test.each([
   expect(await restored(backup, "a")).toEqual(ifCommitted("debit"));
   expect(await restored(backup, "b")).toEqual([...ifCommitted("credit"), "plain"]);
 });
+
+test.each([1, 2] as const)(
+  "two commits lack markers in one partition, version %i",
+  async (version) => {
+    const { cluster, time, create, restored, delayCalls } = await start();
+    const producers = [];
+    for (const id of ["open", "first", "aborted", "second"]) {
+      const producer = await cluster.producer(version, { id });
+      await producer.send(cluster.b, `earlier ${id}`);
+      await producer.end("commit");
+      producers.push({ id, producer });
+    }
+    await time.advance(10);
+    for (const { id, producer } of producers) {
+      for (const topic of [cluster.a, cluster.b]) await producer.send(topic, id);
+      await sendOffset(cluster, producer, { version, groupId: id });
+    }
+    delayCalls((name, to) => (name === "marker" && to === 3 ? Infinity : 0));
+    for (const { id, producer } of producers.slice(1)) {
+      expect(await producer.end(id === "aborted" ? "abort" : "commit")).toBeNull();
+    }
+    const backup = await create();
+    const ids = producers.map(({ id }) => id);
+    expect((await cluster.contentOf(cluster.b)).slice(-ids.length)).toEqual(ids);
+    expect(backup.problems).toEqual([]);
+    const committed = ["first", "second"];
+    expect(await restored(backup, "a")).toEqual(committed);
+    expect(await restored(backup, "b")).toEqual([
+      ...ids.map((id) => `earlier ${id}`),
+      ...committed,
+    ]);
+    expect(backup.groups.map(({ groupId }) => groupId).sort()).toEqual(committed);
+  },
+);
 
 test("a transaction that commits between the cut and the uploads is absent", async () => {
   const { cluster, time, backUp, restored, delayCalls } = await start();
@@ -276,7 +310,7 @@ test("a missing transaction coordinator matters only while markers are missing",
 
 test("offsets that lack only their marker make a gap in the topic that was read", async () => {
   const { cluster, create, delayCalls } = await start();
-  await sendOffset(cluster, await cluster.producer(2), 2);
+  await sendOffset(cluster, await cluster.producer(2), { version: 2 });
   delayCalls((name, to) => (name === "probeCut" && to === 1 ? 1100 : 0));
   expect((await create(2)).gaps).toMatchObject([{ kind: "transactions", topics: ["a"] }]);
 });
