@@ -22,27 +22,49 @@ test("the chart has the version of the server", () => {
   expect(parse(read("Chart.yaml"))).toMatchObject({ version, appVersion: version });
 });
 
-describe.skipIf(process.platform === "win32")("the hook before an upgrade", () => {
-  const brokenImage = "Cannot find module\nThe new image cannot run a server";
-  test.each([
-    ["an image whose server fails", false, "", brokenImage],
-    ["to enable ACLs by default", true, "", "Set acls.enabled=true"],
-    ["only the image if ACLs are enabled already", true, "StandardAuthorizer", brokenImage],
-  ])("refuses %s", (...[, impliesAcls, authorizer, message]) => {
+describe.skipIf(process.platform === "win32")("the hooks before an upgrade", () => {
+  /** Runs a hook after `commands`, while the installed cluster is down. */
+  function runHook(script: string, commands: string) {
     using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-hook-"));
     writeFileSync(join(directory.path, "broker-ids"), "0,1,2");
     writeFileSync(join(directory.path, "immutable-values"), "same");
-    writeFileSync(join(directory.path, "server.properties"), `authorizer.class.name=${authorizer}`);
-    const commands = `
-      BROKER_IDS=0,1,2 IMMUTABLE_VALUES=same IMPLIES_ACLS=${impliesAcls}
-      node() { echo "Cannot find module"; return 1; }
+    const prelude = `
+      BROKER_IDS=0,1,2 IMMUTABLE_VALUES=same
       sordini() { return 1; }
-      sleep() { wait; }\n`;
-    const hook = read("scripts/before-upgrade.sh").replaceAll(/\/etc\/sordini\/\w+|\/tmp/g, ".");
-    const options = { cwd: directory.path, encoding: "utf8" } as const;
-    const { stdout, status } = spawnSync("bash", ["-euc", commands + hook], options);
+      sleep() { :; }
+      ${commands}\n`;
+    const hook = read(script).replaceAll(/\/etc\/sordini\/\w+|\/mnt\/shared\/config|\/tmp/g, ".");
+    return spawnSync("bash", ["-euc", prelude + hook], { cwd: directory.path, encoding: "utf8" });
+  }
+
+  test.each([
+    ["refuse to enable ACLs by default", "", "Set acls.enabled=true", 1],
+    ["allow a repair if ACLs are enabled already", "StandardAuthorizer", "Continuing", 0],
+  ])("%s", (...[, authorizer, message, exitCode]) => {
+    const commands = `
+      IMPLIES_ACLS=true
+      echo authorizer.class.name=${authorizer} >server.properties`;
+    const { stdout, status } = runHook("scripts/before-upgrade.sh", commands);
     expect(stdout).toContain(message);
-    expect(status).toBe(1);
+    expect(status).toBe(exitCode);
+  });
+
+  test.each([
+    ["refuse a controller that fails", 0, "Bad setting\nNode 0 (controller) does not start", 1],
+    ["refuse a broker that fails", 100, "Bad setting\nNode 100 (broker) does not start", 1],
+    ["accept nodes that start", -1, "Node 100 (broker) starts", 0],
+  ])("%s", (...[, failingId, message, exitCode]) => {
+    const commands = `
+      SETTINGS= POD_HOST=a HTTP_SCHEME=http NODES=$'0 a controller A\n100 b broker B'
+      trap 'kill $(jobs -p) || true' EXIT
+      node() {
+        ((id != ${failingId})) || { echo "Bad setting"; return 1; }
+        echo "sordini node $id of cluster c is serving"
+        exec sleep 60
+      }`;
+    const { stdout, status } = runHook("scripts/trial.sh", commands);
+    expect(stdout).toContain(message);
+    expect(status).toBe(exitCode);
   });
 });
 

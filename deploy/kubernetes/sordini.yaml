@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.
-# Digest: 78424e14373b2ac0
+# Digest: ae49c5e6bb1bb2ad
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.
@@ -221,7 +221,7 @@ spec:
   selector:
     app.kubernetes.io/name: sordini
     app.kubernetes.io/instance: "sordini"
-    sordini/revision: "4595665c2ed692f2"
+    sordini/revision: "37ea186d49a7b91b"
   ports:
     - { name: tcp-controller, port: 9093 }
 ---
@@ -256,7 +256,7 @@ spec:
         sordini/node: "true"
         sordini/broker: "true"
         app.kubernetes.io/component: controller
-        sordini/revision: "4595665c2ed692f2"
+        sordini/revision: "37ea186d49a7b91b"
       annotations:
         checksum/settings: "b6d7bb48bc5f66cc04b52ddc596d80be64f3dd907b7646f47e3f71d39e787e69"
     spec:
@@ -276,7 +276,16 @@ spec:
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
+            # If pods must share machines, it matters most that no machine has a majority of the voters.
             - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: sordini
+                    app.kubernetes.io/instance: "sordini"
+                    app.kubernetes.io/component: controller
+            - weight: 25
               podAffinityTerm:
                 topologyKey: kubernetes.io/hostname
                 labelSelector:
@@ -310,6 +319,11 @@ spec:
                   fieldPath: metadata.name
             - name: POD_HOST
               value: $(POD_NAME).sordini-headless.sordini.svc.cluster.local
+            # The default is the pod's own name, with which two replicas could share a machine unnoticed.
+            - name: SORDINI_HOST_ID
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: KAFKA_PROCESS_ROLES
               value: broker,controller
             - name: KAFKA_LISTENERS

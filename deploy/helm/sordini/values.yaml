@@ -13,6 +13,8 @@ image:
 # cannot change after the installation.
 fullnameOverride: ""
 clusterDomain: cluster.local
+# Labels for all objects and pods, but not for volumes. A change restarts the nodes one at a time.
+commonLabels: {}
 
 # The voters of the Raft quorum. Their node ids are 0, 1, 2 and so on.
 controller:
@@ -32,8 +34,8 @@ broker:
   resources: {}
   persistence: {}
 
-# Each node has its own volume, which outlives the pod and the release. Kubernetes does not allow
-# these values to change after the installation.
+# Each node has its own volume, which outlives the pod and the release. An upgrade alone cannot change
+# these values; see docs/operations/kubernetes.md#grow-a-volume.
 persistence:
   size: 20Gi
   # Empty means the cluster's default class.
@@ -51,8 +53,9 @@ serviceAccount:
   # For example eks.amazonaws.com/role-arn, which gives the nodes a role for the bucket.
   annotations: {}
 
-# A node does most of its work on one thread. It has no CPU limit, because a throttled node misses
-# heartbeats. Memory that the process does not use serves as page cache.
+# A pod runs one broker, which uses little more than one core. For a busy cluster, request 2 CPUs and
+# add pods. There is no CPU limit, because throttling delays every request. Memory that the process
+# does not use serves as page cache.
 resources:
   requests:
     cpu: 250m
@@ -65,6 +68,16 @@ resources:
 extraConfig: {}
 # Environment variables for all nodes, in the format of a container's `env`.
 extraEnvVars: []
+# More `volumes` for the nodes' pods, and more `volumeMounts` for the server's container.
+extraVolumes: []
+extraVolumeMounts: []
+# More `containers` for the nodes' pods. They may mount extraVolumes, and the node's volume `data`.
+# Kubernetes stops them while the server still waits to stop, unless they have a preStop hook.
+sidecars: []
+
+# Before an upgrade, a hook starts empty nodes with the new image, settings, variables and volumes.
+# Skip it if the nodes need a sidecar to start, or a Secret that the same upgrade creates.
+skipTrial: false
 
 # A protocol is PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. If a listener uses TLS, the nodes use
 # mutual TLS with each other. Otherwise, if a listener uses SASL, they log in to each other.
@@ -125,6 +138,10 @@ externalAccess:
   service:
     # LoadBalancer or NodePort.
     type: LoadBalancer
+    # With NodePort, a broker's port is this number plus its node id: 30000 gives broker 100 the port
+    # 30100. With 0, Kubernetes chooses. After a change, a broker is unreachable from outside until
+    # the upgrade has restarted it.
+    nodePortBase: 0
     # {id} stands for the node id here too, for example in a host name for ExternalDNS.
     annotations: {}
     loadBalancerSourceRanges: []
@@ -134,6 +151,8 @@ console:
   enabled: true
   service:
     type: ClusterIP
+    # With NodePort, a fixed port. With 0, Kubernetes chooses.
+    nodePort: 0
     annotations: {}
 
 metrics:

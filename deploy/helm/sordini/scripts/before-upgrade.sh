@@ -21,23 +21,6 @@ if [[ $IMPLIES_ACLS == true ]] && ! grep -q '^authorizer.class.name=.' /etc/sord
   exit 1
 fi
 
-# An update tells one pod of each StatefulSet to stop, and Kubernetes cannot take that back.
-# So this pod, which has the new image, first tries to run an empty node on loopback.
-node /opt/sordini/lib/server.js --config /mnt/shared/config/server.properties \
-  --override log.dirs=/tmp/trial \
-  --override listeners=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093 \
-  --override sordini.http.listeners=http://localhost:8080 &>/tmp/trial.log &
-server=$!
-until sordini health &>/dev/null; do
-  if ! kill -0 $server 2>/dev/null || ((SECONDS > 240)); then
-    cat /tmp/trial.log
-    echo "The new image cannot run a server, so nothing was changed. Check image.repository and image.tag."
-    exit 1
-  fi
-  sleep 1
-done
-kill $server
-
 # An upgrade may be the repair of a cluster that is down, so it needs the cluster only to resize it.
 if [[ $(<$installed/broker-ids) == "$BROKER_IDS" ]] && ! sordini quorum status --timeout 10s; then
   echo "The cluster does not respond. Continuing, because the brokers stay the same."

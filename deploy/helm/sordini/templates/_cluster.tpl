@@ -51,14 +51,30 @@ clientsAuthenticate: {{ $clientsAuthenticate }}
 usesCertificates: {{ $usesCertificates }}
 usesAcls: {{ $acls }}
 impliesAcls: {{ $impliesAcls }}
-{{- /* If only external clients log in, the hooks are anonymous, like all other clients inside. */}}
-trustsAnonymous: {{ and $acls $logins (not $clientsAuthenticate) (not $namesAuthorizer) }}
+anonymousIsSuperUser: {{ get $config "super.users" | toString | nospace | splitList ";" | has "User:ANONYMOUS" }}
 externalIsSecure: {{ or (eq $external "SASL_SSL") (and (eq $external "SSL") $certificates) }}
 httpNeedsCertificate: {{ and $usesCertificates (not $sasl) }}
 scraperLogin: {{ if $metricsAreOpen }}none{{ else if $sasl }}password{{ else }}certificate{{ end }}
 httpScheme: {{ ternary "https" "http" $tls }}
 passwordSecret: {{ .Values.sasl.existingSecret | default (printf "%s-passwords" $name) | quote }}
 readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (empty $access.host)) }}
+{{- end }}
+
+{{/* The StatefulSets, as a YAML list, with the flags that the templates of _nodes.tpl take. */}}
+{{- define "sordini.sets" -}}
+{{- $isCombined := not .Values.controller.controllerOnly }}
+- set: controller
+  firstId: 0
+  isController: true
+  isBroker: {{ $isCombined }}
+  isExternal: {{ and $isCombined .Values.externalAccess.enabled }}
+{{- if .Values.broker.replicaCount }}
+- set: broker
+  firstId: {{ (include "sordini.cluster" . | fromYaml).firstBrokerId }}
+  isController: false
+  isBroker: true
+  isExternal: {{ .Values.externalAccess.enabled }}
+{{- end }}
 {{- end }}
 
 {{/* Fails for values that the schema allows, but that would not give a working cluster. */}}
@@ -117,7 +133,12 @@ readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (
 {{- end }}
 {{- $config := .Values.extraConfig }}
 {{- $isOpen := eq (get $config "allow.everyone.if.no.acl.found" | toString) "true" }}
-{{- $hooksAllowed := or (contains "SASL" $cluster.clientProtocol) $cluster.trustsAnonymous (get $config "super.users") $isOpen }}
+{{- /* A release that names its authorizer and super users may have given the hooks ACLs instead. */}}
+{{- $admitsAnonymous := or $cluster.anonymousIsSuperUser $isOpen (and (get $config "authorizer.class.name") (get $config "super.users")) }}
+{{- if and $cluster.usesAcls $cluster.hasLogins (not $cluster.clientsAuthenticate) (not $admitsAnonymous) }}
+  {{- fail (printf "Only the external listener has logins, so the hooks would be anonymous, like every other pod. Set listeners.client.protocol to %s too; an installed release must be reinstalled for that (see docs/operations/kubernetes.md). To let every pod do everything instead, even change passwords, add User:ANONYMOUS to super.users in extraConfig." $cluster.externalProtocol) }}
+{{- end }}
+{{- $hooksAllowed := or (contains "SASL" $cluster.clientProtocol) (get $config "super.users") $isOpen }}
 {{- if and $cluster.usesAcls (not $hooksAllowed) }}
   {{- if $cluster.clientsAuthenticate }}
     {{- fail "The authorizer would deny the hooks, which present the nodes' certificate. Add its subject to super.users in extraConfig, as in User:CN=sordini, or set acls.enabled=false." }}
@@ -143,10 +164,93 @@ readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (
     {{- fail "External access to the console needs both TLS and logins. Set console.service.type to ClusterIP, use SASL_SSL, or set externalAccess.allowInsecure=true." }}
   {{- end }}
 {{- end }}
-{{- $reserved := list "node.id" "broker.id" "process.roles" "listeners" "advertised.listeners" "log.dir" }}
-{{- range concat $reserved (keys (include "sordini.fixedSettings" . | fromYaml) | sortAlpha) }}
-  {{- if hasKey $.Values.extraConfig . }}
-    {{- fail (printf "The chart sets %s itself. Remove it from extraConfig." .) }}
+{{- include "sordini.validateSettings" . }}
+{{- include "sordini.validateAdditions" . }}
+{{- end }}
+
+{{/* Fails for a setting that the chart cannot honor, whether it is in extraConfig or a variable. */}}
+{{- define "sordini.validateSettings" -}}
+{{- $given := list }}
+{{- range $key, $value := .Values.extraConfig }}
+  {{- /* In a properties file, "node.id " and "node\.id" would both set node.id. */}}
+  {{- if not (regexMatch `^[\w.-]+$` $key) }}
+    {{- fail (printf "The key %q in extraConfig may contain only letters, digits, dots, hyphens and underscores." $key) }}
+  {{- end }}
+  {{- $given = append $given (dict "key" $key "value" $value "remove" "Remove it from extraConfig") }}
+{{- end }}
+{{- range .Values.extraEnvVars }}
+  {{- if regexMatch "^(KAFKA|SORDINI)_" .name }}
+    {{- $key := regexReplaceAll "^KAFKA_(CFG_)?|_FILE$" .name "" | lower | replace "_" "." }}
+    {{- if has $key (list "super.users" "authorizer.class.name" "allow.everyone.if.no.acl.found") }}
+      {{- fail (printf "The chart must know %s to authorize its hooks. Set it in extraConfig, and remove %s from extraEnvVars." $key .name) }}
+    {{- end }}
+    {{- $given = append $given (dict "key" $key "value" .value "remove" (printf "Remove %s from extraEnvVars" .name)) }}
+  {{- end }}
+{{- end }}
+{{- $reserved := concat
+  (list "node.id" "broker.id" "process.roles" "listeners" "advertised.listeners" "log.dir" "sordini.host.id")
+  (list "controller.quorum.bootstrap.servers" "initial.controllers" "security.inter.broker.protocol")
+  (ternary (list "broker.rack") list .Values.rackAwareness.enabled)
+  (include "sordini.fixedSettings" . | fromYaml | keys) }}
+{{- range $given }}
+  {{- $value := toString .value }}
+  {{- if has .key $reserved }}
+    {{- fail (printf "The chart sets %s itself. %s." .key .remove) }}
+  {{- end }}
+  {{- if or (and (eq .key "sordini.broker.count") (ne $value "1")) (has .key (list "sordini.broker.id.step" "sordini.broker.port.step")) }}
+    {{- fail (printf "A pod runs one broker, so the chart cannot honor %s. %s, and raise broker.replicaCount to use more cores." .key .remove) }}
+  {{- end }}
+  {{- if and (eq .key "metadata.log.dir") (not (hasPrefix "/var/lib/kafka/data/" (clean $value))) }}
+    {{- fail (printf "metadata.log.dir must be on the node's volume, below /var/lib/kafka/data. %s." .remove) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Fails for labels, volumes, containers and ports that conflict with the chart's own. */}}
+{{- define "sordini.validateAdditions" -}}
+{{- range $option, $labels := pick .Values "commonLabels" "podLabels" }}
+  {{- range $key, $_ := $labels }}
+    {{- $isVersion := and (eq $option "commonLabels") (eq $key "app.kubernetes.io/version") }}
+    {{- if or $isVersion (regexMatch `^(sordini/(node|broker|revision)|app\.kubernetes\.io/(name|instance|component))$` $key) }}
+      {{- fail (printf "The chart sets the label %s itself. Remove it from %s." $key $option) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- $volumes := list "data" "chart" }}
+{{- range include "sordini.mounts" . | fromYamlArray }}
+  {{- $volumes = append $volumes .name }}
+{{- end }}
+{{- range .Values.extraVolumes }}
+  {{- if has .name (concat $volumes (list "discovered" "kubernetes")) }}
+    {{- fail (printf "The volume name %s is taken. Choose another in extraVolumes." .name) }}
+  {{- end }}
+  {{- $volumes = append $volumes .name }}
+{{- end }}
+{{- $mounts := .Values.extraVolumeMounts | default list }}
+{{- range $mounts }}
+  {{- if regexMatch `^/(mnt/shared/config|var/lib/kafka/data|etc/sordini/(chart|profiles))(/|$)` (clean .mountPath) }}
+    {{- fail (printf "A volume at %s would hide the node's settings or data. Choose another mountPath in extraVolumeMounts." .mountPath) }}
+  {{- end }}
+{{- end }}
+{{- range .Values.sidecars }}
+  {{- if has .name (list "sordini" "discover") }}
+    {{- fail (printf "The container name %s is taken. Choose another in sidecars." .name) }}
+  {{- end }}
+  {{- $mounts = concat $mounts (.volumeMounts | default list) }}
+{{- end }}
+{{- range $mounts }}
+  {{- if not (has .name $volumes) }}
+    {{- fail (printf "The volume %s is mounted at %s, but does not exist. Add it to extraVolumes." .name .mountPath) }}
+  {{- end }}
+{{- end }}
+{{- with .Values.externalAccess.service }}
+  {{- if and .nodePortBase (ne .type "NodePort") }}
+    {{- fail "externalAccess.service.nodePortBase needs externalAccess.service.type=NodePort." }}
+  {{- end }}
+{{- end }}
+{{- with .Values.console.service }}
+  {{- if and .nodePort (eq .type "ClusterIP") }}
+    {{- fail "console.service.nodePort needs console.service.type=NodePort." }}
   {{- end }}
 {{- end }}
 {{- end }}

@@ -33,9 +33,13 @@ sordini/node: "true"
 sordini/broker: "true"
 {{- end }}
 
+{{/* These may change, so no selector and no template of a volume may use them. */}}
 {{- define "sordini.labels" -}}
 {{ include "sordini.releaseLabels" . }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+{{- with .Values.commonLabels }}
+{{ toYaml . }}
+{{- end }}
 {{- end }}
 
 {{/* The namespace and labels of an object's metadata. More labels may follow it. */}}

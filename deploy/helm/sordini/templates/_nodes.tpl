@@ -19,11 +19,15 @@ metadata:
     {{- with .revision }}
     sordini/revision: {{ quote . }}
     {{- end }}
-    {{- with $root.Values.podLabels }}
+    {{- with merge dict ($root.Values.podLabels | default dict) ($root.Values.commonLabels | default dict) }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
   annotations:
     checksum/settings: {{ include "sordini.serverProperties" $root | sha256sum | quote }}
+    {{- with and .isExternal $root.Values.externalAccess.service.nodePortBase }}
+    # A broker reads its node port when it starts, so a change must restart it.
+    sordini/node-port-base: {{ quote . }}
+    {{- end }}
     {{- with $root.Values.podAnnotations }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
@@ -87,6 +91,12 @@ spec:
         - { name: {{ ternary "discovered" "chart" $discovers }}, mountPath: /mnt/shared/config, readOnly: true }
         - { name: chart, mountPath: /etc/sordini/chart, readOnly: true }
         {{- include "sordini.mounts" $root | nindent 8 }}
+        {{- with $root.Values.extraVolumeMounts }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+    {{- with $root.Values.sidecars }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
   volumes:
     - name: chart
       configMap:
@@ -94,6 +104,9 @@ spec:
     {{- include "sordini.volumes" (dict "root" $root "users" list "optional" false) | nindent 4 }}
     {{- if $discovers }}
     {{- include "sordini.discoveryVolumes" $root | nindent 4 }}
+    {{- end }}
+    {{- with $root.Values.extraVolumes }}
+    {{- toYaml . | nindent 4 }}
     {{- end }}
 {{- end }}
 
@@ -114,25 +127,35 @@ spec:
 CLIENT://$(POD_HOST):9092,INTERNAL://$(POD_HOST):9094
 {{- end }}
 
-{{- define "sordini.nodeEnv" -}}
-{{- $roles := list }}
+{{- define "sordini.roles" -}}
+{{ list (ternary "broker" "" .isBroker) (ternary "controller" "" .isController) | compact | join "," }}
+{{- end }}
+
+{{- define "sordini.listeners" -}}
 {{- $listeners := list }}
 {{- if .isBroker }}
-  {{- $roles = append $roles "broker" }}
   {{- $listeners = append $listeners "CLIENT://:9092,INTERNAL://:9094" }}
 {{- end }}
 {{- if .isExternal }}
   {{- $listeners = append $listeners "EXTERNAL://:9095" }}
 {{- end }}
 {{- if .isController }}
-  {{- $roles = append $roles "controller" }}
   {{- $listeners = append $listeners "CONTROLLER://:9093" }}
 {{- end }}
+{{- join "," $listeners }}
+{{- end }}
+
+{{- define "sordini.nodeEnv" -}}
 {{- include "sordini.identityEnv" . }}
+# The default is the pod's own name, with which two replicas could share a machine unnoticed.
+- name: SORDINI_HOST_ID
+  valueFrom:
+    fieldRef:
+      fieldPath: spec.nodeName
 - name: KAFKA_PROCESS_ROLES
-  value: {{ join "," $roles }}
+  value: {{ include "sordini.roles" . }}
 - name: KAFKA_LISTENERS
-  value: {{ join "," $listeners }}
+  value: {{ include "sordini.listeners" . }}
 {{- if and .isBroker (not .isExternal) }}
 - name: KAFKA_ADVERTISED_LISTENERS
   value: {{ include "sordini.advertisedInside" . }}
@@ -171,7 +194,17 @@ affinity:
   {{- else }}
   podAntiAffinity:
     preferredDuringSchedulingIgnoredDuringExecution:
+      {{- if .isController }}
+      # If pods must share machines, it matters most that no machine has a majority of the voters.
       - weight: 100
+        podAffinityTerm:
+          topologyKey: kubernetes.io/hostname
+          labelSelector:
+            matchLabels:
+              {{- include "sordini.releaseLabels" .root | nindent 14 }}
+              app.kubernetes.io/component: controller
+      {{- end }}
+      - weight: 25
         podAffinityTerm:
           topologyKey: kubernetes.io/hostname
           labelSelector:

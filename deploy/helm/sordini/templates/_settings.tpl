@@ -5,9 +5,9 @@
   {{- $_ := set $settings $key $value }}
 {{- end }}
 {{- $cluster := include "sordini.cluster" . | fromYaml }}
-{{- /* The hooks need these super users, so extraConfig can only add others. */}}
-{{- with list (ternary "User:admin" "" $cluster.usesSasl) (ternary "User:ANONYMOUS" "" $cluster.trustsAnonymous) | compact }}
-  {{- $superUsers := concat . (get $settings "super.users" | toString | splitList ";") }}
+{{- /* The hooks need this super user, so extraConfig can only add others. */}}
+{{- if $cluster.usesSasl }}
+  {{- $superUsers := prepend (get $settings "super.users" | toString | splitList ";") "User:admin" }}
   {{- $_ := set $settings "super.users" ($superUsers | compact | uniq | join ";") }}
 {{- end }}
 {{- range $key, $value := $settings }}

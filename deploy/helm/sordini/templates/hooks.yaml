@@ -63,7 +63,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "sordini.releaseLabels" $ | nindent 8 }}
+        {{- include "sordini.labels" $ | nindent 8 }}
         app.kubernetes.io/component: hook
     spec:
       {{- include "sordini.cliPodSpec" (set . "root" $) | nindent 6 }}

@@ -16,10 +16,9 @@ apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
   name: {{ $cluster.name }}
-  {{- include "sordini.metadata" . | nindent 2 }}
-    {{- with $monitor.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- merge dict ($monitor.labels | default dict) (include "sordini.labels" . | fromYaml) | toYaml | nindent 4 }}
 spec:
   selector:
     matchLabels:

@@ -48,7 +48,7 @@ spec:
   selector:
     {{- include "sordini.brokerLabels" . | nindent 4 }}
   ports:
-    - { name: {{ $cluster.httpScheme }}, port: 8080 }
+    - { name: {{ $cluster.httpScheme }}, port: 8080{{ with .Values.console.service.nodePort }}, nodePort: {{ . }}{{ end }} }
 {{- end }}
 {{- if .Values.externalAccess.enabled }}
 {{- $service := .Values.externalAccess.service }}
@@ -77,6 +77,6 @@ spec:
     {{- include "sordini.nodeLabels" $ | nindent 4 }}
     apps.kubernetes.io/pod-index: {{ quote $id }}
   ports:
-    - { name: tcp-external, port: 9095 }
+    - { name: tcp-external, port: 9095{{ with $service.nodePortBase }}, nodePort: {{ add . $id }}{{ end }} }
 {{- end }}
 {{- end }}

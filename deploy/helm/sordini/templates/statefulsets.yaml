@@ -1,12 +1,10 @@
 {{- $cluster := include "sordini.cluster" . | fromYaml }}
-{{- range $set := ternary (list "controller") (list "controller" "broker") (empty .Values.broker.replicaCount) }}
+{{- range $node := include "sordini.sets" . | fromYamlArray }}
+{{- $set := .set }}
 {{- $values := get $.Values $set }}
-{{- $isController := eq $set "controller" }}
-{{- $isBroker := not $values.controllerOnly }}
-{{- $isExternal := and $isBroker $.Values.externalAccess.enabled }}
-{{- $node := dict "root" $ "cluster" $cluster "set" $set "isController" $isController "isBroker" $isBroker "isExternal" $isExternal }}
+{{- $_ := set (set $node "root" $) "cluster" $cluster }}
 {{- $persistence := mergeOverwrite (deepCopy $.Values.persistence) $values.persistence }}
-{{- if $isController }}
+{{- if .isController }}
 {{- /* The revision is a digest of the rest of the pod, so it changes exactly when the pods restart. */}}
 {{- $_ := include "sordini.nodePod" $node | fromYaml | toJson | sha256sum | trunc 16 | set $node "revision" }}
 ---
@@ -35,7 +33,7 @@ spec:
   replicas: {{ $values.replicaCount }}
   # The number in a pod's name is its node id.
   ordinals:
-    start: {{ ternary 0 $cluster.firstBrokerId $isController }}
+    start: {{ .firstId }}
   serviceName: {{ $cluster.name }}-headless
   # No node is ready without a quorum, so the pods start together. Updates still go one by one.
   podManagementPolicy: Parallel

@@ -9,11 +9,42 @@ const withCertificates = { ...clientsUse("SSL"), tls: { ...tls, sslClientAuth: "
 const nodesAreSuperUsers = { extraConfig: { "super.users": "User:CN=sordini" } };
 const monitored = { metrics: { serviceMonitor: { enabled: true } } };
 const external = { externalAccess: { enabled: true } };
+const onlyOutside = { ...withSasl, ...external, listeners: { external: { protocol: "SASL_SSL" } } };
+const trustsAnonymous = { extraConfig: { "super.users": "User:ANONYMOUS" } };
+const withVariable = (name: string) => ({ extraEnvVars: [{ name, value: "2" }] });
+const withNodePorts = (nodePortBase: number) => ({
+  externalAccess: {
+    enabled: true,
+    allowInsecure: true,
+    service: { type: "NodePort", nodePortBase },
+  },
+});
+const mount = { name: "keys", mountPath: "/etc/keys" };
+const withAdditions = {
+  ...withNodePorts(30_000),
+  broker: { replicaCount: 1 },
+  console: { service: { type: "NodePort", nodePort: 30_080 } },
+  commonLabels: { team: "data", tier: "storage" },
+  podLabels: { tier: "log" },
+  extraConfig: { "sordini.broker.count": 1 },
+  extraVolumes: [{ name: "keys", secret: { secretName: "keys" } }],
+  extraVolumeMounts: [mount],
+  sidecars: [
+    {
+      name: "agent",
+      image: "agent",
+      volumeMounts: [mount],
+      securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
+    },
+  ],
+};
 const topic = { name: "orders", partitions: 6, config: { "retention.ms": 604_800_000 } };
 
 /** Values that together use every option, except for the ServiceMonitor, which needs a CRD. */
 const validValues: readonly object[] = [
   {},
+  withAdditions,
+  { skipTrial: true },
   { controller: { replicaCount: 1 }, console: { enabled: false }, pdb: { create: false } },
   {
     controller: { controllerOnly: true, persistence: { size: "1Gi" } },
@@ -42,9 +73,8 @@ const validValues: readonly object[] = [
     sasl: { client: { users: ["shop"] }, passwords: { admin: "a,b:c", node: "n", shop: "s" } },
   },
   {
-    listeners: { external: { protocol: "SASL_SSL" } },
-    tls,
-    sasl: { existingSecret: "passwords" },
+    ...onlyOutside,
+    ...trustsAnonymous,
     externalAccess: {
       enabled: true,
       host: "kafka-{id}.example.com",
@@ -89,6 +119,22 @@ const invalidValues: readonly (readonly [values: object, message: RegExp])[] = [
   [{ ...withSasl, ...monitored }, /needs a user of its own/],
   [{ ...withCertificates, ...nodesAreSuperUsers, ...monitored }, /needs a certificate of its own/],
   [{ acls: { enabled: true }, extraConfig: { "authorizer.class.name": "" } }, /contradicts/],
+  [onlyOutside, /add User:ANONYMOUS to super.users/],
+  [{ ...onlyOutside, ...nodesAreSuperUsers }, /add User:ANONYMOUS to super.users/],
+  [{ extraConfig: { "sordini.broker.count": 2 } }, /A pod runs one broker/],
+  [{ extraConfig: { "sordini.broker.count ": 2 } }, /may contain only/],
+  [withVariable("SORDINI_BROKER_COUNT"), /A pod runs one broker/],
+  [withVariable("KAFKA_SORDINI_BROKER_COUNT"), /A pod runs one broker/],
+  [withVariable("KAFKA_CFG_SORDINI_BROKER_COUNT"), /A pod runs one broker/],
+  [withVariable("KAFKA_LOG_DIRS"), /The chart sets log.dirs/],
+  [withVariable("KAFKA_SUPER_USERS"), /Set it in extraConfig/],
+  [{ extraConfig: { "sordini.host.id": "a" } }, /The chart sets/],
+  [{ extraConfig: { "metadata.log.dir": "/tmp/metadata" } }, /on the node's volume/],
+  [{ commonLabels: { "app.kubernetes.io/name": "kafka" } }, /sets the label/],
+  [{ extraVolumes: [{ name: "data" }] }, /is taken/],
+  [{ sidecars: withAdditions.sidecars }, /Add it to extraVolumes/],
+  [{ extraVolumeMounts: [{ name: "tmp", mountPath: "/mnt/shared/config/" }] }, /would hide/],
+  [{ externalAccess: { service: { nodePortBase: 30_000 } } }, /type=NodePort/],
 ];
 
 /** Checks what needs only helm. */
@@ -97,6 +143,7 @@ export async function checkRendering(): Promise<void> {
   await checkMetricsLogin();
   await checkAuthorizer();
   await checkRevisions();
+  await checkAdditions();
   for (const values of validValues) {
     const [first, second] = await Promise.all([render(values), render(values)]);
     assert.equal(first, second, "A template contains a random value");
@@ -151,6 +198,8 @@ async function checkRevisions(): Promise<void> {
     { image: { tag: "next" } },
     { extraConfig: { "log.retention.hours": 72 } },
     { podAnnotations: { restarted: "today" } },
+    withNodePorts(30_000),
+    withNodePorts(31_000),
   ];
   const revisions = new Set<string>();
   for (const values of changes) {
@@ -162,18 +211,29 @@ async function checkRevisions(): Promise<void> {
   assert.equal(revisions.size, changes.length, "An outdated controller would count as updated");
 }
 
-/** Logins imply the authorizer, and anonymous clients are trusted only where the hooks are too. */
+async function checkAdditions(): Promise<void> {
+  const manifests = await render(withAdditions);
+  const ports = manifests.match(/(?<=nodePort: )\d+/g)?.map(Number);
+  assert.deepEqual(ports, [30_080, 30_000, 30_001, 30_002, 30_100]);
+  for (const object of manifests.split("\n---\n")) {
+    assert.match(object, /^ {4}team: data$/m);
+    const immutable = object.match(/^ {2}(selector|volumeClaimTemplates):\n( {4}.*\n?)+/gm) ?? [];
+    assert.doesNotMatch(immutable.join(), /team/, "The common labels could never be changed");
+    if (!object.includes("kind: StatefulSet")) continue;
+    assert.match(object, /^ {8}team: data\n +tier: log$/m);
+    assert.match(object, /mountPath: \/etc\/keys.+image: agent.+secretName: keys/s);
+    assert.doesNotMatch(object, /optional: true/);
+  }
+}
+
+/** Logins imply the authorizer, and anonymous clients are trusted only if the values say so. */
 async function checkAuthorizer(): Promise<void> {
   const authorizer = /^ +authorizer.class.name=org/m;
-  const onlyOutside = {
-    ...withSasl,
-    ...external,
-    listeners: { external: { protocol: "SASL_SSL" } },
-  };
-  for (const values of [withSasl, onlyOutside, { ...withCertificates, ...nodesAreSuperUsers }]) {
+  const openInside = { ...onlyOutside, ...trustsAnonymous };
+  for (const values of [withSasl, openInside, { ...withCertificates, ...nodesAreSuperUsers }]) {
     const manifests = await render(values);
     assert.match(manifests, authorizer);
-    assert.equal(manifests.includes("User:ANONYMOUS"), values === onlyOutside);
+    assert.equal(manifests.includes("User:ANONYMOUS"), values === openInside);
     assert.doesNotMatch(await render({ ...values, acls: { enabled: false } }), authorizer);
   }
 }

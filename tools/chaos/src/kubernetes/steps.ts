@@ -34,6 +34,8 @@ export const steps: Readonly<Record<string, (context: StepContext) => Promise<vo
   "rotate the TLS Secret": rotateCertificate,
   "roll back to 5 brokers, on their old volumes": rollBack,
   "unsafe upgrades are refused": refuseUpgrades,
+  "a typo stops no pod": refuseTypos,
+  "brokers report their machines": checkHosts,
   "helm test": ({ release }) => release.test(),
 };
 
@@ -153,6 +155,37 @@ async function refuseUpgrades({ namespace, release }: StepContext): Promise<void
   await expectRefusal({ replicaCount: 5 }, /requested: controller.replicaCount: 5/);
   await expectRefusal({ controllerOnly: true }, /has replication factor 3, but only 2 brokers/);
   await expectBrokers(release, fiveNodes);
+}
+
+async function refuseTypos({ namespace, release }: StepContext): Promise<void> {
+  const field = "--output=jsonpath={.items[*].metadata['uid','deletionTimestamp','generation']}";
+  const objects = [controllerSet, ...fiveNodes.map((nodeId) => `pod/${podOf(nodeId)}`)];
+  const before = await namespace.kubectl("get", ...objects, field);
+  const typos = [
+    [{ extraConfig: { "log.retention.huors": 1 } }, /did you mean log.retention.hours/],
+    [{ extraEnvVars: [{ name: "KAFKA_NUM_PARTITIONS", value: "six" }] }, /num.partitions=six/],
+    [{ objectStore: { url: "s3://backups?regoin=a" } }, /sordini.object.store.url/],
+    [
+      // Only a broker has this listener, so the controller starts.
+      {
+        controller: { controllerOnly: true },
+        extraConfig: { "listener.name.client.ssl.keystore.location": "/missing" },
+      },
+      /Node 100 \(broker\) does not start/,
+    ],
+  ] as const;
+  for (const [values, reason] of typos) {
+    await assert.rejects(release.upgrade(values), /pre-upgrade/);
+    assert.match(await namespace.kubectl("logs", "job/sordini-trial"), reason);
+  }
+  assert.equal(await namespace.kubectl("get", ...objects, field), before, "A pod was told to stop");
+}
+
+async function checkHosts({ namespace, release }: StepContext): Promise<void> {
+  for (const { nodeId, hostId } of (await release.describeCluster()).brokers) {
+    const field = "--output=jsonpath={.spec.nodeName}";
+    assert.equal(hostId, await namespace.kubectl("get", "pod", podOf(nodeId), field));
+  }
 }
 
 /** Waits until exactly these brokers are registered and active, and all of them have replicas. */
