@@ -109,6 +109,31 @@ tests:
               summary: Cluster sordini reports voters-down.
               runbook: docs/operations/monitoring.md#sordiniunhealthy
 
+  - name: a finding about an application has its own alert
+    interval: 1m
+    input_series:
+      - series: sordini_health_finding{job="sordini",code="apps-blocked",severity="warning",scope="application"}
+        values: "1x10"
+      - series: sordini_health_finding{job="sordini",code="apps-failing",severity="info",scope="application"}
+        values: "1x10"
+      - series: sordini_health_finding{job="sordini",code="jobs-lost",severity="warning",scope="cluster"}
+        values: "1x10"
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: SordiniApplicationProblem
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, code: apps-blocked }
+            exp_annotations:
+              summary: A Streams app or a queue of sordini reports apps-blocked.
+              runbook: docs/operations/monitoring.md#sordiniapplicationproblem
+      - eval_time: 8m
+        alertname: SordiniUnhealthy
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, code: jobs-lost }
+            exp_annotations:
+              summary: Cluster sordini reports jobs-lost.
+              runbook: docs/operations/monitoring.md#sordiniunhealthy
+
   - name: a disk fires if it is almost full or fills steadily, but not if it is stable or empty
     interval: 1m
     input_series:

@@ -29,15 +29,15 @@ groups:
           runbook: docs/operations/monitoring.md#sordiniactivecontrollercount
 
       # This covers the findings of `sordini cluster health`, with their own severities. A warning
-      # must last about five minutes, so that a restart does not fire.
+      # must last about five minutes, so that a restart does not fire. 1.0.0-rc.1 reports no scope.
       - alert: SordiniUnhealthy
         expr: |
           max by (job, code, severity) (
-            sordini_health_finding{job=~"sordini.*", severity="critical"}
+            sordini_health_finding{job=~"sordini.*", severity="critical", scope!="application"}
           ) > 0
           or min_over_time(
             max by (job, code, severity) (
-              sordini_health_finding{job=~"sordini.*", severity="warning"}
+              sordini_health_finding{job=~"sordini.*", severity="warning", scope!="application"}
             )[5m:1m]
           ) > 0
         for: 1m
@@ -136,6 +136,19 @@ groups:
   # Every term reads a range, so that one failed scrape does not restart the wait.
   - name: sordini-queues
     rules:
+      # Route this to the teams that own the Streams apps and queues.
+      - alert: SordiniApplicationProblem
+        expr: |
+          max by (job, code, severity) (
+            last_over_time(
+              sordini_health_finding{job=~"sordini.*", scope="application", severity!="info"}[2m]
+            )
+          ) > 0
+        for: 5m
+        annotations:
+          summary: A Streams app or a queue of {{ $labels.job }} reports {{ $labels.code }}.
+          runbook: docs/operations/monitoring.md#sordiniapplicationproblem
+
       - alert: SordiniQueueWithoutWorkers
         expr: |
           max by (job, queue) (

@@ -305,6 +305,20 @@ describe("queues", () => {
     expect(assessHealth({ ...healthy, queues }).findings[0]?.message).toContain('prefix "dead."');
   });
 
+  test("the problems of apps and queues leave the cluster healthy, unless jobs were lost", () => {
+    const problems = { hasCrashed: true, hasFailed: true, hasDropped: true, hasDiverted: true };
+    const apps = [{ app: "billing", blockedBy: ["orders"], ...problems }];
+    const assess = (hasRecentLoss: boolean) => {
+      const topics = [{ ...topic, retentionUsed: 1, hasRecentLoss }];
+      const queues = [{ ...queue, isDeadLetteringStuck: true, topics }];
+      return assessHealth({ ...healthy, apps, queues });
+    };
+    expect(assess(false).status).toBe("healthy");
+    expect(assess(false).findings.map(({ scope }) => scope)).toEqual(Array(6).fill("application"));
+    expect(assess(true).status).toBe("unhealthy");
+    expect(assess(true).findings[0]).toMatchObject({ code: "jobs-lost", scope: "cluster" });
+  });
+
   test("overdue scheduled jobs make the cluster unhealthy, even without a queue", () => {
     const overdueSchedules = { count: 1, examples: ["emails (3 due)"] };
     const facts = { ...healthy, ...withBroker3(reporting({ overdueSchedules })) };

@@ -47,19 +47,32 @@ function describe(health: ClusterHealth): string {
   const skipped = health.skipped.map(({ checks, reason }) =>
     entry("skipped", [`Not fully checked: ${checks.join(", ")}.`, reason]),
   );
-  const findings = health.findings.map(({ severity, message, advice }) =>
-    entry(severity, [message, advice]),
-  );
-  return [`${headingOf(health)}\n`, ...findings, ...skipped].join("\n");
+  const { cluster = [], application = [] } = Object.groupBy(health.findings, ({ scope }) => scope);
+  const blocks = [`${headingOf(health, cluster)}\n`, ...cluster.map(findingEntry), ...skipped];
+  if (application.length > 0) {
+    blocks.push("Streams apps and queues (these do not affect the cluster's status):\n");
+    blocks.push(...application.map(findingEntry));
+  }
+  return blocks.join("\n");
 }
 
-function headingOf({ status, findings, skipped }: ClusterHealth): string {
+function findingEntry({ severity, message, advice }: HealthFinding): string {
+  return entry(severity, [message, advice]);
+}
+
+function headingOf(
+  { status, findings, skipped }: ClusterHealth,
+  ofCluster: readonly HealthFinding[],
+): string {
   const skipsQueues = skipped.some(({ checks }) => checks.includes("queues"));
   if (status === "healthy" && skipsQueues) return "healthy, but not all queues were checked";
+  if (status === "healthy" && ofCluster.length < findings.length) {
+    return "healthy, but see the findings about Streams apps and queues";
+  }
   if (status === "healthy") return "healthy: all checks passed";
   if (status === "unknown") return "unknown: no problem was found, but some checks were skipped";
   const countOf = (wanted: HealthFinding["severity"]) =>
-    findings.filter(({ severity }) => severity === wanted).length;
+    ofCluster.filter(({ severity }) => severity === wanted).length;
   return `unhealthy: ${countOf("critical")} critical, ${counted(countOf("warning"), "warning")}`;
 }
 

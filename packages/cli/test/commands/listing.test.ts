@@ -106,6 +106,17 @@ test("sordini cluster info shows the brokers and the active controller", async (
   ]);
 });
 
+test("sordini cluster health lists and counts the findings about apps separately", async () => {
+  const warning = { severity: "warning", advice: "Start it.", count: 1, examples: [] } as const;
+  const findings = [
+    { ...warning, code: "brokers-down", scope: "cluster", message: "A broker is down." },
+    { ...warning, code: "apps-crashed", scope: "application", message: "An app has crashed." },
+  ] as const;
+  const checkHealth = async () => ({ status: "unhealthy", findings, skipped: [] }) as const;
+  const { stdout } = await runWith({ checkHealth }, "cluster", "health");
+  expect(stdout).toMatch(/1 warning\n.*A broker.*\nStreams apps and queues.*An app/s);
+});
+
 test("sordini cluster finalize requests the latest level or the given one", async () => {
   const requested: (number | undefined)[] = [];
   const finalizeMetadataVersion = async (level?: number) => {

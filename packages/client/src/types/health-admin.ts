@@ -23,12 +23,12 @@ export type {
 /** The result of `checkHealth`. */
 export interface ClusterHealth {
   /**
-   * "unhealthy" if there is a critical finding or a warning. Otherwise "healthy" if every check was
-   * made, and "unknown" if some were skipped. The checks that Kafka lacks do not count there,
-   * and neither do skipped checks of queues.
+   * "unhealthy" if a critical finding or a warning has the scope "cluster". Otherwise "healthy" if
+   * every check was made, and "unknown" if some were skipped. The checks that Kafka lacks do not
+   * count there, and neither do skipped checks of queues and apps.
    */
   readonly status: "healthy" | "unhealthy" | "unknown";
-  /** The most severe findings come first. */
+  /** The findings about the cluster come first, and each scope starts with its most severe. */
   readonly findings: readonly HealthFinding[];
   readonly skipped: readonly SkippedHealthChecks[];
 }
@@ -39,6 +39,8 @@ export interface HealthFinding {
   readonly code: string;
   /** "critical": requests fail now. "warning": redundancy is reduced or at risk. */
   readonly severity: "critical" | "warning" | "info";
+  /** An "application" finding is about Streams apps or queues, and does not affect `status`. */
+  readonly scope: "cluster" | "application";
   readonly message: string;
   /** What to do about it. */
   readonly advice: string;

@@ -15,7 +15,7 @@ import { nodes, sentence } from "./wording.ts";
 export interface HealthAssessment {
   /** "unknown" means that nothing is wrong as far as the checks that were made can tell. */
   readonly status: "healthy" | "unhealthy" | "unknown";
-  /** The most severe findings come first. */
+  /** The findings about the cluster come first, and each scope starts with its most severe. */
   readonly findings: readonly Finding[];
   readonly skipped: readonly SkippedHealthChecks[];
 }
@@ -59,7 +59,7 @@ export function assessHealth(
   // check of an operator who may describe only the cluster.
   const isKnown = skipped.length === 0;
   skipped.push(...skippedQueues(facts, reports), ...skippedApps(facts));
-  if (findings.some(({ severity }) => severity !== "info")) {
+  if (findings.some(({ scope, severity }) => scope === "cluster" && severity !== "info")) {
     return { status: "unhealthy", findings, skipped };
   }
   return { status: isKnown ? "healthy" : "unknown", findings, skipped };

@@ -4,8 +4,8 @@ import { sentence } from "./wording.ts";
 /** "critical": requests fail now. "warning": redundancy is reduced or at risk. "info": a note. */
 export type Severity = "critical" | "warning" | "info";
 
-/** Every kind of finding with its severity, in the order in which they are reported. */
-export const severities = {
+/** Lost and overdue jobs are listed here, because the brokers have promised to deliver them. */
+const ofCluster = {
   "cluster-unreachable": "critical",
   "no-active-controller": "critical",
   "disk-failed": "critical",
@@ -36,18 +36,9 @@ export const severities = {
   "uploads-behind": "warning",
   "restore-unfinished": "warning",
   "backup-overdue": "warning",
-  "dead-letters-blocked": "warning",
   "jobs-lost": "warning",
-  "jobs-expiring": "warning",
   "scheduled-jobs-overdue": "warning",
-  "apps-crashed": "warning",
-  "apps-blocked": "warning",
-  "apps-dropping-records": "warning",
   "backup-incomplete": "info",
-  "jobs-expired": "info",
-  "queues-without-workers": "info",
-  "apps-failing": "info",
-  "apps-skipping-records": "info",
   "unconfirmed-records-quarantined": "info",
   "data-quarantined": "info",
   "brokers-in-maintenance": "info",
@@ -55,12 +46,37 @@ export const severities = {
   "config-warnings": "info",
 } as const satisfies Record<string, Severity>;
 
+/** The findings about Streams apps and queues, which can occur while every node works well. */
+const ofApplications = {
+  "dead-letters-blocked": "warning",
+  "jobs-expiring": "warning",
+  "apps-crashed": "warning",
+  "apps-blocked": "warning",
+  "apps-dropping-records": "warning",
+  "jobs-expired": "info",
+  "queues-without-workers": "info",
+  "apps-failing": "info",
+  "apps-skipping-records": "info",
+} as const satisfies Record<string, Severity>;
+
+/** Every kind of finding with its severity, in the order in which they are reported. */
+export const severities = { ...ofCluster, ...ofApplications };
+
 export type FindingCode = keyof typeof severities;
+
+/** Only the findings about the cluster decide its status. */
+type FindingScope = "cluster" | "application";
+
+/** Returns what the findings with this code are about. */
+export function scopeOf(code: string): FindingScope {
+  return code in ofApplications ? "application" : "cluster";
+}
 
 /** One problem, however many nodes or partitions it affects. */
 export interface Finding extends Sample {
   readonly code: FindingCode;
   readonly severity: Severity;
+  readonly scope: FindingScope;
   readonly message: string;
   /** What to do about it. */
   readonly advice: string;
@@ -73,8 +89,15 @@ export function finding(
   { message, advice }: Pick<Finding, "message" | "advice">,
 ): Finding[] {
   if (count === 0) return [];
-  const severity = severities[code];
   return [
-    { code, severity, message: sentence(message), advice: sentence(advice), count, examples },
+    {
+      code,
+      severity: severities[code],
+      scope: scopeOf(code),
+      message: sentence(message),
+      advice: sentence(advice),
+      count,
+      examples,
+    },
   ];
 }

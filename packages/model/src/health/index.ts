@@ -4,7 +4,7 @@
 export * from "./assess-health.ts";
 export * from "./assess-stop.ts";
 export * from "./facts.ts";
-export { type Finding, type FindingCode, severities, type Severity } from "./findings.ts";
+export { type Finding, type FindingCode, scopeOf, severities, type Severity } from "./findings.ts";
 export * from "./inspection.ts";
 export { scheduleOverdueMs } from "./queue-rules.ts";
 export * from "./voters.ts";

@@ -177,7 +177,7 @@ const replication = {
   sordini_health_finding: gauge(
     "How many nodes, disks or partitions a finding of `sordini cluster health` affects, or 0. " +
       "The first three brokers report the whole cluster, and the others only themselves.",
-    ["code", "severity"],
+    ["code", "severity", "scope"],
   ),
   sordini_broker_fenced: gauge("1 if this broker may not lead partitions, and otherwise 0."),
   sordini_budget_used: gauge(

@@ -1,5 +1,5 @@
 import type { Clock, Timer, Timers } from "@sordini/base";
-import { type Finding, severities } from "@sordini/model/health";
+import { type Finding, scopeOf, severities } from "@sordini/model/health";
 import { collectedAgeMsMax, healthPauseMs, scrapeIntervalMsMax } from "./limits.ts";
 import { family, labelsOf, type Lines } from "./text.ts";
 
@@ -10,7 +10,7 @@ export interface HealthMetricsOptions {
 }
 
 const rows = Object.entries(severities).map(([code, severity]) => {
-  return { code, labels: labelsOf({ code, severity }) };
+  return { code, labels: labelsOf({ code, severity, scope: scopeOf(code) }) };
 });
 
 /**

@@ -141,7 +141,9 @@ test("each of a broker's findings has a series, which follows the background che
   await finishRound();
   expect(counts()).toEqual(codes.map(() => 0));
   const text = { message: "", advice: "", examples: [] };
-  broker.findings = [{ code: "voters-down", severity: "warning", count: 2, ...text }];
+  broker.findings = [
+    { code: "voters-down", severity: "warning", scope: "cluster", count: 2, ...text },
+  ];
   await vi.advanceTimersByTimeAsync(healthPauseMs);
   expect(counts()).toEqual(codes.map((code) => (code === "voters-down" ? 2 : 0)));
 });

@@ -87,17 +87,37 @@ export function Health() {
         {(health) => (
           <>
             <Verdict health={health} />
-            {health.findings.length > 0 && (
-              <ul class="overview-findings" aria-label="Findings">
-                {health.findings.map((finding) => (
-                  <Finding key={finding.code} finding={finding} />
-                ))}
-              </ul>
-            )}
+            <Findings health={health} />
           </>
         )}
       </QueryView>
     </Card>
+  );
+}
+
+function Findings({ health }: { health: ClusterHealth }) {
+  const ofCluster = health.findings.filter(({ scope }) => scope === "cluster");
+  const ofApplications = health.findings.filter(({ scope }) => scope === "application");
+  const list = (label: string, findings: readonly HealthFinding[]) => (
+    <ul class="overview-findings" aria-label={label}>
+      {findings.map((finding) => (
+        <Finding key={finding.code} finding={finding} />
+      ))}
+    </ul>
+  );
+  return (
+    <>
+      {ofCluster.length > 0 && list("Findings", ofCluster)}
+      {ofApplications.length > 0 && (
+        <>
+          <div class="overview-findings-heading">
+            <h3>Streams apps and queues</h3>
+            <p class="muted">These findings do not affect the cluster's status.</p>
+          </div>
+          {list("Streams apps and queues", ofApplications)}
+        </>
+      )}
+    </>
   );
 }
 
@@ -126,7 +146,9 @@ function verdictOf({ status, findings }: ClusterHealth): { tone: Tone; sentence:
   if (status === "unknown") {
     return { tone: "neutral", sentence: "No problem was found, but some checks were skipped" };
   }
-  const problems = findings.filter(({ severity }) => severity !== "info");
+  const problems = findings.filter(
+    ({ scope, severity }) => scope === "cluster" && severity !== "info",
+  );
   const count = formatCount(problems.length, "problem");
   return problems.some(({ severity }) => severity === "critical")
     ? { tone: "danger", sentence: `The cluster has ${count}, and some requests fail` }
