@@ -63,11 +63,12 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
   shared.view.onAclsChanged(() => paths.fetch.recheckPermissions());
   const core = { ...shared, ...paths };
   const quarantines = new ClusterQuarantine({ ...core, quarantine: options.quarantine });
+  const { localBrokerCount = 1 } = options.config;
   return {
     ...core,
     ...createReplication(options, shared, state),
     quarantines,
-    health: new HealthCollector({ ...core, quarantines }),
+    health: new HealthCollector({ ...core, quarantines, localBrokerCount }),
     eventCollector: new EventCollector(core),
   };
 }

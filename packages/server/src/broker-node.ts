@@ -271,6 +271,7 @@ function createBroker(
       incarnationId,
       rack: config.rack,
       hostId: config.hostId,
+      localBrokerCount: config.number("sordini.broker.count"),
       selectsByRack: config.text("replica.selector.class") === rackSelector,
       endpoints: listeners.flatMap(({ name, advertised }) =>
         advertised === null ? [] : [{ listener: name, ...advertised }],

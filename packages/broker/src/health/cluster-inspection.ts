@@ -5,14 +5,17 @@ import {
   type InspectedCluster,
   type PartitionGroup,
   type QuorumFacts,
+  type RedundancyFacts,
   type Sample,
 } from "@sordini/model/health";
+import { schemasTopic } from "@sordini/model/schemas";
 import {
   brokerModeOf,
   brokersOf,
   countHosts,
   hostOf,
   type Image,
+  isInternalTopic,
   isLive,
   awaitedReplicas,
   isUnderReplicated,
@@ -35,6 +38,8 @@ export interface InspectionOptions {
   readonly client: ControllerClient;
   readonly sync: MetadataSync;
   readonly quarantines: ClusterQuarantine;
+  /** `sordini.broker.count`: how many brokers this server runs. */
+  readonly localBrokerCount: number;
 }
 
 export interface ClusterInspectionRequest {
@@ -68,8 +73,18 @@ export async function inspectCluster(
   const selectedBrokerIds = selectBrokers(image, request);
   const partitions = await groupPartitions(core.view, selectedBrokerIds, scope);
   const sharingHosts = await findSharingHosts(core.view, scope);
+  const redundancy = await describeRedundancy(core, scope);
   const quarantined = quorum === null ? [] : await core.quarantines.controllerSamples(quorum);
-  return { isCurrent, quorum, brokers, partitions, selectedBrokerIds, sharingHosts, quarantined };
+  return {
+    isCurrent,
+    quorum,
+    brokers,
+    partitions,
+    selectedBrokerIds,
+    sharingHosts,
+    redundancy,
+    quarantined,
+  };
 }
 
 /**
@@ -137,6 +152,23 @@ async function findSharingHosts(view: ClusterView, scope: HealthScope): Promise<
       used.size < replicas.length && availableHosts.some((host) => !used.has(host));
     return couldSpread && { topic, text: `${topic}-${state.partition}` };
   });
+}
+
+/** Returns undefined unless there are more available brokers than this one server runs. */
+async function describeRedundancy(
+  { view, localBrokerCount }: InspectionOptions,
+  scope: HealthScope,
+): Promise<RedundancyFacts | undefined> {
+  const availableBrokers = brokersOf(view.image).filter(
+    (broker) => isLive(broker) && brokerModeOf(view.image, broker.brokerId) !== "draining",
+  ).length;
+  if (availableBrokers <= localBrokerCount) return undefined;
+  const own = view.topics().filter(({ name }) => isInternalTopic(name) || name === schemasTopic);
+  const unreplicatedTopics = await sampleItems(scope, own, (topic) => {
+    const hasOneCopy = view.partitionsOf(topic).some((each) => originalReplicas(each).length === 1);
+    return hasOneCopy && { topic: topic.name, text: topic.name };
+  });
+  return { availableBrokers, unreplicatedTopics };
 }
 
 function* allPartitions(view: ClusterView) {

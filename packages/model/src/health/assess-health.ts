@@ -9,6 +9,7 @@ import { checkBackups, checkRestores, checkUploads } from "./object-store-rules.
 import { checkAssignments, checkHosts, checkPartitions } from "./partition-rules.ts";
 import { checkPauses } from "./pause-rules.ts";
 import { checkQueues, checkSchedules, skippedQueues } from "./queue-rules.ts";
+import { checkRedundancy } from "./redundancy-rules.ts";
 import { checkDisks, checkLogs, checkQuarantines } from "./storage-rules.ts";
 import { nodes, sentence } from "./wording.ts";
 
@@ -40,6 +41,7 @@ export function assessHealth(
     // Public metadata omits the brokers that lack the caller's listener.
     ...(source.kind === "public" ? [] : checkAssignments(facts)),
     ...checkHosts(facts),
+    ...checkRedundancy(facts, voters),
     ...checkClocks(reports),
     ...checkPauses(reports),
     ...checkConfigs(reports),

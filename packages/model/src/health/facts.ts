@@ -12,8 +12,18 @@ export interface ClusterFacts extends FeatureFacts {
   readonly partitions: readonly PartitionGroup[];
   /** The partitions whose replicas share a host although another host could take one of them. */
   readonly sharingHosts?: Sample | undefined;
+  /** Absent while the cluster is a single server. 1.0.0-rc.1 omits this. */
+  readonly redundancy?: RedundancyFacts | undefined;
   /** The quarantines of the controllers that are not brokers too. */
   readonly quarantined?: readonly QuarantineSample[] | undefined;
+}
+
+/** How many copies of its own data a cluster of several servers has, and could have. */
+export interface RedundancyFacts {
+  /** The number of brokers that can take a new replica now. */
+  readonly availableBrokers: number;
+  /** The cluster's own topics in which a partition has only one replica. */
+  readonly unreplicatedTopics: Sample;
 }
 
 /** What a broker's features know about the whole cluster. */

@@ -38,6 +38,8 @@ const ofCluster = {
   "backup-overdue": "warning",
   "jobs-lost": "warning",
   "scheduled-jobs-overdue": "warning",
+  "internal-topics-unreplicated": "info",
+  "metadata-unreplicated": "info",
   "backup-incomplete": "info",
   "unconfirmed-records-quarantined": "info",
   "data-quarantined": "info",

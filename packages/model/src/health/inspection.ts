@@ -7,6 +7,7 @@ import type {
   PartitionGroup,
   QuarantineSample,
   QuorumFacts,
+  RedundancyFacts,
   Sample,
 } from "./facts.ts";
 
@@ -24,6 +25,8 @@ export interface InspectedCluster extends FeatureFacts {
   readonly selectedBrokerIds: readonly NodeId[];
   /** See `ClusterFacts.sharingHosts`. */
   readonly sharingHosts: Sample;
+  /** See `ClusterFacts.redundancy`. */
+  readonly redundancy?: RedundancyFacts | undefined;
   /** See `ClusterFacts.quarantined`. */
   readonly quarantined?: readonly QuarantineSample[];
 }

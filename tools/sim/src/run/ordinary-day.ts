@@ -1,5 +1,6 @@
 import type { NodeId } from "@sordini/base";
-import { brokersOf, topicByName } from "@sordini/metadata";
+import { brokersOf, isInternalTopic, topicByName } from "@sordini/metadata";
+import { schemasTopic } from "@sordini/model/schemas";
 import { iterateBatches } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import { Chance } from "../chance.ts";
@@ -54,7 +55,9 @@ export class OrdinaryDay {
     await this.#checkBackgroundWork(sdk);
     await this.#awaitNone(async () => {
       const { findings, skipped } = await sdk.admin().checkHealth();
-      const reported = findings.map(({ code, message }) => `health reports ${code}: ${message}`);
+      const reported = findings
+        .filter(({ code }) => !this.#isIntended(code))
+        .map(({ code, message }) => `health reports ${code}: ${message}`);
       return reported[0] ?? skipped[0]?.reason ?? null;
     });
     cluster.counts.add("ordinary days checked");
@@ -66,6 +69,17 @@ export class OrdinaryDay {
     const writes = new TimedWrites(cluster);
     await writes.prepare(cluster.brokerIds);
     await writes.withOverload(new Chance(world.stream("overload")));
+  }
+
+  /** Health rightly notes the single copies that the run's shape or its operator has chosen. */
+  #isIntended(code: string): boolean {
+    const { shape, image } = this.#simulation.cluster;
+    if (code === "metadata-unreplicated") return shape.controllers === 1;
+    if (code !== "internal-topics-unreplicated") return false;
+    return [...image.topics.values()]
+      .filter(({ name }) => isInternalTopic(name) || name === schemasTopic)
+      .flatMap(({ partitions }) => [...partitions.values()])
+      .some(({ replicas }) => replicas.length === 1);
   }
 
   /** Health rightly reports a broker that the operator has left draining. */

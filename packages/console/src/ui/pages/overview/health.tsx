@@ -41,6 +41,8 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "voters-diverged": quorum,
   "voters-lagging": quorum,
   "voters-missing": quorum,
+  "metadata-unreplicated": quorum,
+  "internal-topics-unreplicated": topics,
   "partitions-under-replicated": topics,
   "replicas-on-unregistered-brokers": moves,
   "disk-nearly-full": brokers,

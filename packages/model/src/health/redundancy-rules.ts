@@ -1,0 +1,44 @@
+import type { ClusterFacts, QuorumFacts, RedundancyFacts } from "./facts.ts";
+import { type Finding, finding } from "./findings.ts";
+import { findMissingVoter } from "./voters.ts";
+import { listed, nodes, sampleOf } from "./wording.ts";
+
+/** Kafka's default for its internal topics. */
+const advisedReplicas = 3;
+
+/**
+ * Notes the cluster's own data that has one copy. For example, a single node creates
+ * `__consumer_offsets` with one replica, and adding brokers does not change that.
+ */
+export function checkRedundancy(
+  { source, redundancy }: ClusterFacts,
+  votersWanted?: number,
+): Finding[] {
+  if (redundancy === undefined || source.kind !== "current") return [];
+  return [...checkInternalTopics(redundancy), ...checkMetadata(source.quorum, votersWanted)];
+}
+
+function checkInternalTopics({ availableBrokers, unreplicatedTopics }: RedundancyFacts): Finding[] {
+  const factor = Math.min(advisedReplicas, availableBrokers);
+  const { examples } = unreplicatedTopics;
+  const commands = (examples.length > 0 ? examples : ["TOPIC"]).map(
+    (topic) => `\`sordini topic alter ${topic} --replication-factor ${factor}\``,
+  );
+  return finding("internal-topics-unreplicated", unreplicatedTopics, {
+    message: `Some of the cluster's own data has only one copy: ${listed(unreplicatedTopics)}`,
+    advice: `So that it survives the loss of a broker, run ${commands.join(" and ")}.`,
+  });
+}
+
+function checkMetadata(quorum: QuorumFacts, votersWanted: number | undefined): Finding[] {
+  // If more voters are expected, `voters-missing` already says so.
+  if (votersWanted !== undefined || findMissingVoter(quorum) !== null) return [];
+  const voterIds = quorum.voters.map(({ nodeId }) => nodeId);
+  if (voterIds.length > 1) return [];
+  return finding("metadata-unreplicated", sampleOf(voterIds), {
+    message: `The cluster's metadata depends on its only voter, ${nodes("controller", voterIds)}.`,
+    advice:
+      "Start two more controllers, each with itself and that voter in its " +
+      "`controller.quorum.voters`, and run `sordini quorum add NODE` for each.",
+  });
+}
