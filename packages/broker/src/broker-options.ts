@@ -26,6 +26,8 @@ import type { OpenSchemaRegistry } from "./schemas/api.ts";
 export interface BrokerConfig {
   readonly clusterId: Uuid;
   readonly nodeId: NodeId;
+  /** The release of Sordini that is running. */
+  readonly version: string;
   /** A random id that changes with each start of the process. */
   readonly incarnationId: Uuid;
   readonly rack: string | null;

@@ -24,6 +24,7 @@ import { MetadataFeed } from "./controller/metadata-feed.ts";
 import { ProgressMonitor } from "./controller/progress-monitor.ts";
 import { createRecoveryReporter } from "./controller/recovery-reporter.ts";
 import { eventCalls } from "./controller/event-collector.ts";
+import { versionCalls } from "./controller/node-versions.ts";
 import type { BrokerFeature } from "./feature.ts";
 import { withIgnoredConfigs } from "./health/ignored-configs.ts";
 import type { GroupsApi } from "./groups/api.ts";
@@ -131,10 +132,10 @@ export class Broker {
 
   /** The parts of the core use the interface of features too, so there is only one list. */
   #coreFeatures(): BrokerFeature[] {
-    const { events, configReport, quarantine, log } = this.#options;
+    const { config, events, configReport, quarantine, log } = this.#options;
     const { groups, transactions, router, schemas, health, quarantines, pauses } = this.#components;
     const node: BrokerFeature = {
-      peerCalls: eventCalls(events),
+      peerCalls: [...eventCalls(events), ...versionCalls(config.version)],
       healthFacts: (scope) =>
         withIgnoredConfigs(configReport?.() ?? {}, this.#components.view.image, scope),
     };

@@ -17,6 +17,7 @@ import { Groups } from "./groups/groups.ts";
 import type { MayDescribe } from "./groups/member-permissions.ts";
 import { AclAuthorizer } from "./requests/acl-authorizer.ts";
 import { offsetsTopic } from "./groups/offsets-topic.ts";
+import { collectVersions } from "./controller/node-versions.ts";
 import { ClusterQuarantine } from "./health/cluster-quarantine.ts";
 import { HealthCollector } from "./health/collector.ts";
 import { costPerTickMax, offsetsDelayForReadersMsMax, offsetsDelayMsMax } from "./limits.ts";
@@ -70,6 +71,7 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
     quarantines,
     health: new HealthCollector({ ...core, quarantines, localBrokerCount }),
     eventCollector: new EventCollector(core),
+    collectVersions: () => collectVersions(core),
   };
 }
 

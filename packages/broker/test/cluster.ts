@@ -93,6 +93,7 @@ export class TestCluster {
       config: {
         clusterId: this.clusterId,
         nodeId: id,
+        version: "1.0.0",
         incarnationId: randomUuid(this.#rng),
         rack: this.#racks[id] ?? null,
         selectsByRack: Object.keys(this.#racks).length > 0,

@@ -1,4 +1,5 @@
 import { type Admin, Client, type ClusterHealth } from "@sordini/client";
+import { sordiniVersion } from "@sordini/server/version";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runAt } from "./support/console.ts";
@@ -102,6 +103,12 @@ test("a dead node shows in the health and in the lists", async () => {
   expect(JSON.parse(groups.stdout)).toMatchObject([{ members: 0, lag: null }, { lag: 2 }]);
   expect(groups).toMatchObject({ exitCode: 0, stderr: expect.stringContaining("lonely-0") });
   expect(info).toContain("\n1 partition offline; see `sordini cluster health`\n");
+  const versions = info
+    .trimEnd()
+    .split("\n")
+    .slice(-3)
+    .map((row) => row.split(" ").at(-1));
+  expect(versions).toEqual([sordiniVersion(), sordiniVersion(), "-"]);
   expect(stop.obstacles.map(({ code }) => code)).toEqual(["quorum", "partitions-under-min-isr"]);
 });
 

@@ -119,7 +119,7 @@ test("maintenance hands leadership to the replicas of a higher replication facto
   expect(await succeeds("broker maintenance 2")).toContain("the leadership of 2 partitions");
   expect(await succeeds("cluster info")).toMatch(/maintenance +4 +0 /);
   await succeeds("broker maintenance 2 --off");
-  await expect.poll(() => succeeds("cluster info")).toMatch(/active +4 +2 +\S+\n$/);
+  await expect.poll(() => succeeds("cluster info")).toMatch(/active +4 +2 +\S+ +\S+\n$/);
 });
 
 test("a decommission resumes until the broker is drained, stopped and unregistered", async () => {

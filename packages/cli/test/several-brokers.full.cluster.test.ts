@@ -156,7 +156,7 @@ test(
     await fill(first, "early", 2);
     expect(await run(first, "cluster health")).toContain("healthy: all checks passed");
     const second = await serve(await machine(2, [first.voters]), 2);
-    expect(await run(first, "cluster info")).toMatch(/^ *1002 .* machine-2$/m);
+    expect(await run(first, "cluster info")).toMatch(/^ *1002 .* machine-2 +\S+$/m);
     for (const replicas of await fill(first, "late", 2)) {
       expect(new Set(replicas.map((id) => id % 1000))).toEqual(new Set([1, 2]));
     }

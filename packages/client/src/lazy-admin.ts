@@ -84,6 +84,7 @@ const methods: Record<MethodName, true> = {
   retryJob: true,
   retryAllJobs: true,
   listConnections: true,
+  listNodeVersions: true,
   listQuarantine: true,
   deleteQuarantined: true,
   listEvents: true,

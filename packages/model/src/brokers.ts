@@ -6,3 +6,13 @@
 export type BrokerMode = "active" | "maintenance" | "draining";
 
 export const brokerModes: readonly BrokerMode[] = ["active", "maintenance", "draining"];
+
+/** A broker or a voting controller, with the release that it runs. */
+export interface NodeVersion {
+  readonly nodeId: number;
+  /** A release of Sordini, such as `1.0.0`. Null if the node did not respond. */
+  readonly version: string | null;
+}
+
+/** The only release that refuses the calls for a node's version, which identifies it. */
+export const firstRelease = "1.0.0-rc.1";

@@ -15,6 +15,7 @@ import type {
   TopicQueues,
 } from "./jobs.ts";
 import type { ObjectStoreStatus, StoredPartition } from "./object-store.ts";
+import type { NodeVersion } from "./brokers.ts";
 import type { QuarantineListing } from "./quarantine.ts";
 import type { Exchange, NoFields, RegistryOperations } from "./schemas/operations.ts";
 import type { HistoryQuery, HistorySeries, TrafficSample } from "./traffic.ts";
@@ -60,6 +61,8 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
     { plaintextOnly: boolean },
     { connections: readonly ConnectionDescription[]; omittedCount: number }
   >;
+  /** Collects the release that each broker and voting controller runs. */
+  listNodeVersions: Exchange<NoFields, readonly NodeVersion[]>;
   /** Collects the quarantines of these brokers and controllers or, if there are none, of all. */
   listQuarantine: Exchange<
     { nodeIds: readonly NodeId[] },

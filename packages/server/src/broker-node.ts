@@ -61,6 +61,7 @@ import type { ServerLog } from "./ports/log.ts";
 import { matchTopics } from "./ports/match-topics.ts";
 import { openSchemaRegistry } from "./ports/schema-registry.ts";
 import { ServerError } from "./server-error.ts";
+import { sordiniVersion } from "./version.ts";
 
 export interface BrokerNodeOptions {
   readonly config: ServerConfig;
@@ -268,6 +269,7 @@ function createBroker(
     config: {
       clusterId,
       nodeId: config.nodeId,
+      version: sordiniVersion(),
       incarnationId,
       rack: config.rack,
       hostId: config.hostId,

@@ -6,6 +6,7 @@ import {
   eventCalls,
   PeerCallTable,
   type NodeQuarantine,
+  versionCalls,
 } from "@sordini/broker";
 import {
   ContradictionError,
@@ -60,6 +61,7 @@ import {
 import { systemCrc32c } from "./ports/crc.ts";
 import { checkNoUnfinishedRecovery } from "./recovery/moves.ts";
 import { ServerError } from "./server-error.ts";
+import { sordiniVersion } from "./version.ts";
 
 export interface ControllerNodeOptions {
   readonly config: ServerConfig;
@@ -155,6 +157,7 @@ export class ControllerNode {
       );
       const peerCalls = new PeerCallTable()
         .add(eventCalls(options.events))
+        .add(versionCalls(sordiniVersion()))
         .add(options.quarantine.peerCalls);
       server.add(peerCallService, peerCallHandlers(peerCalls, clusterId));
       server.add(healthService, health.handlers());

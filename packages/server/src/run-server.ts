@@ -22,6 +22,7 @@ import { type RunningServer, startServer } from "./server.ts";
 import { ServerError } from "./server-error.ts";
 import { listenForStop, whenStopped } from "./stop-signals.ts";
 import type { SupervisorOptions } from "./supervisor/supervisor.ts";
+import { sordiniVersion } from "./version.ts";
 
 /** The delay between two attempts to restart. */
 const restartRetryMs = 5_000;
@@ -122,6 +123,7 @@ async function runNode(
   supervised?: Supervised,
 ): Promise<string | null> {
   const { config, log, stop } = node;
+  log.info("Starting the server", { version: sordiniVersion() });
   divideMemoryLimit(config.number("sordini.broker.count"));
   collectWithinLimit();
   const http = await openHttpListener(config, log);

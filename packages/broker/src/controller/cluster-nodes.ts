@@ -17,16 +17,21 @@ export interface ClusterNodes {
  * INVALID_REQUEST if a requested node is unknown.
  */
 export function selectNodes(
-  { nodeId, view, active }: ClusterNodes,
+  nodes: ClusterNodes,
   requested: readonly NodeId[],
 ): readonly NodeId[] | Failure {
-  const brokers = brokersOf(view.image).map(({ brokerId }) => brokerId);
-  const controllers = active.voters.map((voter) => voter.nodeId);
-  const known = [...new Set([nodeId, ...brokers, ...controllers])].sort((a, b) => a - b);
+  const known = allNodes(nodes);
   const unknown = requested.find((id) => !known.includes(id));
   if (unknown === undefined) return requested.length === 0 ? known : [...new Set(requested)];
   const message = `Node ${unknown} is not in this cluster, whose nodes are ${known.join(", ")}`;
   return failure("INVALID_REQUEST", message);
+}
+
+/** Returns the sorted ids of all brokers and voting controllers. */
+export function allNodes({ nodeId, view, active }: ClusterNodes): NodeId[] {
+  const brokers = brokersOf(view.image).map(({ brokerId }) => brokerId);
+  const controllers = active.voters.map((voter) => voter.nodeId);
+  return [...new Set([nodeId, ...brokers, ...controllers])].sort((a, b) => a - b);
 }
 
 /** Returns the role in which to call a node, for the methods that both of its roles serve. */

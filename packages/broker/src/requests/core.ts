@@ -1,4 +1,5 @@
 import type { Budget, Clock, Failure, Timers } from "@sordini/base";
+import type { NodeVersion } from "@sordini/model";
 import type { AdminCommand, CommandReply } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
@@ -40,6 +41,7 @@ export interface NodeCore {
   readonly aclSettings: AclSettings | undefined;
   readonly quotas: ClientQuotas;
   readonly client: Pick<ControllerClient, "describeQuorum" | "changeQuorum">;
+  readonly collectVersions: () => Promise<readonly NodeVersion[]>;
   readonly sync: {
     submit(command: AdminCommand, call: Call): Promise<CommandReply | Failure>;
     catchUp(): Promise<void>;

@@ -38,6 +38,16 @@ export const describeBrokerHealth = operation<InspectionRequest, CallResponse<"i
   },
 });
 
+/** Lists the release that each broker and voting controller runs. */
+export const listNodeVersions = operation<
+  CallRequest<"listNodeVersions">,
+  CallResponse<"listNodeVersions">
+>({
+  authorize: onCluster("describe"),
+  cost: "query",
+  handle: (_, { core }) => core.collectVersions(),
+});
+
 /** Lists what the brokers and controllers keep in quarantine. */
 export const listQuarantine = operation<
   CallRequest<"listQuarantine"> & InspectionRequest,

@@ -9,7 +9,8 @@ export function clusterFinalize(context: Context): Command {
   return adminCommand("finalize", {
     summary:
       "Finalize an upgrade by raising metadata.version.\n" +
-      "Fails if a node still runs the old version. Afterwards, nodes cannot be downgraded.",
+      "Fails if a node does not support that level. Afterwards, such a release cannot run.\n" +
+      "Releases can share a level, so check each node's version with `sordini cluster info`.",
     examples: ["sordini cluster finalize", "sordini cluster finalize 1"],
   })
     .argument("[level]", "The metadata.version level (default: the latest)", wholeNumber(1))

@@ -1,13 +1,20 @@
 import type { Command } from "commander";
-import type { BrokerDescription, ClusterDescription } from "@sordini/client";
+import {
+  type Admin,
+  type BrokerDescription,
+  type ClusterDescription,
+  type NodeVersion,
+  SordiniError,
+} from "@sordini/client";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
+import { oneLine } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
 import { type Column, formatTable } from "../output/table.ts";
 import { warnWithoutController } from "../quorum-state.ts";
 
-const columns: readonly Column<BrokerDescription>[] = [
+const columns: readonly Column<BrokerDescription & NodeVersion>[] = [
   { title: "BROKER", value: ({ nodeId }) => nodeId, align: "right" },
   { title: "ADDRESS", value: ({ host, port }) => `${host}:${port}` },
   { title: "RACK", value: ({ rack }) => rack },
@@ -15,6 +22,12 @@ const columns: readonly Column<BrokerDescription>[] = [
   { title: "REPLICAS", value: ({ partitions }) => partitions, align: "right" },
   { title: "LEADERS", value: ({ leaders }) => leaders, align: "right" },
   { title: "HOST", value: ({ hostId }) => hostId },
+  { title: "VERSION", value: ({ version }) => version },
+];
+
+const controllerColumns: readonly Column<NodeVersion>[] = [
+  { title: "CONTROLLER", value: ({ nodeId }) => nodeId, align: "right" },
+  { title: "VERSION", value: ({ version }) => version },
 ];
 
 function offlineNote({ offlinePartitions: count }: ClusterDescription): string {
@@ -25,7 +38,7 @@ function offlineNote({ offlinePartitions: count }: ClusterDescription): string {
 /** `sordini cluster info` */
 export function clusterInfo(context: Context): Command {
   return watchableCommand("info", {
-    summary: "Show the cluster, its active controller and its brokers.",
+    summary: "Show the cluster, its active controller, its brokers and each node's version.",
     examples: ["sordini cluster info", "sordini cluster info -o json | jq .controllerId"],
   })
     .addOption(outputOption())
@@ -37,12 +50,39 @@ export function clusterInfo(context: Context): Command {
         const heading =
           `cluster ${cluster.clusterId}, active controller ${controller}, ` +
           `metadata.version ${cluster.metadataVersion}${offlineNote(cluster)}`;
+        const nodes = await readVersions(context, admin);
         await printObject(context, output, {
-          object: cluster,
-          text: () => `${heading}\n\n${formatTable(columns, cluster.brokers, context.stdout)}`,
+          object: { ...cluster, nodes },
+          text: () => `${heading}\n\n${formatNodes(context, cluster, nodes)}`,
         });
       });
     });
+}
+
+/** The rest of the description needs no permission, so a failure here is only a warning. */
+async function readVersions({ stderr }: Context, admin: Admin): Promise<readonly NodeVersion[]> {
+  if (!(await admin.isSordini())) return [];
+  try {
+    return await admin.listNodeVersions();
+  } catch (error) {
+    if (!(error instanceof SordiniError)) throw error;
+    stderr.write(`sordini: cannot read the versions of the nodes: ${oneLine(error.message)}\n`);
+    return [];
+  }
+}
+
+/** Formats the brokers, and then the nodes that are only controllers. */
+function formatNodes(
+  { stdout }: Context,
+  { brokers }: ClusterDescription,
+  nodes: readonly NodeVersion[],
+): string {
+  const versions = new Map(nodes.map(({ nodeId, version }) => [nodeId, version]));
+  const rows = brokers.map((each) => ({ ...each, version: versions.get(each.nodeId) ?? null }));
+  const controllers = nodes.filter(({ nodeId }) => !brokers.some((each) => each.nodeId === nodeId));
+  const tables = [formatTable(columns, rows, stdout)];
+  if (controllers.length > 0) tables.push(formatTable(controllerColumns, controllers, stdout));
+  return tables.join("\n");
 }
 
 /** Returns one word, so that awk can parse the table: `fenced`, `draining` or `fenced,draining`. */

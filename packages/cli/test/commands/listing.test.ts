@@ -95,13 +95,22 @@ test("sordini cluster info shows the brokers and the active controller", async (
       { ...broker, nodeId: 2, port: 9093, rack: "b", fenced: true, partitions: 0, leaders: 0 },
     ],
   });
-  const { stdout } = await runWith({ describeCluster }, "cluster", "info");
+  const listNodeVersions = async () => [
+    { nodeId: 1, version: "1.0.0" },
+    { nodeId: 2, version: null },
+    { nodeId: 3, version: "1.0.1" },
+  ];
+  const admin = { describeCluster, listNodeVersions, isSordini: async () => true };
+  const { stdout } = await runWith(admin, "cluster", "info");
   expect(stdout.split("\n")).toEqual([
     "cluster c-1, active controller 2, metadata.version 1",
     "",
-    "BROKER  ADDRESS         RACK  STATE   REPLICAS  LEADERS  HOST",
-    "     1  127.0.0.1:9092  -     active         3        1  kafka-1",
-    "     2  127.0.0.1:9093  b     fenced         0        0  kafka-1",
+    "BROKER  ADDRESS         RACK  STATE   REPLICAS  LEADERS  HOST     VERSION",
+    "     1  127.0.0.1:9092  -     active         3        1  kafka-1  1.0.0",
+    "     2  127.0.0.1:9093  b     fenced         0        0  kafka-1  -",
+    "",
+    "CONTROLLER  VERSION",
+    "         3  1.0.1",
     "",
   ]);
 });

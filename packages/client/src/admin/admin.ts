@@ -72,6 +72,7 @@ import { listEpochEnds } from "./epoch-ends.ts";
 import { listEvents } from "./events.ts";
 import { readBatches } from "./read-batches.ts";
 import { listConnections } from "./list-connections.ts";
+import { listNodeVersions } from "./node-versions.ts";
 import { deleteQuarantined, listQuarantine } from "./quarantine.ts";
 import { describeObjectStore } from "./object-store.ts";
 import { describeHistory, describeTraffic } from "./traffic.ts";
@@ -188,6 +189,10 @@ export class ClusterAdmin implements Omit<Admin, keyof (MoveAdmin & BackupAdmin 
 
   describeCluster(): Promise<ClusterDescription> {
     return this.#withRequestContext(describeCluster);
+  }
+
+  listNodeVersions() {
+    return this.#withRequestContext(listNodeVersions);
   }
 
   describeQuorum(): Promise<QuorumDescription> {

@@ -33,6 +33,7 @@ const features: Partial<Record<CallName, string>> = {
   listConnections: "Listing connections",
   listEvents: "The event log",
   listJobs: "Listing or changing single jobs",
+  listNodeVersions: "Listing the versions of the nodes",
   listQuarantine: "The quarantine",
   planBalance: "Balancing",
   setBalancing: "Balancing",

@@ -331,7 +331,7 @@ export interface Admin
   /**
    * Completes an upgrade by raising `metadata.version` to `level` (default: the latest), and
    * returns the new level. This cannot be undone. Rejects with `INVALID_UPDATE_VERSION` if a node
-   * still runs an older version.
+   * does not support that level.
    */
   finalizeMetadataVersion(level?: number): Promise<number>;
   /** Returns the cluster id, the active controller and the brokers. */

@@ -1,5 +1,6 @@
 import type {
   HealthOptions,
+  NodeVersion,
   ObjectStoreStatus,
   SkippedHealthChecks,
   StopObstacle,
@@ -12,6 +13,7 @@ export type {
   BackupProgress,
   HealthCheck,
   HealthOptions,
+  NodeVersion,
   ObjectStoreStatus,
   SkippedHealthChecks,
   StopObstacle,
@@ -150,6 +152,12 @@ export interface HealthAdmin {
    * `UNSUPPORTED_VERSION`.
    */
   isSordini(): Promise<boolean>;
+  /**
+   * Lists the release that each broker and voting controller runs, sorted by id. Only Sordini
+   * supports this call, and it needs Describe on the cluster. While all brokers run 1.0.0-rc.1, the
+   * nodes that are only controllers are missing.
+   */
+  listNodeVersions(): Promise<readonly NodeVersion[]>;
   /**
    * Checks the nodes, the quorum, the partitions, the disks and the transactions. All checks need
    * Describe on the cluster; without it, only brokers and visible partitions are checked.

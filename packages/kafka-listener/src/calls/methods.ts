@@ -49,6 +49,8 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
       });
       return encode({ ...listing, connections }, pause);
     }),
+  listNodeVersions: (request, { broker, context, encode }) =>
+    broker.listNodeVersions(request, context, encode),
   listQuarantine: (request, { broker, context, encode }) =>
     broker.listQuarantine(request, context, encode),
   deleteQuarantined: (request, { broker, context, encode }) =>

@@ -103,6 +103,7 @@ export const requestSchemas: {
     group: v.optional(text),
   }),
   listConnections: v.object({ plaintextOnly: flag }),
+  listNodeVersions: noFields,
   listQuarantine: v.object({ nodeIds: list(int32, eventFilterEntriesMax) }),
   deleteQuarantined: v.object({ nodeId: int32, path: v.pipe(text, v.maxLength(4096)) }),
   checkAcl: v.object({

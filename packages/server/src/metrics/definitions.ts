@@ -297,6 +297,7 @@ const node = {
     "cluster_id",
     "host",
     "roles",
+    "version",
   ]),
   sordini_disk_free_bytes: gauge("The free space of the directory's file system.", ["directory"]),
   sordini_disk_size_bytes: gauge("The size of the directory's file system.", ["directory"]),

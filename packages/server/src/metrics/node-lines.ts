@@ -5,6 +5,7 @@ import type { DiskSpace } from "@sordini/storage";
 import type { ServerConfig } from "../config/server-config.ts";
 import type { ConnectionRegistry } from "../connections/connection-registry.ts";
 import { family, type Labels, labelsOf, type Lines } from "./text.ts";
+import { sordiniVersion } from "../version.ts";
 
 /** The state that every node has, regardless of its roles. */
 export interface NodeState {
@@ -23,7 +24,13 @@ export interface NodeState {
 export function* nodeLines(node: NodeState): Lines {
   const { nodeId, hostId, isBroker, isController } = node.config;
   const roles = [isBroker ? ["broker"] : [], isController ? ["controller"] : []].flat().join(",");
-  const info = labelsOf({ node_id: nodeId, cluster_id: node.clusterId, host: hostId, roles });
+  const info = labelsOf({
+    node_id: nodeId,
+    cluster_id: node.clusterId,
+    host: hostId,
+    roles,
+    version: sordiniVersion(),
+  });
   yield* family("sordini_node_info", [{ labels: info }], () => 1);
 
   const disks = node.disks.map(({ directory, space }) => ({

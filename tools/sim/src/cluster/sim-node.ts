@@ -314,6 +314,7 @@ export class SimNode implements NodeView {
       config: {
         clusterId,
         nodeId: this.nodeId,
+        version: "simulated",
         incarnationId: randomUuid(this.#rng("incarnation")),
         rack: rackOf(shape, this.nodeId),
         hostId: hostIdOf(shape, this.nodeId),

@@ -7,7 +7,7 @@ import {
   type Millis,
   type NodeId,
 } from "@sordini/base";
-import { eventCalls, PeerCallTable } from "@sordini/broker";
+import { eventCalls, PeerCallTable, versionCalls } from "@sordini/broker";
 import type {
   CallerEvents,
   CallerStream,
@@ -238,7 +238,8 @@ export class NodePeers implements Peers {
         if (role === "broker") return listeners.brokerAt(nodeId)?.peerCalls;
         const events = listeners.controllerAt(nodeId)?.events;
         const quarantineCalls = listeners.quarantineAt(nodeId)?.peerCalls ?? [];
-        return events && new PeerCallTable().add(eventCalls(events)).add(quarantineCalls);
+        const table = new PeerCallTable().add(versionCalls("simulated"));
+        return events && table.add(eventCalls(events)).add(quarantineCalls);
       },
       handle: (table) => table.serve(request, "direct", timeoutMs),
     });

@@ -100,6 +100,7 @@ const methods: Record<CallName, Variant | Variant[]> = {
     sinceMs: 0,
   }),
   listConnections: describesCluster({ plaintextOnly: false }),
+  listNodeVersions: describesCluster({}),
   listQuarantine: describesCluster({ nodeIds: [1] }),
   deleteQuarantined: reads([onCluster("alter")], () => ({ nodeId: 1, path: "/logs" })),
   checkAcl: [

@@ -310,6 +310,7 @@ describe("a node responds to any request", () => {
     const topicId = fc.constantFrom("", ...broker().metadata.image.topics.keys());
     const ref = { topicId, partition: number };
     const requests = {
+      readVersion: fc.constant(null),
       listQuarantine: nothing,
       deleteQuarantined: fc.record({ path: text }),
       readEvents: fc.record({ after: cursor, sinceMs: number, entriesMax: number }),

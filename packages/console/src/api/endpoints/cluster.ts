@@ -20,6 +20,10 @@ const transaction = v.object({ transactionalId: v.string() });
 export const clusterEndpoints = {
   "cluster.describe": query(v.object({}), (_, { admin }) => admin.describeCluster()),
 
+  "cluster.versions": query(v.object({}), async (_, { admin }) =>
+    (await admin.isSordini()) ? admin.listNodeVersions() : [],
+  ),
+
   "cluster.disks": query(v.object({ nodeId: v.optional(nodeId) }), async (input, { admin }) => {
     const nodeIds = input.nodeId === undefined ? undefined : [input.nodeId];
     const brokers = await admin.describeLogDirs(nodeIds);

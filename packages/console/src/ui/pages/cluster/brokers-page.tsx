@@ -22,6 +22,7 @@ import { cli } from "../../text/cli.ts";
 import { formatBytes, formatCount, formatNumber, unknownValue } from "../../text/format.ts";
 import { addressOf, BrokerState, DiskUse, type LogDir, usedFractionOf } from "./broker-state.tsx";
 import { BrokerLink, ClusterLayout } from "./cluster-layout.tsx";
+import { useVersionColumn } from "./version-column.ts";
 
 type Row = BrokerDescription & { readonly logDirs: readonly LogDir[] };
 
@@ -53,6 +54,7 @@ const columns: readonly Column<Row>[] = [
 export function BrokersPage() {
   const cluster = useQuery("cluster.describe", {}, { refreshMs: 2000 });
   const disks = useQuery("cluster.disks", {}, { refreshMs: 10_000 });
+  const versionColumn = useVersionColumn<Row>();
   const [isElecting, setElecting] = useState(false);
   const withDisks = (broker: BrokerDescription): Row => ({
     ...broker,
@@ -72,7 +74,7 @@ export function BrokersPage() {
               <Table
                 label="Brokers"
                 rows={description.brokers.map(withDisks)}
-                columns={columns}
+                columns={[...columns, versionColumn]}
                 rowKey={({ nodeId }) => nodeId}
                 defaultSort="broker"
                 onRowClick={({ nodeId }) => navigate(link("broker", { nodeId }))}

@@ -24,6 +24,7 @@ import { link } from "../../routing/links.ts";
 import { formatAge, formatNumber } from "../../text/format.ts";
 import { ClusterLayout } from "./cluster-layout.tsx";
 import { StopCheck } from "./stop-check.tsx";
+import { useVersionColumn } from "./version-column.ts";
 
 type Quorum = Output<"cluster.quorum">;
 type Replica = Quorum["voters"][number];
@@ -89,6 +90,7 @@ function Summary({ quorum }: { quorum: Quorum }) {
 }
 
 function Replicas({ quorum: { leaderId, voters, observers } }: { quorum: Quorum }) {
+  const versionColumn = useVersionColumn<Replica>();
   const [checkedId, setCheckedId] = useState<number | null>(null);
   const columns: readonly Column<Replica>[] = [
     {
@@ -106,6 +108,7 @@ function Replicas({ quorum: { leaderId, voters, observers } }: { quorum: Quorum 
         nodeId === leaderId && state === "up" ? <Badge tone="info">Leader</Badge> : states[state],
     },
     ...progressColumns,
+    versionColumn,
     actionsColumn<Replica>([
       {
         icon: ListChecks,
