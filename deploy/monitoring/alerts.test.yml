@@ -182,6 +182,22 @@ tests:
               summary: A certificate of a expires in 10 days.
               runbook: docs/operations/monitoring.md#sordinicertificateexpiressoon
 
+  - name: an event loop that stays busy fires, but a burst does not
+    interval: 1m
+    input_series:
+      - series: nodejs_eventloop_utilization_seconds_total{job="sordini",instance="a"}
+        values: "0+57x20"
+      - series: nodejs_eventloop_utilization_seconds_total{job="sordini",instance="b"}
+        values: "0+10x12 180+60x7"
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: SordiniEventLoopSaturated
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, instance: a }
+            exp_annotations:
+              summary: The event loop of a is 95% busy.
+              runbook: docs/operations/monitoring.md#sordinieventloopsaturated
+
   - name: a lasting delay of the event loop fires, but a spike does not
     interval: 1m
     input_series:

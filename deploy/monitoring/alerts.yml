@@ -83,6 +83,15 @@ groups:
             A certificate of {{ $labels.instance }} expires in {{ $value | printf "%.0f" }} days.
           runbook: docs/operations/monitoring.md#sordinicertificateexpiressoon
 
+      - alert: SordiniEventLoopSaturated
+        expr: rate(nodejs_eventloop_utilization_seconds_total{job=~"sordini.*"}[5m]) > 0.8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            The event loop of {{ $labels.instance }} is {{ $value | humanizePercentage }} busy.
+          runbook: docs/operations/monitoring.md#sordinieventloopsaturated
+
       - alert: SordiniEventLoopDelay
         expr: nodejs_eventloop_lag_p99_seconds{job=~"sordini.*"} > 0.1
         for: 5m

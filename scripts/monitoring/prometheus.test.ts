@@ -55,7 +55,7 @@ describe.skipIf(!isInstalled)("Prometheus scrapes a secure cluster", () => {
    * are marked, so that a test cannot pass just before a wrong alert fires.
    */
   async function firingAlerts(): Promise<string[]> {
-    const ofMachine = "SordiniDiskFullSoon|SordiniEventLoopDelay";
+    const ofMachine = "SordiniDiskFullSoon|SordiniEventLoopDelay|SordiniEventLoopSaturated";
     const alerts = await prometheus.query(
       `ALERTS{alertname!~"${ofMachine}",code!="disk-nearly-full"}`,
     );

@@ -39,6 +39,16 @@ export function startTimeOf(pid: number): string | null {
 }
 
 /**
+ * Returns the seconds for which the main thread has run or has waited for a CPU, which includes
+ * throttling by a cgroup. Returns null if the system does not count them.
+ */
+export function mainThreadRunnableSeconds(): number | null {
+  const fields = readProcessFile("self", "schedstat")?.split(" ") ?? [];
+  const [runningNs = 0, waitingNs = 0] = fields.map(Number);
+  return runningNs > 0 ? (runningNs + waitingNs) / 1e9 : null;
+}
+
+/**
  * Opens the destination of a descriptor again, for non-blocking writes. Returns null if it is a
  * socket or belongs to another user, or if the system has no /proc.
  */

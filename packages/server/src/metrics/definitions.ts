@@ -331,6 +331,10 @@ const runtime = {
   nodejs_heap_size_total_bytes: gauge("The size of the JavaScript heap."),
   nodejs_external_memory_bytes: gauge("The memory of buffers outside the JavaScript heap."),
   nodejs_gc_duration_seconds: histogram("The duration of each garbage collection.", ["kind"]),
+  nodejs_eventloop_utilization_seconds_total: counter(
+    "The time for which the event loop has run or has waited for a CPU. Its rate is " +
+      "the utilization, which approaches 1 when the node is saturated, also under a CPU limit.",
+  ),
   nodejs_eventloop_lag_seconds: gauge("The length of one event-loop tick at the previous scrape."),
   nodejs_eventloop_lag_p50_seconds: eventLoopDelay("median"),
   nodejs_eventloop_lag_p99_seconds: eventLoopDelay("99th percentile of the"),

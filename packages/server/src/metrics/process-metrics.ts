@@ -1,6 +1,6 @@
 import { collectDefaultMetrics, Registry } from "@prometheus-io/client";
 import type { Timers } from "@sordini/base";
-import { countOpenDescriptors } from "@sordini/platform";
+import { countOpenDescriptors, mainThreadRunnableSeconds } from "@sordini/platform";
 import { metrics } from "./definitions.ts";
 import { descriptorsWaitMsMax } from "./limits.ts";
 import { single } from "./text.ts";
@@ -11,7 +11,23 @@ const registry = createRegistry();
 /** Returns the text of the metrics that describe this process. */
 export async function processMetricsText(timers: Timers): Promise<string> {
   const descriptors = single("process_open_fds", await countWithTimeout(timers));
-  return [await registry.metrics(), ...descriptors].join("");
+  const utilization = single("nodejs_eventloop_utilization_seconds_total", busySeconds());
+  return [await registry.metrics(), ...descriptors, ...utilization].join("");
+}
+
+/**
+ * Prefers the kernel's count, because Node counts a loop as idle while it is throttled inside its
+ * poll. Saturated at a tenth of a core, a broker measured 0.65 by Node and 0.94 by the kernel.
+ */
+function busySeconds(): number | null {
+  try {
+    return mainThreadRunnableSeconds() ?? performance.eventLoopUtilization().active / 1000;
+  } catch (error) {
+    // A node that has run out of file descriptors must still report its other metrics.
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === "EMFILE" || code === "ENFILE") return null;
+    throw error;
+  }
 }
 
 /**
@@ -20,7 +36,7 @@ export async function processMetricsText(timers: Timers): Promise<string> {
  */
 function createRegistry(): Registry {
   const created = new Registry();
-  // The utilization is not reported, so its timer should fire as rarely as possible.
+  // The library's samples of the utilization are not reported, so their timer should rarely fire.
   const options = { register: created, eventLoopUtilizationTimeout: 2 ** 31 - 1 };
   collectDefaultMetrics(options);
   for (const { name } of created.getMetricsAsArray()) {
