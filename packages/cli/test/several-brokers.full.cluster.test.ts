@@ -154,7 +154,9 @@ test(
     const first = await machine(1);
     await serve(first, 2);
     await fill(first, "early", 2);
-    expect(await run(first, "cluster health")).toContain("healthy: all checks passed");
+    const alone = await run(first, "cluster health");
+    expect(alone).toContain("healthy: all checks passed");
+    expect(alone).not.toContain("only voter");
     const second = await serve(await machine(2, [first.voters]), 2);
     expect(await run(first, "cluster info")).toMatch(/^ *1002 .* machine-2 +\S+$/m);
     for (const replicas of await fill(first, "late", 2)) {
@@ -164,7 +166,10 @@ test(
     await using client = new Client({ bootstrap: first.bootstrap });
     const admin = client.admin();
     const { findings } = await admin.checkHealth();
-    expect(findings).toMatchObject([{ code: "replicas-share-hosts", count: 4 }]);
+    expect(findings).toMatchObject([
+      { code: "replicas-share-hosts", count: 4 },
+      { code: "metadata-unreplicated" },
+    ]);
     expect(await admin.checkStop(1001)).toMatchObject({ nodeIds: [1001], canStop: true });
     expect(await admin.checkStop(1001, { wholeHost: true })).toMatchObject({
       nodeIds: [1, 1001],
