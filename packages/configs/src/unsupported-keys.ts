@@ -172,6 +172,19 @@ const rules: readonly {
     advice: "metadata cannot be migrated from ZooKeeper",
   },
   {
+    key: /^advertised\.(host\.name|port)$/,
+    when: enablesFeature,
+    action: "warn",
+    advice: "Kafka 3.0 removed this key: set advertised.listeners to PLAINTEXT://HOST:PORT",
+  },
+  {
+    // The start script of wurstmeister's image creates these topics.
+    key: /^create\.topics$/,
+    when: enablesFeature,
+    action: "warn",
+    advice: "no topics are created at startup: use `sordini topic create`",
+  },
+  {
     key: /^group\.share\.enable$/,
     when: (value) => !isTrue(value),
     action: "warn",

@@ -1,4 +1,4 @@
-import { containerVariable } from "./container.ts";
+import { containerVariable, isInContainer } from "./container.ts";
 import type { Property } from "./properties.ts";
 
 /** Variables of the Kafka images that are not server settings. */
@@ -72,7 +72,9 @@ export function environmentProperties(
     ...names.filter(isBitnamiName),
   ]) {
     const text = environment[source];
-    const key = settingOf(source);
+    // Debezium's image has no prefix here. If this were ignored, each broker would form a cluster.
+    const isZooKeeper = source === "ZOOKEEPER_CONNECT" && isInContainer(environment);
+    const key = isZooKeeper ? "zookeeper.connect" : settingOf(source);
     if (key === null || text === undefined) continue;
     properties.push({ key, value: valueOf(source, text), origin: "environment", source });
   }

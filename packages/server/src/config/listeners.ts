@@ -60,6 +60,7 @@ const listenersDefault: readonly ListenerEndpoint[] = [
 export function resolveListeners(configured: ListenerSettings): Listeners {
   const settings = { ...configured, advertised: advertisedForRoles(configured) };
   const endpoints = endpointsOf(settings);
+  checkControllerPort(settings);
   checkPorts(endpoints);
   checkRoles(settings, endpoints);
   checkAdvertised(settings, endpoints);
@@ -133,6 +134,19 @@ function endpointsOf(settings: ListenerSettings): readonly ListenerEndpoint[] {
   return [...endpoints, { name, host, port: controllerPort }];
 }
 
+/** Without a controller listener, the port comes from the voters, so the error names that key. */
+function checkControllerPort(settings: ListenerSettings): void {
+  const { isBroker, controllerNames, controllerPort } = settings;
+  const given = settings.listeners ?? settings.advertised ?? [];
+  if (!isBroker || given.some(({ name }) => controllerNames.includes(name))) return;
+  const other = given.find(({ port }) => port !== 0 && port === controllerPort);
+  if (other === undefined) return;
+  throw new ListenerConflict(
+    "controller.quorum.voters",
+    `id@host:port with a free port for the controller, but ${other.name} uses ${other.port}`,
+  );
+}
+
 function checkPorts(endpoints: readonly ListenerEndpoint[]): void {
   for (const [index, one] of endpoints.entries()) {
     const other = endpoints.slice(index + 1).find((later) => collide(one, later));
@@ -151,7 +165,7 @@ export function collide(one: ListenerEndpoint, other: ListenerEndpoint): boolean
 }
 
 function checkRoles(
-  { isBroker, isController, controllerNames }: ListenerSettings,
+  { isBroker, isController, controllerNames, controllerPort }: ListenerSettings,
   endpoints: readonly ListenerEndpoint[],
 ): void {
   const controllers = endpoints.find(({ name }) => controllerNames.includes(name));
@@ -163,7 +177,10 @@ function checkRoles(
     refuse(`no listener ${internalListenerName}, which is a reserved name`);
   }
   if (isController && controllers === undefined) {
-    refuse(`a listener named ${controllerNames.join(" or ")} for the controller`);
+    const example = `${controllerNames[0]}://:${controllerPort}`;
+    refuse(
+      `a listener named ${controllerNames.join(" or ")} for the controller, such as ${example}`,
+    );
   }
   if (isBroker && brokers === undefined) {
     refuse(`a listener for the broker in addition to ${controllerNames.join(", ")}`);

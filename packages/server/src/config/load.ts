@@ -107,7 +107,10 @@ function checkZooKeeper(
   // Roles in another file are the image's defaults.
   const isInSameFile = roles !== undefined && withoutLine(roles.source) === withoutLine(source);
   if (isInSameFile || (roles !== undefined && roles.origin !== "file")) return null;
-  return "ZooKeeper is not supported. Remove the key, and see docs/migrate/zookeeper-tutorials.md.";
+  return (
+    "ZooKeeper is not supported. Replace the key with controller.quorum.voters, or each broker " +
+    "forms its own cluster. See docs/migrate/zookeeper-tutorials.md."
+  );
 }
 
 interface Identity {

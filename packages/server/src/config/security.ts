@@ -138,7 +138,8 @@ function protocolsOf(input: SecurityInput): Map<string, SecurityProtocol> {
     protocols !== null && !protocols.has(name) && own.some((listener) => listener.name === name);
   const missing = names.find((name) => isUnmapped(name) || (isAnySecure && !declared(name)));
   if (missing !== undefined) {
-    const allowed = `an entry for the listener ${missing}, such as ${missing}:SSL`;
+    const protocol = declared(missing) ?? (isAnySecure ? "SSL" : "PLAINTEXT");
+    const allowed = `an entry for the listener ${missing}, such as ${missing}:${protocol}`;
     throw given.invalid("listener.security.protocol.map", allowed);
   }
   return new Map(names.map((name) => [name, declared(name) ?? "PLAINTEXT"]));
