@@ -1,15 +1,17 @@
 # shellcheck shell=bash
 # Bash functions that stand in for a Kafka cluster and its applications in
-# docs/migrate/live-migration.md, and that check the outcome. They need Kafka's scripts, kcat and jq.
+# docs/migrate/live-migration.md and way-back.md, and that check the outcome. They need Kafka's
+# scripts, kcat and jq, and the guide's KAFKA, SORDINI and `migration`.
 #
-# Every record has the value RUN.NUMBER. Run 0 is the topic's history, and each start of the
+# Every order has the value RUN.NUMBER. Run 0 is the topic's history, and each start of the
 # producer begins the next run.
 
 rehearsal=$(mktemp -d)
 producer_runs=0
 consumer_runs=0
+transactions=0
 
-# start_kafka ADDRESS CONTROLLER_ADDRESS: starts one Kafka node with the topic "orders".
+# start_kafka ADDRESS CONTROLLER_ADDRESS: starts one Kafka node with the guide's topics.
 start_kafka() {
   local config=$rehearsal/server.properties
   cat >"$config" <<END
@@ -34,6 +36,112 @@ END
   kafka-topics.sh --bootstrap-server "$1" --create --topic orders --partitions 3 \
     --config retention.ms=2592000000
   write_history "$1"
+  kafka-topics.sh --bootstrap-server "$1" --create --topic payments --partitions 4
+  kafka-topics.sh --bootstrap-server "$1" --create --topic _schemas --config cleanup.policy=compact
+  # Partition 0 gets records on both clusters, 1 only on Kafka, 2 only on Sordini, and 3 on neither.
+  write_transaction "$1" payments 0
+  audit_payments "$1"
+  write_transaction "$1" payments 1
+  jq -jnc '{subject: "orders-value", version: 1} |
+    {keytype: "SCHEMA"} + . + {magic: 1}, "|", . + {id: 41, schema: "\"string\"", deleted: false}' |
+    kcat -P -m 60 -b "$1" -t _schemas -K '|'
+}
+
+# write_transaction ADDRESS TOPIC PARTITION: commits five records, so that a marker ends the log.
+write_transaction() {
+  ((++transactions))
+  seq -f "$3 $transactions.%g" 5 | tee -a "$rehearsal/written-$2" |
+    kcat -P -q -m 60 -b "$1" -t "$2" -p "$3" -X transactional.id=rehearsal
+}
+
+# audit_payments ADDRESS: the group "audit" reads the payments that it has not read yet.
+audit_payments() {
+  kcat -q -e -m 60 -b "$1" -X auto.offset.reset=earliest -G audit payments >>"$rehearsal/audited"
+}
+
+# Uses Sordini after the cutover, while the first mirror still runs.
+rehearse_changes() {
+  kafka-topics.sh --bootstrap-server "$SORDINI" --alter --topic payments --partitions 5
+  sordini topic create refunds --partitions 1
+  write_transaction "$SORDINI" payments 0
+  write_transaction "$SORDINI" payments 2
+  write_transaction "$SORDINI" payments 4
+  write_transaction "$SORDINI" refunds 0
+  sordini schema get --id 41
+  echo '"long"' >"$rehearsal/refund.avsc"
+  sordini schema register refunds-value "$rehearsal/refund.avsc"
+  refuses "already cut over" cut-over payments
+  refuses "not found" cut-over paiments
+  refuses "still running" prepare-return
+}
+
+# Makes mistakes before the return, and follows the advice of each refusal.
+rehearse_mistakes() {
+  mv cutover/payments.json "$rehearsal"
+  refuses "payments was never cut over" prepare-return
+  refuses "more records on Sordini" cut-over payments
+  migration cut-over --force payments
+  cmp cutover/payments.json "$rehearsal/payments.json"
+
+  kafka-topics.sh --bootstrap-server "$KAFKA" --create --topic clicks
+  sordini topic create clicks --partitions 1
+  local input writer_pid
+  exec {input}> >(exec kcat -P -q -m 60 -b "$KAFKA" -t clicks -X transactional.id=rehearsal)
+  writer_pid=$!
+  seq 4000 >&"$input"
+  kcat -C -q -m 60 -b "$KAFKA" -t clicks -c 1 -X isolation.level=read_uncommitted >/dev/null
+  refuses "open transaction" cut-over clicks
+  kill -KILL "$writer_pid"
+  exec {input}>&-
+  kcat -P -q -m 60 -b "$KAFKA" -t clicks -X transactional.id=rehearsal </dev/null
+  migration cut-over clicks
+  write_transaction "$KAFKA" clicks 0
+  write_transaction "$SORDINI" clicks 0
+  refuses "clicks-0 has changed on Kafka" prepare-return
+}
+
+# Lets both groups read everything on Sordini, and stops them.
+drain_consumers() {
+  refuses "already prepared" prepare-return
+  refuses "has members" group-offsets billing
+  sordini topic create receipts --partitions 1
+  write_transaction "$SORDINI" receipts 0
+  audit_payments "$SORDINI"
+  write_transaction "$SORDINI" payments 0
+  migration finish-return
+  refuses "unread records" group-offsets audit
+  audit_payments "$SORDINI"
+  list_acknowledged
+  wait_until has_processed_everything
+  stop_consumers
+}
+
+# refuses TEXT ARGUMENT...: fails unless `migration ARGUMENT...` fails with that text.
+refuses() {
+  local output
+  if output=$(migration "${@:2}" 2>&1) || [[ $output != *"$1"* ]]; then
+    echo "Expected \"migration ${*:2}\" to fail with \"$1\", but it printed: $output" >&2
+    return 1
+  fi
+  echo "Refused as expected: $output"
+}
+
+# Fails unless Kafka has each record of the other topics once, and "audit" has read each payment once.
+check_other_topics() {
+  local topic reader=(kcat -C -q -e -m 60)
+  write_transaction "$KAFKA" payments 1
+  audit_payments "$KAFKA"
+  refuses "already in use on Kafka" group-offsets audit || return 1
+  refuses "another producer's records" finish-return || return 1
+  for topic in payments refunds receipts; do
+    "${reader[@]}" -b "$KAFKA" -t $topic | sort -s -k 1,1 |
+      diff - <(sort -s -k 1,1 "$rehearsal/written-$topic") || return 1
+  done
+  "${reader[@]}" -b "$KAFKA" -t clicks | diff - <(head -n 5 "$rehearsal/written-clicks") || return 1
+  "${reader[@]}" -b "$KAFKA" -t _schemas -K '|' |
+    diff - <("${reader[@]}" -b "$SORDINI" -t _schemas -K '|') || return 1
+  sort "$rehearsal/audited" | diff - <(sort "$rehearsal/written-payments") || return 1
+  echo "The other topics, the schemas and the second group are complete, without duplicates."
 }
 
 # Writes an aborted transaction and then a committed one. The mirror leaves out the first, so a
@@ -52,7 +160,9 @@ write_history() {
   sed 's/.*/&:&/' "$rehearsal/history" | "${writer[@]}"
 }
 
-stop_kafka() {
+stop_rehearsal() {
+  stop_producers
+  stop_consumers
   stop_process "$kafka_pid"
 }
 
@@ -90,8 +200,7 @@ stop_consumers() {
 # MAX_REPEATS records again since it last moved.
 check_rehearsal() {
   local dir=$rehearsal lost duplicated reordered aborted repeats
-  jq -rR 'fromjson? | select(.name == "producer_send_success").value' "$dir"/producer-* |
-    sort - "$dir/history" >"$dir/acknowledged"
+  list_acknowledged
   wait_until has_processed_everything || return 1
   # kcat finds the end of a partition only when a fetch returns nothing. The producer is still
   # writing, so a fetch must not wait for its next batch.
@@ -109,6 +218,11 @@ check_rehearsal() {
   echo "Lost: $lost. Stored twice: $duplicated. Out of order: $reordered. Aborted, but visible: $aborted."
   echo "Processed again after the move: $repeats."
   ((lost + duplicated + reordered + aborted == 0 && repeats <= $2))
+}
+
+list_acknowledged() {
+  jq -rR 'fromjson? | select(.name == "producer_send_success").value' "$rehearsal"/producer-* |
+    sort - "$rehearsal/history" >"$rehearsal/acknowledged"
 }
 
 has_processed_everything() {
