@@ -22,6 +22,7 @@ export const clusterId = "AAAAAAAAAAAAAAAAAAAAAA";
 
 const raft: RaftOptions = {
   heartbeatMs: 20,
+  silenceMs: 0,
   campaignStaggerMs: 20,
   electionTimeoutMs: { min: 100, max: 200 },
   restartWaitMs: 0,

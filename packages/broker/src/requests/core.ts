@@ -41,7 +41,6 @@ export interface NodeCore {
   readonly aclSettings: AclSettings | undefined;
   readonly quotas: ClientQuotas;
   readonly client: Pick<ControllerClient, "describeQuorum" | "changeQuorum">;
-  readonly collectVersions: () => Promise<readonly NodeVersion[]>;
   readonly sync: {
     submit(command: AdminCommand, call: Call): Promise<CommandReply | Failure>;
     catchUp(): Promise<void>;
@@ -70,6 +69,7 @@ export interface BrokerCore extends NodeCore {
   readonly matchTopics: MatchTopics;
   readonly client: ControllerClient;
   readonly eventCollector: EventCollector;
+  readonly collectVersions: () => Promise<readonly NodeVersion[]>;
   readonly sync: MetadataSync;
   readonly topicCreator: TopicCreator;
   readonly connections: ConnectionTable;
