@@ -280,8 +280,8 @@ describe("fencing", () => {
     const before = world.time.monotonicMs();
     await world.time.runUntil(() => isFenced(active, 1) === true);
     const took = world.time.monotonicMs() - before;
-    expect(took).toBeGreaterThan(2_500);
-    expect(took).toBeLessThan(3_600);
+    expect(took).toBeGreaterThan(5_500);
+    expect(took).toBeLessThan(6_600);
     expect(brokers[0].rejections).toMatchObject([{ error: "REQUEST_TIMED_OUT" }]);
     expect(leadersOf(active)).not.toContain(1);
     await registerAndUnfence(world, brokers[0]);
@@ -371,7 +371,7 @@ describe("a change of the active controller", () => {
     const next = await world.active();
     await world.time.runFor(1_500);
     for (const broker of brokers) broker.connect(next);
-    await world.time.runFor(3_000);
+    await world.time.runFor(6_000);
     expect([1, 2, 3].map((id) => isFenced(next, id))).toEqual([false, false, false]);
     expect(leadersOf(next)).toEqual(leaders);
   });
@@ -405,7 +405,7 @@ describe("a change of the active controller", () => {
     for (const broker of brokers) broker.disconnect();
     const next = await world.active();
     for (const broker of brokers.slice(1)) broker.connect(next);
-    await world.time.runFor(2_500);
+    await world.time.runFor(5_500);
     expect(isFenced(next, 1)).toBe(false);
     await world.time.runUntil(() => isFenced(next, 1) === true, 1_500);
     expect([2, 3].map((id) => isFenced(next, id))).toEqual([false, false]);

@@ -121,7 +121,7 @@ test("a node ignores the advertised listeners of the role that it does not have"
 });
 
 test.each([
-  [{ KAFKA_BROKER_HEARTBEAT_INTERVAL_MS: "2000" }, [2000, 6000]],
+  [{ KAFKA_BROKER_HEARTBEAT_INTERVAL_MS: "3000" }, [3000, 9000]],
   [{ KAFKA_BROKER_SESSION_TIMEOUT_MS: "9000" }, [1000, 9000]],
   [{ KAFKA_BROKER_SESSION_TIMEOUT_MS: "1000" }, [500, 1000]],
 ])("heartbeat interval and session timeout fit each other with %j", (environment, expected) => {

@@ -11,6 +11,8 @@ import { ControlPlaneChecks } from "../../src/run/control-plane.ts";
 import { SmallCluster } from "./small-cluster.ts";
 
 /** Starts a cluster with the timeouts of a real server. `fenced` collects every fenced broker. */
+const { sessionTimeoutMs } = defaultControllerConfig;
+
 async function start(shape: { readonly combined: boolean; readonly controllers?: number }) {
   const small = await SmallCluster.started({
     ...shape,
@@ -78,13 +80,13 @@ describe.each([true, false])("the control plane (I76), combined roles: %s", (com
     },
   );
 
-  test.each(["send", "receive"])("replaces a leader that cannot %s within 5 s", async (what) => {
+  test.each(["send", "receive"])("replaces a leader that cannot %s within 8 s", async (what) => {
     const { small, cluster, first, others, fenced } = await start({ combined });
     for (const { nodeId } of others) {
       if (what === "send") cluster.network.block(first.nodeId, nodeId);
       else cluster.network.block(nodeId, first.nodeId);
     }
-    for (const forMs of [4_500, 5_000]) {
+    for (const forMs of [sessionTimeoutMs + 1_500, 5_000]) {
       await small.pass(forMs);
       expect(others).toContain(cluster.active);
       expect([...fenced]).toEqual(combined ? [first.nodeId] : []);
@@ -127,16 +129,16 @@ test("a starved leader stays, even if its time slices outlast the election timeo
 test("a controller that no broker reaches resigns instead of fencing them", async () => {
   const { small, cluster, first, others, fenced } = await start({ combined: false });
   for (const brokerId of cluster.brokerIds) cluster.network.block(brokerId, first.nodeId);
-  await small.pass(3_500);
+  await small.pass(sessionTimeoutMs + 500);
   expect(others).toContain(cluster.active);
-  await small.pass(15_000);
+  await small.pass(5 * sessionTimeoutMs);
   expect([...fenced]).toEqual([]);
 });
 
 test("a broker that does not receive the controller's responses is fenced", async () => {
   const { small, cluster, first, fenced } = await start({ combined: false });
   cluster.network.block(first.nodeId, 1);
-  await small.pass(7_000);
+  await small.pass(2 * sessionTimeoutMs + 1_000);
   expect([...fenced]).toEqual([1]);
 });
 
