@@ -76,7 +76,7 @@ async function observedDirectory(admin: Admin, nodeId: number): Promise<string> 
 
 /**
  * Describes the quorum once every observer with this node id has either contacted the leader or
- * expired. A dead voter that was just removed still counts as an observer for one election timeout.
+ * expired. A dead voter that was just removed still counts as an observer for a few seconds.
  */
 async function describeSettledQuorum(admin: Admin, nodeId: number): Promise<QuorumDescription> {
   for (let waitedMs = 0; ; waitedMs += pollIntervalMs) {

@@ -29,7 +29,7 @@ const backoffMsMin = 25;
 const backoffMsMax = 10_000;
 /** A backup fails only after so many void cuts, and once the hold has doubled up to its bound. */
 const voidCutsMin = 7;
-/** These take about three seconds, which covers a failover, while a deletion is waiting. */
+/** These take about three seconds, which covers the failover after a crash. */
 const partialCutsMax = 6;
 
 /**
