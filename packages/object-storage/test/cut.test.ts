@@ -6,6 +6,7 @@ import { expect, test, vi } from "vitest";
 import { batchOf, callFrom, valuesOf } from "@sordini/broker/test-client";
 import { type NamedPartition, TransactionCluster } from "@sordini/broker/test-transaction-cluster";
 import { objectStorageOf, type RemoteLimits } from "../src/feature.ts";
+import { listBackupEntries } from "../src/format/backup-store.ts";
 import { type Backup, getBackup } from "../src/format/index.ts";
 import { storedPartitionsOf } from "../src/restore/read-partition.ts";
 import { committedBatchesOf } from "./stored-batches.ts";
@@ -404,4 +405,16 @@ test("a backup waits longer for a slow upload than for a failing one", async () 
   await cluster.run(write(cluster.a, "y"));
   store.onCall = ({ name }) => (name.endsWith(".data") ? sleep(time, 9000) : undefined);
   expect((await create()).problems).toEqual([]);
+});
+
+test("a silent broker does not use up the time of a backup before a deletion", async () => {
+  const { cluster, time, store, restored, delayCalls, write } = await start({});
+  await cluster.run(write(cluster.a, "last"));
+  delayCalls((name, to) => (name === "probeCut" && to === 3 ? Infinity : 0));
+  const command = { kind: "deleteTopics", names: ["a"], topicIds: [] } as const;
+  await cluster.run(cluster.broker(1).api.deleteTopics(command, callFrom("test", 5_000)));
+  await time.advance(60_000);
+  const ports = { store, crc32c, timers: time };
+  const [entry] = await listBackupEntries(ports, cluster.broker(1).metadata.clusterId);
+  expect(await restored(await getBackup(ports, entry!), "a")).toEqual(["last"]);
 });

@@ -8,6 +8,8 @@ import type { BackupContext } from "./context.ts";
 import { cutCalls, shortHoldMsMax } from "./cut-calls.ts";
 
 const holdMsMin = 50;
+/** A deletion waits only 15 s, which a silent broker must not use up for the topics of others. */
+const partialProbeMsMax = 3_000;
 /** About twice the measured time in which a leader records and releases one partition. */
 const holdMsPerReplica = 0.02;
 
@@ -31,14 +33,16 @@ export interface Cut extends Participants {
 
 /** Finds the brokers that respond quickly enough for a hold. */
 export async function findParticipants(context: BackupContext): Promise<Participants> {
-  const { view, clock, limits } = context;
+  const { view, clock, limits, onlyTopics } = context;
+  const probeMsMax = onlyTopics === undefined ? Infinity : partialProbeMsMax;
+  const timeoutMs = Math.min(limits.holdMsMax / 2, probeMsMax);
   const unfenced = brokersOf(view.image).flatMap((each) => (each.fenced ? [] : each.brokerId));
   const absent = new Map<NodeId, Failure>();
   const startMs = clock.monotonicMs();
   let roundTripMs = 0;
   let replicaCount = 0;
   const probes = unfenced.map(async (nodeId) => {
-    const call = { nodeId, request: null, timeoutMs: limits.holdMsMax / 2 };
+    const call = { nodeId, request: null, timeoutMs };
     const reply = await callWithin(context, cutCalls.probe, call);
     if (typeof reply === "number") {
       roundTripMs = clock.monotonicMs() - startMs;

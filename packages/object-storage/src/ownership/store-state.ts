@@ -9,7 +9,7 @@ const conflictsMax = 10;
  * A frozen controller uses up one `internalTimeoutMs` before its successor is asked, and an
  * overloaded one can take ten seconds for each round trip.
  */
-export const controllerTimeoutMs = Math.max(3 * internalTimeoutMs, 30_000);
+export const controllerTimeoutMs = 6 * internalTimeoutMs;
 
 /** Returns true on the live broker with the lowest id, which runs the cluster's periodic jobs. */
 export function isFirstBroker({ image, nodeId }: RemoteContext["view"]): boolean {
