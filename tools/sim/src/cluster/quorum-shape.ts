@@ -19,6 +19,7 @@ export function drawRaft(
     campaignStaggerMs: heartbeatMs,
     // The wait outlasts many fault phases, so half of the runs omit it and have more elections.
     restartWaitMs: heartbeatMs === 50 ? defaultRaftOptions.restartWaitMs : 0,
+    silenceMs: heartbeatMs === 20 ? 2 * electionMs : 0,
     electionTimeoutMs: { min: electionMs, max: 2 * electionMs },
     appendEntriesMax: chance.pick([1, 2, 64]),
     appendsInFlightMax: chance.pick([1, 2, 16]),

@@ -97,9 +97,10 @@ export class TimedWrites {
 
   /** Starts the fault, and writes for 12 s. Returns the longest write's time. */
   async withDegradation(degradation: Degradation, victim: Victim): Promise<Millis> {
-    const { world, shape } = this.#cluster;
+    const { world, shape, active } = this.#cluster;
     const description = `${degradation} on n${victim.nodeId} (peer n${victim.peerId})`;
-    const canSilence = shape.combined && degradation === "long one-way cut";
+    const hitsController = [victim.nodeId, victim.peerId].some((id) => id === active?.nodeId);
+    const canSilence = hitsController && degradation === "long one-way cut";
     const silenceMs = canSilence ? shape.controller.sessionTimeoutMs : 0;
     const fault = { description, atMs: world.nowMs, silenceMs };
     world.note(`FAULT ${description}`);

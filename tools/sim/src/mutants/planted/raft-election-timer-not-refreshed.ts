@@ -13,5 +13,10 @@ export default {
         "role.leaderContactAt = now;\n  role.electionAt = now + randomElectionTimeout(state);",
       replacement: "role.leaderContactAt = now;",
     },
+    {
+      file: "packages/raft/src/follower.ts",
+      fragment: "state.options.silenceMs + ",
+      replacement: "",
+    },
   ],
 } satisfies Mutant;
