@@ -28,7 +28,7 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { type HealthScope, sampleItems } from "../health-source.ts";
-import { controllerShortTimeoutMs, reconnectDelayMsMin } from "../limits.ts";
+import { controllerShortTimeoutMs, reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
 import type { ClusterQuarantine } from "./cluster-quarantine.ts";
 
 export interface InspectionOptions {
@@ -87,9 +87,13 @@ export async function inspectCluster(
   };
 }
 
+/** A voter may be silent for this long because it is busy. Raft allows the same by default. */
+const busyVoterMsMax = 3_000;
+
 /**
  * Describes the quorum once every voter has either been in contact since this call or counts as
- * down. A single description would show a controller that has just died as up.
+ * down. A single description would show a controller that has just died as up, and one that
+ * is busy for a second as down.
  */
 async function describeSettledQuorum(core: InspectionOptions): Promise<QuorumFacts | null> {
   const { client, clock, timers } = core;
@@ -98,12 +102,12 @@ async function describeSettledQuorum(core: InspectionOptions): Promise<QuorumFac
     const elapsedMs = clock.monotonicMs() - startMs;
     const quorum = await client.describeQuorum(controllerShortTimeoutMs);
     if (isFailure<QuorumDescription>(quorum)) return null;
-    // No voter can be in doubt once `elapsedMs` has reached `controllerSilentMsMax`.
+    const recentMs = Math.min(elapsedMs, controllerSilentMsMax);
     const isInDoubt = quorum.voters.some(
-      ({ lastContactMs }) => lastContactMs > elapsedMs && lastContactMs <= controllerSilentMsMax,
+      ({ lastContactMs }) => lastContactMs > recentMs && lastContactMs <= busyVoterMsMax,
     );
-    if (!isInDoubt) return toQuorumFacts(quorum);
-    await sleep(timers, pauseMs);
+    if (!isInDoubt || elapsedMs >= busyVoterMsMax) return toQuorumFacts(quorum);
+    await sleep(timers, Math.min(pauseMs, reconnectDelayMsMax));
   }
 }
 

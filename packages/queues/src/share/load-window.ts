@@ -10,6 +10,7 @@ import {
   boundsOf,
   type ClusterClock,
   highWatermarkNotKnown,
+  busyPeerTimeoutMs,
   internalTimeoutMs,
   type LeaderReplica,
   readableEnd,
@@ -42,7 +43,7 @@ export async function loadWindow(
   if (typeof initialOffset !== "number") return initialOffset;
   const stored = await store.loadShareState(
     { kind: "loadShareState", groupId, partition: leader.ref, leaderEpoch, initialOffset },
-    internalTimeoutMs,
+    busyPeerTimeoutMs,
   );
   if (isFailure<LoadedShareState>(stored)) return stored;
   const end = await validEndOf(leader, stored.progress);

@@ -380,3 +380,17 @@ test("transactions complete although every commit takes seven seconds", async ()
   await transact();
   await expect(transact()).resolves.toBeUndefined();
 });
+
+test("health waits for a voter that is busy for two seconds, but reports a dead one", async () => {
+  const { cluster, writes } = await start({ controllers: 3 });
+  const voter = cluster.nodes().find((node) => node.controller && node !== cluster.active)!;
+  const codes = async () => {
+    const { findings } = await writes.complete(writes.sdk.admin().checkHealth());
+    return findings.map(({ code }) => code);
+  };
+  voter.process?.pause();
+  cluster.world.after(2_000, "the voter continues", () => voter.process?.resume());
+  expect(await codes()).not.toContain("voters-down");
+  cluster.kill(voter);
+  expect(await codes()).toContain("voters-down");
+});
