@@ -174,3 +174,21 @@ test("a short timeout does not cost the records that a slow store is still takin
   expect(await warned()).toEqual([]);
   expect((await choose("a")).topics).toMatchObject([{ partitions: [{ end: records.length }] }]);
 });
+
+test.each([0, 100])("a broker that is cut off after %i ms spares a recreated topic", async (ms) => {
+  const { cluster, store, time, beginRemoval, finish } = await start();
+  const { network } = cluster;
+  store.onCall = () => new Promise(() => {});
+  if (ms === 0) network.cut(1, network.activeController);
+  const removal = beginRemoval("b", 5_000);
+  await time.advance(ms);
+  network.cut(1, network.activeController);
+  await time.advance(6_000);
+  cluster.controller.run({ kind: "deleteTopics", names: ["b"], topicIds: [] });
+  const { topicId } = await cluster.topic("b", { replicas: [2] });
+  await time.advance(ms === 0 ? 3_000 : 9_500);
+  network.heal();
+  await finish(removal);
+  await time.advance(30_000);
+  expect(cluster.controller.image.topicIds.get("b")).toBe(topicId);
+});

@@ -418,3 +418,32 @@ test("a silent broker does not use up the time of a backup before a deletion", a
   const [entry] = await listBackupEntries(ports, cluster.broker(1).metadata.clusterId);
   expect(await restored(await getBackup(ports, entry!), "a")).toEqual(["last"]);
 });
+
+test("a slow, degraded broker does not hold up the commits of the others", async () => {
+  const { cluster, create, delayCalls } = await start({ backupWaitMs: 2000 });
+  const { brokerEpoch } = cluster.controller.image.brokers.get(3)!;
+  cluster.controller.run({ kind: "degradeBroker", brokerId: 3, brokerEpoch, reason: "it is slow" });
+  const held = new Set<NodeId>();
+  delayCalls((name, to) => {
+    if (name === "holdCut") held.add(to);
+    return to === 3 ? 1500 : 0;
+  });
+  await create();
+  expect([...held]).toEqual([2]);
+});
+
+test("commits resume within 2 s if the directing broker dies after one slow probe", async () => {
+  const { cluster, time, delayCalls, write } = await start({});
+  let isHeld = false;
+  delayCalls((name, to) => {
+    isHeld ||= name === "holdCut";
+    if (name === "probeCut") return to === 3 ? 5000 : 0;
+    return name === "holdCut" ? 0 : Infinity;
+  });
+  void cluster.broker(1).api.createBackup({}, call);
+  await time.until(() => isHeld, 20_000);
+  cluster.killAndFence(1);
+  const startMs = time.monotonicMs();
+  await cluster.run(write(cluster.a, "x"));
+  expect(time.monotonicMs() - startMs).toBeLessThan(2100);
+});

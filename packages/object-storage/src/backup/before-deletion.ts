@@ -2,14 +2,13 @@
 // last periodic backup. So a deletion first tries to create a partial backup
 // (docs/design/backup.md#states).
 
-import { isFailure, type Millis, within } from "@sordini/base";
+import { failure, isFailure, type Millis, type TopicId, within } from "@sordini/base";
 import { adminOperations } from "@sordini/broker/feature";
 import {
-  type DeleteTopics,
+  type DeleteTopicsReply,
   isImporting,
   splitItems,
   topicById,
-  topicByName,
   type TopicImage,
   unknownTopicName,
 } from "@sordini/metadata";
@@ -38,6 +37,12 @@ interface Unsaved {
  */
 const waitMsMin = 15_000;
 
+const noController = failure(
+  "REQUEST_TIMED_OUT",
+  "Nothing was deleted, because this broker did not reach the active controller in time",
+);
+
+type Result = DeleteTopicsReply["topics"][number];
 type DeleteOperation = typeof adminOperations.deleteTopics;
 
 /**
@@ -56,44 +61,53 @@ export function deleteAfterBackup(deletion: DeletionContext): DeleteOperation {
       const isPeriodic = backups !== undefined && view.setting("sordini.backup.interval.ms") > 0;
       if (!hasBackups && !isPeriodic) return plain.handle(command, scope);
       const startMs = clock.monotonicMs();
-      const restOf = (totalMs: Millis) =>
-        Math.max(1, Math.ceil(startMs + totalMs - clock.monotonicMs()));
       const { timeoutMs } = scope.context;
       const waitMs = Math.max(waitMsMin, timeoutMs / 2);
-      const isCurrent = await sync.barrier(restOf(waitMs));
+      if (!(await sync.barrier(timeoutMs))) return noController;
+      // The topics are deleted by their ids, because a name may belong to a new topic after the
+      // wait. For example, the client may time out, delete through another broker, and create it.
       const { topicIds } = view.image;
-      const unsaved = await backUp(deletion, command, restOf(waitMs));
-      // If someone else has deleted a topic meanwhile, its name may belong to a new one by now.
-      const names = splitItems(command.names, (name) => {
-        const isSame = view.image.topicIds.get(name) === topicIds.get(name);
-        return isSame || !isCurrent ? null : unknownTopicName(name);
-      });
+      const names = splitItems(command.names, (name) =>
+        topicIds.has(name) ? null : unknownTopicName(name),
+      );
+      const namedIds = names.allowed.flatMap((name) => topicIds.get(name) ?? []);
+      const byIds = { ...command, names: [], topicIds: [...namedIds, ...command.topicIds] };
+      const unsaved = await backUp(deletion, byIds.topicIds, waitMs);
       const remaining = unsaved.filter(({ topic }) => view.image.topics.has(topic.topicId));
-      const restMs = Math.max(restOf(timeoutMs), Math.ceil(timeoutMs / 2));
+      const restMs = Math.ceil(Math.max(startMs + timeoutMs - clock.monotonicMs(), timeoutMs / 2));
       const context = { ...scope.context, timeoutMs: restMs };
-      const reply = await plain.handle({ ...command, names: names.allowed }, { ...scope, context });
+      const reply = await plain.handle(byIds, { ...scope, context });
       const isUndecided = isFailure(reply) && reply.error === "REQUEST_TIMED_OUT";
       for (const each of remaining) {
         if (isUndecided || !view.image.topics.has(each.topic.topicId)) warn(deletion, each);
       }
       if (isFailure(reply)) return reply;
-      const named = names.merge(reply.topics, (name, error) => ({ name, topicId: null, ...error }));
+      const results = names.allowed.map((name, index) =>
+        asNamed(reply.topics[index] as Result, name),
+      );
+      const named = names.merge(results, (name, error) => ({ name, topicId: null, ...error }));
       return { ...reply, topics: [...named, ...reply.topics.slice(names.allowed.length)] };
     },
   };
 }
 
-/** Backs up the topics of a command, and returns those that are incomplete after `waitMs`. */
+/** Converts the result of a deletion by id into that of a deletion by name. */
+function asNamed(result: Result, name: string): Result {
+  if (!("error" in result)) return result;
+  const error = result.error === "UNKNOWN_TOPIC_ID" ? unknownTopicName(name) : result;
+  return { ...error, name, topicId: null };
+}
+
+/** Backs up the topics, and returns those that are incomplete after `waitMs`. */
 async function backUp(
   { view, backups }: DeletionContext,
-  command: DeleteTopics,
+  topicIds: readonly TopicId[],
   waitMs: Millis,
 ): Promise<Unsaved[]> {
   const { image } = view;
-  const topics = [
-    ...command.names.flatMap((name) => topicByName(image, name) ?? []),
-    ...command.topicIds.flatMap((topicId) => topicById(image, topicId) ?? []),
-  ].filter(({ name }) => !isInternalTopic(name) && !isImporting(image, name));
+  const topics = topicIds
+    .flatMap((topicId) => topicById(image, topicId) ?? [])
+    .filter(({ name }) => !isInternalTopic(name) && !isImporting(image, name));
   if (topics.length === 0) return [];
   const failAll = (reason: string) => topics.map((topic) => ({ topic, reason }));
   if (backups === undefined) return failAll("sordini.object.store.url is not set");

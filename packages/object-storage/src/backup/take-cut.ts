@@ -2,7 +2,7 @@
 
 import { type Failure, type Millis, type NodeId, randomUuid } from "@sordini/base";
 import type { PeerMethod } from "@sordini/broker/feature";
-import { brokersOf, type Image } from "@sordini/metadata";
+import { brokersOf, type Image, isDegraded } from "@sordini/metadata";
 import { callWithin } from "../call-within.ts";
 import type { BackupContext } from "./context.ts";
 import { cutCalls, shortHoldMsMax } from "./cut-calls.ts";
@@ -33,16 +33,14 @@ export interface Cut extends Participants {
 
 /** Finds the brokers that respond quickly enough for a hold. */
 export async function findParticipants(context: BackupContext): Promise<Participants> {
-  const { view, clock, limits, onlyTopics } = context;
-  const probeMsMax = onlyTopics === undefined ? Infinity : partialProbeMsMax;
-  const timeoutMs = Math.min(limits.holdMsMax / 2, probeMsMax);
+  const { view, clock } = context;
   const unfenced = brokersOf(view.image).flatMap((each) => (each.fenced ? [] : each.brokerId));
   const absent = new Map<NodeId, Failure>();
   const startMs = clock.monotonicMs();
   let roundTripMs = 0;
   let replicaCount = 0;
   const probes = unfenced.map(async (nodeId) => {
-    const call = { nodeId, request: null, timeoutMs };
+    const call = { nodeId, request: null, timeoutMs: probeTimeoutMs(context, nodeId) };
     const reply = await callWithin(context, cutCalls.probe, call);
     if (typeof reply === "number") {
       roundTripMs = clock.monotonicMs() - startMs;
@@ -56,9 +54,16 @@ export async function findParticipants(context: BackupContext): Promise<Particip
   return { nodeIds, absent, roundTripMs, replicaCount };
 }
 
+/** A hold lasts as long as its slowest participant needs, so a degraded broker gets 1 s. */
+function probeTimeoutMs({ view, limits, onlyTopics }: BackupContext, nodeId: NodeId): Millis {
+  if (isDegraded(view.image, nodeId)) return shortHoldMsMax / 2;
+  return Math.min(limits.holdMsMax / 2, onlyTopics === undefined ? Infinity : partialProbeMsMax);
+}
+
 /**
  * Returns when a hold expires. It needs about three round trips: one to the leaders, one to the
- * active controller, and one from there to the quorum. Each void cut doubles the limit.
+ * active controller, and one from there to the quorum. Each void cut doubles the limit. The first
+ * is short even after a slow probe, because commits wait that long if this broker dies.
  */
 export function holdLimitMs(
   { limits }: BackupContext,
@@ -66,7 +71,8 @@ export function holdLimitMs(
   voidCount: number,
 ): Millis {
   const neededMs = 4 * roundTripMs + replicaCount * holdMsPerReplica;
-  return Math.ceil(Math.min(limits.holdMsMax, Math.max(holdMsMin, neededMs) * 2 ** voidCount));
+  const msMax = voidCount === 0 ? shortHoldMsMax : limits.holdMsMax;
+  return Math.ceil(Math.min(msMax, Math.max(holdMsMin, neededMs) * 2 ** voidCount));
 }
 
 /**
