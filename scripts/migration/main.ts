@@ -211,19 +211,20 @@ function checkedStart(
   const { topic } = partition;
   const file = cutoverFile(topic);
   const leaveOut = `leave it out with --except ${topic}`;
+  // A missing ACL hides a topic, which must not be copied whole.
+  const notFound =
+    `${nameOf(partition)} not found on Kafka. Let kcat's user read it. ` +
+    `If you have deleted the topic there, write [] into ${file}.`;
   if (!existsSync(file)) {
-    if (!isOnKafka || (copied === undefined && kafka.endsAt(partition, 0))) return 0;
+    if (copied === undefined && (!isOnKafka || kafka.endsAt(partition, 0))) return 0;
+    if (!isOnKafka) throw new Error(notFound);
     throw new Error(`${topic} was never cut over. Run cut-over ${topic}, or ${leaveOut}.`);
   }
   const cutovers = JSON.parse(readFileSync(file, "utf8")) as Cutover[];
   const { source, target, timeMs } = cutovers[partition.partition] ?? nothingCopied;
   if (!isOnKafka) {
     if (target === 0) return 0;
-    // A missing ACL hides a topic, which must not be copied whole.
-    throw new Error(
-      `${nameOf(partition)} not found on Kafka. Let kcat's user read it. ` +
-        `If you have deleted the topic there, delete ${file} too.`,
-    );
+    throw new Error(notFound);
   }
   if ((copied ?? nothingCopied).target !== target || !kafka.endsAt(partition, source)) {
     throw new Error(
@@ -233,7 +234,10 @@ function checkedStart(
   }
   const timeNowMs = timeBefore(sordini, partition, target) ?? timeMs;
   if (sordini.end(partition) < target || timeNowMs !== timeMs) {
-    throw new Error(`${topic} was recreated on Sordini. Delete it on Kafka too, or ${leaveOut}.`);
+    throw new Error(
+      `${topic} was recreated on Sordini, so ${leaveOut}. ` +
+        "If you no longer need its old records, you can delete it on Kafka instead.",
+    );
   }
   return target;
 }
