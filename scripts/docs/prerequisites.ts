@@ -28,6 +28,7 @@ export const prerequisites: Readonly<Record<string, Prerequisite>> = {
   python: { probe: hasPython },
   kcat: { probe: "command -v kcat" },
   jq: { probe: "command -v jq" },
+  promtool: { probe: "command -v promtool" },
   maven: { probe: "command -v mvn" },
   docker: { probe: "docker info && docker compose version" },
   // The page installs into the current kubectl context, so the user has to opt in.

@@ -123,7 +123,7 @@ test("B48: a marker that is delayed past its retry does not end the next transac
     else deliver();
   };
   expect(await producer.end("commit")).toBeNull();
-  await cluster.time.advance(6_500);
+  await cluster.time.advance(25_500);
   await producer.send(cluster.a, "second");
   delayed!();
   expect(await producer.end("abort")).toBeNull();

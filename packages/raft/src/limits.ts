@@ -1,4 +1,4 @@
-import type { RaftOptions } from "./types.ts";
+import type { Millis } from "@sordini/base";
 
 /** The maximum number of voters. More than seven rarely add enough safety for their cost. */
 export const votersMax = 15;
@@ -12,6 +12,37 @@ export const proposalEntriesMax = 1_000;
 export const electionBackoffMax = 8;
 /** In its first election, a candidate waits at most this many election timeouts for slow votes. */
 export const voteWaitFactorMax = 32;
+
+export interface RaftOptions {
+  /** The maximum time between two messages from the leader to each peer. */
+  readonly heartbeatMs: Millis;
+  /** The delay between nodes that would otherwise campaign together. Allow several round trips. */
+  readonly campaignStaggerMs: Millis;
+  /**
+   * How long a leader and its followers may be silent before the election timeout begins to run.
+   * It delays neither an election after a closed connection nor the retry of an election.
+   */
+  readonly silenceMs: Millis;
+  /**
+   * A node without a leader campaigns after a random time in [min, max). A leader steps down after
+   * `silenceMs` plus `max` without responses from a quorum (check-quorum, I11).
+   */
+  readonly electionTimeoutMs: { readonly min: Millis; readonly max: Millis };
+  /** How long a restarted node waits to hear from all voters before it votes (restart.ts). */
+  readonly restartWaitMs: Millis;
+  /** The maximum number of entries in one append. */
+  readonly appendEntriesMax: number;
+  /** The maximum number of appends in flight to one follower. */
+  readonly appendsInFlightMax: number;
+  /** The maximum number of entries in one page of `output.committed`. */
+  readonly committedEntriesMax: number;
+  /** The number of uncommitted entries above which proposals are refused as busy. */
+  readonly uncommittedEntriesMax: number;
+  /** The maximum number of reads waiting for quorum confirmation. */
+  readonly readsMax: number;
+  /** The maximum number of observers that a leader replicates to. */
+  readonly observersMax: number;
+}
 
 /** Defaults for a local network. The controller overrides the timings from its settings. */
 export const defaultRaftOptions: RaftOptions = {

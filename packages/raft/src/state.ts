@@ -1,9 +1,10 @@
 import { assert, EpochHistory, type Millis, randomBelow, type Rng } from "@sordini/base";
 import { Disk } from "./disk.ts";
+import type { RaftOptions } from "./limits.ts";
 import { LogView } from "./log-view.ts";
 import type { Role, Survey } from "./roles.ts";
 import { isMember, isPinned, VoterHistory } from "./voters.ts";
-import type { Index, Peer, RaftOptions, RaftStart, Snapshot, Term, Voter } from "./types.ts";
+import type { Index, Peer, RaftStart, Snapshot, Term, Voter } from "./types.ts";
 
 /** The Raft state of one node. The driver owns it, and `step` mutates it. */
 export interface RaftState {

@@ -1,5 +1,6 @@
 import type { DirectoryId, Endpoint, EpochStart, Millis, NodeId, Rng } from "@sordini/base";
 import type { OfLeadership } from "./leadership.ts";
+import type { RaftOptions } from "./limits.ts";
 
 // The inputs and outputs of `step`. The driver is the code that calls `step` and performs the I/O.
 // The core knows the log only as entry ids and voter sets, and never reads payloads or
@@ -430,37 +431,6 @@ export interface Output {
 }
 
 // ------------------------------------------------------------------------------------------- start
-
-export interface RaftOptions {
-  /** The maximum time between two messages from the leader to each peer. */
-  readonly heartbeatMs: Millis;
-  /** The delay between nodes that would otherwise campaign together. Allow several round trips. */
-  readonly campaignStaggerMs: Millis;
-  /**
-   * How long a leader and its followers may be silent before the election timeout begins to run.
-   * It delays neither an election after a closed connection nor the retry of an election.
-   */
-  readonly silenceMs: Millis;
-  /**
-   * A node without a leader campaigns after a random time in [min, max). A leader steps down after
-   * `silenceMs` plus `max` without responses from a quorum (check-quorum, I11).
-   */
-  readonly electionTimeoutMs: { readonly min: Millis; readonly max: Millis };
-  /** How long a restarted node waits to hear from all voters before it votes (restart.ts). */
-  readonly restartWaitMs: Millis;
-  /** The maximum number of entries in one append. */
-  readonly appendEntriesMax: number;
-  /** The maximum number of appends in flight to one follower. */
-  readonly appendsInFlightMax: number;
-  /** The maximum number of entries in one page of `output.committed`. */
-  readonly committedEntriesMax: number;
-  /** The number of uncommitted entries above which proposals are refused as busy. */
-  readonly uncommittedEntriesMax: number;
-  /** The maximum number of reads waiting for quorum confirmation. */
-  readonly readsMax: number;
-  /** The maximum number of observers that a leader replicates to. */
-  readonly observersMax: number;
-}
 
 /** The state that a node read from its disk at startup. */
 export interface Recovered {

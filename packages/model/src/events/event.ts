@@ -18,7 +18,6 @@ const row = (level: EventTypeRow["level"], listedMax: number, plural: string): E
 export const eventTypes = {
   "topic.created": row("info", 30, "topics were created"),
   "topic.deleted": row("info", 30, "topics were deleted"),
-  "topic.unsaved": row("warn", 30, "topics were deleted without a complete backup"),
   "topic.expanded": row("info", 30, "topics were given more partitions"),
   "config.changed": row("info", 30, "changes were made to settings"),
   "broker.registered": row("info", 100, "brokers registered"),
@@ -41,6 +40,7 @@ export const eventTypes = {
   "move.started": row("info", 30, "moves started"),
   "move.completed": row("info", 30, "moves completed"),
   "move.cancelled": row("info", 30, "moves were cancelled"),
+  "topic.unsaved": row("warn", 30, "topics were deleted without a complete backup"),
   "group.rebalancing": row("info", 60, "changes made groups rebalance"),
   "group.rebalanced": row("info", 60, "rebalances completed"),
   "log.corrupt": row("warn", 30, "corrupt ranges were found"),
