@@ -1,3 +1,8 @@
+import { renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposable } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { Client } from "@sordini/client";
 import { startCluster } from "@sordini/testing";
 import { expect, test } from "vitest";
@@ -47,4 +52,25 @@ test("a deleted topic returns with its offsets, and its retention counts as befo
   for await (const { value } of consumer.subscribe("totals")) values.push(String(value));
   expect(values).toEqual(["old", "old"]);
   expect(await admin.listGroupOffsets("billing")).toMatchObject([{ offset: 1 }]);
+});
+
+test("the deletion and the restore both warn if the last backup has failed", async () => {
+  await using directory = await mkdtempDisposable(join(tmpdir(), "sordini-store-"));
+  const store = directory.path;
+  const url = { "sordini.object.store.url": pathToFileURL(store).href };
+  await using cluster = await startCluster({ brokers: 1, settings: { ...settings, ...url } });
+  const run = (line: string) => runInProcess(line.split(" "), { bootstrap: cluster.bootstrap });
+  await run("topic create orders");
+  expect(await run("backup create")).toMatchObject({ exitCode: 0 });
+
+  renameSync(store, `${store}.off`);
+  writeFileSync(store, "");
+  const deleted = await run("topic delete orders");
+  rmSync(store);
+  renameSync(`${store}.off`, store);
+  expect(deleted.exitCode).toBe(0);
+  expect(deleted.stderr).toContain("went ahead without a complete backup");
+  expect((await run("restore --topic orders")).stderr).toContain(
+    "not made by the topic's deletion",
+  );
 });

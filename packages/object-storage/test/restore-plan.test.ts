@@ -245,3 +245,8 @@ test("a restore does not ask if the earlier backups have lost objects", async ()
   await putDocument(writer, "old/losses/000000000001-1", { ...emptyLossReport(), backups });
   expect((await planRestore(ports, {})).notes[0]).toContain("a-0 is offline");
 });
+
+test("a backup whose cut came after the deletion does not hide a complete one", async () => {
+  const ports = await portsWith({}, { topics: [] }, { ...lacking("a"), isPartial: true });
+  await expect(planRestore(ports, { topic: "a" })).rejects.toThrow("--backup 0000000000000-");
+});

@@ -13,13 +13,15 @@ type Waiting = {
 
 export type OnWaiting = (waiting: Waiting) => void;
 
-/** Returns a logger that passes on the blocked operations, and discards every other message. */
+/** Returns a logger that passes on only blocked operations and the warnings of a broker. */
 export function waitLogger(report: OnWaiting): ClientLogger {
   return {
     debug() {},
     info() {},
-    warn(fields) {
+    warn(fields, reason) {
       if (fields.isBlocked === true) report(fields as Waiting);
+      if (fields.isFromBroker === true)
+        report({ reason, waitedMs: 0, partition: null, code: null });
     },
   };
 }

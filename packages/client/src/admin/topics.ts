@@ -3,6 +3,7 @@ import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { topicIdOf } from "../cluster/topic-ids.ts";
 import { SordiniError } from "../errors.ts";
 import { changesPerRequestMax, namesPerRequestMax } from "../limits.ts";
+import { warnUser } from "../logger.ts";
 import * as is from "../option-schemas.ts";
 import { checkArray, checkNames, checkOptions } from "../options.ts";
 import type { CreatedTopic, NewTopic, TopicDescription, TopicListing } from "../types/admin.ts";
@@ -78,7 +79,12 @@ export async function deleteTopics(
   const deleted = await sendInChunks(names, nameChunks, async (topicNames) => {
     // Later versions only add deletion by id.
     const request = { api: apis.deleteTopics, body: { topicNames }, maxVersion: 5 };
-    return topicOutcomes(topicNames, (await change(context, request)).responses);
+    const { responses } = await change(context, request);
+    for (const { name, errorCode, errorMessage } of responses) {
+      if (errorCode !== 0 || !errorMessage) continue;
+      warnUser(context.runtime, { topic: name, isFromBroker: true }, errorMessage);
+    }
+    return topicOutcomes(topicNames, responses);
   });
   context.metadata.forget(names);
   throwIfFailed(deleted);

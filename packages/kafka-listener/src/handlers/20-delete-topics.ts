@@ -58,7 +58,9 @@ function toResponse(result: DeletedTopic | DeleteTopicFailure, context: Context)
   const { topicId } = result;
   const isDenied = "error" in result && result.error === "TOPIC_AUTHORIZATION_FAILED";
   const name = result.name ?? (isDenied ? visibleNameOf(topicId ?? zeroUuid, context) : null);
-  return { name, topicId: topicId ?? zeroUuid, ...outcomeOf(result) };
+  // Kafka's clients ignore a message without an error code, and the SDK passes it on.
+  const warning = "warning" in result && { errorMessage: result.warning };
+  return { name, topicId: topicId ?? zeroUuid, ...outcomeOf(result), ...warning };
 }
 
 /** Returns the name of a topic if the caller may describe it. */

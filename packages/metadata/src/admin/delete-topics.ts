@@ -29,6 +29,8 @@ export interface DeleteTopicsReply {
 export interface DeletedTopic {
   readonly name: string;
   readonly topicId: TopicId;
+  /** What the caller should know about the deletion. Only a broker adds it. */
+  readonly warning?: string;
 }
 
 /** The identifier that the request did not use is null. */

@@ -82,11 +82,15 @@ export function deleteAfterBackup(deletion: DeletionContext): DeleteOperation {
         if (isUndecided || !view.image.topics.has(each.topic.topicId)) warn(deletion, each);
       }
       if (isFailure(reply)) return reply;
-      const results = names.allowed.map((name, index) =>
-        asNamed(reply.topics[index] as Result, name),
+      const unsavedIds = new Set(unsaved.map(({ topic }) => topic.topicId));
+      const topics = reply.topics.map((each) =>
+        "error" in each || !unsavedIds.has(each.topicId)
+          ? each
+          : { ...each, warning: warningOf(deletion, each.name) },
       );
+      const results = names.allowed.map((name, index) => asNamed(topics[index] as Result, name));
       const named = names.merge(results, (name, error) => ({ name, topicId: null, ...error }));
-      return { ...reply, topics: [...named, ...reply.topics.slice(names.allowed.length)] };
+      return { ...reply, topics: [...named, ...topics.slice(names.allowed.length)] };
     },
   };
 }
@@ -126,10 +130,15 @@ async function backUp(
   });
 }
 
-function warn({ log, events, view }: DeletionContext, { topic: { name }, reason }: Unsaved): void {
+function warn(deletion: DeletionContext, { topic: { name }, reason }: Unsaved): void {
+  const { log, events } = deletion;
   log.warn("Deleting a topic without a complete backup", { topic: name, reason });
-  const message =
+  events.record({ type: "topic.unsaved", topic: name, message: warningOf(deletion, name) });
+}
+
+function warningOf({ view }: DeletionContext, name: string): string {
+  return (
     `The deletion of topic ${name} went ahead without a complete backup, so a restore may lack ` +
-    `its last records or offsets. The log of broker ${view.nodeId} has the reason`;
-  events.record({ type: "topic.unsaved", topic: name, message });
+    `its last records or offsets. The log of broker ${view.nodeId} has the reason`
+  );
 }

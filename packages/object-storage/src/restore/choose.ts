@@ -71,12 +71,16 @@ export async function checkNewest(
   const [problem] = problemsOf(newest, scope.report, topic);
   if (problem === undefined) return;
   const entries = await listMatching(ports, newest.clusterId, { atMs: newest.createdAtMs - 1 });
+  let lackingCount = 0;
   for await (const earlier of readBackups(ports, entries)) {
     if (earlier instanceof RestoreError) continue;
     const hasTopic = earlier.topics.some(({ topicId }) => topicId === topic?.topicId);
     if (isPartial(earlier) && !hasTopic) continue;
-    // The topic did not exist yet, even if another one had its name.
-    if (topic !== undefined && !hasTopic) return;
+    // A backup that began before the topic's deletion also lacks it if its cut came afterwards.
+    if (topic !== undefined && !hasTopic) {
+      if (++lackingCount < earlierBackupsMax) continue;
+      return;
+    }
     if (problemsOf(earlier, scope.report, topic).length > 0) continue;
     throw new RestoreError(
       `The newest backup, from ${timeOf(newest)}, is incomplete (${problem}). ` +

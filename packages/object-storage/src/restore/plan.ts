@@ -114,6 +114,7 @@ export async function planRestore(
   if (backupId === undefined && !acceptsAll) await checkNewest(ports, backup, { report, topic });
   const replacesDeleted = topic !== undefined && as === topic;
   if (replacesDeleted && topics[0]?.existing?.isPending !== false) notes.push(restartNote);
+  if (replacesDeleted && backupId === undefined && backup.isPartial !== true) notes.push(olderNote);
   if (topics.some(startsRetentionAgain)) notes.push(retentionNote);
   const gaps = gapsOf(backup, topics, request);
   const steps = { hasConfigs, hasAccess, replacesDeleted };
@@ -142,6 +143,9 @@ function startsRetentionAgain({ source, existing }: PlannedTopic): boolean {
   const deletes = configs["cleanup.policy"]?.includes("delete") === true;
   return deletes && Number(configs["retention.ms"]) >= 0 && existing?.isPending !== false;
 }
+
+const olderNote =
+  "This backup was not made by the topic's deletion, so it lacks any records that came later.";
 
 const restartNote =
   "Restart any Kafka client that had assigned itself partitions of the deleted topic. It would " +
