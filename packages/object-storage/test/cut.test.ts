@@ -447,3 +447,15 @@ test("commits resume within 2 s if the directing broker dies after one slow prob
   await cluster.run(write(cluster.a, "x"));
   expect(time.monotonicMs() - startMs).toBeLessThan(2100);
 });
+
+test("a deletion saves the last records of a slow leader that is degraded", async () => {
+  const { cluster, delayCalls, write } = await start({});
+  await cluster.run(write(await cluster.named("c", [3]), "last"));
+  const { brokerEpoch } = cluster.controller.image.brokers.get(3)!;
+  cluster.controller.run({ kind: "degradeBroker", brokerId: 3, brokerEpoch, reason: "it is slow" });
+  delayCalls((_, to) => (to === 3 ? 1500 : 0));
+  const command = { kind: "deleteTopics", names: ["c"], topicIds: [] } as const;
+  const reply = await cluster.run(cluster.broker(1).api.deleteTopics(command, call));
+  expect(reply).toMatchObject({ topics: [{ name: "c" }] });
+  expect(JSON.stringify(reply)).not.toMatch(/warning|error/);
+});

@@ -56,8 +56,9 @@ export async function findParticipants(context: BackupContext): Promise<Particip
 
 /** A hold lasts as long as its slowest participant needs, so a degraded broker gets 1 s. */
 function probeTimeoutMs({ view, limits, onlyTopics }: BackupContext, nodeId: NodeId): Millis {
-  if (isDegraded(view.image, nodeId)) return shortHoldMsMax / 2;
-  return Math.min(limits.holdMsMax / 2, onlyTopics === undefined ? Infinity : partialProbeMsMax);
+  // A deletion has no second chance, and a degraded broker may have the topic's only replica.
+  if (onlyTopics !== undefined) return Math.min(limits.holdMsMax / 2, partialProbeMsMax);
+  return (isDegraded(view.image, nodeId) ? shortHoldMsMax : limits.holdMsMax) / 2;
 }
 
 /**
