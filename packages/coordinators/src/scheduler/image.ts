@@ -160,7 +160,9 @@ export function applyRecord(schedule: Schedule, record: SchedulerRecord, offset:
 function toJob({ id, offset }: JobKey, stored: StoredJob): Job {
   const { dueMs, deduplicateMs, cron, timeZone, headers } = stored;
   const sizeBytes = contentBytesOf(stored) + headers.length * decodedHeaderBytes;
-  const job = { id, dueMs, offset, sizeBytes, deduplicateMs };
+  // V8 holds the offset of a key as a float, which would cost each job another 16 bytes.
+  // `Math.trunc` returns the same value as an integer, which fits into the job itself below 2^31.
+  const job = { id, dueMs, offset: Math.trunc(offset), sizeBytes, deduplicateMs };
   return cron === "" ? job : { ...job, repeat: { cron, timeZone } };
 }
 
