@@ -65,8 +65,10 @@ export async function readDeployment(
 
 async function readCommits(client: ClientApi, plan: Plan, metadata: AppMetadata | null) {
   const keyBys = metadata?.manifest?.parts.filter(({ kind }) => kind === "keyBy") ?? [];
-  const counts = await findTopics(client, [...inputsOf(plan), ...keyBys.map(({ topic }) => topic)]);
-  const offsets = metadata?.manifest ? await client.admin().listGroupOffsets(plan.name) : [];
+  const [counts, offsets] = await Promise.all([
+    findTopics(client, [...inputsOf(plan), ...keyBys.map(({ topic }) => topic)]),
+    metadata?.manifest ? client.admin().listGroupOffsets(plan.name) : [],
+  ]);
   const byName = new Map(offsets.map((each) => [`${each.topic}-${each.partition}`, each]));
   const commitOf = (name: string): LastCommit => {
     const committed = byName.get(name);

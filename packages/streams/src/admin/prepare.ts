@@ -36,6 +36,7 @@ import {
   openMetadata,
   readMetadata,
   rereadMetadata,
+  sendEntry,
 } from "./metadata-topic.ts";
 import { inputsOf, recordedCountOf } from "./proposal.ts";
 import { lookUpStarts, type SourceStart, withoutRecreated } from "./start-offsets.ts";
@@ -68,6 +69,7 @@ export interface PreparedApp {
 export interface StartableApp extends PreparedApp {
   /** Where the tasks start in the user's topics if they have no committed offset. */
   readonly sourceStarts: readonly SourceStart[];
+  readonly started: AppMetadata["started"];
 }
 
 /** An attempt to record the manifest fails if an instance with another topology is first. */
@@ -99,12 +101,14 @@ export async function prepareApp(
     if (!isRecorded())
       metadata = await recordManifest(client, { metadata, deployment, read }, options);
     if (!isRecorded()) continue;
-    await checkTopicSettings(client, app, keptTopicsOf(metadata, manifest));
-    if (!isFirst) logSteps(report, logger);
-    const { secret, topicIds } = metadata;
+    const { secret, topicIds, started } = metadata;
     const inputs = inputsOf(plan);
     const starts = metadata.sourceStarts.filter(({ topic }) => inputs.includes(topic));
-    const sourceStarts = await withoutRecreated(client, starts);
+    const [sourceStarts] = await Promise.all([
+      withoutRecreated(client, starts),
+      checkTopicSettings(client, app, keptTopicsOf(metadata, manifest)),
+    ]);
+    if (!isFirst) logSteps(report, logger);
     const deadLetterTopic =
       options.deadLetter === undefined ? null : topicNameOf(options.deadLetter);
     const description = descriptionOf(plan, deadLetterTopic);
@@ -113,7 +117,7 @@ export async function prepareApp(
       parts: describeParts(plan, livesOf(manifest)),
       retired: retiredPartsOf(manifest),
     });
-    return { partitionCounts, secret, topicIds, sourceStarts, lives: livesOf(manifest) };
+    return { partitionCounts, secret, topicIds, sourceStarts, started, lives: livesOf(manifest) };
   }
   throw new StreamsError(
     "TOPOLOGY_CHANGED",
@@ -276,8 +280,10 @@ async function reserveTopics(
         "another app. Rename the app, the store or the keyBy, or delete the topic if it is unused.",
     );
   }
-  if (unreserved.length > 0)
-    await appendEntry(client, app, { kind: "reserve", topics: unreserved });
+  if (unreserved.length > 0) {
+    await using producer = client.producer({ isTraced: false });
+    await sendEntry(producer, app, { kind: "reserve", topics: unreserved });
+  }
   // Each app writes its reservation before it reads the other's, so at least one sees the
   // collision.
   const [collision] = await findConflictingReservations(client, app, names);

@@ -10,6 +10,13 @@ import { oncePerTick } from "../waiting.ts";
 import type { InstanceContext } from "./context.ts";
 import { missingOffsetsError } from "./failures.ts";
 
+export interface StartedPartitionsOptions {
+  readonly client: ClientApi;
+  readonly consumer: Consumer;
+  /** The partitions that the metadata topic had recorded when the instance started. */
+  readonly known: ReadonlySet<string>;
+}
+
 /**
  * Distinguishes a partition that the app has never read from one whose committed offset is gone.
  * A new task commits its start offsets, then records its partitions in the metadata topic, and only
@@ -21,12 +28,13 @@ export class StartedPartitions {
   readonly #consumer: Consumer;
   readonly #producer: Producer;
   /** The names of the partitions that are known to be recorded. Only a reset removes any. */
-  readonly #started = new Set<string>();
+  readonly #started: Set<string>;
 
-  constructor(context: InstanceContext, client: ClientApi, consumer: Consumer) {
+  constructor(context: InstanceContext, { client, consumer, known }: StartedPartitionsOptions) {
     this.#context = context;
     this.#client = client;
     this.#consumer = consumer;
+    this.#started = new Set(known);
     // A repeated entry is harmless, so the producer does not need a producer id.
     this.#producer = client.producer({ isTraced: false, idempotent: false });
   }

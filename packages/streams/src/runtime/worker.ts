@@ -44,6 +44,7 @@ export interface WorkerOptions extends Pick<StartOptions, Settings>, ReplaySuppo
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
   readonly topicIds: ReadonlyMap<string, string>;
   readonly sourceStarts: readonly SourceStart[];
+  readonly started: ReadonlySet<string>;
   readonly state: TaskStores;
   readonly instanceId: string;
   readonly repartitionHistoryMs?: number | undefined;
@@ -95,7 +96,7 @@ export class Worker {
     const sourceIds = sourceStarts.map(({ topic, topicId }) => [topic, topicId] as const);
     const knownIds = new Map([...topicIds, ...sourceIds]);
     this.#topics = new TopicWatcher(context, { admin: this.#admin, names, topicIds: knownIds });
-    this.#started = new StartedPartitions(context, client, consumer);
+    this.#started = new StartedPartitions(context, { client, consumer, known: options.started });
     this.#limitWatcher = this.#newLimitWatcher(subtopologies);
     const hasState = stores.length > 0;
     this.#agreement = this.#newAgreement(hasState);

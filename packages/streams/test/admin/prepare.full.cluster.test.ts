@@ -90,7 +90,8 @@ describe.concurrent("prepareApp", () => {
     expect([...(results[0]?.partitionCounts.values() ?? [])]).toEqual([2, 2]);
     const described = await describeApp(client, plan);
     const sourceStarts = [{ topic: "lines", topicId: expect.any(String), offsets: [] }];
-    for (const result of results) expect(result).toEqual({ ...described, sourceStarts });
+    const expected = { ...described, sourceStarts, started: new Set() };
+    for (const result of results) expect(result).toEqual(expected);
     const names = await topicsOf("race");
     expect(names).toEqual([
       "race-by-line-repartition",
