@@ -1,10 +1,13 @@
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Client } from "@sordini/client";
-import { type HistoryEvent, checkHistory, unknownRecord } from "@sordini/sim";
+import { type HistoryEvent, unknownRecord } from "@sordini/sim/history";
+import { checkHistory } from "@sordini/sim/log-history";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { ClusterView } from "./cluster-view.ts";
 import { type DemoGroupReport, runGroupDemo } from "./demo-group.ts";
 import { DemoScreen } from "./demo-screen.ts";
+import { bundleServer } from "./demo-server.ts";
 import { type DemoTransactionsReport, runTransactionsDemo } from "./demo-transactions.ts";
 import { nodeNames } from "./faults/victims.ts";
 import type { Metrics } from "./metrics.ts";
@@ -54,8 +57,10 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   await using cluster = await createCluster({ brokers });
   using _interruption = closeOnInterrupt(cluster);
   const clock = new RunClock();
-  await Promise.all(cluster.nodes.map((node) => node.start()));
-  await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "demo" });
+  const program = await bundleServer(join(cluster.directory, "server"));
+  await Promise.all(cluster.nodes.map((node) => node.start({ program })));
+  const connection = { bootstrap: cluster.bootstrap, clientId: "demo" };
+  await using client = new Client(connection);
   const admin = client.admin();
   const { name } = flightsTopic;
   await admin.createTopics([{ name, partitions, replicationFactor: brokers }]);
@@ -68,16 +73,12 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   screen.start();
   try {
     for (const [index, sender] of senders.entries()) {
-      const generator = sender.open({
-        bootstrap: cluster.bootstrap,
-        clientId: "demo",
-        topic: name,
-        partitions,
-      });
+      const generator = sender.open({ ...connection, topic: name, partitions });
       const portion = portionOf(index, flights.length);
       const producer = new FlightProducer({ generator, flights, portion, flightsPerSecond, clock });
       producers.push(producer);
-      const ms = await produceThroughKill({ cluster, clusterView, producer, view, clock }, sender);
+      const context = { cluster, program, clusterView, producer, view, clock };
+      const ms = await produceThroughKill(context, sender);
       failovers.push({ client: sender.client, ms });
       await generator.close();
       await clusterView.untilInSync(rejoinMsMax);
@@ -91,7 +92,7 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   const { acknowledged, lost, reordered, duplicated, read } = verdict;
   const group = await runGroupDemo({ cluster, client, view, partitions, total: flights.length });
   // The topic of the transaction coordinator can only be created with all three brokers.
-  for (const node of cluster.nodes) if (!node.isRunning) await node.start();
+  for (const node of cluster.nodes) if (!node.isRunning) await node.start({ program });
   await clusterView.untilInSync(rejoinMsMax);
   const transactions = await runTransactionsDemo({ cluster, client, view, flights });
   const times = failovers.map(({ ms }) => ms);
@@ -127,6 +128,8 @@ function portionOf(index: number, total: number): Portion {
 
 interface DemoContext {
   readonly cluster: Cluster;
+  /** The entry file of the server. */
+  readonly program: string;
   readonly clusterView: ClusterView;
   readonly producer: FlightProducer;
   readonly view: LiveView;
@@ -158,7 +161,7 @@ async function untilAcknowledged(producer: FlightProducer, count: number): Promi
 }
 
 /** Kills and restarts a leader. Returns how long its partition rejected writes, in ms. */
-async function killLeader({ cluster, clusterView, producer, view, clock }: DemoContext) {
+async function killLeader({ cluster, program, clusterView, producer, view, clock }: DemoContext) {
   const target = (await clusterView.partitions()).find(({ leader }) => leader !== null);
   if (target === undefined || target.leader === null) throw new Error("No partition has a leader");
   const node = cluster.node(target.leader);
@@ -174,7 +177,7 @@ async function killLeader({ cluster, clusterView, producer, view, clock }: DemoC
   view.log(`  Writes to ${name} resumed after ${Math.round(failoverMs)} ms`);
   await sleep(downMs);
   const startedMs = clock.now();
-  await node.start();
+  await node.start({ program });
   view.log(`  Node ${node.nodeId} restarted in ${Math.round(clock.now() - startedMs)} ms`);
   return Math.round(failoverMs);
 }
