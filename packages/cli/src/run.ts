@@ -26,7 +26,7 @@ export async function run(commandLine: readonly string[], context: Context): Pro
 }
 
 async function loadProgram([command]: readonly string[]): Promise<(context: Context) => Command> {
-  const mayStartServer = command === "server" || command === "kafka";
+  const mayStartServer = command === "dev" || command === "server" || command === "kafka";
   if (mayStartServer) return (await import("./server-program.ts")).createServerProgram;
   return (await import("./program.ts")).createProgram;
 }

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { dev } from "./commands/dev.ts";
 import { kafka } from "./commands/kafka.ts";
 import { server } from "./commands/server.ts";
 import type { Context } from "./context.ts";
@@ -9,7 +10,8 @@ import { configureTree, rootCommand } from "./root-command.ts";
  * other commands and the SDK in memory.
  */
 export function createServerProgram(context: Context): Command {
-  const program = rootCommand().addCommand(server(context)).addCommand(kafka(context));
+  const program = rootCommand();
+  for (const command of [dev, server, kafka]) program.addCommand(command(context));
   configureTree(program, context);
   return program;
 }
