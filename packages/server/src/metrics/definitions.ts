@@ -478,6 +478,6 @@ function histogram<const Label extends string = never>(
 function eventLoopDelay(statistic: string): MetricDefinition<never> {
   return gauge(
     `The ${statistic} interval of a 10 ms timer since the previous scrape. Anything above ` +
-      "0.01 is time for which the event loop was blocked.",
+      "0.01 is time for which the event loop was blocked. The first scrape starts the timer.",
   );
 }

@@ -106,6 +106,11 @@ test("the nodes together report each partition and each group once", async () =>
   expect(samples.sum("kafka_controller_kafkacontroller_activecontrollercount")).toBe(1);
 });
 
+test("the event loop's delay is measured between scrapes", async () => {
+  const delay = async () => (await scrape(cluster.node(1))).sum("nodejs_eventloop_lag_max_seconds");
+  await expect.poll(delay, patiently).toBeGreaterThanOrEqual(0.01);
+});
+
 test("each broker reports the whole cluster on /metrics/cluster", async () => {
   const clusterWide = metricSections.filter(({ isClusterWide }) => isClusterWide);
   const names = new Set(clusterWide.flatMap((section) => Object.keys(section.metrics)));
