@@ -123,21 +123,28 @@ function toHeaders(headers: unknown, topic: string): readonly RecordHeader[] {
   if (typeof headers !== "object" || headers === null) {
     throw malformed(`headers is ${formatValue(headers)}`);
   }
-  const pairs = Symbol.iterator in headers ? headers : Object.entries(headers);
-  return Array.from(pairs as Iterable<unknown>, (pair, index) => {
+  if (!(Symbol.iterator in headers)) {
+    const byName = headers as Readonly<Record<string, unknown>>;
+    return Object.keys(byName).map((key) => toHeader(key, byName[key], topic));
+  }
+  return Array.from(headers as Iterable<unknown>, (pair, index) => {
     if (!Array.isArray(pair) || pair.length !== 2) throw malformed(`Header ${index} is not a pair`);
     const [key, value] = pair as unknown[];
     if (typeof key !== "string")
       throw malformed(`The name of header ${index} is ${formatValue(key)}`);
-    // A consumer escapes a name that is not UTF-8, so a forwarded header keeps its bytes.
-    const name = escapedBytesOf(key) ?? key;
-    if (hasLoneSurrogate(name) || hasLoneSurrogate(value)) {
-      throw new SerializationError(`Header ${formatValue(key)} ${loneSurrogateProblem}`, { topic });
-    }
-    if (value === null || isBytes(value)) return { key: name, value };
-    const message = `Header "${key}" must be bytes, a string or null, got ${formatValue(value)}`;
-    throw new SerializationError(message, { topic });
+    return toHeader(key, value, topic);
   });
+}
+
+function toHeader(key: string, value: unknown, topic: string): RecordHeader {
+  // A consumer escapes a name that is not UTF-8, so a forwarded header keeps its bytes.
+  const name = escapedBytesOf(key) ?? key;
+  if (hasLoneSurrogate(name) || hasLoneSurrogate(value)) {
+    throw new SerializationError(`Header ${formatValue(key)} ${loneSurrogateProblem}`, { topic });
+  }
+  if (value === null || isBytes(value)) return { key: name, value };
+  const message = `Header "${key}" must be bytes, a string or null, got ${formatValue(value)}`;
+  throw new SerializationError(message, { topic });
 }
 
 function hasLoneSurrogate(value: unknown): boolean {
