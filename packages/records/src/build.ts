@@ -201,7 +201,15 @@ function writeBytes(writer: ByteWriter, bytes: RecordBytes): boolean {
   return true;
 }
 
+/** Up to this length, which covers most headers and many keys, a loop beats TextEncoder. */
+const shortTextMax = 24;
+
 function writeAscii(writer: ByteWriter, text: string): boolean {
+  if (text.length <= shortTextMax) {
+    for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 0x7f) return false;
+    writer.ascii(text);
+    return true;
+  }
   const { read, written } = utf8EncodeInto(text, writer.reserve(text.length));
   return read === text.length && written === text.length;
 }

@@ -17,6 +17,7 @@ const text = fc.oneof(
   fc.string({ maxLength: 20 }),
   fc.string({ unit: "binary", maxLength: 20 }),
   fc.string({ minLength: 60, maxLength: 90 }), // around the limit of a one-byte length
+  fc.string({ unit: "binary", minLength: 25, maxLength: 40 }), // long enough for TextEncoder
 );
 
 export const plainRecord: fc.Arbitrary<PlainRecord> = fc.record({
