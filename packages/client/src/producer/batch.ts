@@ -184,5 +184,7 @@ export class Deliveries implements Pending {
       const leaderEpoch = outcome.error === null ? outcome.leaderEpoch : undefined;
       callBack(() => callback(outcome.error, this.#batch.metadataOf(index), leaderEpoch));
     }
+    // This object may stay until a full garbage collection, and the callbacks may hold much memory.
+    this.#callbacks.fill(null);
   }
 }

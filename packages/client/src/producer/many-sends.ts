@@ -36,31 +36,27 @@ export function waitingMany<R extends AnyRecord>(options: ManySends<R>): Waiting
     else outcome.reject(firstError);
   };
 
-  function* putEach(source: Iterable<R>): Generator<void> {
-    try {
-      let count = 0;
-      for (const record of source) {
-        signal?.throwIfAborted();
-        const index = count++;
-        const onDelivery: OnDelivery = (error, metadata) => {
-          firstError ??= error;
-          if (error === null) call.sinceMs = Math.max(call.sinceMs, runningClock.recentMs);
-          else if (error instanceof TimeoutError) outcome.reject(firstError);
-          results[index] = metadata;
-          settleOne();
-        };
-        put(record, onDelivery, call.sinceMs);
-        open += 1;
-        yield;
-      }
+  const onRecord = (record: R, index: number): void => {
+    signal?.throwIfAborted();
+    const onDelivery: OnDelivery = (error, metadata) => {
+      firstError ??= error;
+      if (error === null) call.sinceMs = Math.max(call.sinceMs, runningClock.recentMs);
+      else if (error instanceof TimeoutError) outcome.reject(firstError);
+      results[index] = metadata;
       settleOne();
-    } catch (error) {
-      outcome.reject(error);
-    }
-  }
+    };
+    put(record, onDelivery, call.sinceMs);
+    open += 1;
+  };
 
   // Copy an array, because callers often clear and reuse it right after the call.
-  const steps = putEach(Array.isArray(records) ? [...records] : records);
+  const copy: R[] | null = Array.isArray(records) ? [...records] : null;
+  const onEnd = (): void => {
+    // The records are in their batches now, but a finished generator still refers to the array.
+    if (copy !== null) copy.length = 0;
+    settleOne();
+  };
+  const steps = stepThrough(copy ?? records, { onRecord, onEnd, onError: outcome.reject });
   outcome.promise.catch(() => steps.return(undefined));
   const call: WaitingMany = {
     owner,
@@ -75,4 +71,22 @@ export function waitingMany<R extends AnyRecord>(options: ManySends<R>): Waiting
     putNext: () => steps.next().done !== true,
   };
   return call;
+}
+
+interface StepHandlers<R> {
+  readonly onRecord: (record: R, index: number) => void;
+  readonly onEnd: () => void;
+  readonly onError: (error: unknown) => void;
+}
+
+// As a nested function, this generator would get a new hidden class in each call, which would keep
+// the call's results alive until a full garbage collection.
+function* stepThrough<R>(records: Iterable<R>, handlers: StepHandlers<R>): Generator<void> {
+  try {
+    let index = 0;
+    for (const record of records) yield handlers.onRecord(record, index++);
+    handlers.onEnd();
+  } catch (error) {
+    handlers.onError(error);
+  }
 }
