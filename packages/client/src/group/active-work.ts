@@ -1,12 +1,12 @@
 import type { Clock, Millis } from "@sordini/base";
 import { Notifier } from "../notifier.ts";
-import type { Work } from "./ownership.ts";
+import type { Activity, Work } from "./ownership.ts";
 
 /** Tracks the records and batches that the application is currently processing. */
 export class ActiveWork {
   readonly #clock: Clock;
-  /** Start times, oldest first. Infinity marks work that is waiting for the SDK. */
-  readonly #since = new Map<Work, Millis>();
+  /** The list has no order, because its last entry replaces one that ends. */
+  readonly #active: Activity[] = [];
   readonly #changes = new Notifier();
   /** When an ownership was last released, or work on a released ownership last ended. */
   lastReleaseMs: Millis;
@@ -17,28 +17,35 @@ export class ActiveWork {
   }
 
   get all(): readonly Work[] {
-    return [...this.#since.keys()];
+    return this.#active.map(({ work }) => work);
   }
 
   /** The work that the application has been processing for the longest time. */
   get oldest(): { readonly work: Work; readonly sinceMs: Millis } | null {
-    for (const [work, sinceMs] of this.#since) if (sinceMs !== Infinity) return { work, sinceMs };
-    return null;
+    let oldest: Activity | null = null;
+    for (const each of this.#active)
+      if (each.sinceMs < (oldest?.sinceMs ?? Infinity)) oldest = each;
+    return oldest;
   }
 
-  /** Starts the work's processing timer, or restarts it for a retry. */
+  /** Starts the processing timer of work that is not active. */
   begin(work: Work): void {
-    this.#since.delete(work);
-    this.#since.set(work, this.#clock.monotonicMs());
+    work.active = { work, sinceMs: this.#clock.monotonicMs(), index: this.#active.length };
+    this.#active.push(work.active);
   }
 
-  /** Keeps the work active but stops its timer until the next `begin`. */
-  stopTimer(work: Work): void {
-    this.#since.set(work, Infinity);
+  /** Keeps the work active but stops its timer. */
+  stopTimer({ active }: Work): void {
+    if (active !== null) active.sinceMs = Infinity;
   }
 
   end(work: Work): void {
-    this.#since.delete(work);
+    if (work.active !== null) {
+      const last = this.#active.pop() as Activity;
+      last.index = work.active.index;
+      if (last !== work.active) this.#active[last.index] = last;
+      work.active = null;
+    }
     if (work.ownership.isReleased) this.onReleased();
     this.#changes.notify();
   }

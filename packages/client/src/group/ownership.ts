@@ -17,6 +17,17 @@ export interface Work {
   isFinished: boolean;
   /** Called when the ownership's offset moves past this work, which never happens after a seek. */
   onPassed: (() => void) | null;
+  /** Only `ActiveWork` uses this. A Map would be reallocated for almost every record. */
+  active: Activity | null;
+}
+
+/** The state of work that the application is processing. */
+export interface Activity {
+  readonly work: Work;
+  /** The start time. Infinity marks work that is waiting for the SDK. */
+  sinceMs: Millis;
+  /** The position in the list of `ActiveWork`. */
+  index: number;
 }
 
 /** A partition's progress. Offsets are comparable only within the same round. */
@@ -125,7 +136,14 @@ export class Ownership implements GroupPartition {
   }
 
   open({ offset, nextOffset }: Pick<Work, "offset" | "nextOffset">): Work {
-    const work = { ownership: this, offset, nextOffset, isFinished: false, onPassed: null };
+    const work = {
+      ownership: this,
+      offset,
+      nextOffset,
+      isFinished: false,
+      onPassed: null,
+      active: null,
+    };
     this.#open.push(work);
     return work;
   }

@@ -9,7 +9,7 @@ export interface Task {
   readonly batch: HeldBatch;
   readonly record: FetchedRecord;
   readonly work: Work;
-  /** Tasks with the same order key run sequentially. Null means that there is no ordering. */
+  /** Tasks with the same order key run sequentially. It is set only by `orderBy: "key"`. */
   readonly orderKey: string | null;
   readonly round: number;
   /** The number of the running or next attempt, starting at 1. */
@@ -57,16 +57,17 @@ export class Backlog {
     ownership: Ownership,
     { orderBy, concurrency }: Pick<RunSettings, "orderBy" | "concurrency">,
   ) {
-    this.#freeSlots = concurrency;
+    this.#freeSlots = orderBy === "partition" ? 1 : concurrency;
     this.ownership = ownership;
     this.topic = ownership.topic;
     this.#orderBy = orderBy;
     this.#round = ownership.round;
   }
 
-  /** False while tasks from before a seek remain, because they still block their order keys. */
+  /** False while tasks from before a seek remain, because they still block later ones. */
   get isEmpty(): boolean {
-    return this.#unread === null && this.ownership.openCount === 0 && this.#queuesByKey.size === 0;
+    if (this.#unread !== null || this.ownership.openCount > 0) return false;
+    return this.#orderBy === "partition" ? this.#freeSlots === 1 : this.#queuesByKey.size === 0;
   }
 
   get hasUnread(): boolean {
@@ -192,7 +193,7 @@ export class Backlog {
   }
 
   #orderKeyOf(record: FetchedRecord): string | null {
-    if (this.#orderBy === "partition") return "";
+    if (this.#orderBy === "partition") return null;
     const key = record.rawKey;
     return key && Buffer.from(key.buffer, key.byteOffset, key.length).toString("latin1");
   }

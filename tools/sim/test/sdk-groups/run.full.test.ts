@@ -82,6 +82,27 @@ describe("consumer.run", () => {
   );
 
   test(
+    "starts no record after a seek until the partition's running handler has returned",
+    withCluster(1, async (fixture) => {
+      await fixture.send(6);
+      const { consumer, process } = fixture.service({ stopAtEnd: true });
+      await consumer.run(
+        orders,
+        async ({ offset, value }) => {
+          if (offset === 1) {
+            await consumer.seek({ ...ordersPartition(0), to: 4 });
+            await process.sleep(2_000);
+          }
+          fixture.seen.push(value);
+        },
+        { concurrency: 4 },
+      );
+      expect(fixture.seen).toEqual(["0", "1", "4", "5"]);
+      expect(await fixture.committed()).toEqual([6]);
+    }),
+  );
+
+  test(
     "retries with a growing backoff, and then stops at that record",
     withCluster(1, async (fixture) => {
       await fixture.send(3);
