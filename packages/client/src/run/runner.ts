@@ -22,6 +22,8 @@ export interface RunnerOptions<Output> extends RunSettings {
   readonly maxRecords?: number;
 }
 
+type Outcome = "ended" | "retry";
+
 /** Implements `consumer.run`: it passes records to the processor, and retries those that fail. */
 export class Runner<Output> {
   readonly #options: RunnerOptions<Output>;
@@ -44,7 +46,7 @@ export class Runner<Output> {
       changes: membership.changes,
       isOver: () => membership.iteration.isOver,
       take: () => this.#take(),
-      start: (task) => void this.#work(task),
+      start: (task) => void this.#attempt(task),
     });
     membership.hasBacklog = () => !this.#backlogs.isEmpty || !processor.drain();
   }
@@ -72,58 +74,68 @@ export class Runner<Output> {
     return task;
   }
 
-  /** A slot is held for one attempt, so a record's backoff delays no other partition. */
-  async #work(task: Task): Promise<void> {
-    const { membership, maxRecords } = this.#options;
-    const { ownership } = task.work;
+  /**
+   * Tries to finish the record or its batch, unless a rebalance, seek or shutdown intervenes. A
+   * slot is held for one attempt, so a record's backoff delays no other partition.
+   */
+  async #attempt(task: Task): Promise<void> {
+    const { membership, processor, maxRecords } = this.#options;
+    const { work } = task;
+    const { ownership } = work;
+    let outcome: Outcome = "ended";
     try {
       if (maxRecords && task.gathered === null) {
         await this.#backlogs.gather(task, maxRecords);
         await membership.changes.until(() => ownership.isRevoked || membership.mayDeliver);
       }
-      if ((await this.#attempt(task)) === "ended") {
-        this.#backlogs.end(task);
-      } else {
-        this.#backlogs
-          .retryAfter(task, this.#backOff(ownership, task.attempt))
-          .catch((error: unknown) => membership.fail(error));
+      if (!ownership.isRevoked && ownership.round === task.round) {
+        membership.activeWork.begin(work);
+        try {
+          processor.finish(work, await this.#handle(task));
+        } catch (error) {
+          outcome = await this.#onFailed(task, error);
+        }
       }
     } catch (error) {
       membership.fail(error);
-      this.#backlogs.end(task);
     }
-    membership.activeWork.end(task.work);
+    if (outcome === "ended") {
+      this.#backlogs.end(task);
+    } else {
+      this.#backlogs
+        .retryAfter(task, this.#backOff(ownership, task.attempt))
+        .catch((error: unknown) => membership.fail(error));
+    }
+    membership.activeWork.end(work);
     this.#dispatcher.freeSlot();
   }
 
-  /** Tries to finish the record or its batch, unless a rebalance, seek or shutdown intervenes. */
-  async #attempt(task: Task): Promise<"ended" | "retry"> {
+  #handle(task: Task): Output | Promise<Output> {
+    const { groupId, processor } = this.#options;
+    const { record, work, attempt } = task;
+    const context = work.ownership.contextOf(attempt);
+    const event = { group: groupId, record, attempt };
+    return traced(event, () => processor.handle(record, context, batchOf(task)));
+  }
+
+  /** Reports a failed attempt. After the last one, it sends a dead letter or rethrows the error. */
+  async #onFailed({ record, work, round, attempt }: Task, error: unknown): Promise<Outcome> {
     const { runtime, groupId, membership, processor, attempts, deadLetter, onError } =
       this.#options;
-    const { record, work, round, attempt } = task;
     const { ownership } = work;
-    if (ownership.isRevoked || ownership.round !== round) return "ended";
-    membership.activeWork.begin(work);
-    try {
-      const context = ownership.contextOf(attempt);
-      const event = { group: groupId, record, attempt };
-      const handle = () => processor.handle(record, context, batchOf(task));
-      processor.finish(work, await traced(event, handle));
-    } catch (error) {
-      const isLast = attempt >= attempts || !isRetriable(error);
-      const { topic, partition, offset } = record;
-      const fields = { group: groupId, topic, partition, offset, attempt, isLast, err: error };
-      runtime.log?.warn(fields, "A handler failed");
-      // The work is still active here, so a hanging `onError` is detected like a handler.
-      if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
-      membership.activeWork.stopTimer(work);
-      if (ownership.isReleased || ownership.round !== round) return "ended";
-      if (!isLast) return "retry";
-      if (deadLetter === undefined) throw error;
-      // During shutdown, handlers often fail on closed resources. The record is not to blame.
-      if (membership.iteration.isOver) return "ended";
-      processor.finish(work, await processor.deadLetter(record, { error, attempts: attempt }));
-    }
+    const isLast = attempt >= attempts || !isRetriable(error);
+    const { topic, partition, offset } = record;
+    const fields = { group: groupId, topic, partition, offset, attempt, isLast, err: error };
+    runtime.log?.warn(fields, "A handler failed");
+    // The work is still active here, so a hanging `onError` is detected like a handler.
+    if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
+    membership.activeWork.stopTimer(work);
+    if (ownership.isReleased || ownership.round !== round) return "ended";
+    if (!isLast) return "retry";
+    if (deadLetter === undefined) throw error;
+    // During shutdown, handlers often fail on closed resources. The record is not to blame.
+    if (membership.iteration.isOver) return "ended";
+    processor.finish(work, await processor.deadLetter(record, { error, attempts: attempt }));
     return "ended";
   }
 
