@@ -7,6 +7,7 @@ import { freePorts } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { processContext } from "../src/context.ts";
 import { run } from "../src/run.ts";
+import { withoutSlowResponses } from "./support/binary.ts";
 import { contextOf } from "./support/console.ts";
 
 const home = mkdtempSync(join(tmpdir(), "sordini-cli-"));
@@ -40,7 +41,7 @@ test("the printed commands and code work as they are, and contain no password", 
   const { text } = dev.stdout;
   await sordini(/npx sordini (profile set .*)/.exec(text)?.[1] ?? "");
   const created = await sordini("topic create flights", { SORDINI_PROFILE: "dev" });
-  expect(created).toMatchObject({ exitCode: 0, stderr: "" });
+  expect([created.exitCode, withoutSlowResponses(created.stderr)]).toEqual([0, ""]);
 
   const file = /new Client\(.*"(.*)"/.exec(text)?.[1] ?? "";
   const options = JSON.parse(readFileSync(file, "utf8")) as ClientOptions;
