@@ -48,6 +48,7 @@ export function followLeader(context: StepContext, from: Peer, message: OfLeader
   if (role.kind !== "follower" || role.leader === null || isOtherLeadership(role, message)) {
     const next = becomeFollower(context, { term, leader: from, reason: "message from the leader" });
     next.leadershipId = message.leadershipId;
+    next.electionAt += state.options.silenceMs;
     return next;
   }
   role.leadershipId ??= message.leadershipId;
