@@ -18,7 +18,12 @@ const longTimeout = { timeout: 30_000 };
 
 /** Both partitions of `orders` hold offsets 2 to 9. Offset N has the timestamp N January 2026. */
 beforeAll(async () => {
-  const settings = { "offsets.topic.num.partitions": "6", "log.retention.ms": "-1" };
+  const settings = {
+    "offsets.topic.num.partitions": "6",
+    "log.retention.ms": "-1",
+    // Otherwise, the controller can elect a broker that is back before `elect-leaders` does.
+    "auto.leader.rebalance.enable": "false",
+  };
   cluster = await startCluster({ brokers: 3, settings });
   client = new Client({ bootstrap: cluster.bootstrap });
   admin = client.admin();
