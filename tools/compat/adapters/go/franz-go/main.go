@@ -273,6 +273,11 @@ func main() {
 		"endTransaction":    endTransaction,
 		"transform":         transform,
 		"lag": func(request compat.Request) (any, error) {
+			// The client does not retry a FindCoordinator that went to the dead bootstrap address,
+			// so it must learn the brokers first.
+			if _, err := admin.BrokerMetadata(ctx); err != nil {
+				return nil, err
+			}
 			lags, err := admin.Lag(ctx, request.Group)
 			return lags[request.Group].Lag.Total(), errors.Join(err, lags.Error())
 		},
