@@ -19,6 +19,8 @@ export const defaultRemoteLimits = {
   uploadDelayMs: 420_000,
   /** How long retention or DeleteRecords waits for a cut's upload before that voids the cut. */
   deletionWaitMs: 25_000,
+  /** The least time between two deletions by local retention while a replica is catching up. */
+  catchUpMs: 10_000,
   /** How often the partitions that have changed are checked. */
   uploadCheckMs: 1000,
   /** The pause after an error. */

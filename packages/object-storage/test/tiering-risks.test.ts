@@ -125,3 +125,36 @@ test("a timestamp in the future does not keep records on the disk", async () => 
   expect(topic.leader.localStart).toBe(2);
   expect(await topic.readAll()).toEqual(["k=future", "k=present"]);
 });
+
+test("a replica with a slow disk catches up although every upload frees local records", async () => {
+  const topic = await TieredTopic.create([1, 2]);
+  const { cluster, ref } = topic;
+  const { time } = cluster;
+  topic.configure({ "local.retention.bytes": "0", "min.insync.replicas": "1" });
+  cluster.killAndFence(2);
+  await time.advance(100);
+  await topic.fill(3);
+  await time.until(() => topic.leader.localStart === 3);
+  await cluster.launch(2);
+  // Emptying a log now takes longer than the interval between two uploads.
+  const slow = () => new Promise<void>((resolve) => void time.after(500, resolve));
+  cluster.disks.get(2)!.onOperation = ({ kind }) => (kind === "remove" ? slow() : undefined);
+  for (let step = 0; step < 200 && !cluster.state(ref).isr.includes(2); step++) {
+    await topic.fill(1);
+    await time.advance(100);
+  }
+  expect(cluster.state(ref).isr).toContain(2);
+});
+
+test("a replica that never catches up does not keep records on the leader's disk", async () => {
+  const topic = await TieredTopic.create([1, 2], { catchUpMs: 1000 });
+  const { cluster, ref } = topic;
+  topic.configure({ "local.retention.bytes": "0", "min.insync.replicas": "1" });
+  cluster.disks.get(2)!.onOperation = () => new Promise<void>(() => undefined);
+  for (const end of [1, 2, 3]) {
+    await topic.fill(1);
+    await cluster.time.until(() => topic.leader.localStart === end, 3000);
+  }
+  expect(cluster.state(ref).isr).toEqual([1]);
+  expect(cluster.broker(2).isFenced).toBe(false);
+});

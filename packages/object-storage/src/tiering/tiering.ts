@@ -55,6 +55,8 @@ export class Tiering {
   readonly #expiring = new Set<Partition>();
   /** The partitions whose job could not finish its change yet. A timer checks them again. */
   readonly #postponed = new Set<Partition>();
+  /** When local retention last deleted records, on the monotonic clock. */
+  readonly #deletedAtMs = new WeakMap<Partition, Millis>();
   #timer: Timer | null = null;
 
   constructor(options: TieringOptions) {
@@ -243,6 +245,7 @@ export class Tiering {
     const { partition, leader, target } = copy;
     const pointer = tieredPointerOf(partition);
     if (pointer === null) return pauses.note(partition, "localRetention", null);
+    if (this.#waitsForReplica(copy)) return this.#postpone(partition);
     const from = Math.max(log.logStart, leader.logStart);
     const to = this.#expiredLocalEnd(copy, log, pointer.end);
     const { end, loss, error } = await verifyRange(target, pointer.manifest, { from, to });
@@ -258,8 +261,21 @@ export class Tiering {
     if (!acceptsDeletions(copy)) return;
     if (loss !== undefined) remote.repair(partition.ref, [loss]);
     pauses.note(partition, "localRetention", error ?? this.#checkLocalDeletion(partition));
+    if (end <= from) return;
     // The settings may have changed during the download.
-    if (end > from) await partition.raiseLogStart(this.#expiredLocalEnd(copy, log, end));
+    await partition.raiseLogStart(this.#expiredLocalEnd(copy, log, end));
+    this.#deletedAtMs.set(partition, remote.context.clock.monotonicMs());
+  }
+
+  /**
+   * A replica behind the local start must empty its log and begin there. If that takes a second,
+   * and an upload moves the start every half second, it would never copy a record (L3).
+   */
+  #waitsForReplica({ partition, leader }: RemoteLog): boolean {
+    const { clock, limits } = this.#options.remote.context;
+    const elapsedMs = clock.monotonicMs() - (this.#deletedAtMs.get(partition) ?? -Infinity);
+    if (elapsedMs >= limits.catchUpMs) return false;
+    return leader.state.followers.some((each) => !each.inIsr && each.registered?.fenced === false);
   }
 
   /** Returns the offset, up to `end`, below which local retention would delete the records. */

@@ -45,6 +45,7 @@ export function remoteLimitsOf(shape: StoreShape & Speeds): Partial<RemoteLimits
     pageLength: 3,
     cacheBytes: shape.remoteCacheBytes,
     uploadDelayMs: shape.uploadDelayMs,
+    catchUpMs: isFast ? 1_000 : 5_000,
     uploadCheckMs: 100,
     retryMs: 200,
     ownershipCheckMs: 5_000,
