@@ -10,3 +10,9 @@ test("the history of a topic explains the configs that tier it", { timeout: 120_
   const { violation } = await runScenario({ ...scenario, shape, faultsMs: 1_600, actions });
   expect(violation).toBeNull();
 });
+
+test("an orphan is collected once the backups of a wrong clock are gone (L19)", async () => {
+  const { violation, counts } = await runScenario(drawFaultScenario(2532852183));
+  expect(violation).toBeNull();
+  expect(counts["future backups expired"]).toBeGreaterThan(0);
+}, 120_000);

@@ -122,6 +122,7 @@ export class StoreLoad {
     this.#restorer.stop();
     for (const { name } of topicsOf(cluster.image)) if (isStoreTopic(name)) await this.#read(name);
     await this.#waitFor(() => (cluster.nowMs > this.#store.settledAtMs ? null : "a call is late"));
+    this.#expireFutureBackups();
     const orphans = new Set(this.#reachability.findOrphans());
     await this.#waitFor(() => this.#findOrphan(orphans));
     if (!this.#isAnyLost) cluster.counts.add("remote runs checked to the end");
@@ -204,6 +205,22 @@ export class StoreLoad {
       }
       return `${topic} cannot be read at offset ${position}`;
     });
+  }
+
+  /**
+   * Deletes the backups that a wrong clock has dated in the future, except the newest. L19 allows
+   * an orphan to stay until earlier backups have expired, and a run cannot wait an hour for that.
+   */
+  #expireFutureBackups(): void {
+    const { objects } = this.#store;
+    const documents = [...objects.keys()].filter((name) => name.endsWith(".backup")).sort();
+    for (const name of documents.slice(0, -1)) {
+      if (this.#bucket.backupAt(name).createdAtMs <= this.#client.process.wallMs()) continue;
+      objects.delete(name);
+      objects.delete(name.replace(/\.backup$/, ".done"));
+      this.#reachability.backups.delete(name);
+      this.#client.cluster.counts.add("future backups expired");
+    }
   }
 
   /**
