@@ -59,10 +59,11 @@ export class FinalChecks {
   async run(): Promise<void> {
     // Comparing a thousand partitions after every event would take longer than the rest of the run.
     if (!hasManyPartitions(this.#simulation.scenario.shape)) {
+      // This ends the repeating job, whose new segments would lack an index at every inspection.
+      await this.#checkScheduler();
       await this.#awaitRepairs();
       await this.#checkTransactions();
       await this.#checkRegistry();
-      await this.#checkScheduler();
       await this.#checkStore();
       await this.#checkConvergence();
       await this.#checkKeys();

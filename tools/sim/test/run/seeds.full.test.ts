@@ -16,3 +16,9 @@ test("an orphan is collected once the backups of a wrong clock are gone (L19)", 
   expect(violation).toBeNull();
   expect(counts["future backups expired"]).toBeGreaterThan(0);
 }, 120_000);
+
+test("every segment of a repeating job gets its index (I77)", async () => {
+  const { violation, counts } = await runScenario(drawFaultScenario(2532852689));
+  expect(violation).toBeNull();
+  expect(counts["scheduled records repeated"]).toBeGreaterThan(0);
+}, 120_000);
