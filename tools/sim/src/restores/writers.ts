@@ -54,7 +54,11 @@ export async function trimRecords(load: Load): Promise<void> {
     await client.process.sleep(client.chance.within(0, 100));
     const deletion = { topic: trimmed.name, partition: 0, beforeOffset };
     await load.write([itemOf(trimmed, change.key), null], () =>
-      client.retry(() => client.admin.deleteRecords([deletion])),
+      client.retry(async () => {
+        for (const { error } of await client.admin.deleteRecords([deletion])) {
+          if (error !== null) throw error;
+        }
+      }),
     );
   }
 }
