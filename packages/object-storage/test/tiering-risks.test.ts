@@ -126,7 +126,7 @@ test("a timestamp in the future does not keep records on the disk", async () => 
   expect(await topic.readAll()).toEqual(["k=future", "k=present"]);
 });
 
-test("a replica with a slow disk catches up although every upload frees local records", async () => {
+test("a slow replica catches up although every upload frees local records", async () => {
   const topic = await TieredTopic.create([1, 2]);
   const { cluster, ref } = topic;
   const { time } = cluster;
