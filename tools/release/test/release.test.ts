@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { readManifest, root } from "../src/checkout.ts";
 import { products } from "../src/products.ts";
 import { isPublished } from "../src/publish/commands.ts";
@@ -61,6 +61,12 @@ test("an outage of a registry does not count as a missing version", () => {
     isPublished("sordini", [process.execPath, "-e", `throw "${code}"`], /E404/);
   expect(failWith("E404")).toBe(false);
   expect(() => failWith("E503")).toThrow("Cannot find out whether sordini is published");
+});
+
+test("a lookup sees the errors of npm under `npm run --silent`", ({ onTestFinished }) => {
+  vi.stubEnv("npm_config_loglevel", "silent");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(isPublished("sordini", ["npm", "run", "absent"], /Missing script/)).toBe(false);
 });
 
 test("a published package pins our other packages exactly, and keeps its other peers", () => {

@@ -17,7 +17,9 @@ export function run([program, ...args]: Command, variables: NodeJS.ProcessEnv = 
  */
 export function lookUp(name: string, command: Command, missing: RegExp): string | undefined {
   const [program, ...args] = command;
-  const result = spawnSync(program, args, { cwd: root, encoding: "utf8" });
+  // `npm run --silent` passes its log level on, which would hide the error that we look for.
+  const env = { ...process.env, npm_config_loglevel: "error" };
+  const result = spawnSync(program, args, { cwd: root, env, encoding: "utf8" });
   if (result.error !== undefined) throw result.error;
   if (result.status === 0) return result.stdout.trim();
   if (missing.test(result.stderr)) return undefined;
