@@ -122,7 +122,7 @@ export class StoreLoad {
     this.#restorer.stop();
     for (const { name } of topicsOf(cluster.image)) if (isStoreTopic(name)) await this.#read(name);
     await this.#waitFor(() => (cluster.nowMs > this.#store.settledAtMs ? null : "a call is late"));
-    this.#expireFutureBackups();
+    if (cluster.world.hasClockFaults) this.#expireFutureBackups();
     const orphans = new Set(this.#reachability.findOrphans());
     await this.#waitFor(() => this.#findOrphan(orphans));
     if (!this.#isAnyLost) cluster.counts.add("remote runs checked to the end");
