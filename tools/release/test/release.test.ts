@@ -63,9 +63,8 @@ test("an outage of a registry does not count as a missing version", () => {
   expect(() => failWith("E503")).toThrow("Cannot find out whether sordini is published");
 });
 
-test("a lookup sees the errors of npm under `npm run --silent`", ({ onTestFinished }) => {
+test("a lookup sees the errors of npm under `npm run --silent`", () => {
   vi.stubEnv("npm_config_loglevel", "silent");
-  onTestFinished(() => void vi.unstubAllEnvs());
   expect(isPublished("sordini", ["npm", "run", "absent"], /Missing script/)).toBe(false);
 });
 
