@@ -118,6 +118,14 @@ export function allocateBytes(length: number): Uint8Array {
   return new Uint8Array(slab, slabUsed - length, length);
 }
 
+/**
+ * Returns bytes that may be kept for long. A view keeps its whole buffer in memory, so 100 bytes of
+ * a network message can cost 64 KiB. A view of less than a quarter of its buffer is copied.
+ */
+export function copyIfSmallView(bytes: Uint8Array): Uint8Array {
+  return bytes.length * 4 < bytes.buffer.byteLength ? new Uint8Array(bytes) : bytes;
+}
+
 /** Concatenates `parts`. A single part is returned without being copied. */
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   const [first] = parts;

@@ -69,6 +69,17 @@ describe("the codec of Raft messages", () => {
     for (const each of addressed) expect(decodeMessage(encodeMessage(each))).toEqual(each);
   });
 
+  test("an entry, which a follower keeps for days, does not keep the network's buffer", () => {
+    const payloads = addressed.flatMap((each) => {
+      const bytes = encodeMessage(each);
+      const received = Buffer.alloc(65_536, bytes).subarray(0, bytes.length);
+      const { message } = decodeMessage(received);
+      const entries = message.kind === "append" ? message.entries : [];
+      return entries.flatMap(({ body }) => (body.kind === "records" ? [body.payload] : []));
+    });
+    expect(payloads.map(({ buffer }) => buffer.byteLength)).toEqual([2, 2]);
+  });
+
   test("rejects a truncated message and one with trailing bytes", () => {
     for (const each of addressed) {
       const bytes = encodeMessage(each);

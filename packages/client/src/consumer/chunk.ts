@@ -1,4 +1,4 @@
-import { MalformedError, type Millis } from "@sordini/base";
+import { copyIfSmallView, MalformedError, type Millis } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import {
   type BatchHeader,
@@ -146,10 +146,10 @@ export class Chunk {
     }
     try {
       const decompression = { compression: nodeCompression, bytesMax: maxDecompressedBytes };
-      return new FetchedBatch({
-        ...source,
-        recordBytes: recordBytesOf(bytes, located, decompression),
-      });
+      const plain = recordBytesOf(bytes, located, decompression);
+      // A codec returns even a tiny batch in a large buffer, which no backlog would count.
+      const recordBytes = codec === "none" ? plain : copyIfSmallView(plain);
+      return new FetchedBatch({ ...source, recordBytes });
     } catch (error) {
       throw toCorruptError(source, error);
     }

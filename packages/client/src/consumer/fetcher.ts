@@ -1,4 +1,4 @@
-import { formatEndpoint, type Millis, type Timer } from "@sordini/base";
+import { copyIfSmallView, formatEndpoint, type Millis, type Timer } from "@sordini/base";
 import type { Connections } from "../cluster/connections.ts";
 import type { FetchedPartition } from "../cluster/fetch-responses.ts";
 import type { LeaderHint, Metadata, TopicInfo } from "../cluster/metadata.ts";
@@ -182,11 +182,10 @@ export class Fetcher {
           if (bytes.length === 0) return;
           partition.isAtStart = false;
           // A small chunk that waits for a slow handler must not keep a large response in memory.
-          const isSmall = bytes.length < bytes.buffer.byteLength / 4;
           const chunk = new Chunk({
             partition,
             loop,
-            bytes: isSmall ? Uint8Array.prototype.slice.call(bytes) : bytes,
+            bytes: copyIfSmallView(bytes),
             result: {
               highWatermark: result.highWatermark,
               lastStableOffset: result.lastStableOffset,

@@ -137,3 +137,24 @@ test.each([
   }
   expect(sockets.size).toBe(count);
 });
+
+test("a quiet partition's record does not keep the whole response in memory", async () => {
+  await using w = await setUp();
+  w.cluster.createTopic("uneven", 3); // Partitions 0 and 2 have the same leader.
+  w.cluster.log("uneven", 0).write([{ value: "x".repeat(500_000) }]);
+  w.cluster.log("uneven", 2).write([{ value: "x" }]);
+  const records = w.client.consumer({ from: 0, stopAtEnd: true }).subscribe("uneven");
+  const sizes = await collect(records, ({ rawValue }) => rawValue!.buffer.byteLength);
+  expect(Math.min(...sizes)).toBeLessThan(1000);
+});
+
+test.each(["gzip", "snappy", "lz4", "zstd"] as const)(
+  "a small record does not keep the output buffer of %s in memory",
+  async (compression) => {
+    await using w = await setUp();
+    await w.client.producer({ compression }).send(topic, { value: "x".repeat(1500) });
+    const records = w.client.consumer({ from: values.length, stopAtEnd: true }).subscribe(topic);
+    const [size] = await collect(records, ({ rawValue }) => rawValue!.buffer.byteLength);
+    expect(size).toBeLessThan(8000);
+  },
+);

@@ -83,11 +83,13 @@ export function writeBody(writer: ByteWriter, body: EntryBody): void {
   if (body.kind === "voters") writeVoters(writer, body.voters);
 }
 
-/** The payload is a view into the reader's bytes. */
+/** Copies the payload, because an entry stays in memory for days, and its message must not. */
 export function readBody(reader: ByteReader): EntryBody {
   const kind = reader.int8();
   if (kind === bodyKinds.noop) return { kind: "noop" };
-  if (kind === bodyKinds.records) return { kind: "records", payload: reader.view(reader.uint32()) };
+  if (kind === bodyKinds.records) {
+    return { kind: "records", payload: new Uint8Array(reader.view(reader.uint32())) };
+  }
   if (kind === bodyKinds.voters) return { kind: "voters", voters: readVoters(reader) };
   throw new MalformedError(`unknown kind of entry: ${kind}`);
 }

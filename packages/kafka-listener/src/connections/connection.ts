@@ -1,6 +1,7 @@
 import {
   assert,
   type Budget,
+  copyIfSmallView,
   createLease,
   type FairScheduler,
   type Lease,
@@ -380,9 +381,10 @@ export class Connection {
       onSent?.();
     };
     const last = parts.length - 1;
+    // A client that does not read would keep the buffers of its responses in memory.
     const isBehindUnsent = this.#unread.bytes > bytes;
     for (const [index, part] of parts.entries()) {
-      transport.write(isBehindUnsent ? compacted(part) : part, index < last ? ignore : sent);
+      transport.write(isBehindUnsent ? copyIfSmallView(part) : part, index < last ? ignore : sent);
     }
   }
 
@@ -429,11 +431,6 @@ function queuedBytesOf(response: EncodedResponse | null): number {
 
 function bytesOf(parts: readonly Uint8Array[]): number {
   return parts.reduce((sum, { length }) => sum + length, 0);
-}
-
-/** Copies a small view of a large buffer, which a client that does not read would keep alive. */
-function compacted(part: Uint8Array): Uint8Array {
-  return part.length * 4 < part.buffer.byteLength ? copyOf(part) : part;
 }
 
 function copyOf(bytes: Uint8Array): Uint8Array {

@@ -1,4 +1,4 @@
-import type { Offset } from "@sordini/base";
+import { copyIfSmallView, type Offset } from "@sordini/base";
 import { abortedTransactionOf, groupByProducer } from "@sordini/broker/feature";
 import type { AbortedTransaction } from "@sordini/model";
 import { type BatchHeader, baseOffsetAt, batchSizeAt, nextOffsetAt } from "@sordini/records";
@@ -59,9 +59,8 @@ export class RemoteBlock {
       sizeBytes += batchBytes;
       at += batchBytes;
     }
-    const view = bytes.subarray(start, start + sizeBytes);
     // A small response must not keep a whole block in memory after its eviction.
-    const batches = sizeBytes * 8 < bytes.length ? new Uint8Array(view) : view;
+    const batches = copyIfSmallView(bytes.subarray(start, start + sizeBytes));
     const read = { recordSets: sizeBytes === 0 ? [] : [batches], sizeBytes, nextOffset };
     return isLimited ? { ...read, isLimited } : read;
   }
