@@ -1,6 +1,7 @@
 import { sleep } from "@sordini/base";
 import { ClusterClock } from "@sordini/broker/feature";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { DownloadCache } from "../src/tiering/download-cache.ts";
 import { RemoteReader } from "../src/tiering/remote-reader.ts";
 import { callFrom } from "@sordini/broker/test-client";
 import { TestCluster } from "@sordini/broker/test-cluster";
@@ -134,6 +135,33 @@ test("read-ahead hides the latency of the store", async () => {
   const startMs = time.monotonicMs();
   expect(await topic.readAll()).toEqual(records);
   expect(time.monotonicMs() - startMs).toBeLessThan(1200);
+});
+
+test("the small objects of a quiet partition are read ahead, with one request each", async () => {
+  const topic = await TieredTopic.create([1], { pageLength: 64 });
+  const { time } = topic.cluster;
+  const records: string[] = [];
+  while (records.length < 60) {
+    records.push(...(await topic.fill(1)));
+    await time.until(() => tieredPointerOf(topic.leader)?.end === records.length);
+  }
+  await topic.offload();
+  let downloads = 0;
+  topic.store.onCall = ({ name }) => {
+    if (name.endsWith(".data")) downloads += 1;
+    return sleep(time, 100);
+  };
+  const startMs = time.monotonicMs();
+  expect(await topic.readAll()).toEqual(records);
+  expect(time.monotonicMs() - startMs).toBeLessThan(1000);
+  expect(downloads).toBe(60);
+});
+
+test("the cache does not fill up with a year of tiny downloads", async () => {
+  const cache = new DownloadCache({ timers: new TestCluster().time, bytesMax: 128 * 2 ** 20 });
+  const download = { sizeBytes: 100, run: () => Promise.resolve() };
+  for (let index = 0; index < 10_000; index++) await cache.get(`${index}`, download);
+  expect([cache.has("0"), cache.has("9999")]).toEqual([false, true]);
 });
 
 test("aborted records stay hidden, also if their marker is local", async () => {

@@ -10,7 +10,7 @@ import * as v from "valibot";
 import { corruptObject, decodeDocument, encodeDocument, quantity } from "./documents.ts";
 import type { Extent, Manifest, PartitionSource, PartitionTarget } from "./manifest.ts";
 import { parseFileName, withManifestRange } from "./names.ts";
-import { callOptionsFor } from "./object-store.ts";
+import { callOptionsFor, type ObjectStore } from "./object-store.ts";
 
 const blockSchema = v.object({
   /** The offset after the block's last batch. */
@@ -139,6 +139,22 @@ export class DataObjectBuilder {
 /** Returns the size of a whole data object, as the store lists it. */
 export function objectBytesOf({ file, bytes, footerBytes }: Extent): number {
   return bytes + footerBytes + (parseFileName(file)?.manifestRange?.length ?? 0);
+}
+
+/**
+ * Downloads a data object in one request, and returns a source from which `getFooter` and
+ * `getBlock` read it in memory. Rejects with an ObjectStoreError.
+ */
+export async function getWholeObject(
+  source: PartitionSource,
+  extent: Extent,
+): Promise<PartitionSource> {
+  const whole = { position: 0, length: extent.bytes + extent.footerBytes };
+  const options = { ...callOptionsFor(whole.length), range: whole };
+  const bytes = await source.store.get(source.prefix + extent.file, options);
+  const get: ObjectStore["get"] = async (_, { range = whole }) =>
+    bytes.subarray(range.position, range.position + range.length);
+  return { ...source, store: { ...source.store, get } };
 }
 
 /** Downloads and verifies the footer of a data object. Rejects with an ObjectStoreError. */

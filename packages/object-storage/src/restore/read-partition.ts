@@ -4,11 +4,17 @@
 import type { Offset } from "@sordini/base";
 import { type BatchHeader, isBatchIntact, iterateBatches } from "@sordini/records";
 import type { Backup, BackupPartition, BackupTopic } from "../format/backup.ts";
-import { type Block, type Footer, getBlock, getFooter } from "../format/data-object.ts";
+import {
+  type Block,
+  type Footer,
+  getBlock,
+  getFooter,
+  getWholeObject,
+} from "../format/data-object.ts";
 import { corruptObject } from "../format/documents.ts";
 import { type Extent, findEarlierManifest, getManifest, getPage } from "../format/manifest.ts";
 import { partitionPrefixOf } from "../format/names.ts";
-import { callOptionsFor, type ObjectStore, type ObjectStoreError } from "../format/object-store.ts";
+import type { ObjectStore, ObjectStoreError } from "../format/object-store.ts";
 import { withRetries } from "../format/retries.ts";
 import { limiterOf, readAhead, weightOf } from "./concurrency.ts";
 import { isLoss, type SourcePorts } from "./ports.ts";
@@ -146,7 +152,7 @@ async function* blocksOf(source: StoredPartition, start: Offset) {
 /** Reads an object's footer, and returns the blocks that have wanted offsets. */
 async function openObject(source: StoredPartition, extent: Extent): Promise<LocatedBlock[]> {
   const isSmall = extent.bytes <= smallObjectBytes;
-  const object = isSmall ? await downloaded(source, extent) : source;
+  const object = isSmall ? await getWholeObject(source, extent) : source;
   const footer = await getFooter(object, extent);
   const blocks: LocatedBlock[] = [];
   let { from } = extent;
@@ -157,16 +163,6 @@ async function openObject(source: StoredPartition, extent: Extent): Promise<Loca
     from = block.to;
   }
   return blocks;
-}
-
-/** Downloads an object, and returns a source that serves its ranges from memory. */
-async function downloaded(source: StoredPartition, extent: Extent): Promise<StoredPartition> {
-  const whole = { position: 0, length: extent.bytes + extent.footerBytes };
-  const options = { ...callOptionsFor(whole.length), range: whole };
-  const bytes = await source.store.get(source.prefix + extent.file, options);
-  const get: ObjectStore["get"] = async (_, { range = whole }) =>
-    bytes.subarray(range.position, range.position + range.length);
-  return { ...source, store: { ...source.store, get } };
 }
 
 function readBlock(source: StoredPartition, located: LocatedBlock): Promise<ReadBlock | LostRange> {

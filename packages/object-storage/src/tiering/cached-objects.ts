@@ -1,13 +1,12 @@
-import { EpochHistory, type Millis, type Offset } from "@sordini/base";
+import { EpochHistory, joinBytes, type Millis, type Offset } from "@sordini/base";
 import type { RemotePointer } from "@sordini/model";
 import {
-  type Block,
   type Extent,
-  type Footer,
   getBlock,
   getFooter,
   getManifest,
   getPage,
+  getWholeObject,
   type Manifest,
   ObjectStoreError,
   type PartitionSource,
@@ -18,9 +17,10 @@ import { type BlockSpan, RemoteBlock } from "./remote-block.ts";
 
 /** A block that may not have been downloaded yet. */
 export interface BlockLocation extends BlockSpan {
-  readonly extent: Extent;
-  readonly footer: Footer;
-  readonly block: Block;
+  /** The memory that is charged for the block. */
+  readonly sizeBytes: number;
+  /** Downloads and verifies the block, bypassing the cache. */
+  readonly load: () => Promise<RemoteBlock>;
 }
 
 export interface CachedObjectsOptions {
@@ -33,6 +33,8 @@ export interface CachedObjectsOptions {
   readonly knownManifest: (file: string) => Manifest | undefined;
   /** The memory that is charged for a manifest or a page. */
   readonly listBytes: number;
+  /** An object of up to this size is downloaded in one request. */
+  readonly blockBytes: number;
 }
 
 const abortedTransactionBytes = 64;
@@ -77,7 +79,7 @@ export class CachedObjects {
     pointer: RemotePointer,
     { from, timestampMs = -Infinity }: { readonly from: Offset; readonly timestampMs?: Millis },
   ): AsyncGenerator<BlockLocation, undefined> {
-    const { cache, source, id } = this.#options;
+    const { cache, source, id, blockBytes } = this.#options;
     const { extents } = await this.manifest(pointer);
     if (from < (extents[0]?.from ?? pointer.end)) {
       const name = source.prefix + pointer.manifest;
@@ -86,6 +88,10 @@ export class CachedObjects {
     const { readPage } = this;
     for await (const extent of walkExtents(extents, { from, timestampMs, readPage })) {
       if (extent.level > 0) continue;
+      if (extent.bytes <= blockBytes) {
+        yield this.#wholeObject(extent);
+        continue;
+      }
       const footer = await cache.get(source.prefix + extent.file, {
         sizeBytes: 2 * extent.footerBytes,
         run: () => getFooter(source, extent),
@@ -93,26 +99,45 @@ export class CachedObjects {
       for (const [index, block] of footer.blocks.entries()) {
         if (block.to <= from || block.maxTimestampMs < timestampMs) continue;
         const start = footer.blocks[index - 1]?.to ?? extent.from;
-        const key = `${id}/${extent.file}/${index}`;
-        yield { key, from: start, to: block.to, extent, footer, block };
+        const span = { key: `${id}/${extent.file}/${index}`, from: start, to: block.to };
+        const aborted = footer.aborted.filter(
+          ({ firstOffset, markerOffset }) => firstOffset < block.to && markerOffset >= start,
+        );
+        yield {
+          ...span,
+          sizeBytes: block.length + aborted.length * abortedTransactionBytes,
+          load: async () => new RemoteBlock(span, await getBlock(source, extent, block), aborted),
+        };
       }
     }
   }
 
   download(location: BlockLocation): Promise<RemoteBlock> {
-    const { cache, source } = this.#options;
-    const { key, from, to, extent, footer, block } = location;
-    const aborted = footer.aborted.filter(
-      ({ firstOffset, markerOffset }) => firstOffset < to && markerOffset >= from,
-    );
-    return cache.get(key, {
-      sizeBytes: block.length + aborted.length * abortedTransactionBytes,
+    const { key, sizeBytes } = location;
+    return this.#options.cache.get(key, {
+      sizeBytes,
       run: async () => {
-        const loaded = new RemoteBlock(location, await getBlock(source, extent, block), aborted);
+        const loaded = await location.load();
         this.#blocks.set(key, loaded);
         return loaded;
       },
       onEvicted: () => this.#blocks.delete(key),
     });
+  }
+
+  /**
+   * Treats an object as one block, which needs no request to be located. A quiet partition has such
+   * an object for each backup, and reading ahead must not wait for their footers one by one.
+   */
+  #wholeObject(extent: Extent): BlockLocation {
+    const { source, id } = this.#options;
+    const span = { key: `${id}/${extent.file}`, from: extent.from, to: extent.to };
+    const load = async () => {
+      const object = await getWholeObject(source, extent);
+      const { blocks, aborted } = await getFooter(object, extent);
+      const parts = await Promise.all(blocks.map((block) => getBlock(object, extent, block)));
+      return new RemoteBlock(span, joinBytes(parts), aborted);
+    };
+    return { ...span, sizeBytes: extent.bytes + 2 * extent.footerBytes, load };
   }
 }

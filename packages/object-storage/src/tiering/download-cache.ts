@@ -28,6 +28,11 @@ const holdMs: Millis = 2_000;
 /** After the first reader has finished, the others that were woken with it get this long. */
 const lingerMs: Millis = 5;
 const downloadsMax = 32;
+/**
+ * Even a download of 100 bytes costs a few objects on the heap and a step in each search for a
+ * block, so each is charged at least one such part of the cache.
+ */
+const entriesMax = 8192;
 
 /**
  * Keeps immutable downloads in memory, and evicts the least recently used. Readers share downloads.
@@ -67,7 +72,8 @@ export class DownloadCache {
       return known.result as Promise<T>;
     }
     const { promise: result, resolve } = Promise.withResolvers<T>();
-    const entry = { key, sizeBytes: download.sizeBytes, result, evict: null, isHeld: false };
+    const sizeBytes = Math.max(download.sizeBytes, Math.floor(this.#memory.total / entriesMax));
+    const entry = { key, sizeBytes, result, evict: null, isHeld: false };
     this.#entries.set(key, entry);
     this.#queued.push(() => resolve(this.#run(entry, download)));
     this.#startQueued();

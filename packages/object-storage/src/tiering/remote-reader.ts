@@ -30,6 +30,7 @@ import {
   type ReadPorts,
 } from "../format/index.ts";
 import type { RecordInspector } from "@sordini/storage";
+import type { RemoteLimits } from "../context.ts";
 import { DownloadCache } from "./download-cache.ts";
 import type { RemoteBlock } from "./remote-block.ts";
 import { CachedObjects } from "./cached-objects.ts";
@@ -37,7 +38,7 @@ import { tieredPointerOf } from "../pointers.ts";
 
 export interface RemoteReaderOptions extends ReadPorts {
   readonly clusterId: Uuid;
-  readonly limits: { readonly cacheBytes: number; readonly pageLength: number };
+  readonly limits: Pick<RemoteLimits, "blockBytes" | "cacheBytes" | "pageLength">;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly inspector: RecordInspector;
@@ -234,6 +235,7 @@ export class RemoteReader {
         knownManifest: (file) => this.#options.knownManifest(leader.ref, file),
         id: this.#nextId++,
         listBytes: 2 * limits.pageLength * extentBytes,
+        blockBytes: limits.blockBytes,
       });
       reads = { log, loads: new Map() };
       this.#leaders.set(leader, reads);
