@@ -166,12 +166,19 @@ export const sessionAcceptMs = { first: 1_000, max: 2_000, leaderMax: 16_000 } a
  */
 export const duplicateWaitMsMax = 60_000;
 /**
- * The longest controlled shutdown. After that the broker stops even if it is still a leader.
- * Orchestrators typically kill a process after this time.
+ * The longest shutdown, after which the server exits without having closed its logs. Orchestrators
+ * typically kill a process after this time.
  */
 export const shutdownMsMax = 30_000;
+/** How long a stopping broker waits for new leaders. The remaining time is for closing its logs. */
+export const handoverMsMax = shutdownMsMax - 10_000;
 /** How long a stopping broker waits for an active controller. An election takes less time. */
 export const shutdownNoControllerMsMax = 1_500;
+/**
+ * The cleaner seals a coordinator's active segment above this size, whatever its `segment.bytes`.
+ * The next coordinator has to replay that segment, which takes about 0.1 s for each MiB.
+ */
+export const coordinatorActiveBytesMax = 1 << 20;
 /** Topics that are being created automatically at the same time. */
 export const topicCreationsMax = 100;
 /** An admin command counts as this many pending entries, plus one per item that it names. */

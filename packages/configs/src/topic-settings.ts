@@ -141,7 +141,8 @@ export const effectiveConfigs = {
     type: integer("long", { min: 0 }),
     doc:
       "The minimum time for which a tombstone is retained after every replica has compacted past " +
-      "it. A consumer that has read the old value must reach the tombstone within this time.",
+      "it. A consumer that has read the old value must reach the tombstone within this time. " +
+      "For internal topics, such as __consumer_offsets, the default is one hour.",
   }),
   "flush.messages": define("log.flush.interval.messages", forever, {
     type: integer("long", { min: 1 }),

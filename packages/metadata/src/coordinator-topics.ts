@@ -8,6 +8,15 @@ export interface CoordinatorTopicSettings {
   readonly segmentBytes: number;
 }
 
+/**
+ * The built-in defaults that differ for internal topics. A new coordinator replays every marker and
+ * tombstone, and a Streams app that commits every 100 ms leaves 864,000 markers a day. Only outside
+ * readers need this retention, because their removal waits for replicas and loading coordinators.
+ */
+export const internalTopicDefaults: ReadonlyMap<string, string> = new Map([
+  ["delete.retention.ms", "3600000"],
+]);
+
 /** Returns all relevant configs of such a topic, so that no cluster default can cause data loss. */
 export function coordinatorTopicConfigs(
   settings: CoordinatorTopicSettings,

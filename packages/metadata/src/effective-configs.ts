@@ -17,8 +17,10 @@ import {
   type TopicConfigDefinition,
   topicConfigs,
 } from "@sordini/configs";
+import { internalTopicDefaults } from "./coordinator-topics.ts";
 import { compareText, configsOf, type Image } from "./image.ts";
 import type { ConfigPair, ConfigResource } from "./records.ts";
+import { isInternalTopic } from "./topic-names.ts";
 
 // This module resolves the effective value of a setting and its source. The order of precedence is:
 // topic, dynamic broker config, dynamic cluster default, server.properties, built-in default.
@@ -132,7 +134,11 @@ function* topicLayers(
   assert(definition !== undefined, `no definition of ${key}`);
   const own = configsOf(image, { type: "topic", name: topic }).get(key);
   yield* layerIfValid(definition.type, { key, value: own, source: "topic" });
-  yield* serverLayers(image, definition.brokerKey, defaults);
+  const internalDefault = isInternalTopic(topic) ? internalTopicDefaults.get(key) : undefined;
+  for (const layer of serverLayers(image, definition.brokerKey, defaults)) {
+    if (internalDefault === undefined || layer.source !== "default") yield layer;
+    else yield* layerIfValid(definition.type, { key, value: internalDefault, source: "default" });
+  }
 }
 
 function* groupLayers(

@@ -215,8 +215,8 @@ export interface PartitionLog {
   readonly tombstones: TombstoneSummary | null;
   /** Rolls the active segment if it has records below `offset`, so that they can be cleaned. */
   sealBelow(offset: Offset): void;
-  /** Seals the active segment if it has records and is older than `max.compaction.lag.ms`. */
-  sealOverdue(): void;
+  /** Seals an active segment with records that exceeds `max.compaction.lag.ms` or `bytesMax`. */
+  sealOverdue(bytesMax: number): void;
   /**
    * Returns the range that a pass would clean below `lastStable`. Returns null if the log cannot
    * be cleaned now, or if nothing is dirty and the pass is not forced.

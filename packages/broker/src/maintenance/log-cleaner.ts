@@ -18,6 +18,7 @@ import {
 } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
+import { coordinatorActiveBytesMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { PausedWork } from "../replicas/paused-work.ts";
@@ -246,11 +247,12 @@ function cleanableEndOf(partition: Partition, repairEnd?: Offset): Offset | unde
   return lastStable >= repairEnd ? replica.highWatermark : lastStable;
 }
 
-function partWorthCleaning({ log, isBusy, producers }: Partition): DirtyPart | null {
+function partWorthCleaning({ log, isBusy, isInternal, producers }: Partition): DirtyPart | null {
   const compaction = log?.config.compaction ?? null;
   const lastStable = producers?.lastStable;
   if (log === null || compaction === null || lastStable === undefined || isBusy) return null;
-  log.sealOverdue(); // An idle log has no append that would roll it.
+  // An idle log has no append that would roll it.
+  log.sealOverdue(isInternal ? coordinatorActiveBytesMax : Infinity);
   const part = log.dirtyPart(lastStable);
   if (part === null) return null;
   return part.isOverdue || dirtyRatioOf(part) > compaction.dirtyRatioMin ? part : null;

@@ -62,10 +62,12 @@ export class LogCompactor implements CleanedLog<Segment> {
   }
 
   /** See `PartitionLog.sealOverdue`. */
-  sealOverdue(): void {
+  sealOverdue(bytesMax: number): void {
     const { segments, config, logEnd } = this.#contents;
-    const ageMs = this.#shared.clock.wallMs() - segments.active.createdMs;
-    if (config.compaction !== null && ageMs > config.compaction.maxLagMs) this.sealBelow(logEnd);
+    if (config.compaction === null) return;
+    const { createdMs, sizeBytes } = segments.active;
+    const ageMs = this.#shared.clock.wallMs() - createdMs;
+    if (ageMs > config.compaction.maxLagMs || sizeBytes > bytesMax) this.sealBelow(logEnd);
   }
 
   /** Cleans `part`. Resolves to null if the pass was stopped or another one is running. */

@@ -265,8 +265,8 @@ export class SegmentedLog implements PartitionLog {
     if (this.online && !this.#truncator.isTruncating) this.#compactor.sealBelow(offset);
   }
 
-  sealOverdue(): void {
-    if (this.online && !this.#truncator.isTruncating) this.#compactor.sealOverdue();
+  sealOverdue(bytesMax: number): void {
+    if (this.online && !this.#truncator.isTruncating) this.#compactor.sealOverdue(bytesMax);
   }
 
   dirtyPart(lastStable: Offset, scope: CleaningScope = {}): DirtyPart | null {
