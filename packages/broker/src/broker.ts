@@ -28,7 +28,7 @@ import { versionCalls } from "./controller/node-versions.ts";
 import type { BrokerFeature } from "./feature.ts";
 import { withIgnoredConfigs } from "./health/ignored-configs.ts";
 import type { GroupsApi } from "./groups/api.ts";
-import { diskReadsMax, shutdownMsMax } from "./limits.ts";
+import { diskReadsMax, handoverMsMax } from "./limits.ts";
 import { DiskReporter } from "./maintenance/disk-reporter.ts";
 import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { LogCleaner } from "./maintenance/log-cleaner.ts";
@@ -293,7 +293,7 @@ export class Broker {
    * Performs a controlled shutdown. Waits up to `boundMs` for the controller to move all
    * leaderships away, then stops and closes the log directories with a clean shutdown flag.
    */
-  async shutdown(boundMs: Millis = shutdownMsMax): Promise<void> {
+  async shutdown(boundMs: Millis = handoverMsMax): Promise<void> {
     await this.#session?.shutdown(boundMs);
     const snapshots = await startShutdownSnapshots(
       [...this.#components.partitions],

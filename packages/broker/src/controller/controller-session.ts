@@ -162,7 +162,15 @@ export class ControllerSession {
    */
   shutdown(boundMs: Millis): Promise<void> {
     return new Promise((resolve) => {
-      const bound = this.#options.timers.after(boundMs, resolve);
+      const { timers, log } = this.#options;
+      const bound = timers.after(boundMs, () => {
+        if (boundMs > 0) {
+          log.warn("Stopping although no other replica has taken over some partitions", {
+            waitedMs: boundMs,
+          });
+        }
+        resolve();
+      });
       this.#shuttingDown = {
         done: () => {
           bound.cancel();
