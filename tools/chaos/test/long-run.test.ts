@@ -38,6 +38,19 @@ test.each(["node 1", "application"])("a leak outside the heap of %s fails the ru
   expect(failures).toEqual([expect.stringContaining(`"${name}" has grown`)]);
 });
 
+test.each([
+  [500, 0],
+  [65_536, 1],
+])("a follower that keeps %i bytes for each metadata entry has %i failures", (bytes, count) => {
+  const entries = runWith("node 2: array buffers", (minute) => 10e6 + minute * 100 * bytes).map(
+    (entry) => {
+      if (entry.kind !== "sample") return entry;
+      return { ...entry, values: { ...entry.values, "metadata entries": entry.atMs / 600 } };
+    },
+  );
+  expect(verdictOf(entries).failures).toHaveLength(count);
+});
+
 test("a measure whose samples end early is not flat", () => {
   const { failures } = verdictOf(runWith(heap, (minute) => (minute < 70 ? 1 : undefined)));
   expect(failures).toEqual([`"${heap}" has too few samples.`]);

@@ -4,11 +4,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
 import { until } from "../waiting.ts";
-import { type RunLog, wasRestoring } from "./run-log.ts";
+import { type RunLog, wasRestoring, watchedIds } from "./run-log.ts";
 import { clicks, visits } from "./topics.ts";
 
 const waitMsMax = 120_000;
-const restartedIds = [2, 3, 4];
+const restartedIds = [3, 4];
 const movesPerRound = 4;
 
 /** What health says while one node is away. A move excuses no finding. */
@@ -21,17 +21,28 @@ const restartFindings = [
   "partitions-under-replicated",
 ];
 
-/** Restarts all nodes but node 1, moves replicas, and watches the cluster's health. */
+/** Restarts nodes 3 and 4, moves replicas, and watches the cluster's health. */
 export class Operator {
   readonly #cluster: Cluster;
   readonly #admin: Admin;
   readonly #log: RunLog;
-  #restart = { endMs: 0, isOfActiveController: false };
+  #restartEndMs = 0;
 
   constructor(cluster: Cluster, admin: Admin, log: RunLog) {
     this.#cluster = cluster;
     this.#admin = admin;
     this.#log = log;
+  }
+
+  /** Restarts each other active controller until node 1 has won an election. */
+  async electController(): Promise<void> {
+    await poll("node 1 is the active controller", async () => {
+      const { leaderId } = await this.#admin.describeQuorum();
+      if (leaderId === 1) return (await this.#admin.checkHealth()).findings.length === 0;
+      await this.#cluster.node(leaderId).stop();
+      await this.#cluster.node(leaderId).start();
+      return false;
+    });
   }
 
   /** Node 1 leads the largest topic, so that its caches and its journal fill in the first half. */
@@ -52,15 +63,14 @@ export class Operator {
   async checkHealth(): Promise<boolean> {
     const startedMs = Date.now();
     const { findings, skipped } = await this.#admin.checkHealth();
-    const isRestarting = startedMs < this.#restart.endMs;
+    const isRestarting = startedMs < this.#restartEndMs;
     const report = (text: string, isImplied: boolean): void => {
       if (isImplied) this.#log.write({ kind: "note", text });
       else this.#log.violation(text);
     };
     for (const { code, count, message, examples } of findings) {
       const isOfOneNode = count === 1 || code.startsWith("partitions");
-      const isElection = code === "no-active-controller" && this.#restart.isOfActiveController;
-      const isOfRestart = isElection || (restartFindings.includes(code) && isOfOneNode);
+      const isOfRestart = restartFindings.includes(code) && isOfOneNode;
       const isImplied =
         code === "restore-unfinished"
           ? count === 1 && wasRestoring(this.#log.read(), examples.join(), startedMs)
@@ -78,9 +88,8 @@ export class Operator {
     const admin = this.#admin;
     const node = this.#cluster.node(nodeId);
     await poll(`node ${nodeId} can stop`, async () => (await admin.checkStop(nodeId)).canStop);
-    const { leaderId } = await admin.describeQuorum();
     this.#log.write({ kind: "note", text: `Restarting node ${nodeId}` });
-    this.#restart = { endMs: Infinity, isOfActiveController: leaderId === nodeId };
+    this.#restartEndMs = Infinity;
     try {
       const exitCode = await node.stop();
       await this.#log.attempt("A health check", () => this.checkHealth());
@@ -88,22 +97,22 @@ export class Operator {
       await poll(`node ${nodeId} has caught up`, () => this.checkHealth());
       assert.equal(exitCode, 0, `Node ${nodeId} exited with ${exitCode}`);
     } finally {
-      this.#restart.endMs = Date.now();
+      this.#restartEndMs = Date.now();
     }
     this.#log.write({ kind: "note", text: `Node ${nodeId} has caught up` });
     this.#log.count("restarts");
   }
 
-  /** Node 1 gains and loses leadership, but keeps its replicas, so that its load stays the same. */
+  /** The watched nodes gain and lose leadership, but keep their replicas and so their load. */
   async #move(): Promise<void> {
     const admin = this.#admin;
     const names = (await admin.listTopics()).map(({ name }) => name);
     const lasting = await admin.describeTopics(names.filter((name) => !name.startsWith("visit-")));
     const candidates = lasting.flatMap(({ name: topic, partitions }) =>
       partitions.flatMap(({ partition, replicas: before }) => {
-        if (!before.includes(1)) return [];
-        const kept = before.filter((id) => id !== 1)[randomInt(2)] as number;
-        const others = [kept, ...restartedIds.filter((id) => !before.includes(id))];
+        if (!watchedIds.every((id) => before.includes(id))) return [];
+        const others = restartedIds.filter((id) => !before.includes(id));
+        others.splice(randomInt(2), 0, 2);
         const replicas = others.toSpliced(topic === clicks.name ? 0 : randomInt(3), 0, 1);
         return [{ topic, partition, replicas }];
       }),

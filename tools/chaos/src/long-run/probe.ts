@@ -3,14 +3,15 @@
 import { readdirSync } from "node:fs";
 import { getHeapSpaceStatistics } from "node:v8";
 import { isMainThread } from "node:worker_threads";
-import { RunLog, sampleIntervalMs } from "./run-log.ts";
+import { RunLog, sampleIntervalMs, watchedIds } from "./run-log.ts";
 
 const [, nodeId] = /node-(\d+).server\.properties/.exec(process.argv.join(" ")) ?? [];
 const name = nodeId === undefined ? "application" : `node ${nodeId}`;
 const log = new RunLog(import.meta.dirname);
 
 // The other nodes restart too often for a leak to show.
-if (isMainThread && (nodeId ?? "1") === "1") setInterval(sample, sampleIntervalMs).unref();
+const isWatched = nodeId === undefined || watchedIds.includes(Number(nodeId));
+if (isMainThread && isWatched) setInterval(sample, sampleIntervalMs).unref();
 
 function sample(): void {
   const collect = globalThis.gc as NodeJS.GCFunction;

@@ -114,3 +114,6 @@ export class RunLog {
     this.#stopping.abort();
   }
 }
+
+/** The nodes that never restart. The first is the active controller, and the second follows it. */
+export const watchedIds: readonly number[] = [1, 2];

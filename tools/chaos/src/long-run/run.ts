@@ -12,7 +12,10 @@ import { RunLog, sampleIntervalMs } from "./run-log.ts";
 import { Sampler } from "./sampler.ts";
 import { topics } from "./topics.ts";
 
-/** What takes hours or days by default takes minutes here. No timeout is changed. */
+/**
+ * What expires after hours or days by default expires after minutes here. No timeout or size is
+ * changed: frequent snapshots of the metadata once hid a leak in its log.
+ */
 const settings = {
   "min.insync.replicas": "2",
   "offsets.topic.num.partitions": "4",
@@ -25,7 +28,6 @@ const settings = {
   "offsets.retention.check.interval.ms": "10000",
   "producer.id.expiration.ms": "150000",
   "transactional.id.expiration.ms": "150000",
-  "metadata.log.max.record.bytes.between.snapshots": "131072",
   "sordini.backup.interval.ms": "30000",
   "sordini.backup.retention.ms": "120000",
   "sordini.object.store.cleanup.interval.ms": "120000",
@@ -50,6 +52,7 @@ export async function run(directory: string, minutes: number): Promise<void> {
   await admin.createTopics(topics);
   const operator = new Operator(cluster, admin, log);
   const sampler = new Sampler(cluster, admin, log);
+  await operator.electController();
   await operator.placeReplicas();
   await using application = await startApplication(cluster, directory);
   log.write({ kind: "start", minutes });

@@ -9,7 +9,7 @@ import type { Admin } from "@sordini/client";
 import { listAll } from "@sordini/object-storage";
 import { openObjectStore } from "@sordini/server/object-store";
 import type { Cluster } from "@sordini/testing";
-import type { Activity, RunLog } from "./run-log.ts";
+import { type Activity, type RunLog, watchedIds } from "./run-log.ts";
 import { topics } from "./topics.ts";
 
 const timeoutMs = 30_000;
@@ -43,20 +43,29 @@ export class Sampler {
     await this.#sampleCoordinators();
     await this.#checkRetention();
     await this.#sampleProducers();
+    await this.#sampleQuorum();
+  }
+
+  async #sampleQuorum(): Promise<void> {
+    const { leaderId, highWatermark } = await this.#admin.describeQuorum();
+    this.#log.write({ kind: "sample", values: { "metadata entries": highWatermark } });
+    assert(watchedIds.includes(leaderId), `The active controller ${leaderId} is not watched`);
   }
 
   async #sampleDisks(): Promise<void> {
     const all = await this.#admin.listTopics();
     const internalIds = all.filter(({ name }) => name.startsWith("__")).map((each) => each.topicId);
     const disks = this.#cluster.nodes.map(({ dataDirectory }) => filesIn(dataDirectory));
-    const [first = []] = disks;
-    const values = {
-      "node 1: disk": bytesOf(first),
-      // LOG holds only the messages of LevelDB.
-      "node 1: metadata": bytesOf(first, /^__cluster_metadata-0\/(?!log\/LOG)/),
+    const values: Record<string, number> = {
       "all nodes: files": disks.flat().length,
       "all nodes: internal topics": bytesOf(disks.flat(), new RegExp(internalIds.join("|"))),
     };
+    for (const id of watchedIds) {
+      const files = disks[id - 1] ?? [];
+      values[`node ${id}: disk`] = bytesOf(files);
+      // LOG holds only the messages of LevelDB.
+      values[`node ${id}: metadata`] = bytesOf(files, /^__cluster_metadata-0\/(?!log\/LOG)/);
+    }
     this.#log.write({ kind: "sample", values });
   }
 

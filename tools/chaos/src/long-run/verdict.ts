@@ -1,21 +1,28 @@
-import { activities, type Entry, sampleIntervalMs } from "./run-log.ts";
+import { activities, type Entry, sampleIntervalMs, watchedIds } from "./run-log.ts";
 
 export interface Measure {
   readonly name: string;
   readonly unit: "MB" | "";
   /** The growth from the third quarter to the fourth that still counts as flat. */
   readonly percentMax: number;
+  /**
+   * The further growth that each new entry of the metadata log may cause. A controller keeps up to
+   * 20,000 entries, which is more than 90 minutes write.
+   */
+  readonly entryBytes?: number;
 }
 
 /** What rises and falls with each deletion has a noisier mean than memory, and may differ more. */
 export const measures: readonly Measure[] = [
-  { name: "node 1: heap", unit: "MB", percentMax: 5 },
-  { name: "node 1: heap without code", unit: "MB", percentMax: 3 },
-  { name: "node 1: array buffers", unit: "MB", percentMax: 3 },
-  { name: "node 1: resident memory", unit: "MB", percentMax: 10 },
-  { name: "node 1: descriptors", unit: "", percentMax: 10 },
-  { name: "node 1: disk", unit: "MB", percentMax: 3 },
-  { name: "node 1: metadata", unit: "MB", percentMax: 10 },
+  ...watchedIds.flatMap((id): Measure[] => [
+    { name: `node ${id}: heap`, unit: "MB", percentMax: 5, entryBytes: 300 },
+    { name: `node ${id}: heap without code`, unit: "MB", percentMax: 3, entryBytes: 300 },
+    { name: `node ${id}: array buffers`, unit: "MB", percentMax: 3, entryBytes: 600 },
+    { name: `node ${id}: resident memory`, unit: "MB", percentMax: 10 },
+    { name: `node ${id}: descriptors`, unit: "", percentMax: 10 },
+    { name: `node ${id}: disk`, unit: "MB", percentMax: 3 },
+    { name: `node ${id}: metadata`, unit: "MB", percentMax: 10, entryBytes: 600 },
+  ]),
   { name: "node 1: producer states", unit: "", percentMax: 10 },
   { name: "all nodes: files", unit: "", percentMax: 10 },
   { name: "all nodes: internal topics", unit: "MB", percentMax: 10 },
@@ -71,12 +78,20 @@ export function verdictOf(entries: readonly Entry[]): Verdict {
 
   const failures = entries.some(({ kind }) => kind === "end") ? [] : ["The run has not ended."];
   const samplesMin = (minutes * 60_000) / sampleIntervalMs / 4 / 2;
-  const series = measures.map((measure): Series => {
-    const points = pointsOf(measure.name, measure.unit === "MB" ? 1e6 : 1);
+  const meansOf = (points: readonly Point[]) => {
     const [, , third = NaN, fourth = NaN] = partsOf(points, 4).map((part) =>
       part.length < samplesMin ? NaN : sumOf(part) / part.length,
     );
-    return { ...measure, points, third, fourth, percent: (fourth / third - 1) * 100 };
+    return { third, fourth };
+  };
+  const metadataEntries = meansOf(pointsOf("metadata entries"));
+  const newEntries = metadataEntries.fourth - metadataEntries.third || 0;
+  const series = measures.map((measure): Series => {
+    const points = pointsOf(measure.name, measure.unit === "MB" ? 1e6 : 1);
+    const { third, fourth } = meansOf(points);
+    const entriesMb = (newEntries * (measure.entryBytes ?? 0)) / 1e6;
+    const percentMax = measure.percentMax + Math.round((entriesMb / third) * 100);
+    return { ...measure, percentMax, points, third, fourth, percent: (fourth / third - 1) * 100 };
   });
   for (const { name, percent, percentMax } of series) {
     if (Number.isNaN(percent)) failures.push(`"${name}" has too few samples.`);
