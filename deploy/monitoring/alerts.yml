@@ -29,7 +29,7 @@ groups:
           runbook: docs/operations/monitoring.md#sordiniactivecontrollercount
 
       # This covers the findings of `sordini cluster health`, with their own severities. A warning
-      # must last about five minutes, so that a restart does not fire. 1.0.0-rc.1 reports no scope.
+      # must last about five minutes, so that a restart does not fire.
       - alert: SordiniUnhealthy
         expr: |
           max by (job, code, severity) (

@@ -147,7 +147,7 @@ test("continues after an early end and after an abort, without a duplicate", asy
   expect(new Set(values).size).toBe(50);
 });
 
-test("a team redrives within its prefix, and skips what 1.0.0-rc.1 has sent", async () => {
+test("a team redrives within its prefix", async () => {
   await using secure = await startCluster({ brokers: 1, secure: true });
   await using operator = new Client(secure.clientOptions);
   const admin = operator.admin();
@@ -159,8 +159,6 @@ test("a team redrives within its prefix, and skips what 1.0.0-rc.1 has sent", as
     types.map((resourceType) => ({ ...rule, resourceType, operation: "all" })),
   );
   await using producer = operator.producer();
-  await producer.sendMany("a.failed", [{ value: "sent" }, { value: "also sent" }]);
-  await admin.resetGroupOffsets("sordini-redrive-a.failed", { topics: ["a.failed"], to: "latest" });
   await producer.send("a.failed", { value: "new" });
 
   const sasl = { mechanism: "scram-sha-512", username: "a", password: "secret" } as const;

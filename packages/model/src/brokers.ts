@@ -13,6 +13,3 @@ export interface NodeVersion {
   /** A release of Sordini, such as `1.0.0`. Null if the node did not respond. */
   readonly version: string | null;
 }
-
-/** The only release that cannot report its version, so a node that refuses that call runs it. */
-export const firstRelease = "1.0.0-rc.1";

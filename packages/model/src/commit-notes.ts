@@ -14,7 +14,7 @@ export interface CommitNote {
   readonly topicId?: string | undefined;
   /** The latest leader epochs, each with the offset from which the group has read it. */
   readonly epochs: readonly EpochStart[];
-  /** How many partitions the topic had when the group began to read it. 1.0.0-rc.1 omits this. */
+  /** How many partitions the topic had when the group began to read it. Streams omits this. */
   readonly initialPartitions?: number | undefined;
   readonly streams?: StreamsProgress | undefined;
 }

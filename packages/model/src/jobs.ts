@@ -78,8 +78,6 @@ export interface LetterQuery extends OfQueue {
 /** The SDK's `HandledJobs` describes the fields. */
 export interface HandledOffsets {
   readonly letterOffsets: readonly Offset[];
-  /** For a query with an empty group id: the offset that `formerRedriveGroupOf` has reached. */
-  readonly formerOffset?: number;
 }
 
 /** The lasting effects of queues on one topic, which only its owner may set up. */
@@ -128,9 +126,4 @@ export function parseJobId(id: string): JobLocation {
  */
 export function redriveGroupOf(topic: string): string {
   return `${topic}.sordini-redrive`;
-}
-
-/** Returns the group that redrives used in 1.0.0-rc.1. The letters below its offsets were sent. */
-export function formerRedriveGroupOf(topic: string): string {
-  return `sordini-redrive-${topic}`;
 }

@@ -30,8 +30,8 @@ const appGroup = v.object({
   instances: quantity,
   hasDropped: v.boolean(),
   hasDiverted: v.boolean(),
-  /** The apps that its commits claim to wait for. 1.0.0-rc.1 omits this. */
-  awaited: v.optional(v.array(v.string())),
+  /** The apps that its commits claim to wait for. */
+  awaited: v.array(v.string()),
   counts: v.record(v.string(), v.number()),
 });
 

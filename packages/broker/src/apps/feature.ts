@@ -68,7 +68,7 @@ class AppMonitor implements BrokerFeature {
     const isVisible = (app: string) => mayNameGroup(app) && mayName(statusTopicOf(app));
     const visible = apps
       .filter(({ facts }) => isVisible(facts.app))
-      .map(({ facts }) => ({ ...facts, blockedBy: facts.blockedBy?.filter(isVisible) ?? [] }));
+      .map(({ facts }) => ({ ...facts, blockedBy: facts.blockedBy.filter(isVisible) }));
     return { apps: visible, appCount: names.length };
   };
 
@@ -104,7 +104,7 @@ class AppMonitor implements BrokerFeature {
       const hasCrashed = later.groups.get(app)?.instances === 0;
       const hasFailed =
         error.key === "error" && Math.abs(wallMs - error.timeMs) < appProblemRecentMs;
-      const blockedBy = group?.instances ? (group.awaited ?? []).filter(isStopped) : [];
+      const blockedBy = group?.instances ? group.awaited.filter(isStopped) : [];
       return { facts: { app, hasCrashed, hasFailed, hasDropped, hasDiverted, blockedBy }, counts };
     });
   }

@@ -1,5 +1,5 @@
 import { isFailure } from "@sordini/base";
-import { firstRelease, type NodeVersion } from "@sordini/model";
+import type { NodeVersion } from "@sordini/model";
 import * as v from "valibot";
 import { type PeerCallRow, peerMethod, serving } from "../peer-calls.ts";
 import { allNodes, type ClusterNodes, roleOf } from "./cluster-nodes.ts";
@@ -24,8 +24,7 @@ export function collectVersions(nodes: ClusterNodes): Promise<NodeVersion[]> {
   const versions = allNodes(nodes).map(async (nodeId) => {
     const role = roleOf(nodes, nodeId);
     const response = await nodes.callPeer(readVersion, null, { nodeId, role, timeoutMs });
-    if (!isFailure(response)) return { nodeId, version: response.version };
-    return { nodeId, version: response.error === "UNSUPPORTED_VERSION" ? firstRelease : null };
+    return { nodeId, version: isFailure(response) ? null : response.version };
   });
   return Promise.all(versions);
 }

@@ -19,7 +19,6 @@ import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { checkHealth, checkStop } from "./health.ts";
 import { listOffsets } from "./list-offsets.ts";
 import { moveMethods } from "./moves/move-admin.ts";
-import { listNodeVersions } from "./node-versions.ts";
 import { deleteQuarantined, listQuarantine } from "./quarantine.ts";
 import { describeQueue, listQueues } from "./queues/describe.ts";
 import { jobMethods } from "./queues/jobs.ts";
@@ -53,6 +52,7 @@ export const adminMethods: Methods<Admin> = {
   checkStop,
   deleteQuarantined,
   listEvents,
+  listNodeVersions: ({ calls }) => calls.query("listNodeVersions", {}),
   listQuarantine,
   retryAllJobs: ({ admin }, queue) => retryAllJobs(admin, queue),
 
@@ -85,7 +85,6 @@ export const adminMethods: Methods<Admin> = {
     finalizeMetadataVersion,
     isSordini,
     listGroups,
-    listNodeVersions,
     listOffsets,
     listQueues,
     listTopics,

@@ -163,7 +163,7 @@ type Committed = Awaited<ReturnType<typeof fetchCommitted>>[number];
  * only the partitions in which it has handled a record.
  */
 function initialPartitionsOf(commits: readonly Committed[], clusterId: string): number {
-  // The notes of 1.0.0-rc.1 have no count, but by default it committed every partition that it had.
+  // Some notes, such as those of Streams, have no count. The commits then give a lower bound.
   const committedCount = commits.findLastIndex(({ offset }) => offset >= 0) + 1;
   let count = commits.length;
   for (const commit of commits) {

@@ -1,12 +1,6 @@
 import { BoundedMap, groupTextLengthMax, utf8Decode } from "@sordini/base";
-import {
-  formatJobId,
-  formerRedriveGroupOf,
-  jobIdentityOf,
-  offsetsPerSharePage,
-} from "@sordini/model";
+import { formatJobId, jobIdentityOf, offsetsPerSharePage } from "@sordini/model";
 import { toJobHandle } from "../job-names.ts";
-import { unlessDenied } from "../errors.ts";
 import type { Admin } from "../types/admin.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { DeadJob, HandledJobs } from "../types/jobs.ts";
@@ -29,23 +23,19 @@ export function deadJobOf(letter: Letter): DeadJob | null {
   const partition = Number(field("partition"));
   const offset = Number(field("offset"));
   const { id } = jobIdentityOf((name) => letter.headers.getAll(name).at(-1));
-  const handle = handleOf(letter, partition);
+  const location = formatJobId({ kind: "dead", partition, letter });
+  const handle = toJobHandle({ id: location, topicId: null });
   return { queue, id: id ?? `${partition}:${offset}`, handle, partition, offset };
-}
-
-function handleOf(letter: Letter, partition: number): string {
-  return toJobHandle({ id: formatJobId({ kind: "dead", partition, letter }), topicId: null });
 }
 
 const entriesMax = 1_000;
 
-/** Finds the dead letters whose jobs were retried or removed, or that 1.0.0-rc.1 has sent. */
+/** Finds the dead letters whose jobs were retried or removed. */
 export class HandledLetters {
   readonly #admin: Admin;
   #pages = new BoundedMap<string, HandledJobs>(entriesMax);
   /** One job of each partition of each queue that the letters have named. */
   readonly #origins = new Map<string, DeadJob>();
-  readonly #formerOffsets = new Map<number, number>();
   #isSordini: boolean | undefined;
 
   constructor(admin: Admin) {
@@ -54,9 +44,6 @@ export class HandledLetters {
 
   async has(letter: Letter): Promise<boolean> {
     this.#isSordini ??= await this.#admin.isSordini();
-    const sentEnd = this.#formerOffsets.get(letter.partition) ?? (await this.#readFormer(letter));
-    this.#formerOffsets.set(letter.partition, sentEnd);
-    if (letter.offset < sentEnd) return true;
     const job = deadJobOf(letter);
     if (job === null || !this.#isSordini) return false;
     const origin = JSON.stringify([job.queue, job.partition]);
@@ -65,22 +52,6 @@ export class HandledLetters {
     const page = this.#pages.get(key) ?? (await this.#admin.listHandledJobs(job));
     this.#pages.set(key, page);
     return page.letterOffsets.includes(letter.offset);
-  }
-
-  /** Returns how far the redrives of 1.0.0-rc.1 have read the letter's partition. */
-  async #readFormer(letter: Letter): Promise<number> {
-    const { topic, partition } = letter;
-    if (this.#isSordini) {
-      const handle = handleOf(letter, partition);
-      const handled = await this.#admin.listHandledJobs({ queue: { group: "", topic }, handle });
-      if (handled.formerOffset !== undefined) return handled.formerOffset;
-    }
-    // Kafka and the brokers of 1.0.0-rc.1 reveal the offset only with Describe on the group. A
-    // user without that cannot have run such a redrive.
-    const offsets = await unlessDenied(this.#admin.listGroupOffsets(formerRedriveGroupOf(topic)));
-    return (
-      offsets?.find((each) => each.topic === topic && each.partition === partition)?.offset ?? 0
-    );
   }
 
   /** Call it after joining the redrive's group. Dead jobs change only while that has no member. */

@@ -154,8 +154,7 @@ export interface HealthAdmin {
   isSordini(): Promise<boolean>;
   /**
    * Lists the release that each broker and voting controller runs, sorted by id. It rejects with
-   * `UNSUPPORTED_VERSION` on Kafka, and needs Describe on the cluster. While all brokers run
-   * 1.0.0-rc.1, the nodes that are only controllers are missing. @beta
+   * `UNSUPPORTED_VERSION` on Kafka, and needs Describe on the cluster. @beta
    */
   listNodeVersions(): Promise<readonly NodeVersion[]>;
   /**

@@ -105,8 +105,6 @@ export interface DeadJob {
 export interface HandledJobs {
   /** The offsets of the letters whose jobs have been retried or removed, even before a reset. */
   readonly letterOffsets: readonly number[];
-  /** For a query with an empty group id: the offset that `formerRedriveGroupOf` has reached. */
-  readonly formerOffset?: number;
 }
 
 /**

@@ -113,8 +113,7 @@ export interface QueueAdmin {
    * Stops the delivery of a topic's jobs to a group, which need not exist yet. It resolves once
    * every live broker has applied the pause. Workers finish the jobs that they have fetched. A
    * pause uses no attempts, and does not extend retention. Needs AlterConfigs on the group. Rejects
-   * with `UNSUPPORTED_VERSION` on Apache Kafka, and while a broker runs 1.0.0-rc.1. After a
-   * `TimeoutError`, the pause may be stored.
+   * with `UNSUPPORTED_VERSION` on Apache Kafka. After a `TimeoutError`, the pause may be stored.
    */
   pauseQueue(queue: QueueName): Promise<void>;
   /** Ends a pause, if there is one. Rejects on Kafka, or without AlterConfigs on the group. */

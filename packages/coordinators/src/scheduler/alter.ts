@@ -18,7 +18,7 @@ const outcome = {
   promoted: "p",
   full: "f",
   invalid: "i",
-  /** Version 1.0.0-rc.1 would report a new letter as a success, so this shares one. */
+  /** Version 1.0.0-rc.2 would report a new letter as a success, so this shares one. */
   denied: "i",
 } as const;
 type Outcome = (typeof outcome)[keyof typeof outcome];

@@ -22,7 +22,7 @@ export function checkApps({ apps = [] }: FeatureFacts): Finding[] {
   const failing = sample(({ hasFailed, hasCrashed }) => hasFailed && !hasCrashed);
   const skipping = sample(({ hasDiverted }) => hasDiverted);
   const blocked = sampleOf(
-    apps.flatMap(({ app, blockedBy = [] }) =>
+    apps.flatMap(({ app, blockedBy }) =>
       blockedBy.map((other) => `${quoted(app)} waits for ${quoted(other)}`),
     ),
   );

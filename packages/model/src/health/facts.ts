@@ -12,7 +12,7 @@ export interface ClusterFacts extends FeatureFacts {
   readonly partitions: readonly PartitionGroup[];
   /** The partitions whose replicas share a host although another host could take one of them. */
   readonly sharingHosts?: Sample | undefined;
-  /** Absent while the cluster is a single server. 1.0.0-rc.1 omits this. */
+  /** Absent while the cluster is a single server. */
   readonly redundancy?: RedundancyFacts | undefined;
   /** The quarantines of the controllers that are not brokers too. */
   readonly quarantined?: readonly QuarantineSample[] | undefined;
@@ -188,8 +188,7 @@ export interface QueueFacts {
     readonly retentionUsed: number;
     /** True if the group is a job queue, and has lost unfinished jobs within the last hour. */
     readonly hasRecentLoss: boolean;
-    /** 1.0.0-rc.1 omits this. */
-    readonly isPaused?: boolean;
+    readonly isPaused: boolean;
     readonly messageBytesMax: number;
   }[];
   /** True if its dead letters keep failing, or if they wait for a worker to start. */
@@ -218,6 +217,6 @@ export interface AppFacts {
   readonly hasDropped: boolean;
   /** True if it has recently written to a late topic or to its dead-letter topic. */
   readonly hasDiverted: boolean;
-  /** The stopped apps that its instances wait for. 1.0.0-rc.1 omits this. */
-  readonly blockedBy?: readonly string[];
+  /** The stopped apps that its instances wait for. */
+  readonly blockedBy: readonly string[];
 }

@@ -5,8 +5,6 @@ import * as v from "valibot";
 import { readGrace } from "../collect/grace.ts";
 import { backupGroupSchema, backupPartitionSchema, quantity } from "../format/index.ts";
 
-/** A broker of 1.0.0-rc.1 refuses a longer `holdMs`, and ignores `longHoldMs`. */
-export const shortHoldMsMax = 2_000;
 export const uploadsPerCallMax = 1_000;
 
 const cutId = v.string();
@@ -53,6 +51,7 @@ export const cutCalls = {
   hold: peerMethod({
     name: "holdCut",
     route: "stream",
+    // Only 1.0.0-rc.2 sends `longHoldMs`. It does so for a hold above 2 s, and caps `holdMs` there.
     request: v.object({ cutId, holdMs: quantity, longHoldMs: v.optional(quantity) }),
     response: v.null(),
   }),

@@ -5,9 +5,10 @@ import type { PeerMethod } from "@sordini/broker/feature";
 import { brokersOf, type Image, isDegraded } from "@sordini/metadata";
 import { callWithin } from "../call-within.ts";
 import type { BackupContext } from "./context.ts";
-import { cutCalls, shortHoldMsMax } from "./cut-calls.ts";
+import { cutCalls } from "./cut-calls.ts";
 
 const holdMsMin = 50;
+const shortHoldMsMax = 2_000;
 /** A deletion waits only 15 s, which a silent broker must not use up for the topics of others. */
 const partialProbeMsMax = 3_000;
 /** About twice the measured time in which a leader records and releases one partition. */
@@ -95,9 +96,7 @@ export async function takeCut(
     );
     return (await Promise.all(replies)).find((each) => each !== null)?.message;
   };
-  const limit =
-    holdMs > shortHoldMsMax ? { holdMs: shortHoldMsMax, longHoldMs: holdMs } : { holdMs };
-  let problem = await callAll(cutCalls.hold, { cutId, ...limit });
+  let problem = await callAll(cutCalls.hold, { cutId, holdMs });
   if (problem === undefined && !(await sync.barrier(holdMs))) {
     problem = "The active controller did not respond during the hold";
   }

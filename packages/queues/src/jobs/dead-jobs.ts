@@ -3,7 +3,6 @@ import { internalTimeoutMs } from "@sordini/broker/feature";
 import { compareText, type PartitionRef, topicByName } from "@sordini/metadata";
 import {
   formatJobId,
-  formerRedriveGroupOf,
   type JobEntries,
   type JobEntry,
   type JobLocation,
@@ -102,20 +101,15 @@ export async function forgetRedriven(
   for (const log of window.jobs.letterLogs) {
     const ref = refOf(scope, log);
     if (ref === null) continue;
-    const readOffset = (groupId: string) => {
-      const request = { ...log, groupId, requireStable };
-      return host.calls.callCoordinator(readGroupOffset, request, internalTimeoutMs);
-    };
-    const [redriven, former, offsets] = await Promise.all([
-      readOffset(redriveGroupOf(log.topic)),
-      readOffset(formerRedriveGroupOf(log.topic)),
+    const request = { ...log, groupId: redriveGroupOf(log.topic), requireStable };
+    const [redriven, offsets] = await Promise.all([
+      host.calls.callCoordinator(readGroupOffset, request, internalTimeoutMs),
       host.calls.offsetsOf(ref, internalTimeoutMs),
     ]);
     if (isFailure(redriven)) return redriven;
-    if (isFailure(former)) return former;
     if (isFailure(offsets)) return offsets;
     window.jobs.forgetLetters(log, { from: 0, to: offsets.logStart });
-    window.jobs.onRedriven(log, Math.max(redriven.offset, former.offset));
+    window.jobs.onRedriven(log, redriven.offset);
   }
   return null;
 }
@@ -128,17 +122,11 @@ export async function checkNoRedrive(
   { host }: PartitionScope,
   { topic }: LetterLog,
 ): Promise<Failure | null> {
-  for (const groupId of [redriveGroupOf(topic), formerRedriveGroupOf(topic)]) {
-    const found = await host.calls.callCoordinator(
-      findGroupMembers,
-      { groupId },
-      internalTimeoutMs,
-    );
-    if (isFailure(found)) return found;
-    const message = `A redrive of ${topic} is running. Retry once the group ${groupId} is empty.`;
-    if (found.exists) return failure("UNSTABLE_OFFSET_COMMIT", message);
-  }
-  return null;
+  const groupId = redriveGroupOf(topic);
+  const found = await host.calls.callCoordinator(findGroupMembers, { groupId }, internalTimeoutMs);
+  if (isFailure(found)) return found;
+  const message = `A redrive of ${topic} is running. Retry once the group ${groupId} is empty.`;
+  return found.exists ? failure("UNSTABLE_OFFSET_COMMIT", message) : null;
 }
 
 /** Waits until the window knows its letters in a log so far, or fails with a retriable error. */

@@ -10,7 +10,6 @@ import {
 import { topicByName, type TopicImage } from "@sordini/metadata";
 import {
   formatJobId,
-  formerRedriveGroupOf,
   type HandledOffsets,
   jobActions,
   type JobChange,
@@ -20,7 +19,6 @@ import {
   jobPageMax,
   type JobQuery,
   jobStates,
-  type LetterLog,
   type LetterQuery,
   parseJobId,
 } from "@sordini/model";
@@ -119,13 +117,15 @@ export class Jobs {
     return this.#options.calls.callLeader(changePartitionJob, request, internalTimeoutMs);
   }
 
-  /** The query comes from a record's headers, so a queue that does not exist is no error. */
+  /**
+   * The query comes from a record's headers, so a queue that does not exist is no error. Nor is an
+   * empty group id, which the SDK of 1.0.0-rc.2 sends in every redrive.
+   */
   async listHandled(query: LetterQuery, { caller }: Call): Promise<HandledOffsets | Failure> {
     const { groupId, letter } = query;
     if (Math.min(letter.partition, letter.offset) < 0) {
       return invalid("A partition or an offset must not be negative");
     }
-    if (groupId === "") return this.#readFormerOffset(letter);
     const topic = await this.#findTopic(query);
     if (isFailure<TopicImage>(topic) || !topic.partitions.has(query.partition)) {
       return { letterOffsets: [] };
@@ -145,14 +145,6 @@ export class Jobs {
     const nodeId = await scheduler.findCoordinator(topicId, timeoutMs);
     if (typeof nodeId !== "number") return nodeId ?? { repeatingJobs: [], repeatingCount: 0 };
     return callPeer(listRepeatingJobs, { topicId }, { nodeId, timeoutMs });
-  }
-
-  /** The owner of a dead-letter topic needs this offset, but the group is outside its prefix. */
-  async #readFormerOffset({ topic, partition }: LetterLog): Promise<HandledOffsets | Failure> {
-    const { calls } = this.#options;
-    const request = { groupId: formerRedriveGroupOf(topic), topic, partition, requireStable: true };
-    const read = await calls.callCoordinator(readGroupOffset, request, internalTimeoutMs);
-    return isFailure(read) ? read : { letterOffsets: [], formerOffset: read.offset };
   }
 
   /** A cursor is the id of the next job, or the number of the next partition. */

@@ -99,7 +99,7 @@ export class KeyChecker implements KeyCheck {
     record: InputRecord,
     { key, partitionCount, explains }: Placement,
   ): void {
-    // These pins have their own subject, because 1.0.0-rc.1 would enforce their partitioner.
+    // These pins have their own subject, because they do not bind the topic to a partitioner.
     const subject = this.#subjectOf(group) + partitionCount;
     const rule = this.conventions.ruleOf(subject);
     if (rule !== null && explains(rule)) return;

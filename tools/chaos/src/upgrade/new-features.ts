@@ -6,7 +6,7 @@ const paused = { name: "chaos-paused", value: string } as const;
 const ticks = { name: "chaos-ticks", value: string } as const;
 
 /**
- * Stores what the old version may not know, so that the rollback meets it: a paused queue, a queue
+ * Stores state with the new version, so that the rollback meets it: a paused queue, a queue
  * that only reads its topic, and a repeating job. Extend it when a feature stores something new.
  */
 export class NewFeatures implements AsyncDisposable {
@@ -40,7 +40,7 @@ export class NewFeatures implements AsyncDisposable {
     await this.untilProgress();
   }
 
-  /** The old version may ignore the pause, but must be able to describe and join the queue. */
+  /** The old version must be able to describe and join the paused queue. */
   async afterRollback(): Promise<void> {
     const admin = this.#oldClient.admin();
     const queue = this.#oldClient.queue(paused);
@@ -67,7 +67,7 @@ export class NewFeatures implements AsyncDisposable {
   async finish(): Promise<void> {
     const { client } = this.#context;
     const handled = this.#handled;
-    assert.ok(!handled.includes("after the rollback"), "The rollback has ended a queue's pause");
+    assert.equal(handled.length, 0, "The rollback has ended a queue's pause");
     await client.queue(paused).resume();
     await this.#context.until("the resumed queue has run its jobs", () => handled.length >= 2);
     assert.deepEqual(handled.toSorted(), ["after the rollback", "before the rollback"]);

@@ -222,11 +222,11 @@ test("a compacted topic lists the jobs that are left, and retries one from its l
   });
 });
 
-test("a job that a redrive of 1.0.0-rc.1 has sent cannot be retried", () =>
+test("the query with an empty group id, which a redrive of 1.0.0-rc.2 sends, is no error", () =>
   withQueue({}, async ({ admin, queue, add, work }) => {
     await add("bad");
     await work();
     const { jobs } = await queue.list("dead");
-    await admin.resetGroupOffsets("sordini-redrive-failed", { topics: ["failed"], to: "latest" });
-    expect(await queue.retry(jobs[0]!)).toBe(false);
+    const query = { queue: { group: "", topic: "failed" }, handle: jobs[0]!.handle };
+    expect(await admin.listHandledJobs(query)).toEqual({ letterOffsets: [] });
   }));

@@ -20,7 +20,7 @@ test(
 test.each([
   ["skips the history beside a manual commit", "", ["added"]],
   ["skips everything beside a commit without a note", "other client", []],
-  ["skips nothing above the notes of rc.1", 'sordini:{"offset":0,"epochs":[]}', ["1", "added"]],
+  ["skips nothing if a note has no count", 'sordini:{"offset":0,"epochs":[]}', ["1", "added"]],
 ])('"latest" %s', (_, metadata, expected) =>
   withCluster(2, async (fixture) => {
     const commitFirstPartition = async () => {

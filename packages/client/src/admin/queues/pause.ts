@@ -8,7 +8,7 @@ import { inChunks } from "../../cluster/chunks.ts";
 import { isRetriableError, throwIfError } from "../../cluster/coordinators.ts";
 import type { LeadersContext } from "../../cluster/leader-calls.ts";
 import type { Response } from "../../connection/request.ts";
-import { errorOf, SordiniError, TimeoutError } from "../../errors.ts";
+import { errorOf, type SordiniError, TimeoutError } from "../../errors.ts";
 import { changesPerRequestMax } from "../../limits.ts";
 import type { QueueName } from "../../types/jobs.ts";
 import { fetchMetadata } from "../cluster-metadata.ts";
@@ -23,12 +23,6 @@ const pollMs = 100;
 export async function pauseQueue(context: LeadersContext, queue: QueueName): Promise<void> {
   if (!(await isSordini(context))) throw needsSordini("Pausing a queue");
   await checkQueue(context, queue);
-  const views = await readAtEveryBroker(context, queue.group);
-  const old = views.find((view) => view.error === null && view.value === null);
-  if (old !== undefined) {
-    const message = `The broker at ${old.name} is too old to pause a queue. Upgrade it first.`;
-    throw new SordiniError("UNSUPPORTED_VERSION", message);
-  }
   await editPausedTopics(context, queue, "append");
   await waitUntilPaused(context, queue);
 }
@@ -48,7 +42,7 @@ export async function readPausedTopics(context: LeadersContext, groups: readonly
     if (sent.error !== null) return chunk.map((group): Entry => [group, sent.error]);
     return sent.value.results.map(({ resourceName, errorCode, errorMessage, configs }): Entry => {
       const topics = errorCode === 0 ? topicsIn(configs) : errorOf(errorCode, errorMessage);
-      return [resourceName, topics ?? []];
+      return [resourceName, topics];
     });
   });
   return new Map(entries);
@@ -65,7 +59,7 @@ async function waitUntilPaused(context: LeadersContext, { group, topic }: QueueN
   const endMs = clock.monotonicMs() + context.brokers.requestTimeoutMs;
   for (;;) {
     const views = await readAtEveryBroker(context, group);
-    const behind = views.find((view) => view.error !== null || !view.value?.includes(topic));
+    const behind = views.find((view) => view.error !== null || !view.value.includes(topic));
     if (behind === undefined) return;
     if (clock.monotonicMs() >= endMs) {
       const message =
@@ -104,8 +98,7 @@ function requestFor(groups: readonly string[]) {
 
 type Configs = Response<typeof apis.describeConfigs>["results"][number]["configs"];
 
-/** Returns null if the broker does not know the config. */
-function topicsIn(configs: Configs): string[] | null {
+function topicsIn(configs: Configs): string[] {
   const config = configs.find(({ name }) => name === pausedTopicsKey);
-  return config === undefined ? null : (config.value?.match(/[^,\s]+/g) ?? []);
+  return config?.value?.match(/[^,\s]+/g) ?? [];
 }
