@@ -1,6 +1,7 @@
 import { randomInt } from "node:crypto";
 import { devNull } from "node:os";
 import { join } from "node:path";
+import { workerCount } from "@sordini/sim/parallelism";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { SimulatorFirstSequencer } from "./scripts/tiers/sequencer.ts";
 
@@ -99,7 +100,7 @@ export function configOf(tier: Tier, seed = 1): ViteUserConfig {
   return defineConfig({
     test: {
       // Many of the slower tests wait for real timeouts, during which others can use the CPU.
-      maxWorkers: tier === "full" ? 4 : 3,
+      maxWorkers: workerCount(tier === "full" ? 2 : 1),
       sequence: { sequencer: SimulatorFirstSequencer },
       reporters: [
         "default",

@@ -2,6 +2,7 @@ import { parseArgs } from "node:util";
 import { type ProfileName, profileNames } from "../run/profiles.ts";
 import { decidingFiles } from "./branches.ts";
 import { parseMinutes, refuse, UsageError, wholeNumber } from "./flags.ts";
+import { workerCount } from "./parallelism.ts";
 
 /** The random streams use 32 bits of the seed. */
 const seedMax = 2 ** 32 - 1;
@@ -57,7 +58,7 @@ Single run (after a violation, prints a timeline and the smallest scenario that 
 Many runs (prints a summary of violations and coverage):
   --seeds FROM..TO  run this range of seeds, both inclusive
   --minutes M       run for M minutes, starting at --seed FIRST or at a random seed
-  --jobs N          number of threads (default: 2)
+  --jobs N          number of threads (default: one per core, if memory allows)
   --twice           run each seed in two threads and check that the runs are identical
   --branches FILES  list the branches that few seeds or none reach. FILES is a regular expression
                     for paths, or "loss" for the files that decide which records are kept
@@ -70,7 +71,7 @@ Exits with 0 if no invariant was violated, 1 if one was, and 2 for an invalid op
 
 Examples:
   npm run sim -- --seed 13
-  npm run sim -- --seeds 1..20000 --jobs 2
+  npm run sim -- --seeds 1..20000
   npm run sim -- --seeds 1..3000 --profile log
   npm run sim -- --seeds 1..500 --twice
   npm run sim -- --minutes 60 --json
@@ -141,9 +142,10 @@ function sourceOf(values: Values): Source {
 function manyOptions(values: Values, randomSeed: number): ManyOptions {
   const singleRunOptions = ["scenario", "steps", "trace", "no-shrink"] as const;
   refuse(values, { names: singleRunOptions, reason: "only applies to a single run" });
-  const jobs = values.jobs ?? "2";
+  const jobsMax = 256;
+  const jobs = values.jobs ?? String(Math.min(workerCount(), jobsMax));
   const common = {
-    jobs: wholeNumber(jobs, { option: "--jobs", min: 1, max: 256 }),
+    jobs: wholeNumber(jobs, { option: "--jobs", min: 1, max: jobsMax }),
     twice: values.twice ?? false,
     profile: parseProfile(values.profile),
     branches: values.branches === undefined ? undefined : parseFiles(values.branches),

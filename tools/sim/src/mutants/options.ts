@@ -1,6 +1,7 @@
 import { parseArgs } from "node:util";
 import { UsageError } from "../cli/flags.ts";
 import { parseProfile } from "../cli/options.ts";
+import { workerCount } from "../cli/parallelism.ts";
 import type { ProfileName } from "../run/profiles.ts";
 import type { Mutant } from "./mutant.ts";
 
@@ -24,7 +25,7 @@ Usage: npm run task sim:mutants -- [options]
 Options:
   --only NAME[,NAME]  plant only these bugs; may be repeated
   --seeds-max N       a bug survives if seeds 1 to N do not expose it (default: 5000)
-  --jobs N            number of bugs to search for in parallel (default: 2)
+  --jobs N            number of parallel searches (default: one per core, if memory allows)
   --no-focus          use ordinary scenarios, even for bugs that declare a focus (much slower)
   --profile NAME      use the scenarios of this profile, even for bugs that declare a focus
   --json              print all results as one JSON object on the last line of stdout
@@ -41,7 +42,7 @@ export function parseMutantsOptions(args: readonly string[]): MutantsOptions {
   return {
     only: (values.only ?? []).flatMap((names) => names.split(",")).filter((name) => name !== ""),
     seedsMax: countOf(values["seeds-max"], { option: "--seeds-max", fallback: 5000 }),
-    jobs: countOf(values.jobs, { option: "--jobs", fallback: 2 }),
+    jobs: countOf(values.jobs, { option: "--jobs", fallback: workerCount() }),
     focus: values["no-focus"] !== true && values.profile === undefined,
     profile: parseProfile(values.profile),
     json: values.json ?? false,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { UsageError } from "../../src/cli/flags.ts";
 import { parseSimCommand } from "../../src/cli/options.ts";
+import { workerCount } from "../../src/cli/parallelism.ts";
 
 function parse(line: string) {
   return parseSimCommand(line.split(" "), 77);
@@ -35,7 +36,7 @@ describe("parseSimCommand", () => {
       mode: "many",
       options: { from: 1, to: 500, minutes: null, jobs: 4, twice: true },
     });
-    const timed = { to: null, minutes: 0.5, jobs: 2, twice: false };
+    const timed = { to: null, minutes: 0.5, jobs: workerCount(), twice: false };
     expect(parse("--minutes 0.5")).toMatchObject({ options: { from: 77, ...timed } });
     expect(parse("--minutes 0.5 --seed 5")).toMatchObject({ options: { from: 5, ...timed } });
   });

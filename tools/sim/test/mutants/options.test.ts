@@ -1,13 +1,14 @@
 import { expect, test } from "vitest";
 import { UsageError } from "../../src/cli/flags.ts";
+import { workerCount } from "../../src/cli/parallelism.ts";
 import { chooseMutants, parseMutantsOptions } from "../../src/mutants/options.ts";
 import { offByOne } from "./mutants.ts";
 
-test("the defaults are all bugs, 5000 seeds and two jobs", () => {
+test("the defaults are all bugs, 5000 seeds and as many jobs as the machine allows", () => {
   expect(parseMutantsOptions([])).toEqual({
     only: [],
     seedsMax: 5000,
-    jobs: 2,
+    jobs: workerCount(),
     focus: true,
     json: false,
     list: false,
