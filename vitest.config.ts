@@ -40,7 +40,7 @@ const projects = [
   { name: "isolated", include: ["packages/*/test/**/*.{heap,timers}.test.ts"], isolate: true },
   // The simulator forbids real clocks and timers, so it cannot share a worker with other tests.
   { name: "sim", include: ["tools/sim/test/**/*.test.ts"] },
-  // These tests check the repository itself.
+  // These tests check the repository itself. `npm run check` runs them, and `npm test` does not.
   { name: "tidy", include: ["scripts/*.test.ts"] },
   // These tests start real server processes.
   {

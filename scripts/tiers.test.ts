@@ -15,14 +15,17 @@ const passes = "echo 5 passed, 0 failed, 1 skipped";
 const fails = "echo 3 passed, 2 failed; echo npm error; exit 1";
 
 test.runIf(supports.posixShell).each([
-  { quick: passes, full: passes, lastLine: "10 passed, 0 failed", status: 0 },
-  { quick: fails, full: passes, lastLine: "8 passed, 2 failed", status: 1 },
-  { quick: passes, full: `${passes}; exit 1`, lastLine: "10 passed, 1 failed", status: 1 },
-  { quick: passes, full: "exit 0", lastLine: "5 passed, 1 failed", status: 1 },
-  { quick: "exit 1", full: passes, lastLine: "0 passed, 1 failed", status: 1 },
-])(".ci/run sums both tiers to $lastLine", ({ quick, full, lastLine, status }) => {
+  { lastLine: "15 passed, 0 failed", status: 0 },
+  { quick: fails, lastLine: "13 passed, 2 failed", status: 1 },
+  { check: "echo lint error; exit 1", lastLine: "10 passed, 1 failed", status: 1 },
+  { full: `${passes}; exit 1`, lastLine: "15 passed, 1 failed", status: 1 },
+  { full: "exit 0", lastLine: "10 passed, 1 failed", status: 1 },
+  { quick: "exit 1", lastLine: "0 passed, 1 failed", status: 1 },
+])(".ci/run sums its three commands to $lastLine", (row) => {
+  const { quick = passes, check = passes, full = passes, lastLine, status } = row;
   using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-ci-"));
-  const npm = `#!/bin/sh\ncase $1 in test) ${quick};; run) ${full};; esac\n`;
+  const cases = `test) ${quick};; "run check") ${check};; "run test:full") ${full};;`;
+  const npm = `#!/bin/sh\ncase "$*" in ${cases} esac\n`;
   writeFileSync(join(directory.path, "npm"), npm, { mode: 0o755 });
   const env = { PATH: [directory.path, process.env["PATH"]].join(delimiter) };
   const result = spawnSync(join(import.meta.dirname, "../.ci/run"), { env, encoding: "utf8" });

@@ -49,3 +49,4 @@ jobs:
       - run: npm run demo
       - run: npm run build
       - run: npm test
+      - run: npm run check

@@ -1,5 +1,5 @@
 // The plain manifests are rendered from the Helm chart. They carry a digest of the chart and of
-// their own text, so that `npm test` can tell without helm whether they are current.
+// their own text, so that `npm run check` can tell without helm whether they are current.
 import { createHash } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
