@@ -23,5 +23,6 @@ export function lazyAdmin(context: LeadersContext): Admin {
       return Reflect.apply(admin[name], admin, parameters);
     },
   ]);
-  return Object.fromEntries(methods) as Admin;
+  // If the compiler reports a missing method here, run `npm run gen`.
+  return Object.fromEntries(methods) as Pick<Admin, (typeof adminMethodNames)[number]>;
 }
