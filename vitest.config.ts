@@ -33,7 +33,7 @@ const projects = [
   {
     name: "unit",
     include: [`${testDirectories}/*.test.ts`],
-    exclude: ["tools/sim/**", "**/*.{cluster,docker,heap,packed,postgres,timers}.test.ts"],
+    exclude: ["tools/sim/**", "**/*.{cluster,docker,heap,packed,postgres,tidy,timers}.test.ts"],
   },
   // These unit tests count all fake timers, or search the whole heap. Each file has its own
   // process, because earlier files may still start a timer, and their modules slow the search.
@@ -41,7 +41,7 @@ const projects = [
   // The simulator forbids real clocks and timers, so it cannot share a worker with other tests.
   { name: "sim", include: ["tools/sim/test/**/*.test.ts"] },
   // These tests check the repository itself. `npm run check` runs them, and `npm test` does not.
-  { name: "tidy", include: ["scripts/*.test.ts"] },
+  { name: "tidy", include: ["scripts/*.test.ts", "tools/*/test/*.tidy.test.ts"] },
   // These tests start real server processes.
   {
     name: "cluster",

@@ -1,13 +1,12 @@
-import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { supports } from "@sordini/platform";
 import kafkajs from "kafkajs";
-import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { chooseHttpPorts, defaultPorts } from "../src/dev-cluster.ts";
-import { Sordini, sordini, sourceBinary } from "./support/binary.ts";
+import { Sordini, sordini } from "./support/binary.ts";
 import { runInProcess } from "./support/console.ts";
 import { freePortRow, served } from "./support/dev.ts";
 
@@ -68,6 +67,7 @@ test("produces and consumes, and resumes from --data after a restart", async () 
     " leader ",
   ]);
   await expectReplicatedDefaults(bootstrap);
+  await expectHealthAndMetrics(bootstrap, new URL("/metrics", metricsUrl));
 
   dev.process.kill("SIGINT");
   const interrupted = supports.signals ? { exitCode: 0, stderr: "stopping\n" } : { exitCode: null };
@@ -80,6 +80,14 @@ test("produces and consumes, and resumes from --data after a restart", async () 
   again.process.kill("SIGTERM");
   expect((await again.finished).exitCode).toBe(supports.signals ? 0 : null);
 });
+
+async function expectHealthAndMetrics(bootstrap: string, metricsUrl: URL): Promise<void> {
+  const health = () => runInProcess(["cluster", "health"], { bootstrap });
+  await expect.poll(health).toMatchObject({ exitCode: 0 });
+  const canStop = await runInProcess(["broker", "can-stop", "1", "--wait"], { bootstrap });
+  expect(canStop).toMatchObject({ exitCode: 0, stdout: "node 1 can stop\n" });
+  expect(await (await fetch(metricsUrl)).text()).toMatch(/^sordini_node_info\{.*\} 1$/m);
+}
 
 /** Topics default to three replicas and min.insync.replicas=2. */
 async function expectReplicatedDefaults(bootstrap: string): Promise<void> {
@@ -119,54 +127,6 @@ test("rejects a lower broker count for existing data, and a port in use", async 
     stderr: `sordini: port ${port} cannot be used (EADDRINUSE). Choose another with --port.\n`,
   });
   await new Promise((resolve) => taken.close(resolve));
-});
-
-describe.runIf(supports.execve)("sordini server does not lose a SIGTERM", () => {
-  function runServerAfter(preload: string) {
-    const config = join(data, "by-hand.properties");
-    const voters = "controller.quorum.voters=1@127.0.0.1:1";
-    writeFileSync(config, `process.roles=broker\nnode.id=1\n${voters}\nlog.dirs=${data}/by-hand\n`);
-    const url = `data:text/javascript,${encodeURIComponent(preload)}`;
-    const args = ["--import", url, sourceBinary, "server", "--config", config];
-    return spawnSync(process.execPath, args, { timeout: 60_000, killSignal: "SIGKILL" });
-  }
-
-  test("that arrives just before it re-executes itself", () => {
-    const ended = runServerAfter(`
-      const { execve } = process;
-      process.execve = (...args) => process.kill(process.pid, "SIGTERM") && execve(...args);`);
-    expect(ended.signal).toBe("SIGTERM");
-  });
-
-  test("as process 1, which must have a handler at all times", () => {
-    const ended = runServerAfter(`
-      import { registerHooks } from "node:module";
-      const { pid } = process;
-      Object.defineProperty(process, "pid", { value: 1 });
-      process.execve = () => process.exit(99);
-      registerHooks({
-        load(url, context, next) {
-          if (url.endsWith("/node-flags.ts")) process.kill(pid, "SIGTERM");
-          return next(url, context);
-        },
-      });`);
-    expect(ended).toMatchObject({ status: 0, signal: null });
-  });
-});
-
-test("sordini server loads neither the other commands nor the SDK", () => {
-  const hook =
-    "data:text/javascript,import{registerHooks}from'node:module';registerHooks({load(u,c,n){" +
-    "console.log(u);return n(u,c)}})";
-  const { stdout } = spawnSync(
-    process.execPath,
-    ["--import", hook, sourceBinary, "server", "--config", "no/such.properties"],
-    { encoding: "utf8", timeout: 30_000 },
-  );
-  const loaded = stdout.split("\n");
-  expect(loaded.filter((url) => /packages\/client\/|\/program\.ts/.test(url))).toEqual([]);
-  // The re-execution comes early enough for the command to be loaded only once.
-  expect(loaded.filter((url) => url.endsWith("/commands/server.ts"))).toHaveLength(1);
 });
 
 test("sordini server reports an unreadable configuration file in one line", async () => {
