@@ -166,20 +166,25 @@ tests:
               summary: b has 30% of its disk left.
               runbook: docs/operations/monitoring.md#sordinidiskfullsoon
 
-  - name: a certificate fires with 10 days left, but not with 30
+  - name: an overdue certificate fires one alert, and a short-lived one fires none
     interval: 1m
     input_series:
-      - series: sordini_certificate_expiry_timestamp_seconds{job="sordini",instance="a"}
-        values: "864000x20"
-      - series: sordini_certificate_expiry_timestamp_seconds{job="sordini",instance="b"}
-        values: "2592000x20"
+      - series: sordini_health_finding{job="sordini",code="certificates-expiring",severity="warning"}
+        values: "1x20"
+      - series: sordini_health_finding{job="sordini-b",code="certificates-expiring"}
+        values: "0x20"
+      - series: sordini_certificate_expiry_timestamp_seconds{job="sordini-b",instance="b"}
+        values: "3600x20"
     alert_rule_test:
+      - eval_time: 15m
+        alertname: SordiniUnhealthy
+        exp_alerts: []
       - eval_time: 15m
         alertname: SordiniCertificateExpiresSoon
         exp_alerts:
-          - exp_labels: { severity: warning, job: sordini, instance: a }
+          - exp_labels: { severity: warning, job: sordini }
             exp_annotations:
-              summary: A certificate of a expires in 10 days.
+              summary: A certificate of cluster sordini expires soon or has expired.
               runbook: docs/operations/monitoring.md#sordinicertificateexpiressoon
 
   - name: an event loop that stays busy fires, but a burst does not

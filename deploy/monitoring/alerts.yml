@@ -37,7 +37,10 @@ groups:
           ) > 0
           or min_over_time(
             max by (job, code, severity) (
-              sordini_health_finding{job=~"sordini.*", severity="warning", scope!="application"}
+              sordini_health_finding{
+                job=~"sordini.*", severity="warning", scope!="application",
+                code!="certificates-expiring"
+              }
             )[5m:1m]
           ) > 0
         for: 1m
@@ -72,15 +75,14 @@ groups:
             {{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left.
           runbook: docs/operations/monitoring.md#sordinidiskfullsoon
 
-      # Lower the threshold if your certificates are valid for less than a month.
+      # The nodes decide what is soon, because that depends on each certificate's lifetime.
       - alert: SordiniCertificateExpiresSoon
         expr: |
-          (sordini_certificate_expiry_timestamp_seconds{job=~"sordini.*"} - time()) / 86400 < 14
-        for: 10m
+          max by (job) (sordini_health_finding{job=~"sordini.*", code="certificates-expiring"}) > 0
+        for: 1m
         labels: { severity: warning }
         annotations:
-          summary: >-
-            A certificate of {{ $labels.instance }} expires in {{ $value | printf "%.0f" }} days.
+          summary: A certificate of cluster {{ $labels.job }} expires soon or has expired.
           runbook: docs/operations/monitoring.md#sordinicertificateexpiressoon
 
       - alert: SordiniEventLoopSaturated

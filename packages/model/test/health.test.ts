@@ -65,6 +65,25 @@ describe("assessHealth", () => {
     expect(assess({})).toEqual({ status: "healthy", findings: [], skipped: [] });
   });
 
+  test("lists each expiring certificate once, earliest first, and lets nodes stop", () => {
+    const ca = { subject: "CN=ca", isAuthority: true, expiresAt: "2030-02-01", hasExpired: false };
+    const own = { subject: "CN=n", isAuthority: false, expiresAt: "2030-01-01", hasExpired: true };
+    const facts = {
+      ...healthy,
+      ...withBroker3(reporting({ expiringCertificates: [ca, ca] })),
+      controllerCertificates: [{ nodeId: 9, expiringCertificates: [own, ca] }],
+    };
+    const examples = [
+      'the certificate "CN=n" expired at 2030-01-01 (node 9)',
+      'the CA certificate "CN=ca" expires at 2030-02-01 (nodes 3, 9)',
+    ];
+    expect(assess(facts)).toMatchObject({
+      status: "unhealthy",
+      findings: [{ code: "certificates-expiring", examples }],
+    });
+    expect(assessStop(facts, [1])).toEqual([]);
+  });
+
   test("does not ask to start a controller that is running with a new disk", () => {
     const voters = [voter(1), voter(2), voter(3, { lastContactMs: 5_000 })];
     expect(assess(withVoters(voters, [voter(3)])).findings).toMatchObject([

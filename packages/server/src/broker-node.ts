@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { assert, type Clock, type Failure, randomUuid, type Rng, type Uuid } from "@sordini/base";
 import type { EventLog } from "@sordini/model";
+import type { ExpiringCertificate } from "@sordini/model/health";
 import { Broker, type Endpoint, type NodeQuarantine } from "@sordini/broker";
 import { ThreadedInspector } from "@sordini/compression";
 import { rackSelector } from "@sordini/configs";
@@ -71,6 +72,7 @@ export interface BrokerNodeOptions {
   readonly warnings: ConfigWarnings;
   readonly nodes: OpenNodeSecurity;
   readonly events: EventLog;
+  readonly expiringCertificates: () => readonly ExpiringCertificate[];
   readonly quarantine: NodeQuarantine;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
@@ -306,6 +308,7 @@ function createBroker(
     aclSettings: config.acls,
     configReport: () => ({
       configWarnings: options.warnings.current(),
+      expiringCertificates: options.expiringCertificates(),
       peerRefusal: acceptance?.refusal ?? "",
     }),
     onReplaced: onFailed,

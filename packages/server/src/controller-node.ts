@@ -1,6 +1,8 @@
 import { type Failure, isFailure, type LogSink, type Rng, type Uuid } from "@sordini/base";
 import type { EventLog } from "@sordini/model";
+import type { ExpiringCertificate } from "@sordini/model/health";
 import {
+  certificateCalls,
   createControllerApi,
   type Endpoint,
   eventCalls,
@@ -72,6 +74,7 @@ export interface ControllerNodeOptions {
   readonly log: LogSink;
   readonly nodes: OpenNodeSecurity;
   readonly events: EventLog;
+  readonly expiringCertificates: () => readonly ExpiringCertificate[];
   readonly quarantine: NodeQuarantine;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
@@ -158,6 +161,7 @@ export class ControllerNode {
       const peerCalls = new PeerCallTable()
         .add(eventCalls(options.events))
         .add(versionCalls(sordiniVersion()))
+        .add(certificateCalls(options.expiringCertificates))
         .add(options.quarantine.peerCalls);
       server.add(peerCallService, peerCallHandlers(peerCalls, clusterId));
       server.add(healthService, health.handlers());

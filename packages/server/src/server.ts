@@ -54,7 +54,7 @@ export interface RunningServer {
 export interface StartOptions {
   readonly log: ServerLog;
   readonly stop: AbortSignal;
-  /** The key store of the https listeners, whose expiry the node's metrics include. */
+  /** The key store of the https listeners, whose expiry the node's health and metrics include. */
   readonly httpsTls?: ListenerTls | null;
   /** Has the warnings from reading the settings, and receives those of the start. */
   readonly warnings?: ConfigWarnings;
@@ -132,7 +132,8 @@ async function startRoles(
   const { nodeId } = config;
   const events = new EventLog({ nodeId, clock: systemClock, timers: systemTimers, log });
   const quarantine = new NodeQuarantine({ timers: systemTimers, log });
-  const node = { config, clusterId, listenerContext, quarantine };
+  const expiringCertificates = () => [tls, httpsTls].flatMap((each) => each?.expiring() ?? []);
+  const node = { config, clusterId, listenerContext, quarantine, expiringCertificates };
   const metrics = await loadMetrics({ ...node, directories, httpsTls });
   const shared = { ...node, log, warnings, events, metrics, onFailed, rng, nodes };
   const controller = config.isController

@@ -29,7 +29,9 @@ import type { ControllerClient } from "../controller/controller-client.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { type HealthScope, sampleItems } from "../health-source.ts";
 import { controllerShortTimeoutMs, reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
+import type { CallPeer } from "../peer-calls.ts";
 import type { ClusterQuarantine } from "./cluster-quarantine.ts";
+import { readControllerCertificates } from "./controller-certificates.ts";
 
 export interface InspectionOptions {
   readonly clock: Clock;
@@ -37,6 +39,7 @@ export interface InspectionOptions {
   readonly view: ClusterView;
   readonly client: ControllerClient;
   readonly sync: MetadataSync;
+  readonly callPeer: CallPeer;
   readonly quarantines: ClusterQuarantine;
   /** `sordini.broker.count`: how many brokers this server runs. */
   readonly localBrokerCount: number;
@@ -74,7 +77,11 @@ export async function inspectCluster(
   const partitions = await groupPartitions(core.view, selectedBrokerIds, scope);
   const sharingHosts = await findSharingHosts(core.view, scope);
   const redundancy = await describeRedundancy(core, scope);
-  const quarantined = quorum === null ? [] : await core.quarantines.controllerSamples(quorum);
+  const [quarantined, controllerCertificates] = await Promise.all([
+    quorum === null ? [] : core.quarantines.controllerSamples(quorum),
+    // Whether a broker can stop does not depend on the certificates.
+    quorum === null || request.brokerId !== null ? [] : readControllerCertificates(core, quorum),
+  ]);
   return {
     isCurrent,
     quorum,
@@ -84,6 +91,7 @@ export async function inspectCluster(
     sharingHosts,
     redundancy,
     quarantined,
+    controllerCertificates,
   };
 }
 

@@ -16,7 +16,7 @@ import {
   type HealthSource,
 } from "../health-source.ts";
 import { healthReportersMax, internalTimeoutMs } from "../limits.ts";
-import { type CallPeer, serving } from "../peer-calls.ts";
+import { serving } from "../peer-calls.ts";
 import {
   type ClusterInspectionRequest,
   inspectCluster,
@@ -27,7 +27,6 @@ import { readReport } from "./read-report.ts";
 
 export interface HealthCollectorOptions extends CoreFactsOptions, Omit<InspectionOptions, "clock"> {
   readonly nodeId: NodeId;
-  readonly callPeer: CallPeer;
 }
 
 /** The part of a `BrokerFeature` that the collector calls. */

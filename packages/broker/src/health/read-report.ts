@@ -11,10 +11,20 @@ const directory = v.looseObject({
   usableBytes: v.number(),
 });
 
+export const expiringCertificates = v.array(
+  v.object({
+    subject: v.string(),
+    isAuthority: v.boolean(),
+    expiresAt: v.string(),
+    hasExpired: v.boolean(),
+  }),
+);
+
 /** The compiler demands a schema for each field that is not in the `healthSchemas` of a feature. */
 const fields = {
   configWarnings: v.exactOptional(v.array(v.string())),
   peerRefusal: v.exactOptional(v.string()),
+  expiringCertificates: v.exactOptional(expiringCertificates),
   wrongClocks: v.exactOptional(
     v.array(v.looseObject({ nodeId: integer, errorMs: v.nullable(v.number()) })),
   ),

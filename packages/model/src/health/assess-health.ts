@@ -2,6 +2,7 @@ import type { HealthCheck, HealthOptions, SkippedHealthChecks } from "./types.ts
 import type { BrokerFacts, ClusterFacts, MetadataSource } from "./facts.ts";
 import { type Finding, severities } from "./findings.ts";
 import { checkApps, skippedApps } from "./app-rules.ts";
+import { checkCertificates } from "./certificate-rules.ts";
 import { checkClocks } from "./clock-rules.ts";
 import { checkConfigs, checkRefusals } from "./config-rules.ts";
 import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
@@ -42,6 +43,7 @@ export function assessHealth(
     ...(source.kind === "public" ? [] : checkAssignments(facts)),
     ...checkHosts(facts),
     ...checkRedundancy(facts, voters),
+    ...checkCertificates([...reports, ...(facts.controllerCertificates ?? [])]),
     ...checkClocks(reports),
     ...checkPauses(reports),
     ...checkConfigs(reports),

@@ -16,6 +16,23 @@ export interface ClusterFacts extends FeatureFacts {
   readonly redundancy?: RedundancyFacts | undefined;
   /** The quarantines of the controllers that are not brokers too. */
   readonly quarantined?: readonly QuarantineSample[] | undefined;
+  /** The expiring certificates of the controllers that are not brokers too. */
+  readonly controllerCertificates?: readonly NodeCertificates[] | undefined;
+}
+
+/** A certificate that has expired, or that should have been renewed by now. */
+export interface ExpiringCertificate {
+  readonly subject: string;
+  /** True for a root or intermediate CA on which the node's own certificate depends. */
+  readonly isAuthority: boolean;
+  /** The time of the expiry, in ISO 8601 and UTC. */
+  readonly expiresAt: string;
+  /** Whether that time has passed on the node's clock. */
+  readonly hasExpired: boolean;
+}
+
+export interface NodeCertificates extends Pick<ConfigReport, "expiringCertificates"> {
+  readonly nodeId: NodeId;
 }
 
 /** How many copies of its own data a cluster of several servers has, and could have. */
@@ -91,6 +108,7 @@ export interface ConfigReport {
   readonly configWarnings?: readonly string[];
   /** Why the other brokers refuse this one. It is empty or absent unless they do. */
   readonly peerRefusal?: string;
+  readonly expiringCertificates?: readonly ExpiringCertificate[];
 }
 
 /** The state of one broker's disks and logs, which is not in the metadata. */

@@ -29,6 +29,7 @@ const ofCluster = {
   "replicas-on-unregistered-brokers": "warning",
   "replicas-share-hosts": "warning",
   "disk-nearly-full": "warning",
+  "certificates-expiring": "warning",
   "clocks-wrong": "warning",
   "work-paused": "warning",
   "committed-records-quarantined": "warning",

@@ -4,6 +4,7 @@ import type {
   BrokerProbe,
   ClusterFacts,
   FeatureFacts,
+  NodeCertificates,
   PartitionGroup,
   QuarantineSample,
   QuorumFacts,
@@ -29,6 +30,8 @@ export interface InspectedCluster extends FeatureFacts {
   readonly redundancy?: RedundancyFacts | undefined;
   /** See `ClusterFacts.quarantined`. */
   readonly quarantined?: readonly QuarantineSample[];
+  /** See `ClusterFacts.controllerCertificates`. */
+  readonly controllerCertificates?: readonly NodeCertificates[];
 }
 
 /**

@@ -1,6 +1,9 @@
+import type { X509Certificate } from "node:crypto";
 import type { Clock, LogSink, Millis, Timer, Timers } from "@sordini/base";
+import type { ExpiringCertificate } from "@sordini/model/health";
 import type { SecuritySettings } from "../settings.ts";
 import { subjectOf } from "./certificate-names.ts";
+import { dayMs, findExpiring } from "./expiry.ts";
 import {
   type KeyMaterial,
   parseKeyMaterial,
@@ -10,7 +13,7 @@ import {
 import { dhparam, protocolOptionsOf } from "./protocol-options.ts";
 import { TlsConfigError } from "./settings.ts";
 import { trialHandshake } from "./trial-handshake.ts";
-import { certificatesOf, expiryMsOf, trustedUntilMs } from "./trust.ts";
+import { certificatesOf, certificationPath, expiryMsOf } from "./trust.ts";
 
 export interface KeyStoreOptions {
   readonly settings: SecuritySettings;
@@ -26,10 +29,6 @@ type Unsubscribe = () => void;
 /** Resolves to the reason why new contents must not replace the current ones, or to null. */
 export type ReloadCheck = (next: KeyMaterial) => Promise<string | null>;
 
-const dayMs = 24 * 60 * 60 * 1_000;
-/** Warnings start this long before the expiry, but only in the last fifth of the validity. */
-const expiryWarningMs = 30 * dayMs;
-
 /** Stores that have passed every check that does not depend on the time. */
 interface Loaded {
   readonly sources: StoreSources;
@@ -42,7 +41,9 @@ interface OwnCertificate {
   readonly store: string;
   readonly validFromMs: Millis;
   readonly validToMs: Millis;
-  /** The earliest expiry of the certificate and its known issuers. */
+  /** The certificate and its known issuers. */
+  readonly path: readonly X509Certificate[];
+  /** The earliest expiry in `path`. */
   readonly trustedUntilMs: Millis;
 }
 
@@ -61,7 +62,7 @@ export class KeyStore {
   /** The files as they were last read. The outcome is kept so that they are parsed only once. */
   #latest: { readonly sources: StoreSources; readonly outcome: Promise<Loaded> };
   #loggedProblem: string | null = null;
-  #nextExpiryWarningMs: Millis = 0;
+  #loggedExpiry = { state: "", atMs: 0 };
   /** Null once the store is closed. */
   #timer: Timer | null = null;
 
@@ -88,6 +89,11 @@ export class KeyStore {
   /** The wall-clock time at which the certificate or its CA expires; null without a key store. */
   get expiresAtMs(): Millis | null {
     return this.#current.certificate?.trustedUntilMs ?? null;
+  }
+
+  /** Returns the certificate and those of its CAs, as far as they are overdue for renewal. */
+  expiring(): ExpiringCertificate[] {
+    return findExpiring(this.#current.certificate?.path ?? [], this.#options.clock.wallMs());
   }
 
   /** Returns why the current certificate is not valid now, or null. */
@@ -173,7 +179,6 @@ export class KeyStore {
     this.#loggedProblem = null;
     if (loaded === this.#current) return;
     this.#current = loaded;
-    this.#nextExpiryWarningMs = 0;
     const { certificate } = loaded;
     const fields = certificate === null ? {} : logFieldsOf(certificate);
     this.#options.log.info("Reloaded the TLS stores", fields);
@@ -188,20 +193,22 @@ export class KeyStore {
     });
   }
 
-  /** Logs once a day while the certificate is about to expire, and as soon as it has expired. */
+  /** Logs what health reports: as soon as it changes, and then once a day. */
   #warnAboutExpiry(): void {
     const { clock, log } = this.#options;
-    const { certificate } = this.#current;
-    const nowMs = clock.wallMs();
-    if (certificate === null || nowMs < this.#nextExpiryWarningMs) return;
-    const remainingMs = certificate.trustedUntilMs - nowMs;
-    const lifetimeMs = certificate.validToMs - certificate.validFromMs;
-    if (remainingMs > Math.min(expiryWarningMs, lifetimeMs / 5)) return;
-    const advice = "Renew the certificate or its CA and replace the file; no restart is needed";
-    const fields = { ...logFieldsOf(certificate), advice };
-    if (remainingMs > 0) log.warn("The TLS certificate of this node expires soon", fields);
-    else log.error("The TLS certificate of this node has expired", fields);
-    this.#nextExpiryWarningMs = nowMs + (remainingMs > 0 ? Math.min(remainingMs, dayMs) : dayMs);
+    const expiring = this.expiring();
+    const [state, nowMs] = [JSON.stringify(expiring), clock.wallMs()];
+    if (state === this.#loggedExpiry.state && nowMs < this.#loggedExpiry.atMs + dayMs) return;
+    this.#loggedExpiry = { state, atMs: nowMs };
+    const store = this.#current.certificate?.store ?? "";
+    for (const { subject, isAuthority, expiresAt, hasExpired } of expiring) {
+      const advice = isAuthority
+        ? "Replace this CA, as `sordini cluster health` describes; no restart is needed"
+        : "Renew it at its issuer or with `sordini certs create`; no restart is needed";
+      const fields = { subject, store, expiresAt, advice };
+      if (hasExpired) log.error("The TLS certificate of this node has expired", fields);
+      else log.warn("The TLS certificate of this node expires soon", fields);
+    }
   }
 }
 
@@ -225,12 +232,14 @@ async function load(sources: StoreSources, settings: SecuritySettings): Promise<
         "allows.",
     );
   }
+  const path = certificationPath(chain, certificatesOf(material.ca));
   const certificate = {
     subject: subjectOf(leaf),
     store,
     validFromMs: leaf.validFromDate.getTime(),
     validToMs: expiryMsOf(leaf),
-    trustedUntilMs: trustedUntilMs(chain, certificatesOf(material.ca)) ?? expiryMsOf(leaf),
+    path,
+    trustedUntilMs: Math.min(...path.map(expiryMsOf)),
   };
   return { sources, material, certificate };
 }

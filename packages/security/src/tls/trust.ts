@@ -30,6 +30,31 @@ export function trustedUntilMs(
   return null;
 }
 
+/**
+ * Returns the first certificate in `chain`, followed by its issuers as far as they are known. Like
+ * OpenSSL, it prefers a trusted issuer to one in the chain. If a CA has been renewed with the same
+ * key, the certificate that expires last counts. Unlike `trustedUntilMs`, it neither needs a trusted
+ * issuer nor stops at one, because clients may have other trust stores.
+ */
+export function certificationPath(
+  chain: readonly X509Certificate[],
+  trusted: readonly X509Certificate[],
+): X509Certificate[] {
+  const path: X509Certificate[] = [];
+  let [next] = chain;
+  while (next !== undefined && path.length < chainLengthMax) {
+    const subject = next;
+    path.push(subject);
+    if (subject.verify(subject.publicKey)) break;
+    const issuerIn = (candidates: readonly X509Certificate[]) =>
+      candidates
+        .filter((each) => signs(each, subject))
+        .sort((a, b) => expiryMsOf(b) - expiryMsOf(a))[0];
+    next = issuerIn(trusted) ?? issuerIn(chain);
+  }
+  return path;
+}
+
 /** The object identifiers of the extended key usages (RFC 5280, section 4.2.1.12). */
 const usageIds = { server: "1.3.6.1.5.5.7.3.1", client: "1.3.6.1.5.5.7.3.2" } as const;
 

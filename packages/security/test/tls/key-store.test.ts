@@ -123,6 +123,16 @@ test("the expiry is that of the CA if the CA expires first", async () => {
   expect(store.expiresAtMs).toBe(day(1_000).getTime());
 });
 
+test("the log and health name a CA that expires, even above a short-lived certificate", async () => {
+  const files = new Files().write(await validDuring(969, 972));
+  const store = await files.open();
+  expect([await files.pollOn(969.5), store.expiring()]).toEqual([[], []]);
+  expect(await files.pollOn(970.5)).toEqual([expiring]);
+  expect(store.expiring()).toMatchObject([
+    { isAuthority: true, expiresAt: day(1_000).toISOString(), hasExpired: false },
+  ]);
+});
+
 test.each([
   [-9, -1, /"CN=node-1" in the file .*node\.pem .* expired at 2029-12-31/],
   [1, 9, /is not valid before 2030-01-02.* Check this machine's clock/],

@@ -1,5 +1,6 @@
 import type { LogSink, Millis } from "@sordini/base";
 import { usesTls } from "@sordini/model";
+import type { ExpiringCertificate } from "@sordini/model/health";
 import type { ScopedSettings } from "@sordini/configs";
 import type * as Tls from "@sordini/security/tls";
 import { systemClock, systemTimers } from "@sordini/platform/system";
@@ -110,6 +111,11 @@ export class ListenerTls {
       keyStore.reloadProblem && `New TLS files were refused. ${keyStore.reloadProblem}`,
     ]);
     return [...changing.filter((each) => each !== null), ...this.#warnings.current()];
+  }
+
+  /** Returns the certificates of all stores that are overdue for renewal. */
+  expiring(): ExpiringCertificate[] {
+    return [...this.#keyStoresBySettings.values()].flatMap((keyStore) => keyStore.expiring());
   }
 
   /** Returns when the first of this node's certificates expires, for each listener that has one. */

@@ -46,6 +46,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "partitions-under-replicated": topics,
   "replicas-on-unregistered-brokers": moves,
   "disk-nearly-full": brokers,
+  "certificates-expiring": brokers,
   "clocks-wrong": brokers,
   "work-paused": brokers,
   "brokers-refused": brokers,
