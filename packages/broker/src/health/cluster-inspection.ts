@@ -175,12 +175,19 @@ async function describeRedundancy(
     (broker) => isLive(broker) && brokerModeOf(view.image, broker.brokerId) !== "draining",
   ).length;
   if (availableBrokers <= localBrokerCount) return undefined;
-  const own = view.topics().filter(({ name }) => isInternalTopic(name) || name === schemasTopic);
-  const unreplicatedTopics = await sampleItems(scope, own, (topic) => {
-    const hasOneCopy = view.partitionsOf(topic).some((each) => originalReplicas(each).length === 1);
-    return hasOneCopy && { topic: topic.name, text: topic.name };
-  });
-  return { availableBrokers, unreplicatedTopics };
+  const { own = [], ofUsers = [] } = Object.groupBy(view.topics(), ({ name }) =>
+    isInternalTopic(name) || name === schemasTopic ? "own" : "ofUsers",
+  );
+  const withOneCopy = (topics: typeof own) =>
+    sampleItems(scope, topics, (topic) => {
+      const isFound = view.partitionsOf(topic).some((each) => originalReplicas(each).length === 1);
+      return isFound && { topic: topic.name, text: topic.name };
+    });
+  return {
+    availableBrokers,
+    unreplicatedTopics: await withOneCopy(own),
+    unreplicatedUserTopics: await withOneCopy(ofUsers),
+  };
 }
 
 function* allPartitions(view: ClusterView) {

@@ -35,12 +35,14 @@ export interface NodeCertificates extends Pick<ConfigReport, "expiringCertificat
   readonly nodeId: NodeId;
 }
 
-/** How many copies of its own data a cluster of several servers has, and could have. */
+/** How many copies of its data a cluster of several servers has, and could have. */
 export interface RedundancyFacts {
   /** The number of brokers that can take a new replica now. */
   readonly availableBrokers: number;
   /** The cluster's own topics in which a partition has only one replica. */
   readonly unreplicatedTopics: Sample;
+  /** The other topics in which a partition has only one replica. 1.0.0-rc.2 omits this. */
+  readonly unreplicatedUserTopics?: Sample;
 }
 
 /** What a broker's features know about the whole cluster. */

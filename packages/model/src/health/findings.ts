@@ -39,6 +39,7 @@ const ofCluster = {
   "backup-overdue": "warning",
   "jobs-lost": "warning",
   "scheduled-jobs-overdue": "warning",
+  "topics-unreplicated": "info",
   "internal-topics-unreplicated": "info",
   "metadata-unreplicated": "info",
   "backup-incomplete": "info",

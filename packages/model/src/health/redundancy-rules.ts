@@ -1,13 +1,14 @@
+import { counted } from "@sordini/base";
 import type { ClusterFacts, QuorumFacts, RedundancyFacts } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import { findMissingVoter } from "./voters.ts";
-import { listed, nodes, sampleOf } from "./wording.ts";
+import { listed, merged, nodes, sampleOf, verb } from "./wording.ts";
 
 /** Kafka's default for its internal topics. */
 const advisedReplicas = 3;
 
 /**
- * Notes the cluster's own data that has one copy. For example, a single node creates
+ * Notes the data that has one copy. For example, a single node creates
  * `__consumer_offsets` with one replica, and adding brokers does not change that.
  */
 export function checkRedundancy(
@@ -15,7 +16,24 @@ export function checkRedundancy(
   votersWanted?: number,
 ): Finding[] {
   if (redundancy === undefined || source.kind !== "current") return [];
-  return [...checkInternalTopics(redundancy), ...checkMetadata(source.quorum, votersWanted)];
+  return [...checkTopics(redundancy), ...checkMetadata(source.quorum, votersWanted)];
+}
+
+/** Returns at most one note, which includes the users' topics once three brokers are available. */
+function checkTopics(facts: RedundancyFacts): Finding[] {
+  const { availableBrokers, unreplicatedTopics, unreplicatedUserTopics = sampleOf([]) } = facts;
+  if (availableBrokers < advisedReplicas || unreplicatedUserTopics.count === 0) {
+    return checkInternalTopics(facts);
+  }
+  const all = merged([unreplicatedTopics, unreplicatedUserTopics]);
+  const subject = `${counted(all.count, "topic")} ${verb(all.count, ["has", "have"])}`;
+  return finding("topics-unreplicated", all, {
+    message: `${subject} only one copy, which is lost with its disk: ${listed(all)}`,
+    advice:
+      "For each, run `sordini topic alter TOPIC --replication-factor 3 --config " +
+      "min.insync.replicas=2`. For new topics, run `sordini config set " +
+      "default.replication.factor=3 min.insync.replicas=2`.",
+  });
 }
 
 function checkInternalTopics({ availableBrokers, unreplicatedTopics }: RedundancyFacts): Finding[] {

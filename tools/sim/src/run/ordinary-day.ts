@@ -75,9 +75,10 @@ export class OrdinaryDay {
   #isIntended(code: string): boolean {
     const { shape, image } = this.#simulation.cluster;
     if (code === "metadata-unreplicated") return shape.controllers === 1;
-    if (code !== "internal-topics-unreplicated") return false;
+    const isAboutOwn = code === "internal-topics-unreplicated";
+    if (!isAboutOwn && code !== "topics-unreplicated") return false;
     return [...image.topics.values()]
-      .filter(({ name }) => isInternalTopic(name) || name === schemasTopic)
+      .filter(({ name }) => (isInternalTopic(name) || name === schemasTopic) === isAboutOwn)
       .flatMap(({ partitions }) => [...partitions.values()])
       .some(({ replicas }) => replicas.length === 1);
   }

@@ -42,6 +42,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "voters-lagging": quorum,
   "voters-missing": quorum,
   "metadata-unreplicated": quorum,
+  "topics-unreplicated": topics,
   "internal-topics-unreplicated": topics,
   "partitions-under-replicated": topics,
   "replicas-on-unregistered-brokers": moves,
