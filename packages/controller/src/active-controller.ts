@@ -60,6 +60,7 @@ export interface ActiveControllerOptions {
   readonly config: ControllerConfig;
   readonly planDefaults: Omit<PlanContext, "rng">;
   readonly initialUsers?: readonly InitialCredential[];
+  readonly initialTransactionVersion?: number | undefined;
 }
 
 /**
@@ -130,14 +131,17 @@ export class ActiveController {
 
   /**
    * Finalizes the newest metadata.version if the cluster is new. A node of an older release must
-   * then be upgraded before it can join.
+   * then be upgraded before it can join. It also sets the transaction.version chosen by formatting.
    */
   initializeNewCluster(): void {
     const { image, supportedLevel: level } = this.#options.metadata;
-    if (image !== emptyImage || level === metadataVersionOf(image)) return;
+    const chosen = this.#options.initialTransactionVersion;
+    if (image !== emptyImage) return;
+    if (level === metadataVersionOf(image) && chosen === undefined) return;
     const command = {
       kind: "updateFeatures",
       metadataVersion: level,
+      ...(chosen !== undefined && { transactionVersion: { level: chosen, allowsDowngrade: true } }),
       validateOnly: false,
     } as const;
     void this.#planner.submit(command).then((reply) => {

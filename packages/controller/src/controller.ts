@@ -95,6 +95,8 @@ export interface ControllerOptions {
   readonly planDefaults: Omit<PlanContext, "rng">;
   /** `sordini.initial.users`: they are created if the cluster has never had a user. */
   readonly initialUsers?: readonly InitialCredential[];
+  /** The `transaction.version` of a new cluster, if this node is its first active controller. */
+  readonly initialTransactionVersion?: number | undefined;
   /** The highest metadata.version that this node supports. It defaults to the newest. */
   readonly supportedLevel?: number;
   /** Called when the controller has stopped after a fatal error. The process must exit. */

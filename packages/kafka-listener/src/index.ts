@@ -5,3 +5,4 @@ export {
   KafkaServer,
   type KafkaServerOptions,
 } from "./server.ts";
+export { checkFeatureUpdate } from "./translate/features.ts";

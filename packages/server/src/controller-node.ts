@@ -346,6 +346,7 @@ function createController(
     },
     planDefaults: { staticConfigs: config.settings },
     initialUsers,
+    initialTransactionVersion: readBootstrap(config)?.transactionVersion,
     onFailed: (error) => onFailed(`The controller stopped: ${describeControllerFailure(error)}`),
   });
 }

@@ -20,6 +20,7 @@ import { storedCluster } from "./stored-cluster.ts";
 // This module implements Kafka's storage tool. Formatting writes only the bootstrap file, and the
 // first start creates everything else, as it does without formatting.
 
+export { readInitialFeatures } from "./initial-features.ts";
 export { isOperatorError } from "./operator-error.ts";
 
 /** How a controller finds the first voters (KIP-853). */
@@ -36,6 +37,8 @@ export interface FormatOptions {
   readonly quorum: InitialQuorum;
   /** The arguments of `--add-scram` (KIP-900). */
   readonly scramUsers: readonly string[];
+  /** A result of `readInitialFeatures`. */
+  readonly transactionVersion?: number | undefined;
 }
 
 /** The state of a node's main directory. */
@@ -80,7 +83,8 @@ export async function formatStorage(sources: ConfigSources, options: FormatOptio
   const { clusterId } = readConfig({ ...sources, overrides }).config;
   if (clusterId === null) throw new ServerError("The cluster id must not be empty.");
   const users = await credentialsOfAddScram(options.scramUsers);
-  await writeBootstrap(config, { clusterId, voters, users });
+  const { transactionVersion } = options;
+  await writeBootstrap(config, { clusterId, voters, users, transactionVersion });
 }
 
 async function writeBootstrap(config: ServerConfig, bootstrap: Bootstrap): Promise<void> {

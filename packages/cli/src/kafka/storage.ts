@@ -5,6 +5,7 @@ import {
   type InitialQuorum,
   isOperatorError,
   randomClusterId,
+  readInitialFeatures,
 } from "@sordini/server/format";
 import type { Context } from "../context.ts";
 import { Exit, exitCodes, UserError } from "../errors.ts";
@@ -40,21 +41,24 @@ const formatFlags = {
     "I",
   ),
   "release-version": aliased(unsupported(featureAdvice), "r"),
-  feature: aliased(unsupported(featureAdvice), "f"),
+  feature: aliased(repeated("name=level", "A first level, as in transaction.version=1"), "f"),
 };
 
 const format = defineTool({
   description: "Choose the cluster id, the first voters and the first users of a new node.",
   flags: formatFlags,
   printError,
-  async run(commandLine, { environment, stdout }) {
+  async run(commandLine, { environment, stdout, stderr }) {
     const { options } = commandLine;
     const sources = { configFile: required(options, "config"), environment, overrides: [] };
     const clusterId = required(options, "cluster-id");
     const quorum = initialQuorumOf(commandLine);
+    const { transactionVersion, warnings } = await readInitialFeatures(options.feature);
     const { directory, clusterId: found } = await describeStorage(sources);
     if (found === null) {
-      await formatStorage(sources, { clusterId, quorum, scramUsers: options["add-scram"] });
+      const scramUsers = options["add-scram"];
+      await formatStorage(sources, { clusterId, quorum, scramUsers, transactionVersion });
+      await printLines(stderr, warnings);
       const isVoter = quorum.kind === "standalone" || quorum.kind === "listed";
       const kind = isVoter ? "dynamic metadata voter" : "metadata";
       return printLines(stdout, [`Formatting ${kind} directory ${directory}.`]);

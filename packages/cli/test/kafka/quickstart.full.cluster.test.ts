@@ -4,10 +4,10 @@ import { Client } from "@sordini/client";
 import { freePorts } from "@sordini/testing";
 import { expect, test } from "vitest";
 import { Sordini } from "../support/binary.ts";
-import { runIn } from "../support/console.ts";
+import { runIn, runInProcess } from "../support/console.ts";
 import { temporaryDirectory } from "../support/temporary.ts";
 
-test("a server uses the formatted id, voter and user, and is ready when it says so", async () => {
+test("a server uses the formatted id, voter, user and feature, and says when it is ready", async () => {
   const [port, brokerPort, controllerPort, unusedPort] = await freePorts(4);
   const listeners = [
     `CLIENT://127.0.0.1:${port}`,
@@ -30,7 +30,8 @@ test("a server uses the formatted id, voter and user, and is ready when it says 
   writeFileSync(file, settings.join("\n"));
   const format = ["kafka", "storage", "format", "--standalone", "-t", "quickstart", "-c", file];
   const user = ["--add-scram", "SCRAM-SHA-256=[name=alice,password=secret]"];
-  expect(await runIn({}, [...format, ...user])).toMatchObject({ exitCode: 0 });
+  const feature = ["--feature", "transaction.version=1"];
+  expect(await runIn({}, [...format, ...user, ...feature])).toMatchObject({ exitCode: 0 });
 
   const start = ["kafka", "server-start", file, "--override", "num.partitions=2"];
   await using server = new Sordini(start);
@@ -45,6 +46,11 @@ test("a server uses the formatted id, voter and user, and is ready when it says 
     expect((await admin.describeTopics(["events"]))[0]?.partitions).toHaveLength(2);
     expect((await admin.describeCluster()).clusterId).toBe("quickstart");
   }
+  const bootstrap = `127.0.0.1:${brokerPort}`;
+  const describe = ["kafka", "features", "--bootstrap-server", bootstrap, "describe"];
+  expect((await runInProcess(describe, { bootstrap })).stdout).toMatch(
+    /transaction\.version.*FinalizedVersionLevel: 1\b/,
+  );
   expect((await runIn({}, format)).stderr).toContain("is already formatted");
 
   server.process.kill("SIGTERM");

@@ -66,6 +66,14 @@ describe("kafka-storage", () => {
     expect(bootstrap()).not.toMatch(/hunter2|password/i);
   });
 
+  test("format warns only of the feature levels that the cluster will not have", async () => {
+    const features = "--feature transaction.version=0 -f share.version=1 -f group.version=0";
+    expect(await newNode().storage(`format -t one -s ${features}`)).toMatchObject({
+      exitCode: 0,
+      stderr: "Ignoring --feature group.version=0, because Sordini cannot change that feature.\n",
+    });
+  });
+
   test("format never changes a formatted directory", async () => {
     const { storage, bootstrap } = newNode();
     await storage("format -t one -s");
@@ -93,6 +101,10 @@ describe("kafka-storage", () => {
     ["-s", "", 'Missing required argument "[cluster-id]"'],
     ["-t one -s -N", "", "can't be used with"],
     ["-t one -s -r 4.0", "", "--release-version is not supported"],
+    ["-t one -s -f group.version", "", "expected NAME=NUMBER"],
+    ["-t one -s -f grup.version=1", "", "Unsupported feature: grup.version. Supported features"],
+    ["-t one -s -f transaction.version=3", "", "Use 0 to 2"],
+    ["-t one -s -f group.version=1 -f group.version=0", "", "more than once"],
     ["-t one -s -S alice:secret", "", "Value 1 of --add-scram is not valid"],
     ["-t one -I 2@b:2", "", "node.id 1 among the voters"],
     ["-t one -s", "controller.quorum.voters=1@127.0.0.1:9093", "controller.quorum.voters is set"],

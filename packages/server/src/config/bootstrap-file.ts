@@ -14,6 +14,8 @@ export interface Bootstrap {
   readonly voters: string | null;
   /** The SCRAM verifiers of the first users, from which no password can be read. */
   readonly users: readonly InitialCredential[];
+  /** The `transaction.version` of a new cluster, if one was chosen. */
+  readonly transactionVersion?: number | undefined;
 }
 
 export const bootstrapFileName = "bootstrap.json";
@@ -33,8 +35,11 @@ export function readBootstrap(config: ServerConfig): Bootstrap | null {
   if (!existsSync(path)) return null;
   try {
     const found = JSON.parse(readFileSync(path, "utf8")) as Partial<Bootstrap> | null;
-    const { clusterId, voters = null, users } = found ?? {};
-    if (typeof clusterId === "string" && Array.isArray(users)) return { clusterId, voters, users };
+    const { clusterId, voters = null, users, transactionVersion } = found ?? {};
+    const hasValidLevel = transactionVersion === undefined || Number.isInteger(transactionVersion);
+    if (typeof clusterId === "string" && Array.isArray(users) && hasValidLevel) {
+      return { clusterId, voters, users, transactionVersion };
+    }
   } catch (error) {
     const { message } = error as Error;
     if (!(error instanceof SyntaxError)) throw new ConfigError(`Cannot read ${path}: ${message}`);
