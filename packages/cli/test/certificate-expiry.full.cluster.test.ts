@@ -30,6 +30,8 @@ async function startAged(cluster: Cluster, path: string): Promise<void> {
       "ssl.keystore.location": stored.keyStoreFile,
       "ssl.truststore.location": stored.trustStoreFile,
       "sordini.node.authentication": "strict",
+      // Without a grace period, even a fast machine shows a broker that is fenced by mistake.
+      "sordini.broker.disconnect.grace.ms": "0",
       "sordini.tls.reload.interval.ms": "100",
     });
   }
@@ -41,7 +43,7 @@ async function createCertificates(directory: string): Promise<void> {
   expect((await runIn({}, ["certs", "create", directory, ...nodes])).exitCode).toBe(0);
 }
 
-test("health warns of expiring certificates, and its advice works without a restart", async () => {
+test("health warns of expiring certificates, and its advice works without an outage", async () => {
   const [old, next] = [temporaryDirectory(), temporaryDirectory()];
   await using cluster = await createCluster({ brokers: 3 });
   await startAged(cluster, old);
@@ -93,4 +95,5 @@ test("health warns of expiring certificates, and its advice works without a rest
   expect((await health()).stdout).not.toContain("expires");
   await replace("ca.crt");
   await expect.poll(health, patiently).toMatchObject({ exitCode: 0 });
+  expect(logOf(cluster, 1)).not.toContain("Fencing a broker");
 });

@@ -268,6 +268,11 @@ export class Controller {
     this.#node.peerLost(nodeId, directoryId);
   }
 
+  /** Reports that this node is closing a connection itself, which is no sign of a dead broker. */
+  expectReconnects(): void {
+    this.#active?.sessions.expectReconnects();
+  }
+
   /** Records what a controller can read, as it reported when it connected. */
   peerFound(nodeId: NodeId, supportedLevel: number, readsLeadershipIds = true): void {
     this.#peerLevels.record(nodeId, supportedLevel);

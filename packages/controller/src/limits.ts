@@ -80,6 +80,8 @@ export const logRecoveryWaitMsMax = 60_000;
 export const raftOverloadMsMax = 2_000;
 /** The Raft messages that may wait for a sync. Further ones are dropped, as a transport may do. */
 export const gatedMessagesMax = 1_000;
+/** How long brokers may take to reconnect after this node itself has closed their connections. */
+export const forcedReconnectMsMax = 2_000;
 /** While most brokers are silent, a lease gets this many extensions of a third of its timeout. */
 export const leaseExtensionsMax = 12;
 /** The least time between two resignations of a controller that hears from no broker. */

@@ -41,6 +41,21 @@ describe("broker leases", () => {
     expect(expired).toEqual([]);
   });
 
+  test("a broker gets longer to reconnect if the controller closed its connection", async () => {
+    const { time, leases, expired } = setUp();
+    leases.renew(1, 10);
+    leases.renew(2, 11);
+    leases.expectReconnects();
+    leases.disconnected(1);
+    leases.disconnected(2);
+    await time.runFor(1_000);
+    leases.renew(2, 11);
+    await time.runFor(1_200);
+    leases.disconnected(2);
+    await time.runFor(1_000);
+    expect(expired).toEqual(["1 disconnected at 2000", "2 disconnected at 2300"]);
+  });
+
   test("a disconnect never extends a lease", async () => {
     const { time, leases, expired } = setUp();
     leases.renew(1, 10);

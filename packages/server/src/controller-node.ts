@@ -200,10 +200,14 @@ function serveAdminClients(
   for (const { kafka } of listeners) kafka.open(api);
 }
 
-/** Gives the listeners the users and ACLs, and reports health unless the peers refuse this node. */
+/** Connects the listeners to the controller, and reports health unless peers refuse this node. */
 function startServing(options: ControllerNodeOptions, controller: Controller, health: Health) {
   options.nodes.useMetadata("controller", controller);
   options.listenerContext.sasl.setControllerUsers(controllerUsers(controller));
+  for (const { name } of options.config.controllerListeners) {
+    const tlsServer = options.listenerContext.tls.serverOf(name);
+    tlsServer?.onClosingInvalid(() => controller.expectReconnects());
+  }
   const { isBroker, voters } = options.config;
   const { promise: ready, resolve: onReady } = Promise.withResolvers<void>();
   const onChecked = (): void => {

@@ -9,7 +9,7 @@ import {
   type Timers,
 } from "@sordini/base";
 import type { BrokerImage } from "@sordini/metadata";
-import { leaseExtensionsMax } from "../limits.ts";
+import { forcedReconnectMsMax, leaseExtensionsMax } from "../limits.ts";
 
 export interface BrokerLeasesOptions {
   /** The id of this controller, which a broker in the same process shares. */
@@ -59,6 +59,8 @@ export class BrokerLeases {
   #overloadedUntil = Number.NEGATIVE_INFINITY;
   /** How much longer than a session timeout a broker may take to establish a session. */
   #reconnectExtraMs: Millis = 0;
+  /** No disconnect ends a lease before this time. See `expectReconnects`. */
+  #reconnectsUntil = Number.NEGATIVE_INFINITY;
   #stopped = false;
 
   constructor(options: BrokerLeasesOptions) {
@@ -127,9 +129,18 @@ export class BrokerLeases {
     if (lease.suspendedMs !== null) return this.#resume(brokerId, lease.brokerEpoch);
     if (lease.awaitsHeartbeat || this.#isOverloaded()) return;
     lease.setAt = this.#options.clock.monotonicMs();
-    lease.deadline = Math.min(lease.deadline, lease.setAt + this.#options.disconnectGraceMs);
+    const graceEnd = Math.max(lease.setAt + this.#options.disconnectGraceMs, this.#reconnectsUntil);
+    lease.deadline = Math.min(lease.deadline, graceEnd);
     lease.connected = false;
     this.#checkBy(lease.deadline);
+  }
+
+  /**
+   * Lengthens the grace period briefly, because this node is closing connections itself. For
+   * example, all sessions end together when the certificates from before a renewal expire.
+   */
+  expectReconnects(): void {
+    this.#reconnectsUntil = this.#options.clock.monotonicMs() + forcedReconnectMsMax;
   }
 
   /** Removes the lease without calling `onExpired`. */

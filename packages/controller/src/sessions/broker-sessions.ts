@@ -140,6 +140,11 @@ export class BrokerSessions implements SessionHost {
     for (const session of this.#inOrder()) session.end(redirect);
   }
 
+  /** See `BrokerLeases.expectReconnects`. */
+  expectReconnects(): void {
+    this.#leases.expectReconnects();
+  }
+
   open(registration: Registration, sink: SessionSink): SessionHandle {
     const session = new BrokerSession({ registration, sink, host: this });
     const refused = this.#check(registration);

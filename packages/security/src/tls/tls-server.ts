@@ -60,6 +60,7 @@ export class TlsServer {
   readonly #protocolOptions: ProtocolOptions;
   readonly #mapSubject: PrincipalMapper;
   readonly #watch: CertificateWatch;
+  readonly #closingListeners: (() => void)[] = [];
   #secureContext: SecureContext;
 
   private constructor(options: TlsServerOptions, mapSubject: PrincipalMapper) {
@@ -106,6 +107,11 @@ export class TlsServer {
     return outcome;
   }
 
+  /** Calls `listener` just before any connection is closed because of its certificate. */
+  onClosingInvalid(listener: () => void): void {
+    this.#closingListeners.push(listener);
+  }
+
   #identify(
     { socket, chain, untrustedReason }: Handshake,
     onInvalid: (failure: TlsFailure) => void,
@@ -127,6 +133,7 @@ export class TlsServer {
       return { kind: "certificate", reason, advice, subject };
     }
     const stopWatching = this.#watch.add([leaf, ...issuers], (reason) => {
+      for (const listener of this.#closingListeners) listener();
       socket.destroy();
       onInvalid(untrusted(subject, reason));
     });
