@@ -1,15 +1,17 @@
 import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
+import { withForwardSlashes } from "@sordini/platform";
 import { CertificateDirectory, createCa } from "@sordini/security/certificates";
+import { parseProperties } from "@sordini/server";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { expect, test } from "vitest";
-import { configure, logOf, protocols, settingOf } from "../../server/test/peers/test-cluster.ts";
 import { runIn, runInProcess } from "./support/console.ts";
 import { temporaryDirectory } from "./support/temporary.ts";
 
 const nodeIds = [1, 2, 3];
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000);
+const logOf = (cluster: Cluster, id: number) => readFileSync(cluster.node(id).logFile, "utf8");
 const patiently = { timeout: 30_000 };
 
 /** Starts controller 1 and two brokers. Their certificates have 1 day left, and their CA has 20. */
@@ -18,12 +20,17 @@ async function startAged(cluster: Cluster, path: string): Promise<void> {
   writeFileSync(join(path, "ca.crt"), ca.cert);
   writeFileSync(join(path, "ca.key"), ca.key);
   const directory = await CertificateDirectory.open(path);
-  const [voter = ""] = settingOf(cluster, 1, "controller.quorum.voters").split(",");
   for (const nodeId of nodeIds) {
     const dates = { notBefore: inDays(-364), notAfter: inDays(1) };
     const stored = await directory.issueNode({ nodeId, hosts: ["127.0.0.1"], ...dates });
-    const [broker = "", controller = ""] = settingOf(cluster, nodeId, "listeners").split(",");
-    configure(cluster, nodeId, protocols("SSL"), {
+    const file = join(cluster.directory, `node-${nodeId}`, "server.properties");
+    const given = parseProperties(readFileSync(file, "utf8"), file);
+    const before = Object.fromEntries(given.map(({ key, value }) => [key, value]));
+    const [voter] = before["controller.quorum.voters"]?.split(",") ?? [];
+    const [broker, controller] = before["listeners"]?.split(",") ?? [];
+    const settings = Object.entries({
+      ...before,
+      "listener.security.protocol.map": "PLAINTEXT:SSL,CONTROLLER:SSL",
       "process.roles": nodeId === 1 ? "controller" : "broker",
       listeners: nodeId === 1 ? controller : broker,
       "controller.quorum.voters": voter,
@@ -34,6 +41,7 @@ async function startAged(cluster: Cluster, path: string): Promise<void> {
       "sordini.broker.disconnect.grace.ms": "0",
       "sordini.tls.reload.interval.ms": "100",
     });
+    writeFileSync(file, withForwardSlashes(settings.map((each) => each.join("=")).join("\n")));
   }
   await Promise.all(cluster.nodes.map((node) => node.start()));
 }

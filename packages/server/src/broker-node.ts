@@ -1,7 +1,6 @@
 import { resolve } from "node:path";
 import { assert, type Clock, type Failure, randomUuid, type Rng, type Uuid } from "@sordini/base";
 import type { EventLog } from "@sordini/model";
-import type { ExpiringCertificate } from "@sordini/model/health";
 import { Broker, type Endpoint, type NodeQuarantine } from "@sordini/broker";
 import { ThreadedInspector } from "@sordini/compression";
 import { rackSelector } from "@sordini/configs";
@@ -39,6 +38,7 @@ import {
   descriptorPortionsOf,
   type ListenerContext,
 } from "./connections/listener-context.ts";
+import { expiringIn, type ListenerTls } from "./connections/listener-tls.ts";
 import { LazyUserClients } from "./delegation/lazy-user-clients.ts";
 import { relayHandlers } from "./delegation/relay-handlers.ts";
 import { createTokenCheck } from "./delegation/token.ts";
@@ -72,7 +72,7 @@ export interface BrokerNodeOptions {
   readonly warnings: ConfigWarnings;
   readonly nodes: OpenNodeSecurity;
   readonly events: EventLog;
-  readonly expiringCertificates: () => readonly ExpiringCertificate[];
+  readonly httpsTls: ListenerTls | null;
   readonly quarantine: NodeQuarantine;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
@@ -308,7 +308,7 @@ function createBroker(
     aclSettings: config.acls,
     configReport: () => ({
       configWarnings: options.warnings.current(),
-      expiringCertificates: options.expiringCertificates(),
+      expiringCertificates: expiringIn([listenerContext.tls, options.httpsTls]),
       peerRefusal: acceptance?.refusal ?? "",
     }),
     onReplaced: onFailed,

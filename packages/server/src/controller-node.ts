@@ -1,6 +1,5 @@
 import { type Failure, isFailure, type LogSink, type Rng, type Uuid } from "@sordini/base";
 import type { EventLog } from "@sordini/model";
-import type { ExpiringCertificate } from "@sordini/model/health";
 import {
   certificateCalls,
   createControllerApi,
@@ -46,6 +45,7 @@ import { readBootstrap } from "./config/bootstrap-file.ts";
 import { advertisedEndpoint } from "./config/controllers.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import type { ListenerContext } from "./connections/listener-context.ts";
+import { expiringIn, type ListenerTls } from "./connections/listener-tls.ts";
 import { StoreDirectory } from "./store/store-directory.ts";
 import { NodeFiles } from "./files-node.ts";
 import { controllerUsers } from "./peers/controller-users.ts";
@@ -74,7 +74,7 @@ export interface ControllerNodeOptions {
   readonly log: LogSink;
   readonly nodes: OpenNodeSecurity;
   readonly events: EventLog;
-  readonly expiringCertificates: () => readonly ExpiringCertificate[];
+  readonly httpsTls: ListenerTls | null;
   readonly quarantine: NodeQuarantine;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
@@ -161,7 +161,7 @@ export class ControllerNode {
       const peerCalls = new PeerCallTable()
         .add(eventCalls(options.events))
         .add(versionCalls(sordiniVersion()))
-        .add(certificateCalls(options.expiringCertificates))
+        .add(certificateCalls(() => expiringIn([listenerContext.tls, options.httpsTls])))
         .add(options.quarantine.peerCalls);
       server.add(peerCallService, peerCallHandlers(peerCalls, clusterId));
       server.add(healthService, health.handlers());

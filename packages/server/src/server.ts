@@ -132,9 +132,8 @@ async function startRoles(
   const { nodeId } = config;
   const events = new EventLog({ nodeId, clock: systemClock, timers: systemTimers, log });
   const quarantine = new NodeQuarantine({ timers: systemTimers, log });
-  const expiringCertificates = () => [tls, httpsTls].flatMap((each) => each?.expiring() ?? []);
-  const node = { config, clusterId, listenerContext, quarantine, expiringCertificates };
-  const metrics = await loadMetrics({ ...node, directories, httpsTls });
+  const node = { config, clusterId, listenerContext, quarantine, httpsTls };
+  const metrics = await loadMetrics({ ...node, directories });
   const shared = { ...node, log, warnings, events, metrics, onFailed, rng, nodes };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: directories.metadata })

@@ -7,7 +7,7 @@ import { Sordini } from "../support/binary.ts";
 import { runIn, runInProcess } from "../support/console.ts";
 import { temporaryDirectory } from "../support/temporary.ts";
 
-test("a server uses the formatted id, voter, user and feature, and says when it is ready", async () => {
+test("a server uses everything that was formatted, and is ready when it says so", async () => {
   const [port, brokerPort, controllerPort, unusedPort] = await freePorts(4);
   const listeners = [
     `CLIENT://127.0.0.1:${port}`,

@@ -8,7 +8,7 @@ const renewCertificate =
   "and options, including each `--client`, and copy each new keystore.pem over the old one.";
 
 const replaceAuthority =
-  "Get a new CA and new certificates from your issuer, or with `sordini certs create " +
+  "To replace a CA, get new certificates from your issuer, or with `sordini certs create " +
   "NEW_DIRECTORY --node ID=HOSTS`. Then finish each step on all nodes and clients before the " +
   "next: add the new CA to the trust stores, replace the key stores, and remove the old CA.";
 

@@ -28,8 +28,8 @@ export function findExpiring(
 }
 
 /**
- * Returns how long before its expiry a certificate is overdue: 30 days if it lasts a year, 9 days if
- * it lasts 90, and 72 minutes if it lasts a day. Automatic renewal must come first. cert-manager
+ * Returns how long before its expiry a certificate is overdue: 30 days if it lasts a year, 9 days
+ * if it lasts 90, and 72 minutes if it lasts a day. Automatic renewal must come first. cert-manager
  * renews with a third of the lifetime left, and Vault's agent with only about a tenth.
  */
 function warningPeriodMs(certificate: X509Certificate): Millis {

@@ -33,8 +33,8 @@ export function trustedUntilMs(
 /**
  * Returns the first certificate in `chain`, followed by its issuers as far as they are known. Like
  * OpenSSL, it prefers a trusted issuer to one in the chain. If a CA has been renewed with the same
- * key, the certificate that expires last counts. Unlike `trustedUntilMs`, it neither needs a trusted
- * issuer nor stops at one, because clients may have other trust stores.
+ * key, the certificate that expires last counts. Unlike `trustedUntilMs`, it neither needs a
+ * trusted issuer nor stops at one, because clients may have other trust stores.
  */
 export function certificationPath(
   chain: readonly X509Certificate[],

@@ -52,7 +52,7 @@ test.each<[string, Store, Store, string[]]>([
   ["no unrelated CA", lasting, [namesake.until(-1), root.until(99)], []],
   ["no renewed CA", [...lasting, root.until(9)], [root.until(9), root.until(99)], []],
   ["a CA whose successor is not used yet", lasting, [root.until(9), namesake.until(99)], ["root"]],
-])("reports %s", async (_, chain, trusted, expected) => {
+])("reports %s", async (_, ...[chain, trusted, expected]) => {
   expect(await expiringIn(chain, trusted)).toEqual(expected);
 });
 

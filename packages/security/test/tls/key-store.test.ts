@@ -123,7 +123,7 @@ test("the expiry is that of the CA if the CA expires first", async () => {
   expect(store.expiresAtMs).toBe(day(1_000).getTime());
 });
 
-test("the log and health name a CA that expires, even above a short-lived certificate", async () => {
+test("the log and health name an expiring CA, even above a short-lived certificate", async () => {
   const files = new Files().write(await validDuring(969, 972));
   const store = await files.open();
   expect([await files.pollOn(969.5), store.expiring()]).toEqual([[], []]);

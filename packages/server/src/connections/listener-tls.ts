@@ -222,6 +222,11 @@ export class ListenerTls {
   }
 }
 
+/** Returns the overdue certificates of a node, whose https listeners have stores of their own. */
+export function expiringIn(all: readonly (ListenerTls | null)[]): ExpiringCertificate[] {
+  return all.flatMap((each) => each?.expiring() ?? []);
+}
+
 /** Kafka starts in each of these cases, although the listener is useless or trusts too much. */
 function checkStores(
   keyStore: Tls.KeyStore,

@@ -35,7 +35,7 @@ test("two brokers note the cluster's own single copies, and stay healthy", async
   expect((await health(1)).findings).toMatchObject([ofTopics]);
 });
 
-test("three brokers give one note for all topics with a single copy, and stay healthy", async () => {
+test("three brokers give one note for all topics with one copy, and stay healthy", async () => {
   const health = await withSingleCopies(3);
   const examples = expect.arrayContaining(["__consumer_offsets", "_schemas", "__mine", "orders"]);
   expect(await health(1)).toMatchObject({
