@@ -13,6 +13,7 @@ import {
   newestMetadataVersion,
   replicaDefaultsOf,
   replicasOn,
+  withPeerEndpoint,
 } from "@sordini/metadata";
 import type { LogDirectoryEvents, PartitionLog } from "@sordini/storage";
 import type { MetadataView } from "./api.ts";
@@ -213,7 +214,7 @@ export class Broker {
         clusterId,
         brokerId: nodeId,
         incarnationId,
-        endpoints,
+        endpoints: withPeerEndpoint(endpoints, config.replicationListener),
         rack,
         hostId,
         replicaDefaults: replicaDefaultsOf(config.staticConfigs),

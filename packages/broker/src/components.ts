@@ -205,7 +205,7 @@ function createReplication(options: BrokerOptions, shared: Shared, state: Starte
       nodeId,
       brokerEpoch,
       directoryIds: () => state.logs()?.directoryIds ?? [],
-      endpointOf: (leader) => view.endpointOf(leader, replicationListener),
+      endpointOf: (leader) => view.peerEndpointOf(leader, replicationListener),
       partitions,
       throttle,
       peers,

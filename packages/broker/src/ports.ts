@@ -24,7 +24,7 @@ import type { CallerEvents, CallerStream, PeerHello } from "./peer-stream.ts";
 export interface Peers {
   /** Opens a follower's stream to a leader broker. No event is delivered before this returns. */
   openReplication(
-    target: Endpoint,
+    target: PeerEndpoint,
     hello: ReplicationHello,
     events: ReceiverEvents,
   ): ReceiverStream;
@@ -32,7 +32,7 @@ export interface Peers {
    * Opens the stream for ordered calls, such as markers, to another broker. No event is
    * delivered before this returns.
    */
-  openPeerStream(target: Endpoint, hello: PeerHello, events: CallerEvents): CallerStream;
+  openPeerStream(target: PeerEndpoint, hello: PeerHello, events: CallerEvents): CallerStream;
   /** Opens the broker's session with a controller, which may not be the active one. */
   openSession(
     controller: ControllerAddress,
@@ -75,8 +75,14 @@ export interface Peers {
   ping(broker: NodeAddress, timeoutMs: Millis): Promise<boolean>;
 }
 
+/** The address of another node. */
+export interface PeerEndpoint extends Endpoint {
+  /** A broker's listener at this address. It selects this node's TLS and SASL settings. */
+  readonly listener?: string | undefined;
+}
+
 /** The listener on which a node serves other nodes in one of its roles. */
-export interface NodeAddress extends Endpoint {
+export interface NodeAddress extends PeerEndpoint {
   readonly nodeId: NodeId;
   readonly role: "broker" | "controller";
 }

@@ -34,6 +34,7 @@ export * from "./limits.ts";
 export * from "./log-comparison.ts";
 export * from "./metadata-version.ts";
 export * from "./transaction-version.ts";
+export * from "./peer-endpoints.ts";
 export * from "./persistent-list.ts";
 export * from "./persistent-map.ts";
 export * from "./placement.ts";

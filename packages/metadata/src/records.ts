@@ -55,6 +55,7 @@ export interface BrokerRegistered {
   /** A random id for each start of the process. */
   readonly incarnationId: Uuid;
   readonly directoryIds: readonly DirectoryId[];
+  /** Their order matters; see `peerEndpointOf`. */
   readonly endpoints: readonly BrokerEndpoint[];
   readonly rack: string | null;
   /** `sordini.host.id`. */

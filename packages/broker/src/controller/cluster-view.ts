@@ -43,6 +43,8 @@ import {
   type TopicValue,
   topicsOf,
   transactionVersionOf,
+  type BrokerEndpoint,
+  peerEndpointOf,
 } from "@sordini/metadata";
 import type { QueueTopic, ShareGroupSettings } from "@sordini/model";
 import type {
@@ -264,6 +266,11 @@ export class ClusterView implements MetadataView {
   endpointOf(nodeId: NodeId, listener: string): Endpoint | undefined {
     const endpoints = this.image.brokers.get(nodeId)?.endpoints;
     return endpoints?.find((endpoint) => endpoint.listener === listener);
+  }
+
+  /** Returns where a broker serves other brokers. `ownListener` is where this broker does. */
+  peerEndpointOf(nodeId: NodeId, ownListener: string): BrokerEndpoint | undefined {
+    return peerEndpointOf(this.image.brokers.get(nodeId)?.endpoints ?? [], ownListener);
   }
 
   /** Returns the error for a request about a partition that this broker does not lead. */

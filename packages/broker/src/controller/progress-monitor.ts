@@ -21,6 +21,7 @@ import {
   type Image,
   isLive,
   type LinkLatency,
+  peerEndpointOf,
   type ProgressReport,
 } from "@sordini/metadata";
 import { busyPeerTimeoutMs } from "../limits.ts";
@@ -138,7 +139,7 @@ export class ProgressMonitor {
     ];
     const links = new Map<BrokerEpoch, Link>();
     for (const { brokerId, brokerEpoch, endpoints } of peers) {
-      const endpoint = endpoints.find(({ listener }) => listener === replicationListener);
+      const endpoint = peerEndpointOf(endpoints, replicationListener);
       if (endpoint === undefined) continue;
       const link = this.#links.get(brokerEpoch) ?? new Link(brokerId, endpoint, this.#options);
       links.set(brokerEpoch, link);
@@ -191,11 +192,10 @@ class Link {
 
   async probe(): Promise<void> {
     const { peers, clock } = this.#options;
-    const { host, port } = this.#endpoint;
     this.#isProbing = true;
     this.probedAtMs = clock.monotonicMs();
     this.#timer.start(this.probedAtMs);
-    const broker = { nodeId: this.#brokerId, role: "broker", host, port } as const;
+    const broker = { ...this.#endpoint, nodeId: this.#brokerId, role: "broker" } as const;
     const isReached = await peers.ping(broker, busyPeerTimeoutMs);
     this.#isProbing = false;
     if (isReached) this.#timer.end(clock.monotonicMs());

@@ -4,7 +4,7 @@ import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { BrokerHello } from "../controller/broker-identity.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { busyPeerTimeoutMs, internalTimeoutMs, pendingEntriesMax } from "../limits.ts";
-import type { Endpoint, Peers } from "../ports.ts";
+import type { PeerEndpoint, Peers } from "../ports.ts";
 import type {
   CallBroker,
   CallerStream,
@@ -21,9 +21,9 @@ export type ServeRequest = (request: PeerRequest, timeoutMs: Millis) => Promise<
 
 export interface PeerClientOptions {
   readonly nodeId: NodeId;
-  readonly view: Pick<ClusterView, "clusterId" | "image" | "endpointOf">;
+  readonly view: Pick<ClusterView, "clusterId" | "image" | "peerEndpointOf">;
   readonly peers: Pick<Peers, "openPeerStream">;
-  /** The name of the inter-broker listener. */
+  /** The name of this broker's inter-broker listener. */
   readonly listener: string;
   readonly identity: () => Omit<BrokerHello, "toBrokerId">;
   readonly serveLocally: ServeRequest;
@@ -76,7 +76,7 @@ export class PeerClient {
 
   #connect(brokerId: NodeId): Connection | null {
     const { view, listener, identity } = this.#options;
-    const target = view.endpointOf(brokerId, listener);
+    const target = view.peerEndpointOf(brokerId, listener);
     if (this.#isStopped || target === undefined || !this.#isAvailable(brokerId)) return null;
     this.#lastStreamId += 1;
     const connection = new Connection({
@@ -92,7 +92,7 @@ export class PeerClient {
 }
 
 interface ConnectionOptions extends Pick<PeerClientOptions, "peers" | "timers" | "wheel"> {
-  readonly target: Endpoint;
+  readonly target: PeerEndpoint;
   readonly hello: PeerHello;
   readonly onClosed: () => void;
 }

@@ -75,7 +75,7 @@ export class PeerRouter {
     const { nodeId: brokerId, view, active, listener, peers } = this.#options;
     const endpoint =
       role === "broker"
-        ? view.endpointOf(nodeId, listener)
+        ? view.peerEndpointOf(nodeId, listener)
         : active.voters.find((voter) => voter.nodeId === nodeId);
     if (endpoint === undefined) {
       return failure("BROKER_NOT_AVAILABLE", `Node ${nodeId} has no listener for other brokers`);

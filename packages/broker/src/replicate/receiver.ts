@@ -20,7 +20,7 @@ import {
   reconnectDelayMsMin,
   replicationWindowBytesMax,
 } from "../limits.ts";
-import type { Endpoint, Peers } from "../ports.ts";
+import type { PeerEndpoint, Peers } from "../ports.ts";
 import { type FollowerReplica, followerReplicaOf } from "../replicas/follower-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import {
@@ -38,7 +38,7 @@ export interface ReplicationReceiverOptions {
   readonly nodeId: NodeId;
   readonly brokerEpoch: () => BrokerEpoch;
   readonly directoryIds: () => readonly DirectoryId[];
-  readonly endpointOf: (leader: NodeId) => Endpoint | undefined;
+  readonly endpointOf: (leader: NodeId) => PeerEndpoint | undefined;
   readonly partitions: PartitionTable;
   readonly throttle: ReplicationThrottle;
   readonly peers: Peers;
@@ -68,7 +68,7 @@ export class ReplicationReceiver {
   #outage: Outage | undefined;
   #isOutageSent = false;
   #stream: ReceiverStream | null = null;
-  #endpoint: Endpoint | undefined;
+  #endpoint: PeerEndpoint | undefined;
   #creditToGrant = 0;
   #isFlushing = false;
   #isRetrying = false;

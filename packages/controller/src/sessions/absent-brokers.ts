@@ -1,4 +1,4 @@
-import { type NodeId, retryBackoffMs, type Timers } from "@sordini/base";
+import { distinctEndpoints, type NodeId, retryBackoffMs, type Timers } from "@sordini/base";
 import type { BrokerEndpoint, BrokerImage } from "@sordini/metadata";
 import { absenceProbeDelayMs, absenceProbeGrowth } from "../limits.ts";
 
@@ -55,7 +55,8 @@ export class AbsentBrokers {
     const before = this.#stillAbsent({ brokerId, watch });
     if (before === undefined) return;
     const { probe, onGone } = this.#options;
-    const results = await Promise.all(before.endpoints.map((each) => probe.isRefused(each)));
+    const addresses = distinctEndpoints(before.endpoints);
+    const results = await Promise.all(addresses.map((each) => probe.isRefused(each)));
     const broker = this.#stillAbsent({ brokerId, watch });
     if (broker === undefined) return;
     const isGone = results.length > 0 && results.every((refused) => refused);

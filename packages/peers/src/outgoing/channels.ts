@@ -1,12 +1,12 @@
 import { type Client, connectivityState } from "@grpc/grpc-js";
 import {
-  type Endpoint,
   formatEndpoint,
   type LogSink,
   type NodeId,
   RateLimitedLogger,
   rejectionLogIntervalMs,
 } from "@sordini/base";
+import type { PeerEndpoint } from "@sordini/broker";
 import {
   type ClientStream,
   type Method,
@@ -29,6 +29,8 @@ export interface Connections {
 export type ChannelTo = (expected: {
   readonly role: NodeRole;
   readonly nodeId: NodeId | null;
+  /** The listener that a broker has registered. Default: the one that this node uses itself. */
+  readonly listener?: string | undefined;
 }) => OpenChannelOptions;
 
 export interface ChannelsOptions {
@@ -39,7 +41,7 @@ export interface ChannelsOptions {
 }
 
 /** An address, and the node that must respond there. */
-export interface NodeAddress extends Endpoint {
+export interface NodeAddress extends PeerEndpoint {
   readonly nodeId: NodeId;
 }
 
@@ -60,7 +62,7 @@ export class Channels {
   to(target: NodeAddress): Client {
     const known = this.#clients.get(keyOf(target));
     if (known !== undefined) return known;
-    const expected = { role: this.#role, nodeId: target.nodeId };
+    const expected = { role: this.#role, nodeId: target.nodeId, listener: target.listener };
     const client = openChannel(target, this.#channelTo?.(expected));
     this.#clients.set(keyOf(target), client);
     return client;
@@ -99,7 +101,7 @@ export class Channels {
   }
 }
 
-/** Includes the id, because a connection has been verified for only one node. */
+/** A connection has been verified for only one node, with the settings of one listener. */
 function keyOf(target: NodeAddress): string {
-  return `${target.nodeId}@${formatEndpoint(target)}`;
+  return `${target.nodeId}@${formatEndpoint(target)}/${target.listener ?? ""}`;
 }

@@ -1,4 +1,4 @@
-import type { CallerEvents, CallerStream, Endpoint, PeerHello } from "@sordini/broker";
+import type { CallerEvents, CallerStream, PeerEndpoint, PeerHello } from "@sordini/broker";
 import { peerStreamService } from "../rpc/index.ts";
 import { fromResultMessage, toCallMessage } from "../translate/peer-calls.ts";
 import type { Connections } from "./channels.ts";
@@ -7,7 +7,7 @@ import { watchStream } from "./stream-events.ts";
 /** Opens the stream on which this broker sends its ordered calls to another one. */
 export function openPeerStream(
   { channels, inputGuard }: Connections,
-  target: Endpoint,
+  target: PeerEndpoint,
   { hello, events }: { readonly hello: PeerHello; readonly events: CallerEvents },
 ): CallerStream {
   const method = peerStreamService.exchange;

@@ -27,7 +27,7 @@ export async function probeTrust(
   peer: NodeAddress,
   { clusterId, nodeId, role, channelTo }: ProbingNode,
 ): Promise<TrustProbe> {
-  const channel = channelTo({ role, nodeId: peer.nodeId });
+  const channel = channelTo({ role, nodeId: peer.nodeId, listener: peer.listener });
   try {
     if (role === "controller") {
       await callOnce(peer, { method: nodeService.identify, request: {}, timeoutMs }, channel);

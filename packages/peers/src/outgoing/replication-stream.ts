@@ -1,6 +1,6 @@
 import { errorName } from "@sordini/base";
 import type {
-  Endpoint,
+  PeerEndpoint,
   ReplicaPosition,
   ReplicaPush,
   ReplicationHello,
@@ -22,7 +22,7 @@ type ReplicateRequest = RequestOf<typeof replicationService.replicate>;
 /** Opens the follower's end of its stream to one leader broker. */
 export function openReplication(
   { channels, inputGuard }: Connections,
-  target: Endpoint,
+  target: PeerEndpoint,
   { hello, events }: { readonly hello: ReplicationHello; readonly events: ReceiverEvents },
 ): ReceiverStream {
   const leader = { ...target, nodeId: hello.leaderId };

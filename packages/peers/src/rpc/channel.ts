@@ -13,6 +13,8 @@ export interface OpenChannelOptions {
   readonly security?: ClientSecurity | undefined;
   /** An additional check of the server's certificate. It has no effect without TLS. */
   readonly checkCertificate?: CertificateCheck | undefined;
+  /** Why this node cannot secure the connection. Every call then fails without being sent. */
+  readonly refusal?: string | undefined;
   /** The address to connect to instead. The certificate must still name the endpoint's host. */
   readonly via?: Endpoint | undefined;
   /** Options of grpc-js that replace or extend `channelOptions`. */
@@ -30,15 +32,16 @@ export interface OpenChannelOptions {
  * @example const client = openChannel({ host, port }, { security: { tls: { ca }, sasl } });
  */
 export function openChannel(endpoint: Endpoint, options: OpenChannelOptions = {}): Client {
-  const { security = {}, checkCertificate, grpcOptions, via = endpoint } = options;
+  const { security = {}, checkCertificate, grpcOptions, refusal, via = endpoint } = options;
   const { tls = false, sasl } = security;
   const address = formatEndpoint(via);
   const allOptions = { ...channelOptions, ...grpcOptions };
   // The workaround for Deno needs each socket, which only our own credentials receive.
-  if (tls === false && sasl === undefined && !needsDeferredDestroy) {
+  if (tls === false && sasl === undefined && refusal === undefined && !needsDeferredDestroy) {
     return new Client(address, credentials.createInsecure(), allOptions);
   }
   const secure: SecureCredentials = new SecureCredentials({
+    refusal,
     tls: tls === false ? null : { host: endpoint.host, tls, checkCertificate },
     login: sasl === undefined ? null : { sasl, client: () => client },
   });

@@ -120,14 +120,18 @@ export function readSaslSettings(
  * Returns the options with which this node logs in to a listener of another node. If the setting
  * for the mechanism is absent, the first enabled mechanism with a secret is used. Throws
  * SaslConfigError.
+ *
+ * @param onlyIfEnabled Ignores that setting if the listener does not enable its mechanism.
  */
 export function nodeSaslOptions(
   source: ListenerSettings,
   target: "broker" | "controller",
+  { onlyIfEnabled = false } = {},
 ): SaslOptions {
   const settings = source.settingsOf();
   const key = `sasl.mechanism.${target === "broker" ? "inter.broker" : "controller"}.protocol`;
-  const chosen = saslMechanisms.find((each) => each === settings.optional(key)?.toUpperCase());
+  const allowed = onlyIfEnabled ? enabledMechanisms(settings) : saslMechanisms;
+  const chosen = allowed.find((each) => each === settings.optional(key)?.toUpperCase());
   if (chosen === "OAUTHBEARER") {
     const entry = serverEntries(source, chosen).find(({ module }) => module === tokenModule);
     const token = nodeTokenSource(source.settingsOf(chosen), entry?.options ?? new Map());

@@ -1,12 +1,12 @@
 import type { Listener, ListenerEndpoint } from "@sordini/configs";
+import { internalListenerName } from "@sordini/metadata";
 import { isLoopback } from "./machine.ts";
 
 // This module chooses the default addresses for traffic between nodes. Without TLS or SASL, these
 // listeners trust the node id that a peer declares (docs/design/requests.md#nodes), so they bind
 // loopback unless a remote host is configured.
 
-/** The name of the default inter-broker listener. The configuration may not use it. */
-export const internalListenerName = "INTER.BROKER";
+export { internalListenerName };
 
 /** The configured addresses of this node and the controllers. */
 export interface KnownHosts {

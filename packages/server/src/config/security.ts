@@ -17,7 +17,7 @@ import type { Property } from "./properties.ts";
 export interface SecurityConfig {
   /** The listener whose settings apply when this node connects to a controller. */
   readonly controllerListenerName: string;
-  /** Accepts each listener of this node, including INTER.BROKER, and `controllerListenerName`. */
+  /** Accepts this node's listeners, `controllerListenerName`, and INTER.BROKER on any broker. */
   readonly protocolOf: (listener: string) => SecurityProtocol;
   /** The names that a prefix may have. They include those of other nodes with the same settings. */
   readonly knownListeners: ReadonlySet<string>;
@@ -45,7 +45,9 @@ export function readSecurity(input: SecurityInput): SecurityConfig {
     known.add(httpListenerName);
   }
   for (const property of properties.values()) validatePrefixed(property, known);
-  const internal = listeners.internalListener && internalSecurity(input, protocols);
+  // A broker without the default listener may still have to connect to that of another broker.
+  const isBroker = listeners.replicationListener !== null;
+  const internal = isBroker ? internalSecurity(input, protocols) : null;
   if (internal !== null) protocols.set(internalListenerName, internal.protocol);
   checkInterBrokerProtocol(given, protocols.get(listeners.replicationListener ?? ""));
   return {
@@ -170,9 +172,15 @@ function internalSecurity(
   protocols: ReadonlyMap<string, SecurityProtocol>,
 ): { readonly protocol: SecurityProtocol; readonly settingsFrom: string } {
   const clientListeners = listeners.brokerListeners.map(({ name }) => name);
+  const key = "security.inter.broker.protocol";
+  const value = given.optional(key)?.toUpperCase();
+  // A value that names a listener selects that listener, and says nothing about this one.
+  const requested = securityProtocols.find(
+    (each) => each === value && !clientListeners.includes(each),
+  );
   const kafkaDefault = listeners.brokerListeners.find(({ name }) => name === "PLAINTEXT");
   const isOpen = kafkaDefault?.advertised && protocols.get("PLAINTEXT") === "PLAINTEXT";
-  if (isOpen && allowsAnonymousBrokers(given)) {
+  if (isOpen && requested === undefined && allowsAnonymousBrokers(given)) {
     return { protocol: "PLAINTEXT", settingsFrom: "PLAINTEXT" };
   }
   const withProtocol = (protocol: SecurityProtocol, names: readonly string[]) =>
@@ -181,9 +189,8 @@ function internalSecurity(
   // Both TLS protocols authenticate nodes, so SSL is enough next to SASL_SSL.
   const weakestAllowed = Math.max(byStrength.indexOf(strongest), byStrength.indexOf("SSL"));
   const allowed = byStrength.slice(0, weakestAllowed + 1);
-  const key = "security.inter.broker.protocol";
-  const chosen = securityProtocols.find((each) => each === given.optional(key)?.toUpperCase());
-  if (chosen !== undefined && !allowed.includes(chosen)) {
+  const chosen = allowed.find((each) => each === requested);
+  if (chosen !== requested && listeners.internalListener !== null) {
     throw given.invalid(key, `${allowed.join(" or ")}, because a client listener has ${strongest}`);
   }
   const ofControllers = allowed.find((each) => each === protocols.get(controllerListenerName));
@@ -195,8 +202,7 @@ function internalSecurity(
 
 /** Returns whether Kafka's default applies: any client of the PLAINTEXT listener may replicate. */
 function allowsAnonymousBrokers(given: GivenSettings): boolean {
-  const stricterKeys = ["security.inter.broker.protocol", "sordini.node.principals"];
-  if (stricterKeys.some((key) => given.optional(key) !== null)) return false;
+  if (given.optional("sordini.node.principals") !== null) return false;
   if (given.text("sordini.node.authentication") === "strict") return false;
   const acls = readAclSettings(given.canonical);
   if (acls === undefined) return true;

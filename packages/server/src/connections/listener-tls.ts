@@ -76,7 +76,7 @@ export class ListenerTls {
   }
 
   /** Returns the stores with these settings, which reload until `close`. Throws TlsConfigError. */
-  async openKeyStore(listener: string, settings: ScopedSettings): Promise<Tls.KeyStore> {
+  async sharedKeyStore(settings: ScopedSettings): Promise<Tls.KeyStore> {
     const tls = await import("@sordini/security/tls");
     const keys = [...tls.storeSettingKeys, ...tls.protocolSettingKeys];
     const values = JSON.stringify(keys.map((key) => settings.optional(key)));
@@ -90,6 +90,13 @@ export class ListenerTls {
         log: this.#log,
       }));
     this.#keyStoresBySettings.set(values, keyStore);
+    return keyStore;
+  }
+
+  /** Like `sharedKeyStore`, but also checks and reports the expiry under the listener's name. */
+  async openKeyStore(listener: string, settings: ScopedSettings): Promise<Tls.KeyStore> {
+    const tls = await import("@sordini/security/tls");
+    const keyStore = await this.sharedKeyStore(settings);
     this.#uses.push({ listener, keyStore });
     const reason = keyStore.checkDates();
     if (reason !== null) {

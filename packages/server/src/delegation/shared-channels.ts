@@ -1,4 +1,5 @@
-import { type Endpoint, formatEndpoint, type NodeId, type Timer, type Timers } from "@sordini/base";
+import { formatEndpoint, type Timer, type Timers } from "@sordini/base";
+import type { NodeAddress } from "@sordini/peers";
 import { CallError, type openChannel } from "@sordini/peers/rpc";
 import {
   callsPerChannelMax,
@@ -9,9 +10,7 @@ import {
 } from "./limits.ts";
 
 /** A broker, and the address of its inter-broker listener. */
-export interface Target extends Endpoint {
-  readonly nodeId: NodeId;
-}
+export type Target = NodeAddress;
 
 export type Channel = ReturnType<typeof openChannel>;
 
@@ -59,8 +58,8 @@ export class SharedChannels<C extends Pick<Channel, "close"> = Channel> {
    */
   acquire(target: Target, user: string, closeIfIdle: () => void): CallSlot<C> | CallError {
     if (this.#isClosed) return new CallError("unreachable", "this node is shutting down");
-    // The key includes the id, because a connection has been verified for only one node.
-    const key = `${target.nodeId}@${formatEndpoint(target)}`;
+    // A connection has been verified for only one node, with the settings of one listener.
+    const key = `${target.nodeId}@${formatEndpoint(target)}/${target.listener ?? ""}`;
     const pool: Pool<C> = this.#pools.get(key) ?? { channels: new Set(), callsByUser: new Map() };
     const userCalls = pool.callsByUser.get(user) ?? new Set();
     if (userCalls.size >= callsPerUserMax) {

@@ -3,7 +3,7 @@ import type { Caller } from "@sordini/broker";
 import type { ClientApi } from "@sordini/client";
 import { ClusterClient } from "@sordini/client/internal";
 import type { ChannelTo } from "@sordini/peers";
-import type { Image } from "@sordini/metadata";
+import { type Image, peerEndpointOf } from "@sordini/metadata";
 import { openChannel } from "@sordini/peers/rpc";
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import { systemRng } from "../ports/random.ts";
@@ -64,20 +64,20 @@ export class UserClients {
     const { metadata, listener } = this.#options;
     const isAddress = ({ host, port }: Endpoint) => host === address.host && port === address.port;
     const candidates = [...metadata.image.brokers.values()].flatMap((broker) => {
-      const endpoint = broker.endpoints.find((each) => each.listener === listener.name);
+      const endpoint = peerEndpointOf(broker.endpoints, listener.name);
       return endpoint && broker.endpoints.some(isAddress) ? [{ broker, endpoint }] : [];
     });
     // A fenced broker's registration may name an address that another broker has taken over.
     const found = candidates.find(({ broker }) => !broker.fenced) ?? candidates[0];
     if (found === undefined) return null;
     const { broker, endpoint } = found;
-    const target = { nodeId: broker.brokerId, host: endpoint.host, port: endpoint.port };
+    const target = { ...endpoint, nodeId: broker.brokerId };
     return { target, token: delegationTokenOf(broker.incarnationId) };
   };
 
   #openChannel(target: Target): Channel {
     const { nodeId, listener, channelTo } = this.#options;
-    const options = channelTo({ role: "broker", nodeId: target.nodeId });
+    const options = channelTo({ role: "broker", nodeId: target.nodeId, listener: target.listener });
     const grpcOptions = { ...options.grpcOptions, "grpc.enable_retries": 0 };
     // A node in a container often cannot reach the address that it advertises.
     const via = target.nodeId === nodeId ? localAddressOf(listener) : undefined;

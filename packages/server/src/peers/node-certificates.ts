@@ -51,12 +51,16 @@ export interface NodeCertificatesOptions {
   readonly warnings: Pick<LogSink, "warn">;
 }
 
-/** How this node uses TLS with other nodes on one listener. */
-export interface NodeCertificates {
+/** How this node connects with TLS to one listener of other nodes. */
+export interface DialingCertificates {
   /** Returns the options for a new connection, from the current contents of the stores. */
   readonly tlsOptions: () => TlsOptions;
   /** Returns the check for the certificate of a node that this one connects to. */
   readonly checkFor: (expected: DeclaredNode) => OpenChannelOptions["checkCertificate"];
+}
+
+/** How this node uses TLS with other nodes on one listener. */
+export interface NodeCertificates extends DialingCertificates {
   /** Returns how another node with the same settings sees this node's current certificate. */
   readonly ownIdentity: () => OwnIdentity;
   /** Calls `listener` after each reload of that certificate. */
@@ -80,10 +84,7 @@ export async function openNodeCertificates(
     validateMutualTls(current(), settings);
   }
 
-  const verifyHostname = verifiesHosts(settings);
-  // This is decided once, so that reloading the files can introduce certificates that name nodes.
-  const mustNameNode =
-    nodeIn(accepting.current()) !== null && !settings.isGiven("sordini.node.principals");
+  const { mustNameNode, tlsOptions, checkFor } = dialingCertificatesOf(settings, options);
   const mapSubject = await principalMapperOf(settings);
   const identityOf = (material: KeyMaterial): OwnIdentity => {
     const certificate = leafOf(material);
@@ -97,12 +98,28 @@ export async function openNodeCertificates(
   if (wrongNode !== null) throw new TlsConfigError(wrongNode);
   await guardStores(options, current, demands);
   return {
-    tlsOptions: () => ({ ...presentable(dialing.current()), verifyHostname }),
-    checkFor: (expected) => (certificate) =>
-      checkCalledNode(certifiedNodeOf(certificate), expected, { mustNameNode }),
+    tlsOptions,
+    checkFor,
     ownIdentity: () => identityOf(dialing.current()),
     onChanged: (onChange) => void dialing.onChanged(onChange),
     checkOwn: () => accepting.checkDates() ?? checkHost(current(), demands),
+  };
+}
+
+/** Returns how to connect with a listener's settings and stores, without validating them. */
+export function dialingCertificatesOf(
+  settings: ScopedSettings,
+  { accepting, dialing }: Pick<NodeCertificatesOptions, "accepting" | "dialing">,
+): DialingCertificates & { readonly mustNameNode: boolean } {
+  const verifyHostname = verifiesHosts(settings);
+  // This is decided once, so that reloading the files can introduce certificates that name nodes.
+  const mustNameNode =
+    nodeIn(accepting.current()) !== null && !settings.isGiven("sordini.node.principals");
+  return {
+    mustNameNode,
+    tlsOptions: () => ({ ...presentable(dialing.current()), verifyHostname }),
+    checkFor: (expected) => (certificate) =>
+      checkCalledNode(certifiedNodeOf(certificate), expected, { mustNameNode }),
   };
 }
 

@@ -25,6 +25,7 @@ import { dialingSettingsOf, withJavaTrustStore } from "./dialing-settings.ts";
 import { nodeAccessOf } from "./node-access.ts";
 import type { NodeCertificates } from "./node-certificates.ts";
 import { nodeLoginOf } from "./node-login.ts";
+import { type DialingCredentials, loadOtherListeners } from "./other-listeners.ts";
 import { createOwnCalls } from "./own-calls.ts";
 
 /** A listener between nodes, which this node serves, connects to, or both. */
@@ -93,17 +94,22 @@ export async function openNodeSecurity(
     const isTooEarly = certificates !== undefined && migration === "accept-both";
     if (isDialed && !isTooEarly) dialing.set(role, { certificates, login });
   }
+  const otherListener = await loadOtherListeners(config, tls);
+  const credentialsFor = (role: NodeRole, listener?: string): DialingCredentials => {
+    const isOwnChoice = listener === undefined || listener === config.replicationListener;
+    return isOwnChoice ? (dialing.get(role) ?? {}) : otherListener(listener);
+  };
   const userAgent = { "grpc.primary_user_agent": `sordini-node-${config.nodeId}` };
   return {
     hasStrictListener,
     useMetadata: (role, view) => void metadata.set(role, view),
     checkOwnCertificate: (role) => dialing.get(role)?.certificates?.checkOwn() ?? null,
-    channelTo(expected) {
-      const { certificates, login } = dialing.get(expected.role) ?? {};
+    channelTo({ listener, ...expected }) {
+      const { certificates, login, refusal } = credentialsFor(expected.role, listener);
       const security = { tls: certificates?.tlsOptions, sasl: login };
       const needsSecret = config.acls !== undefined && expected.nodeId === config.nodeId;
       const grpcOptions = needsSecret ? { ...userAgent, ...ownCalls.grpcOptions } : userAgent;
-      return { security, checkCertificate: certificates?.checkFor(expected), grpcOptions };
+      return { security, checkCertificate: certificates?.checkFor(expected), grpcOptions, refusal };
     },
     policyOf(listener) {
       if (config.security.protocolOf(listener) === "PLAINTEXT" && !policies.has(listener))

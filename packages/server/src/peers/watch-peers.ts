@@ -1,6 +1,6 @@
 import type { LogSink, Uuid } from "@sordini/base";
 import { type NodeAddress, type NodeRole, probeTrust } from "@sordini/peers";
-import { brokersOf, type Image, isLive } from "@sordini/metadata";
+import { brokersOf, type Image, isLive, peerEndpointOf } from "@sordini/metadata";
 import { systemTimers } from "@sordini/platform/system";
 import type { ServerConfig } from "../config/server-config.ts";
 import type { OpenNodeSecurity } from "./node-security.ts";
@@ -34,11 +34,11 @@ export function watchPeers(
 
 /** Returns the inter-broker endpoints of the brokers that are in service. */
 export function liveBrokersOf(image: Image, { replicationListener }: ServerConfig): NodeAddress[] {
+  if (replicationListener === null) return [];
   return brokersOf(image)
     .filter(isLive)
-    .flatMap(({ brokerId, endpoints }) =>
-      endpoints
-        .filter(({ listener }) => listener === replicationListener)
-        .map(({ host, port }) => ({ nodeId: brokerId, host, port })),
-    );
+    .flatMap(({ brokerId, endpoints }) => {
+      const endpoint = peerEndpointOf(endpoints, replicationListener);
+      return endpoint === undefined ? [] : [{ ...endpoint, nodeId: brokerId }];
+    });
 }

@@ -79,7 +79,9 @@ export class InProcessCluster implements AsyncDisposable {
     return lines.map((line) => JSON.parse(line) as unknown);
   }
 
-  async restart(nodeId: number): Promise<void> {
+  /** Restarts a node. `changes` replace its settings, and an empty value removes one. */
+  async restart(nodeId: number, changes: Settings = {}): Promise<void> {
+    this.#properties.set(nodeId, `${this.#properties.get(nodeId)}\n${formatProperties(changes)}`);
     await this.server(nodeId).stop();
     await this.#startNode(nodeId);
   }

@@ -352,3 +352,53 @@ test("a reachable PLAINTEXT peer listener gets a warning next to TLS or ACLs", (
     "PLAINTEXT",
   ]);
 });
+
+describe("connecting to a broker that replicates on another listener", () => {
+  const twoListeners = (other: string): Settings => ({
+    listeners: "SSL://127.0.0.1:9092,OTHER://127.0.0.1:9094,CONTROLLER://127.0.0.1:9093",
+    "listener.security.protocol.map": `SSL:SSL,OTHER:${other},CONTROLLER:SSL,PLAINTEXT:PLAINTEXT`,
+    "inter.broker.listener.name": "SSL",
+    "sordini.node.authentication": "strict",
+  });
+  const channelTo = async (listener: string, settings: Settings) =>
+    (await open(node1, settings)).channelTo({ role: "broker", nodeId: 2, listener });
+
+  test.for(["OTHER", "INTER.BROKER"])(
+    "%s needs TLS and that broker's certificate",
+    async (name) => {
+      const { security, checkCertificate } = await channelTo(name, twoListeners("SSL"));
+      expect(security?.tls).toBeDefined();
+      expect(checkCertificate?.(new X509Certificate(node1.cert))).toEqual(expect.any(String));
+    },
+  );
+
+  test("a listener that this broker lacks is refused", async () => {
+    const { refusal } = await channelTo("PLAINTEXT", twoListeners("SSL"));
+    expect(refusal).toContain("which this broker lacks");
+  });
+
+  test("a missing login fails the connection, but not the start", async () => {
+    const { refusal } = await channelTo("OTHER", twoListeners("SASL_SSL"));
+    expect(refusal).toContain("no credentials to log in to other nodes on the listener OTHER");
+  });
+
+  test("the login uses a mechanism that the other listener enables", async () => {
+    const { security } = await channelTo("OTHER", {
+      ...twoListeners("SASL_SSL"),
+      "sasl.mechanism.inter.broker.protocol": "SCRAM-SHA-512",
+      "listener.name.other.sasl.enabled.mechanisms": "PLAIN",
+      "listener.name.other.plain.sasl.jaas.config":
+        'org.apache.kafka.common.security.plain.PlainLoginModule required username="n" password="s";',
+    });
+    expect(security?.sasl).toMatchObject({ mechanism: "plain", username: "n" });
+  });
+
+  test("selecting a listener by its protocol does not change the default listener", () => {
+    const { security } = configOf({
+      listeners: "PLAINTEXT://127.0.0.1:9092,SSL://127.0.0.1:9094,CONTROLLER://127.0.0.1:9093",
+      "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT",
+      "security.inter.broker.protocol": "SSL",
+    });
+    expect(security.protocolOf("INTER.BROKER")).toBe("PLAINTEXT");
+  });
+});

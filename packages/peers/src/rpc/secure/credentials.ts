@@ -20,6 +20,8 @@ import { destroyWhenReset } from "./reset-connections.ts";
 import type { HandshakeOptions } from "@sordini/security/tls-client";
 
 export interface SecureOptions {
+  /** If this is set, each connection is closed with this reason before anything is sent. */
+  readonly refusal: string | undefined;
   readonly tls: HandshakeOptions | null;
   readonly login: LoginOptions | null;
 }
@@ -114,7 +116,12 @@ class Connector implements experimental.SecureConnector {
   async connect(tcpSocket: Socket): Promise<experimental.SecureConnectResult> {
     this.#hasReachedServer = true;
     tcpSocket.on("error", () => undefined); // The next step finds that the socket is closed.
-    const { tls, login } = this.#options;
+    const { refusal, tls, login } = this.#options;
+    if (refusal !== undefined) {
+      tcpSocket.destroy();
+      this.handshakeError = new ConnectError(null, refusal);
+      throw this.handshakeError;
+    }
     if (login !== null) {
       const { ConnectionLogin } = await import("./login.ts");
       this.#login = new ConnectionLogin(tcpSocket, login);
