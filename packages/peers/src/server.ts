@@ -7,12 +7,16 @@ import {
   type ServerInterceptingCall,
   type ServerInterceptor,
   setLogVerbosity,
+  status,
 } from "@grpc/grpc-js";
 import { assert, bounded, type LogSink } from "@sordini/base";
 import {
+  type Addressee,
+  addresseeHeader,
   type Admission,
   authenticationService,
   deferDestroy,
+  encodeAddressee,
   type GrpcCall,
   type Handlers,
   implementation,
@@ -20,6 +24,8 @@ import {
   keepaliveTimeoutMs,
   type Method,
   messageBytesMax,
+  nodeService,
+  peerCallService,
   relayService,
   type ServerStream,
   portionKeyOf,
@@ -68,6 +74,24 @@ export interface GrpcServerOptions {
   readonly isOwnCall?: ((userAgent: string) => boolean) | undefined;
 }
 
+/** A call whose headers have arrived. */
+interface IncomingCall {
+  readonly method: RegisteredMethod | undefined;
+  readonly headers: IncomingHttpHeaders;
+  /** Whether it is meant for another node. */
+  readonly isMisdirected: boolean;
+}
+
+/**
+ * The methods that must not run on the wrong node. The others check the node in their hello, or
+ * may go to any controller, because a bootstrap address can lead to each of them.
+ */
+const onlyForAddressee = new Set<Method | undefined>([
+  peerCallService.call,
+  nodeService.identify,
+  relayService.relay,
+]);
+
 /** A call that has passed the gate. */
 interface AdmittedCall extends Admission {
   readonly guard: StreamGuard;
@@ -81,6 +105,7 @@ export class GrpcServer {
   readonly #isForPeers: boolean;
   readonly #checkPeer: PeerCheck | null;
   readonly #isOwnCall: ((userAgent: string) => boolean) | undefined;
+  #addressee: string | null = null;
   #checkToken: TokenCheck | null = null;
   /** The methods by their exact path. A call to any other path never reaches grpc-js. */
   readonly #methods = new Map<string, RegisteredMethod>();
@@ -138,6 +163,11 @@ export class GrpcServer {
   addRelay(handlers: Handlers<typeof relayService>, checkToken: TokenCheck): void {
     this.#checkToken = checkToken;
     this.#add(relayService, handlers, "delegates");
+  }
+
+  /** Names this node, so that the server closes the connections that are meant for another one. */
+  identifyAs(node: Addressee): void {
+    this.#addressee = encodeAddressee(node);
   }
 
   /** Serves a connection, starting with its first byte. */
@@ -220,7 +250,11 @@ export class GrpcServer {
     const isOwnNode = (isPeerCall || isDelegated) && this.#isOwnCall?.(headers["user-agent"] ?? "");
     const identity = isOwnNode ? { ...connection.identity, isOwnNode } : connection.identity;
     const caller = { identity, address: connection.address };
-    const { delegation, rejection = null } = this.#decide({ method, headers }, caller);
+    const isMisdirected = this.#isMisdirected(method, headers);
+    // The open calls finish, and the caller resolves the host name again for its next connection.
+    if (isMisdirected) stream.session?.close();
+    const call = { method, headers, isMisdirected };
+    const { delegation, rejection = null } = this.#decide(call, caller);
     const client =
       delegation === undefined ? connection : connection.portionOf(portionKeyOf(delegation));
     const bypassesScheduler = isPeerCall && !isDelegated && rejection === null;
@@ -264,14 +298,22 @@ export class GrpcServer {
     });
   }
 
-  #decide(
-    call: { readonly method: RegisteredMethod | undefined; readonly headers: IncomingHttpHeaders },
-    connection: CallingConnection,
-  ): DelegationDecision {
+  #isMisdirected(method: RegisteredMethod | undefined, headers: IncomingHttpHeaders): boolean {
+    // A login keeps its connection, so that the call that waits for it gets a response.
+    if (this.#addressee === null || method?.audience === "anyone") return false;
+    return (headers[addresseeHeader] ?? this.#addressee) !== this.#addressee;
+  }
+
+  #decide(call: IncomingCall, connection: CallingConnection): DelegationDecision {
     const checks = { checkPeer: this.#checkPeer, checkToken: this.#checkToken };
     const rejection =
       checkCall(call.method, connection, this.#checkPeer) ?? checkEncoding(call.headers);
-    return rejection === null ? checkDelegation(call, connection, checks) : { rejection };
+    if (rejection !== null) return { rejection };
+    if (call.isMisdirected && onlyForAddressee.has(call.method?.definition)) {
+      const details = `The address leads to ${this.#addressee}, and not to the expected node`;
+      return { rejection: { code: status.UNAVAILABLE, details } };
+    }
+    return checkDelegation(call, connection, checks);
   }
 
   /** grpc-js calls this synchronously when a stream is handed to it. */

@@ -133,7 +133,7 @@ test("a malformed response closes the client's stream", async () => {
   const listener = await serving(server);
   const { port } = listener;
   closing.push(() => listener[Symbol.dispose]());
-  const channels = new Channels("controller");
+  const channels = new Channels("controller", "cluster");
   closing.push(
     () => channels.close(),
     () => server.close(),

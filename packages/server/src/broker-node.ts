@@ -224,6 +224,7 @@ function addServices(
   server.add(healthService, health.handlers());
   const identity = { nodeId: config.nodeId, clusterId, role: "broker" } as const;
   const offline = (): string[] => broker.offlineDirectories;
+  server.identifyAs(identity);
   server.add(nodeService, nodeHandlers(identity, offline));
   kafka.open(broker.api);
   // A listener that only clients use offers no more gRPC than a health check needs.
@@ -237,7 +238,7 @@ function addServices(
 }
 
 function createUserClients(
-  { config, listenerContext }: BrokerNodeOptions,
+  { config, clusterId, listenerContext }: BrokerNodeOptions,
   { metadata }: Broker,
   listeners: readonly OpenListener[],
 ): LazyUserClients {
@@ -248,7 +249,7 @@ function createUserClients(
   );
   const listener = { ...found, advertised: found.advertised };
   const { channelTo } = listenerContext.nodes;
-  return new LazyUserClients({ nodeId: config.nodeId, metadata, listener, channelTo });
+  return new LazyUserClients({ clusterId, nodeId: config.nodeId, metadata, listener, channelTo });
 }
 
 interface BrokerDependencies {

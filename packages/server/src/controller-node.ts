@@ -165,6 +165,7 @@ export class ControllerNode {
         .add(options.quarantine.peerCalls);
       server.add(peerCallService, peerCallHandlers(peerCalls, clusterId));
       server.add(healthService, health.handlers());
+      server.identifyAs({ nodeId, clusterId });
       server.add(nodeService, nodeHandlers({ nodeId, clusterId, role: "controller" }));
     }
     startController(controller, options.directory);

@@ -49,10 +49,16 @@ export interface NodeAddress extends PeerEndpoint {
 export class Channels {
   readonly #clients = new Map<string, Client>();
   readonly #role: NodeRole;
+  readonly #clusterId: string;
   readonly #channelTo: ChannelTo | undefined;
   readonly #warnings: RateLimitedLogger;
 
-  constructor(role: NodeRole, { channelTo, log = silentLog }: ChannelsOptions = {}) {
+  constructor(
+    role: NodeRole,
+    clusterId: string,
+    { channelTo, log = silentLog }: ChannelsOptions = {},
+  ) {
+    this.#clusterId = clusterId;
     this.#role = role;
     this.#channelTo = channelTo;
     const now = (): number => performance.now();
@@ -63,7 +69,8 @@ export class Channels {
     const known = this.#clients.get(keyOf(target));
     if (known !== undefined) return known;
     const expected = { role: this.#role, nodeId: target.nodeId, listener: target.listener };
-    const client = openChannel(target, this.#channelTo?.(expected));
+    const addressee = { clusterId: this.#clusterId, nodeId: target.nodeId };
+    const client = openChannel(target, { ...this.#channelTo?.(expected), addressee });
     this.#clients.set(keyOf(target), client);
     return client;
   }

@@ -36,12 +36,12 @@ export type GrpcPeers = Peers & { close(): void };
 /** Creates the broker's gRPC connections to other nodes. `close` ends all of them. */
 export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}): GrpcPeers {
   const inputGuard = new InputGuard(options.log ?? silentLog);
-  const bulk = new Channels("broker", options);
-  const transactions = new Channels("broker", options);
-  const direct = new Channels("broker", options);
+  const bulk = new Channels("broker", clusterId, options);
+  const transactions = new Channels("broker", clusterId, options);
+  const direct = new Channels("broker", clusterId, options);
   // On a shared connection, a ping would measure the data ahead of it instead of the link.
-  const pings = new Channels("broker", options);
-  const control = new Channels("controller", options);
+  const pings = new Channels("broker", clusterId, options);
+  const control = new Channels("controller", clusterId, options);
   let isClosed = false;
 
   return {

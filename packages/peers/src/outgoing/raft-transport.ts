@@ -51,7 +51,7 @@ export class GrpcRaftTransport {
   constructor(options: RaftTransportOptions) {
     this.#options = options;
     this.#inputGuard = new InputGuard(options.log);
-    this.#channels = new Channels("controller", options);
+    this.#channels = new Channels("controller", options.clusterId, options);
   }
 
   send(to: ControllerAddress, message: Uint8Array, wallMs: Millis): void {

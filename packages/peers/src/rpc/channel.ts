@@ -1,6 +1,7 @@
 import { type ChannelOptions, Client, credentials } from "@grpc/grpc-js";
 import { type Endpoint, formatEndpoint } from "@sordini/base";
 import type { ClientSecurity } from "@sordini/security";
+import { type Addressee, addressedTo } from "./addressee.ts";
 import { channelOptions } from "./channel-options.ts";
 import { needsDeferredDestroy } from "./deno-sessions.ts";
 import { SecureCredentials } from "./secure/credentials.ts";
@@ -13,6 +14,8 @@ export interface OpenChannelOptions {
   readonly security?: ClientSecurity | undefined;
   /** An additional check of the server's certificate. It has no effect without TLS. */
   readonly checkCertificate?: CertificateCheck | undefined;
+  /** The node that the calls are meant for. Default: any node. */
+  readonly addressee?: Addressee | undefined;
   /** Why this node cannot secure the connection. Every call then fails without being sent. */
   readonly refusal?: string | undefined;
   /** The address to connect to instead. The certificate must still name the endpoint's host. */
@@ -35,7 +38,8 @@ export function openChannel(endpoint: Endpoint, options: OpenChannelOptions = {}
   const { security = {}, checkCertificate, grpcOptions, refusal, via = endpoint } = options;
   const { tls = false, sasl } = security;
   const address = formatEndpoint(via);
-  const allOptions = { ...channelOptions, ...grpcOptions };
+  const interceptors = options.addressee === undefined ? [] : [addressedTo(options.addressee)];
+  const allOptions = { ...channelOptions, ...grpcOptions, interceptors };
   // The workaround for Deno needs each socket, which only our own credentials receive.
   if (tls === false && sasl === undefined && refusal === undefined && !needsDeferredDestroy) {
     return new Client(address, credentials.createInsecure(), allOptions);
@@ -45,6 +49,9 @@ export function openChannel(endpoint: Endpoint, options: OpenChannelOptions = {}
     tls: tls === false ? null : { host: endpoint.host, tls, checkCertificate },
     login: sasl === undefined ? null : { sasl, client: () => client },
   });
-  const client = new Client(address, secure, { ...allOptions, interceptors: [secure.interceptor] });
+  const client = new Client(address, secure, {
+    ...allOptions,
+    interceptors: [...interceptors, secure.interceptor],
+  });
   return client;
 }

@@ -1,3 +1,4 @@
+export { type Addressee, addresseeHeader, encodeAddressee } from "./addressee.ts";
 export * from "./authentication-service.ts";
 export type { Complete } from "./complete.ts";
 export type * from "./data-messages.ts";

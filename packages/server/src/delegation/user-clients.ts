@@ -13,6 +13,7 @@ import { type Channel, SharedChannels, type Target } from "./shared-channels.ts"
 import { delegationTokenOf } from "./token.ts";
 
 export interface UserClientsOptions {
+  readonly clusterId: string;
   readonly nodeId: NodeId;
   readonly metadata: { readonly image: Image };
   /** This broker's inter-broker listener, with the address that it is bound to. */
@@ -76,12 +77,13 @@ export class UserClients {
   };
 
   #openChannel(target: Target): Channel {
-    const { nodeId, listener, channelTo } = this.#options;
+    const { clusterId, nodeId, listener, channelTo } = this.#options;
     const options = channelTo({ role: "broker", nodeId: target.nodeId, listener: target.listener });
     const grpcOptions = { ...options.grpcOptions, "grpc.enable_retries": 0 };
     // A node in a container often cannot reach the address that it advertises.
     const via = target.nodeId === nodeId ? localAddressOf(listener) : undefined;
-    return openChannel(target, { ...options, grpcOptions, via });
+    const addressee = { clusterId, nodeId: target.nodeId };
+    return openChannel(target, { ...options, addressee, grpcOptions, via });
   }
 }
 
