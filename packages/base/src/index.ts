@@ -31,4 +31,5 @@ export * from "./rate-limited-logger.ts";
 export * from "./retry.ts";
 export * from "./steps.ts";
 export * from "./types.ts";
+export * from "./unreachable-logger.ts";
 export * from "./waiting.ts";

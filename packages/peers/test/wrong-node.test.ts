@@ -92,3 +92,26 @@ test("a call that this node cannot secure is not sent in plaintext", async () =>
   expect(result).toEqual({ error: "BROKER_NOT_AVAILABLE", message: "There is no such listener" });
   expect(handle).not.toHaveBeenCalled();
 });
+
+test("brokers and controllers log why they have not reached a node for long", async () => {
+  const { address } = await startNode({ clusterId, nodeId: 3 });
+  const now = vi.spyOn(performance, "now");
+  onTestFinished(() => now.mockRestore());
+  const logged: unknown[] = [];
+  const warn = (message: string, fields: unknown): void => {
+    if (message === "Cannot reach another node") logged.push(fields);
+  };
+  const log = { ...silentLog, warn };
+  const [peers, send] = [openPeers({ log }), openRaft(log)];
+  // The first failure is unrelated to the others.
+  for (const seconds of [0, 100, 120, 140, 160]) {
+    now.mockReturnValue(seconds * 1_000);
+    await peers.ping(address, 5_000);
+    await send(address);
+  }
+  const fields = { peer: 2, forMs: 40_000, reason: expect.stringContaining("node 3") as string };
+  expect(logged).toMatchObject([
+    { ...fields, purpose: "probe" },
+    { ...fields, purpose: "raft" },
+  ]);
+});

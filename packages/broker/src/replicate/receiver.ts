@@ -9,6 +9,7 @@ import {
   type Rng,
   type Timer,
   type Timers,
+  UnreachableLogger,
   type Uuid,
 } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
@@ -57,6 +58,7 @@ export class ReplicationReceiver {
   readonly leaderId: NodeId;
   readonly #options: ReplicationReceiverOptions;
   readonly #backoff: Backoff;
+  readonly #unreachable: UnreachableLogger;
   readonly #replicas = new Set<FollowerReplica>();
   readonly #toAttach = new Set<FollowerReplica>();
   readonly #toReport = new Set<FollowerReplica>();
@@ -78,7 +80,9 @@ export class ReplicationReceiver {
   constructor(leaderId: NodeId, options: ReplicationReceiverOptions) {
     this.leaderId = leaderId;
     this.#options = options;
-    const { rng } = options;
+    const { rng, log, clock } = options;
+    const now = (): number => clock.monotonicMs();
+    this.#unreachable = new UnreachableLogger({ log, now, purpose: "replication" });
     this.#backoff = new Backoff({ minMs: reconnectDelayMsMin, maxMs: reconnectDelayMsMax, rng });
     this.#withheld = new WithheldPositions({ ...options, release: (each) => this.report(each) });
     this.#deferred = new DeferredPushes(options, (replica, push) => this.#apply(replica, push));
@@ -158,6 +162,10 @@ export class ReplicationReceiver {
     if (this.isEmpty) return;
     const { clusterId, nodeId, brokerEpoch, directoryIds, endpointOf, peers } = this.#options;
     this.#endpoint = endpointOf(this.leaderId);
+    if (this.#endpoint === undefined) {
+      const reason = "The leader has not registered this broker's inter-broker listener";
+      this.#unreachable.onFailed(this.leaderId, undefined, reason);
+    }
     if (this.#endpoint === undefined || brokerEpoch() < 0) {
       this.#connectAfter(this.#backoff.next());
       return;
@@ -185,6 +193,7 @@ export class ReplicationReceiver {
       leader: this.leaderId,
       reason,
     });
+    this.#unreachable.onFailed(this.leaderId, this.#endpoint, reason);
     this.#stream = null;
     this.#disconnect();
     this.#connectAfter(this.#backoff.next());
@@ -252,6 +261,7 @@ export class ReplicationReceiver {
 
   #onPushes(pushes: readonly ReplicaPush[]): void {
     this.#backoff.reset();
+    this.#unreachable.onReached(this.leaderId);
     for (const push of pushes) {
       const replica = followerReplicaOf(this.#options.partitions.get(push));
       if (replica === null) this.#apply(null, push);

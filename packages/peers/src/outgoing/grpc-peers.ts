@@ -6,6 +6,7 @@ import {
   type Failure,
   isFailure,
   type Millis,
+  UnreachableLogger,
   type Uuid,
 } from "@sordini/base";
 import type { ControllerRequest, Peers } from "@sordini/broker";
@@ -26,8 +27,9 @@ import { InputGuard, silentLog } from "../input-guard.ts";
 import { decodeReply, encodeCommand, type ForwardedReply } from "../translate/forwarding.ts";
 import { toAlterPartitionReply } from "../translate/leader-commands.ts";
 import { toQuorumDescription } from "../translate/quorum.ts";
-import { Channels, type ChannelsOptions } from "./channels.ts";
+import { Channels, type ChannelsOptions, type NodeAddress } from "./channels.ts";
 import { openReplication } from "./replication-stream.ts";
+import { describeCallFailure } from "./security-advice.ts";
 import { openSessionStream } from "./session-stream.ts";
 import { openPeerStream } from "./peer-stream.ts";
 
@@ -35,7 +37,10 @@ export type GrpcPeers = Peers & { close(): void };
 
 /** Creates the broker's gRPC connections to other nodes. `close` ends all of them. */
 export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}): GrpcPeers {
-  const inputGuard = new InputGuard(options.log ?? silentLog);
+  const { log = silentLog } = options;
+  const inputGuard = new InputGuard(log);
+  const now = (): number => performance.now();
+  const unreachable = new UnreachableLogger({ log, now, purpose: "probe" });
   const bulk = new Channels("broker", clusterId, options);
   const transactions = new Channels("broker", clusterId, options);
   const direct = new Channels("broker", clusterId, options);
@@ -88,10 +93,7 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
       // Only live brokers are pinged, so replication need not wait for its backoff either.
       bulk.retry(broker);
       pings.retry(broker);
-      return call({ client: pings.to(broker), timeoutMs }, nodeService.identify, {}).then(
-        ({ nodeId }) => nodeId === broker.nodeId,
-        () => false,
-      );
+      return ping({ client: pings.to(broker), timeoutMs }, broker, unreachable);
     },
     close: () => {
       isClosed = true;
@@ -103,6 +105,16 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
 interface Target {
   readonly client: Client;
   readonly timeoutMs: Millis;
+}
+
+async function ping(target: Target, broker: NodeAddress, unreachable: UnreachableLogger) {
+  const reason = await call(target, nodeService.identify, {}).then(
+    ({ nodeId }) => (nodeId === broker.nodeId ? null : `The address leads to node ${nodeId}`),
+    describeCallFailure,
+  );
+  if (reason === null) unreachable.onReached(broker.nodeId);
+  else unreachable.onFailed(broker.nodeId, broker, reason);
+  return reason === null;
 }
 
 /**

@@ -5,6 +5,7 @@ import {
   type LogSink,
   type Millis,
   type NodeId,
+  UnreachableLogger,
 } from "@sordini/base";
 import { raftAddressesMax } from "@sordini/controller";
 import { newestMetadataVersion } from "@sordini/metadata";
@@ -33,6 +34,7 @@ export interface RaftTransportOptions {
 interface Link {
   readonly address: ControllerAddress;
   stream: RaftStream | null;
+  readonly unreachable: UnreachableLogger;
   /** The last refusal that was logged. */
   refusal: string | null;
 }
@@ -75,7 +77,7 @@ export class GrpcRaftTransport {
 
   #use(address: ControllerAddress): Link {
     const key = `${address.nodeId}@${formatEndpoint(address)}`;
-    const link = this.#links.get(key) ?? { address, stream: null, refusal: null };
+    const link = this.#links.get(key) ?? createLink(address, this.#options.log);
     this.#links.delete(key);
     this.#links.set(key, link);
     for (const [oldKey, old] of this.#links) {
@@ -94,11 +96,12 @@ export class GrpcRaftTransport {
     watchStream(stream, {
       inputGuard: this.#inputGuard,
       from: { path: raftService.deliver.path, peer: `controller ${address.nodeId}` },
-      onMessage: () => undefined,
+      onMessage: () => link.unreachable.onReached(address.nodeId),
       onClosed: (reason, error) => {
         if (error !== null && toCallError(error).kind === "refused") this.#logRefusal(link, reason);
         if (link.stream !== stream) return;
         link.stream = null;
+        link.unreachable.onFailed(address.nodeId, address, reason);
         onConnectionFailed(address);
       },
     });
@@ -124,6 +127,11 @@ export class GrpcRaftTransport {
     const fields = { controller: link.address.nodeId, at: formatEndpoint(link.address), reason };
     this.#options.log.warn("Another controller refused the connection of this controller", fields);
   }
+}
+
+function createLink(address: ControllerAddress, log: LogSink): Link {
+  const unreachable = new UnreachableLogger({ log, now: () => performance.now(), purpose: "raft" });
+  return { address, stream: null, unreachable, refusal: null };
 }
 
 function end(link: Link): void {
