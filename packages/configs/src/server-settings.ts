@@ -105,7 +105,8 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     defaultValue: null,
     doc:
       "The listener that brokers use for replication. It also serves clients. By default, each " +
-      "broker opens an extra listener for replication on a free port.",
+      "broker opens an extra listener for replication on a free port. To change it in a " +
+      "running cluster, first open the new listener on all brokers.",
   },
   {
     key: "listener.security.protocol.map",
