@@ -53,3 +53,6 @@ export function distinctEndpoints<E extends Endpoint>(endpoints: readonly (E | u
   }
   return distinct;
 }
+
+/** The name of the default inter-broker listener. The configuration may not use it. */
+export const internalListenerName = "INTER.BROKER";

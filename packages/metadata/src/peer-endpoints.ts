@@ -1,4 +1,4 @@
-import { isSameEndpoint } from "@sordini/base";
+import { internalListenerName, isSameEndpoint } from "@sordini/base";
 import type { BrokerEndpoint } from "./records.ts";
 
 // The last endpoint of a registration is named INTER.BROKER, and says where the broker serves other
@@ -8,9 +8,6 @@ import type { BrokerEndpoint } from "./records.ts";
 //   CLIENTS://a:9092, REPLICATION://a:9292, INTER.BROKER://a:9292  the listener REPLICATION
 //
 // This is an endpoint and not a field, because a controller of 1.0.0-rc.2 would drop a new field.
-
-/** The name of the default inter-broker listener. The configuration may not use it. */
-export const internalListenerName = "INTER.BROKER";
 
 /** Returns the endpoints that a broker registers if it serves other brokers on `listener`. */
 export function withPeerEndpoint(

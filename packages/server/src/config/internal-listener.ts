@@ -1,5 +1,5 @@
+import { internalListenerName } from "@sordini/base";
 import type { Listener, ListenerEndpoint } from "@sordini/configs";
-import { internalListenerName } from "@sordini/metadata";
 import { isLoopback } from "./machine.ts";
 
 // This module chooses the default addresses for traffic between nodes. Without TLS or SASL, these
