@@ -10,13 +10,15 @@ const listeners = ["PLAINTEXT", "SSL", "SASL_SSL"];
 async function startBrokers(): Promise<InProcessCluster> {
   const [port] = await freePorts(1);
   const shared = listeners.map((name) => `${name}://127.0.0.1:0`).join();
+  const protocols = listeners.map((name) => `${name}:${name}`).join();
   return InProcessCluster.start(2, async (nodeId, directory) => ({
     ...storesIn(directory, await nodeCertificate(nodeId)),
     listeners: nodeId === 1 ? `${shared},CONTROLLER://127.0.0.1:${port}` : shared,
     "controller.quorum.voters": `1@127.0.0.1:${port}`,
-    "listener.security.protocol.map": `${listeners.map((name) => `${name}:${name}`).join()},CONTROLLER:SSL`,
+    "listener.security.protocol.map": `${protocols},CONTROLLER:SSL`,
     "sasl.jaas.config":
-      'org.apache.kafka.common.security.scram.ScramLoginModule required username="node" password="s";',
+      "org.apache.kafka.common.security.scram.ScramLoginModule required " +
+      'username="node" password="s";',
   }));
 }
 

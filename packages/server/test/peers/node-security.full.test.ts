@@ -388,7 +388,8 @@ describe("connecting to a broker that replicates on another listener", () => {
       "sasl.mechanism.inter.broker.protocol": "SCRAM-SHA-512",
       "listener.name.other.sasl.enabled.mechanisms": "PLAIN",
       "listener.name.other.plain.sasl.jaas.config":
-        'org.apache.kafka.common.security.plain.PlainLoginModule required username="n" password="s";',
+        "org.apache.kafka.common.security.plain.PlainLoginModule required " +
+        'username="n" password="s";',
     });
     expect(security?.sasl).toMatchObject({ mechanism: "plain", username: "n" });
   });

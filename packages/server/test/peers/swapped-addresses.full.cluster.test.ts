@@ -22,16 +22,18 @@ test.runIf(process.platform === "linux").for(variants)(
     onTestFinished(() => lookup.mockRestore());
     const [port, controllerPort] = await freePorts(2);
     const controller = `127.0.0.1:${controllerPort}`;
+    const ofController = `,CONTROLLER://${controller}`;
     await using cluster = await InProcessCluster.start(3, async (nodeId, directory) => ({
       ...protocols(protocol),
       ...storesIn(directory, await nodeCertificate(nodeId, namesNode ? undefined : [])),
-      listeners: `PLAINTEXT://127.0.1.${nodeId}:${port}${nodeId === 1 ? `,CONTROLLER://${controller}` : ""}`,
+      listeners: `PLAINTEXT://127.0.1.${nodeId}:${port}${nodeId === 1 ? ofController : ""}`,
       "advertised.listeners": `PLAINTEXT://node${nodeId}.test:${port}`,
       "controller.quorum.voters": `1@${controller}`,
       "inter.broker.listener.name": "PLAINTEXT",
       "ssl.endpoint.identification.algorithm": "",
       "sasl.jaas.config":
-        'org.apache.kafka.common.security.scram.ScramLoginModule required username="n" password="s";',
+        "org.apache.kafka.common.security.scram.ScramLoginModule required " +
+        'username="n" password="s";',
     }));
     const client = await cluster.clientFor("admin");
     const admin = client.admin();
