@@ -10,8 +10,8 @@ export interface CoordinatorTopicSettings {
 
 /**
  * The built-in defaults that differ for internal topics. A new coordinator replays every marker and
- * tombstone, and a Streams app that commits every 100 ms leaves 864,000 markers a day. Only outside
- * readers need this retention, because their removal waits for replicas and loading coordinators.
+ * tombstone, and a Streams app that commits every 100 ms leaves 864,000 markers a day. The cleaner
+ * waits for replicas and loading coordinators anyway, so only consumers need this retention.
  */
 export const internalTopicDefaults: ReadonlyMap<string, string> = new Map([
   ["delete.retention.ms", "3600000"],

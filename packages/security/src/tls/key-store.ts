@@ -91,7 +91,7 @@ export class KeyStore {
     return this.#current.certificate?.trustedUntilMs ?? null;
   }
 
-  /** Returns the certificate and those of its CAs, as far as they are overdue for renewal. */
+  /** Returns the certificates that are overdue for renewal, among this store's own and its CAs'. */
   expiring(): ExpiringCertificate[] {
     return findExpiring(this.#current.certificate?.path ?? [], this.#options.clock.wallMs());
   }
