@@ -10,7 +10,7 @@ const java = "javac -version && mvn --version";
 const parts: Readonly<Record<string, readonly Step[]>> = {
   audit: [{ command: "npm run task audit" }],
   tests: [
-    { command: "npm run check" },
+    { command: "npm run lint" },
     { command: "npx vitest run --mode nightly" },
     { command: "npm run task fuzz -- --runs 1000000" },
     { command: "npm run task test:monitoring" },

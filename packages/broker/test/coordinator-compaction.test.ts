@@ -66,7 +66,7 @@ test("a log with many live offsets is compacted only when it has doubled", async
   expect(clean).toHaveBeenCalledTimes(1);
 });
 
-test("a coordinator's markers and tombstones stay for an hour, unless that is configured", async () => {
+test("a coordinator's markers and tombstones stay for an hour by default", async () => {
   const { cluster, time, configure, logs } = await start();
   const described = (name: string) =>
     describeConfigs(

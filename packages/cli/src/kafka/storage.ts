@@ -41,7 +41,7 @@ const formatFlags = {
     "I",
   ),
   "release-version": aliased(unsupported(featureAdvice), "r"),
-  feature: aliased(repeated("name=level", "A first level, as in transaction.version=1"), "f"),
+  feature: aliased(repeated("name=level", "An initial level, as in transaction.version=1"), "f"),
 };
 
 const format = defineTool({

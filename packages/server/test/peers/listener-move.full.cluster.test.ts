@@ -1,3 +1,4 @@
+import { Client, string } from "@sordini/client";
 import * as rpc from "@sordini/peers/rpc";
 import { freePorts } from "@sordini/testing";
 import { expect, onTestFinished, test } from "vitest";
@@ -8,12 +9,14 @@ const key = "inter.broker.listener.name";
 const listeners = ["PLAINTEXT", "SSL", "SASL_SSL"];
 
 async function startBrokers(): Promise<InProcessCluster> {
-  const [port] = await freePorts(1);
-  const shared = listeners.map((name) => `${name}://127.0.0.1:0`).join();
+  // The clients' ports must survive a restart.
+  const [port, ...clientPorts] = await freePorts(3);
+  const shared = (nodeId: number) =>
+    `PLAINTEXT://127.0.0.1:${clientPorts[nodeId - 1]},SSL://127.0.0.1:0,SASL_SSL://127.0.0.1:0`;
   const protocols = listeners.map((name) => `${name}:${name}`).join();
   return InProcessCluster.start(2, async (nodeId, directory) => ({
     ...storesIn(directory, await nodeCertificate(nodeId)),
-    listeners: nodeId === 1 ? `${shared},CONTROLLER://127.0.0.1:${port}` : shared,
+    listeners: nodeId === 1 ? `${shared(1)},CONTROLLER://127.0.0.1:${port}` : shared(nodeId),
     "controller.quorum.voters": `1@127.0.0.1:${port}`,
     "listener.security.protocol.map": `${protocols},CONTROLLER:SSL`,
     "sasl.jaas.config":
@@ -22,10 +25,37 @@ async function startBrokers(): Promise<InProcessCluster> {
   }));
 }
 
-test("brokers with different inter-broker listeners work together", {
+/** Keeps writing to both brokers. The returned function stops that, and checks the records. */
+async function startLoad(client: Client): Promise<() => Promise<void>> {
+  const topic = { name: "load", value: string } as const;
+  const config = { "min.insync.replicas": "2" };
+  await client
+    .admin()
+    .createTopics([{ name: "load", partitions: 1, replicationFactor: 2, config }]);
+  const producer = client.producer();
+  const sent: string[] = [];
+  const stop = new AbortController();
+  const sending = (async () => {
+    while (!stop.signal.aborted) {
+      await producer.send(topic, { value: `${sent.length}` });
+      sent.push(`${sent.length}`);
+    }
+  })();
+  return async () => {
+    stop.abort();
+    await sending;
+    const records = client.consumer({ from: "earliest", stopAtEnd: true }).subscribe(topic);
+    expect(await Array.fromAsync(records, ({ value }) => value)).toEqual(sent);
+  };
+}
+
+test("brokers with different inter-broker listeners work together under load", {
   timeout: 120_000,
 }, async () => {
   await using cluster = await startBrokers();
+  const { host, port } = cluster.endpointOf(1, "PLAINTEXT");
+  await using application = new Client({ bootstrap: `${host}:${port}` });
+  const checkLoad = await startLoad(application);
   // Each restart creates another pair of listeners. The empty name stands for the default.
   const restarts = [
     [2, "PLAINTEXT"],
@@ -42,6 +72,7 @@ test("brokers with different inter-broker listeners work together", {
       .toMatchObject([{ error: null }, { error: null }]);
     await expectTransaction(client, 2);
   }
+  await checkLoad();
 
   const channel = rpc.openChannel(cluster.endpointOf(2, "PLAINTEXT"));
   onTestFinished(() => channel.close());
