@@ -110,6 +110,25 @@ test("health reports paused compaction and tombstones until they resume", async 
   expect(await paused()).toBeUndefined();
 });
 
+test("a replica that only waits for min.compaction.lag.ms is not reported", async () => {
+  const { cluster, logOf, write, contents } = await start([1, 2], {
+    "segment.ms": "3600000",
+    "min.compaction.lag.ms": "100000",
+    "message.timestamp.type": "LogAppendTime",
+  });
+  await write("gone", null);
+  logOf(1).sealBelow(1); // Broker 2 keeps the tombstone in the same segment as the next record.
+  await cluster.time.advance(90_000);
+  await write("other", "1");
+  await cluster.time.advance(80_000);
+  expect([logOf(1).cleanedEnd, logOf(2).cleanedEnd]).toEqual([1, 0]);
+  const findings = cluster.broker(1).checkHealth();
+  await cluster.time.advance(20_000 + removalMs);
+  expect((await findings).map(({ code }) => code)).not.toContain("work-paused");
+  expect(cluster.log.lines.map(({ message }) => message)).not.toContain(warning);
+  for (const id of [1, 2]) expect(await contents(id)).toEqual(["other=1"]);
+});
+
 test("a new leader, and a restarted one, also wait for the absent replica", async () => {
   const { cluster, ref, contents, rejoin } = await startWithAbsentReplica();
   for (const id of [1, 2]) {

@@ -1,6 +1,6 @@
 import type { Clock, LogSink, Millis, Offset } from "@sordini/base";
 import { laggingCleaners } from "@sordini/replication";
-import type { DirtyPart, PartitionLog, TombstoneSummary } from "@sordini/storage";
+import type { CompactionConfig, DirtyPart, PartitionLog, TombstoneSummary } from "@sordini/storage";
 import { maintenanceDelayMsMax } from "../limits.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
@@ -57,7 +57,7 @@ export class TombstoneScheduler {
       const { tombstonesNeededFrom } = partition.cold;
       const storedCleanedByAll = Math.min(own.storedCleanedByAll, tombstonesNeededFrom);
       leader.followers.advanceTombstoneBounds({ ...own, storedCleanedByAll });
-      this.#reportLag(leader, { partition, state, retentionMs });
+      this.#reportLag(leader, { partition, state, compaction });
     }
     partition.producers?.forgetRemovedTransactions();
 
@@ -106,10 +106,10 @@ export class TombstoneScheduler {
     options: {
       readonly partition: Partition;
       readonly state: LogState;
-      readonly retentionMs: Millis;
+      readonly compaction: CompactionConfig;
     },
   ): void {
-    const { partition, state, retentionMs } = options;
+    const { partition, state, compaction } = options;
     const { clock, log, backoffMs, pauses } = this.#options;
     const lagging = laggingCleaners(leader.state, partition.cleaningProgress);
     const disconnected = lagging.filter(({ isConnected }) => !isConnected);
@@ -124,7 +124,9 @@ export class TombstoneScheduler {
     const nowMs = clock.monotonicMs();
     if (state.lag?.key !== key) state.lag = { key, sinceMs: nowMs, isLogged: false };
     const waitingFor = named.map(({ nodeId }) => nodeId);
-    const cleaningMsMax = 2 * retentionMs + 4 * backoffMs();
+    // A replica's segment may also have newer records, which must first reach the minimum lag.
+    const minLagMs = disconnected.length > 0 ? 0 : compaction.minLagMs;
+    const cleaningMsMax = minLagMs + 2 * compaction.deleteRetentionMs + 4 * backoffMs();
     const isOverdue = nowMs - state.lag.sinceMs >= cleaningMsMax;
     const reason = `waiting for broker ${waitingFor.join(" and ")}`;
     pauses.note(partition, "tombstones", isOverdue ? reason : null);
