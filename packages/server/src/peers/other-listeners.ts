@@ -2,6 +2,7 @@ import { quoted } from "@sordini/base";
 import { usesSasl, usesTls } from "@sordini/model";
 import type { SaslOptions } from "@sordini/security";
 import { internalListenerName } from "../config/internal-listener.ts";
+import { isStrict } from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import type { ListenerTls } from "../connections/listener-tls.ts";
 import { dialingSettingsOf, withJavaTrustStore } from "./dialing-settings.ts";
@@ -49,11 +50,30 @@ async function load(
   tls: ListenerTls,
 ): Promise<DialingCredentials> {
   const protocol = config.security.protocolOf(listener);
+  if (isForbiddenDowngrade(config, listener)) {
+    return {
+      refusal:
+        `The broker replicates on the listener ${quoted(listener)}, whose protocol ${protocol} ` +
+        "is weaker than that of this strict broker. While you move replication, set " +
+        "sordini.security.allow.downgrade=true.",
+    };
+  }
   // Until every node accepts TLS, no node may use it.
   if (usesTls(protocol) && config.text("sordini.tls.migration") === "accept-both") return {};
   const certificates = usesTls(protocol) ? await loadCertificates(config, listener, tls) : {};
   const login = usesSasl(protocol) ? await loadLogin(config, listener) : {};
   return { ...certificates, ...login };
+}
+
+/**
+ * For example, a strict broker that replicates on SASL_SSL must not send its password to the
+ * SASL_PLAINTEXT listener for clients, merely because a registration names that listener.
+ */
+function isForbiddenDowngrade(config: ServerConfig, listener: string): boolean {
+  if (!isStrict(config) || config.boolean("sordini.security.allow.downgrade")) return false;
+  const own = config.security.protocolOf(config.replicationListener ?? listener);
+  const other = config.security.protocolOf(listener);
+  return !usesTls(other) && own !== other && own !== "PLAINTEXT";
 }
 
 async function loadCertificates(

@@ -377,6 +377,25 @@ describe("connecting to a broker that replicates on another listener", () => {
     expect(refusal).toContain("which this broker lacks");
   });
 
+  test.for(["PLAINTEXT", "SASL_PLAINTEXT"])(
+    "a strict broker gives up TLS for %s only if downgrades are allowed",
+    async (protocol) => {
+      const settings = {
+        ...twoListeners(protocol),
+        "sasl.enabled.mechanisms": "PLAIN",
+        "sasl.jaas.config":
+          "org.apache.kafka.common.security.plain.PlainLoginModule required " +
+          'username="n" password="s";',
+      };
+      const key = "sordini.security.allow.downgrade";
+      expect(await channelTo("OTHER", settings)).toMatchObject({
+        refusal: expect.stringContaining(key),
+        security: { tls: undefined, sasl: undefined },
+      });
+      expect((await channelTo("OTHER", { ...settings, [key]: "true" })).refusal).toBeUndefined();
+    },
+  );
+
   test("a missing login fails the connection, but not the start", async () => {
     const { refusal } = await channelTo("OTHER", twoListeners("SASL_SSL"));
     expect(refusal).toContain("no credentials to log in to other nodes on the listener OTHER");
