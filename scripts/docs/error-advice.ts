@@ -251,8 +251,8 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   BROKER_ID_NOT_REGISTERED: ["No broker has this id.", "Check `sordini cluster info`."],
   INCONSISTENT_TOPIC_ID: ["The topic was deleted and recreated.", handled],
   INCONSISTENT_CLUSTER_ID: [
-    "The node or its data belongs to another cluster.",
-    "Check `log.dirs`, `cluster.id` and `controller.quorum.voters`.",
+    "The client, the node or its data belongs to another cluster.",
+    "Restart a client. On a node, check `log.dirs`, `cluster.id` and `controller.quorum.voters`.",
   ],
   UNKNOWN_TOPIC_ID: [
     "The topic was deleted, or this broker does not know it yet.",

@@ -108,6 +108,7 @@ export class ClusterClient implements ClientApi {
     this.#restRegistry = options.schemaRegistry;
     this.#runtime = runtime;
     this.#connections = new Connections(runtime, {
+      bootstrap,
       clientId,
       sasl: options.sasl,
       requestTimeoutMs: this.#requestTimeoutMs,

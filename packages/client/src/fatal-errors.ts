@@ -22,6 +22,7 @@ export const fatalErrors = {
     "FENCED_INSTANCE_ID",
     "UNRELEASED_INSTANCE_ID",
   ],
+  "The cluster has been replaced": ["INCONSISTENT_CLUSTER_ID"],
   "A setting is refused": [
     "INVALID_CONFIG",
     "INVALID_REQUEST",

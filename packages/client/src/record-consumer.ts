@@ -217,13 +217,14 @@ export class RecordConsumer implements Consumer, OffsetSource {
   }
 
   probe(): Probe {
+    const { runtime, connections } = this.#context;
+    if (connections.failure !== null) return notAlive(connections.failure);
     const { iteration, membership } = this.#running ?? {};
     const failure = iteration === undefined ? this.#failure : iteration.failure;
     if (failure !== null) return notAlive(failure.reason);
     if (iteration === undefined || iteration.isOver) return notReady("The consumer is not running");
     if (membership) return membership.probe();
     if (iteration.partitionCount === 0) return notReady("The consumer has no partitions yet");
-    const { runtime, connections } = this.#context;
     return probeContact(runtime.clock.monotonicMs() - connections.failingSinceMs);
   }
 

@@ -1,5 +1,5 @@
 import { formatEndpoint } from "@sordini/base";
-import type { ConnectError } from "@sordini/security";
+import { ConnectError } from "@sordini/security";
 import { type Api, apis } from "@sordini/wire";
 import { BrokerConnection, type BrokerConnectionOptions } from "../connection/broker-connection.ts";
 import type { Capabilities } from "../connection/capabilities.ts";
@@ -9,10 +9,13 @@ import { ConnectionError, SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { targetOf } from "../runtime/sockets.ts";
+import { ClusterIdentity, OtherClusterError } from "./cluster-identity.ts";
+import { metadataRequest } from "./metadata-request.ts";
 import { ReconnectBackoff } from "./reconnect-backoff.ts";
 import { securityError } from "./security-failures.ts";
 
 export interface ConnectionsOptions extends Pick<BrokerConnectionOptions, "clientId" | "sasl"> {
+  readonly bootstrap: readonly Address[];
   readonly requestTimeoutMs: number;
 }
 
@@ -40,6 +43,9 @@ export class Connections {
   latestCapabilities: Capabilities | null = null;
   /** When a call to any broker first failed, or Infinity if a broker has responded since. */
   failingSinceMs = Infinity;
+  /** Set for good once the cluster has been replaced. Every connection then fails with it. */
+  failure: SordiniError | null = null;
+  readonly #identity: ClusterIdentity;
   readonly #runtime: Runtime;
   readonly #options: ConnectionsOptions;
   readonly #peers = new Map<string, Peer>();
@@ -50,6 +56,7 @@ export class Connections {
   constructor(runtime: Runtime, options: ConnectionsOptions) {
     this.#runtime = runtime;
     this.#options = options;
+    this.#identity = new ClusterIdentity(options.bootstrap);
   }
 
   /** Sends one request on a pooled connection, once. Rejects like `BrokerConnection.request`. */
@@ -65,7 +72,7 @@ export class Connections {
   open(address: Address, events: ConnectionEvents = {}): BrokerConnection {
     if (this.#isClosed) throw clientClosed();
     const peer = this.#peerAt(address);
-    const knownFailure = peer.backoff.takeAttempt();
+    const knownFailure = this.failure === null ? peer.backoff.takeAttempt() : notAttempted;
     let awaitsFirstResponse = false;
     const connection: BrokerConnection = new BrokerConnection({
       ...this.#options,
@@ -73,7 +80,14 @@ export class Connections {
       address,
       suspectsLogin: peer.suspectsLogin,
       knownFailure,
+      verify: async (exchange, capabilities) => {
+        awaitsFirstResponse = true;
+        if (capabilities.versionOf(apis.metadata) === null) return; // This is a controller.
+        this.#identity.check((await exchange(apis.metadata, metadataRequest([]))).clusterId);
+      },
       explain: (reason) => {
+        if (knownFailure === null) this.failure ??= this.#identity.onFailed(address, reason);
+        if (this.failure !== null) return this.failure;
         const error = this.#explain(peer, reason);
         // A final error ends the retries, and the next call may have other credentials.
         if (!error.retriable) peer.backoff.reset();
@@ -82,12 +96,12 @@ export class Connections {
       },
       onReady: (capabilities) => {
         peer.backoff.reset();
-        awaitsFirstResponse = true;
         this.latestCapabilities = capabilities;
         events.onReady?.(capabilities);
       },
       onResponse: (throttleTimeMs) => {
         this.failingSinceMs = Infinity;
+        this.#identity.onResponse();
         if (awaitsFirstResponse) this.#onReached(peer);
         awaitsFirstResponse = false;
         events.onResponse?.(throttleTimeMs);
@@ -109,6 +123,7 @@ export class Connections {
 
   /** Closes the idle connections to all other addresses, and forgets those that are not in use. */
   retainOnly(addresses: readonly Address[]): void {
+    this.#identity.setAddresses(addresses);
     const retained = new Set(addresses.map(formatEndpoint));
     for (const [target, { metadataPool, pool, open }] of this.#peers) {
       if (retained.has(target)) continue;
@@ -172,7 +187,8 @@ export class Connections {
       return securityError({ problem: cause.problem, cause, target, hasWorked });
     }
     const message = `${target}: ${cause.message}`;
-    if (this.#reachable === null || this.#reachable === target || peer.hasResponded)
+    const isKnown = peer.hasResponded || cause instanceof OtherClusterError;
+    if (this.#reachable === null || this.#reachable === target || isKnown)
       return new ConnectionError(message, { cause });
     const hint =
       `the cluster is reachable at ${this.#reachable}, so this broker is either down or ` +
@@ -180,6 +196,8 @@ export class Connections {
     return new ConnectionError(`${message}; ${hint}`, { cause });
   }
 }
+
+const notAttempted = new ConnectError(null, "the client has failed");
 
 function clientClosed(): SordiniError {
   return new SordiniError("CLIENT_CLOSED", "The client is closed");

@@ -34,6 +34,8 @@ export interface BrokerConnectionOptions {
    * Sordini adds to Kafka's protocol.
    */
   readonly isExact?: boolean;
+  /** Runs after the login, before any other request is sent. Its error fails the connection. */
+  readonly verify?: (exchange: Exchange, capabilities: Capabilities) => Promise<void>;
   /** Converts the reason why connecting failed. The result must keep it as its `cause`. */
   readonly explain?: (reason: ConnectError) => SordiniError;
   /** Called once the versions are known and the client has logged in. */
@@ -174,10 +176,11 @@ export class BrokerConnection {
   }
 
   async #setUp(): Promise<void> {
-    const { sasl, suspectsLogin, isExact, onReady } = this.#options;
+    const { sasl, suspectsLogin, isExact, verify, onReady } = this.#options;
     if (!isExact) await this.#negotiate();
     if (sasl !== undefined) await this.#logIn(sasl);
     else if (suspectsLogin) await checkLoginNotRequired(this.#exchange);
+    if (this.#capabilities !== null) await verify?.(this.#exchange, this.#capabilities);
     if (this.isClosed) return;
     this.#state = "ready";
     if (this.#capabilities !== null) onReady?.(this.#capabilities);

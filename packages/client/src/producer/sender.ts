@@ -435,7 +435,8 @@ export class Sender {
 
   #tick(): void {
     const now = this.#clock.monotonicMs();
-    const { metadata } = this.#options;
+    const { metadata, connections } = this.#options;
+    if (connections.failure !== null) this.discard(connections.failure);
     for (const open of [this.#connections, this.#slowConnections]) {
       for (const attempt of open.replaceOverdue()) {
         if (attempt.queue.isAwaited(attempt)) attempt.queue.requeueInFlight();

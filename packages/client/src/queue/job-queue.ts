@@ -144,6 +144,8 @@ export class JobQueue<T extends Topic> implements Queue<T> {
   }
 
   probe(): Probe {
+    const { failure } = this.#context.brokers.connections;
+    if (failure !== null) return notAlive(failure);
     if (this.#failure !== null) return this.#failure;
     const joining = notReady("The worker has not joined its group yet");
     const probes = [...this.#workers.keys()]

@@ -11,6 +11,7 @@ export class FakeBroker {
   readonly #nodeId: number;
   readonly fetches: FakeFetches;
   readonly listener = new FakeListener();
+  clusterId = "fake";
   /** The number of produce requests received. */
   requestCount = 0;
 

@@ -63,6 +63,7 @@ export class FakeCluster {
   nextProducerId = 0;
   /** The error to return for producer id requests. */
   producersRefused: ErrorName | null = null;
+  /** The requests about topics. Each new connection also asks for only the cluster's id. */
   metadataRequests = 0;
   /** The largest number of topics in one request. */
   entriesMax = 0;
@@ -145,13 +146,13 @@ export class FakeCluster {
 
   /** Handles Metadata. Returns null if the connection should be closed. */
   describe(brokerId: number, { topics }: MetadataRequest): MetadataResponse | null {
-    this.metadataRequests++;
+    if (topics?.length !== 0) this.metadataRequests++;
     this.count(topics ?? []);
     if (this.onMetadata(brokerId) !== null) return null;
     const lagging = this.laggingTopics.get(brokerId);
     const names = topics?.map(({ name }) => name ?? "") ?? [...this.topics.keys()];
     return {
-      clusterId: "fake",
+      clusterId: this.broker(brokerId).clusterId,
       controllerId: 0,
       metadataOffset: lagging === undefined ? this.#metadataOffset : 1,
       brokers: this.brokers.map(({ nodeId, port }) => ({
