@@ -29,6 +29,7 @@ export * from "./timeouts.ts";
 export * from "./quoted.ts";
 export * from "./rate-limited-logger.ts";
 export * from "./retry.ts";
+export * from "./shared-classes.ts";
 export * from "./steps.ts";
 export * from "./types.ts";
 export * from "./unreachable-logger.ts";

@@ -1,4 +1,4 @@
-import { type ErrorName, errorName, isRetriable } from "@sordini/base";
+import { type ErrorName, errorName, isRetriable, shareAcrossCopies } from "@sordini/base";
 import { retryDelayMsMax } from "@sordini/model";
 
 /** One of Kafka's error names, or an error that only the SDK can raise. */
@@ -185,6 +185,19 @@ export class RetryAfter extends Error {
     this.delayMs = Math.ceil(delayMs);
   }
 }
+
+shareAcrossCopies({
+  AuthenticationError,
+  ConnectionError,
+  NonRetriableError,
+  ProducerFencedError,
+  RetryAfter,
+  SerializationError,
+  SordiniError,
+  TimeoutError,
+  TransactionAbortedError,
+  TransactionOutcomeUnknownError,
+});
 
 /** Returns true if the broker reported that the topic or partition does not exist. */
 export function isUnknownTopic({ code }: SordiniError): boolean {

@@ -201,7 +201,7 @@ test.concurrent("an unreachable leader is reported with its connection error", a
     "advertises an address that this client cannot reach " +
     "(see advertised.listeners)";
   expect(error.message).toMatch(
-    /^Not acknowledged within 3000 ms after \d+ attempts; last error: /,
+    /^Not acknowledged within 3000 ms, but possibly stored; last error: /,
   );
   expect(error.message).toContain(reason);
   expect(error).toMatchObject({ cause: { code: "NETWORK_EXCEPTION" } });

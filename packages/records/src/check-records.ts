@@ -168,7 +168,10 @@ class RecordCheck {
     const isEarly = timestamp < timestampMin && timestamp !== -1;
     if (isEarly || timestamp > timestampMax) {
       this.#error = "INVALID_TIMESTAMP";
-      this.#addError(`timestamp ${timestamp} is not between ${timestampMin} and ${timestampMax}`);
+      const limit = isEarly
+        ? `in the past; message.timestamp.before.max.ms allows ${timestampMin} or later`
+        : `in the future; message.timestamp.after.max.ms allows ${timestampMax} or earlier`;
+      this.#addError(`timestamp ${timestamp} (Unix milliseconds) is too far ${limit}`);
     } else if (requiresKey && keyLength < 0) {
       this.#addError("a compacted topic cannot accept a record without a key");
     }

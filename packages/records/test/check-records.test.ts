@@ -221,7 +221,11 @@ describe("checkRecords rejects", () => {
     const none = { at: -1001 };
     const bytes = write([none, { at: 10 }, { at: 11 }, { at: -10 }, { at: -11 }, {}]);
     const header = { recordCount: 6, lastOffsetDelta: 5, baseTimestamp: 1000 };
-    const what = (at: number) => `timestamp ${at} is not between 990 and 1010`;
+    const what = (at: number) =>
+      `timestamp ${at} (Unix milliseconds) is too far in the ` +
+      (at < 990
+        ? "past; message.timestamp.before.max.ms allows 990 or later"
+        : "future; message.timestamp.after.max.ms allows 1010 or earlier");
     expect(checkRecords(bytes, header, rules)).toEqual({
       error: "INVALID_TIMESTAMP",
       message: `Invalid record 2 of 6: ${what(1011)}`,

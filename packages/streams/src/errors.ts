@@ -1,3 +1,5 @@
+import { shareAcrossCopies } from "@sordini/base";
+
 /** The `code` of a `StreamsError`. The error's message has the details, and says what to do. */
 export type StreamsErrorCode =
   | "INVALID_TOPOLOGY"
@@ -47,6 +49,8 @@ export class RecordFailedError extends StreamsError {
     this.offset = details.offset;
   }
 }
+
+shareAcrossCopies({ RecordFailedError, StreamsError });
 
 export function invalidOption(message: string): StreamsError {
   return new StreamsError("INVALID_OPTION", message);

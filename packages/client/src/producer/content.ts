@@ -20,15 +20,14 @@ export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
     const message = `A record must be an object { key, value }, got ${formatValue(record)}${hint}`;
     throw new SerializationError(message, { topic: name });
   }
+  // For the usual object literal, V8 runs this loop from a cache and allocates nothing.
+  for (const field in record) if (!isRecordField(field)) checkOtherField(record, field, name);
   const { key = null, value, headers } = record;
-  const content = {
+  return {
     key: toBytes(definition?.key, key, { topic: name, side: "key" }),
     value: toBytes(definition?.value, value, { topic: name, side: "value" }),
     headers: headers === undefined ? undefined : toHeaders(headers, name),
   };
-  // For the usual object literal, V8 runs this loop from a cache and allocates nothing.
-  for (const field in record) if (!isRecordField(field)) checkOtherField(record, field, name);
-  return content;
 }
 
 function isRecordField(field: string): boolean {
@@ -50,10 +49,12 @@ function checkOtherField(record: object, field: string, topic: string): void {
   if (!Object.hasOwn(record, field)) return;
   const suggestion = suggestOption(field, recordFields);
   const hint = suggestion === undefined ? "" : ` (did you mean ${suggestion}?)`;
-  throw new SerializationError(
-    `Unknown record field ${formatValue(field)}${hint}. Valid fields: ${recordFields.join(", ")}`,
-    { topic },
-  );
+  const advice =
+    "value" in record || suggestion === "value"
+      ? `Valid fields: ${recordFields.join(", ")}`
+      : `Put your data into the field "value", as in { value: { ${field} } }`;
+  const message = `Unknown record field ${formatValue(field)}${hint}. ${advice}`;
+  throw new SerializationError(message, { topic });
 }
 
 /** Copies a record that must wait, because the caller may reuse its buffers after `send`. */

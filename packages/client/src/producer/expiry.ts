@@ -32,10 +32,9 @@ export function expireBatches(queue: PartitionQueue, times: ExpiryTimes): void {
   }
   queue.failWaiting(
     () => {
-      const tries = queue.failures === 1 ? "1 attempt" : `${queue.failures} attempts`;
       const reason = queue.lastError === null ? "" : `; last error: ${queue.lastError.message}`;
-      const message = `Not acknowledged within ${deliveryTimeoutMs} ms after ${tries}${reason}`;
-      return new TimeoutError(message, { ...topicPartition, cause: queue.lastError });
+      const message = `Not acknowledged within ${deliveryTimeoutMs} ms, but possibly stored`;
+      return new TimeoutError(message + reason, { ...topicPartition, cause: queue.lastError });
     },
     ({ createdMs }) => now - createdMs >= deliveryTimeoutMs,
   );
