@@ -5,7 +5,7 @@ import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";
-import { throwFailed } from "../output/items.ts";
+import { printEach } from "../output/items.ts";
 
 interface Options {
   readonly before: StartPosition;
@@ -84,12 +84,12 @@ async function deleteAll(
   const deletions = planned.map(({ topic, partition, beforeOffset }) => {
     return { topic, partition, beforeOffset };
   });
-  const results = await admin.deleteRecords(deletions);
-  for (const [index, deletion] of planned.entries()) {
-    if (results[index]?.error === null)
-      await write(stdout, `${describeDeletion(deletion, "deleted")}\n`);
-  }
-  throwFailed(results);
+  await printEach(admin.deleteRecords(deletions), async (results) => {
+    const done = new Set(results.map(({ partition }) => partition));
+    for (const each of planned) {
+      if (done.has(each.partition)) await write(stdout, `${describeDeletion(each, "deleted")}\n`);
+    }
+  });
 }
 
 function describeDeletion(

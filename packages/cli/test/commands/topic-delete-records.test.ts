@@ -27,12 +27,14 @@ async function run(...options: string[]) {
     },
     deleteRecords: async (requested) => {
       deletions.push(...requested);
-      return requested.map(({ topic, partition, beforeOffset }) => {
-        const topicPartition = { topic, partition };
+      const items = requested.map(({ topic, partition, beforeOffset }) => {
+        const value = { topic, partition, lowWatermark: Number(beforeOffset) };
         const isTooHigh = Number(beforeOffset) > held[partition]!.latest;
         const error = isTooHigh ? new SordiniError("OFFSET_OUT_OF_RANGE", "up to 10") : null;
-        return { ...topicPartition, lowWatermark: isTooHigh ? null : Number(beforeOffset), error };
+        return { name: `${topic}-${partition}`, error, value };
       });
+      if (items.every(({ error }) => error === null)) return items.map(({ value }) => value);
+      throw new SordiniError("OFFSET_OUT_OF_RANGE", "up to 10", { items });
     },
   };
   const line = ["topic", "delete-records", "flights", ...options];

@@ -8,6 +8,7 @@ import * as is from "../option-schemas.ts";
 import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { DeletedRecords, RecordDeletion } from "../types/admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
+import { type Outcome, valuesOf } from "./items.ts";
 import { isSordini } from "./requests.ts";
 import type { Address } from "../runtime/address.ts";
 import {
@@ -43,10 +44,11 @@ export async function deleteRecords(
   const possible = deletions.filter((each) => !(each instanceof SordiniError)) as Deletion[];
   const deleted = await deleteAtLeaders(context, possible);
   const results = new Map(possible.map((each, index) => [each, deleted[index]]));
-  return deletions.map((each, index) => {
-    if (!(each instanceof SordiniError)) return results.get(each) as DeletedRecords;
+  const outcomes = deletions.map((each, index) => {
+    if (!(each instanceof SordiniError)) return results.get(each) as Outcome<DeletedRecords>;
     return failed(requested[index] as RecordDeletion, each);
   });
+  return valuesOf(outcomes, (value) => value);
 }
 
 function deletionOf(
@@ -67,12 +69,13 @@ function deletionOf(
 function deleteAtLeaders(
   context: LeadersContext,
   deletions: readonly Deletion[],
-): Promise<DeletedRecords[]> {
+): Promise<Outcome<DeletedRecords>[]> {
   return callLeaders(context, deletions, {
     send: (address, routed: readonly RoutedQuery<Deletion>[], timeoutMs) =>
       sendDeletions(context, { address, timeoutMs }, routed),
     toResult: ({ query: { topic, partition } }, { lowWatermark }) => {
-      return { topic, partition, lowWatermark, error: null };
+      const value = { topic, partition, lowWatermark };
+      return { name: partitionName(value), error: null, value };
     },
     onError: failed,
   });
@@ -115,8 +118,8 @@ const recreated = {
   lowWatermark: -1,
 };
 
-function failed({ topic, partition }: TopicPartition, error: SordiniError): DeletedRecords {
-  return { topic, partition, lowWatermark: null, error };
+function failed(partition: TopicPartition, error: SordiniError): Outcome<DeletedRecords> {
+  return { name: partitionName(partition), error };
 }
 
 /** Rejects malformed input from untyped callers, and numbers that the encoder would coerce. */

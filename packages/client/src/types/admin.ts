@@ -239,13 +239,8 @@ export interface RecordDeletion extends TopicPartition {
 
 /** A result of `deleteRecords`. */
 export interface DeletedRecords extends TopicPartition {
-  /** The lowest log start offset among the in-sync replicas, or null if `error` is set. */
-  readonly lowWatermark: number | null;
-  /**
-   * Why the deletion failed. With `OFFSET_OUT_OF_RANGE` (the offset is above the high watermark) or
-   * `POLICY_VIOLATION` (`cleanup.policy` is only `compact`), nothing was deleted.
-   */
-  readonly error: SordiniError | null;
+  /** The lowest log start offset among the in-sync replicas. */
+  readonly lowWatermark: number;
 }
 
 /** A result of `describeLogDirs`. */
@@ -384,8 +379,10 @@ export interface Admin
     options?: ListOffsetsOptions,
   ): Promise<ListedOffset[]>;
   /**
-   * Permanently deletes the records before an offset, on all replicas. Each partition's result has
-   * its own `error`.
+   * Permanently deletes the records before an offset, on all replicas. Rejects if any partition
+   * fails, with each result in the error's `items`. After `OFFSET_OUT_OF_RANGE` (the offset is
+   * above the high watermark) or `POLICY_VIOLATION` (`cleanup.policy` is only `compact`), that
+   * partition is unchanged.
    */
   deleteRecords(deletions: readonly RecordDeletion[]): Promise<DeletedRecords[]>;
   /** Returns the disk usage of brokers, by default all. Each result has its own `error`. */

@@ -126,26 +126,27 @@ describe("offsets", () => {
 });
 
 describe("deleteRecords", () => {
-  test("returns a result per partition, and one failure does not affect the others", async () => {
+  test("rejects with a result per partition, and one failure does not affect others", async () => {
     await using w = await setUp();
     w.cluster.createTopic("t", 3);
     for (const partition of [0, 1, 2]) w.cluster.log("t", partition).write([{ value: "a" }]);
     w.cluster.onDeletion = (_, log) =>
       log === w.cluster.log("t", 1) ? "OFFSET_OUT_OF_RANGE" : null;
-    const results = await w.admin.deleteRecords([
+    const deletion = w.admin.deleteRecords([
       { topic: "t", partition: 0, beforeOffset: "latest" },
       { topic: "t", partition: 1, beforeOffset: 7 },
       { topic: "t", partition: 9, beforeOffset: "latest" },
       { topic: "t", partition: 9, beforeOffset: 1 },
       { topic: "t", partition: 2, beforeOffset: 0 },
     ]);
-    expect(results).toMatchObject([
-      { topic: "t", partition: 0, lowWatermark: 1, error: null },
-      { topic: "t", partition: 1, lowWatermark: null, error: { code: "OFFSET_OUT_OF_RANGE" } },
-      { partition: 9, lowWatermark: null, error: { code: "UNKNOWN_TOPIC_OR_PARTITION" } },
-      { partition: 9, lowWatermark: null, error: { code: "UNKNOWN_TOPIC_OR_PARTITION" } },
-      { topic: "t", partition: 2, lowWatermark: 0, error: null },
-    ]);
+    const items = [
+      { name: "t-0", error: null, value: { topic: "t", partition: 0, lowWatermark: 1 } },
+      { name: "t-1", error: { code: "OFFSET_OUT_OF_RANGE" } },
+      { name: "t-9", error: { code: "UNKNOWN_TOPIC_OR_PARTITION" } },
+      { name: "t-9", error: { code: "UNKNOWN_TOPIC_OR_PARTITION" } },
+      { name: "t-2", error: null, value: { lowWatermark: 0 } },
+    ];
+    await expect(deletion).rejects.toMatchObject({ code: "OFFSET_OUT_OF_RANGE", items });
   });
 
   test("follows a leader change", async () => {
@@ -164,7 +165,9 @@ describe("deleteRecords", () => {
     using lookUp = vi.spyOn(Metadata.prototype, "lookUp");
     const requested = [0, 1, 2].map((partition) => ({ topic: "gone", partition, beforeOffset: 1 }));
     const refused = { error: { code: "UNKNOWN_TOPIC_OR_PARTITION" } };
-    expect(await w.admin.deleteRecords(requested)).toMatchObject([refused, refused, refused]);
+    await expect(w.admin.deleteRecords(requested)).rejects.toMatchObject({
+      items: [refused, refused, refused],
+    });
     expect(lookUp).toHaveBeenCalledTimes(1);
   });
 
@@ -192,8 +195,8 @@ describe("deleteRecords", () => {
       w.cluster.onDeletion = () => null;
       return "REQUEST_TIMED_OUT";
     };
-    const [result] = await w.admin.deleteRecords([{ topic: "t", partition: 0, beforeOffset: 1 }]);
-    expect(result?.error?.code).toBe("UNKNOWN_TOPIC_ID");
+    const deletion = w.admin.deleteRecords([{ topic: "t", partition: 0, beforeOffset: 1 }]);
+    await expect(deletion).rejects.toMatchObject({ code: "UNKNOWN_TOPIC_ID" });
     expect(w.cluster.log("t", 0).logStart).toBe(0);
   });
 
@@ -203,8 +206,9 @@ describe("deleteRecords", () => {
     const { topicId: oldId } = w.cluster.createTopic("t", 1);
     const { topicId, partitions } = w.cluster.createTopic("t", 1);
     partitions[0]?.write([{ value: "new" }]);
-    const [refused] = await w.admin.deleteRecords([{ ...deletion, topicId: oldId }]);
-    expect([refused?.error?.code, w.cluster.log("t", 0).logStart]).toEqual(["UNKNOWN_TOPIC_ID", 0]);
+    const refused = w.admin.deleteRecords([{ ...deletion, topicId: oldId }]);
+    await expect(refused).rejects.toMatchObject({ code: "UNKNOWN_TOPIC_ID" });
+    expect(w.cluster.log("t", 0).logStart).toBe(0);
     expect(await w.admin.deleteRecords([{ ...deletion, topicId }])).toMatchObject([
       { lowWatermark: 1 },
     ]);

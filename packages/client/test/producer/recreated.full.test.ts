@@ -136,7 +136,7 @@ test("ignores a late leader hint about the old topic", async () => {
   w.cluster.createTopic("t", 1);
   await admin.createTopics([{ name: "other", partitions: 1 }]); // Triggers a full refresh.
   response.resolve();
-  expect(await late).toMatchObject([{ error: { code: "UNKNOWN_TOPIC_ID" } }]);
+  await expect(late).rejects.toMatchObject({ code: "UNKNOWN_TOPIC_ID" });
   await w.producer.send("t", { value: "new" });
   expect(stored(w.cluster)).toEqual([["new"]]);
 });

@@ -173,13 +173,20 @@ async function checkMayDelete(
 ): Promise<void> {
   // No record precedes offset 0, so this deletes nothing.
   const deletions = topics.map((topic) => ({ topic, partition: 0, beforeOffset: 0 }));
-  const results = await client.admin().deleteRecords(deletions);
-  const denied = results.filter(({ error }) => error?.code === "TOPIC_AUTHORIZATION_FAILED");
+  let denied: readonly string[] = [];
+  try {
+    await client.admin().deleteRecords(deletions);
+  } catch (error) {
+    const items = error instanceof SordiniError ? error.items : undefined;
+    if (items === undefined) throw error;
+    // Other errors are expected, because a compacted topic refuses every deletion of records.
+    denied = topics.filter((_, i) => items[i]?.error?.code === "TOPIC_AUTHORIZATION_FAILED");
+  }
   if (denied.length === 0) return;
   throw new SordiniError(
     "TOPIC_AUTHORIZATION_FAILED",
     `Cannot reset app "${app}" without the Delete permission on ` +
-      `${listed(denied.map(({ topic }) => topic))}. Nothing was deleted.`,
+      `${listed(denied)}. Nothing was deleted.`,
   );
 }
 

@@ -75,7 +75,7 @@ export class RepartitionTrimmer {
       if (beforeOffset > 0) deletions.push({ topic, topicId, partition, beforeOffset });
     }
     if (deletions.length === 0) return;
-    for (const { error } of await admin.deleteRecords(deletions)) if (error !== null) throw error;
+    await admin.deleteRecords(deletions);
   }
 
   /** Returns the time at which the oldest record to keep was written. */

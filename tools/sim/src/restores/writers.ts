@@ -55,9 +55,7 @@ export async function trimRecords(load: Load): Promise<void> {
     const deletion = { topic: trimmed.name, partition: 0, beforeOffset };
     await load.write([itemOf(trimmed, change.key), null], () =>
       client.retry(async () => {
-        for (const { error } of await client.admin.deleteRecords([deletion])) {
-          if (error !== null) throw error;
-        }
+        await client.admin.deleteRecords([deletion]);
       }),
     );
   }

@@ -378,7 +378,7 @@ test(
     await f.send(10);
     // The shared client learns the new topic's id, as any client does at its next refresh.
     await run(f, 40, { client });
-    expect(await delayed[0]?.()).toMatchObject([{ error: { code: "UNKNOWN_TOPIC_ID" } }]);
+    await expect(delayed[0]?.()).rejects.toMatchObject({ code: "UNKNOWN_TOPIC_ID" });
     expect(await countRecords(f, repartition)).toBe(20);
   }),
 );
