@@ -169,7 +169,8 @@ export const classicHeartbeatMs = 500;
 export const commitMetadataLengthMax = 200_000;
 export const autoCommitMsDefault = 1_000;
 export const maxProcessingMsDefault = 300_000;
-export const backoffMsDefault = [100, 10_000] as const;
+/** Five attempts take 2 + 4 + 8 + 16 s, and at least 22.5 s with jitter, to outlast a failover. */
+export const backoffMsDefault = [2_000, 30_000] as const;
 /** How many records handlers may run ahead of a partition's first unfinished record. */
 export const openRecordsMax = 1_000;
 /** How long a consumer's buffer may stay full before it is divided among the partitions. */

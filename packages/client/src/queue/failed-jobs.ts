@@ -4,6 +4,7 @@ import { needsSordini } from "../cluster/calls.ts";
 import { NonRetriableError, RetryAfter, SerializationError } from "../errors.ts";
 import { waitingAgainMs } from "../limits.ts";
 import { deadLetterOptions, sendDeadLetter } from "../run/dead-letters.ts";
+import { failureReports, type ReportFailure } from "../run/failure-reports.ts";
 import type { Producer } from "../types/producer.ts";
 import { abortable, pause, withinDeadline, withJitter } from "../waiting.ts";
 import type { Attempt } from "./attempt.ts";
@@ -24,10 +25,12 @@ export interface FailedJobsOptions {
 /** Reports a failed attempt, and decides between a retry and a dead letter. */
 export class FailedJobs {
   readonly #options: FailedJobsOptions;
+  readonly #report: ReportFailure;
   #producer: Producer | null = null;
 
   constructor(options: FailedJobsOptions) {
     this.#options = options;
+    this.#report = failureReports(options.context.runtime, options.settings.onError);
   }
 
   /** Resolves to the acknowledgement for the attempt. Rejects if the worker abandons its jobs. */
@@ -43,7 +46,7 @@ export class FailedJobs {
     const isFinal = error instanceof NonRetriableError || error instanceof SerializationError;
     const isLast = isFinal || attempt >= policy.attempts;
     const details = { topic, partition, offset, attempt, isLast };
-    runtime.log?.warn({ group, ...details, err: error }, "A handler failed");
+    this.#report({ group, ...details, err: error });
     const { onError, maxProcessingMs } = settings;
     if (onError !== undefined) {
       const report = async (): Promise<unknown> => onError(error, details);

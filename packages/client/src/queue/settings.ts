@@ -23,7 +23,7 @@ import type { Topic, TopicDefinition } from "../types/topic.ts";
 const attemptsDefault = 5;
 const rateDurationMsMax = 86_400_000;
 const attemptsMax = 1_000;
-const backoffMsDefault = [1_000, 60_000] as const;
+const backoffMsDefault = [2_000, 60_000] as const;
 const addTypes = {
   delayMs: is.between(0, Number.MAX_SAFE_INTEGER),
   deduplicateMs: is.between(0, deduplicateMsMax),

@@ -2,6 +2,7 @@ import { Fifo } from "@sordini/base";
 import type { FetchedBatch, FetchedRecord, RecordIterator } from "../consumer/record.ts";
 import type { Ownership, Work } from "../group/ownership.ts";
 import { openRecordsMax } from "../limits.ts";
+import { Notifier } from "../notifier.ts";
 import type { RunSettings } from "./settings.ts";
 
 export interface Task {
@@ -36,6 +37,8 @@ interface HeldBatch {
 export class Backlog {
   readonly ownership: Ownership;
   readonly topic: string;
+  /** Wakes the tasks that wait for a retry. */
+  readonly changes = new Notifier();
   isQueued = false;
   /** Set while `Backlogs.gather` takes the records of each batch as it is added. */
   onAdded: (() => void) | null = null;
@@ -74,8 +77,8 @@ export class Backlog {
     return this.#unread !== null;
   }
 
-  get hasDueRetry(): boolean {
-    return this.#dueRetries.length > 0;
+  get isPaused(): boolean {
+    return this.ownership.assigned.pauses.has("application");
   }
 
   /** Adds the next batch. Requires that `hasUnread` is false. */
@@ -89,9 +92,10 @@ export class Backlog {
   /** Returns a task that may start now, or null. Throws CORRUPT_MESSAGE for a corrupt batch. */
   take(): Task | null {
     this.#forgetIfMoved();
-    const task = this.#dueRetries.shift() ?? (this.#freeSlots > 0 ? this.#nextReady() : null);
+    const retried = this.#dueRetries.shift();
+    const task = retried ?? (this.#freeSlots > 0 ? this.#nextReady() : null);
     if (task === null) return null;
-    if (task.attempt === 1) this.#freeSlots -= 1;
+    if (retried === undefined) this.#freeSlots -= 1;
     task.batch.waiting -= 1;
     if (task.batch.waiting === 0 && task.batch !== this.#unread) this.#release(task.batch);
     return task;
@@ -120,7 +124,6 @@ export class Backlog {
 
   /** Lets `take` return a postponed task for its next attempt. */
   retry(task: Task): void {
-    task.attempt += 1;
     this.#dueRetries.push(task);
   }
 

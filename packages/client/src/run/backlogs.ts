@@ -34,7 +34,7 @@ export class Backlogs {
   #timer: Timer | null = null;
   #startedBytes = 0;
   #isSlow = false;
-  /** The tasks that are in their backoff, and the size of the records that they have gathered. */
+  /** The tasks that wait for a retry, and the size of the records that they have gathered. */
   readonly #postponed = { count: 0, bytes: 0 };
 
   constructor(options: BacklogsOptions) {
@@ -43,6 +43,7 @@ export class Backlogs {
       onTaken: (batch) => this.#add(batch),
       onChanged: (partition) => {
         const backlog = this.#backlogs.get(partition);
+        backlog?.changes.notify();
         if (backlog !== undefined) this.#wake(backlog);
       },
     });
@@ -111,15 +112,15 @@ export class Backlogs {
     task.gathered = { records, bytes };
   }
 
-  /** Hands a failed task out again once `backoff` has resolved, unless its partition is revoked. */
-  async retryAfter(task: Task, backoff: Promise<void>): Promise<void> {
+  /** Hands a failed task out again after the delay and any pause, unless it is revoked. */
+  async retryAfter(task: Task, delayMs: number): Promise<void> {
     const { backlog } = task;
     const bytes = task.gathered?.bytes ?? 0;
     backlog.postpone(task);
     this.#measureIfFull();
     this.#postponed.count += 1;
     this.#postponed.bytes += bytes;
-    await backoff;
+    await this.#untilDue(task, delayMs);
     this.#postponed.count -= 1;
     this.#postponed.bytes -= bytes;
     backlog.retry(task);
@@ -129,6 +130,23 @@ export class Backlogs {
   end(task: Task): void {
     task.backlog.end(task);
     this.#ready.add(task.backlog);
+  }
+
+  /** A seek ends the wait, because the obsolete task blocks the records at the new position. */
+  async #untilDue({ backlog, round }: Task, delayMs: number): Promise<void> {
+    const { ownership, changes } = backlog;
+    const wake = () => changes.notify();
+    let isDue = false;
+    const timer = this.#options.timers.after(delayMs, () => {
+      isDue = true;
+      wake();
+    });
+    ownership.revoked.signal.addEventListener("abort", wake);
+    await changes.until(
+      () => ownership.isRevoked || ownership.round !== round || (isDue && !backlog.isPaused),
+    );
+    ownership.revoked.signal.removeEventListener("abort", wake);
+    timer.cancel();
   }
 
   get #isFull(): boolean {
@@ -153,7 +171,7 @@ export class Backlogs {
       if (this.#backlogs.get(assigned) === backlog) this.#backlogs.delete(assigned);
       return null;
     }
-    if (assigned.pauses.has("application") && !backlog.hasDueRetry) return null;
+    if (backlog.isPaused) return null;
     const task = backlog.take();
     // If records wait for their keys, the next batch may have other keys.
     const wantsMore =

@@ -1,13 +1,13 @@
 import type { FetchedRecord } from "../consumer/record.ts";
 import { NonRetriableError, SerializationError } from "../errors.ts";
-import type { Ownership } from "../group/ownership.ts";
 import type { Membership } from "../group/membership.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { PartitionRecords } from "../types/group.ts";
-import { pause, withJitter } from "../waiting.ts";
+import { withJitter } from "../waiting.ts";
 import type { Task } from "./backlog.ts";
 import { Backlogs } from "./backlogs.ts";
 import { Dispatcher, traced } from "./dispatcher.ts";
+import { failureReports, type ReportFailure } from "./failure-reports.ts";
 import type { Processor } from "./processor.ts";
 import type { RunSettings } from "./settings.ts";
 
@@ -22,17 +22,20 @@ export interface RunnerOptions<Output> extends RunSettings {
   readonly maxRecords?: number;
 }
 
-type Outcome = "ended" | "retry";
+/** After "paused", the same attempt is repeated once the partition is resumed. */
+type Outcome = "ended" | "retry" | "paused";
 
 /** Implements `consumer.run`: it passes records to the processor, and retries those that fail. */
 export class Runner<Output> {
   readonly #options: RunnerOptions<Output>;
   readonly #backlogs: Backlogs;
   readonly #dispatcher: Dispatcher<Task>;
+  readonly #report: ReportFailure;
 
   constructor(options: RunnerOptions<Output>) {
     const { runtime, membership, processor, orderBy, concurrency } = options;
     this.#options = options;
+    this.#report = failureReports(runtime, options.onError);
     this.#backlogs = new Backlogs({
       timers: runtime.timers,
       membership,
@@ -102,9 +105,9 @@ export class Runner<Output> {
     if (outcome === "ended") {
       this.#backlogs.end(task);
     } else {
-      this.#backlogs
-        .retryAfter(task, this.#backOff(ownership, task.attempt))
-        .catch((error: unknown) => membership.fail(error));
+      const delayMs = outcome === "retry" ? this.#backoffMs(task.attempt) : 0;
+      if (outcome === "retry") task.attempt += 1;
+      this.#backlogs.retryAfter(task, delayMs).catch((error: unknown) => membership.fail(error));
     }
     membership.activeWork.end(work);
     this.#dispatcher.freeSlot();
@@ -119,18 +122,19 @@ export class Runner<Output> {
   }
 
   /** Reports a failed attempt. After the last one, it sends a dead letter or rethrows the error. */
-  async #onFailed({ record, work, round, attempt }: Task, error: unknown): Promise<Outcome> {
-    const { runtime, groupId, membership, processor, attempts, deadLetter, onError } =
-      this.#options;
+  async #onFailed(task: Task, error: unknown): Promise<Outcome> {
+    const { backlog, record, work, round, attempt } = task;
+    const { groupId, membership, processor, attempts, deadLetter, onError } = this.#options;
     const { ownership } = work;
-    const isLast = attempt >= attempts || !isRetriable(error);
+    const wasPaused = backlog.isPaused;
+    const isLast = (attempt >= attempts && !wasPaused) || !isRetriable(error);
     const { topic, partition, offset } = record;
-    const fields = { group: groupId, topic, partition, offset, attempt, isLast, err: error };
-    runtime.log?.warn(fields, "A handler failed");
+    this.#report({ group: groupId, topic, partition, offset, attempt, isLast, err: error });
     // The work is still active here, so a hanging `onError` is detected like a handler.
     if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
     membership.activeWork.stopTimer(work);
     if (ownership.isReleased || ownership.round !== round) return "ended";
+    if ((wasPaused || backlog.isPaused) && isRetriable(error)) return "paused";
     if (!isLast) return "retry";
     if (deadLetter === undefined) throw error;
     // During shutdown, handlers often fail on closed resources. The record is not to blame.
@@ -139,15 +143,10 @@ export class Runner<Output> {
     return "ended";
   }
 
-  /** Waits until the next attempt is due or the partition is revoked. */
-  async #backOff(ownership: Ownership, attempt: number): Promise<void> {
+  #backoffMs(attempt: number): number {
     const { runtime, backoffMsFirst, backoffMsMax } = this.#options;
     const delayMs = Math.min(backoffMsFirst * 2 ** Math.min(attempt - 1, 53), backoffMsMax);
-    await pause(runtime, withJitter(runtime.rng, delayMs), ownership.revoked.signal).catch(
-      (error: unknown) => {
-        if (!ownership.isRevoked) throw error;
-      },
-    );
+    return withJitter(runtime.rng, delayMs);
   }
 }
 

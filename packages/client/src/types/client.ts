@@ -59,7 +59,7 @@ export interface ClientOptions {
   /**
    * Receives messages about connections, leaders, rebalances, retries and transactions. Pass a pino
    * logger, or an object with the same methods. Without it, the client prints only the
-   * warnings that need action, such as an outage, on stderr.
+   * warnings that need action, such as an outage or a failing handler, on stderr.
    */
   readonly logger?: ClientLogger | undefined;
 }

@@ -355,6 +355,9 @@ export interface Consumer extends AsyncDisposable {
    * Stops delivering records from these partitions until `resume`. A group member ignores
    * partitions that it does not own, and a partition is no longer paused once it is reassigned.
    * Without a group, it throws `INVALID_REQUEST` for a partition that it does not read.
+   *
+   * Retries wait too. A handler that fails while its partition is paused uses no attempt, and gets
+   * its record again after `resume`, unless the error is one that is never retried.
    */
   pause(partitions: Iterable<TopicPartition>): void;
   /** Resumes paused partitions where they left off. Throws like `pause`. */

@@ -226,7 +226,7 @@ export interface FailedAttempt extends TopicPartition {
   readonly offset: number;
   /** The attempt number, starting at 1. */
   readonly attempt: number;
-  /** True if the record will not be retried. */
+  /** True if the record will not be retried, unless `onError` pauses its consumer. */
   readonly isLast: boolean;
 }
 
@@ -245,7 +245,8 @@ export interface RetryOptions {
   readonly attempts: number;
   /**
    * The delay between attempts: either a fixed number, or `[initial, max]` for a delay that doubles
-   * after each attempt. Jitter shortens each delay by up to 25%. Default: [100, 10_000].
+   * after each attempt. Jitter shortens each delay by up to 25%. Default: [2_000, 30_000], with
+   * which five attempts outlast an outage of 20 seconds.
    */
   readonly backoffMs?: number | readonly [initial: number, max: number];
 }

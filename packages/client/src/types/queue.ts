@@ -95,7 +95,7 @@ export interface QueueRunOptions {
   /**
    * How to retry a failed job. A job that waits for its retry holds neither a slot nor a lock.
    * `attempts` is at most 1,000, and a backoff at most 12 hours. Default: 5 attempts, with a
-   * backoff of [1_000, 60_000]. Kafka retries at once, so there `backoffMs` must be omitted or 0.
+   * backoff of [2_000, 60_000]. Kafka retries at once, so there `backoffMs` must be omitted or 0.
    */
   readonly retry?: RetryOptions;
   /**

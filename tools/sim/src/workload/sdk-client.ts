@@ -9,13 +9,15 @@ import type { SimProcess } from "../world/sim-process.ts";
 interface SdkOptions extends Omit<ClientOptions, "bootstrap" | "clientId"> {
   /** Set if the workload needs nothing that Kafka 3 lacks. See `Shape.looksLikeKafka3`. */
   readonly worksWithKafka?: boolean;
+  /** Receives the lines that a real client would print on stderr. */
+  readonly printWarning?: (line: string) => void;
 }
 
 /** Creates a real SDK client that runs in `process` and connects to the simulated brokers. */
 export function createSdk(
   cluster: SimCluster,
   process: SimProcess,
-  { worksWithKafka, ...options }: SdkOptions = {},
+  { worksWithKafka, printWarning, ...options }: SdkOptions = {},
 ): Sdk {
   const direct = simulatedSockets({
     network: cluster.network,
@@ -26,5 +28,6 @@ export function createSdk(
     worksWithKafka && cluster.shape.looksLikeKafka3 ? asKafka3(direct, sessionMs) : direct;
   const rng = cluster.world.stream(`sdk ${process.nodeId}`);
   const bootstrap = cluster.brokerIds.map((id) => `node-${id}:${id}`);
-  return new Sdk({ ...options, bootstrap }, { clock: process, timers: process, rng, sockets });
+  const runtime = { clock: process, timers: process, rng, sockets };
+  return new Sdk({ ...options, bootstrap }, printWarning ? { ...runtime, printWarning } : runtime);
 }

@@ -69,7 +69,7 @@ test(
       if (offset === 2) throw new Error("poison");
     };
     await consumer.run(orders, handle, {
-      retry: { attempts: 3 },
+      retry: { attempts: 3, backoffMs: 100 },
       onError: (_, { offset }) => consumer.seek({ ...ordersPartition(0), to: offset + 1 }),
     });
     expect([fixture.seen.join(""), await fixture.committed()]).toEqual(["0123", [4]]);

@@ -40,7 +40,7 @@ test(
         (batch.records as Order[]).length = 0; // JavaScript does not enforce `readonly`.
         if (batch.nextOffset > 2) throw new Error("the database is down");
       },
-      { maxRecords: 2, retry: { attempts: 2 } },
+      { maxRecords: 2, retry: { attempts: 2, backoffMs: 100 } },
     );
     await expect(ran).rejects.toThrow("the database is down");
     expect(batches).toEqual(["0,1", "2,3", "2,3"]);

@@ -144,7 +144,7 @@ describe("consumer.run", () => {
         attempts.push(attempt);
         throw error;
       };
-      const retry = { attempts: 3 };
+      const retry = { attempts: 3, backoffMs: 100 };
       await expect(consumer.run(orders, handle, { retry })).rejects.toBe(error);
       await consumer.run(orders, handle, { retry, deadLetter: "dead" });
       expect(attempts).toEqual([1, 1]);
@@ -165,7 +165,7 @@ describe("consumer.run", () => {
       const run = (name: string) =>
         consumer.run({ ...orders, value: json() }, ({ value }) => value, {
           deadLetter: { name },
-          retry: { attempts: 3 },
+          retry: { attempts: 3, backoffMs: 100 },
         });
       await expect(run("orders")).rejects.toThrow("that this consumer reads");
       await expect(run("dead")).rejects.toThrow('The dead-letter topic "dead" cannot be used');
