@@ -215,10 +215,7 @@ export class ClusterClient implements ClientApi {
     const deadline = new Deadline(this.#runtime, timeoutMs);
     // Consumers close first, because their handlers may still send. One failure must not keep the
     // rest open.
-    await Promise.allSettled([
-      ...[...this.#consumers].map((consumer) => consumer.close({ timeoutMs })),
-      ...[...this.#queues.busy].map((queue) => queue.stopWorkers(timeoutMs)),
-    ]);
+    await this.#stopReading([...this.#consumers], timeoutMs);
     this.#queues.state = "closed";
     const flushMs = Math.min(timeoutMs, Math.max(Math.ceil(deadline.leftMs), finalFlushMs));
     deadline.cancel();
@@ -228,8 +225,24 @@ export class ClusterClient implements ClientApi {
     this.#connections.close();
   }
 
+  /**
+   * @internal Ends each `run` as `close` does, but leaves the client open. Loops continue, because
+   * their owner, such as a Streams app or an HTTP request, has yet to end them.
+   */
+  stopHandlers(): Promise<void> {
+    const consumers = [...this.#consumers].filter(({ hasHandler }) => hasHandler);
+    return this.#stopReading(consumers, closeTimeoutMs({}));
+  }
+
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  async #stopReading(consumers: readonly RecordConsumer[], timeoutMs: number): Promise<void> {
+    await Promise.allSettled([
+      ...consumers.map((consumer) => consumer.close({ timeoutMs })),
+      ...[...this.#queues.busy].map((queue) => queue.stopWorkers(timeoutMs)),
+    ]);
   }
 
   #plainProducer(settings: ProducerSettings, { tracesSends } = { tracesSends: true }): Producer {

@@ -191,6 +191,11 @@ export class RecordConsumer implements Consumer, OffsetSource {
     return partitions.map(({ topic, partition }) => ({ topic, partition }));
   }
 
+  /** Whether `run` or `runBatches` is in progress. */
+  get hasHandler(): boolean {
+    return this.#running?.membership?.isLoop === false;
+  }
+
   get member(): MemberIdentity | undefined {
     return this.#running?.membership?.member;
   }

@@ -69,6 +69,7 @@ export const client: Product = {
   peers: [
     "@bufbuild/protobuf",
     "@nestjs/common",
+    "@nestjs/core",
     "@nestjs/microservices",
     "@opentelemetry/api",
     "rxjs",

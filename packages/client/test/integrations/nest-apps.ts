@@ -90,8 +90,9 @@ export function useNestApps() {
       options: Partial<SordiniServerOptions> = {},
     ) => {
       const consumer = { groupId, ...options.consumer };
+      const run = options.run ?? { retry: { attempts: Infinity, backoffMs: 20 } };
       return listen(
-        new SordiniServer({ client: cluster.clientOptions, ...options, consumer }),
+        new SordiniServer({ client: cluster.clientOptions, ...options, consumer, run }),
         controllers,
       );
     },

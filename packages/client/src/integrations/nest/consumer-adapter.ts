@@ -51,22 +51,22 @@ export class ConsumerAdapter {
   }
 
   paused(): TopicPartitions[] {
-    const paused = this.#consumer.assignment.filter((each) => this.isPaused(each));
+    const paused = this.#consumer.assignment.filter((each) => this.#isPaused(each));
     return [...Map.groupBy(paused, ({ topic }) => topic)].map(([topic, ofTopic]) => ({
       topic,
       partitions: ofTopic.map(({ partition }) => partition),
     }));
   }
 
-  isPaused({ topic, partition }: TopicPartition): boolean {
+  #isPaused({ topic, partition }: TopicPartition): boolean {
     const pauses = this.#pauses.get(topic);
     return pauses?.get(partition) ?? pauses?.get("all") ?? false;
   }
 
   /** Must also run for newly assigned partitions, because kafkajs's pauses outlast a rebalance. */
   applyPauses(partitions: readonly TopicPartition[]): void {
-    this.#consumer.pause(partitions.filter((each) => this.isPaused(each)));
-    this.#consumer.resume(partitions.filter((each) => !this.isPaused(each)));
+    this.#consumer.pause(partitions.filter((each) => this.#isPaused(each)));
+    this.#consumer.resume(partitions.filter((each) => !this.#isPaused(each)));
   }
 
   #setPaused(selection: Selection, isPaused: boolean): void {

@@ -6,6 +6,7 @@ import {
 } from "@nestjs/common";
 import { Client, type ClientOptions, type ProducerOptions } from "../../index.ts";
 import { createClient } from "./options.ts";
+import { shutdownModules } from "./shutdown.ts";
 
 /** The options of the `Client`, which logs through Nest's logger by default, and of the module. */
 export interface SordiniModuleOptions extends ClientOptions {
@@ -26,7 +27,10 @@ export function InjectProducer(): PropertyDecorator & ParameterDecorator {
   return Inject(producerToken);
 }
 
-/** A global module that provides the SDK's `Client` and a producer. The transport needs neither. */
+/**
+ * A global module that provides the SDK's `Client` and a producer. The transport needs neither.
+ * It stops handlers before all other shutdown hooks, and closes the client after them.
+ */
 // oxlint-disable-next-line typescript/no-extraneous-class -- Nest identifies a module by its class.
 export class SordiniModule {
   /** Configures the module. Import the result once, in the root module. */
@@ -36,10 +40,12 @@ export class SordiniModule {
 
   /** Like `forRoot`, but a factory returns the options. */
   static forRootAsync({ imports = [], ...factory }: SordiniModuleAsyncOptions): DynamicModule {
+    // With its own token, each client is closed even if an application configures several.
+    const clientToken = Symbol("SordiniClient");
     return {
       module: SordiniModule,
       global: true,
-      imports,
+      imports: [...imports, ...shutdownModules(clientToken)],
       providers: [
         { provide: optionsToken, ...factory },
         {
@@ -54,13 +60,9 @@ export class SordiniModule {
           useFactory: (client: Client, { producer }: SordiniModuleOptions) =>
             client.producer(producer),
         },
-        {
-          provide: Symbol("SordiniShutdown"),
-          inject: [Client],
-          useFactory: (client: Client) => ({ onApplicationShutdown: () => client.close() }),
-        },
+        { provide: clientToken, useExisting: Client },
       ],
-      exports: [Client, producerToken],
+      exports: [Client, producerToken, clientToken],
     };
   }
 }

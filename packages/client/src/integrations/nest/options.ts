@@ -1,6 +1,7 @@
 import { Logger } from "@nestjs/common";
 import type { Deserializer, Serializer } from "@nestjs/microservices";
 import type { ICustomPartitioner } from "@nestjs/microservices/external/kafka.interface.js";
+import { BoundedMap } from "@sordini/base";
 import {
   Client,
   type ClientLogger,
@@ -10,6 +11,13 @@ import {
   type RunOptions,
 } from "../../index.ts";
 import { checkClientOptions, checkOptionNames, invalid } from "../../options.ts";
+import {
+  type FailureFields,
+  handlerFailed,
+  printedFailures,
+  type ReportFailure,
+} from "../../run/failure-reports.ts";
+import { realTime } from "../../runtime/real-time.ts";
 
 /** The options that `SordiniServer` and `SordiniClientProxy` share. */
 export interface TransportOptions {
@@ -57,6 +65,7 @@ export interface SordiniClientProxyOptions extends TransportOptions {
   readonly replyTimeoutMs?: number;
 }
 
+const reportedGroupsMax = 1_000;
 const sharedNames = ["client", "producer", "postfixId", "serializer", "deserializer", "parser"];
 
 /** What to do about options of Nest's own transport. */
@@ -90,10 +99,21 @@ export function createTransportClient(options: TransportOptions, defaultPostfix:
 /** Creates a client that logs through Nest's logger by default. */
 export function createClient(options: ClientOptions): Client {
   const nest = new Logger("Sordini");
+  // The application has not chosen this logger, so it gets failures as stderr would.
+  const reports = new BoundedMap<string, ReportFailure>(reportedGroupsMax);
+  const reportFailure: ReportFailure = (fields) => {
+    const report =
+      reports.get(fields.group) ?? printedFailures(realTime.clock, (line) => nest.error(line));
+    reports.set(fields.group, report);
+    report(fields);
+  };
   const logger: ClientLogger = {
     debug: (fields, message) => nest.verbose({ message, ...fields }),
     info: (fields, message) => nest.log({ message, ...fields }),
-    warn: (fields, message) => nest.warn({ message, ...fields }),
+    warn: (fields, message) => {
+      if (message === handlerFailed) reportFailure(fields as unknown as FailureFields);
+      else nest.warn({ message, ...fields });
+    },
   };
   return new Client({ logger, ...options });
 }

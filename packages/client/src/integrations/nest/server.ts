@@ -50,7 +50,7 @@ export class SordiniServer extends ServerKafka {
   /** After this, any instance of a new group gets the events that are sent from then on. */
   readonly #startsCommitted = Promise.withResolvers<void>();
   #wasAssigned = false;
-  #closed: Promise<void> | null = null;
+  #stopped: Promise<void> | null = null;
 
   /** Throws `INVALID_CONFIG` if an option is unknown or invalid. */
   constructor(options: SordiniServerOptions) {
@@ -107,9 +107,16 @@ export class SordiniServer extends ServerKafka {
   }
 
   /** Finishes running handlers, commits, leaves the group and flushes replies. Never rejects. */
-  override close(): Promise<void> {
-    this.#closed ??= this.#close();
-    return this.#closed;
+  override async close(): Promise<void> {
+    await this.stopHandlers();
+    await this.#client.close();
+    this.#setStatus("disconnected");
+  }
+
+  /** @internal Lets `SordiniModule` finish the handlers before Nest runs other shutdown hooks. */
+  stopHandlers(): Promise<void> {
+    this.#stopped ??= this.#stop();
+    return this.#stopped;
   }
 
   /** Returns the state of the server's consumer, which runs only if there is a handler. */
@@ -148,12 +155,12 @@ export class SordiniServer extends ServerKafka {
     const topics = [...this.messageHandlers.keys()].map((name) => this.#topics.get(name) ?? name);
     const running = this.#consumer.run(topics, (record) => this.#handle(record), { retry, ...run });
     await Promise.race([running, this.#joined()]);
-    if (this.#closed !== null) {
+    if (this.#stopped !== null) {
       throw new SordiniError("CLIENT_CLOSED", "The server was closed before it joined its group");
     }
     void running.catch((cause: unknown) => {
       // A final commit that fails must not interrupt the application's other shutdown hooks.
-      if (this.#closed !== null) return this.logger.error(cause);
+      if (this.#stopped !== null) return this.logger.error(cause);
       this.#setStatus("crashed");
       const error = new Error(`The consumer of group "${this.groupId}" has stopped`, { cause });
       if (onConsumerError === undefined) throw error;
@@ -165,26 +172,19 @@ export class SordiniServer extends ServerKafka {
   async #joined(): Promise<void> {
     await this.#startsCommitted.promise;
     let waitedMs = 0;
-    while (!this.#wasAssigned && waitedMs < assignmentWaitMs && this.#closed === null) {
+    while (!this.#wasAssigned && waitedMs < assignmentWaitMs && this.#stopped === null) {
       await sleep(joinPollMs);
       if (this.#consumer.member !== undefined) waitedMs += joinPollMs;
     }
   }
 
   async #handle(record: ConsumedRecord): Promise<void> {
-    const { topic, partition, offset } = record;
+    const { topic, partition } = record;
     // The SDK sends its heartbeats in the background.
     const payload = { topic, partition, message: toMessage(record), heartbeat: async () => {} };
     // The record is decoded here because Nest would skip it if its parser threw.
     this.#parser.decoded.set(payload.message, this.#decode(record));
-    try {
-      await this.handleMessage(payload as kafkajs.EachMessagePayload);
-    } catch (error) {
-      // A handler that pauses and then throws expects its record again only after `resume`.
-      if (this.#adapter.isPaused(record))
-        await this.#consumer.seek({ topic, partition, to: offset });
-      throw error;
-    }
+    await this.handleMessage(payload as kafkajs.EachMessagePayload);
   }
 
   #decode(record: ConsumedRecord): object {
@@ -198,7 +198,7 @@ export class SordiniServer extends ServerKafka {
     }
   }
 
-  async #close(): Promise<void> {
+  async #stop(): Promise<void> {
     const { consumer, gracePeriod = gracePeriodDefault } = this.#options;
     await this.#consumer.close({ timeoutMs: consumer?.maxProcessingMs ?? maxProcessingMsDefault });
     const timer = setTimeout(() => {
@@ -206,8 +206,6 @@ export class SordiniServer extends ServerKafka {
     }, gracePeriod);
     await Promise.all([...this.#replies].map(({ done }) => done));
     clearTimeout(timer);
-    await this.#client.close();
-    this.#setStatus("disconnected");
   }
 
   #setStatus(status: `${KafkaStatus}`): void {
