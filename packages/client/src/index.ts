@@ -71,6 +71,7 @@ export type {
   SerdeContext,
   SerdeHeaders,
   SerdePreparation,
+  SerdeRegistry,
 } from "./types/serde.ts";
 export type * from "./types/topic.ts";
 /** @internal */

@@ -7,8 +7,15 @@ import {
 import { type ErrorCode, SordiniError } from "../errors.ts";
 import * as is from "../option-schemas.ts";
 import { checkTypes } from "../options.ts";
-import type { RegistryCallOptions, SchemaRegistry } from "../types/schema-registry.ts";
+import type {
+  CompatibilityOptions,
+  NewSchema,
+  RegistryCallOptions,
+  SchemaRegistry,
+} from "../types/schema-registry.ts";
+import type { TopicDefinition } from "../types/topic.ts";
 import { RegistryCalls, type RegistryContext } from "./calls.ts";
+import { checkTopics } from "./dry-run.ts";
 import { checkConfig, checkMinimums, fieldsOf, toSchema } from "./requests.ts";
 
 /** The errors with which the registry reports that the target of a deletion is gone. */
@@ -22,12 +29,25 @@ const alreadyDeleted: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 /** Implements `SchemaRegistry` on top of the client's shared connections. */
 export function createSchemaRegistry(context: RegistryContext): SchemaRegistry {
   const calls = new RegistryCalls(context);
-  return {
+  const registry: SchemaRegistry = {
+    async checkCompatibility(
+      subject: string | TopicDefinition | readonly TopicDefinition[],
+      schemaOrOptions?: NewSchema | RegistryCallOptions,
+      options: CompatibilityOptions = {},
+    ) {
+      if (typeof subject === "object") {
+        return checkTopics(registry, [subject].flat(), schemaOrOptions as RegistryCallOptions);
+      }
+      const fields = fieldsOf(options, ["normalize", "version"]);
+      const request = { subject, schema: toSchema(schemaOrOptions as NewSchema), ...fields };
+      return calls.call("checkSchemaCompatibility", request, options);
+    },
     ...schemaMethods(calls),
     ...listingMethods(calls),
     ...deletionMethods(calls),
     ...settingMethods(calls),
   };
+  return registry;
 }
 
 function schemaMethods(calls: RegistryCalls) {
@@ -41,11 +61,6 @@ function schemaMethods(calls: RegistryCalls) {
     async lookUp(subject, schema, options = {}) {
       const fields = fieldsOf(options, ["normalize", "deleted"]);
       return calls.call("lookUpSchema", { subject, schema: toSchema(schema), ...fields }, options);
-    },
-    async checkCompatibility(subject, schema, options = {}) {
-      const fields = fieldsOf(options, ["normalize", "version"]);
-      const request = { subject, schema: toSchema(schema), ...fields };
-      return calls.call("checkSchemaCompatibility", request, options);
     },
     async getSchema(id, options = {}) {
       const key = typeof id === "object" && id !== null ? { guid: id.guid } : { id };

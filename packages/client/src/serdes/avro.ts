@@ -59,6 +59,8 @@ export function avro(schema: AvroSchema, options: AvroOptions = {}): Serde<unkno
   const local = localSchema("AVRO", isTypeName ? `"${schema}"` : schema, options.references);
   const { type: own } = parseLocal(local, parseAvro);
   const format: RegisteredFormat<unknown> = {
+    compare: ({ reader, writer, strictness }) =>
+      compareAvro({ reader: parseAvro(reader).type, writer: parseAvro(writer).type }, strictness),
     local,
     payloadLayout: `Avro ${avroLayout(own)}`,
     readerOf: (writer, { isLossless }) =>

@@ -1,6 +1,6 @@
 // The entry "@sordini/client/json-schema".
 import { SchemaError } from "@sordini/schemas/format";
-import { jsonValidator } from "@sordini/schemas/json";
+import { jsonFormat, jsonValidator } from "@sordini/schemas/json";
 import { isRecord } from "../json-text.ts";
 import { invalid } from "../options.ts";
 import { json, string } from "../serializers.ts";
@@ -68,6 +68,7 @@ export function jsonSchema(
     ? standardJson(schema)
     : validatedJson(parseLocal(local, (own) => jsonValidator(own, "default")));
   const format: RegisteredFormat<unknown> = {
+    compare: (pair) => jsonFormat.compare(pair),
     local,
     readerOf(_writer, { isLossless }) {
       return (payload) => (isLossless ? readComplete(serde, payload) : serde.deserialize(payload));

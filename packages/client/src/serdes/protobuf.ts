@@ -71,6 +71,7 @@ export function protobuf(
     typeof source === "string" ? fromText(source, options) : fromGenerated(source, options);
   const ownPath = writeIndexPath(indexed, message);
   const format: RegisteredFormat<Message> = {
+    compare: (pair) => protobufFormat.compare(pair),
     local,
     payloadLayout: `Protobuf with the message index 0x${Buffer.from(ownPath).toString("hex")}`,
     readerOf(writer, { isLossless }) {

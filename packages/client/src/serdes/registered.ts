@@ -4,7 +4,6 @@ import type { ResolvedSchema, Schema, SchemaVersion } from "@sordini/model/schem
 import { SchemaError } from "@sordini/schemas/format";
 import { readRecordFrame, resolveSchema, schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
 import { SerializationError, SordiniError } from "../errors.ts";
-import type { SchemaRegistry } from "../types/schema-registry.ts";
 import type {
   Decoder,
   Framer,
@@ -14,6 +13,7 @@ import type {
   SerdeContext,
   SerdeHeaders,
   SerdePreparation,
+  SerdeRegistry,
 } from "../types/serde.ts";
 import type { LocalSchema } from "./local-schema.ts";
 import type { ReferencedSchema, RegistryOptions } from "./options.ts";
@@ -22,6 +22,7 @@ import type { ReferencedSchema, RegistryOptions } from "./options.ts";
 export interface RegisteredFormat<Received> {
   readonly local: LocalSchema;
   readonly payloadLayout?: string;
+  readonly compare: NonNullable<SerdePreparation<Received>["compare"]>;
   /** Returns a function that converts a payload of the local schema to one of `latest`. */
   converterTo(latest: ResolvedSchema): (payload: Uint8Array) => Uint8Array;
   /** Returns a function that decodes a payload that was written with `writer`. */
@@ -60,6 +61,7 @@ function registeredPreparation<Received>(
 ): SerdePreparation<Received> {
   return {
     payloadLayout: format.payloadLayout,
+    compare: format.compare,
     framerKey(use) {
       const { useLatest, autoRegister, normalize } = options;
       if (useLatest === true) return undefined;
@@ -101,12 +103,12 @@ function subjectOf({ subject }: RegistryOptions, use: { topic: string; side: Rec
 
 /** Finds or registers one schema, after the schemas that it refers to. */
 class Registration {
-  readonly #registry: SchemaRegistry;
+  readonly #registry: SerdeRegistry;
   readonly #options: RegistryOptions;
   /** By subject and text. A file that several others import is looked up once. */
   readonly #versions = new Map<string, number>();
 
-  constructor(registry: SchemaRegistry, options: RegistryOptions) {
+  constructor(registry: SerdeRegistry, options: RegistryOptions) {
     this.#registry = registry;
     this.#options = options;
   }
@@ -159,7 +161,7 @@ async function prepareDecoder<Received>(
 function resolve(
   schema: Schema,
   { schemaType }: LocalSchema,
-  registry: SchemaRegistry,
+  registry: SerdeRegistry,
 ): Promise<ResolvedSchema> {
   if (schema.schemaType !== schemaType) {
     throw new SchemaError(`The schema's type is ${schema.schemaType}, not ${schemaType}`);

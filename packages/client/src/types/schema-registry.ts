@@ -14,6 +14,7 @@ import type {
   SubjectVersion,
 } from "@sordini/model/schemas";
 import type { Secret, TlsOptions } from "./security.ts";
+import type { TopicDefinition } from "./topic.ts";
 
 /** A schema registry with Confluent's REST API. */
 export interface SchemaRegistryOptions {
@@ -50,6 +51,17 @@ export interface SchemaRegistry {
   register(subject: string, schema: NewSchema, options?: RegisterOptions): Promise<SchemaVersion>;
   /** Returns the subject's version that has this schema, or rejects with `SCHEMA_NOT_FOUND`. */
   lookUp(subject: string, schema: NewSchema, options?: LookUpOptions): Promise<SchemaVersion>;
+  /**
+   * Checks whether the registry would accept the key and value schemas of typed topics from a
+   * producer, given the serdes' options and references. It registers nothing, and needs only
+   * Describe on the subjects. Each topic of an array sees the schemas of those before it.
+   *
+   * @example const { isCompatible, messages } = await registry.checkCompatibility(orders);
+   */
+  checkCompatibility(
+    topics: TopicDefinition | readonly TopicDefinition[],
+    options?: RegistryCallOptions,
+  ): Promise<CompatibilityResult>;
   /** Checks a schema against the subject's compatibility level without registering it. */
   checkCompatibility(
     subject: string,

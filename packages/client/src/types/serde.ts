@@ -1,4 +1,10 @@
-import type { SchemaRegistry } from "./schema-registry.ts";
+import type {
+  FoundSchema,
+  Incompatibility,
+  Schema,
+  SchemaPair,
+  SchemaVersion,
+} from "@sordini/model/schemas";
 
 /** A key or value without a serde. A string is written as UTF-8. */
 export type Bytes = Uint8Array | string;
@@ -48,6 +54,8 @@ export interface SerdePreparation<Received> {
    * then wait in order. If this step fails, they fail with its error.
    */
   prepareFramer(context: SerdeContext): Promise<Framer>;
+  /** Lists why one schema of the serde's format cannot read the data of another. */
+  readonly compare?: ((pair: SchemaPair) => readonly Incompatibility[]) | undefined;
   /**
    * Serdes that return the same key share the result of `prepareFramer` within a client, so that a
    * serde that is created for each send does not call the registry each time.
@@ -69,12 +77,26 @@ export interface SerdePreparation<Received> {
 /** Says what a serde is prepared for. */
 export interface SerdeContext {
   /** The registry of the client's cluster. */
-  readonly registry: SchemaRegistry;
+  readonly registry: SerdeRegistry;
   readonly topic: string;
   readonly side: RecordSide;
   /** Whether a decoder must throw instead of leaving out a field. Streams sets this for keys. */
   readonly isLossless?: boolean | undefined;
 }
+
+/** The methods of `SchemaRegistry` that a serde calls. A dry run implements them too. */
+export interface SerdeRegistry {
+  register(subject: string, schema: Schema, options: Normalizing): Promise<SchemaVersion>;
+  lookUp(subject: string, schema: Schema, options: Normalizing): Promise<SchemaVersion>;
+  getSchema(id: number | { readonly guid: string }): Promise<FoundSchema>;
+  getVersion(
+    subject: string,
+    version: number | "latest",
+    options?: { readonly deleted: boolean },
+  ): Promise<SchemaVersion>;
+}
+
+type Normalizing = { readonly normalize: boolean | undefined };
 
 /** The part of a record that a serde encodes. */
 export type RecordSide = "key" | "value";

@@ -8,8 +8,8 @@ import {
   type Decoder,
   json,
   type SchemaId,
-  type SchemaRegistry,
   type SerdePreparation,
+  type SerdeRegistry,
   SerializationError,
   string,
 } from "@sordini/client";
@@ -58,7 +58,7 @@ export class OriginalValues implements WriterSchemas {
   /** How the values of each source begin whose serde is `json()` without a schema. */
   readonly #jsonHeads: string[] = [];
   /** A topology can run on several clusters, where the same id names different schemas. */
-  readonly #byRegistry = new WeakMap<SchemaRegistry, Map<string, Decoder<unknown>>>();
+  readonly #byRegistry = new WeakMap<SerdeRegistry, Map<string, Decoder<unknown>>>();
   /** The decoders of the selected registry. Null in the test driver, whose records have no ids. */
   #decoders: Map<string, Decoder<unknown>> | null = null;
 
@@ -122,7 +122,7 @@ export class OriginalValues implements WriterSchemas {
     };
   }
 
-  select(registry: SchemaRegistry | undefined): void {
+  select(registry: SerdeRegistry | undefined): void {
     this.#decoders = registry === undefined ? null : this.#decodersOf(registry);
   }
 
@@ -130,11 +130,11 @@ export class OriginalValues implements WriterSchemas {
     return schemaPattern.exec(entry)?.[1] ?? null;
   }
 
-  loadedIn(registry: SchemaRegistry): Iterable<string> {
+  loadedIn(registry: SerdeRegistry): Iterable<string> {
     return this.#decodersOf(registry).keys();
   }
 
-  async load(registry: SchemaRegistry, schemas: Iterable<string>): Promise<void> {
+  async load(registry: SerdeRegistry, schemas: Iterable<string>): Promise<void> {
     const decoders = this.#decodersOf(registry);
     for (const schema of schemas) {
       const [topic = "", id = ""] = schema.split(":");
@@ -145,7 +145,7 @@ export class OriginalValues implements WriterSchemas {
     }
   }
 
-  #decodersOf(registry: SchemaRegistry): Map<string, Decoder<unknown>> {
+  #decodersOf(registry: SerdeRegistry): Map<string, Decoder<unknown>> {
     const decoders = this.#byRegistry.get(registry) ?? new Map<string, Decoder<unknown>>();
     this.#byRegistry.set(registry, decoders);
     return decoders;
