@@ -48,10 +48,18 @@ export function planDeployment(plan: Plan, facts: Facts): Deployment {
     manifest.parts
       .map((part) => ({ part, facts, proposal }))
       .some((subject) => switchesBuffer(subject) || noWayBack(subject) !== null);
+  return { manifest, partitionCounts, report: withVerdict({ app: plan.name, needsStop, steps }) };
+}
+
+/** Returns the plan that consists of these steps. */
+export function withVerdict({
+  app,
+  needsStop,
+  steps,
+}: Pick<DeploymentPlan, "app" | "needsStop" | "steps">): DeploymentPlan {
   const isRefused = steps.some(({ action }) => action === "refuse");
-  const report: DeploymentPlan = { app: plan.name, isRefused, needsStop, steps };
-  Object.defineProperty(report, "toString", { value: () => formatPlan(report) });
-  return { manifest, partitionCounts, report };
+  const report: DeploymentPlan = { app, isRefused, needsStop, steps };
+  return Object.defineProperty(report, "toString", { value: () => formatPlan(report) });
 }
 
 /** Throws TOPOLOGY_CHANGED, with every reason and way forward, if the plan is refused. */

@@ -8,15 +8,21 @@
 // 5. Publish the description for tools.
 
 import { type Clock, counted } from "@sordini/base";
-import { type ClientApi, type ClientLogger, SordiniError, type Topic } from "@sordini/client";
+import {
+  type ClientApi,
+  type ClientLogger,
+  SordiniError,
+  type Topic,
+  type TopicDefinition,
+} from "@sordini/client";
 import type { PartLives } from "../contracts/parts.ts";
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
 import { topicNameOf } from "../topics.ts";
-import type { DeploymentPlan } from "../types/deployment.ts";
+import type { DeploymentPlan, DeploymentStep } from "../types/deployment.ts";
 import { checkInternalTopics, checkTopicSettings, checkUserTopics } from "./checks.ts";
 import { countMembers, createTopics, findTopicIds, findTopics, listTopics } from "./cluster.ts";
-import { checkAccepted, type Deployment } from "./deployment.ts";
+import { checkAccepted, type Deployment, withVerdict } from "./deployment.ts";
 import { describeParts } from "./catching-up.ts";
 import { descriptionOf, retiredPartsOf } from "./description.ts";
 import { readDeployment } from "./facts.ts";
@@ -138,7 +144,31 @@ export async function planApp(
   if (metadata !== null && !report.isRefused) {
     await checkInternalTopics(client, plan.name, keptTopicsOf(metadata, manifest));
   }
-  return report;
+  const refusedSinks = await checkSinkSchemas(client, plan);
+  return withVerdict({ ...report, steps: [...report.steps, ...refusedSinks] });
+}
+
+/** Returns a step for each sink that `prepareSinkSchemas` would fail on. */
+async function checkSinkSchemas(client: ClientApi, plan: Plan): Promise<DeploymentStep[]> {
+  const registry = client.schemaRegistry();
+  const sinks = sinksWithSchemas(plan);
+  if ((await registry.checkCompatibility(sinks)).isCompatible) return [];
+  // Sinks can share a subject, so each one is checked after those that were accepted.
+  const accepted: TopicDefinition[] = [];
+  const refused = new Map<string, readonly string[]>();
+  for (const sink of sinks) {
+    const { isCompatible, messages } = await registry.checkCompatibility([...accepted, sink]);
+    if (isCompatible) accepted.push(sink);
+    else refused.set(sink.name, messages);
+  }
+  return Array.from(refused, ([name, notes]) => ({ kind: "topic", name, action: "refuse", notes }));
+}
+
+function sinksWithSchemas(plan: Plan): TopicDefinition[] {
+  return plan.subtopologies
+    .flatMap(({ nodes }) => nodes)
+    .flatMap((node) => (node.kind === "sink" && typeof node.topic !== "string" ? [node.topic] : []))
+    .filter(({ key, value }) => key?.preparation !== undefined || value?.preparation !== undefined);
 }
 
 async function findMetadata(client: ClientApi, app: string): Promise<AppMetadata | null> {
@@ -199,12 +229,10 @@ export async function describeApp(client: ClientApi, plan: Plan): Promise<Prepar
  * the start instead of the first result. The client keeps the ids for the instance's producer.
  */
 async function prepareSinkSchemas(client: ClientApi, plan: Plan): Promise<void> {
-  for (const node of plan.subtopologies.flatMap(({ nodes }) => nodes)) {
-    if (node.kind !== "sink" || typeof node.topic === "string") continue;
-    const { name: topic, key, value } = node.topic;
-    if (key?.preparation === undefined && value?.preparation === undefined) continue;
+  for (const sink of sinksWithSchemas(plan)) {
+    const topic = sink.name;
     await using producer = client.producer({ isTraced: false, idempotent: false });
-    await producer.ready(node.topic).catch((cause: unknown) => {
+    await producer.ready(sink).catch((cause: unknown) => {
       if (!(cause instanceof SordiniError) || cause.retriable) throw cause;
       throw new SordiniError(
         cause.code,

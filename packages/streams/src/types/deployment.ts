@@ -12,7 +12,7 @@ export interface DeploymentPlan {
   readonly isRefused: boolean;
   /** Whether the running instances must stop before the first new one starts. */
   readonly needsStop: boolean;
-  /** One step for each store and `keyBy`, including those that are retired. */
+  /** One step for each store and `keyBy`, even if it is retired, and for each refused topic. */
   readonly steps: readonly DeploymentStep[];
   /** Returns the plan as lines of text. */
   toString(): string;
@@ -20,7 +20,7 @@ export interface DeploymentPlan {
 
 /** What a deployment does with one store or `keyBy`. */
 export interface DeploymentStep {
-  /** Whether the step concerns a store, a `keyBy`, or a refused option of a source or sink. */
+  /** Whether the step concerns a store, a `keyBy`, or a topic's refused option or schema. */
   readonly kind: "store" | "keyBy" | "topic";
   /** The name in the topology, which `resetApp` also accepts. */
   readonly name: string;

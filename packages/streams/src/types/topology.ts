@@ -111,6 +111,7 @@ export interface Topology<Tables> extends TopologyDefinition<Tables> {
   /**
    * Resolves to what `start` would do with each store and `keyBy`, and changes nothing. The app may
    * be running. Rejects as `start` does if topics are missing or their partition counts differ.
+   * The plan is also refused if the registry would refuse the schema of a sink.
    * @beta
    */
   plan(client: ClientApi, options?: PlanOptions): Promise<DeploymentPlan>;

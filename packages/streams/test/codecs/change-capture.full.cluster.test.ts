@@ -116,6 +116,9 @@ test("does not start if the registry refuses the schema of a sink", async () => 
   const app = topology("refused", ({ stream }) => {
     stream({ name: "texts", value: string }).to({ name: "refusing", value: avro("string") });
   });
+  const plan = await app.plan(client);
+  expect(plan).toMatchObject({ isRefused: true, steps: [{ name: "refusing", action: "refuse" }] });
+  expect(String(plan)).toMatch(/would refuse to start.*refusing-value/s);
   await expect(
     app.start(client, { stateDir: stateDirectory(), deadLetter: "dead" }),
   ).rejects.toMatchObject({
