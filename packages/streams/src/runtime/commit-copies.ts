@@ -14,6 +14,7 @@ import { StreamsError } from "../errors.ts";
 import { oneAtATime } from "../waiting.ts";
 import type { InstanceContext } from "./context.ts";
 import { CopyReader } from "./copy-reader.ts";
+import type { LostOffset } from "./failures.ts";
 import { type Decision, decideResume, type ResumeFacts } from "./resume-rule.ts";
 import type { StartedPartitions } from "./started-partitions.ts";
 import type { TopicWatcher } from "./topic-watcher.ts";
@@ -62,6 +63,26 @@ export class CommitCopies {
       return metadata === null ? [] : [[each.topic, metadata] as const];
     });
     return new Map((await Promise.all(entries)).flat());
+  }
+
+  /** Finds how far the app had read partitions whose committed offsets are gone. */
+  async describeLost(partitions: readonly TopicPartition[]): Promise<LostOffset[]> {
+    const { client, topics } = this.#options;
+    const reader = await this.#openReader();
+    const starts = await client.admin().listOffsets(partitions, "earliest");
+    const lost = starts.map(async ({ topic, partition, offset: logStart }) => {
+      const source = { topic, partition };
+      const unknown = { ...source, reached: null, logStart: logStart ?? 0 };
+      const copy = await reader.lastOf(commitKeyOf(source), null);
+      // An app without stores does not copy every commit, so its copy may be out of date.
+      if (copy?.fields.hasState !== 1 || copy.topicId !== topics.idOf(topic)) return unknown;
+      const reached = copy.fields.offset ?? 0;
+      // A log forgets the leader epochs before its start, which must not look like a truncation.
+      const isTruncated =
+        reached > unknown.logStart && (await this.#survivingEnd(source, copy)) < reached;
+      return isTruncated ? unknown : { ...unknown, reached };
+    });
+    return Promise.all(lost);
   }
 
   async #verifyOne(committed: ConsumerOffset): Promise<CommitMetadata | null> {

@@ -70,14 +70,57 @@ export function consumerError(app: string, cause: unknown): unknown {
   return cause;
 }
 
-export function missingOffsetsError(app: string, partitions: readonly string[]): StreamsError {
+/** A partition whose committed offset is gone. */
+export interface LostOffset {
+  readonly topic: string;
+  readonly partition: number;
+  /** The first offset that the app has not processed. Null if that is unknown. */
+  readonly reached: number | null;
+  readonly logStart: number;
+}
+
+export function missingOffsetsError(app: string, lost: readonly LostOffset[]): StreamsError {
   return new StreamsError(
     "MISSING_OFFSETS",
-    `App "${app}" has lost its committed offsets for ${partitions.join(", ")}, so it cannot tell ` +
-      "which records it has processed. The offsets have expired (offsets.retention.minutes), or " +
-      "the group or the topic was deleted. Start over with `sordini streams reset`, or keep the " +
-      "state and set the offsets with `sordini group reset`.",
+    `App "${app}" has lost its committed offsets for ${someOf(lost)}. They have expired ` +
+      "(offsets.retention.minutes), or the group or the topic was deleted. To start over with " +
+      `empty state, run \`sordini streams reset ${app}\`. ${adviceToContinue(app, lost)}`,
   );
+}
+
+function adviceToContinue(app: string, lost: readonly LostOffset[]): string {
+  const reset = `sordini group reset ${app} --create`;
+  const unknown = lost.filter(({ reached }) => reached === null);
+  if (unknown.length > 0) {
+    const topics = Array.from(
+      Map.groupBy(unknown, ({ topic }) => topic),
+      ([topic, own]) => `--topic ${topic}:${own.map(({ partition }) => partition).join()}`,
+    );
+    return (
+      `It cannot continue exactly in ${someOf(unknown)}: only an app with stores keeps a copy ` +
+      "of its offsets, and a copy does not apply to a recreated, restored or truncated topic. " +
+      "To choose a position, which can skip or repeat records, stop all instances and run " +
+      `\`${reset} ${topics.join(" ")} --to POSITION\` with earliest, latest or @TIME.`
+    );
+  }
+  const lines = lost.map(
+    ({ topic, partition, reached, logStart }) =>
+      `${topic},${partition},${Math.max(reached ?? 0, logStart)}`,
+  );
+  const command = `printf '%s\\n' ${lines.join(" ")} | ${reset} --from-file -`;
+  const how = `stop all instances and run \`${command}\``;
+  const expired = lost.filter(({ reached, logStart }) => (reached ?? 0) < logStart);
+  if (expired.length === 0) return `To keep the state and continue exactly, ${how}.`;
+  return (
+    `Records of ${someOf(expired)} were deleted before the app read them. ` +
+    `To keep the state and continue without those records, ${how}.`
+  );
+}
+
+function someOf(lost: readonly LostOffset[]): string {
+  const names = lost.slice(0, 5).map(({ topic, partition }) => `${topic}-${partition}`);
+  const restCount = lost.length - names.length;
+  return restCount === 0 ? names.join(", ") : `${names.join(", ")} and ${restCount} more`;
 }
 
 export function lostRecordsError(cause: SordiniError, offset: number): SordiniError {

@@ -8,13 +8,16 @@ import type {
 import { readMetadata, sendEntry } from "../admin/metadata-topic.ts";
 import { oncePerTick } from "../waiting.ts";
 import type { InstanceContext } from "./context.ts";
-import { missingOffsetsError } from "./failures.ts";
+import { type LostOffset, missingOffsetsError } from "./failures.ts";
 
 export interface StartedPartitionsOptions {
   readonly client: ClientApi;
   readonly consumer: Consumer;
   /** The partitions that the metadata topic had recorded when the instance started. */
   readonly known: ReadonlySet<string>;
+  /** The topics that the app reads, including its repartition topics. */
+  readonly sources: readonly string[];
+  readonly describeLost: (partitions: readonly TopicPartition[]) => Promise<LostOffset[]>;
 }
 
 /**
@@ -24,21 +27,19 @@ export interface StartedPartitionsOptions {
  */
 export class StartedPartitions {
   readonly #context: InstanceContext;
-  readonly #client: ClientApi;
-  readonly #consumer: Consumer;
+  readonly #options: StartedPartitionsOptions;
   readonly #producer: Producer;
   /** The names of the partitions that are known to be recorded. Only a reset removes any. */
   readonly #started: Set<string>;
   /** The partitions whose offsets the next request fetches. */
   readonly #requested: TopicPartition[] = [];
 
-  constructor(context: InstanceContext, { client, consumer, known }: StartedPartitionsOptions) {
+  constructor(context: InstanceContext, options: StartedPartitionsOptions) {
     this.#context = context;
-    this.#client = client;
-    this.#consumer = consumer;
-    this.#started = new Set(known);
+    this.#options = options;
+    this.#started = new Set(options.known);
     // A repeated entry is harmless, so the producer does not need a producer id.
-    this.#producer = client.producer({ isTraced: false, idempotent: false });
+    this.#producer = options.client.producer({ isTraced: false, idempotent: false });
   }
 
   includes(partitions: readonly TopicPartition[]): boolean {
@@ -56,8 +57,7 @@ export class StartedPartitions {
     const byName = await this.#fetchRequested();
     const committed = partitions.map((each) => byName.get(nameOf(each)) as ConsumerOffset);
     const uncommitted = committed.filter(({ offset }) => offset === null);
-    const lost = uncommitted.map(nameOf).filter((name) => this.#started.has(name));
-    if (lost.length > 0) throw missingOffsetsError(this.#context.app, lost);
+    if (uncommitted.some((each) => this.includes([each]))) throw await this.#explainLoss();
     return committed;
   }
 
@@ -74,17 +74,35 @@ export class StartedPartitions {
 
   /** Tasks that share this request continue together, so they also share their later requests. */
   readonly #fetchRequested = oncePerTick(async () => {
-    const committed = await this.#consumer.committed(this.#requested.splice(0));
+    const committed = await this.#options.consumer.committed(this.#requested.splice(0));
     return new Map(committed.map((each) => [nameOf(each), each]));
+  });
+
+  /** The error covers the partitions of all tasks, so that one command repairs the whole app. */
+  readonly #explainLoss = oncePerTick(async () => {
+    const { consumer, sources, describeLost } = this.#options;
+    const partitions = [...this.#started].sort().map(partitionOf);
+    const committed = await consumer.committed(
+      partitions.filter(({ topic }) => sources.includes(topic)),
+    );
+    const lost = committed
+      .filter(({ offset }) => offset === null)
+      .map(({ topic, partition }) => ({ topic, partition }));
+    return missingOffsetsError(this.#context.app, await describeLost(lost));
   });
 
   readonly #refresh = oncePerTick(async () => {
     const { app, signal } = this.#context;
-    const metadata = await readMetadata(this.#client, app, signal);
+    const metadata = await readMetadata(this.#options.client, app, signal);
     for (const name of metadata?.started ?? []) this.#started.add(name);
   });
 }
 
 function nameOf({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
+}
+
+function partitionOf(name: string): TopicPartition {
+  const at = name.lastIndexOf("-");
+  return { topic: name.slice(0, at), partition: Number(name.slice(at + 1)) };
 }

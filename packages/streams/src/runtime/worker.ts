@@ -96,7 +96,13 @@ export class Worker {
     const sourceIds = sourceStarts.map(({ topic, topicId }) => [topic, topicId] as const);
     const knownIds = new Map([...topicIds, ...sourceIds]);
     this.#topics = new TopicWatcher(context, { admin: this.#admin, names, topicIds: knownIds });
-    this.#started = new StartedPartitions(context, { client, consumer, known: options.started });
+    this.#started = new StartedPartitions(context, {
+      client,
+      consumer,
+      known: options.started,
+      sources: sources.map(({ topicName }) => topicName),
+      describeLost: (partitions) => this.#copies.describeLost(partitions),
+    });
     this.#limitWatcher = this.#newLimitWatcher(subtopologies);
     const hasState = stores.length > 0;
     this.#agreement = this.#newAgreement(hasState);

@@ -108,6 +108,21 @@ test.each([
   })(),
 );
 
+test.each([
+  { app: "counter", stages: 2, options: {}, advice: /were deleted before.*orders,0,12 /s },
+  { app: "copier", stages: 1, options: copier(orders.name), advice: /cannot continue exactly/ },
+])("the $app says why its lost offsets cannot be replaced", ({ app, stages, options, advice }) =>
+  withCluster(1, async (f) => {
+    await Promise.all([f.create(counts.name), f.create(copies.name)]);
+    await f.send(10);
+    await run(f, 10 * stages, options);
+    await f.send(5);
+    await f.sdk.admin().deleteRecords([{ topic: orders.name, partition: 0, beforeOffset: 12 }]);
+    await f.sdk.admin().deleteGroups([app]);
+    expect(await failureOf(f, options)).toMatchObject({ message: expect.stringMatching(advice) });
+  })(),
+);
+
 test(
   "a reset changes nothing if its topics cannot be deleted",
   withCluster(1, async (f) => {

@@ -64,5 +64,20 @@ test(
     const stopped = start(f, "b").then(({ app }) => app.stopped);
     await expect(stopped).rejects.toMatchObject({ code: "MISSING_OFFSETS" });
     await expectExactCounts(f, 20);
+
+    // The offsets in the message continue exactly, even if records have arrived since.
+    await f.send(10);
+    const message = String(await stopped.catch((error: Error) => error.message));
+    expect(message).toContain("continue exactly");
+    const offsets = Array.from(message.matchAll(/(\S+),(\d+),(\d+)/g), (match) => ({
+      topic: match[1] as string,
+      partition: Number(match[2]),
+      offset: Number(match[3]),
+    }));
+    await f.sdk.admin().resetGroupOffsets("counter", { offsets });
+    const { app } = await start(f, "c");
+    await f.until(() => app.counts.processed === 20);
+    await expectExactCounts(f, 30);
+    await app.close();
   }),
 );
