@@ -127,6 +127,7 @@ export async function listApps(
       lastError: outcome?.lastError ?? null,
       instanceCount: group?.members ?? null,
       ...progressOf(offsets ?? [], group === undefined ? [] : [group]),
+      watermarkMs: watermarkOf(withoutEmptyTasks(offsets ?? [])),
     };
   });
   return { apps: await Promise.all(apps), warnings: [...warnings, ...tooLarge.sort()] };
@@ -169,6 +170,7 @@ export function reportOf({ app, description, group, committed, outcome }: Publis
   const tasks = description.subtopologies.flatMap((topics) =>
     tasksOf(topics, { partitions, offsets }, holderOf),
   );
+  const timed = withoutEmptyTasks(offsets, description);
   const waitsFor = group?.members.length ? awaitedIn(offsets) : [];
   const instances = (group?.members ?? []).map(({ memberId, clientId, host }) => {
     const owned = tasks.filter((task) => task.memberId === memberId);
@@ -181,7 +183,8 @@ export function reportOf({ app, description, group, committed, outcome }: Publis
     lastError: outcome.lastError,
     nodeCounts: nodeCountsOf(description, offsets),
     ...progressOf(offsets, partitions),
-    heldBy: holderOf(offsets),
+    watermarkMs: watermarkOf(timed),
+    heldBy: holderOf(timed),
     instances,
     tasks,
     ...description,
@@ -281,12 +284,43 @@ function progressOf(
 ): Progress {
   const commits = offsets.flatMap((each) => ownMetadataOf(each) ?? []);
   const lags = inputs.flatMap(({ lag }) => lag ?? []);
-  const watermarkMs = byWatermark(offsets)[0]?.watermarkMs ?? -1;
   return {
     lag: lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag),
     counts: commits.length === 0 ? null : committedCounts(commits),
-    watermarkMs: watermarkMs < 0 ? null : watermarkMs,
+    watermarkMs: watermarkOf(offsets),
   };
+}
+
+function watermarkOf(offsets: readonly GroupOffset[]): number | null {
+  const watermarkMs = byWatermark(offsets)[0]?.watermarkMs ?? -1;
+  return watermarkMs < 0 ? null : watermarkMs;
+}
+
+/**
+ * Leaves out the tasks that have seen no event time, because they have nothing to close. If others
+ * wait for such a task, their repartition topic has no watermark either, and that remains. Without
+ * a description, all partitions with the same number count as one task.
+ */
+function withoutEmptyTasks(
+  offsets: readonly GroupOffset[],
+  description?: AppDescription,
+): GroupOffset[] {
+  const { subtopologies = [], nodes = [] } = description ?? {};
+  const indexes = new Map(
+    subtopologies.flatMap((topics, index) => topics.map((topic) => [topic, index] as const)),
+  );
+  const repartitions = new Set(
+    nodes.flatMap(({ kind, label }) => (kind === "repartition" ? [label] : [])),
+  );
+  const tasks = Map.groupBy(
+    byWatermark(offsets),
+    ({ topic, partition }) => `${indexes.get(topic) ?? 0}-${partition}`,
+  );
+  return [...tasks.values()]
+    .filter((own) =>
+      own.some(({ topic, watermarkMs }) => watermarkMs >= 0 || repartitions.has(topic)),
+    )
+    .flat();
 }
 
 /** Returns the partitions that have a watermark, with the smallest first. */

@@ -60,3 +60,24 @@ test("an app's status survives restarts, and a rewound app refuses to run", asyn
   await resetApp(client, "site");
   await until(async () => (await listApps(client)).apps.length === 0);
 });
+
+test("an empty partition hides the watermark only if other tasks wait for it", async () => {
+  const pings = { name: "pings", key: string, value: json<number>() } as const;
+  await createTopics(client, 2, [pings]);
+  await client.producer().send(pings, { partition: 0, key: "a", value: 9_000 });
+  for (const [name, watermarkMs, heldBy] of [
+    ["apart", 9_000, null],
+    ["merged", null, "pings-1"],
+  ] as const) {
+    const app = await topology(name, ({ stream }) => {
+      const source = stream(pings, { time: (atMs) => atMs });
+      const keyed = name === "merged" ? source.keyBy("all", () => "all") : source;
+      keyed.window(tumbling({ sizeMs: 1_000, graceMs: 0 })).count("counts");
+    }).start(client, { stateDir: stateDirectory(), idlePartitionMs: 600_000 });
+    await until(() => app.counts.processed === (name === "merged" ? 2 : 1));
+    await app.close();
+    expect(await inspectApp(client, name)).toMatchObject({ watermarkMs, heldBy });
+    const { apps } = await listApps(client);
+    expect(apps.find((each) => each.app === name)).toMatchObject({ watermarkMs });
+  }
+});
