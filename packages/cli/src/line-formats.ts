@@ -11,7 +11,7 @@ export type Header = readonly [name: string, value: Bytes | null];
 export interface LineFormat {
   readonly input: "text" | "jsonl";
   /** The key separator. Its first occurrence splits a line. Without it, the line is the value. */
-  readonly key?: string;
+  readonly keySeparator?: string;
   /** The key of every record. */
   readonly fixedKey?: string;
   readonly emptyAsNull?: boolean;
@@ -26,20 +26,21 @@ export function lineParser(format: LineFormat): LineParser {
 }
 
 function textParser(format: LineFormat): LineParser {
-  const { key, fixedKey, emptyAsNull, header: headers, partition } = format;
+  const { keySeparator, fixedKey, emptyAsNull, header: headers, partition } = format;
   const side = (bytes: Uint8Array) => (emptyAsNull === true && bytes.length === 0 ? null : bytes);
   if (fixedKey !== undefined) {
     const keyBytes = side(Buffer.from(fixedKey));
     return (line) => ({ key: keyBytes, value: side(line), headers, partition });
   }
-  if (key === undefined) return (line) => ({ value: side(line), headers, partition });
-  const separator = Buffer.from(key);
+  if (keySeparator === undefined) return (line) => ({ value: side(line), headers, partition });
+  const separator = Buffer.from(keySeparator);
   // In rpk and kcat, -k is the key itself. A separator rarely contains letters or digits.
-  const looksLikeKey = /[\p{L}\p{N}]/u.test(key);
+  const looksLikeKey = /[\p{L}\p{N}]/u.test(keySeparator);
   const hint = looksLikeKey ? " (-k is the separator; --fixed-key gives all records one key)" : "";
   return (line) => {
     const at = Buffer.from(line.buffer, line.byteOffset, line.length).indexOf(separator);
-    if (at < 0) throw new UserError(`has no ${JSON.stringify(key)} between key and value${hint}`);
+    if (at < 0)
+      throw new UserError(`has no ${JSON.stringify(keySeparator)} between key and value${hint}`);
     const value = side(line.subarray(at + separator.length));
     return { key: side(line.subarray(0, at)), value, headers, partition };
   };

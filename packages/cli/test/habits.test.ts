@@ -48,7 +48,9 @@ test.each([
   ["cluster wait --brokers a:1", "For their addresses, use -b."],
   ["topic create t retention.ms=7d", "write --config before each setting"],
   ["topic alter t retention.ms=7d", "write --config before each setting"],
-  ["produce t --fixed-key a -k :", "cannot be used with option '-k, --key <separator>'"],
+  ["produce t --fixed-key a -k :", "cannot be used with option '-k, --key-separator <text>'"],
+  ["produce t --key van-1", "use --fixed-key"],
+  ["consume t --key van-1", "does not filter"],
   ["produce t --fixed-key a -i jsonl", "--fixed-key is for text input"],
 ])("%s fails with advice", async (line, advice) => {
   const stderr = expect.stringContaining(advice);
@@ -78,6 +80,6 @@ test("produce --fixed-key gives every record that key, and -k points to it", asy
     { key: "SFO", value: "a:1" },
     { key: "SFO", value: "b" },
   ]);
-  const { stderr } = await runIn(fixture, ["produce", "t", "--key", "SFO"]);
+  const { stderr } = await runIn(fixture, ["produce", "t", "-k", "SFO"]);
   expect(stderr).toContain("--fixed-key gives all records one key");
 });

@@ -34,7 +34,7 @@ interface Options extends RangeOptions {
   readonly count?: number;
   readonly exitAtEnd?: boolean;
   readonly timeout?: number;
-  readonly key?: string;
+  readonly keySeparator?: string;
   readonly format?: RecordWriter;
   readonly decode: (typeof decodeModes)[number];
   readonly output: "text" | "jsonl";
@@ -72,7 +72,7 @@ export function consume(context: Context): Command {
     .option("--exit-at-end", "Exit after the records that existed when the command started")
     .option("--timeout <time>", "Fail if a partition is unreadable for this long", duration)
     .option(
-      "-k, --key <separator>",
+      "-k, --key-separator <text>",
       "Print the key and this separator before the value (default on a terminal: a tab)",
       keySeparator,
     )
@@ -164,11 +164,11 @@ function outputOrOffsetOption({ now }: Context, command: Command): Option {
 }
 
 function writerOf({ stdout }: Context, command: Command): RecordWriter {
-  const { output, format, key } = command.opts<Options>();
+  const { output, format, keySeparator: separator } = command.opts<Options>();
   const choices = [
     { flag: "-o jsonl", write: output === "jsonl" ? jsonLine : undefined },
     { flag: "-f", write: format },
-    { flag: "-k", write: key === undefined ? undefined : keyedLine(key) },
+    { flag: "-k", write: separator === undefined ? undefined : keyedLine(separator) },
   ];
   const [first, second] = choices.filter(({ write }) => write !== undefined);
   if (second !== undefined) {

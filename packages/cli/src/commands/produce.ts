@@ -105,11 +105,11 @@ function withLineFormat(command: Command): Command {
   return command
     .addOption(input.choices(["text", "jsonl"]).default("text"))
     .option(
-      "-k, --key <separator>",
+      "-k, --key-separator <text>",
       "Split each line into key and value at this separator; \\t is a tab",
       keySeparator,
     )
-    .addOption(fixedKey.conflicts("key"))
+    .addOption(fixedKey.conflicts("keySeparator"))
     .option("-Z, --empty-as-null", "Send an empty key as null, and an empty value as a tombstone")
     .option(
       "-H, --header <name=value>",
@@ -122,8 +122,14 @@ function withLineFormat(command: Command): Command {
 }
 
 function checkLineFormat(command: Command): void {
-  const { input, key, fixedKey, emptyAsNull, keepPartition } = command.opts<LineFormat>();
-  if (input === "jsonl" && (key !== undefined || emptyAsNull === true)) {
+  const {
+    input,
+    keySeparator: separator,
+    fixedKey,
+    emptyAsNull,
+    keepPartition,
+  } = command.opts<LineFormat>();
+  if (input === "jsonl" && (separator !== undefined || emptyAsNull === true)) {
     command.error("error: -k and -Z are for text input and cannot be used with -i jsonl");
   }
   if (input === "jsonl" && fixedKey !== undefined) {

@@ -37,6 +37,16 @@ export const optionHints: readonly OptionHint[] = [
     command: "health",
     advice: "use `sordini cluster health`, because `health` checks only the local server",
   })),
+  {
+    flag: "--key",
+    command: "produce",
+    advice: "use --fixed-key to give all records one key, or --key-separator to split each line",
+  },
+  {
+    flag: "--key",
+    command: "consume",
+    advice: "use --key-separator to print the keys, and then grep, because consume does not filter",
+  },
   { flag: "--reset-offsets", command: "queue", advice: "use `sordini queue reset`" },
   { flag: "--reset-offsets", command: "group", advice: "use `sordini group reset`" },
   { flag: "--alter", command: "config", advice: "use `sordini config set` or `config delete`" },

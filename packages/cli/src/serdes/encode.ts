@@ -112,7 +112,8 @@ async function findSchema(side: RecordSide, { client, topic, options, signal }: 
   const subject = `${topic}-${side}`;
   const lookUp = () => registry.getVersion(subject, choice?.version ?? "latest", { signal });
   if (choice !== undefined || options[`${side}Message`] !== undefined) return lookUp();
-  const hasKeys = options.input === "jsonl" || (options.key ?? options.fixedKey) !== undefined;
+  const hasKeys =
+    options.input === "jsonl" || (options.keySeparator ?? options.fixedKey) !== undefined;
   if (side === "key" && !hasKeys) return null;
   try {
     return await lookUp();
