@@ -96,6 +96,10 @@ describeConsole("the overview of a secure cluster", { secure: true }, (fixture) 
     const page = await fixture.open("/ui/", { user });
     await heading(page, "No problem was found, but some checks were skipped").waitFor();
     await page.getByText("You lack permission").waitFor();
+    const reason = page.getByText("Not fully checked").first();
+    expect(await reason.isVisible()).toBe(false);
+    await page.getByText("Skipped checks").click();
+    await reason.waitFor();
     const topics = page.locator(".stat", { hasText: "Topics" }).getByRole("definition");
     await expect.poll(() => topics.innerText()).toBe("1");
     await expectAccessible(page);

@@ -135,11 +135,16 @@ function Verdict({ health }: { health: ClusterHealth }) {
         {health.status === "healthy" && health.skipped.length === 0 && (
           <p class="muted">All checks of the nodes, partitions, disks and transactions passed.</p>
         )}
-        {health.skipped.map(({ checks, reason }) => (
-          <p key={reason} class="muted">
-            Not fully checked: {checks.join(", ")}. {reason}
-          </p>
-        ))}
+        {health.skipped.length > 0 && (
+          <details>
+            <summary class="muted">Skipped checks</summary>
+            {health.skipped.map(({ checks, reason }) => (
+              <p key={reason} class="muted">
+                Not fully checked: {checks.join(", ")}. {reason}
+              </p>
+            ))}
+          </details>
+        )}
       </div>
     </div>
   );

@@ -26,6 +26,14 @@ const charts: readonly ChartDefinition[] = [
 /** Shows the last hour of the cluster's traffic, or of one topic's. */
 export function Traffic({ topic }: { topic?: string }) {
   const { query, timesMs, valuesOf } = useLastHour({ of: "traffic", topic });
+  // This is normal for a user who has rights only on a team's topics, so it takes just one line.
+  if (topic === undefined && query.error?.status === 403) {
+    return (
+      <p class="muted" title={query.error.message}>
+        You lack permission to see the whole cluster's traffic.
+      </p>
+    );
+  }
   if (query.data === undefined) {
     return (
       <Card title="Traffic" flush>
