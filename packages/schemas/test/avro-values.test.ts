@@ -107,3 +107,49 @@ test("hostile data neither reaches a prototype nor exhausts the memory", () => {
   const payload = avroFromValue(typeOf("long"), 2n ** 40n);
   expect(() => avroValueReader({ reader: nulls, writer: nulls })(payload)).toThrow("too many");
 });
+
+const decimal = { type: "bytes", logicalType: "decimal", precision: 5, scale: 2 };
+const fixedDecimal = { ...decimal, type: "fixed", name: "Price", size: 2 };
+
+test.each<[unknown, unknown, string, unknown]>([
+  [decimal, "19.99", "0407cf", "19.99"],
+  [decimal, "1.280", "040080", "1.28"],
+  [decimal, Uint8Array.of(7, 207), "0407cf", "19.99"],
+  [fixedDecimal, "-1", "ff9c", "-1.00"],
+  [["null", decimal], "0", "020200", "0.00"],
+  [[decimal, "string"], "1", "020231", "1"],
+  [[fixedDecimal, "bytes"], Uint8Array.of(0, 1), "02040001", Uint8Array.of(0, 1)],
+  [{ ...decimal, scale: 6 }, Uint8Array.of(1), "0201", Uint8Array.of(1)],
+])("the decimal %j encodes %j as %s", (...[schema, sent, hex, received]) => {
+  expect(Buffer.from(avroFromValue(typeOf(schema), sent)).toString("hex")).toBe(hex);
+  expect(convert(sent, schema)).toEqual(received);
+});
+
+test.each<[unknown, unknown]>([
+  [decimal, "0.001"],
+  [decimal, "1000"],
+  [decimal, ""],
+  [["null", decimal], 19.99],
+  [fixedDecimal, "327.68"],
+])("the decimal %j refuses %j", (price, value) => {
+  expect(() => convert({ price: value }, record("Item", { price }))).toThrow(
+    /field "price": .*a decimal string of up to 5 digits, 2 after the point/,
+  );
+});
+
+test("a key with a padded decimal is refused, because it would get other bytes", () => {
+  const type = typeOf(record("Key", { id: decimal }));
+  const read = (hex: string, isLossless: boolean) =>
+    avroValueReader({ reader: type, writer: type, isLossless })(Buffer.from(hex, "hex"));
+  expect([read("0201", true), read("040001", false)]).toEqual([{ id: "0.01" }, { id: "0.01" }]);
+  expect(() => read("040001", true)).toThrow(/field "id".*without its logicalType/);
+});
+
+test.each<[string, unknown, unknown]>([
+  ["string", decimal, "19.99"],
+  ["bytes", decimal, new Uint8Array(1_001)],
+  ["long", { type: "long", logicalType: "timestamp-millis" }, 2n ** 60n],
+])("a value of %s that cannot become a %j names its field", (writer, reader, b) => {
+  const nested = (type: unknown) => record("Outer", { a: record("Inner", { b: type }) });
+  expect(() => convert({ a: { b } }, nested(writer), nested(reader))).toThrow('field "a.b"');
+});

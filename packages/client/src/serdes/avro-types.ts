@@ -78,13 +78,22 @@ type ComplexValue<S, Defined, D extends Direction, Tag> = S extends {
         : ValueOf<Item, Defined, D>[]
       : S extends { readonly type: "map"; readonly values: infer Item }
         ? { [key: string]: ValueOf<Item, Defined, D> }
-        : S extends { readonly type: "fixed" }
-          ? Uint8Array
-          : S extends DateSchema
-            ? Date | (D extends "sent" ? Primitives<D>[S["type"]] : never)
-            : S extends { readonly type: infer Name extends string }
-              ? ValueOf<Name, Defined, D>
-              : unknown;
+        : S extends DecimalSchema
+          ? string | (D extends "sent" ? Uint8Array : never)
+          : S extends { readonly type: "fixed" }
+            ? Uint8Array
+            : S extends DateSchema
+              ? Date | (D extends "sent" ? Primitives<D>[S["type"]] : never)
+              : S extends { readonly type: infer Name extends string }
+                ? ValueOf<Name, Defined, D>
+                : unknown;
+
+/** A decimal is an exact string, such as "19.99". Its encoded bytes can also be sent. */
+interface DecimalSchema {
+  readonly type: "bytes" | "fixed";
+  readonly logicalType: "decimal";
+  readonly precision: number;
+}
 
 /** The logical types that a Date holds exactly. */
 type DateSchema =

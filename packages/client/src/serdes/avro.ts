@@ -38,7 +38,8 @@ type SchemasOf<R> = References extends R
 /**
  * Returns a serde for Avro in Confluent's wire format. The types of its values are inferred from a
  * schema that is written inline or `as const`. A record that was written with another version of
- * the schema is converted to this one, by Avro's rules. Throws INVALID_CONFIG for a bad schema.
+ * the schema is converted to this one, by Avro's rules. A decimal is a string such as "19.99", and
+ * is never rounded. Throws INVALID_CONFIG for a bad schema.
  *
  * @example const orders = { name: "orders", value: avro(Order) } as const;
  * @example const value = avro<Order>(readFileSync("order.avsc", "utf8"));

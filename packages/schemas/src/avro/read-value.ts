@@ -1,9 +1,16 @@
 import { isUtf8 } from "node:buffer";
+import { describePath, joinPath } from "../field-path.ts";
 import { SchemaError } from "../format.ts";
 import { AvroReader } from "./binary.ts";
 import { compareAvro, selectBranch } from "./compare.ts";
 import { encodeDefault } from "./encode.ts";
-import { dateUnitMsOf, timeTypeOf } from "./logical-types.ts";
+import {
+  dateUnitMsOf,
+  decimalSizeMax,
+  decimalTypeOf,
+  formatDecimal,
+  timeTypeOf,
+} from "./logical-types.ts";
 import { type AvroType, type EnumType, type Field, type RecordType, typeNameKey } from "./types.ts";
 
 interface Pair<T = AvroType> {
@@ -12,15 +19,16 @@ interface Pair<T = AvroType> {
 }
 
 interface Resolution extends Pair {
-  /** Whether it is an error if the reader lacks one of the writer's fields or symbols. */
+  /** Whether it is an error to lose a field, a symbol, or the padding of a decimal. */
   readonly isLossless?: boolean | undefined;
 }
 
 /**
  * Returns a function that converts payloads of `writer` to JavaScript values of `reader`, by the
- * specification's schema resolution. Longs become bigints, and a date or timestamp-millis becomes a
- * Date. The function throws SchemaError if the payload is malformed, or if it uses a part of
- * `writer` that `reader` cannot read.
+ * specification's schema resolution. Longs become bigints, a date or timestamp-millis becomes a
+ * Date, and a decimal becomes a string with all digits of its scale, such as "1.50". The function
+ * throws SchemaError if the payload is malformed, or if it uses a part of `writer` that `reader`
+ * cannot read.
  */
 export function avroValueReader(pair: Resolution): (payload: Uint8Array) => unknown {
   const read = new Resolver(pair).resolve(pair);
@@ -30,6 +38,22 @@ export function avroValueReader(pair: Resolution): (payload: Uint8Array) => unkn
     if (input.remaining > 0) throw input.mismatch(`${input.remaining} bytes are left over`);
     return value;
   };
+}
+
+/** A value is valid, but the reader's logical type cannot represent it. */
+class ConversionError extends SchemaError {
+  readonly #reason: string;
+  readonly #path: string;
+
+  constructor(reason: string, path = "") {
+    super(`Cannot read the value at ${describePath(path)}. ${reason}`);
+    this.#reason = reason;
+    this.#path = path;
+  }
+
+  inside(field: string): ConversionError {
+    return new ConversionError(this.#reason, joinPath(field, this.#path));
+  }
 }
 
 class Input extends AvroReader {
@@ -111,7 +135,8 @@ class Resolver {
     }
     const scalars = { reader: target, writer };
     if (compareAvro(scalars).length > 0) return this.#refuse;
-    return this.#skipper === this ? scalarReader(scalars) : timeAwareReader(scalars);
+    if (this.#skipper === this) return scalarReader(scalars);
+    return decimalReader({ ...this.#root, ...scalars }) ?? timeAwareReader(scalars);
   }
 
   /** As the specification requires, a mismatch is an error only when the data reaches it. */
@@ -145,7 +170,7 @@ class Resolver {
       // Because the copy has all fields as its own, even `__proto__` is safe to assign.
       const record: Fields = { ...template };
       for (const step of steps) {
-        const value = step.read(input);
+        const value = readField(step, input);
         if (step.name !== null) record[step.name] = value;
       }
       return record;
@@ -195,6 +220,14 @@ interface Step {
   readonly read: Read;
 }
 
+function readField({ name, read }: Step, input: Input): unknown {
+  try {
+    return read(input);
+  } catch (error) {
+    throw error instanceof ConversionError ? error.inside(name ?? "") : error;
+  }
+}
+
 function readBlocks<T>(input: Input, readItem: (input: Input) => T): T[] {
   const items: T[] = [];
   for (let count = input.number(); count !== 0; count = input.number()) {
@@ -206,6 +239,30 @@ function readBlocks<T>(input: Input, readItem: (input: Input) => T): T[] {
   return items;
 }
 
+function decimalReader({ reader, writer, isLossless }: Resolution): Read | null {
+  const decimal = decimalTypeOf(reader);
+  if (decimal === null) return null;
+  const refusal = (problem: string) =>
+    new ConversionError(`The decimal ${problem}. Read it without its logicalType.`);
+  return (input) => {
+    // Avro promotes a string to bytes, which would turn the text "1" into the number 49.
+    if (writer.kind === "string") throw refusal("was written as a string");
+    const bytes = writer.kind === "fixed" ? input.fixed(writer.size) : input.bytes();
+    if (bytes.length > decimalSizeMax) throw refusal(`has more than ${decimalSizeMax} bytes`);
+    // The key 0x0001 would be written again as 0x01, and miss the state of its original bytes.
+    if (isLossless && writer.kind === "bytes" && !isShortest(bytes)) {
+      throw refusal("is not in its shortest form, so the key's bytes would change");
+    }
+    return formatDecimal(bytes, decimal);
+  };
+}
+
+/** In two's complement, a first byte that only repeats the sign of the second is padding. */
+function isShortest(bytes: Buffer): boolean {
+  if (bytes.length < 2) return bytes.length === 1;
+  return bytes.readInt16BE(0) !== bytes.readInt8(1);
+}
+
 function timeAwareReader(pair: Pair): Read {
   const read = unitConverter(pair) ?? scalarReader(pair);
   const unitMs = dateUnitMsOf(pair.reader);
@@ -214,7 +271,7 @@ function timeAwareReader(pair: Pair): Read {
     const units = read(input) as number | bigint;
     const date = new Date(Number(units) * unitMs);
     if (!Number.isNaN(date.getTime())) return date;
-    throw new SchemaError(
+    throw new ConversionError(
       `The time ${units} is out of the range of a Date. Read it without its logicalType.`,
     );
   };
@@ -229,7 +286,7 @@ function unitConverter({ reader, writer }: Pair): Read | null {
     const text = from.format(value);
     const converted = text === null ? null : to.parse(text);
     if (converted !== null) return converted;
-    throw new SchemaError(
+    throw new ConversionError(
       `The Avro schema's logicalType cannot hold the time ${text ?? value} exactly. ` +
         "Use the logicalType that it was written with.",
     );

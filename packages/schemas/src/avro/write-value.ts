@@ -4,7 +4,14 @@ import { describePath, joinPath } from "../field-path.ts";
 import { SchemaError } from "../format.ts";
 import { AvroWriter } from "./binary.ts";
 import { encodeDefault } from "./encode.ts";
-import { dateUnitMsOf, timeTypeOf } from "./logical-types.ts";
+import {
+  dateUnitMsOf,
+  decimalTypeOf,
+  formatDecimal,
+  parseScaled,
+  timeTypeOf,
+  twosComplement,
+} from "./logical-types.ts";
 import {
   type AvroType,
   branchName,
@@ -18,7 +25,8 @@ import {
  * Converts a JavaScript value to Avro's binary encoding. A long is a bigint or a safe integer,
  * bytes are a Uint8Array, and a logical type is its underlying type. A union's value is not
  * wrapped, but a record may name its branch in `$typeName`. Missing fields get their defaults, and
- * unknown ones are ignored. A date or timestamp-millis may be a Date. Throws SchemaError.
+ * unknown ones are ignored. A date or timestamp-millis may be a Date, and a decimal may be a string
+ * such as "19.99", which is never rounded. Throws SchemaError.
  */
 export function avroFromValue(type: AvroType, value: unknown): Uint8Array {
   const writer = new AvroWriter();
@@ -73,10 +81,10 @@ function write(type: AvroType, value: unknown, writer: AvroWriter): Mismatch | n
       writer.bytes(Buffer.from(value as string));
       break;
     case "bytes":
-      writer.bytes(value as Uint8Array);
+      writer.bytes(bytesOf(type, value) as Uint8Array);
       break;
     case "fixed":
-      writer.fixed(value as Uint8Array);
+      writer.fixed(bytesOf(type, value) as Uint8Array);
       break;
     case "enum":
       writer.long(type.symbols.indexOf(value as string));
@@ -108,9 +116,9 @@ function fits(type: AvroType, value: unknown): boolean {
     case "double":
       return typeof value === "number";
     case "bytes":
-      return value instanceof Uint8Array;
+      return bytesOf(type, value) !== null;
     case "fixed":
-      return value instanceof Uint8Array && value.length === type.size;
+      return bytesOf(type, value)?.length === type.size;
     case "enum":
       return type.symbols.includes(value as string);
     case "array":
@@ -122,6 +130,15 @@ function fits(type: AvroType, value: unknown): boolean {
     case "union":
       return type.branches.some((branch) => fits(branch, value));
   }
+}
+
+/** Returns the bytes to store, or null. A decimal takes no number, which may already be rounded. */
+function bytesOf(type: AvroType, value: unknown): Uint8Array | null {
+  if (value instanceof Uint8Array) return value;
+  const decimal = decimalTypeOf(type);
+  if (decimal === null || typeof value !== "string") return null;
+  const unscaled = parseScaled(value, decimal);
+  return unscaled === null ? null : twosComplement(unscaled, type.kind === "fixed" ? type.size : 1);
 }
 
 /** Returns the days or milliseconds to store, or null unless they are read as exactly that time. */
@@ -218,6 +235,12 @@ function checkUnambiguous(chosen: RecordType, value: unknown, others: readonly A
 /** Ranks how much a branch would change a value. Losing a field is worse than gaining one. */
 function changeOf(type: AvroType, value: unknown): 0 | 1 | 2 {
   if (dateUnitMsOf(type) !== null) return types.isDate(value) ? 0 : 2;
+  const decimal = decimalTypeOf(type);
+  if (decimal !== null) {
+    return formatDecimal(Buffer.from(bytesOf(type, value) as Uint8Array), decimal) === value
+      ? 0
+      : 1;
+  }
   if (type.kind === "long") return typeof value === "number" ? 1 : 0;
   if (type.kind === "float") return Math.fround(value as number) === value ? 0 : 2;
   if (type.kind !== "record") return 0;
@@ -234,6 +257,8 @@ function describeType(type: AvroType): string {
   const unitMs = dateUnitMsOf(type);
   if (unitMs === 1) return "a valid Date, or its milliseconds since 1970";
   if (unitMs !== null) return "a Date at midnight UTC, or its days since 1970";
+  const decimal = describeDecimal(type);
+  if (decimal !== null) return decimal;
   const hint = timeTypeOf(type) === null ? "" : " (only date and timestamp-millis take a Date)";
   switch (type.kind) {
     case "int":
@@ -246,14 +271,24 @@ function describeType(type: AvroType): string {
       return `a Uint8Array of ${type.size} bytes`;
     case "enum":
       return `one of ${bounded(type.symbols.join(", "))}`;
-    case "union":
-      return `one of the types ${bounded(type.branches.map(branchName).join(", "))}`;
+    case "union": {
+      const names = type.branches.map((branch) => describeDecimal(branch) ?? branchName(branch));
+      return `one of the types ${bounded(names.join(", "))}`;
+    }
     case "map":
     case "record":
       return "an object";
     default:
       return `the type ${type.kind}`;
   }
+}
+
+function describeDecimal(type: AvroType): string | null {
+  const decimal = decimalTypeOf(type);
+  if (decimal === null) return null;
+  const size = type.kind === "fixed" ? `, that fits into ${type.size} bytes` : "";
+  const { precision, scale } = decimal;
+  return `a decimal string of up to ${precision} digits, ${scale} after the point${size}`;
 }
 
 function describeValue(value: unknown): string {

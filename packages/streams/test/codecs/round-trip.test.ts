@@ -143,3 +143,13 @@ test("stored headers keep their order, their bytes and their nulls", () => {
     }),
   );
 });
+
+test("a decimal that 1.0.0-rc.2 has stored as bytes is read as a string", () => {
+  const serde = avro({ type: "bytes", logicalType: "decimal", precision: 4, scale: 2 });
+  expect(valueCodecOf(serde).decode('~{"$Uint8Array":"B88="}')).toBe("19.99");
+  const keys = keyCodecOf(serde);
+  expect([keys.description, keys.encode(keyedBy("19.99"))]).toEqual([
+    "keys as Avro bytes",
+    "0407cf",
+  ]);
+});
