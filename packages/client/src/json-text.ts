@@ -142,7 +142,7 @@ export function refuseChange(change: Change | null): void {
     typeof value === "number" || value === undefined || isInvalidDate
       ? String(value)
       : String(Object(value).constructor?.name);
-  const where = path.length === 0 ? "" : ` at ${quoted(path.join("."))}`;
+  const where = describeAt(path);
   const advice =
     name === "Date" || name === "BigInt"
       ? `Send a string, or use json(schema) with z.coerce.${name.toLowerCase()}().`
@@ -150,6 +150,10 @@ export function refuseChange(change: Change | null): void {
   throw new SerializationError(
     `${name}${where} is not a JSON value, so it would be read back differently. ${advice}`,
   );
+}
+
+function describeAt(path: Change["path"]): string {
+  return path.length === 0 ? "" : ` at ${quoted(path.join("."))}`;
 }
 
 /** Like JSON.stringify, but writes a bigint as an integer. */
@@ -186,24 +190,35 @@ export function parseWithBigints(text: string): unknown {
 
 /** Throws SerializationError if valid JSON has an integer whose digits a number would not keep. */
 export function refuseRounding(text: string): void {
-  parseLargeIntegers(text, (digits) => {
+  parseLargeIntegers(text, (digits, source) => {
     if (String(Number(digits)) === digits) return;
     throw new SerializationError(
-      `the integer ${bounded(digits)} would be rounded. ` +
+      `the integer ${describeNumber(source, text)} would be rounded. ` +
         "Use json(schema), and declare its field as z.coerce.bigint() or leave it out.",
     );
   });
 }
 
-function parseLargeIntegers(text: string, convert: (digits: string) => unknown): unknown {
+function parseLargeIntegers(
+  text: string,
+  convert: (digits: string, source: string) => unknown,
+): unknown {
   return JSON.parse(text, (_key, value: unknown, context?: { source: string }) => {
     if (typeof value !== "number" || !hasLargeNumber(value)) return value;
     if (context === undefined || !Number.isFinite(value)) {
       throw new SerializationError(
-        `the number ${bounded(context?.source ?? `${value}`)} is too large`,
+        `the number ${describeNumber(context?.source ?? `${value}`, text)} is too large`,
       );
     }
     const digits = /^(-?\d+)(?:\.0+)?$/.exec(context.source)?.[1];
-    return digits === undefined ? value : convert(digits);
+    return digits === undefined ? value : convert(digits, context.source);
   });
+}
+
+/** Returns a number's source text with its path, which JSON.parse does not give to a reviver. */
+function describeNumber(source: string, text: string): string {
+  const marked: unknown = JSON.parse(text, (_key, value: unknown, context?: { source: string }) =>
+    context?.source === source ? Number.NaN : value,
+  );
+  return bounded(source) + describeAt(findNonJson(marked, Number.isFinite)?.path ?? []);
 }

@@ -1,5 +1,6 @@
-// Finds the values that protobuf-es would silently drop or change.
+// Builds messages, and refuses the values that protobuf-es would silently drop or change.
 import {
+  create,
   type DescField,
   type DescMessage,
   type DescOneof,
@@ -8,31 +9,73 @@ import {
   ScalarType,
   toBinary,
 } from "@bufbuild/protobuf";
+import { FeatureSet_FieldPresence } from "@bufbuild/protobuf/wkt";
 import { SchemaError } from "@sordini/schemas/format";
 import { findNonJson, isRecord, refuseChange } from "../json-text.ts";
 import { formatValue } from "../options.ts";
 
 type Properties = Readonly<Record<string, unknown>>;
 
-/** Throws if a field of the value, or of a nested message, would not be read back as it is. */
-export function checkMessage(message: DescMessage, value: unknown): void {
-  if (!isRecord(value)) {
-    const isTime = message.typeName === "google.protobuf.Timestamp";
-    const hint = isTime ? '. Use timestampFromDate of "@bufbuild/protobuf/wkt".' : "";
-    throw new SchemaError(
-      `Expected a ${message.typeName} object, got ${formatValue(value)}${hint}`,
-    );
-  }
-  const { $typeName = message.typeName } = value as Partial<Message>;
-  if ($typeName !== message.typeName) {
-    throw new SchemaError(`Expected a ${message.typeName}, got a ${$typeName}`);
-  }
+/**
+ * Returns a new message with the value's fields, including its unknown ones. Throws if a field, at
+ * any depth, would not be read back as it is.
+ *
+ * protobuf-es takes every object with a `$typeName` for complete, and would write a missing string
+ * as "undefined". But such an object may have been modified, or stored under an older schema.
+ */
+export function toMessage(message: DescMessage, value: unknown, holder?: DescField): Message {
+  checkType(message, value, holder);
+  const result: Message & Record<string, unknown> = create(message);
   for (const field of message.fields) {
-    const content = value[(field.oneof ?? field).localName];
-    if (content === undefined) refuseMisnamed(field, value);
-    else if (content !== null && field.oneof === undefined) checkField(field, content);
+    if (value[(field.oneof ?? field).localName] === undefined) refuseMisnamed(field, value);
+    else if (field.oneof === undefined && isGiven(field, value)) {
+      result[field.localName] = toField(field, value[field.localName]);
+    }
   }
-  for (const oneof of message.oneofs) checkOneof(oneof, value[oneof.localName] ?? {});
+  for (const oneof of message.oneofs) {
+    result[oneof.localName] = toOneof(oneof, value[oneof.localName] ?? {});
+  }
+  const { $typeName, $unknown } = value as Partial<Message>;
+  if ($typeName !== undefined && $unknown !== undefined) {
+    result.$unknown = $unknown.filter(({ no }) => !isReplaced(message, no, value));
+  }
+  return result;
+}
+
+function checkType(
+  { typeName }: DescMessage,
+  value: unknown,
+  holder?: DescField,
+): asserts value is Properties {
+  const actual = isRecord(value) ? ((value as Partial<Message>).$typeName ?? typeName) : null;
+  if (actual === typeName) return;
+  const start = holder
+    ? `The field "${holder.name}" of ${holder.parent.typeName} takes`
+    : "Expected";
+  if (actual !== null) throw new SchemaError(`${start} a ${typeName}, got a ${actual}`);
+  const isTime = typeName === "google.protobuf.Timestamp";
+  const hint = isTime ? '. Use timestampFromDate of "@bufbuild/protobuf/wkt".' : "";
+  throw new SchemaError(`${start} a ${typeName} object, got ${formatValue(value)}${hint}`);
+}
+
+function isGiven({ localName, oneof, presence }: DescField, value: Properties): boolean {
+  if (oneof !== undefined) return (value[oneof.localName] as Properties | null)?.case !== undefined;
+  if (value[localName] === undefined || value[localName] === null) return false;
+  // A decoded proto2 message inherits the defaults of its unset fields, which must stay unset.
+  const mayInherit = "$typeName" in value && presence !== FeatureSet_FieldPresence.IMPLICIT;
+  return !mayInherit || Object.hasOwn(value, localName);
+}
+
+/**
+ * A stored message may hold a field as unknown that the schema has gained since. Unknown fields are
+ * written last, so its old content would win over the value that the application has set.
+ */
+function isReplaced(message: DescMessage, number: number, value: Properties): boolean {
+  const field = message.fields.find((each) => each.number === number);
+  if (field === undefined) return false;
+  // A list of a closed enum keeps the numbers that the enum lacks among the unknown fields.
+  if (field.fieldKind !== "enum" && field.enum?.open === false) return false;
+  return isGiven(field, value);
 }
 
 function refuseMisnamed({ name, localName, oneof, parent }: DescField, value: Properties): void {
@@ -42,53 +85,53 @@ function refuseMisnamed({ name, localName, oneof, parent }: DescField, value: Pr
   throw new SchemaError(`The field "${name}" of ${parent.typeName} must be set as ${expected}`);
 }
 
-function checkOneof(oneof: DescOneof, content: unknown): void {
+function toOneof(oneof: DescOneof, content: unknown): Properties {
   if (isRecord(content)) {
     const field = oneof.fields.find(({ localName }) => localName === content.case);
-    if (field !== undefined) return checkItem(field, content.value);
-    if (Object.values(content).every((item) => item === undefined)) return;
+    if (field !== undefined) return { case: content.case, value: toItem(field, content.value) };
+    if (Object.values(content).every((item) => item === undefined)) return { case: undefined };
   }
   const cases = oneof.fields.map(({ localName }) => `"${localName}"`).join(" | ");
   throw mismatch(oneof, `{ case: ${cases}, value }`, content);
 }
 
-function checkField(field: DescField, content: unknown): void {
+function toField(field: DescField, content: unknown): unknown {
   if (field.fieldKind === "list") {
     if (!Array.isArray(content)) throw mismatch(field, "an array", content);
-    for (const item of content) checkItem(field, item);
-  } else if (field.fieldKind === "map") {
-    if (!isRecord(content)) throw mismatch(field, "a plain object", content);
-    for (const [key, item] of Object.entries(content)) {
-      if (!isMapKey(field.mapKey, key)) throw mismatch(field, `${nameOf(field.mapKey)} keys`, key);
-      checkItem(field, item);
-    }
-  } else {
-    checkItem(field, content);
+    return Array.from(content, (item) => toItem(field, item));
   }
+  if (field.fieldKind !== "map") return toItem(field, content);
+  if (!isRecord(content)) throw mismatch(field, "a plain object", content);
+  const entries = Object.entries(content).map(([key, item]) => {
+    if (!isMapKey(field.mapKey, key)) throw mismatch(field, `${nameOf(field.mapKey)} keys`, key);
+    return [key, toItem(field, item)];
+  });
+  return Object.fromEntries(entries);
 }
 
-function checkItem(field: DescField, item: unknown): void {
+function toItem(field: DescField, item: unknown): unknown {
   const { message, parent } = field;
-  if (message === undefined) return checkScalar(field, field.scalar ?? ScalarType.INT32, item);
+  if (message === undefined) return checkedScalar(field, field.scalar ?? ScalarType.INT32, item);
   // protobuf-es represents a wrapper as its value, and a Struct as JSON.
   const isWrapper = message.file.name === "google/protobuf/wrappers";
   if (isWrapper && field.fieldKind === "message" && field.oneof === undefined) {
-    return checkScalar(field, message.fields[0]?.scalar as ScalarType, item);
+    return checkedScalar(field, message.fields[0]?.scalar as ScalarType, item);
   }
   if (
     message.typeName !== "google.protobuf.Struct" ||
     parent.typeName === "google.protobuf.Value"
   ) {
-    return checkMessage(message, item);
+    return toMessage(message, item, field);
   }
   refuseChange(findNonJson(item, Number.isFinite));
   if (!isRecord(item) || someString(item, (text) => !text.isWellFormed())) {
     throw mismatch(field, "a JSON object without lone surrogates", item);
   }
+  return item;
 }
 
-function checkScalar(field: DescField, type: ScalarType, value: unknown): void {
-  if (isScalar(type, value)) return;
+function checkedScalar(field: DescField, type: ScalarType, value: unknown): unknown {
+  if (isScalar(type, value)) return value;
   const isString = type === ScalarType.STRING;
   const expected = isString ? "a string without lone surrogates" : `the type ${nameOf(type)}`;
   throw mismatch(field, expected, value);

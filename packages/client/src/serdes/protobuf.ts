@@ -1,6 +1,5 @@
 // The entry "@sordini/client/protobuf". It needs the package @bufbuild/protobuf.
 import {
-  create,
   type DescFile,
   type DescMessage,
   type Message,
@@ -24,7 +23,7 @@ import { formatValue, invalid } from "../options.ts";
 import type { Serde } from "../types/serde.ts";
 import { type LocalSchema, localSchema, parseLocal } from "./local-schema.ts";
 import { checkRegistryOptions, type ReferencedSchema, type RegistryOptions } from "./options.ts";
-import { checkMessage, exactDecoder } from "./protobuf-values.ts";
+import { exactDecoder, toMessage } from "./protobuf-values.ts";
 import { type RegisteredFormat, registeredSerde } from "./registered.ts";
 
 export type { ReferencedSchema, RegistryOptions };
@@ -134,11 +133,6 @@ function fromGenerated(message: DescMessage, options: ProtobufOptions): LocalMes
     message,
     indexed: { file: message.file },
   };
-}
-
-function toMessage(message: DescMessage, value: unknown): Message {
-  checkMessage(message, value);
-  return create(message, value as Record<string, unknown>);
 }
 
 /** Protobuf would decode almost any message as any other, so the writer's type name must match. */

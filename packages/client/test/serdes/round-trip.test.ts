@@ -176,7 +176,7 @@ test("JSON keeps the digits of an integer or throws, unless its schema ignores t
     expect(ignoring.deserialize(bytes)).toEqual({});
   });
   fc.assert(property);
-  expect(() => json().deserialize(Buffer.from("[1e400]"))).toThrow("1e400 is too large");
+  expect(() => json().deserialize(Buffer.from("[1e400]"))).toThrow('1e400 at "0" is too large');
 });
 
 test("JSON takes class instances and undefined properties, and names what it refuses", () => {
@@ -204,7 +204,7 @@ test("a Date is sent where the schema has a time, and nowhere else", () => {
   const days = avro({ type: "int", logicalType: "date" });
   expect(roundTrip(days, f)).toEqual(f);
   expect(() => write(days, new Date(1))).toThrow("midnight UTC");
-  expect(() => write(protoField("M"), { f })).toThrow("Expected a M object");
+  expect(() => write(protoField("M"), { f })).toThrow('"f" of M takes a M object');
 });
 
 test("a float may round but not overflow, and a oneof needs a known case", () => {
