@@ -102,6 +102,7 @@ test.each([
   ["long", "1.5", "expected a 64-bit integer, but got 1.5"],
   [["null", "int"], "true", "expected one of the types null, int, but got true"],
   [decimal, "0.001", "2 after the point"],
+  ["float", "1e40", "a number in the range of a float"],
   [logical("int", "date"), '"2026-02-30"', 'like "2026-01-31"'],
   ["bytes", '"€"', "up to U+00FF"],
 ])("%j refuses %s", (schema, text, message) => {

@@ -136,6 +136,10 @@ class Encoder {
     if (!(value instanceof JsonNumber) && !["NaN", "Infinity", "-Infinity"].includes(text)) {
       return expected("a number", value, context);
     }
+    const rounded = kind === "float" ? Math.fround(Number(text)) : Number(text);
+    if (value instanceof JsonNumber && !Number.isFinite(rounded) && !context.isDefault) {
+      return expected(`a number in the range of a ${kind}`, value, context);
+    }
     const bytes = Buffer.alloc(kind === "float" ? 4 : 8);
     if (kind === "float") bytes.writeFloatLE(Number(text));
     else bytes.writeDoubleLE(Number(text));

@@ -13,14 +13,17 @@ import type { CompiledSchema } from "./compile.ts";
 import { readIndexPath, writeIndexPath } from "./index-path.ts";
 import { sampleMessage } from "./sample.ts";
 
-/** Converts by Protobuf's JSON mapping, in which 64-bit integers are strings. */
+/**
+ * Converts by Protobuf's JSON mapping, in which 64-bit integers are strings. A field without
+ * presence is printed even if it is 0, false or empty, because a consumer sees that value too.
+ */
 export function createCodec(schema: CompiledSchema): SchemaCodec {
   const { file, registry } = schema;
   return {
     toJson(payload) {
       const { message, body } = readIndexPath(schema, payload);
       return explainFailure(`The payload is not a valid ${message.typeName}`, () =>
-        toJsonString(message, fromBinary(message, body), { registry }),
+        toJsonString(message, fromBinary(message, body), { registry, alwaysEmitImplicit: true }),
       );
     },
     sample: ({ messageName, nowMs }) =>

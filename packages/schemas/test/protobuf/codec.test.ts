@@ -26,7 +26,7 @@ const decodeHex = (text: string) => codec.toJson(Buffer.from(text, "hex"));
 
 test("the first message has a single zero as its path, and options decide the encoding", () => {
   expect(hex(codec.fromJson('{"id": 1, "sizes": [2, 3]}'))).toBe("00080128022803");
-  expect(decodeHex("00080128022803")).toBe('{"id":"1","sizes":[2,3]}');
+  expect(decodeHex("00080128022803")).toBe('{"id":"1","totalCents":"0","sizes":[2,3]}');
 });
 
 test("64-bit integers are exact, with and without quotes", () => {
@@ -34,7 +34,7 @@ test("64-bit integers are exact, with and without quotes", () => {
     "placedAt": "2026-01-02T03:04:05Z"}`);
   expect(codec.toJson(payload)).toBe(
     '{"id":"-9007199254740993","totalCents":"18446744073709551615",' +
-      '"placedAt":"2026-01-02T03:04:05Z"}',
+      '"placedAt":"2026-01-02T03:04:05Z","sizes":[]}',
   );
 });
 
@@ -53,9 +53,9 @@ test("reads the path of Confluent's Python client, which counts map entries", ()
 });
 
 test("reads the payloads of kafkajs's client, which have no path", () => {
-  expect(decodeHex("0801")).toBe('{"id":"1"}');
-  expect(decodeHex("08012802280328042805")).toBe('{"id":"1","sizes":[2,3,4,5]}');
-  expect(decodeHex("")).toBe("{}");
+  expect(decodeHex("0801")).toBe('{"id":"1","totalCents":"0","sizes":[]}');
+  expect(decodeHex("08012802280328042805")).toBe('{"id":"1","totalCents":"0","sizes":[2,3,4,5]}');
+  expect(decodeHex("")).toBe('{"id":"0","totalCents":"0","sizes":[]}');
 });
 
 test.each([
