@@ -15,7 +15,7 @@ import type {
   SerdePreparation,
   SerdeRegistry,
 } from "../types/serde.ts";
-import type { LocalSchema } from "./local-schema.ts";
+import { type LocalSchema, parseLocal } from "./local-schema.ts";
 import type { ReferencedSchema, RegistryOptions } from "./options.ts";
 
 /** What a format contributes. Both methods throw SchemaError if they cannot use the schema. */
@@ -26,7 +26,10 @@ export interface RegisteredFormat<Received> {
   /** Returns a function that converts a payload of the local schema to one of `latest`. */
   converterTo(latest: ResolvedSchema): (payload: Uint8Array) => Uint8Array;
   /** Returns a function that decodes a payload that was written with `writer`. */
-  readerOf(writer: ResolvedSchema, context: SerdeContext): (payload: Uint8Array) => Received;
+  readerOf(
+    writer: ResolvedSchema,
+    context: Pick<SerdeContext, "isLossless">,
+  ): (payload: Uint8Array) => Received;
 }
 
 /**
@@ -62,6 +65,7 @@ function registeredPreparation<Received>(
   return {
     payloadLayout: format.payloadLayout,
     compare: format.compare,
+    local: localReading(format),
     framerKey(use) {
       const { useLatest, autoRegister, normalize } = options;
       if (useLatest === true) return undefined;
@@ -72,6 +76,27 @@ function registeredPreparation<Received>(
     schemaIdOf(bytes, headers, side) {
       const { id } = frameOf(bytes, headers, side);
       return typeof id === "number" ? id : id.guid;
+    },
+  };
+}
+
+function localReading<Received>(
+  format: RegisteredFormat<Received>,
+): SerdePreparation<Received>["local"] {
+  const readers = new Map<string, (payload: Uint8Array) => Received>();
+  let own: string | undefined;
+  return {
+    schema: () => (own ??= parseLocal(format.local, (schema) => JSON.stringify(schema))),
+    decode(payload, writer, isLossless = false) {
+      const key = `${isLossless} ${writer}`;
+      let read = readers.get(key);
+      if (read === undefined) {
+        const schema = JSON.parse(writer) as ResolvedSchema;
+        checkSchemaType(schema, format.local);
+        read = format.readerOf(schema, { isLossless });
+        readers.set(key, read);
+      }
+      return read(payload);
     },
   };
 }
@@ -160,15 +185,18 @@ async function prepareDecoder<Received>(
 
 function resolve(
   schema: Schema,
-  { schemaType }: LocalSchema,
+  local: LocalSchema,
   registry: SerdeRegistry,
 ): Promise<ResolvedSchema> {
-  if (schema.schemaType !== schemaType) {
-    throw new SchemaError(`The schema's type is ${schema.schemaType}, not ${schemaType}`);
-  }
+  checkSchemaType(schema, local);
   return resolveSchema(schema, (subject, version) =>
     registry.getVersion(subject, version, { deleted: true }),
   );
+}
+
+function checkSchemaType(schema: Pick<Schema, "schemaType">, { schemaType }: LocalSchema): void {
+  if (schema.schemaType === schemaType) return;
+  throw new SchemaError(`The schema's type is ${schema.schemaType}, not ${schemaType}`);
 }
 
 function frameOf(bytes: Uint8Array, headers: SerdeHeaders, side: RecordSide) {

@@ -49,6 +49,15 @@ export interface SerdePreparation<Received> {
    * schema id, so it refuses state that was written with another layout.
    */
   readonly payloadLayout?: string | undefined;
+  /** Lets Streams' test driver, which has no registry, read the payloads of another serde. */
+  readonly local?:
+    | {
+        /** Returns this serde's schema and its dependencies as one text. */
+        schema(): string;
+        /** Decodes a payload of the serde whose `schema` is `writer`. Throws if it cannot. */
+        decode(payload: Uint8Array, writer: string, isLossless?: boolean): Received;
+      }
+    | undefined;
   /**
    * Runs before the first record is sent. Records are still serialized when `send` is called, and
    * then wait in order. If this step fails, they fail with its error.

@@ -96,7 +96,12 @@ interface NodeBase {
   readonly inputs: readonly PlanNode[];
 }
 
-export type InputRecord = ConsumedRecord<unknown, unknown>;
+export type InputRecord = ConsumedRecord<unknown, unknown> & LocalSchemaIds;
+
+export interface LocalSchemaIds {
+  /** The schemas that a record of the test driver was written with, as `localIdOf` numbers them. */
+  readonly localIds?: Readonly<Record<"key" | "value", number | undefined>> | undefined;
+}
 
 export interface SourceNode extends NodeBase {
   readonly kind: "source";

@@ -20,6 +20,7 @@ import { limitsOf } from "./limits.ts";
 import { MemoryState } from "./memory-state.ts";
 import { driverWallMs, MemoryTask } from "./memory-task.ts";
 import type { MemoryTopic } from "./memory-topic.ts";
+import { localIdsOf } from "./records.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface MemoryAppOptions {
@@ -256,7 +257,11 @@ export class MemoryApp implements StateAccess {
     partition: number,
   ): void {
     for (const { sink, record } of outputs) {
-      this.#topic(sink.topicName).append({ ...record, timestampMs: record.timestampMs ?? 0 });
+      this.#topic(sink.topicName).append({
+        ...record,
+        timestampMs: record.timestampMs ?? 0,
+        localIds: localIdsOf(sink.topic),
+      });
     }
     for (const { topic, record } of watermarks) {
       this.#topic(topic).append({ ...record, timestampMs: 0 });
@@ -270,8 +275,9 @@ export class MemoryApp implements StateAccess {
     const limit = this.#limits.of(topic.name);
     const record = deadLetterRecordOf(letter, { group: this.#name, partition, limit });
     const headers = record.headers.map(([name, value]) => [name, copyOf(value)] as const);
-    const timestampMs = letter.origin.kind === "record" ? letter.origin.record.timestampMs : 0;
-    topic.append({ ...record, headers, timestampMs });
+    const source = letter.origin.kind === "record" ? letter.origin.record : undefined;
+    const { timestampMs = 0, localIds } = source ?? {};
+    topic.append({ ...record, headers, timestampMs, localIds });
     this.deadLetters.push(recordFailed(letter, partition));
   }
 }

@@ -1,8 +1,8 @@
 import { type Bytes, partitionOfKey } from "@sordini/client";
-import type { Header } from "../contracts/plan.ts";
+import type { Header, LocalSchemaIds } from "../contracts/plan.ts";
 import { copyOf, type StoredRecord } from "../task/stored-records.ts";
 
-export interface NewRecord {
+export interface NewRecord extends LocalSchemaIds {
   readonly key: Bytes | null;
   readonly value: Bytes | null;
   readonly timestampMs: number;
@@ -87,12 +87,12 @@ export class MemoryTopic {
   }
 
   /** Appends a record to its key's partition. Records without a key are distributed round robin. */
-  append({ key, value, timestampMs, headers = [], partition: given }: NewRecord): void {
+  append({ key, value, timestampMs, headers = [], partition: given, localIds }: NewRecord): void {
     const count = this.partitionCount;
     const partition =
       given ?? (key === null ? this.#records.length % count : partitionOfKey(key, count));
     const log = this.partitionAt(partition);
-    const content = { key: copyOf(key), value: copyOf(value), timestampMs, headers };
+    const content = { key: copyOf(key), value: copyOf(value), timestampMs, headers, localIds };
     const record = { topic: this.name, partition, offset: log.endOffset, ...content };
     log.append(record);
     this.#records.push(record);

@@ -1,5 +1,4 @@
-// The test driver has no schema registry, so its records carry no schema ids. It ignores a serde's
-// `preparation`, and reads and writes only payloads.
+// The test driver has no schema registry, so its keys and values are payloads without schema ids.
 import {
   type Bytes,
   type HeadersInput,
@@ -10,6 +9,7 @@ import {
 } from "@sordini/client";
 import type { Header } from "../contracts/plan.ts";
 import { checkedText, payloadOf } from "../operators/codecs.ts";
+import { localIdOf } from "../operators/local-schemas.ts";
 import { copyOf, serdeOf } from "../task/stored-records.ts";
 import { topicNameOf } from "../topics.ts";
 import type { NewRecord } from "./memory-topic.ts";
@@ -35,11 +35,17 @@ export function encodeRecord(
       headers: encodeHeaders(record.headers ?? []),
       timestampMs: record.timestampMs,
       partition: record.partition,
+      localIds: localIdsOf(topic),
     };
   } catch (cause) {
     const message = `Cannot send a record to "${topicNameOf(topic)}": ${(cause as Error).message}`;
     throw new SerializationError(message, { topic: topicNameOf(topic), cause });
   }
+}
+
+/** Returns the schemas with which a topic definition writes its records. */
+export function localIdsOf(topic: Topic): NewRecord["localIds"] {
+  return { key: localIdOf(serdeOf(topic, "key")), value: localIdOf(serdeOf(topic, "value")) };
 }
 
 function checkRecord(record: OutgoingRecord<unknown, unknown>, partitionCount: number): void {

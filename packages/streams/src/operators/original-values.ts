@@ -23,6 +23,7 @@ import {
   payloadOf,
   valueCodecOf,
 } from "./codecs.ts";
+import { decodeLocal } from "./local-schemas.ts";
 
 export interface OriginalValue {
   readonly topic: string;
@@ -34,6 +35,8 @@ export interface OriginalValue {
   readonly fallback: string;
 }
 
+/** Precedes an id of the test driver, which no registry knows. */
+const localPrefix = "l";
 const idHeader = "__value_schema_id";
 /** Finds `<topic>:<schema id>`. In JSON, an apostrophe can only come after a quotation mark. */
 const schemaPattern = /^[^"']*'([\w.-]+:[\w-]+)/;
@@ -75,6 +78,7 @@ export class OriginalValues implements WriterSchemas {
     const own = serde?.preparation;
     if (serde === undefined || own === undefined) return serde;
     return withPreparation(serde, {
+      local: own.local,
       prepareFramer: (context) => own.prepareFramer(context),
       schemaIdOf: (bytes, headers, side) => own.schemaIdOf(bytes, headers, side),
       prepareDecoder: async (id, context) => {
@@ -158,6 +162,8 @@ export class OriginalValues implements WriterSchemas {
     let head = originalPrefix + record.topic;
     if (id !== null) {
       head += `:${formatId(id)}:${base64Of(record.headers.getAll(idHeader).at(-1) ?? "")}`;
+    } else if (record.localIds?.value !== undefined) {
+      head += `:${localPrefix}${record.localIds.value}:`;
     }
     const text = bytes.toString();
     const isLine = !text.includes("\n") && !text.includes("\ufffd");
@@ -190,6 +196,7 @@ export class OriginalValues implements WriterSchemas {
     }
     try {
       if (id === "" || serde.preparation === undefined) return payloadOf(serde).deserialize(bytes);
+      if (id.startsWith(localPrefix)) return decodeLocal(serde, bytes, Number(id.slice(1)));
       const decoder = this.#decoders?.get(`${topic}:${id}`);
       if (decoder === undefined) throw new Error(`its schema id ${parseId(id)} is not loaded`);
       return decoder(bytes, { getAll: (name) => (name === idHeader ? [schemaIdHeader] : []) });

@@ -6,12 +6,12 @@ import {
   SerializationError,
   type Topic,
 } from "@sordini/client";
-import type { Header, InputRecord } from "../contracts/plan.ts";
-import { payloadOf } from "../operators/codecs.ts";
+import type { Header, InputRecord, LocalSchemaIds } from "../contracts/plan.ts";
 import { HeaderList } from "../operators/headers.ts";
+import { decodeLocal } from "../operators/local-schemas.ts";
 
 /** A record in a topic of the test driver, or in the store that sorts a repartition topic. */
-export interface StoredRecord {
+export interface StoredRecord extends LocalSchemaIds {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
@@ -40,6 +40,7 @@ export function consumedRecord(topic: Topic, stored: StoredRecord): InputRecord 
     headers: new HeaderList(stored.headers),
     rawKey: stored.key,
     rawValue: stored.value,
+    localIds: stored.localIds,
     get key() {
       return read("key");
     },
@@ -54,7 +55,7 @@ function decode(topic: Topic, side: RecordSide, stored: StoredRecord): unknown {
   const serde = serdeOf(topic, side);
   if (bytes === null || serde === undefined) return bytes;
   try {
-    return payloadOf(serde).deserialize(bytes);
+    return decodeLocal(serde, bytes, stored.localIds?.[side]);
   } catch (cause) {
     const { partition, offset } = stored;
     const where = `${side} of ${stored.topic}-${partition} at offset ${offset}`;

@@ -137,15 +137,19 @@ function consumedKeySerde(keys: KeySource): AnySerde {
   const { serde } = keys;
   const { preparation } = serde;
   if (preparation === undefined) return serde;
+  const { local } = preparation;
+  const isLossless = () => keys.reachesState || keys.reachesSink;
   return {
     serialize: (key) => payloadOf(serde).serialize(key),
     deserialize: (bytes) => payloadOf(serde).deserialize(bytes),
     preparation: {
       prepareFramer: (context) => preparation.prepareFramer(context),
       schemaIdOf: (bytes, headers, side) => preparation.schemaIdOf(bytes, headers, side),
-      prepareDecoder(id, context) {
-        const isLossless = keys.reachesState || keys.reachesSink;
-        return preparation.prepareDecoder(id, { ...context, isLossless });
+      prepareDecoder: (id, context) =>
+        preparation.prepareDecoder(id, { ...context, isLossless: isLossless() }),
+      local: local && {
+        ...local,
+        decode: (bytes, writer) => local.decode(bytes, writer, isLossless()),
       },
     },
   };
