@@ -74,7 +74,7 @@ export interface Shape extends MoveShape, StoreShape {
   readonly compression: TopicConfig["compression"];
   /** `log.cleaner.backoff.ms`, or 0 if the run has no compacted topic. */
   readonly cleanerBackoffMs: Millis;
-  /** `delete.retention.ms` of the compacted topic and of the coordinators' topics. */
+  /** `delete.retention.ms` of the compacted topic. */
   readonly tombstoneMs: Millis;
   /** The number of racks for fetching from followers (KIP-392), or 0 to disable it. */
   readonly racks: number;
@@ -410,7 +410,6 @@ export function staticConfigsOf(shape: Shape): ReadonlyMap<string, string> {
     ["log.message.timestamp.after.max.ms", `${timestampMsMax.after}`],
     ["sordini.log.scrubber.backoff.ms", "2000"],
     ["log.cleaner.backoff.ms", `${shape.cleanerBackoffMs || dayMs}`],
-    ["log.cleaner.delete.retention.ms", `${shape.tombstoneMs}`],
     ["sordini.producer.state.max.entries", `${shape.producerEntriesMax || 1_000_000}`],
     ...(shape.expiresProducers ? shortExpirations : []),
     ...Object.entries(shape.configs ?? {}),

@@ -41,6 +41,8 @@ const profiles = {
         { transactionalWriters: 2 },
       ]),
       partitions: 2,
+      // The coordinators' markers and tombstones expire within a run.
+      configs: { "log.cleaner.delete.retention.ms": "100" },
     }),
   queues: drawQueues,
   workers: drawWorkers,

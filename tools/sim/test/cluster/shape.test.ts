@@ -9,6 +9,7 @@ const constants: Partial<Record<keyof TopicConfig, string>> = {
   dirtyRatioMin: "the compacted topic uses a minimal value",
   compactionLagMsMin: "the dirtiest log is cleaned first, whatever the value",
   compactionLagMsMax: "the dirtiest log is cleaned first, whatever the value",
+  deleteRetentionMs: "`KeyedLoad` sets it for its own topic, from `Shape.tombstoneMs`",
   segmentBytes: "the minimum is 1 MiB, and `Shape.segmentBytes` limits segments far below that",
   decompressedRecordBytesMax: "it is a stateless check of one batch, with a test of its own",
   isImporting: "the restore of `StoreLoad` sets it for its own topic",
