@@ -91,6 +91,7 @@ function describe(groups: readonly Sample[], state: string): string {
 function catchUpAdvice(groups: readonly PartitionGroup[]): string {
   return (
     `Make sure that ${nodes("broker", groups.flatMap(outOfSync))} can run and reach the leaders. ` +
+    'If not, their logs say why under "Cannot reach another node". ' +
     "The replicas then catch up by themselves; `sordini cluster wait` waits for that."
   );
 }
