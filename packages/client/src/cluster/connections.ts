@@ -82,6 +82,7 @@ export class Connections {
       knownFailure,
       verify: async (exchange, capabilities) => {
         awaitsFirstResponse = true;
+        if (capabilities.clusterId !== "") return this.#identity.check(capabilities.clusterId);
         if (capabilities.versionOf(apis.metadata) === null) return; // This is a controller.
         this.#identity.check((await exchange(apis.metadata, metadataRequest([]))).clusterId);
       },

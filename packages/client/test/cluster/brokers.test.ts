@@ -63,7 +63,7 @@ test("a rejected call tries another broker even if a concurrent call already rot
 });
 
 test("the connection to a broker is closed once it has left and its calls have ended", async () => {
-  const [bootstrap, idle, busy] = [await listen("a"), await listen("a"), await listen("c")];
+  const [bootstrap, idle, busy] = [await listen("a"), await listen("a"), await listen("a")];
   const brokers = brokersOf([bootstrap]);
   for (const each of [bootstrap, idle]) await brokers.connections.request(each, metadataRequest);
   const inFlight = brokers.connections.request(busy, metadataRequest);

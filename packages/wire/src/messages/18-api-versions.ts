@@ -28,5 +28,7 @@ export const apiVersions = api({
     zkMigrationReady: bool({ since: 3, tag: 3 }),
     /** Confirms that the connection carries private fields and APIs from now on. */
     isSordini: privateField(1, bool()),
+    /** It saves the SDK a Metadata request. It is empty until the client has logged in. */
+    clusterId: privateField(2, string()),
   },
 });
