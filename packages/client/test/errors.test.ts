@@ -12,7 +12,7 @@ test("instanceof recognizes every error of another copy of the SDK", () => {
   expect(copy.SordiniError).not.toBe(errors.SordiniError);
   for (const [name, type] of classes) {
     const foreign: unknown = Object.create(copy[name as "RetryAfter"].prototype);
-    expect(foreign instanceof type, name).toBe(true);
+    expect([name, foreign instanceof type]).toEqual([name, true]);
   }
   expect(new copy.TimeoutError("late") instanceof errors.SordiniError).toBe(true);
 });

@@ -45,7 +45,9 @@ async function startLoad(client: Client): Promise<() => Promise<void>> {
     stop.abort();
     await sending;
     const records = client.consumer({ from: "earliest", stopAtEnd: true }).subscribe(topic);
-    expect(await Array.fromAsync(records, ({ value }) => value)).toEqual(sent);
+    const stored: unknown[] = [];
+    for await (const { value } of records) stored.push(value);
+    expect(stored).toEqual(sent);
   };
 }
 
