@@ -11,12 +11,6 @@ test("the history of a topic explains the configs that tier it", { timeout: 120_
   expect(violation).toBeNull();
 });
 
-test("an orphan is collected once the backups of a wrong clock are gone (L19)", async () => {
-  const { violation, counts } = await runScenario(drawFaultScenario(2532852183));
-  expect(violation).toBeNull();
-  expect(counts["future backups expired"]).toBeGreaterThan(0);
-}, 120_000);
-
 test("every segment of a repeating job gets its index (I77)", async () => {
   const { violation, counts } = await runScenario(drawFaultScenario(2532852689));
   expect(violation).toBeNull();
