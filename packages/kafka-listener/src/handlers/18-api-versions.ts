@@ -23,7 +23,7 @@ export const apiVersions = handler({
     const cluster = orClose(await broker.describeCluster(null, context));
     login.isSdk = request.clientSoftwareName === sdkSoftwareName;
     const apiKeys = announcedBy(context.handlers());
-    const namesCluster = login.hasLoggedIn && context.controller === undefined;
+    const namesCluster = login.isSdk && login.hasLoggedIn && context.controller === undefined;
     const own = { isSordini: true, clusterId: namesCluster ? broker.metadata.clusterId : "" };
     return { errorCode: 0, apiKeys, ...describeFeatures(cluster, version), ...own };
   },
