@@ -54,12 +54,7 @@ test("handlers and clients take typed topics, and an invalid record is a dead le
 test("an invalid record does not stop a server that has no dead-letter topic", async () => {
   const errors: unknown[] = [];
   const strict = controller([EventPattern({ name: "strict", value: json() })], () => {});
-  await sordiniServer("strict", [strict], {
-    run: {
-      retry: { attempts: Infinity, backoffMs: 20 },
-      onError: (error) => void errors.push(error),
-    },
-  });
+  await sordiniServer("strict", [strict], { run: { onError: (error) => void errors.push(error) } });
   await emit(sordiniProxy(), "strict", "invalid");
   await expect.poll(() => String(errors[1])).toContain("run.deadLetter");
 });
