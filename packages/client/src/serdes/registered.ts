@@ -18,7 +18,7 @@ import type {
 import { type LocalSchema, parseLocal } from "./local-schema.ts";
 import type { ReferencedSchema, RegistryOptions } from "./options.ts";
 
-/** What a format contributes. Both methods throw SchemaError if they cannot use the schema. */
+/** What a format contributes. Its methods throw SchemaError if they cannot use the schema. */
 export interface RegisteredFormat<Received> {
   readonly local: LocalSchema;
   readonly payloadLayout?: string;
