@@ -153,3 +153,15 @@ test.each<[string, unknown, unknown]>([
   const nested = (type: unknown) => record("Outer", { a: record("Inner", { b: type }) });
   expect(() => convert({ a: { b } }, nested(writer), nested(reader))).toThrow('field "a.b"');
 });
+
+test.each<[unknown, string, string]>([
+  [["string", decimal], "0008312e3530", "02040096"],
+  [[decimal, "string"], "00040096", "0208312e3530"],
+  [[fixedDecimal, decimal], "000096", "02040096"],
+])("two keys of the union %j never become one", (id, first, second) => {
+  const type = typeOf(record("Key", { id }));
+  const read = (hex: string, isLossless: boolean) =>
+    avroValueReader({ reader: type, writer: type, isLossless })(Buffer.from(hex, "hex"));
+  expect([read(first, true), read(second, false)]).toEqual([{ id: "1.50" }, { id: "1.50" }]);
+  expect(() => read(second, true)).toThrow(/field "id".*without its logicalType/);
+});

@@ -12,6 +12,7 @@ import {
   timeTypeOf,
 } from "./logical-types.ts";
 import { type AvroType, type EnumType, type Field, type RecordType, typeNameKey } from "./types.ts";
+import { avroFromValue } from "./write-value.ts";
 
 interface Pair<T = AvroType> {
   readonly reader: T;
@@ -19,7 +20,7 @@ interface Pair<T = AvroType> {
 }
 
 interface Resolution extends Pair {
-  /** Whether it is an error to lose a field, a symbol, or the padding of a decimal. */
+  /** Whether it is an error to lose a field, a symbol, or a decimal's padding or branch. */
   readonly isLossless?: boolean | undefined;
 }
 
@@ -136,7 +137,8 @@ class Resolver {
     const scalars = { reader: target, writer };
     if (compareAvro(scalars).length > 0) return this.#refuse;
     if (this.#skipper === this) return scalarReader(scalars);
-    return decimalReader({ ...this.#root, ...scalars }) ?? timeAwareReader(scalars);
+    const read = decimalReader({ ...this.#root, ...scalars }) ?? timeAwareReader(scalars);
+    return this.#root.isLossless ? keepingBranch(read, target, branches) : read;
   }
 
   /** As the specification requires, a mismatch is an error only when the data reaches it. */
@@ -254,6 +256,22 @@ function decimalReader({ reader, writer, isLossless }: Resolution): Read | null 
       throw refusal("is not in its shortest form, so the key's bytes would change");
     }
     return formatDecimal(bytes, decimal);
+  };
+}
+
+/** The string "1.50" and the decimal 1.50 are two keys, but both would be written to one branch. */
+function keepingBranch(read: Read, target: AvroType, branches: readonly AvroType[]): Read {
+  const nonNull = branches.filter(({ kind }) => kind !== "null");
+  if (nonNull.length < 2 || nonNull.every((branch) => decimalTypeOf(branch) === null)) return read;
+  return (input) => {
+    const value = read(input);
+    if (typeof value !== "string") return value;
+    const written = new Input(avroFromValue({ kind: "union", branches }, value));
+    if (written.choose(branches) === target) return value;
+    throw new ConversionError(
+      "It would be written to another branch of its union, so the key's bytes would change. " +
+        "Read the union's decimal without its logicalType.",
+    );
   };
 }
 
