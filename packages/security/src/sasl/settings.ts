@@ -121,7 +121,8 @@ export function readSaslSettings(
  * for the mechanism is absent, the first enabled mechanism with a secret is used. Throws
  * SaslConfigError.
  *
- * @param onlyIfEnabled Ignores that setting if the listener does not enable its mechanism.
+ * @param onlyIfEnabled Ignores that setting if the listener does not enable its mechanism. PLAIN
+ *   reveals the password, so as a fallback it uses only that of a PlainLoginModule entry.
  */
 export function nodeSaslOptions(
   source: ListenerSettings,
@@ -145,7 +146,12 @@ export function nodeSaslOptions(
     (each) => each !== "OAUTHBEARER",
   );
   for (const mechanism of candidates) {
-    const secret = nodeSecretIn(jaasEntriesOf(source, mechanism));
+    const isPlainFallback = onlyIfEnabled && chosen === undefined && mechanism === "PLAIN";
+    const secret = nodeSecretIn(
+      jaasEntriesOf(source, mechanism).filter(
+        ({ module }) => !isPlainFallback || module === plainModule,
+      ),
+    );
     if (secret !== null) return { mechanism: clientNames[mechanism], ...secret };
   }
   const [example = "SCRAM-SHA-256"] = candidates;

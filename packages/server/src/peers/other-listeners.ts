@@ -54,7 +54,7 @@ async function load(
     return {
       refusal:
         `The broker replicates on the listener ${quoted(listener)}, whose protocol ${protocol} ` +
-        "is weaker than that of this strict broker. While you move replication, set " +
+        "lacks TLS, and this broker is strict. While you move replication, set " +
         "sordini.security.allow.downgrade=true.",
     };
   }
@@ -67,13 +67,14 @@ async function load(
 
 /**
  * For example, a strict broker that replicates on SASL_SSL must not send its password to the
- * SASL_PLAINTEXT listener for clients, merely because a registration names that listener.
+ * SASL_PLAINTEXT listener for clients, merely because a registration names that listener. The same
+ * holds if it replicates on SASL_PLAINTEXT with SCRAM, because the other listener may use PLAIN.
  */
 function isForbiddenDowngrade(config: ServerConfig, listener: string): boolean {
   if (!isStrict(config) || config.boolean("sordini.security.allow.downgrade")) return false;
   const own = config.security.protocolOf(config.replicationListener ?? listener);
   const other = config.security.protocolOf(listener);
-  return !usesTls(other) && own !== other && own !== "PLAINTEXT";
+  return !usesTls(other) && (usesSasl(other) || own !== "PLAINTEXT");
 }
 
 async function loadCertificates(

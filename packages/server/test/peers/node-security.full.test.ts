@@ -413,6 +413,52 @@ describe("connecting to a broker that replicates on another listener", () => {
     expect(security?.sasl).toMatchObject({ mechanism: "plain", username: "n" });
   });
 
+  const scramLogin = {
+    "sasl.mechanism.inter.broker.protocol": "SCRAM-SHA-512",
+    "sasl.jaas.config":
+      "org.apache.kafka.common.security.scram.ScramLoginModule required " +
+      'username="n" password="s";',
+  };
+
+  test.for(["SASL_PLAINTEXT", "SASL_SSL"])(
+    "a SCRAM password is sent with PLAIN on %s only if the settings choose PLAIN",
+    async (protocol) => {
+      const loginWith = async (enabled: string, more: Settings = {}) => {
+        const { security, refusal } = await channelTo("OTHER", {
+          ...twoListeners(protocol),
+          ...scramLogin,
+          "sordini.node.authentication": "kafka",
+          "listener.name.other.sasl.enabled.mechanisms": enabled,
+          ...more,
+        });
+        return refusal ?? security?.sasl;
+      };
+      expect(await loginWith("PLAIN")).toEqual(expect.stringContaining("PlainLoginModule"));
+      expect(await loginWith("PLAIN,SCRAM-SHA-256")).toMatchObject({ mechanism: "scram-sha-256" });
+      const chosen = { "listener.name.other.sasl.mechanism.inter.broker.protocol": "PLAIN" };
+      expect(await loginWith("PLAIN", chosen)).toMatchObject({ mechanism: "plain" });
+    },
+  );
+
+  test.for(["PLAINTEXT", "SASL_PLAINTEXT"])(
+    "a strict broker on %s does not log in to another listener without TLS",
+    async (own) => {
+      const { security, refusal } = await channelTo("OTHER", {
+        ...twoListeners("SASL_PLAINTEXT"),
+        ...scramLogin,
+        listeners: "OWN://127.0.0.1:9092,OTHER://127.0.0.1:9094,CONTROLLER://127.0.0.1:9093",
+        "listener.security.protocol.map": `OWN:${own},OTHER:SASL_PLAINTEXT,CONTROLLER:SSL`,
+        "inter.broker.listener.name": "OWN",
+        "listener.name.other.sasl.enabled.mechanisms": "PLAIN",
+        "listener.name.other.plain.sasl.jaas.config":
+          "org.apache.kafka.common.security.plain.PlainLoginModule required " +
+          'username="admin" password="a";',
+      });
+      expect(security?.sasl).toBeUndefined();
+      expect(refusal).toContain("sordini.security.allow.downgrade");
+    },
+  );
+
   test("selecting a listener by its protocol does not change the default listener", () => {
     const { security } = configOf({
       listeners: "PLAINTEXT://127.0.0.1:9092,SSL://127.0.0.1:9094,CONTROLLER://127.0.0.1:9093",
