@@ -240,7 +240,7 @@ export const nodeSecuritySettings: Settings = {
     doc:
       "Lets a strict node start although a listener no longer requires the TLS or authentication " +
       "that it has required before. One start with this setting is enough. While it is set, a " +
-      "strict broker also connects to brokers that replicate on a weaker listener.",
+      "broker also connects to brokers that replicate on any listener without TLS.",
   },
   "sordini.node.authentication": {
     type: oneOf(["kafka", "strict"]),

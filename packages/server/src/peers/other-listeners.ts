@@ -50,31 +50,29 @@ async function load(
   tls: ListenerTls,
 ): Promise<DialingCredentials> {
   const protocol = config.security.protocolOf(listener);
-  if (isForbiddenDowngrade(config, listener)) {
-    return {
-      refusal:
-        `The broker replicates on the listener ${quoted(listener)}, whose protocol ${protocol} ` +
-        "lacks TLS, and this broker is strict. While you move replication, set " +
-        "sordini.security.allow.downgrade=true.",
-    };
-  }
   // Until every node accepts TLS, no node may use it.
   if (usesTls(protocol) && config.text("sordini.tls.migration") === "accept-both") return {};
-  const certificates = usesTls(protocol) ? await loadCertificates(config, listener, tls) : {};
-  const login = usesSasl(protocol) ? await loadLogin(config, listener) : {};
-  return { ...certificates, ...login };
+  const sasl = usesSasl(protocol) ? await loadLogin(config, listener) : {};
+  if (usesTls(protocol)) return { ...(await loadCertificates(config, listener, tls)), ...sasl };
+  if (mayConnectWithoutTls(config, sasl.login)) return sasl;
+  return {
+    refusal:
+      `The broker replicates on the listener ${quoted(listener)}, whose protocol ${protocol} ` +
+      "lacks TLS. While you move replication, set sordini.security.allow.downgrade=true.",
+  };
 }
 
 /**
- * For example, a strict broker that replicates on SASL_SSL must not send its password to the
- * SASL_PLAINTEXT listener for clients, merely because a registration names that listener. The same
- * holds if it replicates on SASL_PLAINTEXT with SCRAM, because the other listener may use PLAIN.
+ * Decides whether another broker's registration can lead to a connection without TLS. A move from
+ * PLAINTEXT to SSL needs that. But a broker that replicates on SASL_SSL must not send its PLAIN
+ * password to any address that is registered for the clients' SASL_PLAINTEXT listener.
  */
-function isForbiddenDowngrade(config: ServerConfig, listener: string): boolean {
-  if (!isStrict(config) || config.boolean("sordini.security.allow.downgrade")) return false;
-  const own = config.security.protocolOf(config.replicationListener ?? listener);
-  const other = config.security.protocolOf(listener);
-  return !usesTls(other) && (usesSasl(other) || own !== "PLAINTEXT");
+function mayConnectWithoutTls(config: ServerConfig, login: SaslOptions | undefined): boolean {
+  if (config.boolean("sordini.security.allow.downgrade")) return true;
+  const own = config.security.protocolOf(config.replicationListener ?? internalListenerName);
+  if (isStrict(config)) return own === "PLAINTEXT" && login === undefined;
+  const revealsSecret = login?.mechanism === "plain" || login?.mechanism === "oauthbearer";
+  return !(usesTls(own) && revealsSecret);
 }
 
 async function loadCertificates(

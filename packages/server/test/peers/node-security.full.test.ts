@@ -427,7 +427,7 @@ describe("connecting to a broker that replicates on another listener", () => {
         const { security, refusal } = await channelTo("OTHER", {
           ...twoListeners(protocol),
           ...scramLogin,
-          "sordini.node.authentication": "kafka",
+          "sordini.security.allow.downgrade": "true",
           "listener.name.other.sasl.enabled.mechanisms": enabled,
           ...more,
         });
@@ -439,6 +439,21 @@ describe("connecting to a broker that replicates on another listener", () => {
       expect(await loginWith("PLAIN", chosen)).toMatchObject({ mechanism: "plain" });
     },
   );
+
+  test("in no mode does a broker that replicates with TLS reveal its password", async () => {
+    const refusalOf = async (mechanism: string) => {
+      const { refusal } = await channelTo("OTHER", {
+        ...twoListeners("SASL_PLAINTEXT"),
+        ...scramLogin,
+        "sordini.node.authentication": "kafka",
+        "sasl.enabled.mechanisms": mechanism,
+        "sasl.mechanism.inter.broker.protocol": mechanism,
+      });
+      return refusal;
+    };
+    expect(await refusalOf("PLAIN")).toContain("sordini.security.allow.downgrade");
+    expect(await refusalOf("SCRAM-SHA-512")).toBeUndefined();
+  });
 
   test.for(["PLAINTEXT", "SASL_PLAINTEXT"])(
     "a strict broker on %s does not log in to another listener without TLS",
