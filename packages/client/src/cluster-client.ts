@@ -288,7 +288,8 @@ export class ClusterClient implements ClientApi {
   }
 
   #codecContext(signal: AbortSignal | undefined): CodecContext {
-    const closed = this.#closed.signal;
+    const { failure } = this.#connections;
+    const closed = failure === null ? this.#closed.signal : AbortSignal.abort(failure);
     return {
       runtime: this.#runtime,
       preparations: this.#preparations,

@@ -165,3 +165,11 @@ test.each<[unknown, string, string]>([
   expect([read(first, true), read(second, false)]).toEqual([{ id: "1.50" }, { id: "1.50" }]);
   expect(() => read(second, true)).toThrow(/field "id".*without its logicalType/);
 });
+
+test("a decimal's bytes are not read as text, but a union of both reads them", () => {
+  const price = { type: "bytes", logicalType: "decimal", precision: 9, scale: 2 };
+  const readAs = (type: unknown) =>
+    convert({ price: "1.00" }, record("Order", { price }), record("Order", { price: type }));
+  expect(() => readAs("string")).toThrow(/"price".*written as a decimal/);
+  expect(readAs(["string", price])).toEqual({ price: "1.00" });
+});

@@ -39,6 +39,7 @@ test("a client fails for good if its cluster is replaced, and writes nothing the
   restart([0, 1, 2], "fake");
   await expect(client.admin().deleteTopics(["t"])).rejects.toMatchObject(replaced);
   await expect(send(1)).rejects.toMatchObject(replaced);
+  await expect(client.encode("t", { value: "x" })).rejects.toMatchObject(replaced);
   expect(writes).toBe(0);
 });
 

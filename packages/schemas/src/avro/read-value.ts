@@ -242,6 +242,12 @@ function readBlocks<T>(input: Input, readItem: (input: Input) => T): T[] {
 }
 
 function decimalReader({ reader, writer, isLossless }: Resolution): Read | null {
+  // Avro promotes bytes to a string, which would turn the number 1.00 into the text "d".
+  if (reader.kind === "string" && decimalTypeOf(writer) !== null) {
+    return () => {
+      throw new ConversionError("The string was written as a decimal. Declare a union of both.");
+    };
+  }
   const decimal = decimalTypeOf(reader);
   if (decimal === null) return null;
   const refusal = (problem: string) =>
