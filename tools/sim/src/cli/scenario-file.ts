@@ -10,7 +10,10 @@ export class ScenarioError extends Error {
 /** Parses a scenario that was serialized with `JSON.stringify`. Throws ScenarioError. */
 export function parseScenario(text: string): Scenario {
   const value = parseJson(text);
-  const template = drawScenario(1);
+  const drawn = drawScenario(1);
+  const configs = (value as Partial<Scenario> | null)?.shape?.configs;
+  const texts = configs && Object.fromEntries(Object.keys(configs).map((key) => [key, ""]));
+  const template = { ...drawn, shape: { ...drawn.shape, ...(texts && { configs: texts }) } };
   const optional = (value as Scenario | null)?.hasDisasters === true && { hasDisasters: true };
   const profile = (value as Scenario | null)?.profile !== undefined && { profile: "" };
   const accident = (value as Scenario | null)?.profile === "restore" && { storeAccident: "" };

@@ -135,7 +135,7 @@ export interface Shape extends MoveShape, StoreShape {
   readonly instanceFaults: readonly InstanceFault[];
   /** Whether the instances run different versions of the app. Default: in half of the runs. */
   readonly deploysStreams?: boolean;
-  /** Broker settings that a test puts in place of the simulator's. */
+  /** Broker settings that a test or a profile puts in place of the simulator's. */
   readonly configs?: Readonly<Record<string, string>>;
 }
 
