@@ -151,7 +151,8 @@ test("S56: a team uses every feature within its prefix, and touches no other tea
   await expect.poll(() => paid).toEqual(["before", "after"]);
   expect(await valuesOf(bank, payments.name)).toEqual(paid);
   expect(await bank.admin.describeConfigs(resources)).toEqual(configs);
-  expect(warn).not.toHaveBeenCalled();
+  // Only the job that fails on purpose is reported, and no missing permission.
+  expect(warn.mock.calls).toEqual([[expect.stringContaining("The template is missing")]]);
   await Promise.all([service.close(), running]);
 });
 
