@@ -29,6 +29,7 @@ import { versionCalls } from "./controller/node-versions.ts";
 import type { BrokerFeature } from "./feature.ts";
 import { withIgnoredConfigs } from "./health/ignored-configs.ts";
 import type { GroupsApi } from "./groups/api.ts";
+import { certificateCalls } from "./health/controller-certificates.ts";
 import { diskReadsMax, handoverMsMax } from "./limits.ts";
 import { DiskReporter } from "./maintenance/disk-reporter.ts";
 import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
@@ -136,7 +137,11 @@ export class Broker {
     const { config, events, configReport, quarantine, log } = this.#options;
     const { groups, transactions, router, schemas, health, quarantines, pauses } = this.#components;
     const node: BrokerFeature = {
-      peerCalls: [...eventCalls(events), ...versionCalls(config.version)],
+      peerCalls: [
+        ...eventCalls(events),
+        ...versionCalls(config.version),
+        ...certificateCalls(() => configReport?.().expiringCertificates ?? []),
+      ],
       healthFacts: (scope) =>
         withIgnoredConfigs(configReport?.() ?? {}, this.#components.view.image, scope),
     };

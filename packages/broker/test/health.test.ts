@@ -43,3 +43,14 @@ test("O10: a replica that a move is adding does not make a partition unhealthy",
     partitions: [{ examples: ["orders-0"], replicas: [1, 2], isr: [1, 2], minIsr: 2 }],
   });
 });
+
+test("a node that is also a controller reports its health while its broker stops", async () => {
+  const cluster = await TestCluster.start([1]);
+  cluster.network.voterIds = [1];
+  const { brokerEpoch } = cluster.controller.image.brokers.get(1)!;
+  cluster.controller.run({ kind: "shutDownBroker", brokerId: 1, brokerEpoch });
+  const { api } = cluster.broker(1);
+  const inspection = api.describeClusterHealth({ brokerId: null }, callFrom("test"));
+  await cluster.time.advance(3_000);
+  expect(await inspection).toMatchObject({ controllerCertificates: [{ nodeId: 1 }] });
+});

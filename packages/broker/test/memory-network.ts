@@ -47,6 +47,8 @@ export class MemoryNetwork {
   /** Runs when calls arrive on a transaction stream. It may delay or drop them. */
   onPeerCalls = (_to: NodeId, _calls: readonly PeerCall[], deliver: () => void): void => deliver();
   readonly #time: VirtualTime;
+  /** The voters that a description of the quorum lists. */
+  voterIds: readonly NodeId[] = [];
   readonly #connections = new Set<Connection>();
   readonly #cut = new Set<string>();
   readonly #drains: (() => void)[] = [];
@@ -119,7 +121,8 @@ export class MemoryNetwork {
       reportDiskUsage: () => Promise.resolve(null),
       describeQuorum: (controller, timeoutMs) => {
         const highWatermark = () => this.#active().entries.length + 1;
-        const quorum = { leaderId: controller, leaderEpoch: 1, voters: [], observers: [] };
+        const voters = this.voterIds.map((nodeId) => ({ nodeId }));
+        const quorum = { leaderId: controller, leaderEpoch: 1, voters, observers: [] };
         const respond = () => ({ ...quorum, highWatermark: highWatermark() });
         const response = this.#request({ from: node, to: controller.nodeId }, timeoutMs, respond);
         return response as Promise<QuorumDescription | Redirect>;

@@ -19,7 +19,7 @@ const readCertificates = peerMethod<null, Omit<NodeCertificates, "nodeId">>({
   response: v.object({ expiringCertificates }),
 });
 
-/** Returns the call with which a controller reports its expiring certificates. */
+/** Returns the call with which a node, in either role, reports its expiring certificates. */
 export function certificateCalls(read: () => readonly ExpiringCertificate[]): PeerCallRow[] {
   return [serving(readCertificates, () => ({ expiringCertificates: read() }))];
 }

@@ -310,6 +310,7 @@ describe("a node responds to any request", () => {
     const topicId = fc.constantFrom("", ...broker().metadata.image.topics.keys());
     const ref = { topicId, partition: number };
     const requests = {
+      readExpiringCertificates: fc.constant(null),
       readVersion: fc.constant(null),
       listQuarantine: nothing,
       deleteQuarantined: fc.record({ path: text }),
