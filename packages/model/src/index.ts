@@ -1,5 +1,6 @@
 export * from "./acls/acl.ts";
 export * from "./backups.ts";
+export * from "./mirrors.ts";
 export * from "./brokers.ts";
 export * from "./client-security.ts";
 export * from "./codes.ts";
