@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import type { CleanupPolicy } from "@sordini/configs";
-import { restorePendingKey, restoreTimeKey } from "@sordini/model";
+import { isMirrorMark, restorePendingKey, restoreSourceKey, restoreTimeKey } from "@sordini/model";
 import { type ConfigDefaults, type TopicConfigKey, topicConfigValue } from "./effective-configs.ts";
 import { configsOf, type Image } from "./image.ts";
 import { isInternalTopic } from "./topic-names.ts";
@@ -21,6 +21,7 @@ export interface TopicConfig {
   readonly segmentBytes: number;
   readonly segmentMs: Millis;
   readonly isImporting: boolean;
+  readonly isMirrored: boolean;
   readonly maxMessageBytes: number;
   readonly decompressedRecordBytesMax: number;
   /** The codec for stored batches. The leader recompresses batches that use another codec. */
@@ -67,6 +68,7 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     segmentBytes: value("segment.bytes"),
     segmentMs: value("segment.ms"),
     isImporting: isImporting(image, topic),
+    isMirrored: isMirrored(image, topic),
     maxMessageBytes: value("max.message.bytes"),
     decompressedRecordBytesMax: value("max.decompressed.message.bytes"),
     compression,
@@ -79,6 +81,8 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     uncleanLeaderElection: value("unclean.leader.election.enable"),
     durability: hasFlushLimit ? "fsync" : value("sordini.durability"),
   };
+  // A mirror follows the log start of its source instead.
+  if (config.isMirrored) return { ...config, retentionMs: -1, retentionBytes: -1 };
   if (!config.isImporting) return config;
   // Retention begins when the topic opens.
   const unlimited = { ...config, retentionMs: -1, retentionBytes: -1 };
@@ -89,6 +93,16 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
 
 /** Returns whether a restore is filling the topic, which clients cannot use until it has ended. */
 export function isImporting(image: Image, name: string): boolean {
-  const isMarked = configsOf(image, { type: "topic", name }).get(restorePendingKey) === "true";
-  return isMarked && !isInternalTopic(name);
+  return writerOf(image, name) === "restore";
+}
+
+/** Returns whether the topic is a mirror, which clients can only read until it is promoted. */
+export function isMirrored(image: Image, name: string): boolean {
+  return writerOf(image, name) === "mirror";
+}
+
+function writerOf(image: Image, name: string): "clients" | "restore" | "mirror" {
+  const configs = configsOf(image, { type: "topic", name });
+  if (configs.get(restorePendingKey) !== "true" || isInternalTopic(name)) return "clients";
+  return isMirrorMark(configs.get(restoreSourceKey)) ? "mirror" : "restore";
 }

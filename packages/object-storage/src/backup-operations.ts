@@ -1,4 +1,4 @@
-import { failure, isFailure, type Offset } from "@sordini/base";
+import { failure, isFailure } from "@sordini/base";
 import { onCluster, operation } from "@sordini/broker/feature";
 import { auditedCluster, clusterResource } from "@sordini/metadata";
 import type { BackupSummary, GroupBackup } from "@sordini/model";
@@ -6,7 +6,11 @@ import type { CallRequest, CallResponse } from "@sordini/model/calls";
 import { toFailure } from "./backup/backups.ts";
 import { requestReupload } from "./backup/peer-calls.ts";
 import { restorePositions } from "./restore/restore-group.ts";
-import { appendRestored, type RestoreRecordsRequest } from "./restore/restore-records.ts";
+import {
+  appendRestored,
+  type RestoredEnd,
+  type RestoreRecordsRequest,
+} from "./restore/restore-records.ts";
 import type { ObjectStorageCore } from "./core.ts";
 
 const noStore = failure(
@@ -67,18 +71,23 @@ export const listBackups = operation<
   },
 });
 
-/** Appends the batches of a backup to a topic that is being restored. */
+/** Appends batches at their offsets to partitions that are being restored or mirrored. */
 export const restoreRecords = operation<
-  RestoreRecordsRequest,
-  { readonly logEnd: Offset },
+  readonly RestoreRecordsRequest[],
+  readonly RestoredEnd[],
   ObjectStorageCore
 >({
   authorize: onCluster("alter"),
-  cost: ({ batches }) => Math.ceil(batches.length / 1024),
-  audit: ({ topicId }, _, { view }) => [
-    { resource: `topic:${view.topicName(topicId) ?? topicId}`, isRoutine: true },
-  ],
-  handle: (request, scope) => appendRestored(scope.core.restore, request, scope),
+  cost: (requests) => requests.reduce((sum, { batches }) => sum + 1 + (batches.length >> 10), 0),
+  audit: (requests, results, { view }) => {
+    const byTopic = new Map(requests.map(({ topicId }, index) => [topicId, results?.[index]]));
+    return [...byTopic].map(([topicId, result]) => ({
+      resource: `topic:${view.topicName(topicId) ?? topicId}`,
+      result,
+      isRoutine: true,
+    }));
+  },
+  handle: (requests, scope) => appendRestored(scope.core.restore, requests, scope),
 });
 
 /** Stores a group's offsets and queue progress in topics that are being restored. */

@@ -50,7 +50,7 @@ import type { ProducerStateManager, ProducerView } from "./producer-state-manage
 import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";
 import { Verifications } from "./verifications.ts";
 import { Followers, type Leadership } from "./followers.ts";
-import { checkImported } from "./importing.ts";
+import { checkOpen } from "./importing.ts";
 import { logOfflineError, readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
 import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
@@ -215,7 +215,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
 
   /** Returns an error if clients may not write to this partition, otherwise null. */
   checkClientWritable(): Failure | null {
-    if (!this.#partition.isInternal) return checkImported(this);
+    if (!this.#partition.isInternal) return checkOpen(this);
     const message = `Cannot write to ${this.name}: clients may only read internal topics`;
     return failure("INVALID_TOPIC_EXCEPTION", message);
   }

@@ -3,9 +3,10 @@ import type { GroupBackup, RestoredJob, RestoredRecords, UserBackup } from "@sor
 import { restoreRecords } from "@sordini/wire";
 import { callAny, callAt } from "../cluster/calls.ts";
 import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
-import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
+import { callLeaders, type LeadersContext, type RoutedQuery } from "../cluster/leader-calls.ts";
 import { SchedulerRoute } from "../cluster/scheduler-route.ts";
 import { SordiniError } from "../errors.ts";
+import type { Address } from "../runtime/address.ts";
 import type { Admin } from "../types/admin.ts";
 
 const commitWaitMs = 15_000;
@@ -33,17 +34,39 @@ export function restoreTargetOf(client: { admin(): Admin; leadersContext(): Lead
   };
 }
 
+/**
+ * Sends RestoreRecords to one leader, and returns the results in the order of `routed`. It uses the
+ * topic id of each query, so a topic that was created again under its name is never written to.
+ */
+export async function sendRestored(
+  { brokers }: LeadersContext,
+  address: Address,
+  routed: readonly RoutedQuery<RestoredRecords & { topic: string }>[],
+): Promise<readonly { errorCode: number; errorMessage: string | null; logEnd: number }[]> {
+  const partitions = routed.map(({ query, leaderEpoch }) => ({ ...query, leaderEpoch }));
+  const send = (fields: object, version: number) =>
+    brokers.connections.request(address, {
+      api: restoreRecords,
+      body: { ...fields, timeoutMs: commitWaitMs },
+      timeoutMs: commitWaitMs + brokers.surveyTimeoutMs,
+      minVersion: version,
+      maxVersion: version,
+    });
+  try {
+    return (await send({ partitions }, 1)).partitions;
+  } catch (error) {
+    // The connection knows the broker's versions, so this error has cost no round trip.
+    if (!(error instanceof SordiniError) || error.code !== "UNSUPPORTED_VERSION") throw error;
+    return Promise.all(partitions.map((partition) => send(partition, 0)));
+  }
+}
+
 async function append(
   context: LeadersContext,
   request: RestoredRecords & { readonly topic: string },
 ): Promise<number> {
-  const { connections } = context.brokers;
   const [result] = await callLeaders(context, [request], {
-    async send(address, [routed]) {
-      const body = { ...request, leaderEpoch: routed?.leaderEpoch ?? -1, timeoutMs: commitWaitMs };
-      const timeoutMs = commitWaitMs + context.brokers.surveyTimeoutMs;
-      return [await connections.request(address, { api: restoreRecords, body, timeoutMs })];
-    },
+    send: (address, routed) => sendRestored(context, address, routed),
     toResult: (_, { logEnd }): number | SordiniError => logEnd,
     onError: (_, error) => error,
   });

@@ -50,26 +50,47 @@ interface Scope {
   readonly releaseSlot: () => void;
 }
 
-/** Appends the batches if they begin at the log end, and returns that end once it has committed. */
+export type RestoredEnd = { readonly logEnd: Offset } | Failure;
+
+/**
+ * Appends each partition's batches if they begin at its log end, and returns that end once it has
+ * committed. All partitions are validated first, so that their appends share a sync.
+ */
 export async function appendRestored(
   ports: AppendPorts,
-  request: RestoreRecordsRequest,
+  requests: readonly RestoreRecordsRequest[],
   scope: Scope,
-): Promise<{ readonly logEnd: Offset } | Failure> {
-  const before = findRestoringLeader(ports, request);
-  if (isFailure<LeaderReplica>(before)) return before;
+): Promise<readonly RestoredEnd[]> {
   // The log keeps the bytes, and the listener may reuse its buffer.
-  const bytes = new Uint8Array(request.batches);
-  const batches = await validate(ports, bytes, scope);
+  const copies = requests.map((each) => ({ ...each, batches: new Uint8Array(each.batches) }));
+  const validated: Validated[] = [];
+  for (const request of copies) {
+    const leader = findRestoringLeader(ports, request);
+    if (isFailure<LeaderReplica>(leader)) validated.push({ request, batches: leader });
+    else validated.push({ request, batches: await validate(ports, request.batches, scope) });
+  }
   scope.releaseSlot();
+  return Promise.all(validated.map((each) => append(ports, each, scope.context)));
+}
+
+interface Validated {
+  readonly request: RestoreRecordsRequest;
+  readonly batches: readonly LocatedBatch[] | Failure;
+}
+
+async function append(
+  ports: AppendPorts,
+  { request, batches }: Validated,
+  { caller, timeoutMs }: Call,
+): Promise<RestoredEnd> {
   if (isFailure<readonly LocatedBatch[]>(batches)) return batches;
-  const full = await ports.pacer?.waitForSpace(request, scope.context.timeoutMs / 4);
+  const bytes = request.batches;
+  const full = await ports.pacer?.waitForSpace(request, timeoutMs / 4);
   if (full) return full;
   const leader = findRestoringLeader(ports, request);
   if (isFailure<LeaderReplica>(leader)) return leader;
   const isNext = batches[0]?.header.baseOffset === leader.logEnd;
   const logEnd = isNext ? leader.append(bytes, batches) : leader.logEnd;
-  const { caller, timeoutMs } = scope.context;
   const committed = await new Promise<object>((resolve) => {
     const location = { baseOffset: logEnd, end: logEnd, sizeBytes: isNext ? bytes.length : 0 };
     const waiter = { caller: callerIdOf(caller), acks: -1, index: 0, appendTimeMs: -1 } as const;
@@ -79,7 +100,7 @@ export async function appendRestored(
   const current = findLeaderReplica(ports, request);
   if (isFailure<LeaderReplica>(current)) return current;
   const start = Math.min(request.logStart, current.highWatermark);
-  if (start <= 0) return { logEnd };
+  if (start <= Math.max(0, current.lowWatermark)) return { logEnd };
   const deleted = await ports.deleter.deleteBelow(start, current, timeoutMs);
   return isFailure(deleted) ? deleted : { logEnd };
 }
@@ -91,7 +112,7 @@ function findRestoringLeader(
   const leader = findLeaderReplica(ports, partition);
   if (isFailure<LeaderReplica>(leader)) return leader;
   const { name, config } = leader;
-  if (!config.isImporting) return notImporting(name);
+  if (!config.isImporting && !config.isMirrored) return notImporting(name);
   return leader.checkAppendable(-1) ?? leader;
 }
 
