@@ -44,6 +44,7 @@ import { kafka } from "./commands/kafka.ts";
 import { logDump } from "./commands/log-dump.ts";
 import { logRepair } from "./commands/log-repair.ts";
 import { offsets } from "./commands/offsets.ts";
+import { mirrorCommands } from "./commands/mirror.ts";
 import { objectStoreAdopt } from "./commands/object-store-adopt.ts";
 import { objectStoreForget } from "./commands/object-store-forget.ts";
 import { partitionCancel } from "./commands/partition-cancel.ts";
@@ -253,6 +254,11 @@ function operations(context: Context): Command[] {
       backupVerify(context),
     ]),
     restore(context),
+    noun(
+      "mirror",
+      "Copy topics from Kafka at the same offsets, and move in (preview).",
+      mirrorCommands(context),
+    ),
     noun("object-store", "Adopt or forget the object store.", [
       objectStoreAdopt(context),
       objectStoreForget(context),

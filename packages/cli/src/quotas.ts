@@ -42,7 +42,7 @@ export function quotaSetting(text: string): readonly [name: QuotaName, value: nu
 }
 
 /** Parses bytes per second: `5000000`, `5MB`, `1.5MiB` or `5MB/s`. */
-function byteRate(text: string): number {
+export function byteRate(text: string): number {
   const bytes = parseBytes(text.replace(/\/s$/, ""));
   if (bytes >= 1) return bytes;
   throw new InvalidArgumentError("Expected bytes per second, such as 500kB, 5MB or 1GiB.");

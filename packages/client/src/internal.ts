@@ -12,6 +12,7 @@ export { loadAdmin } from "./lazy-admin.ts";
 export { loadQueueWorker } from "./queue/job-queue.ts";
 export { ExactConnection, type ExactConnectionOptions } from "./connection/exact-connection.ts";
 export { restoreTargetOf } from "./admin/restore-target.ts";
+export * from "./admin/mirror-calls.ts";
 export { fatalErrors } from "./fatal-errors.ts";
 export { destinationOf, originalOf } from "./redrive/origin.ts";
 export { onlyJob, parseJobHandle } from "./job-names.ts";

@@ -40,6 +40,31 @@ export async function resolveConnection(context: Context, command: Command): Pro
   };
 }
 
+/**
+ * Decides how to reach a mirror's source, given a profile's name or addresses. The login options
+ * and the secrets in the environment belong to the other cluster, so they never apply here.
+ */
+export async function resolveSource(context: Context, source: string): Promise<Connection> {
+  const profiles = new ProfileStore(context);
+  // Addresses need their ports, so that a misspelled profile is not taken for a host.
+  if (source.includes(":")) return { bootstrap: source };
+  if (!profiles.names().includes(source)) {
+    throw new UserError(
+      `the source "${source}" is neither HOST:PORT nor a profile (see \`sordini profile list\`)`,
+    );
+  }
+  const settings = await loadProfile(profiles.read(source), context);
+  const { bootstrap = defaultBootstrap, tls, user, mechanism, secret } = settings;
+  const canPrompt = user !== undefined && context.stdin.isTTY === true;
+  if ((user ?? mechanism) !== undefined && secret === undefined && !canPrompt) {
+    throw new UserError(
+      `the source's profile "${source}" has no password or token. Save it again with ` +
+        "--sasl-password-file or --sasl-token-file; the environment's secrets are for Sordini.",
+    );
+  }
+  return { bootstrap, tls, sasl: await loginOf(context, settings) };
+}
+
 /** Completes the settings of a properties file with a secret from the environment or a prompt. */
 export async function securityOf(context: Context, settings: Settings): Promise<ClientSecurity> {
   const secret = settings.secret ?? secretFromEnvironment(context, settings);

@@ -114,15 +114,17 @@ export async function deleteGroupOffsets(
   return [];
 }
 
+export type NewOffset = TopicPartition & { readonly offset: number; readonly metadata?: string };
+
 /** Commits offsets as a non-member, which is allowed only while the group has no members. */
-export function alterGroupOffsets<Change extends TopicPartition & { readonly offset: number }>(
+export function alterGroupOffsets<Change extends NewOffset>(
   context: LeadersContext,
   groupId: string,
   changes: readonly Change[],
 ): Promise<Change[]> {
   return changeOffsets(context, { groupId, changes }, async (chunk, address, timeoutMs) => {
-    const offsets = chunk.map(({ topic, partition, offset }) => {
-      return { topic, partition, offset, leaderEpoch: -1, metadata: "" };
+    const offsets = chunk.map(({ topic, partition, offset, metadata = "" }) => {
+      return { topic, partition, offset, leaderEpoch: -1, metadata };
     });
     const topics = await commitOffsets({ groupId, memberId: "" }, offsets, (request) =>
       context.brokers.connections.request(address, { ...request, timeoutMs }),

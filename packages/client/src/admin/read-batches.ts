@@ -25,7 +25,10 @@ import type { Address } from "../runtime/address.ts";
 import { targetOf } from "../runtime/sockets.ts";
 import type { BatchPosition, ReadBatchesOptions, StoredBatches } from "../types/batch-admin.ts";
 
-type Received = LeaderResult & RecordSet & Pick<FetchedPartition, "abortedTransactions">;
+type Bound = "logStartOffset" | "lastStableOffset" | "highWatermark";
+export type Received = LeaderResult &
+  RecordSet &
+  Pick<FetchedPartition, "abortedTransactions" | Bound>;
 type Routed = RoutedQuery<BatchPosition>;
 
 interface LeaderRead {
@@ -34,10 +37,14 @@ interface LeaderRead {
   /** Each partition's portion of `bytesMax`. */
   readonly partitionMaxBytes: number;
   readonly readCommitted: boolean;
+  readonly timeoutMs?: number;
 }
 
-const nothingReceived: Received = {
+export const nothingReceived: Received = {
   errorCode: 0,
+  logStartOffset: -1,
+  lastStableOffset: -1,
+  highWatermark: -1,
   abortedTransactions: null,
   ...recordSetOf({ records: null }),
 };
@@ -87,8 +94,11 @@ async function readFromLeader(context: LeadersContext, read: LeaderRead): Promis
   while (received.size < routed.length && maxBytes > 0) {
     const left = routed.filter((each) => !received.has(each));
     const maxWaitMs = received.size === 0 ? brokerWaitMs : 0;
-    const results = await fetchOnce(context, { ...read, routed: left }, { maxBytes, maxWaitMs });
-    if (results.size === 0) break;
+    const all = await fetchOnce(context, { ...read, routed: left }, { maxBytes, maxWaitMs });
+    const results = [...all].filter(
+      ([, { errorCode, bytes }]) => errorCode !== 0 || bytes.length > 0,
+    );
+    if (results.length === 0) break;
     for (const [each, result] of results) {
       received.set(each, result);
       maxBytes -= result.bytes.length;
@@ -101,10 +111,10 @@ async function readFromLeader(context: LeadersContext, read: LeaderRead): Promis
   return routed.map((each) => received.get(each) ?? nothingReceived);
 }
 
-/** Returns the partitions that have batches or an error. */
-async function fetchOnce(
+/** Sends one fetch without a session, and returns the partitions of the response. */
+export async function fetchOnce(
   { brokers }: LeadersContext,
-  { address, routed, partitionMaxBytes, readCommitted }: LeaderRead,
+  { address, routed, partitionMaxBytes, readCommitted, timeoutMs }: LeaderRead,
   limits: { readonly maxBytes: number; readonly maxWaitMs: number },
 ): Promise<Map<Routed, Received>> {
   const topics = [...Map.groupBy(routed, ({ query }) => query.topic)].map(([topic, ofTopic]) => ({
@@ -117,7 +127,7 @@ async function fetchOnce(
   const response = await brokers.connections.request(address, {
     api: apis.fetch,
     body: { ...limits, minBytes: 1, isolationLevel: Number(readCommitted), topics },
-    timeoutMs: brokerWaitMs + brokers.surveyTimeoutMs,
+    timeoutMs: timeoutMs ?? brokerWaitMs + brokers.surveyTimeoutMs,
     maxVersion: fetchVersionMax(topics.map(({ topicId }) => topicId)),
   });
   if (response.errorCode !== 0) throw errorOf(response.errorCode, null);
@@ -129,7 +139,7 @@ async function fetchOnce(
     for (const result of ofTopic.partitions) {
       const each = requested.get(partitionName({ topic, partition: result.partitionIndex }));
       const recordSet = recordSetOf(result);
-      if (each === undefined || (result.errorCode === 0 && recordSet.bytes.length === 0)) continue;
+      if (each === undefined) continue;
       results.set(each, { ...result, ...recordSet, currentLeader: leaderHintOf(result, response) });
     }
   }
@@ -137,14 +147,18 @@ async function fetchOnce(
 }
 
 function toStoredBatches(position: BatchPosition, received: Received): StoredBatches {
-  const { topic, partition, offset } = position;
+  const { topic, partition } = position;
   const { bytes, isReadable } = received;
-  if (isReadable) {
-    return { topic, partition, bytes, abortedOffsets: findAborted(received), error: null };
-  }
+  if (!isReadable) return toFailed(position, unreadableError(position, received));
+  return { topic, partition, bytes, abortedOffsets: findAborted(received), error: null };
+}
+
+/** Says why a record set is not readable: UNSUPPORTED_VERSION or CORRUPT_MESSAGE. */
+export function unreadableError(position: BatchPosition, { bytes }: RecordSet): SordiniError {
+  const { topic, partition, offset } = position;
   const message = `${topic}-${partition} has a malformed batch at or after offset ${offset}`;
   const corrupt = new SordiniError("CORRUPT_MESSAGE", message, position);
-  return toFailed(position, checkMessageFormat(bytes, 0, position) ?? corrupt);
+  return checkMessageFormat(bytes, 0, position) ?? corrupt;
 }
 
 function toFailed({ topic, partition }: BatchPosition, error: SordiniError): StoredBatches {

@@ -56,6 +56,8 @@ export interface LeaderCall<Query, Result extends LeaderResult, Value> {
   toResult(routedQuery: RoutedQuery<Query>, result: Result): Value;
   /** Handles an error that is not retriable or outlasted requestTimeoutMs. May throw. */
   onError(query: Query, error: SordiniError): Value;
+  /** If true, `onError` gets every error at once, and the caller decides when to retry. */
+  readonly isSingleAttempt?: boolean;
   /** Called before each retry with the results so far. Return true to ignore the deadline. */
   onRound?(found: ReadonlyMap<Query, Value>): boolean;
 }
@@ -93,7 +95,8 @@ async function callInRounds<Query extends TopicPartition, Result extends LeaderR
     const open = queries.filter((query) => !found.has(query));
     if (lastError !== null) {
       const ignoresDeadline = leaderCall.onRound?.(found) ?? false;
-      if (!ignoresDeadline && !hasTimeToRetry(deadline, lastError, backoff.attempt)) {
+      const hasTime = ignoresDeadline || hasTimeToRetry(deadline, lastError, backoff.attempt);
+      if (leaderCall.isSingleAttempt || !hasTime) {
         for (const query of open) fail(query, lastError);
         break;
       }
@@ -117,7 +120,7 @@ async function callInRounds<Query extends TopicPartition, Result extends LeaderR
     for (const outcomes of await abortable(Promise.all(calls), context.signal)) {
       for (const { query, value } of outcomes) {
         if (!(value instanceof SordiniError)) found.set(query, value);
-        else if (isRetried(context, value)) lastError = value;
+        else if (!leaderCall.isSingleAttempt && isRetried(context, value)) lastError = value;
         else fail(query, value);
       }
     }

@@ -66,7 +66,8 @@ async function* batchesOf(source: StoredPartition, from: Offset, options: CopyOp
   yield* fillersOf({ from: next, to: source.end }, crc32c);
 }
 
-function* fillersOf(range: { from: Offset; to: Offset }, crc32c: Crc32c) {
+/** Yields batches without records for a range of offsets. Each fits into one request. */
+export function* fillersOf(range: { from: Offset; to: Offset }, crc32c: Crc32c) {
   for (let { from } = range; from < range.to; from += restoredOffsetsMax) {
     const to = Math.min(range.to, from + restoredOffsetsMax);
     yield fillerBatch({ from, to, epoch: 0 }, crc32c);
@@ -77,7 +78,7 @@ function* fillersOf(range: { from: Offset; to: Offset }, crc32c: Crc32c) {
  * Returns the batch without its producer and its delete horizon. A delete horizon says that all
  * replicas have seen a tombstone, which the new ones have not.
  */
-function plainBatchOf({ header, bytes }: StoredBatch, crc32c: Crc32c): Uint8Array {
+export function plainBatchOf({ header, bytes }: StoredBatch, crc32c: Crc32c): Uint8Array {
   if ((header.attributes & deleteHorizonBit) === 0) {
     return header.producerId === -1 ? bytes : withoutProducer(bytes, crc32c);
   }

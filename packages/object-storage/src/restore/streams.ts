@@ -17,6 +17,8 @@ import {
   isCompacted,
   iterateRecords,
   recordBytesOf,
+  type RecordContent,
+  type RecordView,
   stampBatch,
 } from "@sordini/records";
 import type { RestorePorts } from "./ports.ts";
@@ -52,7 +54,7 @@ export async function hasAppEntries(
  * unchanged. If that is because it cannot be parsed, `onUnparsed` gets a sentence with the reason.
  */
 export function withNewTopicIds(
-  ports: RestorePorts,
+  ports: Codecs,
   batch: StoredBatch,
   options: { readonly newIds: NewIds; readonly onUnparsed: (reason: string) => void },
 ): Uint8Array | null {
@@ -69,9 +71,10 @@ export function withNewTopicIds(
   }
 }
 
+type Codecs = Pick<RestorePorts, "compression" | "crc32c">;
 type NewIds = ReadonlyMap<TopicId, TopicId>;
 
-function rewrite(ports: RestorePorts, stored: StoredBatch, newIds: NewIds): Uint8Array | null {
+function rewrite(ports: Codecs, stored: StoredBatch, newIds: NewIds): Uint8Array | null {
   const builder = new BatchBuilder({ bytesMax: recordBatchBytesMax });
   let isChanged = false;
   for (const record of recordsOf(ports, stored)) {
@@ -79,10 +82,7 @@ function rewrite(ports: RestorePorts, stored: StoredBatch, newIds: NewIds): Uint
     const replaced = replaceEntryTopicIds(text, newIds) ?? text;
     isChanged ||= replaced !== text;
     const value = replaced === text ? record.value : replaced;
-    const headers = record
-      .readHeaders()
-      .map((each) => ({ ...each, key: escapedBytesOf(each.key) ?? each.key }));
-    if (!builder.append({ key: record.key, value, headers }, record.timestamp)) {
+    if (!builder.append({ ...contentOf(record), value }, record.timestamp)) {
       throw new RangeError("Its records do not fit into one batch with the new ids");
     }
   }
@@ -92,7 +92,15 @@ function rewrite(ports: RestorePorts, stored: StoredBatch, newIds: NewIds): Uint
   return batch;
 }
 
-function recordsOf({ compression }: RestorePorts, { header, bytes }: StoredBatch) {
+/** Returns what a `BatchBuilder` needs to write the same record again, byte for byte. */
+export function contentOf(record: RecordView): RecordContent {
+  const headers = record
+    .readHeaders()
+    .map((each) => ({ ...each, key: escapedBytesOf(each.key) ?? each.key }));
+  return { key: record.key, value: record.value, headers };
+}
+
+function recordsOf({ compression }: Codecs, { header, bytes }: StoredBatch) {
   const options = { compression, bytesMax: parsedBytesMax };
   const records = recordBytesOf(bytes, { header, position: 0 }, options);
   if (isTooLargeToParse(records.length)) {

@@ -14,9 +14,9 @@ import { SordiniError } from "../../errors.ts";
 import * as is from "../../option-schemas.ts";
 import { checkArray, checkTypes } from "../../options.ts";
 import type { Address } from "../../runtime/address.ts";
-import type { ResetOffset } from "../../types/group-admin.ts";
 import type { QueueWorker } from "../../types/queue-admin.ts";
 import type { TopicPartition } from "../../types/topic.ts";
+import type { NewOffset } from "../group-offsets.ts";
 import { checkGroup, errorOfGroup, identityOf, toAssignment } from "../groups.ts";
 import { isTransient, matchOutcomes, partitionOutcomes, throwIfFailed } from "../items.ts";
 import type { OffsetStore } from "../reset-offsets.ts";
@@ -86,7 +86,12 @@ export const startOffsetStore: OffsetStore = {
   write: alterStartOffsets,
 };
 
-function alterStartOffsets(context: LeadersContext, groupId: string, planned: ResetOffset[]) {
+/** Sets the start offsets of a share group that has no members. */
+export function alterStartOffsets<Change extends NewOffset>(
+  context: LeadersContext,
+  groupId: string,
+  planned: Change[],
+) {
   const topics = groupByTopic(planned, ({ offset }) => ({ startOffset: offset })).map(
     ({ name, partitions }) => ({ topicName: name, partitions }),
   );

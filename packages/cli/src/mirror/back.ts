@@ -1,0 +1,192 @@
+import type { GroupOffset } from "@sordini/client";
+import { portableMetadataOf } from "@sordini/model";
+import { appsAmong } from "@sordini/model/internal-topics";
+import { eachConcurrently } from "@sordini/object-storage/restore";
+import { UserError } from "../errors.ts";
+import { counted } from "../output/amounts.ts";
+import { type Group, offsetOf, readersAmong, readGroups } from "./groups.ts";
+import type { Invocation, PlanOptions } from "./invocation.ts";
+import { PartitionReturn } from "./partition-return.ts";
+import { checkScheduled, queueNote } from "./promote.ts";
+import { asUserError, type Clusters, nameOf, offsetIn, type Offsets, refuseIfAny } from "./side.ts";
+import { describeProblem, describeTopics, type Pair, partitionsOf, surveySome } from "./survey.ts";
+
+interface Plan {
+  readonly pairs: readonly Pair[];
+  readonly returns: readonly PartitionReturn[];
+  /** The partitions' high watermarks on Sordini when the planning began. */
+  readonly ends: Offsets;
+  /** Sordini's groups, each with its offsets translated to the source's. */
+  readonly groups: readonly (Group & { readonly translated: GroupOffset[] })[];
+}
+
+/** Appends what was written since the promotion to the source, and moves the idle groups there. */
+export async function back(
+  invocation: Invocation,
+  options: PlanOptions & { readonly to: string },
+): Promise<void> {
+  const clusters = await invocation.connect(options.to);
+  const plan = await makePlan(invocation, clusters, await findPromoted(clusters, options.topics));
+  await printPlan(invocation, clusters, plan);
+  if (options.dryRun) return;
+  await invocation.confirm(`write to ${clusters.source.name}`, options);
+  // Kafka 3.9 takes records by the topic's name, and the confirmation may have taken any time.
+  await findPromoted(clusters, options.topics);
+
+  const total = missingCountOf(plan.returns);
+  const describeProgress = () =>
+    `Returned ${total - missingCountOf(plan.returns)} of ${counted(total, "record")}.`;
+  const problems = await collectProblems(plan.returns, (each) =>
+    each.write(() => invocation.progress.update(describeProgress)),
+  );
+  await invocation.print([describeProgress()]);
+  if (problems.length > 0) {
+    refuseIfAny([...problems, "No group was moved. Running the command again repeats no record."]);
+  }
+  const unfinished = await moveGroups(invocation, clusters, plan);
+  const partitions = plan.returns.map(({ original }) => original);
+  const ends = await clusters.target.offsets(partitions, "end");
+  for (const { original, end } of plan.returns) {
+    if (offsetIn(ends, original) > end.offset) unfinished.add(`the producers of ${original.topic}`);
+  }
+  await invocation.print([
+    unfinished.size === 0
+      ? "The source has every record of these topics. Its clients can start."
+      : `This is not the end yet. Stop ${[...unfinished].join(", ")}, and run the command again.`,
+  ]);
+}
+
+/** Throws unless every selected topic is a mirror of this source, or was promoted from it. */
+async function findPromoted(clusters: Clusters, pattern: RegExp): Promise<Pair[]> {
+  const { promoted, mirrors, stopped } = await surveySome(clusters, pattern);
+  const problems = stopped.map(describeProblem);
+  const paired = new Set([...promoted, ...mirrors, ...stopped].map(({ name }) => name));
+  const isOther = (name: string) => pattern.test(name) && !paired.has(name);
+  for (const name of (await describeTopics(clusters.target, isOther)).keys()) {
+    problems.push(
+      `${name}: The source lacks it, or does not grant Read. Leave it out of --topics.`,
+    );
+  }
+  for (const { name, original, copy } of promoted) {
+    if (original.partitions === copy.partitions) continue;
+    problems.push(
+      `${name} has ${counted(copy.partitions, "partition")} on Sordini, and ` +
+        `${original.partitions} on the source. Add partitions to the one that has fewer.`,
+    );
+  }
+  refuseIfAny(problems);
+  if (promoted.length + mirrors.length > 0) return [...promoted, ...mirrors];
+  throw new UserError(`No topic on ${clusters.target.name} matches --topics.`);
+}
+
+async function makePlan(invocation: Invocation, clusters: Clusters, pairs: Pair[]): Promise<Plan> {
+  const partitions = pairs.flatMap(({ copy }) => partitionsOf(copy));
+  const ends = await clusters.target.offsets(partitions, "end");
+  const readers = readersAmong(await readGroups(clusters, "target", { ends }));
+  // A mirror has nothing new, but a group may have moved to it before the promotion.
+  const promoted = pairs.filter(({ copy }) => !copy.isMirror);
+  const returns = promoted.flatMap((pair) =>
+    partitionsOf(pair.copy).map(({ partition }) => new PartitionReturn(clusters, pair, partition)),
+  );
+  const translations = new Map<string, ReadonlyMap<number, number>>();
+  const problems = await collectProblems(returns, async (each) => {
+    const name = nameOf(each.original);
+    const offsets = readers.flatMap((group) => group.offsets.get(name)?.offset ?? []);
+    translations.set(name, await each.plan(offsets));
+    invocation.progress.update(() => `Read ${translations.size} of ${returns.length} partitions.`);
+  });
+  if (problems.length > 0) refuseIfAny([...problems, "Nothing was written."]);
+  const groups = readers.map((group) => {
+    const translated = Array.from(group.offsets, ([name, each]) => {
+      const offset = translations.get(name)?.get(each.offset) ?? each.offset;
+      return { ...each, offset, metadata: portableMetadataOf(each.metadata) };
+    });
+    return { ...group, translated };
+  });
+  return { pairs: promoted, returns, ends, groups };
+}
+
+async function printPlan(invocation: Invocation, clusters: Clusters, plan: Plan): Promise<void> {
+  const topics = [...Map.groupBy(plan.returns, ({ original }) => original.topic)];
+  const isShifted = ({ end }: PartitionReturn) => end.offset !== end.sourceOffset;
+  await invocation.printTable(topics, [
+    { title: "TOPIC", value: ([name]) => name },
+    { title: "RECORDS-TO-APPEND", value: ([, all]) => missingCountOf(all), align: "right" },
+    { title: "OFFSETS", value: ([, all]) => (all.some(isShifted) ? "shifted" : "same") },
+  ]);
+  const originals = await readGroups(clusters, "source", plan);
+  const rows = plan.groups.flatMap((group) => {
+    const original = originals.get(group.group);
+    return group.translated.map((each) => {
+      const action = actionOf(group, original, each);
+      return { ...each, group: group.group, old: offsetOf(original, each), action };
+    });
+  });
+  await invocation.printTable(rows, [
+    { title: "GROUP", value: ({ group }) => group },
+    { title: "PARTITION", value: nameOf },
+    { title: "OLD-OFFSET", value: ({ old }) => (old < 0 ? null : old), align: "right" },
+    { title: "NEW-OFFSET", value: ({ offset }) => offset, align: "right" },
+    { title: "ACTION", value: ({ action }) => action },
+  ]);
+  const warnings = await checkScheduled(clusters.target, plan.pairs);
+  for (const { name, original } of plan.pairs) {
+    if (original.settings["message.timestamp.type"] !== "LogAppendTime") continue;
+    warnings.push(`${name} uses LogAppendTime, so the source gives its records new timestamps.`);
+  }
+  for (const app of appsAmong(plan.pairs)) {
+    warnings.push(`The Streams app "${app}" needs \`sordini streams reset\` on the source.`);
+  }
+  if (plan.groups.some(({ isQueue }) => isQueue)) warnings.push(queueNote);
+  await invocation.print(warnings.map((text) => `Warning: ${text}`));
+}
+
+/** A group that is further on the source has returned already, or has never left. */
+function actionOf(group: Group, original: Group | undefined, translated: GroupOffset): string {
+  if (group.hasMembers) return "none: it has members on Sordini";
+  if (translated.offset <= offsetOf(original, translated)) return "none: the source is as far";
+  return original?.hasMembers ? "none: it has members on the source" : "commit";
+}
+
+/** Commits what the plan has shown, and returns the groups that need another run. */
+async function moveGroups(invocation: Invocation, clusters: Clusters, plan: Plan) {
+  const copies = await readGroups(clusters, "target", plan);
+  const originals = await readGroups(clusters, "source", plan);
+  const planned = new Map(plan.groups.map((each) => [each.group, each]));
+  const unfinished = new Set<string>();
+  let movedCount = 0;
+  const problems = await collectProblems(readersAmong(copies), async (copy) => {
+    const [group, original] = [planned.get(copy.group), originals.get(copy.group)];
+    const hasRun = [...copy.offsets.values()].some((each) => each.offset !== offsetOf(group, each));
+    const offsets =
+      group?.translated.filter((each) => each.offset > offsetOf(original, each)) ?? [];
+    if (hasRun || copy.hasMembers || group?.hasMembers) {
+      unfinished.add(`group "${copy.group}" on Sordini`);
+    } else if (offsets.length > 0 && original?.hasMembers) {
+      unfinished.add(`group "${copy.group}" on the source`);
+    } else if (offsets.length > 0) {
+      await clusters.source
+        .call((calls) => calls.writeOffsets(copy, offsets))
+        .catch((error: unknown) => {
+          throw new UserError(`Cannot move group "${copy.group}". ${asUserError(error).message}`);
+        });
+      movedCount += 1;
+    }
+  });
+  await invocation.print([`Moved ${counted(movedCount, "group")}.`]);
+  refuseIfAny(problems);
+  return unfinished;
+}
+
+/** Runs `action` for every item, and returns the messages of those that failed. */
+async function collectProblems<T>(items: readonly T[], action: (item: T) => Promise<void>) {
+  const problems: string[] = [];
+  await eachConcurrently(items, (item) =>
+    action(item).catch((error: unknown) => problems.push(asUserError(error).message)),
+  );
+  return problems.sort();
+}
+
+function missingCountOf(returns: readonly PartitionReturn[]): number {
+  return returns.reduce((sum, { missingCount }) => sum + missingCount, 0);
+}

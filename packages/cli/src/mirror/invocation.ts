@@ -1,0 +1,110 @@
+// Connects a mirror command to its clusters and to the terminal.
+
+import { createInterface } from "node:readline";
+import type { Command } from "commander";
+import { BoundedMap } from "@sordini/base";
+import type { ClientApi } from "@sordini/client";
+import { type Connection, resolveConnection, resolveSource } from "../connection/resolve.ts";
+import type { Context } from "../context.ts";
+import { oneLine, UserError } from "../errors.ts";
+import { write } from "../output/byte-sink.ts";
+import { printWarnings } from "../output/listing.ts";
+import { ProgressLine } from "../output/progress-line.ts";
+import { type Column, formatTable } from "../output/table.ts";
+import { waitLogger } from "../output/waiting.ts";
+import { withCliAdvice } from "../security-advice.ts";
+import { type Clusters, type Role, Side } from "./side.ts";
+
+const repeatWarningMs = 300_000;
+
+/** The options of a command that shows a plan. */
+export interface PlanOptions {
+  readonly topics: RegExp;
+  readonly yes?: boolean;
+  readonly dryRun?: boolean;
+}
+
+/** The connections and the output of one command. */
+export class Invocation implements AsyncDisposable {
+  readonly context: Context;
+  readonly progress: ProgressLine;
+  /** The clusters that are reached with a password, a token or a client certificate. */
+  readonly logins = new Set<Role>();
+  readonly #command: Command;
+  readonly #clients: ClientApi[] = [];
+  readonly #warnedAtMs = new BoundedMap<string, number>(10_000);
+  #isClosed = false;
+
+  constructor(context: Context, command: Command) {
+    this.context = context;
+    this.progress = new ProgressLine(context.stderr, { quiet: false });
+    this.#command = command;
+  }
+
+  /** Connects to both clusters. `sourceName` is a profile's name or addresses. */
+  async connect(sourceName: string): Promise<Clusters> {
+    const source = await this.#open("source", await resolveSource(this.context, sourceName));
+    return { source, target: await this.connectTarget(), warn: this.warn };
+  }
+
+  async connectTarget(): Promise<Side> {
+    const connection = await resolveConnection(this.context, this.#command);
+    const target = await this.#open("target", connection);
+    if (await target.call(({ admin }) => admin.isSordini())) return target;
+    throw new UserError(
+      `Mirrors need a Sordini cluster, and ${connection.bootstrap} is not one. Name it with -b.`,
+    );
+  }
+
+  async #open(role: Role, { bootstrap, tls, sasl }: Connection): Promise<Side> {
+    const name = `${role === "source" ? "the source" : "Sordini"} (${bootstrap})`;
+    const logger = waitLogger(({ reason, code }) =>
+      this.warn(`On ${name}: ${withCliAdvice(reason)}`, `${role} ${code}`),
+    );
+    const settings = { clientId: "sordini-mirror", tls, sasl, logger };
+    const client = await this.context.connect(bootstrap, settings);
+    this.#clients.push(client);
+    if (sasl !== undefined || (typeof tls === "object" && tls.cert)) this.logins.add(role);
+    return new Side(client, { role, name });
+  }
+
+  readonly warn = (text: string, key = text): void => {
+    const sinceMs = performance.now() - (this.#warnedAtMs.get(key) ?? -Infinity);
+    // Closing the clients fails the requests that are still running.
+    if (this.#isClosed || sinceMs < repeatWarningMs) return;
+    this.#warnedAtMs.set(key, performance.now());
+    this.progress.clear();
+    printWarnings(this.context, [text]);
+  };
+
+  async print(lines: readonly string[]): Promise<void> {
+    if (lines.length === 0) return;
+    this.progress.clear();
+    await write(this.context.stdout, lines.map((line) => `${oneLine(line)}\n`).join(""));
+  }
+
+  /** Prints a table and an empty line, unless there are no items. */
+  async printTable<T>(items: readonly T[], columns: readonly Column<T>[]): Promise<void> {
+    const { stdout } = this.context;
+    this.progress.clear();
+    if (items.length > 0) await write(stdout, `${formatTable(columns, items, stdout)}\n`);
+  }
+
+  /** Throws a UserError unless the user agrees to `action`, such as "promote 2 topics". */
+  async confirm(action: string, { yes }: PlanOptions): Promise<void> {
+    if (yes === true) return;
+    const { stdin, stderr } = this.context;
+    if (stdin.isTTY !== true) throw new UserError(`Read the plan, and add --yes to ${action}.`);
+    stderr.write(`Type "yes" to ${action}: `);
+    const reader = createInterface({ input: stdin, terminal: false });
+    const line = await reader[Symbol.asyncIterator]().next();
+    reader.close();
+    if (String(line.value).trim() !== "yes") throw new UserError("The plan was not carried out.");
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#isClosed = true;
+    this.progress.clear();
+    await Promise.all(this.#clients.map((client) => client.close({ timeoutMs: 0 })));
+  }
+}

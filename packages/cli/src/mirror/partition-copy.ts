@@ -1,0 +1,131 @@
+import { joinBytes } from "@sordini/base";
+import type { SordiniError } from "@sordini/client";
+import type { FetchedBatches, PartitionWithId } from "@sordini/client/internal";
+import { type RestoredRecords, restoredOffsetsMax } from "@sordini/model";
+import { fillersOf, plainBatchOf } from "@sordini/object-storage/restore";
+import { nextOffsetAt } from "@sordini/records";
+import { isSdkError, UserError } from "../errors.ts";
+import { checkIntact, codecs } from "./read.ts";
+import { type Clusters, nameOf } from "./side.ts";
+import { hasAppEntries, prepareRewrite, type Rewrite } from "./streams.ts";
+import { freshCopyAdvice, type Pair, partitionOf } from "./survey.ts";
+
+export type Append = RestoredRecords & PartitionWithId;
+
+/** The source's log no longer continues the copy, so waiting cannot help. */
+export class DivergedError extends UserError {
+  constructor(partition: PartitionWithId, end: number) {
+    super(
+      `The source's log of ${nameOf(partition)} does not continue the copy at offset ${end}. It ` +
+        `has lost records, as after an unclean leader election. ${freshCopyAdvice}`,
+    );
+  }
+}
+
+/** Turns what was fetched from one partition into the next append to its mirror. */
+export class PartitionCopy {
+  readonly original: PartitionWithId;
+  readonly copy: PartitionWithId;
+  /** The mirror's log end offset as its leader last reported it, or -1 before that. */
+  end = -1;
+  /** The source's last stable offset as of the last fetch, or -1 before that. */
+  sourceEnd = -1;
+  readonly #clusters: Clusters;
+  readonly #pair: Pair;
+  /** Where the mirror's log should start, and the start that its leader has been given. */
+  #start: number;
+  #sentStart = 0;
+  #hasAppEntries: boolean | undefined;
+
+  constructor(clusters: Clusters, pair: Pair, partition: number) {
+    this.original = partitionOf(pair.original, partition);
+    this.copy = partitionOf(pair.copy, partition);
+    this.#clusters = clusters;
+    this.#pair = pair;
+    this.#start = pair.mark.starts?.[partition] ?? 0;
+  }
+
+  get fetchOffset(): number {
+    return Math.max(this.end, this.#start);
+  }
+
+  /** The number of offsets that are left to copy. */
+  get lag(): number {
+    return Math.max(0, this.sourceEnd - this.fetchOffset);
+  }
+
+  /** Returns what to append after a fetch at `fetchOffset`, if anything. Throws a UserError. */
+  async prepare(fetched: FetchedBatches | SordiniError): Promise<Append | null> {
+    if (isSdkError(fetched)) {
+      if (fetched.code !== "OFFSET_OUT_OF_RANGE") throw this.#clusters.source.explain(fetched);
+      await this.#skipDeleted();
+      return null;
+    }
+    this.sourceEnd = Math.max(this.sourceEnd, fetched.lastStableOffset);
+    this.#start = Math.max(this.#start, fetched.logStartOffset);
+    const mayHaveEntries = this.copy.partition === 0 && fetched.batches.length > 0;
+    const rewrite = mayHaveEntries ? await this.#prepareRewrite() : null;
+    const parts: Uint8Array[] = [];
+    for (const batch of this.#batchesOf(fetched, rewrite)) {
+      // The rest is fetched again, which happens only after a gap of a billion offsets.
+      if (nextOffsetAt(batch, 0) - this.end > restoredOffsetsMax) break;
+      parts.push(batch);
+    }
+    if (parts.length === 0 && Math.min(this.#start, this.end) <= this.#sentStart) return null;
+    return this.appendOf(parts);
+  }
+
+  /** Returns an append. One without batches makes the leader report its log end. */
+  appendOf(batches: readonly Uint8Array[]): Append {
+    const logStart = this.#start > this.#sentStart ? this.#start : 0;
+    return { ...this.copy, logStart, batches: joinBytes(batches) };
+  }
+
+  /** The log may end anywhere after an append, because another process may be copying too. */
+  onAppended(logEnd: number): void {
+    this.end = logEnd;
+    this.#sentStart = Math.min(this.#start, logEnd);
+  }
+
+  /** Yields batches for all offsets from `end`. Fillers cover the offsets without a record. */
+  *#batchesOf({ batches, highWatermark }: FetchedBatches, rewrite: Rewrite | null) {
+    const { crc32c } = codecs;
+    let next = this.end;
+    for (const batch of batches) {
+      checkIntact(this.#clusters.source, this.original, batch);
+      if (!batch.isVisible) continue;
+      const { baseOffset, nextOffset } = batch.header;
+      if (baseOffset < next) throw new DivergedError(this.original, next);
+      yield* fillersOf({ from: next, to: baseOffset }, crc32c);
+      yield rewrite?.(batch) ?? plainBatchOf(batch, crc32c);
+      next = nextOffset;
+    }
+    // A log can start inside a batch, so fillers may reach the start only if nothing follows it.
+    const emptyEnd = highWatermark === this.#start ? highWatermark : next;
+    yield* fillersOf({ from: next, to: batches.at(-1)?.header.nextOffset ?? emptyEnd }, crc32c);
+  }
+
+  async #prepareRewrite(): Promise<Rewrite | null> {
+    this.#hasAppEntries ??= await hasAppEntries(this.#clusters.source, this.#pair.original);
+    return this.#hasAppEntries ? prepareRewrite(this.#clusters) : null;
+  }
+
+  async #skipDeleted(): Promise<void> {
+    const { source, warn } = this.#clusters;
+    const { original, fetchOffset } = this;
+    const start = await source.offset(original, "start");
+    if (start <= fetchOffset) {
+      if ((await source.offset(original, "end")) >= fetchOffset) {
+        throw new UserError(`The source cannot read offset ${fetchOffset} of ${nameOf(original)}.`);
+      }
+      throw new DivergedError(original, fetchOffset);
+    }
+    this.#start = start;
+    // A new mirror begins wherever the source's log does.
+    if (fetchOffset === 0 && this.sourceEnd < 0) return;
+    warn(
+      `${nameOf(original)}: The source deleted offsets ${fetchOffset} to ${start - 1} before ` +
+        "they were copied. The mirror continues after them.",
+    );
+  }
+}

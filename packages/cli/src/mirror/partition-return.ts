@@ -1,0 +1,250 @@
+// The n-th committed record after the cut gets the sequence number n, and belongs at the source's
+// offset cut + n. If the cut is 100, and Sordini has records at 100, 101 and 103 with a transaction
+// marker between them, they return to 100, 101 and 102, and a group at 103 continues at 102.
+
+import { hash } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { chunkBytesMax, recordBatchBytesMax } from "@sordini/base";
+import type { PartitionWithId } from "@sordini/client/internal";
+import { contentOf } from "@sordini/object-storage/restore";
+import {
+  BatchBuilder,
+  type BatchHeader,
+  type CompressionCodec,
+  isCompacted,
+  type RecordView,
+} from "@sordini/records";
+import { isSdkError, UserError } from "../errors.ts";
+import {
+  codecs,
+  hasSameContent,
+  readBatches,
+  readRecords,
+  recordsOf,
+  retryMs,
+  stallMsMax,
+} from "./read.ts";
+import { type Clusters, nameOf } from "./side.ts";
+import { cutOf, hasPolicy, type Pair, partitionOf } from "./survey.ts";
+
+/** An offset on Sordini, and the offset on the source that corresponds to it. */
+interface Position {
+  readonly offset: number;
+  readonly sourceOffset: number;
+}
+
+/** Records for one batch. The first belongs at `sourceOffset`. */
+interface Chunk {
+  readonly records: RecordView[];
+  readonly sourceOffset: number;
+  readonly codec: CompressionCodec;
+}
+
+/** More than a record's lengths and deltas can take. */
+const recordOverheadBytes = 32;
+
+const manualAdvice =
+  "Leave the topic out of --topics, and copy what it needs with `consume` and `produce`.";
+
+/** Returns true if `back` has written this batch, and nothing else lies between it and the cut. */
+export function isReturned(pair: Pair, partition: number, header: BatchHeader): boolean {
+  const { id, baseSequence } = stampOf(pair, partition, header.baseOffset);
+  return header.producerId === id && header.baseSequence === baseSequence;
+}
+
+/** Brokers count producer ids up from 0, so they never issue one this large. */
+function stampOf(pair: Pair, partition: number, sourceOffset: number) {
+  const id = 2 ** 52 + hash("sha256", pair.copy.topicId, "buffer").readUIntBE(0, 6);
+  return { id, epoch: 0, baseSequence: (sourceOffset - cutOf(pair, partition)) % 2 ** 31 };
+}
+
+/** Returns one partition's new records to the source. Call `plan`, and then `write`. */
+export class PartitionReturn {
+  readonly original: PartitionWithId;
+  /** The end of what the plan covers. */
+  end: Position;
+  readonly #clusters: Clusters;
+  readonly #pair: Pair;
+  /** The source is known to have the records before this position. */
+  #next: Position;
+
+  constructor(clusters: Clusters, pair: Pair, partition: number) {
+    const cut = cutOf(pair, partition);
+    this.original = partitionOf(pair.original, partition);
+    this.end = { offset: cut, sourceOffset: cut };
+    this.#clusters = clusters;
+    this.#pair = pair;
+    this.#next = this.end;
+  }
+
+  /** The number of planned records that the source still lacks. */
+  get missingCount(): number {
+    return this.end.sourceOffset - this.#next.sourceOffset;
+  }
+
+  /**
+   * Reads everything after the cut on both sides, and returns the source's offset for each of the
+   * given ones. Throws a UserError unless the source has nothing there but our first records.
+   */
+  async plan(offsets: readonly number[]): Promise<Map<number, number>> {
+    const cut = this.#next.offset;
+    // The source comes first, so that our end covers all that another `back` has written.
+    const stored = await this.#readSourceEnd();
+    const to = await this.#clusters.target.offset(this.original, "stable");
+    if (stored < cut || to < cut) {
+      throw this.#refusal(`ends before offset ${cut}, at which it was promoted, on one cluster`);
+    }
+    const translated = new Map(offsets.map((offset) => [offset, offset]));
+    const open = offsets.filter((offset) => offset > cut).sort((a, b) => b - a);
+    let sourceOffset = cut;
+    for await (const chunk of this.#readChunks(to)) {
+      await this.#compare(chunk, stored);
+      for (const { offset } of chunk.records) {
+        while ((open.at(-1) ?? Infinity) <= offset) translated.set(open.pop() ?? 0, sourceOffset);
+        sourceOffset += 1;
+      }
+    }
+    if (sourceOffset < stored) throw this.#foreignRecord(sourceOffset);
+    for (const offset of open) translated.set(offset, sourceOffset);
+    this.end = { offset: to, sourceOffset };
+    return translated;
+  }
+
+  /** Appends the planned records that the source lacks. */
+  async write(onBatch: () => void): Promise<void> {
+    if (this.missingCount === 0) return;
+    for await (const chunk of this.#readChunks(this.end.offset)) {
+      await this.#writeChunk(chunk);
+      onBatch();
+    }
+  }
+
+  /**
+   * Every attempt first reads what the source has gained. Sequence numbers alone would miss other
+   * producers, and Kafka forgets them once the last record's timestamp is a day old.
+   */
+  async #writeChunk(chunk: Chunk): Promise<void> {
+    const { source } = this.#clusters;
+    const end = chunk.sourceOffset + chunk.records.length;
+    for (const deadlineMs = performance.now() + 2 * stallMsMax; ; await sleep(retryMs)) {
+      const stored = await this.#readSourceEnd();
+      if (stored < this.#next.sourceOffset) {
+        throw new UserError(`The source has lost the end of ${nameOf(this.original)} just now.`);
+      }
+      await this.#compare(chunk, stored);
+      if (stored >= end) return;
+      const batch = this.#build(chunk, stored);
+      const result = await source.call((calls) => calls.produce(this.original, batch));
+      if (result === stored) return this.#advance(chunk, end);
+      if (!isSdkError(result)) {
+        const [first, last] = [chunk.records.at(stored - end), chunk.records.at(-1)];
+        throw this.#refusal(
+          `has another producer on the source. Sordini's offsets ${first?.offset} to ` +
+            `${last?.offset} were written at ${result} instead of ${stored}, and no later ones`,
+        );
+      }
+      // A sequence number is out of order if another `back` has just written these records.
+      const mayPass = result.retriable || result.code === "OUT_OF_ORDER_SEQUENCE_NUMBER";
+      if (!mayPass || performance.now() > deadlineMs) throw source.explain(result);
+    }
+  }
+
+  #build({ records, sourceOffset, codec }: Chunk, from: number): Uint8Array {
+    const builder = new BatchBuilder({ bytesMax: 2 * recordBatchBytesMax });
+    for (const record of records.slice(from - sourceOffset)) {
+      builder.append(contentOf(record), record.timestamp);
+    }
+    const producer = stampOf(this.#pair, this.original.partition, from);
+    return builder.build({ ...codecs, compressWith: { ...codecs, codec }, producer });
+  }
+
+  /** Checks the part of a chunk that lies below the source's end, and advances past it. */
+  async #compare(chunk: Chunk, stored: number): Promise<void> {
+    const { source } = this.#clusters;
+    const { original } = this.#pair;
+    const from = this.#next.sourceOffset;
+    const to = Math.min(stored, chunk.sourceOffset + chunk.records.length);
+    if (to <= from) return;
+    const isRestamped = original.settings["message.timestamp.type"] === "LogAppendTime";
+    // Retention and compaction may leave gaps. The last record then proves that the count is right.
+    const checkGap = async (end: number) => {
+      const mayBeRemoved =
+        hasPolicy(original, "compact") || end <= (await source.offset(this.original, "start"));
+      if (end === stored || !mayBeRemoved) throw this.#foreignRecord(this.#next.sourceOffset);
+    };
+    for await (const theirs of readRecords(source, { ...this.original, from, to })) {
+      if (theirs.offset > this.#next.sourceOffset) await checkGap(theirs.offset);
+      const ours = chunk.records[theirs.offset - chunk.sourceOffset] as RecordView;
+      const hasSameTime = isRestamped || theirs.timestamp === ours.timestamp;
+      if (!hasSameTime || !hasSameContent(theirs, ours)) throw this.#foreignRecord(theirs.offset);
+      this.#advance(chunk, theirs.offset + 1);
+    }
+    if (to > this.#next.sourceOffset) await checkGap(to);
+    this.#advance(chunk, to);
+  }
+
+  #advance(chunk: Chunk, sourceOffset: number): void {
+    const last = chunk.records[sourceOffset - chunk.sourceOffset - 1] as RecordView;
+    this.#next = { offset: last.offset + 1, sourceOffset };
+  }
+
+  /** Yields our committed records from `#next`. Throws if any offset has lost its record. */
+  async *#readChunks(to: number): AsyncGenerator<Chunk> {
+    const { original, copy } = this.#pair;
+    const range = { ...partitionOf(copy, this.original.partition), from: this.#next.offset, to };
+    // The margin is for the batch's header, and for data that compression makes larger.
+    const bytesMax = Math.min(Number(original.settings["max.message.bytes"]), chunkBytesMax) / 2;
+    let { offset: next, sourceOffset } = this.#next;
+    let chunk: Chunk | undefined;
+    let sizeBytes = 0;
+    for await (const batch of readBatches(this.#clusters.target, range)) {
+      if (batch.header.baseOffset > next || isCompacted(batch.header)) break;
+      next = batch.header.nextOffset;
+      for (const record of recordsOf(batch)) {
+        if (record.offset < range.from) continue;
+        if (chunk === undefined || sizeBytes + sizeOf(record) > bytesMax) {
+          if (chunk !== undefined) yield chunk;
+          chunk = { records: [], sourceOffset, codec: batch.header.compression };
+          sizeBytes = 0;
+        }
+        chunk.records.push(record);
+        sizeBytes += sizeOf(record);
+        sourceOffset += 1;
+      }
+    }
+    if (next < to) {
+      throw this.#refusal(
+        `has lost records to retention or compaction since the promotion, from offset ${next} on ` +
+          "Sordini, so it cannot return exactly",
+      );
+    }
+    if (chunk !== undefined) yield chunk;
+  }
+
+  /** `back` uses no transaction, so an open one belongs to another producer. */
+  async #readSourceEnd(): Promise<number> {
+    const { source } = this.#clusters;
+    const end = await source.offset(this.original, "end");
+    if (end <= this.#next.sourceOffset) return end;
+    const stable = await source.offset(this.original, "stable");
+    if (stable >= end) return end;
+    throw this.#refusal(
+      `has another producer's open transaction on the source, at offset ${stable}`,
+    );
+  }
+
+  #foreignRecord(offset: number): UserError {
+    return this.#refusal(
+      `was written on the source after the promotion, and offset ${offset} there is not the ` +
+        `record from Sordini. The source may lack Sordini's offsets from ${this.#next.offset}`,
+    );
+  }
+
+  #refusal(reason: string): UserError {
+    return new UserError(`${nameOf(this.original)} ${reason}. ${manualAdvice}`);
+  }
+}
+
+function sizeOf({ key, value, headersSizeBytes }: RecordView): number {
+  return recordOverheadBytes + (key?.length ?? 0) + (value?.length ?? 0) + headersSizeBytes;
+}

@@ -1,0 +1,268 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { inLongTime } from "@sordini/base/amounts";
+import { formatMirrorMark, restorePendingKey, restoreSourceKey } from "@sordini/model";
+import { eachConcurrently } from "@sordini/object-storage/restore";
+import { isSdkError, UserError } from "../errors.ts";
+import { counted, inBytes } from "../output/amounts.ts";
+import { Copier } from "./copier.ts";
+import { copyGroups, groupStates, isBehind, readersAmong, readGroups, stateOf } from "./groups.ts";
+import type { Invocation, PlanOptions } from "./invocation.ts";
+import { DivergedError } from "./partition-copy.ts";
+import { stallMsMax } from "./read.ts";
+import {
+  type Clusters,
+  nameOf,
+  offsetIn,
+  type Offsets,
+  refuseIfAny,
+  type Side,
+  SideError,
+} from "./side.ts";
+import { findForeignWrites } from "./status.ts";
+import {
+  describeProblem,
+  describeTopics,
+  hasPolicy,
+  type Pair,
+  partitionsOf,
+  surveySome,
+  type Topic,
+  unpaired,
+} from "./survey.ts";
+import { updateMirror } from "./topics.ts";
+
+/** How long the source must have had no write. */
+const stillMs = 2_000;
+
+/** Makes mirrors writable, if they have everything. Otherwise it says what is missing. */
+export async function promote(
+  invocation: Invocation,
+  options: PlanOptions & { readonly from: string },
+): Promise<void> {
+  const clusters = await invocation.connect(options.from);
+  const findMirrors = async () => {
+    const found = await surveySome(clusters, options.topics);
+    refuseIfAny(unpaired(found).map(describeProblem));
+    return found.mirrors;
+  };
+  await eachConcurrently(await findMirrors(), (pair) => updateMirror(clusters, pair));
+  const mirrors = await findMirrors();
+  if (mirrors.length === 0) return invocation.print(["These topics are already promoted."]);
+  const ends = await copyRest(invocation, clusters, mirrors);
+  await sleep(stillMs);
+  await checkStill(clusters, mirrors, ends);
+
+  const copies = mirrors.map(({ copy }) => copy);
+  await printTopics(invocation, copies, ends);
+  const warnings = [
+    ...(await printGroups(invocation, clusters, ends)),
+    ...(await checkCopies(clusters, mirrors)),
+    ...(await checkScheduled(clusters.source, mirrors)),
+  ];
+  await invocation.print(warnings.map((text) => `Warning: ${text}`));
+  if (options.dryRun) return;
+  const action = `promote ${counted(mirrors.length, "topic")}`;
+  if (warnings.length > 0) await invocation.confirm(action, options);
+
+  // The confirmation may have taken any time.
+  const current = await findMirrors();
+  const planned = new Set(copies.map(({ topicId }) => topicId));
+  if (current.length !== planned.size || current.some(({ copy }) => !planned.has(copy.topicId))) {
+    throw new UserError("The topics have changed since the plan. Run the command again.");
+  }
+  refuseIfAny(await copyGroups(clusters, { ends }));
+  await checkStill(clusters, current, ends);
+  await open(invocation, clusters.target, { copies, ends });
+  // Nothing stops a producer on the source from writing just before the topics open.
+  const late: string[] = [];
+  await eachConcurrently(current, async (pair) => {
+    const mark = { ...pair.mark, cuts: cutsOf(pair.copy, ends) };
+    const problem = await findForeignWrites(clusters, { ...pair, mark });
+    if (problem !== null) late.push(problem);
+  });
+  refuseIfAny(late);
+}
+
+/** Makes mirrors writable as they are, without contacting their source. */
+export async function forcePromote(invocation: Invocation, options: PlanOptions): Promise<void> {
+  const target = await invocation.connectTarget();
+  const topics = [...(await describeTopics(target, (name) => options.topics.test(name))).values()];
+  refuseIfAny(topics.flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : [])));
+  const copies = topics.filter(({ isMirror }) => isMirror);
+  if (!topics.some(({ mark }) => mark !== null)) {
+    throw new UserError(`No mirror on ${target.name} matches --topics.`);
+  }
+  if (copies.length === 0) return invocation.print(["These topics are already promoted."]);
+  const readEnds = async () => {
+    const partitions = copies.flatMap(partitionsOf);
+    const ends = await target.call((calls) => calls.readLogEnds(partitions));
+    return new Map(partitions.map((each, index) => [nameOf(each), ends[index] as number]));
+  };
+  await printTopics(invocation, copies, await readEnds());
+  await invocation.print([
+    "Warning: The source is not checked. Any records that it has after these ends are lost, and " +
+      "they close the way back.",
+    "Warning: A transaction may be partly present, groups may repeat records, and the state of " +
+      "a Streams app may disagree with its offsets.",
+    "Warning: Delayed jobs, schedules and the progress of queues are missing.",
+  ]);
+  if (options.dryRun) return;
+  await invocation.confirm(`promote ${counted(copies.length, "topic")}`, options);
+  await open(invocation, target, { copies, ends: await readEnds() });
+}
+
+/** Copies what the source has committed by now, and returns those ends. */
+async function copyRest(invocation: Invocation, clusters: Clusters, mirrors: readonly Pair[]) {
+  const partitions = mirrors.flatMap(({ copy }) => partitionsOf(copy));
+  const goals = await clusters.source.offsets(partitions, "stable");
+  const copier = new Copier(clusters);
+  await copier.follow(mirrors);
+  let ends: Offsets = new Map();
+  let last = { left: Infinity, atMs: 0 };
+  await copier.runUntil(() => {
+    ends = copier.ends;
+    let left = 0;
+    for (const [name, goal] of goals) left += Math.max(0, goal - (ends.get(name) ?? -1));
+    if (left < last.left) last = { left, atMs: performance.now() };
+    const isStalled = performance.now() - last.atMs > stallMsMax;
+    const failures = [...copier.failures].filter(([, error]) => isStalled || isLasting(error));
+    refuseIfAny(failures.map(([name, error]) => `${name}: ${error.message}`));
+    if (isStalled) throw new UserError("The copy makes no progress. Check both clusters' health.");
+    invocation.progress.update(() => `copying the rest, lag ${copier.lag}`);
+    return left === 0;
+  });
+  return ends;
+}
+
+function isLasting(error: UserError): boolean {
+  return error instanceof DivergedError || (error instanceof SideError && !error.cause.retriable);
+}
+
+/** Throws unless each of the source's partitions ends exactly where its mirror does. */
+async function checkStill({ source }: Clusters, mirrors: readonly Pair[], ends: Offsets) {
+  const partitions = mirrors.flatMap(({ original }) => partitionsOf(original));
+  const sourceEnds = await source.offsets(partitions, "end");
+  const stableEnds = await source.offsets(partitions, "stable");
+  const problems = new Map<string, string>();
+  for (const each of partitions) {
+    const [end, sourceEnd] = [ends.get(nameOf(each)), offsetIn(sourceEnds, each)];
+    if (end === sourceEnd) continue;
+    if (end !== undefined && end > sourceEnd) throw new DivergedError(each, end);
+    const problem =
+      offsetIn(stableEnds, each) === end
+        ? "has an open transaction on the source. Wait until it ends or times out"
+        : "is still being written on the source. Stop its producers";
+    problems.set(each.topic, `${nameOf(each)} ${problem}, and run the command again.`);
+  }
+  refuseIfAny([...problems.values()]);
+}
+
+async function printTopics(invocation: Invocation, copies: readonly Topic[], ends: Offsets) {
+  const endsOf = (copy: Topic) => cutsOf(copy, ends).slice(0, 6).join(",");
+  await invocation.printTable(copies, [
+    { title: "TOPIC", value: ({ name }) => name },
+    { title: "ENDS", value: (copy) => endsOf(copy) + (copy.partitions > 6 ? ",..." : "") },
+    { title: "THE WAY BACK STAYS OPEN", value: describeWayBack },
+  ]);
+}
+
+/** The way back closes when a record that was written after the promotion is removed. */
+function describeWayBack(copy: Topic): string {
+  const limitOf = (policy: "compact" | "delete", key: string) => {
+    const value = Number(copy.settings[key]);
+    return hasPolicy(copy, policy) && value >= 0 && value < 2 ** 53 ? value : Infinity;
+  };
+  const lagMs = limitOf("compact", "min.compaction.lag.ms");
+  const ms = Math.min(lagMs, limitOf("delete", "retention.ms"));
+  const key = ms === lagMs ? "min.compaction.lag.ms" : "retention.ms";
+  if (ms < 1000) return `only until the next cleanup: raise ${key} right after the promotion`;
+  const bytes = limitOf("delete", "retention.bytes");
+  const limits = [
+    ...(ms === Infinity ? [] : [`for ${inLongTime(ms)} (${key})`]),
+    ...(bytes === Infinity ? [] : [`for ${inBytes(bytes)} in a partition (retention.bytes)`]),
+  ];
+  return limits.join(", or ") || "until records are deleted";
+}
+
+/** Prints the source's groups, and returns the warnings about them. */
+async function printGroups(invocation: Invocation, clusters: Clusters, ends: Offsets) {
+  const copies = await readGroups(clusters, "target", { ends });
+  const warnings: string[] = [];
+  const rows = readersAmong(await readGroups(clusters, "source", { ends })).map((original) => {
+    const copy = copies.get(original.group);
+    const state = stateOf(original, copy, ends);
+    const warn = (text: string) => warnings.push(`Group "${original.group}": ${text}`);
+    if (state === "ahead") warn(groupStates.ahead);
+    if (original.hasMembers) warn(copy?.hasMembers ? groupStates.split : groupStates.running);
+    if (state === "moved" && isBehind(original, copy, ends)) {
+      warn("It has members on Sordini, so its offsets cannot be copied. Stop them first.");
+    }
+    // The promotion copies the offsets that are missing.
+    return { ...original, state: state === "behind" || state === "queue" ? "ready" : state };
+  });
+  await invocation.printTable(rows, [
+    { title: "GROUP", value: ({ group }) => group },
+    { title: "STATE", value: ({ state }) => state },
+    { title: "ALSO-READS", value: ({ otherTopics }) => otherTopics.join(",") },
+  ]);
+  const lines = [`Found ${counted(rows.length, "group")}. The source's ACLs can hide others.`];
+  if (rows.some(({ isQueue }) => isQueue)) lines.push(queueNote);
+  await invocation.print(lines);
+  return warnings;
+}
+
+export const queueNote =
+  "A queue continues at its first unfinished job, so the finished jobs after that one repeat.";
+
+/** Warns of the ways in which a copy is worth less than its original. */
+async function checkCopies({ source }: Clusters, mirrors: readonly Pair[]): Promise<string[]> {
+  const partitions = mirrors.flatMap(({ original }) => partitionsOf(original));
+  const starts = await source.offsets(partitions, "start");
+  const warnings: string[] = [];
+  for (const { name, original, copy, mark } of mirrors) {
+    const startsLater = partitionsOf(original).some(
+      (each) => (mark.starts?.[each.partition] ?? 0) > offsetIn(starts, each),
+    );
+    if (startsLater) {
+      warnings.push(`${name} starts later than on the source, since it was copied with --since.`);
+    }
+    if (copy.replicationFactor < original.replicationFactor) {
+      const replicas = counted(copy.replicationFactor, "replica");
+      warnings.push(`${name} has ${replicas}, and ${original.replicationFactor} on the source.`);
+    }
+  }
+  return warnings;
+}
+
+/** Warns of delayed jobs and schedules, which are not in their topic yet. */
+export async function checkScheduled(side: Side, pairs: readonly Pair[]): Promise<string[]> {
+  const counts = await side.call((calls) => calls.countScheduled(pairs.map(({ name }) => name)));
+  return [...counts].flatMap(([name, count]) => {
+    if (isSdkError(count)) return `${name} may have delayed jobs. ${side.explain(count).message}`;
+    if (count === 0) return [];
+    const jobs = counted(count, "delayed job or schedule", "delayed jobs or schedules");
+    return `${name} has ${jobs}, which will stay behind on ${side.name}.`;
+  });
+}
+
+/** One change records a topic's cuts and opens it, so that a crash cannot separate the two. */
+async function open(
+  invocation: Invocation,
+  target: Side,
+  { copies, ends }: { readonly copies: readonly Topic[]; readonly ends: Offsets },
+): Promise<void> {
+  const changes = copies.flatMap((copy) => {
+    const resource = { type: "topic", name: copy.name } as const;
+    const value = copy.mark && formatMirrorMark({ ...copy.mark, cuts: cutsOf(copy, ends) });
+    return [
+      { resource, key: restoreSourceKey, value },
+      { resource, key: restorePendingKey, value: null },
+    ];
+  });
+  await target.call(({ admin }) => admin.alterConfigs(changes));
+  await invocation.print([`Promoted ${counted(copies.length, "topic")}. Producers can start.`]);
+}
+
+function cutsOf(copy: Topic, ends: Offsets): number[] {
+  return partitionsOf(copy).map((each) => offsetIn(ends, each));
+}

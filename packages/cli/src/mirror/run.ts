@@ -1,0 +1,157 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { schemasTopic } from "@sordini/model/schemas";
+import { eachConcurrently } from "@sordini/object-storage/restore";
+import { UserError } from "../errors.ts";
+import { counted, inBytes } from "../output/amounts.ts";
+import { interruptible } from "../signals.ts";
+import { Copier } from "./copier.ts";
+import { copyGroups } from "./groups.ts";
+import type { Invocation } from "./invocation.ts";
+import { asUserError, type Clusters, codeOf, refuseIfAny, SideError } from "./side.ts";
+import { describeProblem, type Survey, survey, surveySome } from "./survey.ts";
+import { createMirror, updateMirror } from "./topics.ts";
+
+export interface RunOptions {
+  readonly from: string;
+  readonly topics: RegExp;
+  /** A Unix time in milliseconds. */
+  readonly since?: number;
+  /** In bytes per second. */
+  readonly rate?: number;
+}
+
+/** The pause between two polls of the topics and the groups. */
+const pollMs = 2_000;
+/** How often the progress is printed when there is no terminal to redraw it on. */
+const progressLogMs = 10_000;
+
+/** Copies until it is interrupted. It fails only at the start, if it can copy nothing. */
+export async function run(invocation: Invocation, options: RunOptions): Promise<void> {
+  const clusters = await invocation.connect(options.from);
+  const found = await surveySome(clusters, options.topics);
+  await checkSchemas(clusters, found, options.topics);
+  if (invocation.logins.has("source") && !invocation.logins.has("target")) {
+    clusters.warn("The source needs a login and Sordini does not, so anyone can read the copies.");
+  }
+  const mirror = new RunningMirror(invocation, clusters, options);
+  await interruptible(invocation.context, (stop) => mirror.run(stop));
+}
+
+/** A record names its schema by an id, which must mean the same on both clusters. */
+async function checkSchemas(clusters: Clusters, { stopped }: Survey, topics: RegExp) {
+  const refused = stopped.find(({ name }) => name === schemasTopic);
+  if (refused !== undefined) {
+    throw new UserError(
+      `Nothing was copied, since schema ids could get two meanings. ${describeProblem(refused)}`,
+    );
+  }
+  if (topics.test(schemasTopic)) return;
+  const other = await survey(clusters, new RegExp(`^${schemasTopic}$`));
+  if (other.missing.length + other.stopped.length === 0) return;
+  clusters.warn(
+    `The source has ${schemasTopic}, which --topics leaves out. Add it if your records have ` +
+      "schemas, unless your clients keep using the source's registry.",
+  );
+}
+
+class RunningMirror {
+  readonly #invocation: Invocation;
+  readonly #clusters: Clusters;
+  readonly #options: RunOptions;
+  readonly #copier: Copier;
+  /** The line that was last printed for each topic. Null until the first poll has ended. */
+  #topicLines: ReadonlySet<string> | null = null;
+  #mirrorCount = 0;
+  #stoppedCount = 0;
+  #hasEnded = false;
+
+  constructor(invocation: Invocation, clusters: Clusters, options: RunOptions) {
+    this.#invocation = invocation;
+    this.#clusters = clusters;
+    this.#options = options;
+    this.#copier = new Copier(clusters, { bytesPerSecond: options.rate ?? Infinity });
+  }
+
+  async run(stop: AbortSignal): Promise<void> {
+    try {
+      // Any point is safe to stop at, so an interruption does not wait for the running requests.
+      await Promise.race([
+        this.#copier.runUntil(() => stop.aborted || this.#hasEnded),
+        this.#poll(),
+        this.#showProgress(),
+      ]);
+    } finally {
+      this.#hasEnded = true;
+    }
+  }
+
+  async #poll(): Promise<void> {
+    const { warn } = this.#clusters;
+    for (; !this.#hasEnded; await sleep(pollMs)) {
+      try {
+        // The groups come second, so that those of a promoted topic are left alone.
+        await this.#syncTopics();
+        const scope = { ends: this.#copier.ends, isPolling: true };
+        if (scope.ends.size === 0) continue;
+        for (const problem of await copyGroups(this.#clusters, scope)) warn(problem);
+      } catch (error) {
+        warn(`Cannot update the topics and groups. ${asUserError(error).message}`, codeOf(error));
+      }
+    }
+  }
+
+  async #syncTopics(): Promise<void> {
+    const clusters = this.#clusters;
+    const { topics, since: sinceMs } = this.#options;
+    const before = await survey(clusters, topics);
+    const creation = { clusterId: before.clusterId, sinceMs };
+    const errors = new Map<string, UserError>();
+    await eachConcurrently([...before.missing, ...before.mirrors], (each) =>
+      ("copy" in each
+        ? updateMirror(clusters, each)
+        : createMirror(clusters, each, creation)
+      ).catch((error: unknown) => errors.set(each.name, asUserError(error))),
+    );
+    const found = before.missing.length === 0 ? before : await survey(clusters, topics);
+    const { mirrors, promoted, missing, stopped } = found;
+    const failed = Array.from(errors, ([name, { message }]) => ({ name, problem: message }));
+    const problems = [...stopped, ...failed].map(describeProblem);
+    const mayRecover = [...errors.values()].some(
+      (error) => error instanceof SideError && error.cause.retriable,
+    );
+    const hasNothing = mirrors.length + promoted.length === 0 && !mayRecover;
+    if (this.#topicLines === null && hasNothing) refuseIfAny(problems);
+    for (const problem of problems) clusters.warn(problem);
+    await this.#copier.follow(mirrors);
+    this.#mirrorCount = mirrors.length;
+    this.#stoppedCount = missing.length + stopped.length;
+    const lines = [
+      ...mirrors.map(
+        ({ name, copy }) => `${name}: copying ${counted(copy.partitions, "partition")}`,
+      ),
+      ...promoted.map(({ name }) => `${name}: promoted, and no longer copied`),
+    ];
+    await this.#invocation.print(lines.filter((line) => !this.#topicLines?.has(line)));
+    this.#topicLines = new Set(lines);
+  }
+
+  async #showProgress(): Promise<void> {
+    const { context, progress } = this.#invocation;
+    const isRedrawn = context.stderr.isTTY === true;
+    let last = { text: "", atMs: performance.now(), fetchedBytes: 0 };
+    await sleep(pollMs);
+    for (; !this.#hasEnded; await sleep(isRedrawn ? 1_000 : progressLogMs)) {
+      const { fetchedBytes, lag, failures } = this.#copier;
+      const atMs = performance.now();
+      const rate = (1000 * (fetchedBytes - last.fetchedBytes)) / (atMs - last.atMs);
+      const failingCount = failures.size + this.#stoppedCount;
+      const failing = failingCount === 0 ? "" : `, ${counted(failingCount, "topic")} failing`;
+      const text =
+        `${counted(this.#mirrorCount, "topic")}, ${inBytes(fetchedBytes)} read, ` +
+        `${inBytes(rate)}/s, lag ${lag}${failing}`;
+      if (isRedrawn) progress.update(() => text);
+      else if (text !== last.text) await this.#invocation.print([text]);
+      last = { text, atMs, fetchedBytes };
+    }
+  }
+}

@@ -1,0 +1,173 @@
+// Every command starts by pairing the topics of both clusters. The marks are the only state.
+
+import type { TopicListing } from "@sordini/client";
+import type { PartitionWithId } from "@sordini/client/internal";
+import {
+  type MirrorMark,
+  parseMirrorMark,
+  restorePendingKey,
+  restoreSourceKey,
+} from "@sordini/model";
+import { isSdkError, UserError } from "../errors.ts";
+import type { Clusters, Side } from "./side.ts";
+
+/** The settings that a mirror takes from its source. */
+export const copiedKeys = [
+  "cleanup.policy",
+  "retention.ms",
+  "retention.bytes",
+  "delete.retention.ms",
+  "min.compaction.lag.ms",
+  "max.compaction.lag.ms",
+  "min.cleanable.dirty.ratio",
+  "max.message.bytes",
+  "compression.type",
+  "message.timestamp.type",
+  "message.timestamp.before.max.ms",
+  "message.timestamp.after.max.ms",
+];
+const describedKeys = [...copiedKeys, "min.insync.replicas", restorePendingKey, restoreSourceKey];
+
+export const freshCopyAdvice = "For a fresh copy, delete the topic on Sordini.";
+
+export interface Topic extends TopicListing {
+  /** The effective values. It is empty if `problem` says why they could not be read. */
+  readonly settings: Readonly<Record<string, string>>;
+  readonly problem: string | null;
+  readonly mark: MirrorMark | null;
+  readonly isMirror: boolean;
+}
+
+/** A topic of the source, and its copy on Sordini. */
+export interface Pair {
+  readonly name: string;
+  readonly original: Topic;
+  readonly copy: Topic;
+  readonly mark: MirrorMark;
+}
+
+export interface TopicProblem {
+  readonly name: string;
+  readonly problem: string;
+}
+
+export interface Survey {
+  readonly clusterId: string;
+  readonly mirrors: Pair[];
+  readonly promoted: Pair[];
+  /** The source's topics that have no copy yet. */
+  readonly missing: Topic[];
+  readonly stopped: TopicProblem[];
+}
+
+/** Pairs the topics that match, or without a pattern, those that came from this source. */
+export async function survey({ source, target }: Clusters, pattern?: RegExp): Promise<Survey> {
+  // The source is read last, so that it has every partition that another process has copied.
+  const copies = await describeTopics(target, (name) => pattern?.test(name) ?? true);
+  const originals = await describeTopics(source, (name) => pattern?.test(name) ?? copies.has(name));
+  const clusterId = await source.call(async ({ metadata }) => {
+    if (metadata.clusterId === "") await metadata.refresh();
+    return metadata.clusterId;
+  });
+  const found: Survey = { clusterId, mirrors: [], promoted: [], missing: [], stopped: [] };
+  for (const name of [...new Set([...copies.keys(), ...originals.keys()])].sort()) {
+    const [original, copy] = [originals.get(name), copies.get(name)];
+    const mark = copy?.mark?.clusterId === clusterId ? copy.mark : null;
+    // Only a mirror needs its original. That of a promoted topic is deleted sooner or later.
+    if (original === undefined && !(mark !== null && copy?.isMirror)) continue;
+    if (pattern === undefined && mark === null && copy?.problem === null) continue;
+    const problem = original?.problem ?? copy?.problem ?? checkPair(original, copy, mark);
+    if (problem !== null) found.stopped.push({ name, problem });
+    else if (original && copy && mark) {
+      (copy.isMirror ? found.mirrors : found.promoted).push({ name, original, copy, mark });
+    } else if (original) found.missing.push(original);
+  }
+  return found;
+}
+
+/** Like `survey`, but throws a UserError if it finds no topic. */
+export async function surveySome(clusters: Clusters, pattern?: RegExp): Promise<Survey> {
+  const found = await survey(clusters, pattern);
+  const { mirrors, promoted, missing, stopped } = found;
+  if (mirrors.length + promoted.length + missing.length + stopped.length > 0) return found;
+  const { source, target } = clusters;
+  throw new UserError(
+    pattern === undefined
+      ? `No topic on ${target.name} is a mirror of ${source.name}. Start \`sordini mirror run\`.`
+      : `No topic on ${source.name} matches --topics. The pattern must match a whole name, as ` +
+          "'orders|pay.*' does, and the login needs Read and DescribeConfigs on the topics.",
+  );
+}
+
+function checkPair(original: Topic | undefined, copy: Topic | undefined, mark: MirrorMark | null) {
+  if (copy === undefined) return null;
+  const keep = "To keep the copy instead, use `sordini mirror promote --force`.";
+  if (original === undefined) {
+    return `The source has deleted it, or no longer grants Read. Delete it on Sordini too. ${keep}`;
+  }
+  if (original.topicId === copy.topicId) {
+    return "Both addresses lead to the same cluster. Name the Sordini cluster with -b.";
+  }
+  if (mark === null) {
+    return (
+      "It exists on Sordini, but was not mirrored from this source. Leave it out of --topics, " +
+      "or delete it on Sordini if you do not need its records."
+    );
+  }
+  if (mark.topicId !== original.topicId) {
+    const advice = copy.isMirror ? `${freshCopyAdvice} ${keep}` : "Leave it out of --topics.";
+    return `The source has deleted it and created it again. ${advice}`;
+  }
+  if (!copy.isMirror && mark.cuts === undefined) {
+    return "It was opened without `sordini mirror promote`. Leave it out of --topics.";
+  }
+  if (copy.isMirror && copy.partitions > original.partitions) {
+    return `It has more partitions on Sordini than on the source. ${freshCopyAdvice}`;
+  }
+  return null;
+}
+
+/** Describes the wanted topics by name, apart from the cluster's own. */
+export async function describeTopics(side: Side, isWanted: (name: string) => boolean) {
+  const all = await side.call(({ admin }) => admin.listTopics());
+  const listed = all.filter(({ name }) => !name.startsWith("__") && isWanted(name));
+  const names = listed.map(({ name }) => name);
+  const described = await side.call((calls) => calls.describeSettings(names, describedKeys));
+  const topics = new Map<string, Topic>();
+  for (const listing of listed) {
+    const result = described.get(listing.name) ?? {};
+    const problem = isSdkError(result) ? side.explain(result).message : null;
+    const settings = isSdkError(result) ? {} : result;
+    const mark = parseMirrorMark(settings[restoreSourceKey]);
+    const isMirror = mark !== null && settings[restorePendingKey] === "true";
+    topics.set(listing.name, { ...listing, settings, problem, mark, isMirror });
+  }
+  return topics;
+}
+
+/** Returns the topics that have no usable copy, each with the reason. */
+export function unpaired({ missing, stopped }: Survey): TopicProblem[] {
+  const problem = "It has no mirror. Start `sordini mirror run`, or leave it out of --topics.";
+  return [...stopped, ...missing.map(({ name }) => ({ name, problem }))];
+}
+
+export function describeProblem({ name, problem }: TopicProblem): string {
+  return `${name}: ${problem}`;
+}
+
+export function partitionsOf(topic: TopicListing): PartitionWithId[] {
+  return Array.from({ length: topic.partitions }, (_, index) => partitionOf(topic, index));
+}
+
+export function partitionOf({ name, topicId }: TopicListing, partition: number): PartitionWithId {
+  return { topic: name, topicId, partition };
+}
+
+export function hasPolicy({ settings }: Topic, policy: "compact" | "delete"): boolean {
+  return settings["cleanup.policy"]?.includes(policy) === true;
+}
+
+/** Returns where a partition ended at the promotion. One that was added later was empty. */
+export function cutOf({ mark }: Pair, partition: number): number {
+  return mark.cuts?.[partition] ?? 0;
+}

@@ -1,0 +1,81 @@
+// Creates mirrors, and keeps their partitions and settings like the source's. It deletes nothing.
+
+import { formatMirrorMark, restorePendingKey, restoreSourceKey } from "@sordini/model";
+import { type Clusters, codeOf, offsetIn } from "./side.ts";
+import { hasAppEntries } from "./streams.ts";
+import { copiedKeys, hasPolicy, type Pair, partitionsOf, type Topic } from "./survey.ts";
+
+interface Creation {
+  readonly clusterId: string;
+  /** Leaves out the records before this Unix time in milliseconds. */
+  readonly sinceMs: number | undefined;
+}
+
+/** Creates the mirror of a topic, unless another process has just done so. */
+export async function createMirror(
+  clusters: Clusters,
+  original: Topic,
+  { clusterId, sinceMs }: Creation,
+): Promise<void> {
+  const { name, topicId, partitions, settings } = original;
+  const starts = sinceMs === undefined ? undefined : await startsOf(clusters, original, sinceMs);
+  const config = Object.fromEntries(copiedSettingsOf(original));
+  config[restorePendingKey] = "true";
+  config[restoreSourceKey] = formatMirrorMark({ clusterId, topicId, starts });
+  await clusters.target.call(async ({ admin }) => {
+    const trial = { validateOnly: true, ifNotExists: true };
+    const [byDefault] = await admin.createTopics([{ name, partitions, config }], trial);
+    if (byDefault === undefined) return;
+    // A broker that is down counts, so that a restart does not cost the topic a replica for good.
+    const { brokers } = await admin.describeCluster();
+    const brokerCount = brokers.filter(({ mode }) => mode !== "draining").length;
+    const fitting = Math.min(original.replicationFactor, brokerCount);
+    const replicationFactor = Math.max(byDefault.replicationFactor, fitting);
+    // With fewer replicas than on the source, the topic must still survive the loss of one.
+    const hasFewer = replicationFactor < original.replicationFactor;
+    const minIsr = Number(settings["min.insync.replicas"]);
+    const fittingIsr = hasFewer ? Math.min(minIsr, replicationFactor - 1) : minIsr;
+    if (fittingIsr > 1) config["min.insync.replicas"] = String(fittingIsr);
+    const topic = { name, partitions, replicationFactor, config };
+    await admin.createTopics([topic], { ifNotExists: true });
+  });
+}
+
+/** Returns undefined if the whole topic is copied, as it must be if its old records are state. */
+async function startsOf({ source }: Clusters, original: Topic, timestampMs: number) {
+  if (hasPolicy(original, "compact") || (await hasAppEntries(source, original))) return undefined;
+  const partitions = partitionsOf(original);
+  const logStarts = await source.offsets(partitions, "start");
+  // The ends come first, so that a record which arrives between the lookups is not left out.
+  const ends = await source.offsets(partitions, "stable");
+  const found = await source.call(({ admin }) => admin.listOffsets(partitions, { timestampMs }));
+  const starts = found.map((each) => Math.min(each.offset ?? Infinity, offsetIn(ends, each)));
+  const skips = partitions.some((each, index) => (starts[index] ?? 0) > offsetIn(logStarts, each));
+  return skips ? starts : undefined;
+}
+
+/** Adds the partitions and applies the settings that the source's topic has gained. */
+export async function updateMirror({ target }: Clusters, pair: Pair): Promise<void> {
+  const { name, original, copy } = pair;
+  if (copy.partitions < original.partitions) {
+    await target
+      .call(({ admin }) => admin.createPartitions([{ name, count: original.partitions }]))
+      .catch((error: unknown) => {
+        // Another process has added them first.
+        if (codeOf(error) !== "INVALID_PARTITIONS") throw error;
+      });
+  }
+  const changes = copiedSettingsOf(original)
+    .filter(([key, value]) => !isSameValue(copy.settings[key], value))
+    .map(([key, value]) => ({ resource: { type: "topic", name } as const, key, value }));
+  if (changes.length > 0) await target.call(({ admin }) => admin.alterConfigs(changes));
+}
+
+function copiedSettingsOf({ settings }: Topic): [string, string][] {
+  return Object.entries(settings).filter(([key]) => copiedKeys.includes(key));
+}
+
+/** Java prints some numbers differently, such as `1.0E-4`. */
+function isSameValue(ours: string | undefined, theirs: string): boolean {
+  return ours === theirs || Number(ours) === Number(theirs);
+}

@@ -1,0 +1,196 @@
+// The requests of `sordini mirror` that `Admin` has no method for (docs/design/mirroring.md).
+
+import { chunkBytesMax } from "@sordini/base";
+import { configResourceCodes, type RestoredRecords } from "@sordini/model";
+import { type BatchHeader, iterateBatches } from "@sordini/records";
+import { apis } from "@sordini/wire";
+import { AbortedBatchFilter } from "../cluster/aborted-batches.ts";
+import { inChunks } from "../cluster/chunks.ts";
+import {
+  callLeaders,
+  type LeaderCall,
+  type LeaderResult,
+  type LeadersContext,
+} from "../cluster/leader-calls.ts";
+import { fetchOffsets } from "../cluster/offset-requests.ts";
+import { errorOf, type SordiniError } from "../errors.ts";
+import { changesPerRequestMax } from "../limits.ts";
+import type { Admin } from "../types/admin.ts";
+import type { GroupOffset } from "../types/group-admin.ts";
+import type { TopicPartition } from "../types/topic.ts";
+import { alterGroupOffsets, isCommitted } from "./group-offsets.ts";
+import { listMatchingGroups } from "./groups.ts";
+import { countScheduled } from "./queues/schedules.ts";
+import { alterStartOffsets, startOffsetStore } from "./queues/share-groups.ts";
+import { fetchOnce, nothingReceived, type Received, unreadableError } from "./read-batches.ts";
+import { read } from "./requests.ts";
+import { sendRestored } from "./restore-target.ts";
+
+/** Requests name the topic by this id, so they never reach a later topic with the same name. */
+export type PartitionWithId = TopicPartition & { readonly topicId: string };
+
+export interface FetchedBatch {
+  readonly header: BatchHeader;
+  /** A view of the response. Its CRC has not been checked. */
+  readonly bytes: Uint8Array;
+  /** False for a transaction marker, an aborted batch and a batch without records. */
+  readonly isVisible: boolean;
+}
+
+/** One partition of a `read_committed` fetch. The offsets are -1 if a quota left it out. */
+export interface FetchedBatches {
+  readonly batches: readonly FetchedBatch[];
+  readonly logStartOffset: number;
+  readonly lastStableOffset: number;
+  readonly highWatermark: number;
+}
+
+export interface ListedGroup {
+  readonly group: string;
+  readonly isQueue: boolean;
+  readonly hasMembers: boolean;
+}
+
+export type MirrorCalls = ReturnType<typeof mirrorCallsOf>;
+
+/**
+ * Returns the calls for a client's cluster. `fetch`, `append` and `produce` make one attempt, and
+ * return each partition's result or error, so that one partition never delays another.
+ */
+export function mirrorCallsOf(client: { admin(): Admin; leadersContext(): LeadersContext }) {
+  const context = client.leadersContext();
+  const { metadata } = context;
+  return {
+    admin: client.admin(),
+    metadata,
+    /** Returns the cached id of the leader. `metadata.include` adds a partition to the cache. */
+    leaderOf({ topic, partition }: TopicPartition): number | undefined {
+      const known = metadata.topic(topic);
+      return known && metadata.leaderOf(known, partition)?.nodeId;
+    },
+    fetch: fetchBatches.bind(null, context),
+    /** Sends RestoreRecords, and returns the log end offsets. */
+    append: (requests: readonly (RestoredRecords & TopicPartition)[]) =>
+      attempt(context, requests, {
+        send: (address, routed) => sendRestored(context, address, routed),
+        toResult: (_, { logEnd }) => logEnd,
+      }),
+    /** Returns the log end offsets of mirrors once they have committed. It retries as usual. */
+    readLogEnds(partitions: readonly PartitionWithId[]): Promise<number[]> {
+      const empty = partitions.map((each) => ({ ...each, logStart: 0, batches: new Uint8Array() }));
+      return callLeaders(context, empty, {
+        send: (address, routed) => sendRestored(context, address, routed),
+        toResult: (_, { logEnd }) => logEnd,
+        onError(_, error) {
+          throw error;
+        },
+      });
+    },
+    produce: produce.bind(null, context),
+    describeSettings: describeSettings.bind(null, context),
+    countScheduled: countScheduled.bind(null, context),
+    /** Lists the groups of every type, including share groups and Kafka's streams groups. */
+    async listGroups(): Promise<ListedGroup[]> {
+      const { lists, error } = await listMatchingGroups(context, () => true);
+      if (error !== null) throw error;
+      return lists
+        .flatMap(({ items }) => items)
+        .map(({ group, type, state }) => {
+          return { group, isQueue: (type as string) === "share", hasMembers: state !== "Empty" };
+        });
+    },
+    /** Returns a group's committed offsets, or a queue's start offsets. */
+    async readOffsets({ group, isQueue }: ListedGroup, requireStable: boolean) {
+      const offsets: GroupOffset[] = isQueue
+        ? await startOffsetStore.read(context, group)
+        : await fetchOffsets(context, { groupId: group, partitions: null, requireStable });
+      return offsets.filter(isCommitted);
+    },
+    /** Stores such offsets. Rejects with NON_EMPTY_GROUP if the group has members. */
+    writeOffsets: ({ group, isQueue }: ListedGroup, offsets: GroupOffset[]) =>
+      isQueue
+        ? alterStartOffsets(context, group, offsets)
+        : alterGroupOffsets(context, group, offsets),
+  };
+}
+
+function attempt<Query extends TopicPartition, Result extends LeaderResult, Value>(
+  context: LeadersContext,
+  queries: readonly Query[],
+  call: Pick<LeaderCall<Query, Result, Value>, "send" | "toResult">,
+) {
+  return callLeaders<Query, Result, Value | SordiniError>(context, queries, {
+    ...call,
+    isSingleAttempt: true,
+    onError(_, error) {
+      if (error.retriable) context.metadata.refreshSoon();
+      return error;
+    },
+  });
+}
+
+function fetchBatches(
+  context: LeadersContext,
+  positions: readonly (PartitionWithId & { readonly offset: number })[],
+  limits: { readonly maxBytes: number; readonly maxWaitMs: number },
+) {
+  const partitionMaxBytes = Math.max(chunkBytesMax, Math.ceil(limits.maxBytes / positions.length));
+  return attempt(context, positions, {
+    async send(address, byName, timeoutMs) {
+      const routed = byName.map((each) => ({ ...each, topicId: each.query.topicId }));
+      const request = { address, routed, partitionMaxBytes, readCommitted: true, timeoutMs };
+      const results = await fetchOnce(context, request, limits);
+      return routed.map((each) => results.get(each) ?? nothingReceived);
+    },
+    toResult: ({ query }, received) =>
+      received.isReadable ? batchesOf(received) : unreadableError(query, received),
+  });
+}
+
+function batchesOf(received: Received): FetchedBatches {
+  const { logStartOffset, lastStableOffset, highWatermark } = received;
+  const aborted = new AbortedBatchFilter(received.abortedTransactions ?? []);
+  const batches = Array.from(iterateBatches(received.bytes), ({ header, position }) => ({
+    header,
+    bytes: received.bytes.subarray(position, position + header.sizeBytes),
+    isVisible: !aborted.check(header) && !header.isControl && header.recordCount > 0,
+  }));
+  return { batches, logStartOffset, lastStableOffset, highWatermark };
+}
+
+/** Sends one batch with `acks=all`, and returns its base offset. */
+async function produce(context: LeadersContext, to: PartitionWithId, records: Uint8Array) {
+  const partitionData = [{ index: to.partition, records }];
+  const topicData = [{ name: to.topic, topicId: to.topicId, partitionData }];
+  const [result] = await attempt(context, [to], {
+    async send(address, _, timeoutMs) {
+      const request = { api: apis.produce, body: { acks: -1, timeoutMs, topicData }, timeoutMs };
+      const { responses } = await context.brokers.connections.request(address, request);
+      const results = responses.flatMap(({ partitionResponses }) => partitionResponses);
+      return results.map((each) => ({ ...each, currentLeader: null }));
+    },
+    toResult: (_, { baseOffset }) => baseOffset,
+  });
+  return result as number | SordiniError;
+}
+
+/** Returns the effective values of a few settings, by topic. It is cheap enough for polling. */
+async function describeSettings(
+  context: LeadersContext,
+  topics: readonly string[],
+  configurationKeys: readonly string[],
+): Promise<Map<string, Record<string, string> | SordiniError>> {
+  const results = await inChunks(topics, changesPerRequestMax, async (names) => {
+    const resources = names.map((resourceName) => {
+      return { resourceType: configResourceCodes.topic, resourceName, configurationKeys };
+    });
+    const body = { resources, includeSynonyms: false, includeDocumentation: false };
+    if (names.length === 0) return [];
+    return (await read(context, { api: apis.describeConfigs, body })).results;
+  });
+  const entries = results.map(({ resourceName: topic, errorCode, errorMessage, configs }) => {
+    const values = Object.fromEntries(configs.map(({ name, value }) => [name, value ?? ""]));
+    return [topic, errorCode === 0 ? values : errorOf(errorCode, errorMessage, { topic })] as const;
+  });
+  return new Map(entries);
+}
