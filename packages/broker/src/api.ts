@@ -89,6 +89,8 @@ export interface MetadataView {
   configuredGroups(): readonly string[];
   /** Returns the topics for which a share group is a job queue. */
   queueTopicsOf(groupId: string): readonly QueueTopic[];
+  /** Returns where a restored or mirrored topic came from (`restoreSourceKey`). */
+  restoreSourceOf(topic: string): string | undefined;
   /** Returns the session timeout of the members of a consumer group (KIP-848). */
   consumerSessionTimeoutMs(groupId: string): Millis;
   /** Returns a dynamic setting of this broker. It may change at any time, so do not cache it. */

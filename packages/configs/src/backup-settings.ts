@@ -18,15 +18,23 @@ export const backupSettings = {
   }),
 };
 
-/** The topic settings that `sordini restore` writes. They have no default or broker setting. */
+/** The topic settings of restores and mirrors. They have no default or broker setting. */
 export const restoreMarks = new Map<string, { type: ConfigType<unknown>; doc: string }>([
   [
     restorePendingKey,
-    { type: boolean(), doc: "While it is true, clients can neither read nor write the topic." },
+    {
+      type: boolean(),
+      doc: "While it is true, a mirror is read-only, and any other topic is closed to clients.",
+    },
   ],
   [
     restoreSourceKey,
-    { type: anyText("string"), doc: "The backup and the topic id that this topic came from." },
+    {
+      type: anyText("string"),
+      doc:
+        "The backup and the topic id that this topic came from. For a mirror, `mirror:` and the " +
+        "ids of the source's cluster and topic, with the offsets at which it was promoted.",
+    },
   ],
   [
     restoreTimeKey,

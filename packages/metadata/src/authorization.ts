@@ -40,7 +40,10 @@ export interface PermissionChecks {
   /** Like `check`, for a topic that the request names by id. */
   checkTopicId(operation: AclOperation, topicId: TopicId): Failure | null;
   /** The metadata on which a permission can depend. */
-  readonly metadata: { queueTopicsOf(groupId: string): readonly { readonly topic: string }[] };
+  readonly metadata: {
+    queueTopicsOf(groupId: string): readonly { readonly topic: string }[];
+    restoreSourceOf(topic: string): string | undefined;
+  };
 }
 
 /** A Failure refuses the whole request, and null allows all of it. */

@@ -8,7 +8,7 @@ const permissions: PermissionChecks = {
   // The caller may read and write every topic, but owns only some.
   allows: (operation, { name }) => operation !== "alterConfigs" || name.startsWith("own"),
   check: (operation, resource) => (permissions.allows(operation, resource) ? null : denial),
-  metadata: { queueTopicsOf: () => [] },
+  metadata: { queueTopicsOf: () => [], restoreSourceOf: () => undefined },
   checkTopicId: () => denial,
 };
 

@@ -9,7 +9,7 @@ const denial = failure("CLUSTER_AUTHORIZATION_FAILED", "A tenant may not alter t
 const tenant: PermissionChecks = {
   allows: (operation) => operation !== "alter",
   check: (operation) => (operation === "alter" ? denial : null),
-  metadata: { queueTopicsOf: () => [] },
+  metadata: { queueTopicsOf: () => [], restoreSourceOf: () => undefined },
   checkTopicId: () => null,
 };
 

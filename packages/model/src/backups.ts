@@ -19,11 +19,11 @@ export interface BackupSummary {
   readonly bytes: number;
 }
 
-/** The topic setting that hides a topic from clients while it is being restored. */
+/** The topic setting that closes a topic during its restore, and keeps a mirror read-only. */
 export const restorePendingKey = "sordini.restore.pending";
 /**
  * The topic setting that names the origin of a restored topic, as `<backup id>/<topic id>`. It ends
- * with `/single` if the topic was restored alone.
+ * with `/single` if the topic was restored alone. A mirror has a `MirrorMark` instead.
  */
 export const restoreSourceKey = "sordini.restore.source";
 /** The topic setting with the Unix time in milliseconds at which a restored topic opened. */

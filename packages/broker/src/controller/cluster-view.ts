@@ -46,7 +46,7 @@ import {
   type BrokerEndpoint,
   peerEndpointOf,
 } from "@sordini/metadata";
-import type { QueueTopic, ShareGroupSettings } from "@sordini/model";
+import { type QueueTopic, restoreSourceKey, type ShareGroupSettings } from "@sordini/model";
 import type {
   BrokerDescription,
   MetadataView,
@@ -217,6 +217,10 @@ export class ClusterView implements MetadataView {
 
   queueTopicsOf(groupId: string): readonly QueueTopic[] {
     return queueTopicsOf(this.image, groupId);
+  }
+
+  restoreSourceOf(name: string): string | undefined {
+    return configsOf(this.image, { type: "topic", name }).get(restoreSourceKey);
   }
 
   consumerSessionTimeoutMs(groupId: string): Millis {

@@ -2,6 +2,7 @@ import { entriesPerRequestMax, type Failure, failure, isFailure, type Steps } fr
 import { checkConfig, configTypeOf, isDiscarded, parseList, storedValue } from "@sordini/configs";
 import {
   type ConfigChange,
+  isMirrorMark,
   parseQueueTopic,
   queueTopicsKey,
   restorePendingKey,
@@ -24,6 +25,7 @@ import { checkCompactionLags, checkConfigResource, checkPairs } from "../plan/co
 import { checkTieringConfigs } from "../plan/tiering-configs.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { checkGroupConfigs } from "../plan/group-configs.ts";
+import { checkMirrorChange, setsMirrorMark } from "../plan/mirror-marks.ts";
 import { completeUnblockedMoves } from "../plan/partition-updates.ts";
 import type { ConfigPair, ConfigResource } from "../records.ts";
 import { boolean, list, oneOf, struct, text, type Schema } from "../command-schemas.ts";
@@ -136,11 +138,17 @@ function isDecisionOfTopicOwner(
 
 /** Checks the permissions that a change needs because it affects more than its own resource. */
 function checkEffects(
-  { key, value, items }: ConfigChange,
+  { resource, key, value, items }: ConfigChange,
   permissions: PermissionChecks,
 ): Failure | null {
   // `restorePendingKey` keeps a topic out of backups, and removing it opens a half-restored topic.
   if (key === restorePendingKey) return permissions.check("alter", clusterResource);
+  if (key === restoreSourceKey) {
+    // A mirror's mark decides what `sordini mirror back` writes. Tools may send it back unchanged.
+    const mark = permissions.metadata.restoreSourceOf(resource.name);
+    const changesMark = value !== mark && (isMirrorMark(mark) || setsMirrorMark({ key, value }));
+    if (changesMark) return permissions.check("alter", clusterResource);
+  }
   const accessOf = accessToNamedTopics.get(key);
   if (accessOf === undefined || items === "subtract") return null;
   for (const item of new Set(parseList(value ?? ""))) {
@@ -195,11 +203,14 @@ function* planAlterConfigs(
     const isReplaced = replacedIds.has(id) && !isOfInternalTopic(resource);
     const current = configsOf(image, resource);
     const omitted = isReplaced ? resetsForOmittedKeys(pairs, current) : [];
-    // A tool that manages a topic's settings must not end a restore or expire its records.
-    const kept = current.has(restorePendingKey) ? [restorePendingKey, restoreSourceKey] : [];
+    // A tool that manages a topic's settings must not end a restore, expire its records or remove
+    // the mark of a mirror.
+    const isMarked = current.has(restorePendingKey) || isMirrorMark(current.get(restoreSourceKey));
+    const kept = isMarked ? [restorePendingKey, restoreSourceKey] : [];
     const resets = omitted.filter(({ key }) => key !== restoreTimeKey && !kept.includes(key));
     const change = { topic: resource.name, pairs: [...pairs, ...resets] };
     const inconsistent =
+      checkMirrorChange(change.pairs, current) ??
       checkCompactionLags(change.pairs, current) ??
       (resource.type === "topic" ? checkTieringConfigs(image, change, context) : null);
     if (inconsistent !== null) return { ...inconsistent, resource };

@@ -23,6 +23,7 @@ import {
   type ReplicaAssignment,
 } from "../plan/assignments.ts";
 import { checkCompactionLags, checkPairs } from "../plan/configs.ts";
+import { setsMirrorMark } from "../plan/mirror-marks.ts";
 import { checkTieringConfigs } from "../plan/tiering-configs.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import type { ConfigPair } from "../records.ts";
@@ -87,7 +88,7 @@ export const createTopics: AdminCommandDefinition<CreateTopics, CreateTopicsRepl
     const mayCreateAny = permissions.allows("create", clusterResource);
     // One topic with `restorePendingKey` makes every backup of the cluster incomplete.
     const isMarked = ({ configs }: NewTopic) =>
-      configs.some(({ key }) => key === restorePendingKey);
+      configs.some((pair) => pair.key === restorePendingKey || setsMirrorMark(pair));
     const marked = new Set(command.topics.filter(isMarked).map(({ name }) => name));
     if (mayCreateAny && marked.size === 0) return null;
     return eachTopic(command, (name) => {

@@ -5,6 +5,7 @@ import type { ConfigPair, ConfigResource } from "../records.ts";
 import { unknownTopicName } from "../topic-names.ts";
 import { notRegistered } from "./brokers.ts";
 import { checkGroupName } from "./group-configs.ts";
+import { checkMirrorMark } from "./mirror-marks.ts";
 
 /** Returns null if the resource is an existing topic or broker, the cluster, or any group. */
 export function checkConfigResource(image: Image, { type, name }: ConfigResource): Failure | null {
@@ -40,7 +41,7 @@ export function checkPairs(type: ConfigResourceType, pairs: readonly ConfigPair[
   for (const pair of pairs) {
     if (seen.has(pair.key)) return failure("INVALID_REQUEST", `Duplicate config key ${pair.key}`);
     seen.add(pair.key);
-    const invalid = checkConfig(type, pair);
+    const invalid = checkConfig(type, pair) ?? checkMirrorMark(pair);
     if (invalid !== null) return invalid;
   }
   return null;

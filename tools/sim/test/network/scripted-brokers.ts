@@ -279,6 +279,7 @@ export class ScriptedBrokers {
       setting: (key) => serverConfigValue(emptyImage, key, { staticConfigs: new Map() }),
       configuredGroups: () => [],
       queueTopicsOf: () => [],
+      restoreSourceOf: () => undefined,
       consumerSessionTimeoutMs: () => 45_000,
       endpointOf: (nodeId) => ({ host: "broker", port: nodeId }),
     };
