@@ -170,7 +170,7 @@ export const privateCases: readonly PrivateCase[] = [
   ...schedulerCases,
   caseOf(
     restoreRecords,
-    reads([onCluster("alter")], ({ topicId }) => ({ topicId, leaderEpoch: -1 })),
+    reads([onCluster("alter")], ({ topicId }) => ({ partitions: [{ topicId, leaderEpoch: -1 }] })),
   ),
   ...kafkaCases
     .filter(({ api }) => api !== apis.apiVersions)
