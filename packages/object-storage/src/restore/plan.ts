@@ -1,5 +1,6 @@
 import { counted, type TopicId } from "@sordini/base";
 import {
+  isMirrorMark,
   restorePendingKey,
   restoreSourceKey,
   restoreTimeKey,
@@ -236,7 +237,8 @@ async function describeExisting(
     for (const [index, { name, topicId }] of chunk.entries()) {
       const values = new Map(configs[index]?.entries.map(({ key, value }) => [key, value]));
       const isPending = values.get(restorePendingKey) === "true";
-      const mark = values.get(restoreSourceKey) ?? "";
+      const source = values.get(restoreSourceKey) ?? "";
+      const mark = isMirrorMark(source) ? "" : source;
       const origin = mark.replace(/\/single$/, "");
       topics.set(name, { topicId, origin, isSingle: origin !== mark, isPending });
     }
@@ -259,6 +261,9 @@ function adapt(
   note: (text: string) => void,
 ): Omit<NewTopic, "name"> {
   const config = without(source.configs, /\.throttled\.replicas$/);
+  if (isMirrorMark(config[restoreSourceKey])) {
+    note("it was mirrored, and becomes an ordinary topic that can neither resume nor go back");
+  }
   config[restorePendingKey] = "true";
   config[restoreSourceKey] = origin;
   const replicationFactor = Math.min(source.replicationFactor, brokerCount);
