@@ -1,4 +1,5 @@
 import type { Offset, TopicId } from "@sordini/base";
+import { restorePendingKey, restoreSourceKey } from "./backups.ts";
 
 /**
  * Says where a mirror comes from (docs/design/mirroring.md). It is stored in the topic setting
@@ -26,6 +27,16 @@ export function parseMirrorMark(value: string | null | undefined): MirrorMark | 
   const [, clusterId, topicId, starts, cuts] = markPattern.exec(value ?? "") ?? [];
   if (clusterId === undefined || topicId === undefined) return null;
   return { clusterId, topicId, starts: offsetsIn(starts), cuts: offsetsIn(cuts) };
+}
+
+/** Returns the source of the topic with these settings, or null unless it is still a mirror. */
+export function mirrorSourceOf(
+  settings: readonly { readonly key: string; readonly value: string | null }[],
+): Pick<MirrorMark, "clusterId" | "topicId"> | null {
+  const values = new Map(settings.map(({ key, value }) => [key, value]));
+  const mark = parseMirrorMark(values.get(restoreSourceKey));
+  if (mark === null || values.get(restorePendingKey) !== "true") return null;
+  return { clusterId: mark.clusterId, topicId: mark.topicId };
 }
 
 /** Returns the value of `restoreSourceKey` for a mirror. */

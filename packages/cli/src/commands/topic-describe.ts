@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { TopicQueues } from "@sordini/model";
+import { mirrorSourceOf, type TopicQueues } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import {
   type Admin,
@@ -31,6 +31,8 @@ interface Topic extends TopicDescription {
   readonly configs: readonly ConfigEntry[] | null;
   /** Null without `configs`, on Apache Kafka, or after a failure that a warning explains. */
   readonly queues: TopicQueues | null;
+  /** Null without `configs`, or if the topic is not a mirror. */
+  readonly mirrorOf: ReturnType<typeof mirrorSourceOf>;
 }
 
 /** How long the command waits for offsets and sizes before it shows the rest without them. */
@@ -125,6 +127,7 @@ async function withDetails(
       ...usageOf({ topic: topic.name, partition: each.partition }),
     })),
     configs: configs.get(topic.name) ?? null,
+    mirrorOf: mirrorSourceOf(configs.get(topic.name) ?? []),
     queues: queues.byTopic.get(topic.name) ?? null,
   }));
   return { topics, warnings: [...warnings, ...queues.warnings] };
@@ -148,7 +151,8 @@ async function visibleConfigs(
 }
 
 /** Lists only non-default settings, so that they stand out. `-o json` includes all of them. */
-function describe({ name, topicId, partitions, configs, queues }: Topic, stdout: Terminal): string {
+function describe(topic: Topic, stdout: Terminal): string {
+  const { name, topicId, partitions, configs, queues, mirrorOf } = topic;
   const changed = (configs ?? []).filter(({ source }) => source !== "default");
   const heading = `topic ${name}, ${counted(partitions.length, "partition")}, id ${topicId}`;
   const isMoving = partitions.some(({ adding, removing }) => adding.length + removing.length > 0);
@@ -160,6 +164,7 @@ function describe({ name, topicId, partitions, configs, queues }: Topic, stdout:
   ];
   return [
     `${heading}\n`,
+    ...(mirrorOf === null ? [] : [`It is a read-only mirror of cluster ${mirrorOf.clusterId}.\n`]),
     formatTable<Partition>(columns, partitions, stdout),
     ...(changed.length === 0 ? [] : [formatTable(configColumns, changed, stdout)]),
     ...(queues === null ? [] : formatTopicQueues(name, queues, stdout)),

@@ -15,6 +15,13 @@ describeConsole("the Topics and Groups pages", { brokers: 3, secure: true }, (fi
   testResets(fixture);
   testOffsetChanges(fixture);
   testRestrictedUser(fixture);
+
+  test("the page of a mirror names its source", async () => {
+    const config = { "sordini.restore.pending": "true", "sordini.restore.source": "mirror:old/t" };
+    await fixture.client.admin().createTopics([{ name: "standby", config }]);
+    const page = await fixture.open("/ui/topics/standby/partitions");
+    expect(await page.getByText("is a mirror").innerText()).toContain("of cluster old.");
+  });
 });
 
 function testTopicList(fixture: ConsoleFixture): void {

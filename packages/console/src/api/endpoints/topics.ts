@@ -1,3 +1,4 @@
+import { mirrorSourceOf } from "@sordini/model";
 import * as v from "valibot";
 import { readConfigs } from "../configs.ts";
 import { change, query } from "../endpoint.ts";
@@ -51,6 +52,10 @@ export const topicEndpoints = {
 
   "topics.configs": query(ofTopic, ({ topic }, { admin }) =>
     readConfigs(admin, { type: "topic", name: topic }),
+  ),
+
+  "topics.mirrorOf": query(ofTopic, async ({ topic }, { admin }) =>
+    mirrorSourceOf(await readConfigs(admin, { type: "topic", name: topic })),
   ),
 
   "topics.groups": query(ofTopic, async ({ topic }, { admin }) => {

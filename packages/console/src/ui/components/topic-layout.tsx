@@ -1,5 +1,6 @@
 import { useAppOfTopic } from "../client/apps.ts";
 import { hasView } from "../client/features.ts";
+import { useQuery } from "../client/hooks.ts";
 import { link } from "../routing/links.ts";
 import { Notice } from "./display.tsx";
 import { Page, type PageProps } from "./page.tsx";
@@ -12,6 +13,7 @@ export interface TopicLayoutProps
 /** The header and the tabs that all views of one topic share. */
 export function TopicLayout({ topic, children, ...props }: TopicLayoutProps) {
   const app = useAppOfTopic(topic);
+  const mirrorOf = useQuery("topics.mirrorOf", { topic }, { refreshMs: 15_000 }).data;
   const tabs = [
     { label: "Messages", href: link("topicMessages", { topic }) },
     { label: "Partitions", href: link("topicPartitions", { topic }) },
@@ -26,6 +28,12 @@ export function TopicLayout({ topic, children, ...props }: TopicLayoutProps) {
         <Notice>
           This is an internal topic of the Streams app <a href={link("app", { app })}>{app}</a>. Its
           format is private, and only the app may change it.
+        </Notice>
+      )}
+      {mirrorOf && (
+        <Notice>
+          This topic is a mirror of cluster <code>{mirrorOf.clusterId}</code>. It is read-only until
+          you run <code>sordini mirror promote</code>.
         </Notice>
       )}
       {children}
