@@ -87,7 +87,7 @@ export {
   type PartitionWithEpoch,
   type ReplicaLookup,
 } from "./replicas/find-leader.ts";
-export { awaitsImport, checkImported, notImporting } from "./replicas/importing.ts";
+export { awaitsImport, awaitsPromotion, checkOpen, notImporting } from "./replicas/importing.ts";
 export { type LeaderReplica, leaderReplicaOf } from "./replicas/leader-replica.ts";
 export type { LogPin } from "./replicas/log-pins.ts";
 export { PartitionTable } from "./replicas/partition-table.ts";

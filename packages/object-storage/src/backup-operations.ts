@@ -80,12 +80,12 @@ export const restoreRecords = operation<
   authorize: onCluster("alter"),
   cost: (requests) => requests.reduce((sum, { batches }) => sum + 1 + (batches.length >> 10), 0),
   audit: (requests, results, { view }) => {
-    const byTopic = new Map(requests.map(({ topicId }, index) => [topicId, results?.[index]]));
-    return [...byTopic].map(([topicId, result]) => ({
-      resource: `topic:${view.topicName(topicId) ?? topicId}`,
-      result,
-      isRoutine: true,
-    }));
+    const changes = requests.map(({ topicId }, index) => {
+      const resource = `topic:${view.topicName(topicId) ?? topicId}`;
+      const result = results?.[index] ?? {};
+      return [`${isFailure(result)} ${resource}`, { resource, result, isRoutine: true }] as const;
+    });
+    return [...new Map(changes).values()];
   },
   handle: (requests, scope) => appendRestored(scope.core.restore, requests, scope),
 });

@@ -8,7 +8,7 @@ import { copyRecords, storedPartitionsOf, verifyBackup } from "../src/restore/in
 import { fillerBatch } from "@sordini/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { batchOf, callFrom } from "@sordini/broker/test-client";
-import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
+import { recoverQuorum, restoreOne, startUploading } from "./uploading-cluster.ts";
 import { remoteOf, withStore } from "./with-store.ts";
 
 const call = callFrom("test");
@@ -182,7 +182,7 @@ test.each([
   const source = { ...storedPartitionsOf(ports, backup, backup.topics[0]!)[0]!, logStart, end };
   const ref = await cluster.topic("b", { replicas: [1, 2], configs: pending });
   const append = async (batches: Uint8Array) => {
-    const send = () => api.restoreRecords({ ...ref, leaderEpoch: -1, logStart, batches }, call);
+    const send = () => restoreOne(api, { ...ref, leaderEpoch: -1, logStart, batches });
     return succeeded((await Promise.all([send(), send()]))[1]).logEnd;
   };
   await finish(copyRecords(source, { append, onLost: () => false, isStopped: () => false }));
@@ -198,7 +198,7 @@ test("only a marked topic accepts a restore, and clients must wait for it", asyn
   await finish(commit(0));
   const ref = await cluster.topic("b", { configs: pending });
   const append = (batches: Uint8Array, to = ref) =>
-    finish(api.restoreRecords({ ...to, leaderEpoch: -1, logStart: 0, batches }, call));
+    finish(restoreOne(api, { ...to, leaderEpoch: -1, logStart: 0, batches }));
   const refused = { error: "POLICY_VIOLATION" };
   expect(await append(batchOf(["x"]), ordinary)).toMatchObject(refused);
   const group = { groupId: "app", offsets: [{ ...ordinary, offset: 9, metadata: "" }], shares: [] };
@@ -308,7 +308,7 @@ test("the restore of a tiered topic waits for its uploads", async () => {
   const configs = { ...pending, "remote.storage.enable": "true", "retention.ms": "-1" };
   const ref = await cluster.topic("b", { configs });
   const request = { ...ref, leaderEpoch: -1, logStart: 0, batches: batchOf(["x".repeat(4000)]) };
-  const append = () => finish(api.restoreRecords(request, call));
+  const append = () => finish(restoreOne(api, request));
   store.onCall = () => "unavailable";
   expect(await append()).toEqual({ logEnd: 1 });
   expect(await append()).toMatchObject({ error: "THROTTLING_QUOTA_EXCEEDED" });

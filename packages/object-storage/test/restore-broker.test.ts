@@ -7,7 +7,7 @@ import { BatchBuilder, crcAt, crcAtByte, expectedCrcAfter, stampBatch } from "@s
 import { expect, test } from "vitest";
 import { progressAt } from "@sordini/coordinators";
 import { TieredTopic } from "./tiered-topic.ts";
-import { startUploading } from "./uploading-cluster.ts";
+import { restoreOne, startUploading } from "./uploading-cluster.ts";
 
 const call = callFrom("test");
 const pending = { [restorePendingKey]: "true" };
@@ -31,7 +31,7 @@ test("tiered partitions share a bounded part of the disk, even while uploads fai
   store.onCall = ({ name }) => (name.endsWith(".data") ? "unavailable" : undefined);
   for (let offset = 0; offset < 8; offset++) {
     for (const ref of refs) {
-      const append = () => finish(leader().api.restoreRecords(requestOf(ref, offset), call));
+      const append = () => finish(restoreOne(leader().api, requestOf(ref, offset)));
       const first = await append();
       if (isFailure(first)) store.onCall = null;
       expect(isFailure(first) ? await append() : first).toEqual({ logEnd: offset + 1 });
@@ -51,7 +51,7 @@ test("invalid CRCs are refused even if they cancel out over the request", async 
   batches.writeInt32BE(0, crcAtByte);
   batches.writeInt32BE(crcAt(batches, second) ^ mismatch(), second + crcAtByte);
   expect(mismatch()).toBe(0);
-  expect(await finish(leader().api.restoreRecords({ ...request, batches }, call))).toEqual({
+  expect(await finish(restoreOne(leader().api, { ...request, batches }))).toEqual({
     error: "INVALID_RECORD",
     message: "The restored batches have an invalid CRC at offset 0",
   });
@@ -62,7 +62,7 @@ test("retention waits until a topic has opened", async () => {
   const { cluster, ref } = topic;
   expect(topic.configure({ ...pending, "retention.ms": "1" })).toBeNull();
   await cluster.time.advance(10);
-  await topic.settled(cluster.broker(1).api.restoreRecords(requestOf(ref, 0), call));
+  await topic.settled(restoreOne(cluster.broker(1).api, requestOf(ref, 0)));
   await cluster.time.advance(1000);
   expect([topic.leader.logStart, topic.leader.logEnd]).toEqual([0, 1]);
   topic.configure({ [restorePendingKey]: null });

@@ -14,6 +14,8 @@ import {
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect } from "vitest";
 import type { RemoteLimits } from "../src/context.ts";
+import type { RestoreRecordsRequest } from "../src/restore/restore-records.ts";
+import { callFrom } from "@sordini/broker/test-client";
 import { TestCluster, type TopicOptions } from "@sordini/broker/test-cluster";
 import { afterQuorumRecovery } from "@sordini/broker/test-epoch-jumps";
 import { remoteOf, withStore } from "./with-store.ts";
@@ -113,6 +115,15 @@ export async function recoverQuorum(cluster: TestCluster, salvaged: Image): Prom
   controller.entries.length = 0;
   controller.commit(afterQuorumRecovery({ ...salvaged, remote }, gap));
   await cluster.startBroker(1);
+}
+
+/** Sends RestoreRecords for one partition. */
+export async function restoreOne(
+  api: ReturnType<TestCluster["broker"]>["api"],
+  request: RestoreRecordsRequest,
+) {
+  const results = await api.restoreRecords([request], callFrom("test"));
+  return isFailure(results) ? results : results[0]!;
 }
 
 /** Downloads everything that a manifest reaches. */

@@ -96,7 +96,6 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
 
   append(entry: Uint8Array, done: (end: AppendOutcome) => void): void {
     if (this.#isStopped) return done(notLeading);
-    if (this.#leader.config.isMirrored) return done(busy);
     if (this.#leader.checkAppendable(-1) !== null) return done(busy);
     // Clients may write to `_schemas`. A plan that has not seen their records must not follow them.
     if (this.#leader.logEnd > Math.max(this.#replayedEnd, this.#appendedEnd)) return done(busy);

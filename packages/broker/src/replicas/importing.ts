@@ -11,7 +11,7 @@ export function checkImported(partition: Configured | undefined): Failure | null
   return partition?.config.isImporting === true ? awaitsImport(partition.name) : null;
 }
 
-/** Like `checkImported`, for writes and queues, which also wait until a mirror is promoted. */
+/** Like `checkImported`, for queues, which also wait until a mirror is promoted. */
 export function checkOpen(partition: Configured): Failure | null {
   return partition.config.isMirrored ? awaitsPromotion(partition.name) : checkImported(partition);
 }
@@ -30,5 +30,5 @@ export function awaitsImport(name: string): Failure {
 
 /** Returns the error for a restore that tries to change a topic or partition that is open. */
 export function notImporting(name: string): Failure {
-  return failure("POLICY_VIOLATION", `${name} is not being restored or mirrored`);
+  return failure("POLICY_VIOLATION", `${name} is not being restored`);
 }

@@ -50,7 +50,7 @@ import type { ProducerStateManager, ProducerView } from "./producer-state-manage
 import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";
 import { Verifications } from "./verifications.ts";
 import { Followers, type Leadership } from "./followers.ts";
-import { checkOpen } from "./importing.ts";
+import { awaitsPromotion, checkImported } from "./importing.ts";
 import { logOfflineError, readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
 import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
@@ -215,7 +215,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
 
   /** Returns an error if clients may not write to this partition, otherwise null. */
   checkClientWritable(): Failure | null {
-    if (!this.#partition.isInternal) return checkOpen(this);
+    if (!this.#partition.isInternal) return checkImported(this);
     const message = `Cannot write to ${this.name}: clients may only read internal topics`;
     return failure("INVALID_TOPIC_EXCEPTION", message);
   }
@@ -235,8 +235,13 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
 
   // Produce.
 
-  /** Returns a definite error (I23) if the log is offline or the ISR is too small for `acks`. */
-  checkAppendable(acks: Acks): Failure | null {
+  /**
+   * Returns a definite error (I23) if the log is offline or the ISR is too small for `acks`. Every
+   * caller of `append` checks this first. A mirror takes only copies: any other batch would use up
+   * an offset, and the source's record at that offset would be skipped.
+   */
+  checkAppendable(acks: Acks, origin: "new" | "copied" = "new"): Failure | null {
+    if (this.config.isMirrored && origin === "new") return awaitsPromotion(this.name);
     if (this.#cutOffError !== null && acks === -1 && this.isWritable) return this.#cutOffError;
     return this.isWritable ? appendFailure(this.#state, acks) : this.logOfflineError();
   }

@@ -12,6 +12,7 @@ import {
   clusterResource,
   groupResource,
   isInternalTopic,
+  isMirrored,
   splitItems,
   topicByName,
   type TopicPartition,
@@ -21,6 +22,7 @@ import {
 import type { TopicState } from "../api.ts";
 import { checkRepeats } from "../coordinator/repeats.ts";
 import { internalTimeoutMs } from "../limits.ts";
+import { awaitsPromotion } from "../replicas/importing.ts";
 import type {
   AddOffsetsRequest,
   AddPartitionsRequest,
@@ -250,6 +252,8 @@ function checkAddable({ view }: BrokerCore, { topic, partition }: TopicPartition
   if (isInternalTopic(topic)) {
     return failure("TOPIC_AUTHORIZATION_FAILED", `Clients cannot write to ${topic}`);
   }
+  // A mirror takes no marker, so the transaction could not even be aborted.
+  if (isMirrored(view.image, topic)) return awaitsPromotion(topic);
   if (topicByName(view.image, topic)?.partitions.has(partition) === true) return null;
   const message = `Partition ${partition} of topic ${quoted(topic)} not found`;
   return failure("UNKNOWN_TOPIC_OR_PARTITION", message);

@@ -1,5 +1,5 @@
 import { schemasTopic } from "@sordini/model/schemas";
-import { topicByName } from "@sordini/metadata";
+import { isMirrored, topicByName } from "@sordini/metadata";
 import type { MetadataView } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { InternalTopicSpec } from "../coordinator/internal-topic.ts";
@@ -24,6 +24,12 @@ export function schemasTopicSpec(view: Pick<MetadataView, "setting">): InternalT
 export function findTopicProblem(view: ClusterView): string | null {
   const topic = topicByName(view.image, schemasTopic);
   if (topic === undefined) return null;
+  if (isMirrored(view.image, schemasTopic)) {
+    return (
+      `The schema registry is read-only, because ${schemasTopic} is a mirror. ` +
+      "Send changes to the source's registry, or run `sordini mirror promote`."
+    );
+  }
   if (topic.partitions.size > 1) {
     return (
       `The schema registry is read-only, because ${schemasTopic} has ${topic.partitions.size} ` +

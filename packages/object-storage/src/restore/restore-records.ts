@@ -89,6 +89,16 @@ async function append(
   if (full) return full;
   const leader = findRestoringLeader(ports, request);
   if (isFailure<LeaderReplica>(leader)) return leader;
+  const unwritable = leader.checkAppendable(-1, "copied");
+  if (unwritable !== null) {
+    // A mirror has no retention, so only its source's log start can free a full disk. If this
+    // deletion fails, the retry of the request repeats it.
+    if (leader.config.isMirrored && request.logStart > leader.logStart) {
+      const beforeOffset = Math.min(request.logStart, leader.highWatermark);
+      await ports.deleter.delete([{ ...request, beforeOffset }], { caller, timeoutMs: 0 });
+    }
+    return unwritable;
+  }
   const isNext = batches[0]?.header.baseOffset === leader.logEnd;
   const logEnd = isNext ? leader.append(bytes, batches) : leader.logEnd;
   const committed = await new Promise<object>((resolve) => {
@@ -113,7 +123,7 @@ function findRestoringLeader(
   if (isFailure<LeaderReplica>(leader)) return leader;
   const { name, config } = leader;
   if (!config.isImporting && !config.isMirrored) return notImporting(name);
-  return leader.checkAppendable(-1) ?? leader;
+  return leader;
 }
 
 const fullQueries: readonly RecordsQuery[] = [

@@ -1,6 +1,6 @@
 import { type Failure, failure, isFailure, type Millis } from "@sordini/base";
 import {
-  checkImported,
+  checkOpen,
   type DeadlineWheel,
   findLeaderReplica,
   highWatermarkNotKnown,
@@ -202,7 +202,7 @@ export class PartitionJobs {
     if (leader.visibleHighWatermark === undefined || leader.lastStable === undefined) {
       return highWatermarkNotKnown(leader);
     }
-    return checkImported(leader) ?? leader;
+    return checkOpen(leader) ?? leader;
   }
 
   /** Responds within the timeout. The work goes on after that, so its amount is bounded too. */

@@ -1,6 +1,7 @@
 import { Budget, failure, isFailure, RateLimitedLogger, type TopicId } from "@sordini/base";
 import {
   awaitsImport,
+  awaitsPromotion,
   type Call,
   CoordinatorRuntime,
   type LeaderReplica,
@@ -17,6 +18,7 @@ import {
 } from "@sordini/coordinators/scheduler";
 import {
   isImporting,
+  isMirrored,
   scheduledRecordsTopic,
   topicByName,
   type TopicImage,
@@ -121,6 +123,7 @@ export class Scheduler {
     if (isImport !== isImporting(view.image, topic.name)) {
       return isImport ? notImporting(topic.name) : awaitsImport(topic.name);
     }
+    if (isMirrored(view.image, topic.name)) return awaitsPromotion(topic.name);
     const time = clock.schedulingTime();
     if (time === null && request.changes.some(({ action }) => action !== "cancel"))
       return clockUnconfirmed;

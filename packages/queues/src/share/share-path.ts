@@ -15,7 +15,7 @@ import {
 import {
   type Budgets,
   callerIdOf,
-  checkImported,
+  checkOpen,
   costPerTickMax,
   createStateBudget,
   type DeadlineWheel,
@@ -317,8 +317,8 @@ export class SharePath {
     if (existing !== undefined) return existing;
     const leader = findLeaderReplica(this.#host, { ...ref, leaderEpoch: -1 });
     if (isFailure<LeaderReplica>(leader)) return leader;
-    const importing = checkImported(leader);
-    if (importing !== null) return importing;
+    const closed = checkOpen(leader);
+    if (closed !== null) return closed;
     if (!this.#host.memory.isWithinPortion(principal)) return noMemory;
     const onClosed = () => this.#partitions.delete(key);
     const share = new SharePartition(this.#host, { groupId, leader, principal, onClosed });

@@ -13,6 +13,7 @@ const constants: Partial<Record<keyof TopicConfig, string>> = {
   segmentBytes: "the minimum is 1 MiB, and `Shape.segmentBytes` limits segments far below that",
   decompressedRecordBytesMax: "it is a stateless check of one batch, with a test of its own",
   isImporting: "the restore of `StoreLoad` sets it for its own topic",
+  isMirrored: "it has no default, and only `sordini mirror` sets it",
   uncleanLeaderElection: "it gives up the guarantees that the checkers verify",
 };
 
