@@ -134,21 +134,19 @@ export class Copier {
   async #copyOnce(led: readonly Task[]): Promise<number> {
     const ready = led.filter(isReady);
     const appends = new Map<Task, Append>();
-    for (const task of ready) {
-      task.isBusy = true;
-      if (!task.knowsEnd) appends.set(task, task.partition.appendOf([]));
-    }
+    for (const task of ready) task.isBusy = true;
     // Only a response's first batch may exceed the size limits, so the first partition varies.
     const tasks = ready.filter(({ knowsEnd }) => knowsEnd).sort((a, b) => rankOf(a) - rankOf(b));
     const results = await this.#fetch(tasks, tasks.length === led.length ? fetchWaitMs : 0);
     let bytes = 0;
-    const preparations = results.map(async (result, index) => {
-      const task = tasks[index] as Task;
-      const batches = isSdkError(result) ? [] : result.batches;
+    const fetched = new Map(tasks.map((task, index) => [task, results[index]]));
+    const preparations = ready.map(async (task) => {
+      const result = fetched.get(task);
+      const batches = result === undefined || isSdkError(result) ? [] : result.batches;
       for (const batch of batches) bytes += batch.bytes.length;
       if (batches.length > 0) task.servedAtMs = performance.now();
       try {
-        const append = await task.partition.prepare(result);
+        const append = await (result ? task.partition.prepare(result) : emptyAppendOf(task));
         if (append === null) task.failure = null;
         else appends.set(task, append);
       } catch (error) {
@@ -212,6 +210,13 @@ export class Copier {
 
 function taskOf(partition: PartitionCopy): Task {
   return { partition, isBusy: false, knowsEnd: false, servedAtMs: 0, retryAtMs: 0, failure: null };
+}
+
+/** A mirror has no retention, so only the source's log start can free a full disk. */
+async function emptyAppendOf({ partition, failure }: Task): Promise<Append> {
+  const isOutage = failure !== null && performance.now() - failure.sinceMs > quietFailureMs;
+  if (isOutage) await partition.followStart();
+  return partition.appendOf([]);
 }
 
 function isReady({ isBusy, retryAtMs }: Task): boolean {

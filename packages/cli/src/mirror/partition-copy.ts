@@ -35,6 +35,7 @@ export class PartitionCopy {
   /** Where the mirror's log should start, and the start that its leader has been given. */
   #start: number;
   #sentStart = 0;
+  #reportedEnd: number;
   #hasAppEntries: boolean | undefined;
 
   constructor(clusters: Clusters, pair: Pair, partition: number) {
@@ -43,6 +44,7 @@ export class PartitionCopy {
     this.#clusters = clusters;
     this.#pair = pair;
     this.#start = pair.mark.starts?.[partition] ?? 0;
+    this.#reportedEnd = this.#start;
   }
 
   get fetchOffset(): number {
@@ -61,6 +63,7 @@ export class PartitionCopy {
       await this.#skipDeleted();
       return null;
     }
+    this.#reportSkipped();
     this.sourceEnd = Math.max(this.sourceEnd, fetched.lastStableOffset);
     this.#start = Math.max(this.#start, fetched.logStartOffset);
     const mayHaveEntries = this.copy.partition === 0 && fetched.batches.length > 0;
@@ -87,6 +90,25 @@ export class PartitionCopy {
     this.#sentStart = Math.min(this.#start, logEnd);
   }
 
+  /** Looks up the source's log start, for when no fetch reports it. */
+  async followStart(): Promise<void> {
+    const start = await this.#clusters.source.offset(this.original, "start");
+    this.#start = Math.max(this.#start, start);
+  }
+
+  /** Reports the offsets between the mirror's end and the source's start, once. */
+  #reportSkipped(): void {
+    const { original, end } = this;
+    const from = Math.max(end, this.#reportedEnd);
+    this.#reportedEnd = this.#start;
+    // A new mirror begins wherever the source's log does.
+    if (this.#start <= from || (from === 0 && this.sourceEnd < 0)) return;
+    this.#clusters.warn(
+      `${nameOf(original)}: The source deleted offsets ${from} to ${this.#start - 1} before they ` +
+        "were copied. The mirror continues after them.",
+    );
+  }
+
   /** Yields batches for all offsets from `end`. Fillers cover the offsets without a record. */
   *#batchesOf({ batches, highWatermark }: FetchedBatches, rewrite: Rewrite | null) {
     const { crc32c } = codecs;
@@ -111,21 +133,11 @@ export class PartitionCopy {
   }
 
   async #skipDeleted(): Promise<void> {
-    const { source, warn } = this.#clusters;
     const { original, fetchOffset } = this;
-    const start = await source.offset(original, "start");
-    if (start <= fetchOffset) {
-      if ((await source.offset(original, "end")) >= fetchOffset) {
-        throw new UserError(`The source cannot read offset ${fetchOffset} of ${nameOf(original)}.`);
-      }
-      throw new DivergedError(original, fetchOffset);
-    }
-    this.#start = start;
-    // A new mirror begins wherever the source's log does.
-    if (fetchOffset === 0 && this.sourceEnd < 0) return;
-    warn(
-      `${nameOf(original)}: The source deleted offsets ${fetchOffset} to ${start - 1} before ` +
-        "they were copied. The mirror continues after them.",
-    );
+    await this.followStart();
+    if (this.fetchOffset > fetchOffset) return;
+    const end = await this.#clusters.source.offset(original, "end");
+    if (end < fetchOffset) throw new DivergedError(original, fetchOffset);
+    throw new UserError(`The source cannot read offset ${fetchOffset} of ${nameOf(original)}.`);
   }
 }

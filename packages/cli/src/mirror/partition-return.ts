@@ -94,6 +94,8 @@ export class PartitionReturn {
     if (stored < cut || to < cut) {
       throw this.#refusal(`ends before offset ${cut}, at which it was promoted, on one cluster`);
     }
+    const start = await this.#clusters.target.offset(this.original, "start");
+    if (start > cut) throw this.#removedRecord(cut);
     const translated = new Map(offsets.map((offset) => [offset, offset]));
     const open = offsets.filter((offset) => offset > cut).sort((a, b) => b - a);
     let sourceOffset = cut;
@@ -212,12 +214,7 @@ export class PartitionReturn {
         sourceOffset += 1;
       }
     }
-    if (next < to) {
-      throw this.#refusal(
-        `has lost records to retention or compaction since the promotion, from offset ${next} on ` +
-          "Sordini, so it cannot return exactly",
-      );
-    }
+    if (next < to) throw this.#removedRecord(next);
     if (chunk !== undefined) yield chunk;
   }
 
@@ -230,6 +227,13 @@ export class PartitionReturn {
     if (stable >= end) return end;
     throw this.#refusal(
       `has another producer's open transaction on the source, at offset ${stable}`,
+    );
+  }
+
+  #removedRecord(offset: number): UserError {
+    return this.#refusal(
+      `has lost records to retention or compaction since the promotion, from offset ${offset} on ` +
+        "Sordini, so it cannot return exactly",
     );
   }
 

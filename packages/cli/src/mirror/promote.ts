@@ -11,6 +11,7 @@ import { DivergedError } from "./partition-copy.ts";
 import { stallMsMax } from "./read.ts";
 import {
   type Clusters,
+  codeOf,
   nameOf,
   offsetIn,
   type Offsets,
@@ -22,6 +23,7 @@ import { findForeignWrites } from "./status.ts";
 import {
   describeProblem,
   describeTopics,
+  freshCopyAdvice,
   hasPolicy,
   type Pair,
   partitionsOf,
@@ -215,17 +217,21 @@ export const queueNote =
   "A queue continues at its first unfinished job, so the finished jobs after that one repeat.";
 
 /** Warns of the ways in which a copy is worth less than its original. */
-async function checkCopies({ source }: Clusters, mirrors: readonly Pair[]): Promise<string[]> {
+async function checkCopies({ source, target }: Clusters, mirrors: readonly Pair[]) {
   const partitions = mirrors.flatMap(({ original }) => partitionsOf(original));
+  const ours = await target.offsets(partitions, "start").catch((error: unknown) => {
+    // After a rollback to 1.0.0-rc.2, a mirror is closed, and only its mark tells its start.
+    if (codeOf(error) === "REPLICA_NOT_AVAILABLE") return null;
+    throw error;
+  });
   const starts = await source.offsets(partitions, "start");
   const warnings: string[] = [];
   for (const { name, original, copy, mark } of mirrors) {
     const startsLater = partitionsOf(original).some(
-      (each) => (mark.starts?.[each.partition] ?? 0) > offsetIn(starts, each),
+      (each) =>
+        (ours?.get(nameOf(each)) ?? mark.starts?.[each.partition] ?? 0) > offsetIn(starts, each),
     );
-    if (startsLater) {
-      warnings.push(`${name} starts later than on the source, since it was copied with --since.`);
-    }
+    if (startsLater) warnings.push(`${name} starts later than on the source. ${freshCopyAdvice}`);
     if (copy.replicationFactor < original.replicationFactor) {
       const replicas = counted(copy.replicationFactor, "replica");
       warnings.push(`${name} has ${replicas}, and ${original.replicationFactor} on the source.`);

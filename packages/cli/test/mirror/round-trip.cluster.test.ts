@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { commandsOf, startSide } from "./support.ts";
+
+test("a topic and its group move in at the same offsets, and go back exactly once", async () => {
+  await using source = await startSide();
+  await using target = await startSide();
+  const { mirror, copy, isCopied } = commandsOf(source, target);
+  await source.create("orders", ["a"]);
+  await source.transact("orders", ["aborted"], "abort");
+  await source.transact("orders", ["b"], "commit");
+  await copy("orders");
+  await source.send("orders", ["c"]);
+  await source.commit("billing", "orders", 3);
+
+  expect(await mirror("promote orders")).toMatch("orders 6 for 7 d (retention.ms)");
+  await isCopied("orders");
+  expect(await target.committed("billing")).toBe(3);
+
+  await target.transact("orders", ["aborted"], "abort");
+  await target.transact("orders", ["d", "e"], "commit");
+  await target.commit("billing", "orders", 9);
+  const plan = await mirror("back orders", 1);
+  expect(plan).toMatch(/orders 2 shifted.*billing orders-0 3 7 commit.*add --yes/s);
+  expect(await source.values("orders")).toEqual(["a", "b", "c"]);
+  await Promise.all([mirror("back orders --yes"), mirror("back orders --yes")]);
+  expect(await source.values("orders")).toEqual(["a", "b", "c", "d", "e"]);
+  expect(await source.committed("billing")).toBe(7);
+  await mirror("status orders");
+  await mirror("verify orders");
+});
