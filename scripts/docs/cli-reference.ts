@@ -57,7 +57,7 @@ waits for three brokers.
 
 /** The commands that print the results of Streams or of the admin's preview methods. */
 const previewCommands = [
-  /^sordini (streams|broker|partition|quarantine|backup) /,
+  /^sordini (streams|broker|partition|quarantine|backup|mirror) /,
   /^sordini cluster (health|events|connections|balance)$/,
   /^sordini topic alter$/,
 ];

@@ -136,6 +136,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       Streams: "design/streams",
       "Object storage": "design/object-storage",
       "Backup and restore": "design/backup",
+      Mirroring: "design/mirroring",
     },
     Evidence: {
       "How we test": "how-we-test",
@@ -175,6 +176,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       Schemas: "limits/schemas",
       Cluster: "limits/cluster",
       "Object storage": "limits/object-storage",
+      Mirrors: "limits/mirrors",
       Security: "limits/security",
     },
     Compatibility: {
