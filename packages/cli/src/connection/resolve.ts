@@ -50,7 +50,8 @@ export async function resolveSource(context: Context, source: string): Promise<C
   if (source.includes(":")) return { bootstrap: source };
   if (!profiles.names().includes(source)) {
     throw new UserError(
-      `the source "${source}" is neither HOST:PORT nor a profile (see \`sordini profile list\`)`,
+      `the source "${source}" is neither HOST:PORT nor a profile that this user can read ` +
+        "(see `sordini profile list`)",
     );
   }
   const settings = await loadProfile(profiles.read(source), context);

@@ -1,13 +1,14 @@
 import type { GroupOffset } from "@sordini/client";
 import { portableMetadataOf } from "@sordini/model";
 import { appsAmong } from "@sordini/model/internal-topics";
+import { schemasTopic } from "@sordini/model/schemas";
 import { eachConcurrently } from "@sordini/object-storage/restore";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
-import { type Group, offsetOf, readersAmong, readGroups } from "./groups.ts";
+import { checkScheduled, queueNote } from "./checks.ts";
+import { denialsAmong, type Group, offsetOf, readersAmong, readGroups } from "./groups.ts";
 import type { Invocation, PlanOptions } from "./invocation.ts";
 import { PartitionReturn } from "./partition-return.ts";
-import { checkScheduled, queueNote } from "./promote.ts";
 import { asUserError, type Clusters, nameOf, offsetIn, type Offsets, refuseIfAny } from "./side.ts";
 import { describeProblem, describeTopics, type Pair, partitionsOf, surveySome } from "./survey.ts";
 
@@ -18,6 +19,7 @@ interface Plan {
   readonly ends: Offsets;
   /** Sordini's groups, each with its offsets translated to the source's. */
   readonly groups: readonly (Group & { readonly translated: GroupOffset[] })[];
+  readonly warnings: readonly string[];
 }
 
 /** Appends what was written since the promotion to the source, and moves the idle groups there. */
@@ -82,7 +84,8 @@ async function findPromoted(clusters: Clusters, pattern: RegExp): Promise<Pair[]
 async function makePlan(invocation: Invocation, clusters: Clusters, pairs: Pair[]): Promise<Plan> {
   const partitions = pairs.flatMap(({ copy }) => partitionsOf(copy));
   const ends = await clusters.target.offsets(partitions, "end");
-  const readers = readersAmong(await readGroups(clusters, "target", { ends }));
+  const all = await readGroups(clusters, "target", { ends });
+  const readers = readersAmong(all);
   // A mirror has nothing new, but a group may have moved to it before the promotion.
   const promoted = pairs.filter(({ copy }) => !copy.isMirror);
   const returns = promoted.flatMap((pair) =>
@@ -103,12 +106,23 @@ async function makePlan(invocation: Invocation, clusters: Clusters, pairs: Pair[
     });
     return { ...group, translated };
   });
-  return { pairs: promoted, returns, ends, groups };
+  const warnings = [...denialsAmong(all), ...(await checkSchemas(clusters, pairs))];
+  return { pairs: promoted, returns, ends, groups, warnings };
+}
+
+/** Warns if Sordini's registry has given out ids that the source's will not know. */
+async function checkSchemas({ target }: Clusters, pairs: readonly Pair[]): Promise<string[]> {
+  if (pairs.some(({ name }) => name === schemasTopic)) return [];
+  const [topic] = (await describeTopics(target, (name) => name === schemasTopic)).values();
+  if (topic === undefined || topic.isMirror) return [];
+  const end = await target.offset({ topic: schemasTopic, partition: 0 }, "end");
+  if (end === (topic.mark?.cuts?.[0] ?? 0)) return [];
+  return [`--topics leaves out ${schemasTopic}, so the source may lack the new records' schemas.`];
 }
 
 async function printPlan(invocation: Invocation, clusters: Clusters, plan: Plan): Promise<void> {
   const topics = [...Map.groupBy(plan.returns, ({ original }) => original.topic)];
-  const isShifted = ({ end }: PartitionReturn) => end.offset !== end.sourceOffset;
+  const isShifted = (each: PartitionReturn) => each.isShifted;
   await invocation.printTable(topics, [
     { title: "TOPIC", value: ([name]) => name },
     { title: "RECORDS-TO-APPEND", value: ([, all]) => missingCountOf(all), align: "right" },
@@ -129,7 +143,7 @@ async function printPlan(invocation: Invocation, clusters: Clusters, plan: Plan)
     { title: "NEW-OFFSET", value: ({ offset }) => offset, align: "right" },
     { title: "ACTION", value: ({ action }) => action },
   ]);
-  const warnings = await checkScheduled(clusters.target, plan.pairs);
+  const warnings = [...plan.warnings, ...(await checkScheduled(clusters.target, plan.pairs))];
   for (const { name, original } of plan.pairs) {
     if (original.settings["message.timestamp.type"] !== "LogAppendTime") continue;
     warnings.push(`${name} uses LogAppendTime, so the source gives its records new timestamps.`);

@@ -214,8 +214,8 @@ function taskOf(partition: PartitionCopy): Task {
 
 /** A mirror has no retention, so only the source's log start can free a full disk. */
 async function emptyAppendOf({ partition, failure }: Task): Promise<Append> {
-  const isOutage = failure !== null && performance.now() - failure.sinceMs > quietFailureMs;
-  if (isOutage) await partition.followStart();
+  const isFailover = failure !== null && performance.now() - failure.sinceMs < quietFailureMs;
+  if (!isFailover) await partition.followStart();
   return partition.appendOf([]);
 }
 

@@ -18,6 +18,8 @@ export interface Group extends ListedGroup {
   readonly offsets: ReadonlyMap<string, GroupOffset>;
   /** The other topics in which it has offsets. */
   readonly otherTopics: readonly string[];
+  /** Says why the group is left out, if the login may not read its offsets. */
+  readonly denial: string | null;
 }
 
 export interface GroupScope {
@@ -36,6 +38,7 @@ export const groupStates = {
   running: "It has members on the source. Stop them before you start it on Sordini.",
   behind: "Its last offsets have not been copied yet.",
   ahead: "It is ahead on Sordini. Unless it has moved, it would skip records: reset it there.",
+  "too-old": "It has not reached the start of the copy, so it would skip records on Sordini.",
   moved: "It has members on Sordini.",
   split: "It has members on both clusters, which handle the same records. Stop those of one.",
   queue: "Its workers can start on Sordini after the promotion.",
@@ -81,15 +84,21 @@ export function readersAmong(groups: ReadonlyMap<string, Group>): Group[] {
   return [...groups.values()].filter(({ offsets }) => offsets.size > 0);
 }
 
+export function denialsAmong(groups: ReadonlyMap<string, Group>): string[] {
+  return [...groups.values()].flatMap(({ denial }) => denial ?? []);
+}
+
 /** Copies the offsets of the groups that have no members on Sordini, and returns what failed. */
 export async function copyGroups(clusters: Clusters, scope: GroupScope): Promise<string[]> {
   const running = (await listGroups(clusters, "target")).filter(({ hasMembers }) => hasMembers);
   const moved = new Set(running.map(({ group }) => group));
   const problems: string[] = [];
   await eachConcurrently(await listGroups(clusters, "source"), async (listed) => {
-    if (moved.has(listed.group) || (listed.isQueue && scope.isPolling)) return;
+    // A queue's early workers must fail the promotion, or it would start without its offsets.
+    if (listed.isQueue ? scope.isPolling : moved.has(listed.group)) return;
     try {
-      // A slow commit may have overwritten a newer one, such as that of `promote`.
+      // If this commit of 20 overwrites the 25 that `promote` has just copied, no later poll would
+      // repair it. The second pass does.
       if (await copyGroup(clusters, listed, scope)) await copyGroup(clusters, listed, scope);
     } catch (error) {
       if (scope.isPolling && codeOf(error) === "NON_EMPTY_GROUP") return;
@@ -102,6 +111,7 @@ export async function copyGroups(clusters: Clusters, scope: GroupScope): Promise
 /** Returns true if it has committed. */
 async function copyGroup(clusters: Clusters, listed: ListedGroup, scope: GroupScope) {
   const original = await readGroup(clusters, { ...listed, role: "source" }, scope);
+  if (original.denial !== null && scope.isPolling) clusters.warn(original.denial);
   if (original.offsets.size === 0) return false;
   const copy = await readGroup(clusters, { ...listed, role: "target" }, scope);
   let changes = changesOf(original, copy, scope.ends);
@@ -141,17 +151,24 @@ async function readGroup(
   { role, ...listed }: ListedGroup & { readonly role: Role },
   { ends, isPolling = false }: GroupScope,
 ): Promise<Group> {
+  let denial: string | null = null;
   const all = await clusters[role]
-    .call((calls) => calls.readOffsets(listed, !isPolling && !listed.hasMembers))
+    .call(async (calls) => {
+      // Another team's open transaction must not hold up the command.
+      const stored = await calls.readOffsets(listed, { requireStable: false });
+      const isOther = stored.length > 0 && !stored.some((each) => ends.has(nameOf(each)));
+      if (isPolling || listed.hasMembers || isOther) return stored;
+      return calls.readOffsets(listed, { requireStable: true });
+    })
     .catch((error: unknown) => {
       // A login with Describe on the cluster is also shown the groups of other teams.
       if (codeOf(error) !== "GROUP_AUTHORIZATION_FAILED") throw error;
-      clusters.warn(`Group "${listed.group}" is left out. ${asUserError(error).message}`);
+      denial = `Group "${listed.group}" is left out. ${asUserError(error).message}`;
       return [];
     });
   const { selected = [], other = [] } = Object.groupBy(all, (each) =>
     ends.has(nameOf(each)) ? "selected" : "other",
   );
   const offsets = new Map(selected.map((each) => [nameOf(each), each]));
-  return { ...listed, offsets, otherTopics: [...new Set(other.map(({ topic }) => topic))] };
+  return { ...listed, offsets, denial, otherTopics: [...new Set(other.map(({ topic }) => topic))] };
 }

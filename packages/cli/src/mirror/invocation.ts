@@ -6,14 +6,15 @@ import { BoundedMap } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import { type Connection, resolveConnection, resolveSource } from "../connection/resolve.ts";
 import type { Context } from "../context.ts";
-import { oneLine, UserError } from "../errors.ts";
+import { Exit, exitCodes, oneLine, UserError } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";
-import { printWarnings } from "../output/listing.ts";
+import { type OutputFormat, printObject, printWarnings } from "../output/listing.ts";
 import { ProgressLine } from "../output/progress-line.ts";
 import { type Column, formatTable } from "../output/table.ts";
 import { waitLogger } from "../output/waiting.ts";
 import { withCliAdvice } from "../security-advice.ts";
 import { type Clusters, type Role, Side } from "./side.ts";
+import { describeProblem, type TopicProblem } from "./survey.ts";
 
 const repeatWarningMs = 300_000;
 
@@ -23,6 +24,15 @@ export interface PlanOptions {
   readonly yes?: boolean;
   readonly dryRun?: boolean;
 }
+
+/** The options of `status` and `verify`. */
+export interface CheckOptions {
+  readonly from: string;
+  readonly topics?: RegExp;
+  readonly output: OutputFormat;
+}
+
+type Checked = Omit<TopicProblem, "problem"> & { readonly problem: string | null };
 
 /** The connections and the output of one command. */
 export class Invocation implements AsyncDisposable {
@@ -88,6 +98,18 @@ export class Invocation implements AsyncDisposable {
     const { stdout } = this.context;
     this.progress.clear();
     if (items.length > 0) await write(stdout, `${formatTable(columns, items, stdout)}\n`);
+  }
+
+  /** Prints the result of a check, and ends the command as `cluster health` would. */
+  async finishCheck(output: OutputFormat, lists: Record<string, readonly Checked[]>) {
+    const all = Object.values(lists).flat();
+    const problems = all.filter((each): each is TopicProblem => each.problem !== null);
+    const ok = problems.length === 0;
+    const lines = ok ? ["No problem was found."] : problems.map(describeProblem);
+    const text = () => lines.map((line) => `${oneLine(line)}\n`).join("");
+    await printObject(this.context, output, { object: { ok, ...lists }, text });
+    const isUnknown = problems.every((each) => each.isUnknown);
+    if (!ok) throw new Exit(isUnknown ? exitCodes.error : exitCodes.checkFailed);
   }
 
   /** Throws a UserError unless the user agrees to `action`, such as "promote 2 topics". */

@@ -80,8 +80,7 @@ export class PartitionCopy {
 
   /** Returns an append. One without batches makes the leader report its log end. */
   appendOf(batches: readonly Uint8Array[]): Append {
-    const logStart = this.#start > this.#sentStart ? this.#start : 0;
-    return { ...this.copy, logStart, batches: joinBytes(batches) };
+    return { ...this.copy, logStart: this.#start, batches: joinBytes(batches) };
   }
 
   /** The log may end anywhere after an append, because another process may be copying too. */
@@ -92,7 +91,10 @@ export class PartitionCopy {
 
   /** Looks up the source's log start, for when no fetch reports it. */
   async followStart(): Promise<void> {
-    const start = await this.#clusters.source.offset(this.original, "start");
+    const { source } = this.#clusters;
+    const start = await source.offset(this.original, "start");
+    // The lookup goes by name, and the start of a recreated topic must delete nothing here.
+    if (source.calls.metadata.topic(this.original.topic)?.topicId !== this.original.topicId) return;
     this.#start = Math.max(this.#start, start);
   }
 

@@ -44,7 +44,7 @@ interface Chunk {
 const recordOverheadBytes = 32;
 
 const manualAdvice =
-  "Leave the topic out of --topics, and copy what it needs with `consume` and `produce`.";
+  "Leave the topic out of --topics. Copy any records that you need with `consume` and `produce`.";
 
 /** Returns true if `back` has written this batch, and nothing else lies between it and the cut. */
 export function isReturned(pair: Pair, partition: number, header: BatchHeader): boolean {
@@ -63,10 +63,18 @@ export class PartitionReturn {
   readonly original: PartitionWithId;
   /** The end of what the plan covers. */
   end: Position;
+  /** Whether a record gets another offset on the source. */
+  isShifted = false;
   readonly #clusters: Clusters;
   readonly #pair: Pair;
   /** The source is known to have the records before this position. */
   #next: Position;
+  /** Reads the source from there. One of its fetches can cover many chunks. */
+  #stored: {
+    to: number;
+    records: ReturnType<typeof readRecords>;
+    next: RecordView | undefined;
+  } | null = null;
 
   constructor(clusters: Clusters, pair: Pair, partition: number) {
     const cut = cutOf(pair, partition);
@@ -103,10 +111,16 @@ export class PartitionReturn {
       await this.#compare(chunk, stored);
       for (const { offset } of chunk.records) {
         while ((open.at(-1) ?? Infinity) <= offset) translated.set(open.pop() ?? 0, sourceOffset);
+        this.isShifted ||= offset !== sourceOffset;
         sourceOffset += 1;
       }
     }
-    if (sourceOffset < stored) throw this.#foreignRecord(sourceOffset);
+    if (sourceOffset < stored) {
+      throw new UserError(
+        `${nameOf(this.original)} has no record left to return, but another producer has written ` +
+          `to the source from offset ${sourceOffset}. Leave the topic out of --topics.`,
+      );
+    }
     for (const offset of open) translated.set(offset, sourceOffset);
     this.end = { offset: to, sourceOffset };
     return translated;
@@ -174,7 +188,17 @@ export class PartitionReturn {
         hasPolicy(original, "compact") || end <= (await source.offset(this.original, "start"));
       if (end === stored || !mayBeRemoved) throw this.#foreignRecord(this.#next.sourceOffset);
     };
-    for await (const theirs of readRecords(source, { ...this.original, from, to })) {
+    if (this.#stored?.to !== stored) {
+      const records = readRecords(source, { ...this.original, from, to: stored });
+      this.#stored = { to: stored, records, next: (await records.next()).value };
+    }
+    const cursor = this.#stored;
+    for (
+      ;
+      cursor.next && cursor.next.offset < to;
+      cursor.next = (await cursor.records.next()).value
+    ) {
+      const theirs = cursor.next;
       if (theirs.offset > this.#next.sourceOffset) await checkGap(theirs.offset);
       const ours = chunk.records[theirs.offset - chunk.sourceOffset] as RecordView;
       const hasSameTime = isRestamped || theirs.timestamp === ours.timestamp;
@@ -232,8 +256,8 @@ export class PartitionReturn {
 
   #removedRecord(offset: number): UserError {
     return this.#refusal(
-      `has lost records to retention or compaction since the promotion, from offset ${offset} on ` +
-        "Sordini, so it cannot return exactly",
+      `has lost records to deletion, retention or compaction since the promotion, from offset ` +
+        `${offset} on Sordini, so it cannot return exactly`,
     );
   }
 

@@ -2,16 +2,24 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { inLongTime } from "@sordini/base/amounts";
 import { formatMirrorMark, restorePendingKey, restoreSourceKey } from "@sordini/model";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { isSdkError, UserError } from "../errors.ts";
+import { UserError } from "../errors.ts";
 import { counted, inBytes } from "../output/amounts.ts";
+import { checkScheduled, findForeignWrites, findLateStarts, queueNote } from "./checks.ts";
 import { Copier } from "./copier.ts";
-import { copyGroups, groupStates, isBehind, readersAmong, readGroups, stateOf } from "./groups.ts";
+import {
+  copyGroups,
+  denialsAmong,
+  groupStates,
+  isBehind,
+  readersAmong,
+  readGroups,
+  stateOf,
+} from "./groups.ts";
 import type { Invocation, PlanOptions } from "./invocation.ts";
 import { DivergedError } from "./partition-copy.ts";
 import { stallMsMax } from "./read.ts";
 import {
   type Clusters,
-  codeOf,
   nameOf,
   offsetIn,
   type Offsets,
@@ -19,11 +27,9 @@ import {
   type Side,
   SideError,
 } from "./side.ts";
-import { findForeignWrites } from "./status.ts";
 import {
   describeProblem,
   describeTopics,
-  freshCopyAdvice,
   hasPolicy,
   type Pair,
   partitionsOf,
@@ -86,7 +92,10 @@ export async function promote(
 }
 
 /** Makes mirrors writable as they are, without contacting their source. */
-export async function forcePromote(invocation: Invocation, options: PlanOptions): Promise<void> {
+export async function forcePromote(
+  invocation: Invocation,
+  options: PlanOptions & { readonly from?: string },
+): Promise<void> {
   const target = await invocation.connectTarget();
   const topics = [...(await describeTopics(target, (name) => options.topics.test(name))).values()];
   refuseIfAny(topics.flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : [])));
@@ -95,6 +104,11 @@ export async function forcePromote(invocation: Invocation, options: PlanOptions)
     throw new UserError(`No mirror on ${target.name} matches --topics.`);
   }
   if (copies.length === 0) return invocation.print(["These topics are already promoted."]);
+  if (options.from !== undefined && new Set(copies.map(({ mark }) => mark?.clusterId)).size > 1) {
+    throw new UserError(
+      "These mirrors have several sources. --force selects them only by --topics.",
+    );
+  }
   const readEnds = async () => {
     const partitions = copies.flatMap(partitionsOf);
     const ends = await target.call((calls) => calls.readLogEnds(partitions));
@@ -189,14 +203,19 @@ function describeWayBack(copy: Topic): string {
 /** Prints the source's groups, and returns the warnings about them. */
 async function printGroups(invocation: Invocation, clusters: Clusters, ends: Offsets) {
   const copies = await readGroups(clusters, "target", { ends });
-  const warnings: string[] = [];
-  const rows = readersAmong(await readGroups(clusters, "source", { ends })).map((original) => {
+  const originals = await readGroups(clusters, "source", { ends });
+  const warnings = denialsAmong(originals);
+  const rows = readersAmong(originals).map((original) => {
     const copy = copies.get(original.group);
     const state = stateOf(original, copy, ends);
     const warn = (text: string) => warnings.push(`Group "${original.group}": ${text}`);
     if (state === "ahead") warn(groupStates.ahead);
-    if (original.hasMembers) warn(copy?.hasMembers ? groupStates.split : groupStates.running);
-    if (state === "moved" && isBehind(original, copy, ends)) {
+    if (original.hasMembers) {
+      warn(
+        "It has members on the source. Stop them first, or it will repeat what they handle now.",
+      );
+    }
+    if (copy?.hasMembers && isBehind(original, copy, ends)) {
       warn("It has members on Sordini, so its offsets cannot be copied. Stop them first.");
     }
     // The promotion copies the offsets that are missing.
@@ -213,42 +232,18 @@ async function printGroups(invocation: Invocation, clusters: Clusters, ends: Off
   return warnings;
 }
 
-export const queueNote =
-  "A queue continues at its first unfinished job, so the finished jobs after that one repeat.";
-
 /** Warns of the ways in which a copy is worth less than its original. */
-async function checkCopies({ source, target }: Clusters, mirrors: readonly Pair[]) {
-  const partitions = mirrors.flatMap(({ original }) => partitionsOf(original));
-  const ours = await target.offsets(partitions, "start").catch((error: unknown) => {
-    // After a rollback to 1.0.0-rc.2, a mirror is closed, and only its mark tells its start.
-    if (codeOf(error) === "REPLICA_NOT_AVAILABLE") return null;
-    throw error;
-  });
-  const starts = await source.offsets(partitions, "start");
-  const warnings: string[] = [];
-  for (const { name, original, copy, mark } of mirrors) {
-    const startsLater = partitionsOf(original).some(
-      (each) =>
-        (ours?.get(nameOf(each)) ?? mark.starts?.[each.partition] ?? 0) > offsetIn(starts, each),
-    );
-    if (startsLater) warnings.push(`${name} starts later than on the source. ${freshCopyAdvice}`);
-    if (copy.replicationFactor < original.replicationFactor) {
-      const replicas = counted(copy.replicationFactor, "replica");
-      warnings.push(`${name} has ${replicas}, and ${original.replicationFactor} on the source.`);
-    }
+async function checkCopies(clusters: Clusters, mirrors: readonly Pair[]): Promise<string[]> {
+  const late = new Set((await findLateStarts(clusters, mirrors)).map(({ topic }) => topic));
+  const advice =
+    "For a whole copy, run the mirror without --since, and delete the topic on Sordini.";
+  const warnings = Array.from(late, (name) => `${name} starts later than on the source. ${advice}`);
+  for (const { name, original, copy } of mirrors) {
+    if (copy.replicationFactor >= original.replicationFactor) continue;
+    const replicas = counted(copy.replicationFactor, "replica");
+    warnings.push(`${name} has ${replicas}, and ${original.replicationFactor} on the source.`);
   }
   return warnings;
-}
-
-/** Warns of delayed jobs and schedules, which are not in their topic yet. */
-export async function checkScheduled(side: Side, pairs: readonly Pair[]): Promise<string[]> {
-  const counts = await side.call((calls) => calls.countScheduled(pairs.map(({ name }) => name)));
-  return [...counts].flatMap(([name, count]) => {
-    if (isSdkError(count)) return `${name} may have delayed jobs. ${side.explain(count).message}`;
-    if (count === 0) return [];
-    const jobs = counted(count, "delayed job or schedule", "delayed jobs or schedules");
-    return `${name} has ${jobs}, which will stay behind on ${side.name}.`;
-  });
 }
 
 /** One change records a topic's cuts and opens it, so that a crash cannot separate the two. */

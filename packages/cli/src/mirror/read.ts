@@ -60,11 +60,16 @@ export async function* readRecords(
   return undefined;
 }
 
-/** Returns the committed records of a batch. */
-export function recordsOf({ header, bytes, isVisible }: FetchedBatch): Iterable<RecordView> {
-  if (!isVisible) return [];
+/** Yields the committed records of a batch. Throws a UserError if they cannot be parsed. */
+export function* recordsOf({ header, bytes, isVisible }: FetchedBatch): Generator<RecordView> {
+  if (!isVisible) return;
   const options = { compression, bytesMax: recordBatchBytesMax };
-  return iterateRecords(recordBytesOf(bytes, { header, position: 0 }, options), header);
+  try {
+    yield* iterateRecords(recordBytesOf(bytes, { header, position: 0 }, options), header);
+  } catch (cause) {
+    const message = `Cannot parse the batch at offset ${header.baseOffset}: ${String(cause)}`;
+    throw new UserError(message, { cause });
+  }
 }
 
 /** Throws a UserError for a wrong CRC, which the copy's new CRC would otherwise hide. */

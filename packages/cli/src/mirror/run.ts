@@ -8,7 +8,7 @@ import { Copier } from "./copier.ts";
 import { copyGroups } from "./groups.ts";
 import type { Invocation } from "./invocation.ts";
 import { asUserError, type Clusters, codeOf, refuseIfAny, SideError } from "./side.ts";
-import { describeProblem, type Survey, survey, surveySome } from "./survey.ts";
+import { describeProblem, describeTopics, survey, surveySome } from "./survey.ts";
 import { createMirror, updateMirror } from "./topics.ts";
 
 export interface RunOptions {
@@ -28,8 +28,8 @@ const progressLogMs = 10_000;
 /** Copies until it is interrupted. It fails only at the start, if it can copy nothing. */
 export async function run(invocation: Invocation, options: RunOptions): Promise<void> {
   const clusters = await invocation.connect(options.from);
-  const found = await surveySome(clusters, options.topics);
-  await checkSchemas(clusters, found, options.topics);
+  await surveySome(clusters, options.topics);
+  await checkSchemas(clusters, options.topics);
   if (invocation.logins.has("source") && !invocation.logins.has("target")) {
     clusters.warn("The source needs a login and Sordini does not, so anyone can read the copies.");
   }
@@ -38,20 +38,27 @@ export async function run(invocation: Invocation, options: RunOptions): Promise<
 }
 
 /** A record names its schema by an id, which must mean the same on both clusters. */
-async function checkSchemas(clusters: Clusters, { stopped }: Survey, topics: RegExp) {
-  const refused = stopped.find(({ name }) => name === schemasTopic);
-  if (refused !== undefined) {
-    throw new UserError(
-      `Nothing was copied, since schema ids could get two meanings. ${describeProblem(refused)}`,
+async function checkSchemas({ source, target, warn }: Clusters, topics: RegExp) {
+  const [original] = (await describeTopics(source, (name) => name === schemasTopic)).values();
+  const [copy] = (await describeTopics(target, (name) => name === schemasTopic)).values();
+  if (original !== undefined && original.topicId === copy?.mark?.topicId) return;
+  if (!topics.test(schemasTopic)) {
+    if (original === undefined) return;
+    return warn(
+      `The source has ${schemasTopic}, which --topics leaves out. Add it if your records have ` +
+        "schemas, unless your clients keep using the source's registry.",
     );
   }
-  if (topics.test(schemasTopic)) return;
-  const other = await survey(clusters, new RegExp(`^${schemasTopic}$`));
-  if (other.missing.length + other.stopped.length === 0) return;
-  clusters.warn(
-    `The source has ${schemasTopic}, which --topics leaves out. Add it if your records have ` +
-      "schemas, unless your clients keep using the source's registry.",
-  );
+  // Under '.*', a source without that topic is normal, and its schemas may have been imported.
+  if (original === undefined && !topics.source.includes(schemasTopic)) return;
+  if (copy !== undefined) {
+    throw new UserError(
+      copy.problem ??
+        `Sordini has another ${schemasTopic} than the source, so schema ids could get two ` +
+          "meanings. Nothing was copied. Use a cluster without schemas, or leave the topic out.",
+    );
+  }
+  if (original === undefined) warn(`The source has no ${schemasTopic}, or does not grant Read.`);
 }
 
 class RunningMirror {
@@ -95,6 +102,8 @@ class RunningMirror {
         if (scope.ends.size === 0) continue;
         for (const problem of await copyGroups(this.#clusters, scope)) warn(problem);
       } catch (error) {
+        // This is the refusal of the first poll.
+        if (error instanceof AggregateError) throw error;
         warn(`Cannot update the topics and groups. ${asUserError(error).message}`, codeOf(error));
       }
     }
@@ -141,6 +150,7 @@ class RunningMirror {
     let last = { text: "", atMs: performance.now(), fetchedBytes: 0 };
     await sleep(pollMs);
     for (; !this.#hasEnded; await sleep(isRedrawn ? 1_000 : progressLogMs)) {
+      if (this.#topicLines === null) continue;
       const { fetchedBytes, lag, failures } = this.#copier;
       const atMs = performance.now();
       const rate = (1000 * (fetchedBytes - last.fetchedBytes)) / (atMs - last.atMs);

@@ -1,27 +1,20 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { Exit, exitCodes } from "../errors.ts";
-import { counted, inTime } from "../output/amounts.ts";
-import { type OutputFormat, printObject } from "../output/listing.ts";
+import { inTime } from "../output/amounts.ts";
+import { findForeignWrites, findLateStarts } from "./checks.ts";
 import { groupStates, isBehind, readersAmong, readGroups, stateOf } from "./groups.ts";
-import type { Invocation } from "./invocation.ts";
+import type { CheckOptions, Invocation } from "./invocation.ts";
 import { DivergedError } from "./partition-copy.ts";
-import { isReturned } from "./partition-return.ts";
-import { readBatches } from "./read.ts";
 import { type Clusters, nameOf, offsetIn, type Offsets } from "./side.ts";
-import { cutOf, describeProblem, type Pair, partitionsOf, surveySome, unpaired } from "./survey.ts";
-
-export interface CheckOptions {
-  readonly from: string;
-  readonly topics?: RegExp;
-  readonly output: OutputFormat;
-}
+import { type Pair, partitionsOf, surveySome, unpaired } from "./survey.ts";
 
 interface TopicStatus {
   readonly name: string;
   readonly state: "current" | "behind" | "promoted" | "stopped";
   /** The committed offsets that the mirror lacks. Null if the topic is not being copied. */
   readonly lag: number | null;
+  /** The offsets that cannot be copied until an open transaction on the source ends. */
+  readonly undecided?: number;
   readonly problem: string | null;
 }
 
@@ -46,6 +39,7 @@ export async function status(
       { title: "TOPIC", value: ({ name }) => name },
       { title: "STATE", value: ({ state }) => state },
       { title: "LAG", value: ({ lag }) => lag, align: "right" },
+      { title: "UNDECIDED", value: ({ undecided = null }) => undecided, align: "right" },
     ]);
     await invocation.printTable(groups, [
       { title: "GROUP", value: ({ name }) => name },
@@ -53,22 +47,7 @@ export async function status(
       { title: "ADVICE", value: ({ advice }) => advice },
     ]);
   }
-  await finishCheck(invocation, output, { topics, groups });
-}
-
-/** Prints the result of a check, and ends the command as `cluster health` would. */
-export async function finishCheck(
-  invocation: Invocation,
-  output: OutputFormat,
-  lists: Record<string, readonly { readonly name: string; readonly problem: string | null }[]>,
-): Promise<void> {
-  const problems = Object.values(lists)
-    .flat()
-    .flatMap(({ name, problem }) => (problem === null ? [] : describeProblem({ name, problem })));
-  const ok = problems.length === 0;
-  if (output === "table") await invocation.print(ok ? ["No problem was found."] : problems);
-  else await printObject(invocation.context, output, { object: { ok, ...lists }, text: String });
-  if (!ok) throw new Exit(exitCodes.checkFailed);
+  await invocation.finishCheck(output, { topics, groups });
 }
 
 /**
@@ -100,11 +79,17 @@ async function checkMirrors(clusters: Clusters, mirrors: readonly Pair[], maxLag
   const readers = readersAmong(await readGroups(clusters, "source", scope));
   const starts = await source.offsets(originals, "start");
   const sourceEnds = await source.offsets(originals, "end");
+  const stableEnds = await source.offsets(originals, "stable");
+  const lateStarts = await findLateStarts(clusters, mirrors);
   const lateText = `It is more than ${inTime(maxLagMs)} behind. See what \`mirror run\` prints.`;
-  const offsets = { starts, goals, sourceEnds, ends: ours.ends };
+  const offsets = { starts, goals, sourceEnds, stableEnds, ends: ours.ends };
   const groups = readers.map((each) => {
     const { group: name, otherTopics } = each;
-    const state = stateOf(each, ours.groups.get(name), sourceEnds);
+    const copied = stateOf(each, ours.groups.get(name), sourceEnds);
+    const skips = lateStarts.some(
+      (at) => (each.offsets.get(nameOf(at))?.offset ?? at.start) < at.start,
+    );
+    const state = copied === "ready" && skips ? "too-old" : copied;
     const others = otherTopics.length === 0 ? "" : ` It also reads ${otherTopics.join(", ")}.`;
     const delay = ours.late.some(({ group }) => group === name) ? lateText : null;
     const problem = state === "split" ? groupStates.split : delay;
@@ -115,10 +100,11 @@ async function checkMirrors(clusters: Clusters, mirrors: readonly Pair[], maxLag
 
 function statusOf(
   { name, original, mark }: Pair,
-  offsets: Record<"starts" | "goals" | "sourceEnds" | "ends", Offsets>,
+  offsets: Record<"starts" | "goals" | "sourceEnds" | "stableEnds" | "ends", Offsets>,
   lateText: string,
 ): TopicStatus {
   let lag = 0;
+  let undecided = 0;
   for (const each of partitionsOf(original)) {
     const end = offsetIn(offsets.ends, each);
     if (end > offsetIn(offsets.sourceEnds, each)) {
@@ -126,28 +112,11 @@ function statusOf(
     }
     const next = Math.max(end, offsetIn(offsets.starts, each), mark.starts?.[each.partition] ?? 0);
     lag += Math.max(0, offsetIn(offsets.goals, each) - next);
+    undecided += Math.max(
+      0,
+      offsetIn(offsets.sourceEnds, each) - offsetIn(offsets.stableEnds, each),
+    );
   }
-  if (lag === 0) return { name, state: "current", lag, problem: null };
-  return { name, state: "behind", lag, problem: lateText };
-}
-
-/** Reports the records after the cut that `back` did not write. */
-export async function findForeignWrites({ source }: Clusters, pair: Pair): Promise<string | null> {
-  const partitions = partitionsOf(pair.original);
-  const ends = await source.offsets(partitions, "end");
-  const stableEnds = await source.offsets(partitions, "stable");
-  const written: string[] = [];
-  for (const each of partitions) {
-    const [cut, to] = [cutOf(pair, each.partition), offsetIn(ends, each)];
-    if (to <= cut) continue;
-    const isOpen = offsetIn(stableEnds, each) < to;
-    const last = isOpen ? null : await readBatches(source, { ...each, from: to - 1, to }).next();
-    if (last?.value && isReturned(pair, each.partition, last.value.header)) continue;
-    written.push(`${nameOf(each)} (${counted(to - cut, "offset")} from ${cut})`);
-  }
-  if (written.length === 0) return null;
-  return (
-    `The source has records after the promotion that Sordini lacks, in ${written.join(", ")}. ` +
-    "Unless you have gone back, stop their producer, and copy them with `consume` and `produce`."
-  );
+  if (lag === 0) return { name, state: "current", lag, undecided, problem: null };
+  return { name, state: "behind", lag, undecided, problem: lateText };
 }

@@ -33,7 +33,7 @@ export async function findNewIds(target: Side): Promise<Map<string, string>> {
  */
 export async function prepareRewrite({ source, target, warn }: Clusters): Promise<Rewrite> {
   const newIds = await findNewIds(target);
-  const listed = await source.call(({ admin }) => admin.listTopics());
+  const listed = await source.call((calls) => calls.listTopics());
   const others = listed.filter(({ topicId }) => !newIds.has(topicId));
   const onUnparsed = (reason: string) =>
     warn(`An entry of a Streams app is copied unchanged, so the app may need a reset. ${reason}`);

@@ -28,7 +28,9 @@ export const copiedKeys = [
 ];
 const describedKeys = [...copiedKeys, "min.insync.replicas", restorePendingKey, restoreSourceKey];
 
-export const freshCopyAdvice = "For a fresh copy, delete the topic on Sordini.";
+export const freshCopyAdvice =
+  "To keep the copy, use `sordini mirror promote --force`. For a fresh one, delete the topic on " +
+  "Sordini, which also deletes the offsets of groups that have moved.";
 
 export interface Topic extends TopicListing {
   /** The effective values. It is empty if `problem` says why they could not be read. */
@@ -49,6 +51,8 @@ export interface Pair {
 export interface TopicProblem {
   readonly name: string;
   readonly problem: string;
+  /** True if the topic could not be checked, for example for lack of a permission. */
+  readonly isUnknown?: boolean;
 }
 
 export interface Survey {
@@ -76,8 +80,9 @@ export async function survey({ source, target }: Clusters, pattern?: RegExp): Pr
     // Only a mirror needs its original. That of a promoted topic is deleted sooner or later.
     if (original === undefined && !(mark !== null && copy?.isMirror)) continue;
     if (pattern === undefined && mark === null && copy?.problem === null) continue;
-    const problem = original?.problem ?? copy?.problem ?? checkPair(original, copy, mark);
-    if (problem !== null) found.stopped.push({ name, problem });
+    const unreadable = original?.problem ?? copy?.problem ?? null;
+    const problem = unreadable ?? checkPair(original, copy, mark);
+    if (problem !== null) found.stopped.push({ name, problem, isUnknown: unreadable !== null });
     else if (original && copy && mark) {
       (copy.isMirror ? found.mirrors : found.promoted).push({ name, original, copy, mark });
     } else if (original) found.missing.push(original);
@@ -101,9 +106,11 @@ export async function surveySome(clusters: Clusters, pattern?: RegExp): Promise<
 
 function checkPair(original: Topic | undefined, copy: Topic | undefined, mark: MirrorMark | null) {
   if (copy === undefined) return null;
-  const keep = "To keep the copy instead, use `sordini mirror promote --force`.";
   if (original === undefined) {
-    return `The source has deleted it, or no longer grants Read. Delete it on Sordini too. ${keep}`;
+    return (
+      "The source has deleted it, or no longer grants Read. Delete it on Sordini too, or keep " +
+      "it with `sordini mirror promote --force`."
+    );
   }
   if (original.topicId === copy.topicId) {
     return "Both addresses lead to the same cluster. Name the Sordini cluster with -b.";
@@ -115,7 +122,7 @@ function checkPair(original: Topic | undefined, copy: Topic | undefined, mark: M
     );
   }
   if (mark.topicId !== original.topicId) {
-    const advice = copy.isMirror ? `${freshCopyAdvice} ${keep}` : "Leave it out of --topics.";
+    const advice = copy.isMirror ? freshCopyAdvice : "Leave it out of --topics.";
     return `The source has deleted it and created it again. ${advice}`;
   }
   if (!copy.isMirror && mark.cuts === undefined) {
@@ -129,7 +136,7 @@ function checkPair(original: Topic | undefined, copy: Topic | undefined, mark: M
 
 /** Describes the wanted topics by name, apart from the cluster's own. */
 export async function describeTopics(side: Side, isWanted: (name: string) => boolean) {
-  const all = await side.call(({ admin }) => admin.listTopics());
+  const all = await side.call((calls) => calls.listTopics());
   const listed = all.filter(({ name }) => !name.startsWith("__") && isWanted(name));
   const names = listed.map(({ name }) => name);
   const described = await side.call((calls) => calls.describeSettings(names, describedKeys));

@@ -4,10 +4,9 @@ import { replaceEntryTopicIds } from "@sordini/model";
 import { eachConcurrently } from "@sordini/object-storage/restore";
 import type { RecordView } from "@sordini/records";
 import { counted } from "../output/amounts.ts";
-import type { Invocation } from "./invocation.ts";
+import type { CheckOptions, Invocation } from "./invocation.ts";
 import { hasSameContent, readRecords } from "./read.ts";
 import type { Clusters, Role } from "./side.ts";
-import { type CheckOptions, finishCheck } from "./status.ts";
 import { findNewIds, hasAppEntries } from "./streams.ts";
 import {
   cutOf,
@@ -52,12 +51,12 @@ export async function verify(invocation: Invocation, options: CheckOptions): Pro
   if (options.output === "table") {
     await invocation.printTable(topics, [
       { title: "TOPIC", value: ({ name }) => name },
-      { title: "RESULT", value: ({ problem }) => (problem === null ? "same" : "different") },
+      { title: "RESULT", value: ({ problem }) => (problem === null ? "same" : "problem") },
       { title: "RECORDS", value: ({ records }) => records, align: "right" },
       { title: "NOT-COPIED-YET", value: ({ lag }) => lag, align: "right" },
     ]);
   }
-  await finishCheck(invocation, options.output, { topics });
+  await invocation.finishCheck(options.output, { topics });
 }
 
 interface Check {

@@ -115,11 +115,13 @@ describe.concurrent("sordini mirror run", () => {
     expect(await mirror("promote since-.*", 1)).toMatch(/since-new starts later.*add --yes/s);
   });
 
-  test("promote also warns of records that were deleted only from the mirror", async () => {
+  test("the checks notice records that were deleted only from the mirror", async () => {
     await source.create("trimmed", ["a", "b"]);
+    await source.commit("nightly", "trimmed", 0);
     await copy("trimmed");
     await target.admin.deleteRecords([{ topic: "trimmed", partition: 0, beforeOffset: 1 }]);
     expect(await mirror("promote trimmed", 1)).toMatch("trimmed starts later");
+    expect(await mirror("status trimmed")).toMatch("nightly too-old");
   });
 
   test("reads no faster than --rate", async () => {
@@ -225,7 +227,7 @@ describe.concurrent("sordini mirror status and verify", () => {
     await mirror("verify keys");
     await compactAway("deleted", null);
     await copy("keys");
-    expect(await mirror("verify keys", 3)).toMatch(/only Sordini .* key at offset 1.*fresh copy/);
+    expect(await mirror("verify keys", 3)).toMatch(/only Sordini .* key at offset 1.*a fresh one/);
   });
 });
 

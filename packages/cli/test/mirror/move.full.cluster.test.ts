@@ -45,6 +45,7 @@ describe.concurrent("sordini mirror promote", () => {
     const transaction = await producer.transaction();
     await transaction.send("open", { value: "b" });
     expect(await mirror("promote open --yes", 1)).toMatch("open-0 has an open transaction");
+    expect(await mirror("status open")).toMatch("open current 0 1");
     await transaction.commit();
     const early = target.send("open", ["early"]);
     await mirror("promote open");
@@ -76,6 +77,15 @@ describe.concurrent("sordini mirror promote", () => {
     await source.admin.resetQueue("jobs", { to: 1, topics: ["jobs"] });
     await source.client.queue("jobs").add({ value: "later" }, { delayMs: 3_600_000 });
     await copy("jobs");
+    {
+      const early = target.client.queue("jobs", { group: "jobs" });
+      const working = early.run(() => {});
+      await until(async () =>
+        expect((await target.admin.describeQueue("jobs")).workers).toHaveLength(1),
+      );
+      expect(await mirror("promote jobs --yes", 1)).toMatch('Cannot copy group "jobs"');
+      await Promise.all([early.close(), working]);
+    }
     expect(await mirror("promote jobs --yes")).toMatch("jobs has 1 delayed job or schedule");
     expect((await target.admin.describeQueue("jobs")).partitions).toMatchObject([
       { startOffset: 1 },
@@ -130,6 +140,10 @@ describe.concurrent("sordini mirror promote", () => {
     await copy("_schemas");
     await mirror("promote _schemas");
     expect(await register(target, "string")).toMatchObject({ id: 2 });
+    await moveIn("with-ids");
+    expect(await mirror("back with-ids --dry-run")).toMatch(
+      "Warning: --topics leaves out _schemas",
+    );
   });
 });
 
@@ -266,7 +280,12 @@ test("read permissions suffice on the source, whose login is its own", async () 
     /On the source .*DescribeConfigs/,
   );
 
+  await commands.mirror("verify secret", 1, options);
+
   await allow("topic", "describeConfigs");
+  // The source hides its schemas, and Sordini has others.
+  await target.admin.createTopics([{ name: "_schemas" }], { ifNotExists: true });
+  expect(await commands.mirror("run secret|_schemas", 1, options)).toMatch("two meanings");
   await using running = commands.start("run secret", options);
   await running.prints(/copying.*anyone can read the copies/s);
   await commands.mirror("promote secret", 0, options);

@@ -12,16 +12,18 @@ import {
   type LeaderResult,
   type LeadersContext,
 } from "../cluster/leader-calls.ts";
+import { metadataRequest } from "../cluster/metadata-request.ts";
 import { fetchOffsets } from "../cluster/offset-requests.ts";
+import { partitionName } from "../cluster/topic-partitions.ts";
 import { errorOf, type SordiniError } from "../errors.ts";
 import { changesPerRequestMax } from "../limits.ts";
-import type { Admin } from "../types/admin.ts";
+import type { Admin, TopicListing } from "../types/admin.ts";
 import type { GroupOffset } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { alterGroupOffsets, isCommitted } from "./group-offsets.ts";
+import { alterGroupOffsets, findBounds, isCommitted } from "./group-offsets.ts";
 import { listMatchingGroups } from "./groups.ts";
 import { countScheduled } from "./queues/schedules.ts";
-import { alterStartOffsets, startOffsetStore } from "./queues/share-groups.ts";
+import { alterStartOffsets, readShareGroup } from "./queues/share-groups.ts";
 import { fetchOnce, nothingReceived, type Received, unreadableError } from "./read-batches.ts";
 import { read } from "./requests.ts";
 import { sendRestored } from "./restore-target.ts";
@@ -55,7 +57,7 @@ export type MirrorCalls = ReturnType<typeof mirrorCallsOf>;
 
 /**
  * Returns the calls for a client's cluster. `fetch`, `append` and `produce` make one attempt, and
- * return each partition's result or error, so that one partition never delays another.
+ * return each partition's result or error, so that the caller can retry each on its own.
  */
 export function mirrorCallsOf(client: { admin(): Admin; leadersContext(): LeadersContext }) {
   const context = client.leadersContext();
@@ -87,6 +89,17 @@ export function mirrorCallsOf(client: { admin(): Admin; leadersContext(): Leader
       });
     },
     produce: produce.bind(null, context),
+    /** Unlike `Admin.listTopics`, it sends nothing that Kafka would log as a denied request. */
+    async listTopics(): Promise<TopicListing[]> {
+      const { topics } = await read(context, { api: apis.metadata, body: metadataRequest(null) });
+      return topics
+        .filter(({ errorCode }) => errorCode === 0)
+        .map(({ name, topicId, partitions }) => {
+          // A partition that is being moved has more replicas.
+          const replicationFactor = Math.min(...partitions.map((each) => each.replicaNodes.length));
+          return { name: name ?? "", topicId, partitions: partitions.length, replicationFactor };
+        });
+    },
     describeSettings: describeSettings.bind(null, context),
     countScheduled: countScheduled.bind(null, context),
     /** Lists the groups of every type, including share groups and Kafka's streams groups. */
@@ -100,9 +113,9 @@ export function mirrorCallsOf(client: { admin(): Admin; leadersContext(): Leader
         });
     },
     /** Returns a group's committed offsets, or a queue's start offsets. */
-    async readOffsets({ group, isQueue }: ListedGroup, requireStable: boolean) {
+    async readOffsets({ group, isQueue }: ListedGroup, { requireStable = false }) {
       const offsets: GroupOffset[] = isQueue
-        ? await startOffsetStore.read(context, group)
+        ? await readStartOffsets(context, group)
         : await fetchOffsets(context, { groupId: group, partitions: null, requireStable });
       return offsets.filter(isCommitted);
     },
@@ -156,6 +169,22 @@ function batchesOf(received: Received): FetchedBatches {
     isVisible: !aborted.check(header) && !header.isControl && header.recordCount > 0,
   }));
   return { batches, logStartOffset, lastStableOffset, highWatermark };
+}
+
+/**
+ * Kafka reports a start offset one acknowledgement late. A queue without lag has finished all jobs
+ * below an end that was read earlier, so it starts there.
+ */
+async function readStartOffsets(context: LeadersContext, group: string): Promise<GroupOffset[]> {
+  const drained = (await readShareGroup(context, group)).stored.filter(({ lag }) => lag === 0);
+  const bounds = await findBounds({ ...context, readsCommitted: true }, drained);
+  const byName = new Map(drained.map((each, index) => [partitionName(each), bounds[index]]));
+  const { stored } = await readShareGroup(context, group);
+  return stored.map(({ topic, partition, startOffset, lag }) => {
+    const log = lag === 0 ? byName.get(partitionName({ topic, partition })) : undefined;
+    const offset = Math.max(startOffset, log && "end" in log ? log.end : -1);
+    return { topic, partition, offset, metadata: "" };
+  });
 }
 
 /** Sends one batch with `acks=all`, and returns its base offset. */

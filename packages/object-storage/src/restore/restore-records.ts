@@ -50,6 +50,8 @@ interface Scope {
   readonly releaseSlot: () => void;
 }
 
+const mirrorDeletionWaitMs = 250;
+
 export type RestoredEnd = { readonly logEnd: Offset } | Failure;
 
 /**
@@ -111,8 +113,12 @@ async function append(
   if (isFailure<LeaderReplica>(current)) return current;
   const start = Math.min(request.logStart, current.highWatermark);
   if (start <= Math.max(0, current.lowWatermark)) return { logEnd };
-  const deleted = await ports.deleter.deleteBelow(start, current, timeoutMs);
-  return isFailure(deleted) ? deleted : { logEnd };
+  // A deletion can need the object store, whose outage must not stop a mirror. Its next request has
+  // the start again.
+  const { isMirrored } = current.config;
+  const waitMs = isMirrored ? mirrorDeletionWaitMs : timeoutMs;
+  const deleted = await ports.deleter.deleteBelow(start, current, waitMs);
+  return isFailure(deleted) && !isMirrored ? deleted : { logEnd };
 }
 
 function findRestoringLeader(
