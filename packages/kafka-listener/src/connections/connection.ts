@@ -8,7 +8,8 @@ import {
   MalformedError,
 } from "@sordini/base";
 import type { ConnectionAdmission } from "@sordini/security";
-import { requestOverheadBytes, requestsPerConnectionMax } from "../limits.ts";
+import { restoreRecords } from "@sordini/wire";
+import { inFlightPauseBytes, requestOverheadBytes, requestsPerConnectionMax } from "../limits.ts";
 import { ClosingError } from "./closing-error.ts";
 import { FrameReader } from "./frames.ts";
 
@@ -260,7 +261,7 @@ export class Connection {
     if (!this.#isAdmitted) return false;
     const isProduce = this.#options.isProduce(frame);
     if (isProduce ? this.#exclusive !== null : this.#runningCount > 0) return false;
-    const chargedBytes = isProduce || this.#options.admission.isPending ? 0 : frame.length;
+    const chargedBytes = isProduce || this.#options.admission.isPending ? 0 : chargeOf(frame);
     if (!this.#canStart(chargedBytes)) return false;
     this.#next = null;
     this.#isProducing = isProduce;
@@ -439,4 +440,13 @@ function copyOf(bytes: Uint8Array): Uint8Array {
 
 function ignore(): void {
   // Only the last part of a response needs a callback.
+}
+
+/**
+ * RestoreRecords must carry any batch that Produce has accepted, even one that exceeds a
+ * connection's limit. Its charge still pauses the connection, and bounds how many are in flight.
+ */
+function chargeOf(frame: Uint8Array): number {
+  const apiKey = 256 * (frame[0] ?? 0) + (frame[1] ?? 0);
+  return apiKey === restoreRecords.key ? Math.min(frame.length, inFlightPauseBytes) : frame.length;
 }
