@@ -63,7 +63,7 @@ export async function resolveSource(context: Context, source: string): Promise<C
         "--sasl-password-file or --sasl-token-file; the environment's secrets are for Sordini.",
     );
   }
-  return { bootstrap, tls, sasl: await loginOf(context, settings) };
+  return { bootstrap, tls, sasl: await loginOf(context, settings, " on the source") };
 }
 
 /** Completes the settings of a properties file with a secret from the environment or a prompt. */
@@ -133,6 +133,7 @@ function secretFromEnvironment(
 async function loginOf(
   context: Context,
   { mechanism, user, secret }: Settings,
+  where = "",
 ): Promise<SaslOptions | undefined> {
   if (mechanism === "oauthbearer") {
     if (secret !== undefined) return { mechanism, token: secret };
@@ -147,6 +148,6 @@ async function loginOf(
       `user "${user}" needs a password: set SORDINI_SASL_PASSWORD or --sasl-password-file`,
     );
   }
-  const password = secret ?? (await promptForSecret(context, `Password of ${user}: `));
+  const password = secret ?? (await promptForSecret(context, `Password of ${user}${where}: `));
   return { mechanism: mechanism ?? "scram-sha-512", username: user, password };
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { GroupOffset } from "@sordini/client";
 import { portableMetadataOf } from "@sordini/model";
 import { appsAmong } from "@sordini/model/internal-topics";
@@ -5,7 +6,7 @@ import { schemasTopic } from "@sordini/model/schemas";
 import { eachConcurrently } from "@sordini/object-storage/restore";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
-import { checkScheduled, queueNote } from "./checks.ts";
+import { checkScheduled, queueNote, stillMs } from "./checks.ts";
 import { denialsAmong, type Group, offsetOf, readersAmong, readGroups } from "./groups.ts";
 import type { Invocation, PlanOptions } from "./invocation.ts";
 import { PartitionReturn } from "./partition-return.ts";
@@ -29,6 +30,7 @@ export async function back(
 ): Promise<void> {
   const clusters = await invocation.connect(options.to);
   const plan = await makePlan(invocation, clusters, await findPromoted(clusters, options.topics));
+  const stillness = sleep(stillMs);
   await printPlan(invocation, clusters, plan);
   if (options.dryRun) return;
   await invocation.confirm(`write to ${clusters.source.name}`, options);
@@ -47,18 +49,19 @@ export async function back(
   }
   const unfinished = await moveGroups(invocation, clusters, plan);
   const partitions = plan.returns.map(({ original }) => original);
+  await stillness;
   const ends = await clusters.target.offsets(partitions, "end");
   for (const { original, end } of plan.returns) {
     if (offsetIn(ends, original) > end.offset) unfinished.add(`the producers of ${original.topic}`);
   }
   await invocation.print([
     unfinished.size === 0
-      ? "The source has every record of these topics. Its clients can start."
-      : `This is not the end yet. Stop ${[...unfinished].join(", ")}, and run the command again.`,
+      ? "The source has every record. If nothing can write to Sordini, its clients can start."
+      : `Stop these, and run the command again: ${[...unfinished].join("; ")}.`,
   ]);
 }
 
-/** Throws unless every selected topic is a mirror of this source, or was promoted from it. */
+/** Throws unless every selected topic was promoted from this source. */
 async function findPromoted(clusters: Clusters, pattern: RegExp): Promise<Pair[]> {
   const { promoted, mirrors, stopped } = await surveySome(clusters, pattern);
   const problems = stopped.map(describeProblem);
@@ -69,6 +72,12 @@ async function findPromoted(clusters: Clusters, pattern: RegExp): Promise<Pair[]
       `${name}: The source lacks it, or does not grant Read. Leave it out of --topics.`,
     );
   }
+  for (const { name } of mirrors) {
+    problems.push(
+      `${name} has not been promoted, so it has nothing to return. Leave it out of --topics. ` +
+        "To return a group, give it the same offsets there with `sordini group reset`.",
+    );
+  }
   for (const { name, original, copy } of promoted) {
     if (original.partitions === copy.partitions) continue;
     problems.push(
@@ -77,7 +86,7 @@ async function findPromoted(clusters: Clusters, pattern: RegExp): Promise<Pair[]
     );
   }
   refuseIfAny(problems);
-  if (promoted.length + mirrors.length > 0) return [...promoted, ...mirrors];
+  if (promoted.length > 0) return promoted;
   throw new UserError(`No topic on ${clusters.target.name} matches --topics.`);
 }
 
@@ -86,9 +95,7 @@ async function makePlan(invocation: Invocation, clusters: Clusters, pairs: Pair[
   const ends = await clusters.target.offsets(partitions, "end");
   const all = await readGroups(clusters, "target", { ends });
   const readers = readersAmong(all);
-  // A mirror has nothing new, but a group may have moved to it before the promotion.
-  const promoted = pairs.filter(({ copy }) => !copy.isMirror);
-  const returns = promoted.flatMap((pair) =>
+  const returns = pairs.flatMap((pair) =>
     partitionsOf(pair.copy).map(({ partition }) => new PartitionReturn(clusters, pair, partition)),
   );
   const translations = new Map<string, ReadonlyMap<number, number>>();
@@ -107,7 +114,7 @@ async function makePlan(invocation: Invocation, clusters: Clusters, pairs: Pair[
     return { ...group, translated };
   });
   const warnings = [...denialsAmong(all), ...(await checkSchemas(clusters, pairs))];
-  return { pairs: promoted, returns, ends, groups, warnings };
+  return { pairs, returns, ends, groups, warnings };
 }
 
 /** Warns if Sordini's registry has given out ids that the source's will not know. */
@@ -147,6 +154,18 @@ async function printPlan(invocation: Invocation, clusters: Clusters, plan: Plan)
   for (const { name, original } of plan.pairs) {
     if (original.settings["message.timestamp.type"] !== "LogAppendTime") continue;
     warnings.push(`${name} uses LogAppendTime, so the source gives its records new timestamps.`);
+  }
+  for (const group of new Set(rows.flatMap((row) => (row.old > row.offset ? row.group : [])))) {
+    warnings.push(
+      `Group "${group}" is further on the source, and stays there. If you have rewound it on ` +
+        "Sordini, reset it on the source too, or it will skip those records.",
+    );
+  }
+  for (const { group, otherTopics } of plan.groups.filter((each) => each.otherTopics.length > 0)) {
+    warnings.push(
+      `Group "${group}" keeps the source's old offsets in ${otherTopics.join(", ")}, and may ` +
+        "repeat records. For a drained repartition topic, reset it to the latest offset there.",
+    );
   }
   for (const app of appsAmong(plan.pairs)) {
     warnings.push(`The Streams app "${app}" needs \`sordini streams reset\` on the source.`);

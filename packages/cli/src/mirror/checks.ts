@@ -7,6 +7,9 @@ import { readBatches } from "./read.ts";
 import { type Clusters, codeOf, nameOf, offsetIn, type Side } from "./side.ts";
 import { cutOf, type Pair, partitionsOf } from "./survey.ts";
 
+/** How long a topic must have had no write before its producers count as stopped. */
+export const stillMs = 2_000;
+
 export const queueNote = "A queue that has unfinished jobs may repeat some finished ones.";
 
 /** Returns the log starts of the mirrors' partitions that start later than their originals. */
@@ -23,6 +26,13 @@ export async function findLateStarts({ source, target }: Clusters, mirrors: read
   return partitions
     .map((each) => ({ ...each, start: Math.max(offsetIn(ours, each), each.since) }))
     .filter((each) => each.start > offsetIn(theirs, each));
+}
+
+export function describeLateStart(topic: string): string {
+  return (
+    `${topic} starts later than on the source. For a whole copy, run the mirror without --since, ` +
+    "and delete the topic on Sordini."
+  );
 }
 
 /** Warns of delayed jobs and schedules, which are not in their topic yet. */

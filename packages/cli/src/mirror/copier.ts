@@ -8,6 +8,10 @@ import { type Pair, partitionsOf } from "./survey.ts";
 
 /** The size of one fetch from each of the source's brokers, in total. */
 const fetchBytesMax = 8 << 20;
+/** A loop starts with fetches of this size, and doubles it for as long as they are quick. */
+const fetchBytesMin = 128 << 10;
+/** A longer fetch keeps the other partitions waiting, and may be taken for a lost one. */
+const slowFetchMs = 2_000;
 /** No fetch starts while this much waits for Sordini's leaders. */
 const appendingBytesMax = 32 << 20;
 const fetchWaitMs = 500;
@@ -41,8 +45,8 @@ export class Copier {
   readonly #bytesPerMs: number;
   /** The key has the mirror's topic id, so that a fresh copy gets new tasks. */
   #tasks = new Map<string, Task>();
-  /** The ids of the brokers that have a loop. */
-  readonly #loops = new Set<number>();
+  /** The size of the next fetch from each broker that has a loop. */
+  readonly #loops = new Map<number, number>();
   /** Rejects with an unexpected exception of any loop. */
   readonly #crash = Promise.withResolvers<never>();
   #appendingBytes = 0;
@@ -60,8 +64,11 @@ export class Copier {
   }
 
   /** The number of offsets that are left to copy. */
-  get lag(): number {
-    return [...this.#tasks.values()].reduce((sum, { partition }) => sum + partition.lag, 0);
+  get lag(): number | "unknown" {
+    const tasks = [...this.#tasks.values()];
+    if (tasks.some(({ partition, failure }) => failure || partition.sourceEnd < 0))
+      return "unknown";
+    return tasks.reduce((sum, { partition }) => sum + partition.lag, 0);
   }
 
   /** An error of each topic that is not being copied in full at the moment. */
@@ -115,13 +122,14 @@ export class Copier {
 
   async #copyFrom(leader: number): Promise<void> {
     const { calls } = this.#clusters.source;
-    this.#loops.add(leader);
+    this.#loops.set(leader, fetchBytesMin);
     for (;;) {
       const all = [...this.#tasks.values()];
       const led = all.filter(({ partition }) => calls.leaderOf(partition.original) === leader);
       if (led.length === 0) break;
       const startMs = performance.now();
-      const bytes = this.#appendingBytes < appendingBytesMax ? await this.#copyOnce(led) : 0;
+      const bytes =
+        this.#appendingBytes < appendingBytesMax ? await this.#copyOnce(leader, led) : 0;
       this.#throttledUntilMs = Math.max(this.#throttledUntilMs, startMs) + bytes / this.#bytesPerMs;
       const isBehind = bytes > 0 && led.some((task) => isReady(task) && task.partition.lag > 0);
       const nextMs = Math.max(this.#throttledUntilMs, isBehind ? 0 : startMs + roundMsMin);
@@ -131,13 +139,13 @@ export class Copier {
   }
 
   /** Fetches and appends once, and returns the number of bytes that were fetched. */
-  async #copyOnce(led: readonly Task[]): Promise<number> {
+  async #copyOnce(leader: number, led: readonly Task[]): Promise<number> {
     const ready = led.filter(isReady);
     const appends = new Map<Task, Append>();
     for (const task of ready) task.isBusy = true;
     // Only a response's first batch may exceed the size limits, so the first partition varies.
     const tasks = ready.filter(({ knowsEnd }) => knowsEnd).sort((a, b) => rankOf(a) - rankOf(b));
-    const results = await this.#fetch(tasks, tasks.length === led.length ? fetchWaitMs : 0);
+    const results = await this.#fetch(leader, tasks, tasks.length === led.length ? fetchWaitMs : 0);
     let bytes = 0;
     const fetched = new Map(tasks.map((task, index) => [task, results[index]]));
     const preparations = ready.map(async (task) => {
@@ -163,13 +171,20 @@ export class Copier {
     return bytes;
   }
 
-  #fetch(tasks: readonly Task[], maxWaitMs: number) {
+  async #fetch(leader: number, tasks: readonly Task[], maxWaitMs: number) {
     const portion = Math.max(chunkBytesMax, fetchBytesMax / this.#loops.size);
-    const maxBytes = Math.ceil(Math.min(portion, this.#bytesPerMs * fetchWaitMs));
+    const size = Math.min(this.#loops.get(leader) ?? 0, portion);
+    const maxBytes = Math.ceil(Math.min(size, this.#bytesPerMs * fetchWaitMs));
     const positions = tasks.map(({ partition }) => {
       return { ...partition.original, offset: partition.fetchOffset };
     });
-    return this.#clusters.source.calls.fetch(positions, { maxBytes, maxWaitMs });
+    const startMs = performance.now();
+    const results = await this.#clusters.source.calls.fetch(positions, { maxBytes, maxWaitMs });
+    const ms = performance.now() - startMs;
+    const hasBacklog = tasks.some(({ partition }) => partition.lag > 0);
+    if (ms > slowFetchMs) this.#loops.set(leader, Math.max(size / 2, fetchBytesMin));
+    else if (ms < slowFetchMs / 2 && hasBacklog) this.#loops.set(leader, 2 * size);
+    return results;
   }
 
   async #append(appends: readonly (readonly [Task, Append])[]): Promise<void> {

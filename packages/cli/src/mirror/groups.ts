@@ -37,7 +37,9 @@ export const groupStates = {
   ready: "It can start on Sordini.",
   running: "It has members on the source. Stop them before you start it on Sordini.",
   behind: "Its last offsets have not been copied yet.",
-  ahead: "It is ahead on Sordini. Unless it has moved, it would skip records: reset it there.",
+  ahead:
+    "It is ahead on Sordini. Unless it has moved, it would skip records. `sordini group " +
+    "delete-offsets` makes the mirror copy its offsets again.",
   "too-old": "It has not reached the start of the copy, so it would skip records on Sordini.",
   moved: "It has members on Sordini.",
   split: "It has members on both clusters, which handle the same records. Stop those of one.",

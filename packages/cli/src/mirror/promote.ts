@@ -4,7 +4,14 @@ import { formatMirrorMark, restorePendingKey, restoreSourceKey } from "@sordini/
 import { eachConcurrently } from "@sordini/object-storage/restore";
 import { UserError } from "../errors.ts";
 import { counted, inBytes } from "../output/amounts.ts";
-import { checkScheduled, findForeignWrites, findLateStarts, queueNote } from "./checks.ts";
+import {
+  checkScheduled,
+  describeLateStart,
+  findForeignWrites,
+  findLateStarts,
+  queueNote,
+  stillMs,
+} from "./checks.ts";
 import { Copier } from "./copier.ts";
 import {
   copyGroups,
@@ -38,9 +45,6 @@ import {
   unpaired,
 } from "./survey.ts";
 import { updateMirror } from "./topics.ts";
-
-/** How long the source must have had no write. */
-const stillMs = 2_000;
 
 /** Makes mirrors writable, if they have everything. Otherwise it says what is missing. */
 export async function promote(
@@ -121,6 +125,9 @@ export async function forcePromote(
     "Warning: A transaction may be partly present, groups may repeat records, and the state of " +
       "a Streams app may disagree with its offsets.",
     "Warning: Delayed jobs, schedules and the progress of queues are missing.",
+    ...copies.flatMap(({ name, mark }) =>
+      mark?.starts ? `Warning: ${name} lacks the records that --since has left out.` : [],
+    ),
   ]);
   if (options.dryRun) return;
   await invocation.confirm(`promote ${counted(copies.length, "topic")}`, options);
@@ -177,7 +184,7 @@ async function printTopics(invocation: Invocation, copies: readonly Topic[], end
   const endsOf = (copy: Topic) => cutsOf(copy, ends).slice(0, 6).join(",");
   await invocation.printTable(copies, [
     { title: "TOPIC", value: ({ name }) => name },
-    { title: "ENDS", value: (copy) => endsOf(copy) + (copy.partitions > 6 ? ",..." : "") },
+    { title: "END-OFFSETS", value: (copy) => endsOf(copy) + (copy.partitions > 6 ? ",..." : "") },
     { title: "THE WAY BACK STAYS OPEN", value: describeWayBack },
   ]);
 }
@@ -224,7 +231,7 @@ async function printGroups(invocation: Invocation, clusters: Clusters, ends: Off
   await invocation.printTable(rows, [
     { title: "GROUP", value: ({ group }) => group },
     { title: "STATE", value: ({ state }) => state },
-    { title: "ALSO-READS", value: ({ otherTopics }) => otherTopics.join(",") },
+    { title: "OTHER-TOPICS", value: ({ otherTopics }) => otherTopics.join(",") },
   ]);
   const lines = [`Found ${counted(rows.length, "group")}. The source's ACLs can hide others.`];
   if (rows.some(({ isQueue }) => isQueue)) lines.push(queueNote);
@@ -235,9 +242,7 @@ async function printGroups(invocation: Invocation, clusters: Clusters, ends: Off
 /** Warns of the ways in which a copy is worth less than its original. */
 async function checkCopies(clusters: Clusters, mirrors: readonly Pair[]): Promise<string[]> {
   const late = new Set((await findLateStarts(clusters, mirrors)).map(({ topic }) => topic));
-  const advice =
-    "For a whole copy, run the mirror without --since, and delete the topic on Sordini.";
-  const warnings = Array.from(late, (name) => `${name} starts later than on the source. ${advice}`);
+  const warnings = Array.from(late, describeLateStart);
   for (const { name, original, copy } of mirrors) {
     if (copy.replicationFactor >= original.replicationFactor) continue;
     const replicas = counted(copy.replicationFactor, "replica");

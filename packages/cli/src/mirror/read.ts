@@ -24,7 +24,7 @@ export interface Range extends PartitionWithId {
  * UserError if the range cannot be read.
  */
 export async function* readBatches(side: Side, range: Range): AsyncGenerator<FetchedBatch, void> {
-  const limits = { maxBytes: chunkBytesMax, maxWaitMs: 500 };
+  const limits = { maxBytes: chunkBytesMax / 4, maxWaitMs: 500 };
   let offset = range.from;
   let progressMs = performance.now();
   while (offset < range.to) {

@@ -25,7 +25,7 @@ const pollMs = 2_000;
 /** How often the progress is printed when there is no terminal to redraw it on. */
 const progressLogMs = 10_000;
 
-/** Copies until it is interrupted. It fails only at the start, if it can copy nothing. */
+/** Copies until it is interrupted. It fails if it can copy nothing, or a cluster is replaced. */
 export async function run(invocation: Invocation, options: RunOptions): Promise<void> {
   const clusters = await invocation.connect(options.from);
   await surveySome(clusters, options.topics);
@@ -58,7 +58,6 @@ async function checkSchemas({ source, target, warn }: Clusters, topics: RegExp) 
           "meanings. Nothing was copied. Use a cluster without schemas, or leave the topic out.",
     );
   }
-  if (original === undefined) warn(`The source has no ${schemasTopic}, or does not grant Read.`);
 }
 
 class RunningMirror {
@@ -69,7 +68,7 @@ class RunningMirror {
   /** The line that was last printed for each topic. Null until the first poll has ended. */
   #topicLines: ReadonlySet<string> | null = null;
   #mirrorCount = 0;
-  #stoppedCount = 0;
+  #stopped: readonly string[] = [];
   #hasEnded = false;
 
   constructor(invocation: Invocation, clusters: Clusters, options: RunOptions) {
@@ -102,8 +101,9 @@ class RunningMirror {
         if (scope.ends.size === 0) continue;
         for (const problem of await copyGroups(this.#clusters, scope)) warn(problem);
       } catch (error) {
-        // This is the refusal of the first poll.
-        if (error instanceof AggregateError) throw error;
+        const isRefusal = error instanceof AggregateError;
+        // A client whose cluster has been replaced never recovers.
+        if (isRefusal || codeOf(error) === "INCONSISTENT_CLUSTER_ID") throw error;
         warn(`Cannot update the topics and groups. ${asUserError(error).message}`, codeOf(error));
       }
     }
@@ -133,7 +133,7 @@ class RunningMirror {
     for (const problem of problems) clusters.warn(problem);
     await this.#copier.follow(mirrors);
     this.#mirrorCount = mirrors.length;
-    this.#stoppedCount = missing.length + stopped.length;
+    this.#stopped = [...missing, ...stopped].map(({ name }) => name);
     const lines = [
       ...mirrors.map(
         ({ name, copy }) => `${name}: copying ${counted(copy.partitions, "partition")}`,
@@ -154,8 +154,9 @@ class RunningMirror {
       const { fetchedBytes, lag, failures } = this.#copier;
       const atMs = performance.now();
       const rate = (1000 * (fetchedBytes - last.fetchedBytes)) / (atMs - last.atMs);
-      const failingCount = failures.size + this.#stoppedCount;
-      const failing = failingCount === 0 ? "" : `, ${counted(failingCount, "topic")} failing`;
+      const [first, ...others] = [...this.#stopped, ...failures.keys()];
+      const more = others.length === 0 ? "" : ` and ${others.length} more`;
+      const failing = first === undefined ? "" : `, waiting for ${first}${more}`;
       const text =
         `${counted(this.#mirrorCount, "topic")}, ${inBytes(fetchedBytes)} read, ` +
         `${inBytes(rate)}/s, lag ${lag}${failing}`;

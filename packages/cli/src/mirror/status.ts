@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { eachConcurrently } from "@sordini/object-storage/restore";
 import { inTime } from "../output/amounts.ts";
-import { findForeignWrites, findLateStarts } from "./checks.ts";
+import { describeLateStart, findForeignWrites, findLateStarts } from "./checks.ts";
 import { groupStates, isBehind, readersAmong, readGroups, stateOf } from "./groups.ts";
 import type { CheckOptions, Invocation } from "./invocation.ts";
 import { DivergedError } from "./partition-copy.ts";
@@ -81,6 +81,7 @@ async function checkMirrors(clusters: Clusters, mirrors: readonly Pair[], maxLag
   const sourceEnds = await source.offsets(originals, "end");
   const stableEnds = await source.offsets(originals, "stable");
   const lateStarts = await findLateStarts(clusters, mirrors);
+  for (const { topic } of lateStarts) clusters.warn(describeLateStart(topic));
   const lateText = `It is more than ${inTime(maxLagMs)} behind. See what \`mirror run\` prints.`;
   const offsets = { starts, goals, sourceEnds, stableEnds, ends: ours.ends };
   const groups = readers.map((each) => {
@@ -90,6 +91,7 @@ async function checkMirrors(clusters: Clusters, mirrors: readonly Pair[], maxLag
       (at) => (each.offsets.get(nameOf(at))?.offset ?? at.start) < at.start,
     );
     const state = copied === "ready" && skips ? "too-old" : copied;
+    if (state === "ahead") clusters.warn(`Group "${name}": ${groupStates.ahead}`);
     const others = otherTopics.length === 0 ? "" : ` It also reads ${otherTopics.join(", ")}.`;
     const delay = ours.late.some(({ group }) => group === name) ? lateText : null;
     const problem = state === "split" ? groupStates.split : delay;

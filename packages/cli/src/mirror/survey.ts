@@ -90,12 +90,18 @@ export async function survey({ source, target }: Clusters, pattern?: RegExp): Pr
   return found;
 }
 
-/** Like `survey`, but throws a UserError if it finds no topic. */
+/** Like `survey`, but throws a UserError if it finds no topic, and warns of unknown names. */
 export async function surveySome(clusters: Clusters, pattern?: RegExp): Promise<Survey> {
   const found = await survey(clusters, pattern);
   const { mirrors, promoted, missing, stopped } = found;
-  if (mirrors.length + promoted.length + missing.length + stopped.length > 0) return found;
-  const { source, target } = clusters;
+  const { source, target, warn } = clusters;
+  const names = new Set([...mirrors, ...promoted, ...missing, ...stopped].map(({ name }) => name));
+  // One misspelled name in 'orders|paymnts' would otherwise go unnoticed.
+  const listed = /^\^\(\?:([^([]*)\)\$$/.exec(pattern?.source ?? "")?.[1]?.split("|") ?? [];
+  for (const name of listed.filter((each) => /^[\w.-]+$/.test(each) && !names.has(each))) {
+    if (names.size > 0) warn(`The source has no topic "${name}", or does not grant Read on it.`);
+  }
+  if (names.size > 0) return found;
   throw new UserError(
     pattern === undefined
       ? `No topic on ${target.name} is a mirror of ${source.name}. Start \`sordini mirror run\`.`

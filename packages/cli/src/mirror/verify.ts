@@ -90,6 +90,10 @@ class Comparison {
     const sourceEnd = await source.offset(named, "stable");
     if (sourceEnd < end) return `the source ends at offset ${sourceEnd}, and the copy at ${end}`;
     const start = await this.#commonStart();
+    const since = pair.mark.starts?.[partition] ?? 0;
+    if (pair.copy.isMirror && start > Math.max(since, await source.offset(named, "start"))) {
+      return `the records before offset ${start} were deleted only on Sordini`;
+    }
     if (pair.copy.isMirror) result.lag += Math.max(0, sourceEnd - Math.max(start, end));
     return (await this.#compare(start, end)) ?? this.#findLastValueDifference(end);
   }

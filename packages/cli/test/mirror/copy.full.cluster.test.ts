@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { systemCrc32c as crc32c } from "@sordini/compression/crc";
 import { restorePendingKey, restoreSourceKey } from "@sordini/model";
 import { fillersOf } from "@sordini/object-storage/restore";
-import { BatchBuilder, magicAtByte, stampBatch } from "@sordini/records";
+import { BatchBuilder, magicAtByte, maxTimestampAtByte, stampBatch } from "@sordini/records";
 import { afterAll, describe, expect, test } from "vitest";
 import {
   commandsOf,
@@ -122,6 +122,9 @@ describe.concurrent("sordini mirror run", () => {
     await target.admin.deleteRecords([{ topic: "trimmed", partition: 0, beforeOffset: 1 }]);
     expect(await mirror("promote trimmed", 1)).toMatch("trimmed starts later");
     expect(await mirror("status trimmed")).toMatch("nightly too-old");
+    expect(await mirror("verify trimmed", 3)).toMatch(
+      "before offset 1 were deleted only on Sordini",
+    );
   });
 
   test("reads no faster than --rate", async () => {
@@ -164,6 +167,7 @@ describe.concurrent("sordini mirror run", () => {
 
   test.for([
     ["format", magicAtByte, "message format v1"],
+    ["timestamp", maxTimestampAtByte, "cannot be parsed"],
     ["crc", 70, "has a wrong CRC"],
   ] as const)("copies nothing with a bad %s", async ([topic, position, message]) => {
     await source.create(topic, ["a long enough value"]);
@@ -183,6 +187,7 @@ describe.concurrent("sordini mirror run", () => {
     await source.create("own");
     expect(await mirror("run (", 2)).toMatch("Expected one regular expression");
     expect(await mirror("run own --rate fast", 2)).toMatch("Expected bytes per second");
+    expect(await mirror("status own|tpyo", 3)).toMatch('The source has no topic "tpyo"');
     expect(await mirror("run ow", 1)).toMatch("must match a whole name");
     expect(await mirror("run own", 1, { from: "prod" })).toMatch("neither HOST:PORT nor a profile");
     expect(await commandsOf(source, source).mirror("run own", 1)).toMatch("the same cluster");
@@ -251,6 +256,13 @@ test("while Sordini takes no records, the mirror fetches none, but follows the s
   expect(fetchCount).toBe(0);
   await three.cluster.node(3).start();
   await commands.isCopied("outage");
+});
+
+test("copies a batch that is larger than a connection's window", async () => {
+  await source.create("huge", [], { "max.message.bytes": "30000000" });
+  await source.producer.send("huge", { value: randomBytes(20_000_000) });
+  await copy("huge");
+  expect(await mirror("verify huge")).toMatch("huge same 1 0");
 });
 
 test("a frozen broker of the source delays only its own partitions", async () => {

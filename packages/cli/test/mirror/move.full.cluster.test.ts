@@ -172,22 +172,22 @@ describe.concurrent("sordini mirror back", () => {
     await moveIn("groups");
     await target.commit("groups", "groups", 2);
     const member = await target.join("groups", "groups");
-    expect(await mirror("back groups --yes")).toMatch('Stop group "groups" on Sordini');
+    expect(await mirror("back groups --yes")).toMatch('again: group "groups" on Sordini');
     expect(await source.committed("groups")).toBeUndefined();
     await member.close();
     await mirror("back groups --dry-run");
     expect(await mirror("back groups", 0, typing("yes"))).toMatch("Moved 1 group");
     await source.commit("groups", "groups", 3);
-    await mirror("back groups --yes");
+    expect(await mirror("back groups --yes")).toMatch('Warning: Group "groups" is further');
     expect(await source.committed("groups")).toBe(3);
   });
 
-  test("returns a group that has moved before the promotion", async () => {
+  test("moves no group of a mirror, since it may be a trial under the same name", async () => {
     await source.create("early", ["a", "b"]);
     await copy("early");
     await target.commit("early", "early", 2);
-    await mirror("back early --yes");
-    expect(await source.committed("early")).toBe(2);
+    expect(await mirror("back early --yes", 1)).toMatch("has not been promoted");
+    expect(await source.committed("early")).toBeUndefined();
   });
 
   test("writes to no topic if a forgotten producer has written to one", async () => {

@@ -1,6 +1,6 @@
 // The requests of `sordini mirror` that `Admin` has no method for (docs/design/mirroring.md).
 
-import { chunkBytesMax } from "@sordini/base";
+import { chunkBytesMax, MalformedError } from "@sordini/base";
 import { configResourceCodes, type RestoredRecords } from "@sordini/model";
 import { type BatchHeader, iterateBatches } from "@sordini/records";
 import { apis } from "@sordini/wire";
@@ -15,7 +15,7 @@ import {
 import { metadataRequest } from "../cluster/metadata-request.ts";
 import { fetchOffsets } from "../cluster/offset-requests.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
-import { errorOf, type SordiniError } from "../errors.ts";
+import { errorOf, SordiniError } from "../errors.ts";
 import { changesPerRequestMax } from "../limits.ts";
 import type { Admin, TopicListing } from "../types/admin.ts";
 import type { GroupOffset } from "../types/group-admin.ts";
@@ -155,8 +155,16 @@ function fetchBatches(
       const results = await fetchOnce(context, request, limits);
       return routed.map((each) => results.get(each) ?? nothingReceived);
     },
-    toResult: ({ query }, received) =>
-      received.isReadable ? batchesOf(received) : unreadableError(query, received),
+    toResult({ query }, received) {
+      try {
+        return received.isReadable ? batchesOf(received) : unreadableError(query, received);
+      } catch (error) {
+        // For example, Kafka 3 accepts a timestamp in nanoseconds, which no number can hold.
+        if (!(error instanceof MalformedError)) throw error;
+        const batch = `A batch of ${partitionName(query)} at or after offset ${query.offset}`;
+        return new SordiniError("INVALID_RECORD", `${batch} cannot be parsed: ${error.message}`);
+      }
+    },
   });
 }
 
