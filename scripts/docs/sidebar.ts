@@ -62,7 +62,6 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
     Migrate: {
       "From Apache Kafka": "migrate/from-kafka",
       "Live migration": "migrate/live-migration",
-      "The way back to Kafka": "migrate/way-back",
       "ZooKeeper-era tutorials": "migrate/zookeeper-tutorials",
       "Kafka's shell tools": "migrate/kafka-tools",
       "From kafkajs": "migrate/from-kafkajs",

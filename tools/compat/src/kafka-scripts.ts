@@ -40,7 +40,6 @@ const serverClasses: Readonly<Record<string, string>> = {
   "kafka-server-start.sh": "kafka.Kafka",
   "connect-standalone.sh": "org.apache.kafka.connect.cli.ConnectStandalone",
   "connect-distributed.sh": "org.apache.kafka.connect.cli.ConnectDistributed",
-  "connect-mirror-maker.sh": "org.apache.kafka.connect.mirror.MirrorMaker",
 };
 
 /**

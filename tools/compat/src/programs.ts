@@ -2,6 +2,7 @@ import { connectorsVersion, kafkaVersion } from "./clients/java.ts";
 import type { Result } from "./checks/run-checks.ts";
 import type { Clusters } from "./clusters.ts";
 import { runFrameworks } from "./frameworks.ts";
+import { runMirrorMaker } from "./mirror-maker.ts";
 import { runReassignmentTool } from "./reassignment-tool.ts";
 import { runSecurityTools } from "./security/tools.ts";
 import { shareSuites } from "./share/suites.ts";
@@ -32,6 +33,7 @@ export const programs: readonly ProgramSuite[] = [
     run: async (clusters, onResult) => runSecurityTools(await clusters.secure(), onResult),
   },
   { name: "frameworks", version: connectorsVersion, run: inPlaintext(runFrameworks) },
+  { name: "mirror-maker", version: connectorsVersion, run: inPlaintext(runMirrorMaker) },
   ...shareSuites,
   { name: "share-tools", version: kafkaVersion, run: inPlaintext(runShareTools) },
 ];

@@ -66,8 +66,8 @@ Kafka's.
 
 ${featureTable()}
 
-MirrorMaker 2 works in both directions, with group offsets. \`npm run task compat:integrations\`
-runs the [live migration](./migrate/live-migration.md) against Apache Kafka.
+MirrorMaker 2 works in both directions, with group offsets. \`sordini mirror\`
+[copies from Apache Kafka without changing offsets](./migrate/live-migration.md).
 
 ## Clients
 
