@@ -75,6 +75,11 @@ describe.each(versions)("on Node %s", (version) => {
     expect(shell.runCleanly("node", "plain.cjs")).toBe("hello\ntrue\n");
   });
 
+  test("the CLI mirrors a topic from another cluster", () => {
+    shell.write("mirror.mjs", programs.mirrorProgram);
+    expect(shell.runCleanly("node", "mirror.mjs")).toBe("0 viola\n1 cello\n");
+  });
+
   test("a secure cluster serves a new user, and the CLI creates certificates", () => {
     shell.write("secure.mjs", programs.secureProgram);
     expect(shell.runCleanly("node", "secure.mjs")).toBe("0\nUser:CN=bob\n");

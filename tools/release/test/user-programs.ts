@@ -51,6 +51,36 @@ async function main() {
 main();
 `;
 
+/** Starts the CLI without npx, so that the signal reaches it. */
+export const mirrorProgram = `
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { Client, string } from "@sordini/client";
+import { startCluster } from "@sordini/testing";
+
+const [from, to] = await Promise.all([startCluster({ brokers: 1 }), startCluster({ brokers: 1 })]);
+const [source, target] = [from, to].map((cluster) => new Client(cluster.clientOptions));
+await source.admin().createTopics([{ name: "orders", partitions: 1 }]);
+const producer = source.producer({ compression: "lz4" });
+await producer.sendMany("orders", [{ value: "viola" }, { value: "cello" }]);
+const args = ["mirror", "run", "--from", from.bootstrap, "--topics", "orders", "-b", to.bootstrap];
+const mirror = spawn("node_modules/.bin/sordini", args);
+process.on("exit", () => mirror.kill("SIGKILL"));
+let errors = "";
+mirror.stderr.on("data", (text) => (errors += text));
+mirror.on("close", () => {
+  if (!mirror.killed) throw new Error("The mirror exited: " + errors);
+});
+const consumer = target.consumer({ from: "earliest", topicTimeoutMs: 60_000 });
+for await (const { offset, value } of consumer.subscribe({ name: "orders", value: string })) {
+  console.log(offset + " " + value);
+  if (offset === 1) break;
+}
+mirror.kill();
+await once(mirror, "close");
+for (const each of [source, target, from, to]) await each.close();
+`;
+
 /** Loads the libraries for certificates and key stores, which are in separate chunks. */
 export const secureProgram = `
 import { execSync } from "node:child_process";
