@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { waitMsMax } from "./load.ts";
 import type { DrillRecord } from "./verdict.ts";
 
-const cli = fileURLToPath(new URL("../bin/sordini.js", import.meta.resolve("sordini")));
+export const cli = fileURLToPath(new URL("../bin/sordini.js", import.meta.resolve("sordini")));
 const reader = fileURLToPath(new URL("./ReadRestored.java", import.meta.url));
 
 /** Prints a line with the seconds since the start. */
