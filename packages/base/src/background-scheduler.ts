@@ -52,6 +52,7 @@ class BackgroundScheduler {
   #sliceStartMs = 0;
   #sliceEndMs = Number.NEGATIVE_INFINITY;
   #stepsLeft = 0;
+  #isFirstTaken = false;
 
   constructor(loop: EventLoop) {
     this.#loop = loop;
@@ -61,6 +62,14 @@ class BackgroundScheduler {
   shouldYield(): boolean {
     const now = this.#loop.clock.monotonicMs();
     return now >= this.#sliceEndMs || (now === this.#sliceStartMs && --this.#stepsLeft <= 0);
+  }
+
+  /** Like `shouldYield`, for steps that a client waits for. The first of each tick never yields. */
+  shouldYieldUnlessFirst(): boolean {
+    if (this.#isFirstTaken) return this.shouldYield();
+    this.#isFirstTaken = true;
+    this.#loop.timers.soon(() => (this.#isFirstTaken = false));
+    return false;
   }
 
   /** Resolves when the caller may take at least one step. Callers resume in order. */

@@ -106,3 +106,13 @@ test("a job that fails rejects, and the others continue", async () => {
   await Promise.all([expect(failed).rejects.toThrow("failed"), loop.run({ ticks: 2 })]);
   expect(job.steps).toBeGreaterThan(0);
 });
+
+test("a client's first step in each tick does not wait behind the jobs", async () => {
+  const loop = new Loop();
+  const background = backgroundOf(loop);
+  loop.startJob();
+  for (let tick = 0; tick < 2; tick++) {
+    await loop.run();
+    expect([1, 2].map(() => background.shouldYieldUnlessFirst())).toEqual([false, true]);
+  }
+});

@@ -22,6 +22,13 @@ export const requestOverheadBytes = 4 << 10;
 export const inFlightPauseBytes = 8 << 20;
 /** Above this many bytes the largest connection is closed. One connection may use half of them. */
 export const inFlightBytesMax = 4 * inFlightPauseBytes;
+/** A response up to this size is written at once. It fits the usual fetch of one partition. */
+export const unslicedBytesMax = 1_100_000;
+/** The rest of a larger one is written in slices of this size, one in each event-loop tick. */
+export const sliceBytesMin = 256 << 10;
+/** A slice grows with the time that other work has taken, so a busy broker starves no reader. */
+export const slicedBytesPerMs = 128 << 10;
+export const sliceBytesMax = 4 << 20;
 /** The Produce requests of one connection that may wait for their responses at the same time. */
 export const requestsPerConnectionMax = 64;
 /**

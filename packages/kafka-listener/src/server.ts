@@ -17,6 +17,7 @@ import { type Budgets, Connection, type Transport } from "./connections/connecti
 import { BoundMember } from "./connections/bound-member.ts";
 import { ConnectionLogin, type LoginOptions } from "./connections/login.ts";
 import { RequestGate } from "./connections/request-gate.ts";
+import { SlicedTransport } from "./connections/sliced-transport.ts";
 import { dispatch, isProduce } from "./dispatch.ts";
 import { refusingMissingFeatures } from "./feature-operations.ts";
 import { FetchSessions } from "./fetch/fetch-sessions.ts";
@@ -101,7 +102,8 @@ export class KafkaServer {
 
   /** Serves a connection. The caller passes all input to `receive` and reports `closed`. */
   serve(accepted: Accepted): Pick<Connection, "receive" | "closed"> {
-    const { transport, address, identity, relayed } = accepted;
+    const transport = new SlicedTransport(accepted.transport, this.#options);
+    const { address, identity, relayed } = accepted;
     const { admission = alreadyAdmitted, onIdle, onClientId } = accepted;
     const broker = this.#broker;
     if (broker === null) {
@@ -161,6 +163,7 @@ export class KafkaServer {
     const served: OpenConnection = { connection, transport, idleSinceMs: clock.monotonicMs() };
     this.#connections.add(served);
     const closed = (): void => {
+      transport.discard();
       connection.closed();
       if (!isClosed()) this.#keepDraining(connection);
     };

@@ -1,4 +1,12 @@
-import { assert, chunkBytesMax, type Crc32c, type Millis, type Offset } from "@sordini/base";
+import {
+  assert,
+  backgroundOf,
+  chunkBytesMax,
+  type Crc32c,
+  type EventLoop,
+  type Millis,
+  type Offset,
+} from "@sordini/base";
 import { addCounts, baseOffsetAt, batchSizeAt, countsOf, nextOffsetAt } from "@sordini/records";
 import { LogCorruptError } from "../errors.ts";
 import { blockBytesMax } from "../limits.ts";
@@ -114,16 +122,18 @@ export interface SegmentIndexPoint extends IndexPoint {
   readonly segmentBase: Offset;
 }
 
+type ReaderPorts = EventLoop & { readonly crc32c: Crc32c };
+
 /**
  * Reads and validates the segment files of one log. Every read uses a pinned view, whose files
  * cannot be replaced or truncated meanwhile. A file that disagrees with the view is corrupt.
  */
 export class LogReader {
-  readonly #ports: { readonly crc32c: Crc32c };
+  readonly #ports: ReaderPorts;
   readonly #contents: LogContents;
   readonly #onCorrupt: () => void;
 
-  constructor(ports: { readonly crc32c: Crc32c }, contents: LogContents, onCorrupt: () => void) {
+  constructor(ports: ReaderPorts, contents: LogContents, onCorrupt: () => void) {
     this.#ports = ports;
     this.#contents = contents;
     this.#onCorrupt = onCorrupt;
@@ -183,6 +193,10 @@ export class LogReader {
       return { recordSets: [], sizeBytes: 0, nextOffset: request.offset, isLimited: true };
     }
     const bytes = await segment.read(range);
+    // The 16 reads of one fetch end together, and would otherwise all be verified in one tick.
+    const background = backgroundOf(this.#ports);
+    const isLarge = bytes.length > 2 * blockBytesMax;
+    if (isLarge && background.shouldYieldUnlessFirst()) await background.nextSlice();
     const isIntact = areBlocksIntact(blocks, bytes, this.#ports.crc32c);
     return isIntact ? takeFromBlocks(bytes, blocks, request) : null;
   }
