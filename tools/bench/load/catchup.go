@@ -144,10 +144,19 @@ func (reader partitionReader) readAll(meter *Meter) {
 }
 
 func (reader partitionReader) fetch(offset int64) []byte {
+	return reader.fetchAll(reader.at(offset))[0].RecordBatches
+}
+
+func (reader partitionReader) at(offset int64) kmsg.FetchRequestTopicPartition {
 	partition := kmsg.NewFetchRequestTopicPartition()
 	partition.Partition = reader.partition
 	partition.FetchOffset = offset
 	partition.PartitionMaxBytes = fetchBytes
+	return partition
+}
+
+// fetchAll sends one request to the reader's leader, which must lead all of the partitions.
+func (reader partitionReader) fetchAll(partitions ...kmsg.FetchRequestTopicPartition) []kmsg.FetchResponseTopicPartition {
 	request := kmsg.NewPtrFetchRequest()
 	if reader.readsCommitted {
 		request.IsolationLevel = 1
@@ -157,14 +166,15 @@ func (reader partitionReader) fetch(offset int64) []byte {
 	request.Topics = []kmsg.FetchRequestTopic{{
 		Topic:      *reader.topic.Topic,
 		TopicID:    reader.topic.TopicID,
-		Partitions: []kmsg.FetchRequestTopicPartition{partition},
+		Partitions: partitions,
 	}}
 	response, err := request.RequestWith(context.Background(), reader.leader)
 	check("fetch", err)
 	check("fetch", kerr.ErrorForCode(response.ErrorCode))
-	fetched := response.Topics[0].Partitions[0]
-	check("fetch", kerr.ErrorForCode(fetched.ErrorCode))
-	return fetched.RecordBatches
+	for _, fetched := range response.Topics[0].Partitions {
+		check("fetch", kerr.ErrorForCode(fetched.ErrorCode))
+	}
+	return response.Topics[0].Partitions
 }
 
 // verifyBatches checks that the batches are intact and continue from offset, and returns the offset

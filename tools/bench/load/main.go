@@ -51,6 +51,8 @@ type Job struct {
 	BystanderTopic string
 	Clients        int
 	ReadsCommitted bool
+	// BytesPerS limits the rate of all clients together, unless it is 0.
+	BytesPerS float64
 
 	// The load runs for LeadInSeconds before it is measured for MeasureSeconds.
 	LeadInSeconds  float64
@@ -77,6 +79,7 @@ var modes = map[string]func(Job, *Meter){
 	"steady":         runSteady,
 	"catch-up":       runCatchUp,
 	"replay":         withBystander(closedLoop(replayStep)),
+	"replay-wide":    withBystander(closedLoop(wideReplayStep)),
 	"commits":        withBystander(closedLoop(commitStep)),
 	"transactions":   withBystander(closedLoop(transactionStep)),
 	"connections":    withBystander(closedLoop(connectionStep)),

@@ -16,6 +16,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
 // A shape prepares its clients, and passes the work to measure. The work returns its units.
@@ -49,13 +50,13 @@ func withBystander(run shape) func(Job, *Meter) {
 	}
 }
 
-// closedLoop returns a shape in which each of the job's clients repeats its step without a pause.
+// closedLoop returns a shape in which each of the job's clients repeats its step.
 // Each takes at least one step before the measurement, in which it finds its brokers.
-func closedLoop(newStep func(job Job, id string) step) shape {
+func closedLoop(newStep func(job Job, index int) step) shape {
 	return func(job Job, measure func(func() int64)) {
 		steps := make([]step, job.Clients)
 		for index := range steps {
-			steps[index] = newStep(job, fmt.Sprintf("%s-%d", job.Topic, index))
+			steps[index] = newStep(job, index)
 		}
 		repeatFor := func(seconds float64) int64 {
 			var units atomic.Int64
@@ -63,8 +64,17 @@ func closedLoop(newStep func(job Job, id string) step) shape {
 			end := time.Now().Add(duration(seconds))
 			for _, next := range steps {
 				clients.Go(func() {
+					due := time.Now()
 					for isDue := true; isDue; isDue = time.Now().Before(end) {
-						units.Add(next())
+						done := next()
+						units.Add(done)
+						if job.BytesPerS > 0 {
+							interval := float64(done) * float64(job.Clients) / job.BytesPerS
+							due = due.Add(duration(interval))
+							// The jitter keeps the clients out of step with each other and with the bystander.
+							jitter := duration(interval * (rand.Float64() - 0.5))
+							time.Sleep(min(time.Until(due)+jitter, time.Until(end)))
+						}
 					}
 				})
 			}
@@ -77,11 +87,32 @@ func closedLoop(newStep func(job Job, id string) step) shape {
 }
 
 // replayStep fetches from a random offset in the first half of a partition, and counts bytes.
-func replayStep(job Job, _ string) step {
+func replayStep(job Job, _ int) step {
 	readers := newReaders(job, newLightClient(job))
 	return func() int64 {
 		reader := readers[rand.IntN(len(readers))]
 		return wholeBatchBytes(reader.fetch(rand.Int64N(reader.end/2 + 1)))
+	}
+}
+
+// wideReplayStep asks one broker for all partitions that it leads, as an ordinary consumer does.
+// The job needs one client for each broker, and the brokers' ids must start at 1.
+func wideReplayStep(job Job, index int) step {
+	var readers []partitionReader
+	for position, reader := range newReaders(job, newLightClient(job)) {
+		if int(reader.topic.Partitions[position].Leader) == index+1 {
+			readers = append(readers, reader)
+		}
+	}
+	return func() (bytes int64) {
+		var wanted []kmsg.FetchRequestTopicPartition
+		for _, reader := range readers {
+			wanted = append(wanted, reader.at(rand.Int64N(reader.end/2+1)))
+		}
+		for _, fetched := range readers[0].fetchAll(wanted...) {
+			bytes += wholeBatchBytes(fetched.RecordBatches)
+		}
+		return bytes
 	}
 }
 
@@ -99,7 +130,8 @@ func wholeBatchBytes(batches []byte) int64 {
 }
 
 // commitStep commits a group's offsets of all partitions in one request.
-func commitStep(job Job, group string) step {
+func commitStep(job Job, index int) step {
+	group := fmt.Sprintf("%s-%d", job.Topic, index)
 	admin := kadm.NewClient(newLightClient(job))
 	offset := int64(0)
 	return func() int64 {
@@ -114,8 +146,8 @@ func commitStep(job Job, group string) step {
 }
 
 // transactionStep commits one record to each of three partitions.
-func transactionStep(job Job, id string) step {
-	producer := newLightClient(job, kgo.TransactionalID(id))
+func transactionStep(job Job, index int) step {
+	producer := newLightClient(job, kgo.TransactionalID(fmt.Sprintf("%s-%d", job.Topic, index)))
 	return func() int64 {
 		check("begin a transaction", producer.BeginTransaction())
 		produceSmall(producer, 3)
@@ -125,7 +157,7 @@ func transactionStep(job Job, id string) step {
 }
 
 // connectionStep creates a producer for one record, as a script or a serverless function does.
-func connectionStep(job Job, _ string) step {
+func connectionStep(job Job, _ int) step {
 	return func() int64 {
 		producer := newLightClient(job)
 		defer producer.Close()
@@ -135,7 +167,7 @@ func connectionStep(job Job, _ string) step {
 }
 
 // scrapeStep reads the cluster's metadata and the topic's end offsets, as a lag exporter does.
-func scrapeStep(job Job, _ string) step {
+func scrapeStep(job Job, _ int) step {
 	client := newLightClient(job)
 	return func() int64 {
 		_, err := kadm.NewClient(client).Metadata(context.Background())
@@ -146,7 +178,7 @@ func scrapeStep(job Job, _ string) step {
 }
 
 // largeRecordStep produces one record, and counts its bytes.
-func largeRecordStep(job Job, _ string) step {
+func largeRecordStep(job Job, _ int) step {
 	producer := newLightClient(job, kgo.ProducerBatchMaxBytes(int32(job.BatchBytes)))
 	value := randomValue(job)
 	return func() int64 {

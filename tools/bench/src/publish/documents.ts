@@ -7,8 +7,8 @@ import { type ClientResults, clientChart, clientTable } from "../clients/report.
 import { describeScaling, readScaleResults } from "../scale-results.ts";
 import { costsOf, describeCosts, describePartitionLimit } from "../versus-kafka/capacity.ts";
 import { chartOf } from "../versus-kafka/chart.ts";
-import { checkPublishable } from "../versus-kafka/publishable.ts";
-import { readResults, type Results } from "../versus-kafka/results.ts";
+import { checkInvocation } from "../versus-kafka/publishable.ts";
+import { readResults } from "../versus-kafka/results.ts";
 import { conditionsOf, resultTable, stallTable } from "../versus-kafka/tables.ts";
 
 /**
@@ -21,15 +21,14 @@ export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
   const clientsOn = (broker: string) =>
     JSON.parse(readFileSync(fileOf(`clients-${broker}`), "utf8")) as ClientResults;
   const long = readResults(fileOf("kafka-long"));
-  const short = readResults(fileOf("kafka"));
-  const problems = checkPublishable(short);
-  if (problems.length > 0) throw new Error(`Cannot publish kafka.json. ${problems.join(" ")}`);
-  const costs = costsOf(short);
-  const stallsOf = (results: Results): string => stallTable(results, ["kafka", "sordini"]);
+  const costResults = readResults(fileOf("costs"));
+  const problems = costResults.invocations.flatMap(checkInvocation);
+  if (problems.length > 0) throw new Error(`Cannot publish costs.json. ${problems.join(" ")}`);
+  const costs = costsOf(costResults);
+  const stalls = stallTable(long, ["kafka", "sordini"]);
   const sectionsByPath = {
     "docs/performance.md": {
-      "long-runs": [resultTable(long), stallsOf(long), conditionsOf(long)].join("\n\n"),
-      "short-runs": [resultTable(short, long), stallsOf(short), conditionsOf(short)].join("\n\n"),
+      "long-runs": [resultTable(long), stalls, conditionsOf(long)].join("\n\n"),
       "clients-kafka": clientTable(clientsOn("kafka")),
       "clients-sordini": clientTable(clientsOn("sordini")),
     },

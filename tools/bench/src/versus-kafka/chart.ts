@@ -1,4 +1,4 @@
-// This file chooses the rows of the README's chart: some fixed ones, and Sordini's two worst.
+// This file chooses the rows of the README's chart: some fixed ones, and Sordini's worst.
 
 import { type BarGroup, drawBarChart } from "../bar-chart.ts";
 import { advantageOf, chartNeeds, formatNumber, verdictOf } from "../verdict.ts";
@@ -33,15 +33,20 @@ export function chartOf(results: Results): string {
   if (problems.length > 0) throw new Error(`Cannot draw the chart. ${problems.join(" ")}`);
   const [first] = results.invocations;
   const tls = first?.settings.usesTls === true ? ", TLS" : "";
+  const mixed = results.invocations.length > 1 ? " Rows differ in date and commit." : "";
   return drawBarChart({
     title: `Sordini compared with Apache Kafka ${first?.versions.kafka}`,
     subtitle:
       `Three nodes and the client share ${first?.machine.cpus} cores. Three replicas, ` +
-      `acks=all${tls}. Medians of ${rows[0]?.sordini.runs} alternating runs.`,
+      `acks=all${tls}. Medians of ${rows[0]?.sordini.runs} alternating runs.${mixed}`,
     groups: [
       ...Object.entries(notes).flatMap(([id, note]) =>
         rows.filter((row) => row.id === id).map((row) => groupOf(row, note)),
       ),
+      ...rows.filter(isOrdinaryReplay).map((row) => {
+        const isRate = row.metric === "unitsPerS";
+        return groupOf(row, isRate ? "One consumer, 48 partitions" : "Another producer's latency");
+      }),
       ...worstOf(rows).map((row) => {
         const what = row.metric === "bystanderP50Ms" ? ": another producer's latency" : "";
         return groupOf(row, `Among our worst${what}`);
@@ -70,9 +75,13 @@ function checkRows(rows: readonly Row[], { invocations }: Results): readonly str
   return problems;
 }
 
+function isOrdinaryReplay({ workload }: Row): boolean {
+  return workload === "replay-wide";
+}
+
 function worstOf(rows: readonly Row[]): readonly Row[] {
   return rows
-    .filter(({ id }) => !(id in notes))
+    .filter((row) => !(row.id in notes) && !isOrdinaryReplay(row))
     .toSorted((a, b) => a.advantage - b.advantage)
     .slice(0, worstCount);
 }

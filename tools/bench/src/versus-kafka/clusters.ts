@@ -1,11 +1,11 @@
 // This file starts Apache Kafka and Sordini behind one interface, so that they are measured alike.
 
-import { startApacheKafka } from "@sordini/compat/apache-kafka";
+import { type ApacheKafkaOptions, startApacheKafka } from "@sordini/compat/apache-kafka";
 import { kafkaClassPath } from "@sordini/compat/java";
 import { type Cluster, createCluster, type TlsContents } from "@sordini/testing";
 import type { ExactConnectionOptions as Address } from "@sordini/client/internal";
 import { nodeExitError } from "../bench-cluster.ts";
-import { kafkaSecuredLike } from "./tls.ts";
+import { addTlsListeners, kafkaSecuredLike, tlsListenersFrom } from "./tls.ts";
 import type { System } from "./workloads.ts";
 
 /** Nodes that are both broker and controller. Disposing of them also deletes their data. */
@@ -15,6 +15,8 @@ export interface MeasuredCluster extends AsyncDisposable {
   readonly spawnedMs: number;
   /** The client's credentials, if the cluster requires mutual TLS. */
   readonly tls: TlsContents | undefined;
+  /** How to connect to the listeners that `hasTlsListener` adds. */
+  readonly tlsListener: { bootstrap: string[]; tls: TlsContents | undefined } | null;
 }
 
 export interface MeasuredNode {
@@ -31,6 +33,8 @@ export interface MeasuredNode {
 
 export interface ClusterOptions {
   readonly usesTls: boolean;
+  /** True to give each node of a plaintext cluster a second listener, with TLS. */
+  readonly hasTlsListener?: boolean;
   readonly servers: Servers;
   /** Default: 3. */
   readonly nodeCount?: number;
@@ -58,33 +62,41 @@ const sordiniSettings = { "sordini.reassignment.throttled.rate": "100000000000" 
  */
 const kafkaSettings = { "log.segment.delete.delay.ms": "500", "log.initial.task.delay.ms": "500" };
 
+const mutualTls = { authentication: "mtls" } as const;
+
 /** Starts a new cluster and resolves once all of its nodes are serving. */
 export async function startSystem(
   system: System,
-  { usesTls, servers, nodeCount = 3, launcher = [] }: ClusterOptions,
+  { usesTls, hasTlsListener = false, servers, nodeCount = 3, launcher = [] }: ClusterOptions,
 ): Promise<MeasuredCluster> {
   await using stack = new AsyncDisposableStack();
   // For Kafka, this Sordini cluster only supplies certificates, and its nodes are never started.
-  const secure = usesTls && ({ authentication: "mtls" } as const);
+  const secure = usesTls && mutualTls;
   const settings = { ...commonSettings, ...sordiniSettings };
   const cluster = stack.use(
     await createCluster({ brokers: nodeCount, secure, settings, launcher }),
   );
+  const donor = hasTlsListener
+    ? stack.use(await createCluster({ brokers: nodeCount, secure: mutualTls }))
+    : null;
+  if (donor !== null) addTlsListeners(cluster, donor);
+  const security = usesTls ? kafkaSecuredLike(cluster) : donor && tlsListenersFrom(donor);
   const { nodes, spawnedMs } =
     system === "kafka"
-      ? await startKafka(usesTls ? cluster : null, { nodeCount, launcher }, stack)
+      ? await startKafka(security, { nodeCount, launcher }, stack)
       : await startSordini(cluster, servers[system]);
   const kept = stack.move();
   return {
     nodes: nodes as [MeasuredNode, ...MeasuredNode[]],
     spawnedMs,
     tls: cluster.clientOptions.tls,
+    tlsListener: donor && { bootstrap: donor.bootstrap.split(","), tls: donor.clientOptions.tls },
     [Symbol.asyncDispose]: () => kept.disposeAsync(),
   };
 }
 
 async function startKafka(
-  securedLike: Cluster | null,
+  security: Partial<ApacheKafkaOptions> | null,
   { nodeCount, launcher }: { readonly nodeCount: number; readonly launcher: readonly string[] },
   stack: AsyncDisposableStack,
 ): Promise<Started> {
@@ -98,7 +110,7 @@ async function startKafka(
     async onSpawned() {
       spawnedMs = performance.now();
     },
-    ...(securedLike === null ? {} : kafkaSecuredLike(securedLike)),
+    ...security,
   });
   stack.use(kafka);
   // A node that is still running could create files while its directory is being deleted.

@@ -26,16 +26,10 @@ export interface ComparedSection {
   readonly rows: readonly Comparison[];
 }
 
-/** Returns the sections and rows that have results, without the rows whose ids are `omitted`. */
-export function compare(
-  results: Results,
-  omitted: readonly string[] = [],
-): readonly ComparedSection[] {
+/** Returns the sections and rows that have results. */
+export function compare(results: Results): readonly ComparedSection[] {
   return sectionsOf(results.invocations[0]?.settings.partitions ?? 0)
-    .map((section) => ({
-      title: section.title,
-      rows: rowsOf(section, results).filter(({ id }) => !omitted.includes(id)),
-    }))
+    .map((section) => ({ title: section.title, rows: rowsOf(section, results) }))
     .filter(({ rows }) => rows.length > 0);
 }
 

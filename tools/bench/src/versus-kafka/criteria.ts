@@ -55,6 +55,9 @@ const writes: readonly Criterion[] = [
 ];
 
 const otherWork: readonly Criterion[] = [
+  shapeRate({ label: "An ordinary replay", workload: "replay-wide" }),
+  shapeRate({ label: "A replay with TLS", workload: "replay-tls" }),
+  shapeRate({ label: "A replay with TLS, held to 100 MB/s", workload: "replay-paced" }),
   shapeRate({ label: "Replaying tiny batches", workload: "replay-tiny", target: 0.8 }),
   shapeRate({ label: "Replaying with read_committed", workload: "replay-tiny-rc", target: 0.8 }),
   shapeRate({ label: "Replaying large batches", workload: "replay-large" }),

@@ -136,6 +136,7 @@ async function runClient(
   const job = {
     bootstrap: cluster.nodes.map(({ address }) => `${address.host}:${address.port}`),
     tls: cluster.tls,
+    ...(load.usesTlsListener === true ? cluster.tlsListener : {}),
     topic,
     pids: pidsOf(),
     dataDirectories: cluster.nodes.map(({ dataDirectory }) => dataDirectory),
@@ -151,6 +152,7 @@ async function runClient(
     bystanderTopic,
     clients: load.clients,
     readsCommitted: load.readsCommitted,
+    bytesPerS: load.bytesPerS,
     leadInSeconds: settings.leadInSeconds,
     measureSeconds: settings.measureSeconds,
     bytesMax: Math.floor((settings.diskGb * 1e9) / load.replicationFactor),

@@ -15,6 +15,7 @@ export interface Load {
     | "steady"
     | "catch-up"
     | "replay"
+    | "replay-wide"
     | "move"
     | "compaction"
     | "lag-exporter"
@@ -37,6 +38,10 @@ export interface Load {
   readonly recordsPerS?: number;
   /** True if the load runs on separate clusters, which are secured as with `--tls`. */
   readonly usesTls?: boolean;
+  /** True if only the client uses TLS. That needs no separate clusters, and no second warm-up. */
+  readonly usesTlsListener?: boolean;
+  /** The limit for the rate of a shape that counts bytes. By default, or with 0, there is none. */
+  readonly bytesPerS?: number;
   /** True if syncs and packets are delayed, as cloud.ts describes. */
   readonly isInCloud?: boolean;
   /** The records that are written before the load starts. */

@@ -50,10 +50,12 @@ async function measureLoads(group: LoadGroup, measurement: Measurement): Promise
   const { settings, program, servers, cloud, onProgress, onWarmUp } = measurement;
   const usesTls = needsTls || settings.usesTls;
   await using stack = new AsyncDisposableStack();
+  const hasTlsListener =
+    !usesTls && steps.some(({ workload }) => (workload as Load).usesTlsListener === true);
   const clusters = new Map<System, MeasuredCluster>();
   for (const system of systemsOf(steps)) {
     onProgress(`Starting and warming up ${system}${usesTls ? " with TLS" : ""}`);
-    const options = { usesTls, servers, launcher: cloud?.launcher ?? [] };
+    const options = { usesTls, hasTlsListener, servers, launcher: cloud?.launcher ?? [] };
     const cluster = stack.use(await startSystem(system, options));
     clusters.set(system, cluster);
     const result = await warmUpCluster(cluster, warmUpOf(system, steps, settings), measurement);

@@ -111,9 +111,17 @@ export function warmUpOf(system: System, steps: readonly Step[], settings: Setti
     for (const { name, topicConfig } of step.variants.filter((each) => each.system === system)) {
       const path = name === system ? pathOf(load) : name;
       if (!byPath.has(path)) {
-        byPath.set(path, { ...load, topicConfig: { ...load.topicConfig, ...topicConfig } });
+        byPath.set(path, {
+          ...load,
+          bytesPerS: 0,
+          topicConfig: { ...load.topicConfig, ...topicConfig },
+        });
       }
     }
+  }
+  // A bystander sends too few records to warm up the code that handles them.
+  if (!byPath.has("waiting") && [...byPath.values()].some(({ unit }) => unit !== undefined)) {
+    byPath.set("waiting", loads.find(({ name }) => name === "many-waiting") as Load);
   }
   const secondsMin = system === "kafka" ? settings.warmUpSeconds : settings.warmUpSeconds / 5;
   const measureSeconds = Math.min(1.5, settings.measureSeconds);
@@ -125,7 +133,8 @@ export function warmUpOf(system: System, steps: readonly Step[], settings: Setti
   };
 }
 
-function pathOf({ mode, codec }: Load): string {
+function pathOf({ mode, codec, usesTlsListener }: Load): string {
+  if (usesTlsListener === true) return `${mode} TLS`;
   return mode === "bulk" ? `${mode} ${codec}` : mode;
 }
 

@@ -13,13 +13,15 @@ export function checkPublishable({ invocations }: Results): readonly string[] {
     const used = invocations.filter(({ runs }) => runs.some((run) => systemOf(run) === system));
     const versions = [...new Set(used.map((each) => each.versions[system]))];
     if (versions.length === 0) return [`There are no results of ${names[system]}.`];
-    if (versions.length === 1) return [];
+    // The chart names one release of Kafka, whereas the page lists the commit of each workload.
+    if (versions.length === 1 || system === "sordini") return [];
     return [`The results mix versions of ${names[system]}: ${versions.join(", ")}.`];
   });
   return [...new Set([...problems, ...invocations.flatMap(checkInvocation)])];
 }
 
-function checkInvocation(invocation: Invocation): readonly string[] {
+/** Returns the reasons that concern one invocation, which need not include Kafka. */
+export function checkInvocation(invocation: Invocation): readonly string[] {
   const { settings } = invocation;
   const runs = invocation.runs.filter((run) => systemOf(run) !== "before");
   const problems = runs.flatMap((run) => checkWarmUp(run, invocation) ?? []);

@@ -14,8 +14,35 @@ const replay = {
   clients: 4,
   keepsTopic: true,
 } as const;
+const wideReplay = {
+  ...replay,
+  mode: "replay-wide",
+  clients: 3,
+  partitions: 48,
+  recordBytes: 1024,
+  batchBytes: 16 << 10,
+  fillRecords: 200_000,
+} as const;
 
 export const shapes: readonly Load[] = [
+  {
+    ...wideReplay,
+    name: "replay-wide",
+    description: "A consumer fetches 1 MiB of each of 48 cached partitions at once",
+  },
+  {
+    ...wideReplay,
+    name: "replay-tls",
+    description: "The same as replay-wide, with TLS for the clients",
+    usesTlsListener: true,
+  },
+  {
+    ...wideReplay,
+    name: "replay-paced",
+    description: "The same as replay-tls, held to 100 MB/s",
+    usesTlsListener: true,
+    bytesPerS: 100e6,
+  },
   {
     ...replay,
     ...tiny,

@@ -3,7 +3,7 @@
 import { markdownTable } from "@sordini/sim/markdown-table";
 import { advantageOf, formatNumber, formatSpread, verdictOf } from "../verdict.ts";
 import { type ComparedSection, type Comparison, compare, type Figure } from "./comparisons.ts";
-import { type Invocation, type Metrics, noResults, type Results, summarize } from "./results.ts";
+import { type Invocation, type Metrics, type Results, summarize } from "./results.ts";
 import { shapes } from "./shapes.ts";
 import { loads, type System, variants } from "./workloads.ts";
 
@@ -18,14 +18,10 @@ export function reportOf(results: Results): string {
   return parts.filter((part) => part !== "").join("\n\n");
 }
 
-/**
- * Returns the table for users, with the medians, their ranges, and each verdict in words. It leaves
- * out the rows that `newer` has too.
- */
-export function resultTable(results: Results, newer = noResults): string {
-  const omitted = compare(newer).flatMap(({ rows }) => rows.map(({ id }) => id));
+/** Returns the table for users, with the medians, their ranges, and each verdict in words. */
+export function resultTable(results: Results): string {
   const titles = ["Kafka", "Sordini", "Sordini is"];
-  return sectionTable(compare(results, omitted), titles, ({ kafka, sordini, better }) => {
+  return sectionTable(compare(results), titles, ({ kafka, sordini, better }) => {
     const figures = [kafka, sordini].map((each) => (each === null ? "" : formatSpread(each)));
     if (kafka === null || sordini === null) return figures;
     const mark = sordini.isFromOtherRun ? "†" : "";
@@ -130,7 +126,7 @@ export function costTable(results: Results): string {
   return markdownTable([titles, ...rows]);
 }
 
-/** Returns a Markdown list with the date, versions, durations and machine of each invocation. */
+/** Returns a Markdown list with the date, workloads, versions and machine of each invocation. */
 export function conditionsOf({ invocations }: Results): string {
   return invocations.map(describeInvocation).join("\n");
 }
@@ -141,9 +137,11 @@ function describeInvocation(invocation: Invocation): string {
   const systems = (["kafka", "sordini", "before"] as const)
     .filter((system) => versions[system] !== undefined)
     .map((system) => `${names[system]} ${versions[system]}`);
+  const measured = new Set(invocation.runs.map(({ workload }) => `\`${workload}\``));
   const failed = failures.map(({ workload, variant }) => `${workload} (${variant})`);
   return [
     `- ${startedAt.slice(0, 10)}: ${systems.join(", ")}${settings.usesTls ? ", with TLS" : ""}.`,
+    `The workloads were ${[...measured].join(", ")}.`,
     `Loads ran for ${settings.measureSeconds} s after a lead-in of ${settings.leadInSeconds} s.`,
     ...describeWarmUps(invocation),
     `The machine had ${machine.cpus} cores (${machine.cpuModel}) and Node ${machine.node}.`,

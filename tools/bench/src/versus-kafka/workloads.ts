@@ -157,6 +157,9 @@ export const mainWorkloads: readonly string[] = [
  */
 export const defaultWorkloads: readonly Workload[] = [
   ...mainWorkloads,
+  "replay-wide",
+  "replay-tls",
+  "replay-paced",
   "one-by-one",
   "bulk-rf3",
   ...cloudWrites.map(({ name }) => name),

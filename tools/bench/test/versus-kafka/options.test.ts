@@ -99,6 +99,12 @@ describe("the plan", () => {
     expect(loads.map(({ topicConfig }) => topicConfig)).toContainEqual({ "flush.messages": "1" });
   });
 
+  test("the warm-up of a paced replay runs at full speed, and includes small writes", () => {
+    const options = parse("--only replay-paced");
+    const { loads } = warmUpOf("kafka", planOf(options, nothing).steps, options.settings);
+    expect(loads).toMatchObject([{ name: "replay-paced", bytesPerS: 0 }, { mode: "waiting" }]);
+  });
+
   test("the variants of a system share one warm-up", () => {
     const secondsOf = (line: string): number => {
       const options = parse(line);

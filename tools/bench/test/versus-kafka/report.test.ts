@@ -83,12 +83,6 @@ describe("tables", () => {
     ]);
   });
 
-  test("a row is left out if newer results have it too", () => {
-    const table = resultTable(results, resultsOf(runsOf("steady", "sordini", { p50Ms: 3 })));
-    expect(table).not.toContain("p50");
-    expect(table).toContain("p99");
-  });
-
   test.each(loads)("$name has a row, even if Sordini loses it", ({ name }) => {
     const kafka = { recordsPerS: 2, unitsPerS: 2, mbPerS: 2, p50Ms: 1, brokerCores: 1 };
     const sordini = { recordsPerS: 1, unitsPerS: 1, mbPerS: 1, p50Ms: 2, brokerCores: 2 };
@@ -192,7 +186,6 @@ describe("the chart", () => {
 
   test.each<[string, Partial<Invocation>]>([
     ["mix versions of Kafka: 4.3.1, 4.4.0", { versions: { kafka: "4.4.0", sordini: "abc1234" } }],
-    ["mix versions of Sordini: abc1234, def", { versions: { kafka: "4.3.1", sordini: "def" } }],
     ["fewer than 3 runs: json-lz4", { runs: json.slice(0, 6) }],
     ["needs --runs 5", { runs: json.slice(0, 12) }],
     ["--seconds 15", { settings }],
@@ -205,8 +198,13 @@ describe("the chart", () => {
     expect(() => drawWith(change)).toThrow(message);
   });
 
-  test("a later invocation with the same versions may add rows", () => {
-    expect(drawWith({})).toContain("JSON with LZ4");
+  test("a later commit may add rows, and the chart and the conditions say so", () => {
+    const replays = json.map((run) => ({ ...run, workload: "replay-wide" }));
+    const change = { runs: replays, versions: { kafka: "4.3.1", sordini: "def" } };
+    expect(drawWith(change)).toMatch(/Rows differ in date and commit.*An ordinary replay/s);
+    expect(conditionsOf({ invocations: [long, { ...later, ...change }] })).toContain(
+      "2026-01-02: Kafka 4.3.1, Sordini at def. The workloads were `replay-wide`.",
+    );
   });
 });
 
