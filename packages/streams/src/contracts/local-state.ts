@@ -49,6 +49,6 @@ export interface TaskStores {
   release(target: StorePartition): void;
   /** Returns the source partitions of the tasks whose local stores are nearly up to date. */
   warmPartitions(): TopicPartition[];
-  /** Cancels all hydrations, waits for running writes and closes the copies. */
+  /** Cancels all hydrations, writes the held changes and closes the copies. */
   close(): Promise<void>;
 }

@@ -108,3 +108,8 @@ export function compareKeys(a: string, b: string): number {
   }
   return a.length - b.length;
 }
+
+/** Copies a string, which may be a slice that keeps a much larger string alive. */
+export function detached(text: string): string {
+  return ` ${text}`.slice(1);
+}

@@ -1,14 +1,40 @@
-import { assert } from "@sordini/base";
-import type {
-  CopyStamp,
-  StoreChanges,
-  StoreCopy,
-  StorePartition,
-  StoreProvider,
+import { assert, type Timer, type Timers } from "@sordini/base";
+import {
+  type CommittedStore,
+  type CopyStamp,
+  detached,
+  type StoreChanges,
+  type StoreCopy,
+  type StorePartition,
+  type StoreProvider,
 } from "../contracts/store.ts";
 import type { Changelog } from "./changelogs.ts";
 import { hasAllTombstones } from "./stamps.ts";
 
+export interface WriterContext {
+  readonly stores: StoreProvider;
+  readonly timers: Timers;
+  /** The memory of the held changes. All writers of an instance share this object. */
+  readonly heldTotal: { bytes: number };
+  /** Receives the error of a write for which no caller waits. */
+  readonly onError: (error: unknown) => void;
+}
+
+/** The commits of a task that are in the changelog, but not yet in the copy. */
+interface HeldCommits {
+  readonly changes: Map<string, string | null>;
+  readonly timer: Timer;
+  /** The stamp of the last commit. The writer's own stamp may already include later changes. */
+  stamp: CopyStamp;
+  bytes: number;
+}
+
+/** The longest time that a commit is held, and so the extra work to hydrate after a crash. */
+export const heldMsMax = 5_000;
+/** The limit of `heldTotal`. The store whose commit exceeds it writes all that it holds. */
+export const heldBytesMax = 16 << 20;
+/** The memory of a map entry and of the headers of its two strings. */
+const entryBytes = 120;
 /** A hydration counts as long if its changelog spans at least this many offsets. */
 const longHydrationOffsets = 50_000;
 
@@ -16,24 +42,29 @@ const longHydrationOffsets = 50_000;
  * The only writer of one copy. Its methods update `stamp` immediately and queue their disk writes
  * in order, so a task can take the copy over from the changelog reader, or hand it back, without
  * waiting. After a failure, every later operation fails too, because it would leave a gap.
+ *
+ * A task's commits are held in memory and merged, so a key that changes in 20 commits is written
+ * once. Their stamp is written with them, so a crash leaves a copy that is behind but not wrong.
  */
 export class CopyWriter {
-  readonly #stores: StoreProvider;
+  readonly #context: WriterContext;
   readonly #target: StorePartition;
   #copy: StoreCopy | null = null;
   #stamp: CopyStamp | null = null;
   #staged = new Map<string, string | null>();
+  /** Only queued operations change this, so it cannot change while it is being written. */
+  #held: HeldCommits | null = null;
   /** The oldest lookup of the changelog whose end offset the copy has not reached yet. */
   #goal: Changelog | null = null;
   #lastOperation: Promise<void> = Promise.resolve();
   #resets = 0;
 
-  constructor(stores: StoreProvider, target: StorePartition) {
-    this.#stores = stores;
+  constructor(context: WriterContext, target: StorePartition) {
+    this.#context = context;
     this.#target = target;
   }
 
-  /** Describes the copy with its staged and queued changes. It is null for a new or closed copy. */
+  /** Describes the copy with its staged, queued and held changes. Null if it is new or closed. */
   get stamp(): CopyStamp | null {
     return this.#stamp;
   }
@@ -48,11 +79,27 @@ export class CopyWriter {
     return this.#copy;
   }
 
+  /** Returns the entries of the open copy, including the held changes. */
+  entries(): CommittedStore {
+    const { copy } = this;
+    return {
+      get: (key) => {
+        const held = this.#held?.changes.get(key);
+        return held === undefined ? copy.get(key) : (held ?? undefined);
+      },
+      scan: async (range) => {
+        // Only the copy keeps its keys in order.
+        if (this.#held !== null) await this.#enqueue(() => this.#writeHeld());
+        return copy.scan(range);
+      },
+    };
+  }
+
   /** Opens the copy unless it is open. */
   open(): Promise<void> {
     return this.#enqueue(async () => {
       if (this.#copy !== null) return;
-      this.#copy = await this.#stores.open(this.#target);
+      this.#copy = await this.#context.stores.open(this.#target);
       this.#stamp = this.#copy.stamp;
     });
   }
@@ -62,10 +109,11 @@ export class CopyWriter {
     this.#replaceStamp({ topicId, layout, nextOffset: startOffset, currentAtMs: atMs });
     const expectsLongHydration = endOffset - startOffset >= longHydrationOffsets;
     return this.#enqueue(async () => {
+      this.#dropHeld();
       // A copy that is already empty is opened again only to pass the hint.
       if (this.copy.stamp === null && !expectsLongHydration) return;
       await this.#deleteCopy();
-      this.#copy = await this.#stores.open(this.#target, { expectsLongHydration });
+      this.#copy = await this.#context.stores.open(this.#target, { expectsLongHydration });
     });
   }
 
@@ -100,18 +148,27 @@ export class CopyWriter {
     this.advance(nextOffset);
   }
 
-  /** Writes the staged changes and the stamp. */
+  /** Writes the held changes, the staged changes and the stamp. */
   flush(): Promise<void> {
     const changes = this.#staged;
     this.#staged = new Map();
-    return this.#write(changes);
+    const stamp = this.#stamp;
+    return this.#enqueue(async () => {
+      await this.#writeHeld();
+      if (stamp === null || (changes.size === 0 && stamp === this.copy.stamp)) return;
+      await this.copy.write(changes, stamp);
+    });
   }
 
-  /** Writes the changes of a task's commit. */
+  /** Adds the changes of a task's commit. Once it resolves, `entries` has them. */
   apply(changes: StoreChanges, nextOffset: number, leaderEpoch?: number): Promise<void> {
     assert(this.#staged.size === 0, "A task writes to a store that is being hydrated");
     this.advance(nextOffset, leaderEpoch);
-    return this.#write(changes);
+    const stamp = this.#stamp as CopyStamp;
+    return this.#enqueue(async () => {
+      this.#hold(changes, stamp);
+      if (this.#context.heldTotal.bytes > heldBytesMax) await this.#writeHeld();
+    });
   }
 
   delete(): Promise<void> {
@@ -119,11 +176,18 @@ export class CopyWriter {
     return this.#enqueue(() => this.#deleteCopy());
   }
 
-  /** Waits for the queued operations, whose callers receive their errors, and closes the copy. */
+  /**
+   * Waits for the queued operations, whose callers receive their errors, and closes the copy. It
+   * writes the held changes first, and rejects if they cannot be written.
+   */
   async close(): Promise<void> {
     await Promise.allSettled([this.#lastOperation]);
     this.#replaceStamp(null);
-    await this.#closeCopy();
+    try {
+      if (this.#held !== null) await this.#enqueue(() => this.#writeHeld());
+    } finally {
+      await this.#closeCopy();
+    }
   }
 
   #replaceStamp(stamp: CopyStamp | null): void {
@@ -133,20 +197,43 @@ export class CopyWriter {
     this.#goal = null;
   }
 
-  #write(changes: StoreChanges): Promise<void> {
-    const stamp = this.#stamp;
-    return this.#enqueue(async () => {
-      if (stamp === null || (changes.size === 0 && stamp === this.copy.stamp)) return;
-      await this.copy.write(changes, stamp);
-    });
+  #hold(changes: StoreChanges, stamp: CopyStamp): void {
+    const { timers, heldTotal, onError } = this.#context;
+    const onDue = (): void => void this.#enqueue(() => this.#writeHeld()).catch(onError);
+    this.#held ??= { changes: new Map(), timer: timers.after(heldMsMax, onDue), stamp, bytes: 0 };
+    const held = this.#held;
+    let bytes = 0;
+    for (const [key, value] of changes) {
+      const before = held.changes.get(key);
+      held.changes.set(before === undefined ? detached(key) : key, value);
+      bytes += sizeOf(key, value) - sizeOf(key, before);
+    }
+    held.stamp = stamp;
+    held.bytes += bytes;
+    heldTotal.bytes += bytes;
+  }
+
+  /** The changes stay readable until the copy has them, and also if the write fails. */
+  async #writeHeld(): Promise<void> {
+    if (this.#held === null) return;
+    await this.copy.write(this.#held.changes, this.#held.stamp);
+    this.#dropHeld();
+  }
+
+  #dropHeld(): void {
+    if (this.#held === null) return;
+    this.#held.timer.cancel();
+    this.#context.heldTotal.bytes -= this.#held.bytes;
+    this.#held = null;
   }
 
   async #deleteCopy(): Promise<void> {
     await this.#closeCopy();
-    await this.#stores.delete(this.#target);
+    await this.#context.stores.delete(this.#target);
   }
 
   async #closeCopy(): Promise<void> {
+    this.#dropHeld();
     const copy = this.#copy;
     this.#copy = null;
     await copy?.close();
@@ -156,4 +243,9 @@ export class CopyWriter {
     this.#lastOperation = this.#lastOperation.then(operation);
     return this.#lastOperation;
   }
+}
+
+/** V8 stores a character in at most two bytes. */
+function sizeOf(key: string, value: string | null | undefined): number {
+  return value === undefined ? 0 : entryBytes + 2 * (key.length + (value?.length ?? 0));
 }

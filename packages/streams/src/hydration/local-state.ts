@@ -27,7 +27,8 @@ export class LocalState implements TaskStores {
     const reader = new ChangelogReader({ client, timers, onError });
     const changelogs = new Changelogs({ ...options, topicTimeoutMs });
     const acceptableLag = options.acceptableLag ?? acceptableLagDefault;
-    const context = { ...options, acceptableLag, reader, changelogs, onError };
+    const heldTotal = { bytes: 0 };
+    const context = { ...options, acceptableLag, reader, changelogs, heldTotal, onError };
     this.#options = options;
     this.#reader = reader;
     this.#changelogs = changelogs;

@@ -11,11 +11,11 @@ import {
 import { StreamsError } from "../errors.ts";
 import type { ChangelogReader, Follower, Priority } from "./changelog-reader.ts";
 import { type Changelog, type Changelogs, deletedError } from "./changelogs.ts";
-import { CopyWriter } from "./copy-writer.ts";
+import { CopyWriter, type WriterContext } from "./copy-writer.ts";
 import { Hydration } from "./hydration.ts";
 import { checkStamp } from "./stamps.ts";
 
-export interface ReplicaContext extends LocalStateOptions {
+export interface ReplicaContext extends LocalStateOptions, WriterContext {
   readonly acceptableLag: number;
   readonly changelogs: Changelogs;
   readonly reader: ChangelogReader;
@@ -65,7 +65,7 @@ export class StoreReplica implements Follower {
     this.#layout = definition.layout;
     this.#unusedSinceMs = context.clock.monotonicMs();
     this.changelog = { topic: definition.changelogTopic, partition };
-    this.writer = new CopyWriter(context.stores, this.#target);
+    this.writer = new CopyWriter(context, this.#target);
   }
 
   /**
@@ -189,7 +189,7 @@ export class StoreReplica implements Follower {
 
   #storeFor({ released: { signal } }: Lease): LocalStore {
     const { writer } = this;
-    const { copy } = writer;
+    const entries = writer.entries();
     // A store's error must stop the instance, even if a callback catches it. It must not turn the
     // record into a dead letter.
     const fail = (error: unknown): never => {
@@ -198,16 +198,16 @@ export class StoreReplica implements Follower {
     };
     return {
       get nextOffset() {
-        return copy.stamp?.nextOffset ?? 0;
+        return writer.stamp?.nextOffset ?? 0;
       },
       get(key) {
         try {
-          return copy.get(key);
+          return entries.get(key);
         } catch (error) {
           return fail(error);
         }
       },
-      scan: (range) => copy.scan(range).catch(fail),
+      scan: (range) => entries.scan(range).catch(fail),
       hasDiverged: () => this.#hasDiverged,
       apply: async (changes, nextOffset, leaderEpoch) => {
         if (signal.aborted) return;

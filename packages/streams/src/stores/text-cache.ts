@@ -1,4 +1,5 @@
 import { Buffer } from "node:buffer";
+import { detached } from "../contracts/store.ts";
 
 /** The entries of one store in the cache. A null value records that the key is absent. */
 export interface CacheSection {
@@ -107,9 +108,4 @@ export class TextCache {
 function sizeOf(text: string | null): number {
   if (text === null) return 0;
   return Buffer.byteLength(text) === text.length ? text.length : 2 * text.length;
-}
-
-/** Copies a string, which may be a slice that keeps a much larger string alive. */
-function detached(text: string): string {
-  return ` ${text}`.slice(1);
 }

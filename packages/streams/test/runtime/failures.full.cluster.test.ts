@@ -6,6 +6,7 @@ import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import {
   createTopics,
+  read,
   readAtLeast,
   runningTasks,
   stateDirectory,
@@ -55,12 +56,12 @@ async function startLoad(name: string) {
     expect(byWord.size).toBe(10);
     for (const records of byWord.values()) expect(records.map((r) => r.value)).toEqual(expected);
   };
-  return { app, verify };
+  return { app, counts, verify };
 }
 
-async function startProcess(name: string) {
+async function startProcess(name: string, stateDir = stateDirectory()) {
   const program = fileURLToPath(new URL("./instance-process.ts", import.meta.url));
-  const child = spawn(process.execPath, [program, cluster.bootstrap, name, stateDirectory()], {
+  const child = spawn(process.execPath, [program, cluster.bootstrap, name, stateDir], {
     stdio: ["pipe", "pipe", "inherit"],
   });
   onTestFinished(() => void child.kill("SIGKILL"));
@@ -82,6 +83,26 @@ test("a standby takes over the tasks of a killed instance", async () => {
   child.kill("SIGKILL");
   await until(() => runningTasks(standby) === 4);
   await verify();
+});
+
+test("results stay exact if an instance restarts after a kill with held changes", async () => {
+  const { app, counts, verify } = await startLoad("held");
+  const stateDir = stateDirectory();
+  await using first = await app.start(client, { stateDir });
+  await readAtLeast(client, counts, 100);
+  await first.close();
+  const child = await startProcess("held", stateDir);
+  await readAtLeast(client, counts, (await read(client, counts)).length + 200);
+  child.kill("SIGKILL");
+  await once(child, "exit");
+  const startOffsets: number[] = [];
+  await using restarted = await app.start(client, {
+    stateDir,
+    onHydration: ({ startOffset }) => void startOffsets.push(startOffset),
+  });
+  await untilProgress(restarted);
+  await verify();
+  expect(Math.max(...startOffsets)).toBeGreaterThan(0);
 });
 
 test("a paused instance commits nothing when it wakes up, rejoins, and exits cleanly", async () => {

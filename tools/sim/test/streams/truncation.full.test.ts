@@ -58,6 +58,7 @@ test(
     f.small.cluster.kill(f.small.cluster.node(stateOf(f, topic).leader));
     await f.send(10);
     await f.until(() => app.counts.processed === 20);
+    await app.close();
     const { stamp } = await stores.open({ store: "digits", partition: 0 });
     expect(stamp?.leaderEpoch).toBe(stateOf(f, topic).leaderEpoch);
   }),
@@ -135,6 +136,7 @@ test.each([true, false])("a running task's store equals its changelog (unclean: 
     await electAfter(f, { topic, isUnclean }, () => process(1));
     await process(5);
     await process(1);
+    await app.close();
     const entries = await entriesOf(await stores.open({ store: "digits", partition: 0 }));
     expect(Object.keys(entries)).toHaveLength(isUnclean ? 7 : 8);
     expect(rebuilds).toEqual(isUnclean ? [truncated] : []);
