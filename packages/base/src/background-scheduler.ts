@@ -10,24 +10,54 @@ export interface EventLoop {
 
 /** A request needs about ten ticks, and may wait for one slice in each. */
 const sliceMsMin = 0.2;
-const sliceMsMax = 5;
-/** On a saturated event loop, background work gets 1 ms for every 3 ms of other work. */
-const foregroundWeight = 3;
 /** This ends a slice in the simulator, where time stands still while code runs. */
 const stepsPerSliceMax = 128;
 const tasksPerSliceMax = 64;
 
-const schedulers = new WeakMap<Timers, BackgroundScheduler>();
+/** How a slice grows on a saturated event loop. */
+interface Share {
+  /** A slice gets 1 ms for this many ms of other work. */
+  readonly foregroundWeight: number;
+  readonly sliceMsMax: number;
+  /** Other work is averaged over about this many ticks, so a lone request lengthens no slice. */
+  readonly averagedTicks: number;
+  readonly schedulers: WeakMap<Timers, BackgroundScheduler>;
+}
+
+const backgroundShare: Share = {
+  foregroundWeight: 3,
+  sliceMsMax: 5,
+  averagedTicks: 1,
+  schedulers: new WeakMap(),
+};
+const readShare: Share = {
+  foregroundWeight: 1 / 2,
+  sliceMsMax: 16,
+  averagedTicks: 32,
+  schedulers: new WeakMap(),
+};
 
 /**
  * Returns the scheduler that all background jobs of an event loop share. A process has one `Timers`
  * object, which therefore identifies its event loop.
  */
-export function backgroundOf({ clock, timers }: EventLoop): BackgroundScheduler {
-  let scheduler = schedulers.get(timers);
+export function backgroundOf(loop: EventLoop): BackgroundScheduler {
+  return schedulerOf(loop, backgroundShare);
+}
+
+/**
+ * Returns the scheduler that verifies and sends large reads. It gets most of a saturated loop,
+ * and does not wait for compaction, because a consumer must be faster than its producers.
+ */
+export function largeReadsOf(loop: EventLoop): BackgroundScheduler {
+  return schedulerOf(loop, readShare);
+}
+
+function schedulerOf({ clock, timers }: EventLoop, share: Share): BackgroundScheduler {
+  let scheduler = share.schedulers.get(timers);
   if (scheduler === undefined) {
-    scheduler = new BackgroundScheduler({ clock, timers });
-    schedulers.set(timers, scheduler);
+    scheduler = new BackgroundScheduler({ clock, timers }, share);
+    share.schedulers.set(timers, scheduler);
   }
   return scheduler;
 }
@@ -46,16 +76,24 @@ export type { BackgroundScheduler };
  */
 class BackgroundScheduler {
   readonly #loop: EventLoop;
+  readonly #share: Share;
   readonly #waiting = new Fifo<() => void>();
   #isScheduled = false;
   #scheduledAtMs = 0;
+  #foregroundMs = 0;
   #sliceStartMs = 0;
   #sliceEndMs = Number.NEGATIVE_INFINITY;
   #stepsLeft = 0;
   #isFirstTaken = false;
 
-  constructor(loop: EventLoop) {
+  constructor(loop: EventLoop, share: Share) {
     this.#loop = loop;
+    this.#share = share;
+  }
+
+  /** What is left of the current slice, for a task that chooses the size of its step. */
+  get leftMs(): number {
+    return Math.max(0, this.#sliceEndMs - this.#loop.clock.monotonicMs());
   }
 
   /** Counts one step, and returns whether it must wait for `nextSlice`. Reads the clock. */
@@ -108,7 +146,10 @@ class BackgroundScheduler {
 
   readonly #startSlice = (): void => {
     const now = this.#loop.clock.monotonicMs();
-    const portionMs = (now - this.#scheduledAtMs) / foregroundWeight;
+    const { foregroundWeight, sliceMsMax, averagedTicks } = this.#share;
+    const earlierMs = this.#foregroundMs * (averagedTicks - 1);
+    this.#foregroundMs = (earlierMs + (now - this.#scheduledAtMs)) / averagedTicks;
+    const portionMs = this.#foregroundMs / foregroundWeight;
     this.#sliceStartMs = now;
     this.#sliceEndMs = now + Math.min(Math.max(portionMs, sliceMsMin), sliceMsMax);
     this.#stepsLeft = stepsPerSliceMax;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { backgroundOf, type Steps, type Timers } from "../src/index.ts";
+import { backgroundOf, largeReadsOf, type Steps, type Timers } from "../src/index.ts";
 
 /** An event loop whose time passes only when a job or a client uses it. */
 class Loop {
@@ -17,7 +17,7 @@ class Loop {
   };
 
   /** Starts a job that never ends. */
-  startJob(stepMs = 1 / 64): { steps: number } {
+  startJob(stepMs = 1 / 64, scheduler = backgroundOf(this)): { steps: number } {
     const job = { steps: 0 };
     function* steps(loop: Loop): Steps<void> {
       for (;;) {
@@ -26,7 +26,7 @@ class Loop {
         yield;
       }
     }
-    void backgroundOf(this).run(steps(this));
+    void scheduler.run(steps(this));
     return job;
   }
 
@@ -115,4 +115,21 @@ test("a client's first step in each tick does not wait behind the jobs", async (
     await loop.run();
     expect([1, 2].map(() => background.shouldYieldUnlessFirst())).toEqual([false, true]);
   }
+});
+
+test("large reads get most of a saturated loop, however many background jobs run", async () => {
+  const loop = new Loop();
+  const jobs = Array.from({ length: 10 }, () => loop.startJob());
+  const reads = loop.startJob(1 / 64, largeReadsOf(loop));
+  await loop.run({ ticks: 200, clientMs: 3 });
+  expect(reads.steps / 64).toBeGreaterThan(loop.nowMs / 2);
+  for (const { steps } of jobs) expect(steps).toBeGreaterThan(0);
+});
+
+test("large reads and background jobs do not lengthen each other's slices", async () => {
+  const loop = new Loop();
+  loop.startJob();
+  loop.startJob(1 / 64, largeReadsOf(loop));
+  await loop.run({ ticks: 500 });
+  expect(await loop.run()).toBeLessThan(1);
 });

@@ -24,11 +24,10 @@ export const inFlightPauseBytes = 8 << 20;
 export const inFlightBytesMax = 4 * inFlightPauseBytes;
 /** A response up to this size is written at once. It fits the usual fetch of one partition. */
 export const unslicedBytesMax = 1_100_000;
-/** The rest of a larger one is written in slices of this size, one in each event-loop tick. */
+/** The rest of a larger one is written in slices of at least this size. */
 export const sliceBytesMin = 256 << 10;
-/** A slice grows with the time that other work has taken, so a busy broker starves no reader. */
-export const slicedBytesPerMs = 128 << 10;
-export const sliceBytesMax = 4 << 20;
+/** About how much a core encrypts and writes in 1 ms. It turns a time slice into bytes. */
+export const slicedBytesPerMs = 1 << 20;
 /** The Produce requests of one connection that may wait for their responses at the same time. */
 export const requestsPerConnectionMax = 64;
 /**

@@ -1,5 +1,5 @@
-import { type EventLoop, Fifo } from "@sordini/base";
-import { sliceBytesMax, sliceBytesMin, slicedBytesPerMs, unslicedBytesMax } from "../limits.ts";
+import { type EventLoop, Fifo, largeReadsOf } from "@sordini/base";
+import { sliceBytesMin, slicedBytesPerMs, unslicedBytesMax } from "../limits.ts";
 import type { Transport } from "./connection.ts";
 
 /**
@@ -38,11 +38,9 @@ export class SlicedTransport implements Transport {
   }
 
   #scheduleSlice(): void {
-    const { clock, timers } = this.#loop;
-    const sentMs = clock.monotonicMs();
-    timers.soon(() => {
-      const earnedBytes = Math.floor((clock.monotonicMs() - sentMs) * slicedBytesPerMs);
-      this.#writeSlice(Math.min(sliceBytesMin + earnedBytes, sliceBytesMax));
+    const scheduler = largeReadsOf(this.#loop);
+    scheduler.enqueue(() => {
+      this.#writeSlice(Math.max(sliceBytesMin, Math.floor(scheduler.leftMs * slicedBytesPerMs)));
     });
   }
 

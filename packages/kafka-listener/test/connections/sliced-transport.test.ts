@@ -66,7 +66,10 @@ test("a slice waits for the client, and grows on a busy broker", () => {
   expect(state.written).toBe(unslicedBytesMax);
   expect(tick()).toBe(sliceBytesMin);
   expect(tick({ isReading: false })).toBe(0);
-  expect(tick({ busyMs: 5 })).toBeGreaterThan(5 * slicedBytesPerMs);
+  // One request is no load.
+  expect(tick({ busyMs: 1 })).toBe(sliceBytesMin);
+  const slices = Array.from({ length: 8 }, () => tick({ busyMs: 5 }));
+  expect(slices.at(-1)).toBeGreaterThan(2 * slicedBytesPerMs);
 });
 
 test("all bytes leave in order, and each part is reported once it has left", () => {

@@ -1,9 +1,9 @@
 import {
   assert,
-  backgroundOf,
   chunkBytesMax,
   type Crc32c,
   type EventLoop,
+  largeReadsOf,
   type Millis,
   type Offset,
 } from "@sordini/base";
@@ -194,9 +194,9 @@ export class LogReader {
     }
     const bytes = await segment.read(range);
     // The 16 reads of one fetch end together, and would otherwise all be verified in one tick.
-    const background = backgroundOf(this.#ports);
+    const scheduler = largeReadsOf(this.#ports);
     const isLarge = bytes.length > 2 * blockBytesMax;
-    if (isLarge && background.shouldYieldUnlessFirst()) await background.nextSlice();
+    if (isLarge && scheduler.shouldYieldUnlessFirst()) await scheduler.nextSlice();
     const isIntact = areBlocksIntact(blocks, bytes, this.#ports.crc32c);
     return isIntact ? takeFromBlocks(bytes, blocks, request) : null;
   }
