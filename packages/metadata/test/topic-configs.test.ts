@@ -44,6 +44,7 @@ const defaults: TopicConfig = {
   segmentBytes: 1_073_741_824,
   segmentMs: 604_800_000,
   isImporting: false,
+  isMirrored: false,
   maxMessageBytes: 1_048_588,
   decompressedRecordBytesMax: 2_147_483_639,
   compression: "producer",

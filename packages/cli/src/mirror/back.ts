@@ -32,7 +32,7 @@ export async function back(
   const plan = await makePlan(invocation, clusters, await findPromoted(clusters, options.topics));
   const stillness = sleep(stillMs);
   await printPlan(invocation, clusters, plan);
-  if (options.dryRun) return;
+  if (options.dryRun) return invocation.print(["Nothing was written."]);
   await invocation.confirm(`write to ${clusters.source.name}`, options);
   // Kafka 3.9 takes records by the topic's name, and the confirmation may have taken any time.
   await findPromoted(clusters, options.topics);
@@ -56,7 +56,7 @@ export async function back(
   }
   await invocation.print([
     unfinished.size === 0
-      ? "The source has every record. If nothing can write to Sordini, its clients can start."
+      ? "The source has every record. If nothing else writes here, clients can start there."
       : `Stop these, and run the command again: ${[...unfinished].join("; ")}.`,
   ]);
 }
@@ -150,7 +150,11 @@ async function printPlan(invocation: Invocation, clusters: Clusters, plan: Plan)
     { title: "NEW-OFFSET", value: ({ offset }) => offset, align: "right" },
     { title: "ACTION", value: ({ action }) => action },
   ]);
-  const warnings = [...plan.warnings, ...(await checkScheduled(clusters.target, plan.pairs))];
+  const warnings = [
+    ...plan.warnings,
+    ...denialsAmong(originals),
+    ...(await checkScheduled(clusters.target, plan.pairs)),
+  ];
   for (const { name, original } of plan.pairs) {
     if (original.settings["message.timestamp.type"] !== "LogAppendTime") continue;
     warnings.push(`${name} uses LogAppendTime, so the source gives its records new timestamps.`);

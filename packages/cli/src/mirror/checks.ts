@@ -63,8 +63,8 @@ export async function findForeignWrites({ source }: Clusters, pair: Pair): Promi
   }
   if (written.length === 0) return null;
   return (
-    `The source has records after the promotion, in ${written.join(", ")}. Unless you have gone ` +
-    "back, stop their producer. Then compare both sides with `consume`, and `produce` those " +
-    "that Sordini lacks."
+    `The source has records after the promotion, in ${written.join(", ")}. That is expected if ` +
+    "you have gone back. Otherwise, stop their producer, compare both sides with `consume`, and " +
+    "`produce` those that Sordini lacks."
   );
 }

@@ -1,9 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { chunkBytesMax } from "@sordini/base";
+import type { SordiniError } from "@sordini/client";
+import type { FetchedBatches } from "@sordini/client/internal";
 import { isSdkError, UserError } from "../errors.ts";
 import { type Append, DivergedError, PartitionCopy } from "./partition-copy.ts";
 import { retryMs } from "./read.ts";
-import { asUserError, type Clusters, codeOf, nameOf, type Offsets } from "./side.ts";
+import { asUserError, type Clusters, codeOf, nameOf, offsetIn, type Offsets } from "./side.ts";
 import { type Pair, partitionsOf } from "./survey.ts";
 
 /** The size of one fetch from each of the source's brokers, in total. */
@@ -143,18 +145,20 @@ export class Copier {
     const ready = led.filter(isReady);
     const appends = new Map<Task, Append>();
     for (const task of ready) task.isBusy = true;
+    await this.#followStarts(ready.filter(({ knowsEnd }) => !knowsEnd));
     // Only a response's first batch may exceed the size limits, so the first partition varies.
     const tasks = ready.filter(({ knowsEnd }) => knowsEnd).sort((a, b) => rankOf(a) - rankOf(b));
-    const results = await this.#fetch(leader, tasks, tasks.length === led.length ? fetchWaitMs : 0);
-    let bytes = 0;
+    const { results, bytes } = await this.#fetch(
+      leader,
+      tasks,
+      tasks.length === led.length ? fetchWaitMs : 0,
+    );
     const fetched = new Map(tasks.map((task, index) => [task, results[index]]));
     const preparations = ready.map(async (task) => {
       const result = fetched.get(task);
-      const batches = result === undefined || isSdkError(result) ? [] : result.batches;
-      for (const batch of batches) bytes += batch.bytes.length;
-      if (batches.length > 0) task.servedAtMs = performance.now();
+      if (result && bytesOf(result) > 0) task.servedAtMs = performance.now();
       try {
-        const append = await (result ? task.partition.prepare(result) : emptyAppendOf(task));
+        const append = result ? await task.partition.prepare(result) : task.partition.appendOf([]);
         if (append === null) task.failure = null;
         else appends.set(task, append);
       } catch (error) {
@@ -171,6 +175,23 @@ export class Copier {
     return bytes;
   }
 
+  /** A mirror has no retention, so only the source's log start can free a full disk. */
+  async #followStarts(tasks: readonly Task[]): Promise<void> {
+    if (tasks.length === 0) return;
+    const { source, warn } = this.#clusters;
+    try {
+      const starts = await source.offsets(
+        tasks.map(({ partition }) => partition.original),
+        "start",
+      );
+      for (const { partition } of tasks)
+        partition.followStart(offsetIn(starts, partition.original));
+    } catch (error) {
+      // The next fetch reports the start too.
+      warn(asUserError(error).message, codeOf(error));
+    }
+  }
+
   async #fetch(leader: number, tasks: readonly Task[], maxWaitMs: number) {
     const portion = Math.max(chunkBytesMax, fetchBytesMax / this.#loops.size);
     const size = Math.min(this.#loops.get(leader) ?? 0, portion);
@@ -181,10 +202,10 @@ export class Copier {
     const startMs = performance.now();
     const results = await this.#clusters.source.calls.fetch(positions, { maxBytes, maxWaitMs });
     const ms = performance.now() - startMs;
-    const hasBacklog = tasks.some(({ partition }) => partition.lag > 0);
+    const bytes = results.reduce((sum, result) => sum + bytesOf(result), 0);
     if (ms > slowFetchMs) this.#loops.set(leader, Math.max(size / 2, fetchBytesMin));
-    else if (ms < slowFetchMs / 2 && hasBacklog) this.#loops.set(leader, 2 * size);
-    return results;
+    else if (ms < slowFetchMs / 2 && bytes > size / 2) this.#loops.set(leader, 2 * size);
+    return { results, bytes };
   }
 
   async #append(appends: readonly (readonly [Task, Append])[]): Promise<void> {
@@ -227,11 +248,8 @@ function taskOf(partition: PartitionCopy): Task {
   return { partition, isBusy: false, knowsEnd: false, servedAtMs: 0, retryAtMs: 0, failure: null };
 }
 
-/** A mirror has no retention, so only the source's log start can free a full disk. */
-async function emptyAppendOf({ partition, failure }: Task): Promise<Append> {
-  const isFailover = failure !== null && performance.now() - failure.sinceMs < quietFailureMs;
-  if (!isFailover) await partition.followStart();
-  return partition.appendOf([]);
+function bytesOf(result: FetchedBatches | SordiniError): number {
+  return isSdkError(result) ? 0 : result.batches.reduce((sum, { bytes }) => sum + bytes.length, 0);
 }
 
 function isReady({ isBusy, retryAtMs }: Task): boolean {

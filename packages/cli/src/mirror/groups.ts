@@ -1,4 +1,4 @@
-import type { GroupOffset } from "@sordini/client";
+import type { GroupOffset, TopicPartition } from "@sordini/client";
 import type { ListedGroup } from "@sordini/client/internal";
 import { portableMetadataOf } from "@sordini/model";
 import { eachConcurrently } from "@sordini/object-storage/restore";
@@ -64,6 +64,13 @@ export function isBehind(original: Group, copy: Group | undefined, ends: Offsets
   return [...original.offsets.values()].some(
     (each) => offsetOf(copy, each) < Math.min(each.offset, offsetIn(ends, each)),
   );
+}
+
+/** The partitions whose copies start later than their originals. */
+export type LateStarts = readonly (TopicPartition & { readonly start: number })[];
+
+export function isTooOld({ offsets }: Group, starts: LateStarts): boolean {
+  return starts.some((each) => (offsets.get(nameOf(each))?.offset ?? Infinity) < each.start);
 }
 
 /** Returns a group's offset in the partition of `other`, or -1 if it has none. */

@@ -10,6 +10,8 @@ import { type Clusters, nameOf } from "./side.ts";
 import { hasAppEntries, prepareRewrite, type Rewrite } from "./streams.ts";
 import { freshCopyAdvice, type Pair, partitionOf } from "./survey.ts";
 
+const repeatStartMs = 60_000;
+
 export type Append = RestoredRecords & PartitionWithId;
 
 /** The source's log no longer continues the copy, so waiting cannot help. */
@@ -35,6 +37,7 @@ export class PartitionCopy {
   /** Where the mirror's log should start, and the start that its leader has been given. */
   #start: number;
   #sentStart = 0;
+  #sentAtMs = 0;
   #reportedEnd: number;
   #hasAppEntries: boolean | undefined;
 
@@ -74,7 +77,9 @@ export class PartitionCopy {
       if (nextOffsetAt(batch, 0) - this.end > restoredOffsetsMax) break;
       parts.push(batch);
     }
-    if (parts.length === 0 && Math.min(this.#start, this.end) <= this.#sentStart) return null;
+    // The leader does not wait for a slow deletion, which a change of leader can then cancel.
+    const sentStart = performance.now() - this.#sentAtMs < repeatStartMs ? this.#sentStart : 0;
+    if (parts.length === 0 && Math.min(this.#start, this.end) <= sentStart) return null;
     return this.appendOf(parts);
   }
 
@@ -86,13 +91,13 @@ export class PartitionCopy {
   /** The log may end anywhere after an append, because another process may be copying too. */
   onAppended(logEnd: number): void {
     this.end = logEnd;
+    this.#sentAtMs = performance.now();
     this.#sentStart = Math.min(this.#start, logEnd);
   }
 
-  /** Looks up the source's log start, for when no fetch reports it. */
-  async followStart(): Promise<void> {
+  /** Takes the source's log start from a lookup, for when no fetch reports it. */
+  followStart(start: number): void {
     const { source } = this.#clusters;
-    const start = await source.offset(this.original, "start");
     // The lookup goes by name, and the start of a recreated topic must delete nothing here.
     if (source.calls.metadata.topic(this.original.topic)?.topicId !== this.original.topicId) return;
     this.#start = Math.max(this.#start, start);
@@ -136,7 +141,7 @@ export class PartitionCopy {
 
   async #skipDeleted(): Promise<void> {
     const { original, fetchOffset } = this;
-    await this.followStart();
+    this.followStart(await this.#clusters.source.offset(original, "start"));
     if (this.fetchOffset > fetchOffset) return;
     const end = await this.#clusters.source.offset(original, "end");
     if (end < fetchOffset) throw new DivergedError(original, fetchOffset);

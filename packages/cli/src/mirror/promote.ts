@@ -18,6 +18,8 @@ import {
   denialsAmong,
   groupStates,
   isBehind,
+  isTooOld,
+  type LateStarts,
   readersAmong,
   readGroups,
   stateOf,
@@ -66,9 +68,10 @@ export async function promote(
 
   const copies = mirrors.map(({ copy }) => copy);
   await printTopics(invocation, copies, ends);
+  const lateStarts = await findLateStarts(clusters, mirrors);
   const warnings = [
-    ...(await printGroups(invocation, clusters, ends)),
-    ...(await checkCopies(clusters, mirrors)),
+    ...(await printGroups(invocation, clusters, { ends, lateStarts })),
+    ...checkCopies(mirrors, lateStarts),
     ...(await checkScheduled(clusters.source, mirrors)),
   ];
   await invocation.print(warnings.map((text) => `Warning: ${text}`));
@@ -208,15 +211,21 @@ function describeWayBack(copy: Topic): string {
 }
 
 /** Prints the source's groups, and returns the warnings about them. */
-async function printGroups(invocation: Invocation, clusters: Clusters, ends: Offsets) {
+async function printGroups(
+  invocation: Invocation,
+  clusters: Clusters,
+  { ends, lateStarts }: { readonly ends: Offsets; readonly lateStarts: LateStarts },
+) {
   const copies = await readGroups(clusters, "target", { ends });
   const originals = await readGroups(clusters, "source", { ends });
   const warnings = denialsAmong(originals);
   const rows = readersAmong(originals).map((original) => {
     const copy = copies.get(original.group);
-    const state = stateOf(original, copy, ends);
+    const copied = stateOf(original, copy, ends);
+    const hasMoved = copied === "ahead" || copy?.hasMembers;
+    const state = !hasMoved && isTooOld(original, lateStarts) ? "too-old" : copied;
     const warn = (text: string) => warnings.push(`Group "${original.group}": ${text}`);
-    if (state === "ahead") warn(groupStates.ahead);
+    if (state === "ahead" || state === "too-old") warn(groupStates[state]);
     if (original.hasMembers) {
       warn(
         "It has members on the source. Stop them first, or it will repeat what they handle now.",
@@ -240,8 +249,8 @@ async function printGroups(invocation: Invocation, clusters: Clusters, ends: Off
 }
 
 /** Warns of the ways in which a copy is worth less than its original. */
-async function checkCopies(clusters: Clusters, mirrors: readonly Pair[]): Promise<string[]> {
-  const late = new Set((await findLateStarts(clusters, mirrors)).map(({ topic }) => topic));
+function checkCopies(mirrors: readonly Pair[], lateStarts: LateStarts): string[] {
+  const late = new Set(lateStarts.map(({ topic }) => topic));
   const warnings = Array.from(late, describeLateStart);
   for (const { name, original, copy } of mirrors) {
     if (copy.replicationFactor >= original.replicationFactor) continue;

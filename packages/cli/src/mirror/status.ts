@@ -2,10 +2,18 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { eachConcurrently } from "@sordini/object-storage/restore";
 import { inTime } from "../output/amounts.ts";
 import { describeLateStart, findForeignWrites, findLateStarts } from "./checks.ts";
-import { groupStates, isBehind, readersAmong, readGroups, stateOf } from "./groups.ts";
+import {
+  denialsAmong,
+  groupStates,
+  isBehind,
+  isTooOld,
+  readersAmong,
+  readGroups,
+  stateOf,
+} from "./groups.ts";
 import type { CheckOptions, Invocation } from "./invocation.ts";
 import { DivergedError } from "./partition-copy.ts";
-import { type Clusters, nameOf, offsetIn, type Offsets } from "./side.ts";
+import { type Clusters, offsetIn, type Offsets } from "./side.ts";
 import { type Pair, partitionsOf, surveySome, unpaired } from "./survey.ts";
 
 interface TopicStatus {
@@ -76,7 +84,8 @@ async function checkMirrors(clusters: Clusters, mirrors: readonly Pair[], maxLag
   while (!ours.isCurrent && performance.now() < deadlineMs)
     ours = await sleep(pollMs).then(measure);
 
-  const readers = readersAmong(await readGroups(clusters, "source", scope));
+  const current = await readGroups(clusters, "source", scope);
+  for (const denial of denialsAmong(current)) clusters.warn(denial);
   const starts = await source.offsets(originals, "start");
   const sourceEnds = await source.offsets(originals, "end");
   const stableEnds = await source.offsets(originals, "stable");
@@ -84,13 +93,10 @@ async function checkMirrors(clusters: Clusters, mirrors: readonly Pair[], maxLag
   for (const { topic } of lateStarts) clusters.warn(describeLateStart(topic));
   const lateText = `It is more than ${inTime(maxLagMs)} behind. See what \`mirror run\` prints.`;
   const offsets = { starts, goals, sourceEnds, stableEnds, ends: ours.ends };
-  const groups = readers.map((each) => {
+  const groups = readersAmong(current).map((each) => {
     const { group: name, otherTopics } = each;
     const copied = stateOf(each, ours.groups.get(name), sourceEnds);
-    const skips = lateStarts.some(
-      (at) => (each.offsets.get(nameOf(at))?.offset ?? at.start) < at.start,
-    );
-    const state = copied === "ready" && skips ? "too-old" : copied;
+    const state = copied === "ready" && isTooOld(each, lateStarts) ? "too-old" : copied;
     if (state === "ahead") clusters.warn(`Group "${name}": ${groupStates.ahead}`);
     const others = otherTopics.length === 0 ? "" : ` It also reads ${otherTopics.join(", ")}.`;
     const delay = ours.late.some(({ group }) => group === name) ? lateText : null;

@@ -98,8 +98,10 @@ export async function surveySome(clusters: Clusters, pattern?: RegExp): Promise<
   const names = new Set([...mirrors, ...promoted, ...missing, ...stopped].map(({ name }) => name));
   // One misspelled name in 'orders|paymnts' would otherwise go unnoticed.
   const listed = /^\^\(\?:([^([]*)\)\$$/.exec(pattern?.source ?? "")?.[1]?.split("|") ?? [];
-  for (const name of listed.filter((each) => /^[\w.-]+$/.test(each) && !names.has(each))) {
-    if (names.size > 0) warn(`The source has no topic "${name}", or does not grant Read on it.`);
+  for (const name of listed.filter((each) => /^[\w.-]+$/.test(each))) {
+    const own = new RegExp(`^${name}$`);
+    if (names.size === 0 || [...names].some((each) => own.test(each))) continue;
+    warn(`The source has no topic "${name}", or does not grant Read on it.`);
   }
   if (names.size > 0) return found;
   throw new UserError(

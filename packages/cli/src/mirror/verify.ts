@@ -36,6 +36,8 @@ export async function verify(invocation: Invocation, options: CheckOptions): Pro
   const checks = [...found.mirrors, ...found.promoted].flatMap((pair) => {
     const result: TopicResult = { name: pair.name, records: 0, lag: 0, problem: null };
     topics.push(result);
+    if (!pair.copy.isMirror)
+      clusters.warn("Promoted topics are compared only up to the promotion.");
     const common = partitionsOf(pair.copy).slice(0, pair.original.partitions);
     return common.map(({ partition }) => ({ pair, partition, result }));
   });

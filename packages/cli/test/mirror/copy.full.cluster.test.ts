@@ -120,7 +120,7 @@ describe.concurrent("sordini mirror run", () => {
     await source.commit("nightly", "trimmed", 0);
     await copy("trimmed");
     await target.admin.deleteRecords([{ topic: "trimmed", partition: 0, beforeOffset: 1 }]);
-    expect(await mirror("promote trimmed", 1)).toMatch("trimmed starts later");
+    expect(await mirror("promote trimmed", 1)).toMatch(/nightly too-old.*trimmed starts later/s);
     expect(await mirror("status trimmed")).toMatch("nightly too-old");
     expect(await mirror("verify trimmed", 3)).toMatch(
       "before offset 1 were deleted only on Sordini",
