@@ -15,7 +15,7 @@ const stepsPerSliceMax = 128;
 const tasksPerSliceMax = 64;
 
 /** How a slice grows on a saturated event loop. */
-interface Share {
+interface SlicePolicy {
   /** A slice gets 1 ms for this many ms of other work. */
   readonly foregroundWeight: number;
   readonly sliceMsMax: number;
@@ -24,13 +24,13 @@ interface Share {
   readonly schedulers: WeakMap<Timers, BackgroundScheduler>;
 }
 
-const backgroundShare: Share = {
+const backgroundPolicy: SlicePolicy = {
   foregroundWeight: 3,
   sliceMsMax: 5,
   averagedTicks: 1,
   schedulers: new WeakMap(),
 };
-const readShare: Share = {
+const readPolicy: SlicePolicy = {
   foregroundWeight: 1 / 2,
   sliceMsMax: 16,
   averagedTicks: 32,
@@ -42,7 +42,7 @@ const readShare: Share = {
  * object, which therefore identifies its event loop.
  */
 export function backgroundOf(loop: EventLoop): BackgroundScheduler {
-  return schedulerOf(loop, backgroundShare);
+  return schedulerOf(loop, backgroundPolicy);
 }
 
 /**
@@ -50,14 +50,14 @@ export function backgroundOf(loop: EventLoop): BackgroundScheduler {
  * and does not wait for compaction, because a consumer must be faster than its producers.
  */
 export function largeReadsOf(loop: EventLoop): BackgroundScheduler {
-  return schedulerOf(loop, readShare);
+  return schedulerOf(loop, readPolicy);
 }
 
-function schedulerOf({ clock, timers }: EventLoop, share: Share): BackgroundScheduler {
-  let scheduler = share.schedulers.get(timers);
+function schedulerOf({ clock, timers }: EventLoop, policy: SlicePolicy): BackgroundScheduler {
+  let scheduler = policy.schedulers.get(timers);
   if (scheduler === undefined) {
-    scheduler = new BackgroundScheduler({ clock, timers }, share);
-    share.schedulers.set(timers, scheduler);
+    scheduler = new BackgroundScheduler({ clock, timers }, policy);
+    policy.schedulers.set(timers, scheduler);
   }
   return scheduler;
 }
@@ -76,7 +76,7 @@ export type { BackgroundScheduler };
  */
 class BackgroundScheduler {
   readonly #loop: EventLoop;
-  readonly #share: Share;
+  readonly #policy: SlicePolicy;
   readonly #waiting = new Fifo<() => void>();
   #isScheduled = false;
   #scheduledAtMs = 0;
@@ -86,9 +86,9 @@ class BackgroundScheduler {
   #stepsLeft = 0;
   #isFirstTaken = false;
 
-  constructor(loop: EventLoop, share: Share) {
+  constructor(loop: EventLoop, policy: SlicePolicy) {
     this.#loop = loop;
-    this.#share = share;
+    this.#policy = policy;
   }
 
   /** What is left of the current slice, for a task that chooses the size of its step. */
@@ -146,7 +146,7 @@ class BackgroundScheduler {
 
   readonly #startSlice = (): void => {
     const now = this.#loop.clock.monotonicMs();
-    const { foregroundWeight, sliceMsMax, averagedTicks } = this.#share;
+    const { foregroundWeight, sliceMsMax, averagedTicks } = this.#policy;
     const earlierMs = this.#foregroundMs * (averagedTicks - 1);
     this.#foregroundMs = (earlierMs + (now - this.#scheduledAtMs)) / averagedTicks;
     const portionMs = this.#foregroundMs / foregroundWeight;
