@@ -47,7 +47,9 @@ async function start(replicas: readonly NodeId[], more: Readonly<Record<string, 
     const found: string[] = [];
     const text = (bytes: Uint8Array | null) => bytes && new TextDecoder().decode(bytes);
     for (let offset = log.logStart; offset < log.logEnd; ) {
-      const read = await log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
+      const reading = log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
+      // A large read may wait for a tick of the virtual event loop.
+      const [read] = await Promise.all([reading, cluster.time.settle()]);
       for (const chunk of read.recordSets) {
         for (const batch of iterateBatches(chunk)) {
           for (const { key, value } of iterateRecords(recordBytesOf(chunk, batch), batch.header)) {
