@@ -24,7 +24,7 @@ export interface EvictionPolicy {
   readonly total: number;
   /** Above this many bytes of one client, that client's largest lease is evicted. */
   readonly perClient: number;
-  /** Makes `evictStalled` evict leases that have released nothing for `timeoutMs`. */
+  /** Makes `evictStalled` evict leases that have made no progress for `timeoutMs`. */
   readonly stall?: { readonly clock: Pick<Clock, "monotonicMs">; readonly timeoutMs: Millis };
 }
 
@@ -166,15 +166,18 @@ export class Budget<Client = string> {
   resize(lease: Lease<Client>, bytes: number): void {
     const change = bytes - lease.bytes;
     if (change === 0) return;
-    if (change < 0 || lease.bytes === 0) {
-      lease.lastProgressMs = this.#eviction?.stall?.clock.monotonicMs() ?? 0;
-    }
+    if (change < 0 || lease.bytes === 0) this.recordProgress(lease);
     if (lease.bytes === 0) this.#leases.add(lease);
     if (bytes === 0) this.#leases.delete(lease);
     lease.bytes = bytes;
     if (change < 0) return this.release(lease.client, -change);
     this.acquire(lease.client, change);
     if (this.#eviction !== undefined) this.#evictExcess(lease.client, this.#eviction);
+  }
+
+  /** Restarts a lease's stall timeout. Shrinking a lease does that too. */
+  recordProgress(lease: Lease<Client>): void {
+    lease.lastProgressMs = this.#eviction?.stall?.clock.monotonicMs() ?? 0;
   }
 
   /** Evicts the leases that have stalled. The owner of the budget calls this periodically. */

@@ -102,7 +102,8 @@ export class KafkaServer {
 
   /** Serves a connection. The caller passes all input to `receive` and reports `closed`. */
   serve(accepted: Accepted): Pick<Connection, "receive" | "closed"> {
-    const transport = new SlicedTransport(accepted.transport, this.#options);
+    const onSliceSent = (): void => connection.onSliceSent();
+    const transport = new SlicedTransport(accepted.transport, this.#options, onSliceSent);
     const { address, identity, relayed } = accepted;
     const { admission = alreadyAdmitted, onIdle, onClientId } = accepted;
     const broker = this.#broker;

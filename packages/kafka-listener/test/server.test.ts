@@ -15,16 +15,17 @@ function newBudget(): Budget<object> {
   return new Budget({ total: 9_000 });
 }
 
-function startServer(): KafkaServer {
+const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
+
+function startServer(unread = newBudget()): KafkaServer {
   const inbound = new FairScheduler<object>({ timers: { soon: () => undefined } });
-  const budgets = { received: newBudget(), unread: newBudget(), inFlight: newBudget(), inbound };
-  const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
+  const budgets = { received: newBudget(), unread, inFlight: newBudget(), inbound };
   const timers: Timers = {
     after: (delayMs, callback) => {
       const timer = setTimeout(callback, delayMs);
       return { cancel: () => clearTimeout(timer) };
     },
-    soon: silent,
+    soon: (callback) => void setTimeout(callback),
   };
   const options = { listener: "OUTSIDE", log, budgets, requestBytesMax: 1 << 25, idleMsMax };
   const server = new KafkaServer({ ...options, clock, timers });
@@ -33,15 +34,18 @@ function startServer(): KafkaServer {
     transactionVersion: 0,
     metadataOffset: 0,
   });
-  server.open({ canAccept: () => true, describeCluster } as unknown as BrokerApi);
+  const group = { groupId: "g".repeat(1_000), protocolType: "", state: "Empty", type: "classic" };
+  const listGroups = async () => Array.from({ length: 16_000 }, () => group);
+  const broker = { canAccept: () => true, canAuthorize: () => true, describeCluster, listGroups };
+  server.open(broker as unknown as BrokerApi);
   return server;
 }
 
-/** Connects a client that sends the same bytes every second. */
-function connectTo(server: KafkaServer, bytes: Uint8Array) {
+/** Connects a client that sends the same bytes every second. `read` receives the responses. */
+function connectTo(server: KafkaServer, bytes: Uint8Array, read = (sent: () => void) => sent()) {
   const client = { isOpen: true };
   const transport = {
-    write: (_: Uint8Array, sent: () => void) => sent(),
+    write: (_: Uint8Array, sent: () => void) => read(sent),
     cork: silent,
     uncork: silent,
     pause: silent,
@@ -71,5 +75,21 @@ test("connections.max.idle.ms closes connections that complete no request", asyn
   expect([idle, slow, active].map(({ isOpen }) => isOpen)).toEqual([true, true, true]);
   await vi.advanceTimersByTimeAsync(idleMsMax);
   expect([idle, slow, active].map(({ isOpen }) => isOpen)).toEqual([false, false, true]);
+  server.close();
+});
+
+/** A ListGroups v0 request, whose response has 16 MB. */
+const listGroups = Buffer.from("0000000a00100000000000010000", "hex");
+
+test("a client that reads a large response slowly has not stalled", async () => {
+  const stall = { clock, timeoutMs: 2_000 };
+  const eviction = { subject: "Responses", total: 1 << 30, perClient: 1 << 30, stall };
+  const unread = new Budget<object>({ total: 1, eviction });
+  const server = startServer(unread);
+  const slow = connectTo(server, listGroups, (sent) => void setTimeout(sent, 1_000));
+  const stalled = connectTo(server, listGroups, silent);
+  await vi.advanceTimersByTimeAsync(2 * stall.timeoutMs);
+  unread.evictStalled();
+  expect([slow.isOpen, stalled.isOpen]).toEqual([true, false]);
   server.close();
 });

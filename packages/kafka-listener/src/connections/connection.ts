@@ -162,6 +162,11 @@ export class Connection {
     if (this.#unparsed.buffer === chunk.buffer) this.#unparsed = copyOf(this.#unparsed);
   }
 
+  /** Reports that the client has taken part of a large response, so that it has not stalled. */
+  onSliceSent(): void {
+    this.#options.budgets.unread.recordProgress(this.#unread);
+  }
+
   /** Closes the connection and reports the reason, unless it is closed already. */
   reject(reason: string): void {
     if (!this.#isOpen) return;

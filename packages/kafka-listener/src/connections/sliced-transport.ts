@@ -9,14 +9,16 @@ import type { Transport } from "./connection.ts";
 export class SlicedTransport implements Transport {
   readonly #socket: Transport;
   readonly #loop: EventLoop;
+  readonly #onSliceSent: () => void;
   /** The unwritten parts. Their connection counts them against its budget until `sent`. */
   readonly #waiting = new Fifo<{ bytes: Uint8Array; readonly sent: () => void }>();
   /** What the current slice can still take. It is 0 whenever a part is waiting. */
   #freeBytes = unslicedBytesMax;
 
-  constructor(socket: Transport, loop: EventLoop) {
+  constructor(socket: Transport, loop: EventLoop, onSliceSent: () => void) {
     this.#socket = socket;
     this.#loop = loop;
+    this.#onSliceSent = onSliceSent;
   }
 
   write(bytes: Uint8Array, sent: () => void): void {
@@ -33,7 +35,10 @@ export class SlicedTransport implements Transport {
       this.#socket.write(bytes, sent);
       return null;
     }
-    this.#socket.write(bytes.subarray(0, count), () => this.#scheduleSlice());
+    this.#socket.write(bytes.subarray(0, count), () => {
+      this.#onSliceSent();
+      this.#scheduleSlice();
+    });
     return bytes.subarray(count);
   }
 

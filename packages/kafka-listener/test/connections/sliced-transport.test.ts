@@ -27,10 +27,8 @@ function connect() {
     destroy: ignore,
   };
   const timers = { soon: (task: () => void) => void tasks.push(task) } as unknown as Timers;
-  const transport = new SlicedTransport(socket, {
-    clock: { monotonicMs: () => state.nowMs },
-    timers,
-  });
+  const clock = { monotonicMs: () => state.nowMs };
+  const transport = new SlicedTransport(socket, { clock, timers }, ignore);
   const respond = (...sizes: number[]) => {
     transport.cork();
     for (const size of sizes) {
