@@ -48,6 +48,7 @@ test("repairing the only replica keeps the intact batches and allows new writes"
   expect(preview.stderr).toBe("");
   expect(preview.stdout).toContain("kept: 2 batches");
   expect(preview.stdout).toContain("lost: 1 offset: 1\n");
+  expect(preview.stdout).toContain("can change a transaction's outcome");
   expect(preview.stdout).toContain("Nothing was changed.");
   expect(readFileSync(path).equals(bytes)).toBe(true);
 

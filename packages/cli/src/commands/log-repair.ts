@@ -18,6 +18,10 @@ const logsHelp =
 /** The maximum number of lost offset ranges that are listed. */
 const rangesShownMax = 20;
 
+const markerWarning =
+  "  Warning: this repair can change a transaction's outcome. If a lost offset held a commit or " +
+  "abort marker, that transaction gets the outcome of its producer's next one.\n";
+
 /** `sordini log repair DIRECTORY [LOG...]` */
 export function logRepair(context: Context): Command {
   return describedCommand("repair", {
@@ -110,7 +114,7 @@ function formatReport(report: RepairReport): string {
     lostRanges.length > rangesShownMax
       ? ` and ${lostRanges.length - rangesShownMax} more ranges`
       : "";
-  return `${kept}\n  lost: ${counted(count, "offset")}: ${ranges}${more}\n`;
+  return `${kept}\n  lost: ${counted(count, "offset")}: ${ranges}${more}\n${markerWarning}`;
 }
 
 function rangeText({ from, to }: OffsetRange): string {
