@@ -16,7 +16,9 @@ test("no acknowledged record is destroyed beyond the fault model (I80)", async (
 }, 300_000);
 
 test("a rebuilt cluster serves and uploads again once it has adopted its store", async () => {
-  const { violation, counts } = await runScenario(drawDisasterScenario(2892823018));
+  const drawn = drawDisasterScenario(1);
+  const shape = { ...drawn.shape, controllers: 1, hasStore: true };
+  const { violation, counts } = await runScenario({ ...drawn, shape, disaster: "rebuild" });
   expect(violation).toBeNull();
   expect(counts["disaster: rebuild"]).toBeGreaterThan(0);
 }, 120_000);

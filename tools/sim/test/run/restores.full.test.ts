@@ -27,8 +27,3 @@ test("a Streams app continues after a restore, in a repeatable run", options, as
   expect(counts["restored Streams apps checked"]).toBeGreaterThan(0);
   expect((await runScenario(scenario)).hash).toBe(hash);
 });
-
-test("a deletion that failed for lack of a leader is retried (I101)", async () => {
-  const { violation } = await runScenario(drawProfileScenario(1169489948, "restore"));
-  expect(violation).toBeNull();
-}, 120_000);

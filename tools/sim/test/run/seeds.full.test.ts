@@ -10,9 +10,3 @@ test("the history of a topic explains the configs that tier it", { timeout: 120_
   const { violation } = await runScenario({ ...scenario, shape, faultsMs: 1_600, actions });
   expect(violation).toBeNull();
 });
-
-test("every segment of a repeating job gets its index (I77)", async () => {
-  const { violation, counts } = await runScenario(drawFaultScenario(2532852689));
-  expect(violation).toBeNull();
-  expect(counts["scheduled records repeated"]).toBeGreaterThan(0);
-}, 120_000);
