@@ -10,10 +10,8 @@ import {
 import { serverNodeFlags } from "@sordini/server/node-flags";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { main } from "./compose-as-processes.ts";
 import { clientPortsOf, type ComposeService, readComposeFile } from "./compose/file.ts";
 import { readDockerfile } from "./compose/image.ts";
-import { assignPorts, listeningPorts, localEnvironment } from "./compose/local-environment.ts";
 
 // These tests check the compose files without a container engine. The settings go through the
 // server's own loader, so an unknown key fails here.
@@ -102,7 +100,6 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
 
   test("each node has a health check and enough time to shut down", () => {
     for (const { service } of nodes) {
-      // The services also run as processes of one machine, where a check has to name its server.
       const settings = image.command.slice(-2);
       expect(service.healthcheck.command).toEqual([...image.healthcheck, ...settings]);
       expect(service.stopGraceMs).toBeGreaterThan(30_000);
@@ -115,35 +112,6 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
       expect(awaited).toEqual(config.isController ? [] : controllers.map((c) => c.service.name));
       for (const { condition } of service.dependsOn) expect(condition).toBe("service_healthy");
     }
-  });
-
-  test("every address maps to a loopback port when the services run as processes", () => {
-    const endpoints = listeningPorts(file);
-    const localPorts = assignPorts(
-      file,
-      endpoints.map((_, index) => 40_000 + index),
-    );
-    for (const { service } of nodes) {
-      const local = localEnvironment(file, service, { localPorts, volumesDirectory: "/v" });
-      const addresses = Object.values(local).flatMap((value) => value.match(/[\w.]+:\d+/g) ?? []);
-      for (const address of addresses) expect(address).toMatch(/^127\.0\.0\.1:400\d\d$/);
-      expect(local["KAFKA_LOG_DIRS"]).toBe(join("/v", `${service.name}-data`));
-    }
-  });
-
-  test("an unknown service or a port without a listener is rejected", () => {
-    const localPorts = assignPorts(
-      file,
-      listeningPorts(file).map(() => 1),
-    );
-    const { service } = brokers[0] as (typeof brokers)[0];
-    const localWith = (address: string) => {
-      const changed = { ...service, environment: { KAFKA_ADVERTISED_LISTENERS: address } };
-      return () => localEnvironment(file, changed, { localPorts, volumesDirectory: "/v" });
-    };
-    expect(localWith("PLAINTEXT://broker-9:19092")).toThrow("no service at broker-9:19092");
-    expect(localWith("PLAINTEXT://localhost:9999")).toThrow("no service at localhost:9999");
-    expect(localWith("PLAINTEXT://broker-2:1")).toThrow("broker-2 does not listen on 1");
   });
 });
 
@@ -237,11 +205,5 @@ describe("an unsupported compose file", () => {
     const path = join(directory, "compose.yml");
     writeFileSync(path, text);
     expect(() => readComposeFile(path)).toThrow(message);
-  });
-
-  test("makes the script exit with code 1", async () => {
-    const path = join(directory, "compose.yml");
-    writeFileSync(path, "networks: {}\nservices: {}");
-    expect(await main(["--file", path])).toBe(1);
   });
 });

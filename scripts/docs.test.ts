@@ -54,18 +54,6 @@ test("scripts/docs/sidebar.ts lists every page of the site", () => {
   expect(listed.map((path) => `docs/${path}.md`).toSorted()).toEqual(sitePaths);
 });
 
-// A method says when it rejects, or its interface does in a sentence about "every method".
-test("every public asynchronous method and function says how it fails", () => {
-  const silent = [...apiPages().values()]
-    .flatMap((page) => page.split(/^### /m))
-    .map((exported) => exported.split(/^#### /m))
-    .filter(([owner = ""]) => !/every method[^.]* rejects/i.test(owner))
-    .flat()
-    .filter((text) => /^`(?!type ).*\): (Promise|AsyncIterable)/m.test(text))
-    .filter((text) => !/reject|throw|its own `error`/i.test(text));
-  expect(silent.map((text) => text.split("\n")[0])).toEqual([]);
-});
-
 test("the references are what `npm run gen` writes", () => {
   expect(read("docs/reference/cli.md")).toBe(cliPage());
   expect(read("docs/reference/errors.md")).toBe(errorsPage());

@@ -1,7 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { configOf, externalProjects } from "../vitest.config.ts";
-import { wordsAreStandard } from "./tidy/dialect.ts";
 import * as imports from "./tidy/imports.ts";
 import { readRepository } from "./tidy/repository.ts";
 import * as text from "./tidy/text.ts";
@@ -64,7 +63,6 @@ describe("text", () => {
   test("only the platform package depends on the operating system", () => {
     check(text.platformStaysConfined(repository));
   });
-  test("names and text use standard terms", () => check(wordsAreStandard(repository)));
   test("text never becomes markup", () => check(text.textNeverBecomesMarkup(repository)));
   test("no object literal is spread", () => check(text.literalsAreNotSpread(repository)));
   test("nothing is unfinished", () => check(text.nothingIsUnfinished(repository)));

@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { parse } from "yaml";
 
 // This module reads the subset of the compose format that this repository uses. Any other key is an
@@ -8,8 +7,6 @@ import { parse } from "yaml";
 export interface ComposeService {
   readonly name: string;
   readonly image: string;
-  /** The path of the Dockerfile, relative to the working directory. */
-  readonly dockerfile: string;
   readonly environment: Readonly<Record<string, string>>;
   readonly ports: readonly PublishedPort[];
   readonly volumes: readonly Mount[];
@@ -38,10 +35,6 @@ export interface Dependency {
 export interface Healthcheck {
   /** The command, without Docker's leading `CMD`. */
   readonly command: readonly string[];
-  readonly intervalMs: number;
-  readonly timeoutMs: number;
-  readonly retries: number;
-  readonly startPeriodMs: number;
 }
 
 export interface ComposeFile {
@@ -88,7 +81,7 @@ export function readComposeFile(path: string): ComposeFile {
     .filter(([, fields]) => !("profiles" in fields))
     .map(([name, fields]) => {
       try {
-        return readService(name, fields, dirname(path));
+        return readService(name, fields);
       } catch (error) {
         throw new Error(`${path}: ${name}: ${(error as Error).message}`, { cause: error });
       }
@@ -96,14 +89,12 @@ export function readComposeFile(path: string): ComposeFile {
   return { services, volumes: Object.keys(file["volumes"] ?? {}) };
 }
 
-function readService(name: string, fields: Fields, directory: string): ComposeService {
+function readService(name: string, fields: Fields): ComposeService {
   const unknown = Object.keys(fields).find((key) => !serviceKeys.includes(key));
   if (unknown !== undefined) throw new Error(`${unknown} is not supported`);
-  const build = fields["build"] as { readonly context: string; readonly dockerfile: string };
   return {
     name,
     image: text(fields, "image"),
-    dockerfile: join(directory, build.context, build.dockerfile),
     environment: readEnvironment((fields["environment"] ?? {}) as Fields),
     ports: ((fields["ports"] ?? []) as readonly string[]).map(readPort),
     volumes: ((fields["volumes"] ?? []) as readonly string[]).map(readMount),
@@ -136,13 +127,7 @@ function readMount(mount: string): Mount {
 function readHealthcheck(fields: Fields): Healthcheck {
   const [kind, ...command] = (fields["test"] ?? []) as readonly string[];
   if (kind !== "CMD") throw new Error(`healthcheck.test: ["CMD", ...], found ${String(kind)}`);
-  return {
-    command,
-    intervalMs: durationMs(text(fields, "interval")),
-    timeoutMs: durationMs(text(fields, "timeout")),
-    retries: Number(fields["retries"]),
-    startPeriodMs: durationMs(text(fields, "start_period")),
-  };
+  return { command };
 }
 
 function durationMs(text: string): number {

@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 
 /** The instructions of the Dockerfile's last stage that define how a container runs. */
 export interface Image {
@@ -38,24 +37,4 @@ export function readDockerfile(path: string): Image {
     stopSignal: argument(/^STOPSIGNAL (.*)$/),
     baseImages: from.map((line) => line.split(" ")[1] as string),
   };
-}
-
-const root = join(import.meta.dirname, "../..");
-
-/** Maps the programs and files of the image to their equivalents in this checkout. */
-const localEquivalents: Readonly<Record<string, readonly string[]>> = {
-  node: [process.execPath],
-  "/opt/sordini/lib/server.js": [join(root, "packages/server/bin/server.js")],
-  sordini: [process.execPath, join(root, "packages/cli/bin/sordini.js")],
-  "/opt/sordini/image/health": [
-    process.execPath,
-    join(root, "packages/cli/bin/sordini.js"),
-    "health",
-  ],
-  "/mnt/shared/config/server.properties": [join(root, "deploy/server.properties")],
-};
-
-/** Translates a command of the image so that it runs from this checkout. */
-export function localCommand(command: readonly string[]): string[] {
-  return command.flatMap((word) => localEquivalents[word] ?? [word]);
 }

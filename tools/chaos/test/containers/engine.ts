@@ -18,8 +18,7 @@ export async function hasEngineFor(what: string): Promise<boolean> {
     return true;
   } catch (error) {
     process.stderr.write(
-      `SKIPPED: ${what}: this needs a container engine and \`docker compose\`. ` +
-        `compose.nightly.cluster.test.ts runs the same services as processes. ${String(error)}\n`,
+      `SKIPPED: ${what}: this needs a container engine and \`docker compose\`. ${String(error)}\n`,
     );
     return false;
   }
