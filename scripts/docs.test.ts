@@ -124,8 +124,7 @@ test("source files that the contributor documentation mentions exist", () => {
 });
 
 test("every page and section of docs/ that a file names exists", () => {
-  // The archive names a deleted file on purpose.
-  const search = ["grep", "-IF", "docs/", "--", ":!docs/adr/README.md"];
+  const search = ["grep", "-IF", "docs/"];
   const lines = execFileSync("git", search, { cwd: root, encoding: "utf8" }).split("\n");
   // This leaves out other directories and web sites of that name, and the dot after a sentence.
   const mention = /(?<=[^\w/.-]|\.\.\/|\/main\/)docs\/[\w./#-]*\w/g;
