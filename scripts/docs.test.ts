@@ -140,7 +140,7 @@ test("every page and section of docs/ that a file names exists", () => {
 });
 
 test("the known bugs and the security scenarios have the tests that their pages promise", () => {
-  const bugs = [...read("docs/known-bugs.md").matchAll(/^\| (B\d+) \|.*`(.+)` \|$/gm)];
+  const bugs = [...read("docs/invariants.md").matchAll(/^- \*\*(B\d+)\*\* .*\n {2}`(.+)`$/gm)];
   expect(bugs).not.toEqual([]);
   for (const [, id, path = ""] of bugs) {
     expect(new RegExp(`\\b${id}\\b`, "i").test(`${path} ${read(path)}`), `bug ${id}`).toBe(true);
