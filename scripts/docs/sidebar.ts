@@ -169,6 +169,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Database example": "integrations/postgres-files",
     },
     Limits: {
+      "Lost, repeated or exposed data": "limits/index",
       SDK: "limits/sdk",
       Queues: "limits/queues",
       Streams: "limits/streams",

@@ -183,7 +183,7 @@ class World {
   }
 
   // Delayed requests outlive the in-memory state, except for the pairs that
-  // docs/design/transactions.md#limits excludes.
+  // docs/limits/cluster.md#delayed-transaction-requests excludes.
   #restart(act: () => void): void {
     const before = this.#metadata;
     act();

@@ -12,7 +12,7 @@ export class FaultModelExceeded extends Error {
 /**
  * Interrupts the run at an election that the fault model excludes: a replica with a stale disk was
  * eligible, and every intact eligible replica stayed away for the whole wait. The controller then
- * has no way to notice the missing records (docs/design/replication.md#limits).
+ * has no way to notice the missing records (docs/limits/cluster.md#disk-snapshots).
  */
 export function watchExemptElections(cluster: SimCluster, budget: CorruptionBudget): void {
   const reportedAtMs = new Map<string, Millis>();

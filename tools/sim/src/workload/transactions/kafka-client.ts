@@ -118,7 +118,8 @@ export class KafkaClient {
 
   /**
    * In version 1, only the strict check promises to stop a copy whose retry went to another broker
-   * (docs/design/transactions.md#limits). Without that check, the network loses such a copy.
+   * (docs/limits/cluster.md#delayed-transaction-requests). Without that check, the network loses
+   * such a copy.
    */
   #dropCopiesElsewhere({ api, version }: { api: Api; version: number }, brokerId: NodeId): void {
     if (this.client.cluster.shape.checksConnectionsStrictly) return;
