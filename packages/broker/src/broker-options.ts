@@ -51,6 +51,8 @@ export interface BrokerConfig {
   readonly produceInFlightBytesMax: number;
   /** `log.retention.check.interval.ms`. */
   readonly retentionCheckMs: Millis;
+  /** The length of all `controller.quota.window.num` windows together. Default: 11 s. */
+  readonly mutationBurstMs?: Millis;
 }
 
 export interface BrokerOptions extends PipelineOptions {

@@ -103,7 +103,7 @@ function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: Start
     authorizer: options.authorizer ?? createAuthorizer(options, view),
     waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),
     timeLookups: new TimeLookupQueue({ clock, timers }),
-    quotas: new ClientQuotas({ view, clock, timers, meter: options.meter }),
+    quotas: new ClientQuotas({ view, clock, timers, meter: options.meter }, options.config),
     budgets,
     produceBudget: budgets.produceBytes,
     producerBudget: new ProducerBudget({

@@ -208,6 +208,20 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     doc: "How often the broker checks for log segments that have exceeded their retention.",
   },
   {
+    key: "controller.quota.window.num",
+    type: integer("int", { min: 1 }),
+    defaultValue: "11",
+    doc:
+      "A client may use its controller_mutation_rate of this many windows at once (KIP-599). " +
+      "Set it on the brokers, because they enforce that quota.",
+  },
+  {
+    key: "controller.quota.window.size.seconds",
+    type: integer("int", { min: 1 }),
+    defaultValue: "1",
+    doc: "The length of each window of controller.quota.window.num.",
+  },
+  {
     key: "auto.leader.rebalance.enable",
     type: boolean(),
     defaultValue: "true",

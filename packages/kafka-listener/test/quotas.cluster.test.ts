@@ -9,7 +9,11 @@ let client: Client;
 let broker: Conversation;
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 });
+  const settings = {
+    "controller.quota.window.num": "5",
+    "controller.quota.window.size.seconds": "1000",
+  };
+  cluster = await startCluster({ brokers: 1, settings });
   client = new Client({ bootstrap: cluster.bootstrap });
   broker = await Conversation.open(cluster.bootstrap);
 });
@@ -48,6 +52,20 @@ test("Kafka's protocol and the SDK manage the same quotas", async () => {
   expect(described.entries).toEqual([
     { entity: sorted, values: [{ key: "request_percentage", value: 12.5 }] },
   ]);
+});
+
+test("the controller.quota.window settings size the burst of mutations (KIP-599)", async () => {
+  const setRate = (controllerMutationRate: number | null) =>
+    client.admin().alterQuotas([{ entity: { user: null }, limits: { controllerMutationRate } }]);
+  const create = (name: string) => {
+    const topics = [{ name, numPartitions: 4, replicationFactor: 1, assignments: [], configs: [] }];
+    return broker.send(apis.createTopics, 7, { topics, timeoutMs: 30_000 });
+  };
+  // Five windows of 1,000 seconds allow five partitions at once.
+  await setRate(0.001);
+  expect(await create("first")).toMatchObject({ throttleTimeMs: 0, topics: [{ errorCode: 0 }] });
+  expect((await create("second")).throttleTimeMs).toBeGreaterThan(0);
+  await setRate(null);
 });
 
 test("connections over an address's rate are closed until the quota is removed", async () => {

@@ -268,6 +268,7 @@ function createBroker(
   const { onFailed, onWantsRestart } = options;
   const { replicationListener } = config;
   assert(replicationListener !== null, "a broker must have a replication listener");
+  const quotaWindowMs = 1_000 * config.number("controller.quota.window.size.seconds");
   return new Broker({
     config: {
       clusterId,
@@ -287,6 +288,7 @@ function createBroker(
       replicaLagMsMax: config.number("replica.lag.time.max.ms"),
       produceInFlightBytesMax: config.number("sordini.produce.in.flight.bytes"),
       retentionCheckMs: config.number("log.retention.check.interval.ms"),
+      mutationBurstMs: config.number("controller.quota.window.num") * quotaWindowMs,
     },
     directories: [(events, clock) => openDirectory(options, events, clock)],
     features: featuresOf(config),

@@ -36,10 +36,12 @@ const sweepIntervalMs = 1_000;
 export class BucketTable {
   readonly #entries = new Map<string, { limit: Limit; readonly bucket: TokenBucket }>();
   readonly #sizeMax: number;
+  readonly #policies: typeof quotaPolicies;
   #nextSweepAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(sizeMax: number) {
+  constructor(sizeMax: number, policies = quotaPolicies) {
     this.#sizeMax = sizeMax;
+    this.#policies = policies;
   }
 
   get size(): number {
@@ -52,7 +54,7 @@ export class BucketTable {
     const id = hasOwn ? limit.bucketId : limit.overflowId;
     let entry = this.#entries.get(id);
     if (entry === undefined) {
-      entry = { limit, bucket: new TokenBucket(limit.perSecond, quotaPolicies[limit.key]) };
+      entry = { limit, bucket: new TokenBucket(limit.perSecond, this.#policies[limit.key]) };
       this.#entries.set(id, entry);
     }
     entry.limit = limit;

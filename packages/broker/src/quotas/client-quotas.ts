@@ -53,7 +53,7 @@ export type ConnectionRateLimit = "connection_creation_rate" | "max.connection.c
 /** Enforces the quotas in the metadata on this broker (docs/design/requests.md#pipeline). */
 export class ClientQuotas {
   readonly #options: ClientQuotasOptions;
-  readonly #buckets = new BucketTable(bucketsMax);
+  readonly #buckets: BucketTable;
   readonly #allConnections = new TokenBucket(1, quotaPolicies.connection_creation_rate);
   /** A function for each running delay, which shortens it if the quota now allows that. */
   readonly #delays = new Set<() => void>();
@@ -66,7 +66,10 @@ export class ClientQuotas {
   /** Caches the limits of each connection. Null means unlimited. */
   #limits = new WeakMap<Caller, Map<ClientQuotaKey, Limit | null>>();
 
-  constructor(options: ClientQuotasOptions) {
+  constructor(options: ClientQuotasOptions, config: { readonly mutationBurstMs?: Millis } = {}) {
+    const burstMs = config.mutationBurstMs ?? quotaPolicies.controller_mutation_rate.burstMs;
+    const policies = { ...quotaPolicies, controller_mutation_rate: { burstMs } };
+    this.#buckets = new BucketTable(bucketsMax, policies);
     this.#options = options;
     this.#quotas = options.view.image.quotas;
   }
