@@ -6,6 +6,9 @@ import { notInSync } from "./not-in-sync.ts";
 import { watchOverload } from "./overload.ts";
 import { deadlines, type Simulation } from "./simulation.ts";
 
+/** The default `transactionTimeoutMs` of a Streams app. */
+const streamsTransactionMsMax = 60_000;
+
 /** The phase after the faults, in which every liveness property must hold within its deadline. */
 export class Recovery {
   readonly #simulation: Simulation;
@@ -133,8 +136,17 @@ export class Recovery {
     };
     let isFinished = false;
     void streams.finish(onPoll).then(() => (isFinished = true));
+    // The deadline starts again when a transaction from the time of the faults times out. A new
+    // coordinator cannot know that its instance is dead, and the tasks must wait for its outcome.
+    const lastTimeoutMs = cluster.nowMs + streamsTransactionMsMax;
+    const timeouts = () => cluster.counts.of("Aborted a transaction that exceeded its timeout");
     const isDone = () => isFinished;
-    await this.#simulation.runUntil(deadlines.streams, isDone, () => streams.outstanding);
+    while (!isDone()) {
+      const before = timeouts();
+      const hasTimedOut = () => cluster.nowMs <= lastTimeoutMs && timeouts() > before;
+      const endsWait = () => isDone() || hasTimedOut();
+      await this.#simulation.runUntil(deadlines.streams, endsWait, () => streams.outstanding);
+    }
   }
 
   /** Waits until the share group has finished all of its records (L17). */

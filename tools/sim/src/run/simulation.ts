@@ -47,7 +47,6 @@ export const deadlines = {
   transactions: { invariant: "L6", msMax: 40_000 },
   scheduler: { invariant: "L18", msMax: 30_000 },
   registry: { invariant: "L14", msMax: 30_000 },
-  // A crashed instance may leave a transaction open until its timeout of 60 seconds.
   streams: { invariant: "L15", msMax: 90_000 },
   share: { invariant: "L17", msMax: 60_000 },
   store: { invariant: "L19", msMax: 60_000 },
