@@ -1,6 +1,7 @@
 import type { Millis, NodeId } from "@sordini/base";
-import type { Image } from "@sordini/metadata";
+import { type Image, partitionOf, partitionsOf, topicsOf } from "@sordini/metadata";
 import { InvariantViolation } from "./cluster-view.ts";
+import type { ReplicationChecker } from "./replication/replication-checker.ts";
 
 /** A verdict uses the last 2.5 seconds of reports, and takes a moment to commit. */
 const verdictDelayMsMax = 4_000;
@@ -29,6 +30,29 @@ export function checkDegradations(
     const text = `the healthy broker ${brokerId} was degraded because ${degraded}`;
     throw new InvariantViolation("I100", text);
   }
+}
+
+/**
+ * Returns patterns for the quarantine directories that I80 requires after a change of the metadata.
+ *
+ * Suppose that broker 2 leads epoch 0 with an uncommitted tail. Broker 1 is elected for epoch 1,
+ * but dies before it leads, so the partition goes offline. It returns without the tail. Every node
+ * would see the same if it had committed the tail in epoch 1, and its disk had been rolled back.
+ * Only the simulator knows better, so broker 2 must keep a copy.
+ */
+export function requiredCopies(
+  { before, image }: { readonly before: Image; readonly image: Image },
+  replication: ReplicationChecker,
+): RegExp[] {
+  const states = topicsOf(before).flatMap((topic) => partitionsOf(topic));
+  return states.flatMap((was) => {
+    if (was.leader === -1 || partitionOf(image, was)?.leader !== -1) return [];
+    const leaders = replication.committedOf(was)?.leaders;
+    if (leaders === undefined || leaders.has(was.leaderEpoch)) return [];
+    const tailEpoch = Math.max(...leaders.keys());
+    const name = String.raw`${was.topicId}-${was.partition}\.\d+-\d+\.${tailEpoch}-unconfirmed`;
+    return new RegExp(`^/logs/quarantine/${name}`);
+  });
 }
 
 /** Describes a file that is quarantined or belongs to a deleted topic, or returns null (I100). */

@@ -5,7 +5,7 @@ import { iterateBatches } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import { Chance } from "../chance.ts";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import { checkDegradations, findLeftover } from "../checkers/false-alarms.ts";
+import { checkDegradations, findLeftover, requiredCopies } from "../checkers/false-alarms.ts";
 import { inspectSegments } from "../checkers/segment-files.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
 import { setBrokerMode, submitMs } from "../workload/moves/commands.ts";
@@ -32,15 +32,17 @@ const probes = {
  */
 export class OrdinaryDay {
   readonly #simulation: Simulation;
+  readonly #requiredCopies: RegExp[] = [];
 
   /** From now on, the run fails as soon as a healthy broker is degraded. */
   constructor(simulation: Simulation) {
     this.#simulation = simulation;
-    const { cluster, nemesis } = simulation;
+    const { cluster, nemesis, replication } = simulation;
     let before = cluster.image;
     cluster.onImage(() => {
       const { image, nowMs } = cluster;
       checkDegradations({ before, image, nowMs }, nemesis.slowDisksUntilMs);
+      this.#requiredCopies.push(...requiredCopies({ before, image }, replication));
       before = image;
     });
   }
@@ -50,6 +52,7 @@ export class OrdinaryDay {
     const { cluster } = this.#simulation;
     const sdk = createSdk(cluster, cluster.newClient());
     await this.#awaitNone(() => this.#endDrain());
+    await this.#deleteRequiredCopies(sdk);
     await this.#awaitNone(async () => this.#findDegraded() ?? this.#findLeftover());
     await this.#checkOverload();
     await this.#checkBackgroundWork(sdk);
@@ -90,6 +93,19 @@ export class OrdinaryDay {
     if (drained === undefined) return null;
     await new ClusterClient(cluster).submit(setBrokerMode(drained.brokerId, "active"), submitMs);
     return `broker ${drained.brokerId} is still draining`;
+  }
+
+  /** Health rightly reports the copies that I80 requires, until an operator deletes them. */
+  async #deleteRequiredCopies(sdk: ReturnType<typeof createSdk>): Promise<void> {
+    const { machines, counts } = this.#simulation.cluster;
+    const copiesOf = (file: string) =>
+      this.#requiredCopies.flatMap((pattern) => pattern.exec(file)?.[0] ?? []);
+    for (const { nodeId, disk } of machines.values()) {
+      for (const path of new Set(disk.files.paths().flatMap(copiesOf))) {
+        await this.#complete(sdk.admin().deleteQuarantined({ nodeId, path }));
+        counts.add("quarantined copies that I80 required");
+      }
+    }
   }
 
   #findDegraded(): string | null {

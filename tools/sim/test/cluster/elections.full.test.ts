@@ -3,6 +3,9 @@ import { type AdminCommand, type PartitionState, topicByName } from "@sordini/me
 import { iterateBatches } from "@sordini/records";
 import { logDirectoryName } from "@sordini/storage";
 import { assert, describe, expect, test } from "vitest";
+import type { StateChecker } from "../../src/checkers/cluster-view.ts";
+import { requiredCopies } from "../../src/checkers/false-alarms.ts";
+import { ReplicationChecker } from "../../src/checkers/replication/replication-checker.ts";
 import type { Shape } from "../../src/cluster/shape.ts";
 import { logDirectory } from "../../src/cluster/sim-node.ts";
 import { restoreLogs } from "../../src/faults/stale-disk-faults.ts";
@@ -192,6 +195,41 @@ test("a removed replica keeps the records that the only remaining one has lost s
   expect(partition.quarantinedOffsets(1)).toEqual([5, 10]);
 });
 
+test.each([true, false])("a tail is kept if a dead successor may have led (%s)", async (hasLed) => {
+  const replication = new ReplicationChecker();
+  const shape = { brokers: 2, replicationFactor: 2, minInsync: 1 };
+  const partition = await Partition.start(shape, [replication]);
+  const { cluster } = partition;
+  const [first, second] = partition.state.replicas as [NodeId, NodeId];
+  await partition.write(5);
+  const backup = partition.node(second).disk.files.image();
+  // The successor commits the tail only if it leads. Both cases end with the same disks.
+  cluster.network.block(second, first);
+  await partition.write(3, 1);
+  await partition.pass(50);
+  const required: RegExp[] = [];
+  let before = cluster.image;
+  cluster.onImage(() => {
+    required.push(...requiredCopies({ before, image: cluster.image }, replication));
+    before = cluster.image;
+    if (!hasLed && partition.state.leaderEpoch === 1) cluster.kill(partition.node(second));
+  });
+  await partition.fail(first);
+  await partition.pass(50);
+  expect(replication.committedOf(partition.state)?.highWatermark).toBe(hasLed ? 8 : 5);
+  await partition.fail(second);
+  cluster.stopClientsAndCheckers();
+  cluster.network.unblockAll();
+  restoreLogs(partition.node(second), backup);
+  partition.restart(second);
+  await partition.awaitIsr([second]);
+  partition.restart(first);
+  await partition.awaitIsr([first]);
+  expect(partition.quarantinedOffsets(first)).toEqual([5, 8]);
+  const paths = partition.node(first).disk.files.paths();
+  expect(required.some((pattern) => paths.some((path) => pattern.test(path)))).toBe(!hasLed);
+});
+
 test("a move to one replica waits for a broker that has failed unnoticed (I58)", async () => {
   const partition = await Partition.start();
   await partition.write(5);
@@ -267,8 +305,12 @@ class Partition {
     this.#small = small;
   }
 
-  static async start(shape: Partial<Shape> = {}): Promise<Partition> {
-    return new Partition(await SmallCluster.started({ controllers: 1, minInsync: 2, ...shape }));
+  static async start(
+    shape: Partial<Shape> = {},
+    checkers: StateChecker[] = [],
+  ): Promise<Partition> {
+    const whole = { controllers: 1, minInsync: 2, ...shape };
+    return new Partition(await SmallCluster.started(whole, {}, checkers));
   }
 
   get cluster() {
