@@ -136,8 +136,8 @@ export class Recovery {
     };
     let isFinished = false;
     void streams.finish(onPoll).then(() => (isFinished = true));
-    // The deadline starts again when a transaction from the time of the faults times out. A new
-    // coordinator cannot know that its instance is dead, and the tasks must wait for its outcome.
+    // The deadline starts again when any transaction times out in the first minute. It may be a
+    // dead instance's, which a new coordinator cannot know, and the tasks wait for its outcome.
     const lastTimeoutMs = cluster.nowMs + streamsTransactionMsMax;
     const timeouts = () => cluster.counts.of("Aborted a transaction that exceeded its timeout");
     const isDone = () => isFinished;
