@@ -42,6 +42,26 @@ The tests work around two bugs in the clients, which can also stall your consume
 - kafka-python 3.0.13 can drop out of its group for good if \`poll\` times out while the consumer
   rejoins for new partitions. Give \`poll\` a timeout of several seconds.`;
 
+/** The suite is not in this repository, so its results are written by hand. */
+const systemTests = `## Kafka's system tests
+
+Apache Kafka 4.3.1 has 90 system tests in its \`core\`, \`client\` and \`tools\` directories. On
+2027-01-02, we ran 62 of them unedited against Sordini, each with one set of parameters. An adapter
+replaced their machines with network namespaces, and the brokers' JMX with our metrics.
+
+| Result | Tests | Notes |
+| --- | --: | --- |
+| Passed | 60 | One needed a fix to a quota. Two others passed only when they were repeated. |
+| Failed | 2 | They meet [differences](./migrate/kafka-tools.md#differences) in Kafka's tools. |
+| Not run yet | 9 | |
+| Left out | 5 | They need Kerberos, delegation tokens or several log directories. |
+| Left out | 8 | They upgrade Kafka itself, or read its metadata files. |
+| Left out | 6 | Five test the suite's own tools, and one needs the kernel to delay packets. |
+
+The failures concern \`kafka-replica-verification.sh\`, and the observers and \`add-controller\` of
+\`kafka-metadata-quorum.sh\`. Of the repeated tests, one had lacked the client's debug log, and the
+other had timed out on an overloaded machine.`;
+
 /** Returns the text of docs/compatibility.md for the given results. It runs no client. */
 export function compatibilityPage(reports: readonly ClientReport[]): string {
   const reportOf = (name: string): ClientReport => {
@@ -109,6 +129,8 @@ ${reassignmentSection(reportOf("reassignment-tool"))}
 ${shareToolSection(reportOf("share-tools"))}
 
 ${securityToolSection(reportOf("security-tools"))}
+
+${systemTests}
 
 ${apiSection(reportOf("version-guess"))}
 `;
