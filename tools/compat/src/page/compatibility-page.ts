@@ -102,11 +102,7 @@ ${clientSections.join("\n\n")}
 
 ${shareConsumerSection(reportOf)}
 
-### Python tutorials
-
-These are short beginner's programs with default settings and no error handling.
-
-${programTable("Program", reportOf("tutorials").results)}
+${tutorialSection(reportOf("tutorials"))}
 
 ## Kafka Streams and Kafka Connect
 
@@ -134,6 +130,14 @@ ${systemTests}
 
 ${apiSection(reportOf("version-guess"))}
 `;
+}
+
+function tutorialSection({ results }: ClientReport): string {
+  return `### Python tutorials
+
+These are short beginner's programs with default settings and no error handling.
+
+${programTable("Program", results)}`;
 }
 
 function reassignmentSection({ results }: ClientReport): string {
