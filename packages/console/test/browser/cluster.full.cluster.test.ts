@@ -89,21 +89,25 @@ describeConsole("the cluster pages", { brokers: 3, secure: true }, (fixture) => 
   });
 
   test("a throttled client is listed with its name, principal and quota", async () => {
-    const user = await fixture.cluster.security.createUser("greedy", { produce: ["orders"] });
+    const user = await fixture.cluster.security.createUser("greedy", { produce: ["limited"] });
     const entity = { user: user.name };
     await fixture.client.admin().alterQuotas([{ entity, limits: { producerByteRate: 100 } }]);
+    // The leaders of "orders" may still be moving, and a retry would throttle a second connection.
+    const limited = { name: "limited", partitions: 6, replicationFactor: 2 };
+    await fixture.client.admin().createTopics([limited]);
+    await fill(fixture, "limited");
     const client = new Client({ ...user.clientOptions, clientId: hostile });
     const producer = client.producer();
     onTestFinished(() => client.close());
-    await producer.send("orders", { value: crypto.getRandomValues(new Uint8Array(60_000)) });
+    await producer.send("limited", { value: crypto.getRandomValues(new Uint8Array(60_000)) });
 
     const page = await fixture.open("/ui/cluster/connections");
     await row(page, "producer_byte_rate").waitFor();
     await review(page, "connections");
     await page.getByLabel("Show").selectOption("Throttled");
+    await expect.poll(() => page.getByRole("row").count()).toBe(2);
     const cells = await page.getByRole("cell").allInnerTexts();
     expect(cells.slice(0, 2)).toEqual([hostile, "User:greedy"]);
-    expect(await page.getByRole("row").count()).toBe(2);
   });
 
   test("an open transaction is described and aborted", async () => {
