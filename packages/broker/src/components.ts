@@ -76,9 +76,10 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
 }
 
 function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: StartedState) {
-  const { config, timers, rng, peers, log } = options;
+  const { config, timers, rng, peers, log, meter } = options;
   const clock = new ClusterClock({ nodeId: config.nodeId, local: options.clock, log });
   const { clusterId, nodeId, incarnationId, staticConfigs, produceInFlightBytesMax } = config;
+  const { mutationBurstMs } = config;
   const partitions = new PartitionTable();
   const active = new ActiveController(config.controllers);
   const view = new ClusterView(clusterId, active, { brokerId: nodeId, staticConfigs });
@@ -103,7 +104,7 @@ function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: Start
     authorizer: options.authorizer ?? createAuthorizer(options, view),
     waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),
     timeLookups: new TimeLookupQueue({ clock, timers }),
-    quotas: new ClientQuotas({ view, clock, timers, meter: options.meter }, options.config),
+    quotas: new ClientQuotas({ view, clock, timers, meter, mutationBurstMs }),
     budgets,
     produceBudget: budgets.produceBytes,
     producerBudget: new ProducerBudget({

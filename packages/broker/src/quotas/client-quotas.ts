@@ -25,6 +25,8 @@ export interface ClientQuotasOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly meter?: BrokerMeter | undefined;
+  /** A client may use this much time's worth of its `controller_mutation_rate` at once. */
+  readonly mutationBurstMs?: Millis | undefined;
 }
 
 /** The client whose quotas are charged, and the throttle of its connection if it can be paused. */
@@ -66,8 +68,8 @@ export class ClientQuotas {
   /** Caches the limits of each connection. Null means unlimited. */
   #limits = new WeakMap<Caller, Map<ClientQuotaKey, Limit | null>>();
 
-  constructor(options: ClientQuotasOptions, config: { readonly mutationBurstMs?: Millis } = {}) {
-    const burstMs = config.mutationBurstMs ?? quotaPolicies.controller_mutation_rate.burstMs;
+  constructor(options: ClientQuotasOptions) {
+    const burstMs = options.mutationBurstMs ?? quotaPolicies.controller_mutation_rate.burstMs;
     const policies = { ...quotaPolicies, controller_mutation_rate: { burstMs } };
     this.#buckets = new BucketTable(bucketsMax, policies);
     this.#options = options;

@@ -6,8 +6,6 @@ import { isLoopback } from "./machine.ts";
 // listeners trust the node id that a peer declares (docs/design/requests.md#nodes), so they bind
 // loopback unless a remote host is configured.
 
-export { internalListenerName };
-
 /** The configured addresses of this node and the controllers. */
 export interface KnownHosts {
   /** This broker's advertised listeners. */

@@ -1,6 +1,7 @@
+import { internalListenerName } from "@sordini/base";
 import type { Listener, ListenerEndpoint } from "@sordini/configs";
 import { isWildcard } from "./machine.ts";
-import { internalListener, internalListenerName, peerInterface } from "./internal-listener.ts";
+import { internalListener, peerInterface } from "./internal-listener.ts";
 
 // This module implements Kafka's rules for multiple listeners. Each listener has a name, a bind
 // address and an advertised address. A client receives the advertised addresses of the listener

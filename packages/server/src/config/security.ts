@@ -1,4 +1,4 @@
-import { anonymousPrincipal } from "@sordini/base";
+import { anonymousPrincipal, internalListenerName } from "@sordini/base";
 import { type SecurityProtocol, securityProtocols } from "@sordini/model";
 import {
   listenerSecuritySettings,
@@ -9,7 +9,6 @@ import {
 import { readAclSettings } from "./acl-settings.ts";
 import { ConfigError, type GivenSettings, validate } from "./given-settings.ts";
 import { httpListenerName } from "./http.ts";
-import { internalListenerName } from "./internal-listener.ts";
 import type { Listeners } from "./listeners.ts";
 import type { Property } from "./properties.ts";
 

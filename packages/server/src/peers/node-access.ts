@@ -1,4 +1,4 @@
-import { internalListenerName } from "../config/internal-listener.ts";
+import { internalListenerName } from "@sordini/base";
 import { requiresAuthentication } from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 

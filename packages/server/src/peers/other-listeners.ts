@@ -1,7 +1,6 @@
-import { quoted } from "@sordini/base";
+import { internalListenerName, quoted } from "@sordini/base";
 import { usesSasl, usesTls } from "@sordini/model";
 import type { SaslOptions } from "@sordini/security";
-import { internalListenerName } from "../config/internal-listener.ts";
 import { isStrict } from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import type { ListenerTls } from "../connections/listener-tls.ts";
