@@ -39,6 +39,9 @@ export function checkDegradations(
  * but dies before it leads, so the partition goes offline. It returns without the tail. Every node
  * would see the same if it had committed the tail in epoch 1, and its disk had been rolled back.
  * Only the simulator knows better, so broker 2 must keep a copy.
+ *
+ * The same holds if broker 1 did lead, but a move had made it the only replica. It then returns
+ * without an election by logs, so nothing records which of its epochs are intact.
  */
 export function requiredCopies(
   { before, image }: { readonly before: Image; readonly image: Image },
@@ -48,8 +51,10 @@ export function requiredCopies(
   return states.flatMap((was) => {
     if (was.leader === -1 || partitionOf(image, was)?.leader !== -1) return [];
     const leaders = replication.committedOf(was)?.leaders;
-    if (leaders === undefined || leaders.has(was.leaderEpoch)) return [];
-    const tailEpoch = Math.max(...leaders.keys());
+    const isOnlyReplica = was.replicas.length === 1;
+    if (leaders === undefined || (leaders.has(was.leaderEpoch) && !isOnlyReplica)) return [];
+    const earlier = [...leaders.keys()].filter((epoch) => epoch < was.leaderEpoch);
+    const tailEpoch = isOnlyReplica ? `(${earlier.join("|")})` : Math.max(...earlier);
     const name = String.raw`${was.topicId}-${was.partition}\.\d+-\d+\.${tailEpoch}-unconfirmed`;
     return new RegExp(`^/logs/quarantine/${name}`);
   });

@@ -195,6 +195,21 @@ test("a removed replica keeps the records that the only remaining one has lost s
   expect(partition.quarantinedOffsets(1)).toEqual([5, 10]);
 });
 
+/** Returns a function that says whether a node has a quarantined copy that I100 accepts. */
+function watchRequiredCopies(partition: Partition, replication: ReplicationChecker) {
+  const { cluster } = partition;
+  const required: RegExp[] = [];
+  let before = cluster.image;
+  cluster.onImage(() => {
+    required.push(...requiredCopies({ before, image: cluster.image }, replication));
+    before = cluster.image;
+  });
+  return (nodeId: NodeId): boolean => {
+    const paths = partition.node(nodeId).disk.files.paths();
+    return required.some((pattern) => paths.some((path) => pattern.test(path)));
+  };
+}
+
 test.each([true, false])("a tail is kept if a dead successor may have led (%s)", async (hasLed) => {
   const replication = new ReplicationChecker();
   const shape = { brokers: 2, replicationFactor: 2, minInsync: 1 };
@@ -207,11 +222,8 @@ test.each([true, false])("a tail is kept if a dead successor may have led (%s)",
   cluster.network.block(second, first);
   await partition.write(3, 1);
   await partition.pass(50);
-  const required: RegExp[] = [];
-  let before = cluster.image;
+  const hasRequiredCopy = watchRequiredCopies(partition, replication);
   cluster.onImage(() => {
-    required.push(...requiredCopies({ before, image: cluster.image }, replication));
-    before = cluster.image;
     if (!hasLed && partition.state.leaderEpoch === 1) cluster.kill(partition.node(second));
   });
   await partition.fail(first);
@@ -226,8 +238,32 @@ test.each([true, false])("a tail is kept if a dead successor may have led (%s)",
   partition.restart(first);
   await partition.awaitIsr([first]);
   expect(partition.quarantinedOffsets(first)).toEqual([5, 8]);
-  const paths = partition.node(first).disk.files.paths();
-  expect(required.some((pattern) => paths.some((path) => pattern.test(path)))).toBe(!hasLed);
+  expect(hasRequiredCopy(first)).toBe(!hasLed);
+});
+
+test.each([true, false])("a removed tail is kept if the last copy restarts (%s)", async (does) => {
+  const replication = new ReplicationChecker();
+  const shape = { brokers: 2, replicationFactor: 2, minInsync: 1 };
+  const partition = await Partition.start(shape, [replication]);
+  const { cluster } = partition;
+  const [first, second] = partition.state.replicas as [NodeId, NodeId];
+  const hasRequiredCopy = watchRequiredCopies(partition, replication);
+  await partition.write(5);
+  cluster.network.block(first, second);
+  await partition.write(3, 1);
+  await partition.pass(50);
+  await partition.fail(first);
+  await partition.reassign([second]);
+  await partition.awaitMove();
+  cluster.network.unblockAll();
+  if (does) {
+    await partition.fail(second);
+    partition.restart(second);
+  }
+  partition.restart(first);
+  await partition.awaitRemoval(first);
+  expect(partition.quarantinedOffsets(first)).toEqual(does ? [5, 8] : []);
+  expect(hasRequiredCopy(first)).toBe(does);
 });
 
 test("a move to one replica waits for a broker that has failed unnoticed (I58)", async () => {
