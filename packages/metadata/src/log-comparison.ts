@@ -5,7 +5,7 @@ import type { PartitionRef } from "./image.ts";
 // the replicas' logs (docs/design/replication.md#elections). `test/election-model.ts` checks these
 // rules exhaustively.
 
-/** The part of a replica's log that an election compares. */
+/** The durable part of a replica's log, which an election compares. */
 export interface LogSummary {
   readonly brokerId: NodeId;
   readonly logStart: Offset;
@@ -17,7 +17,7 @@ export interface LogSummary {
   readonly epochs: readonly EpochStart[];
   /** The epoch of the last record that is known to be committed. It is -1 or absent if none is. */
   readonly committedEpoch?: Epoch;
-  /** True if the disk is full. The other fields then describe the durable part of the log. */
+  /** True if the disk is full. */
   readonly isFull?: boolean;
 }
 
@@ -26,7 +26,7 @@ export interface LeaderlessPartition extends PartitionRef {
   readonly leaderEpoch: Epoch;
 }
 
-/** A broker's logs of partitions without a leader. They cannot change until there is one. */
+/** A broker's logs of partitions without a leader. They get no records until there is one. */
 export interface LogReport {
   readonly brokerId: NodeId;
   /** It is -1, with no partitions, while the broker is recovering its logs before it registers. */

@@ -104,12 +104,14 @@ export class LogReporter {
     if (log?.acceptsDeletions !== true || (isFull && log.integrity.isSalvaged)) {
       return { ...ref, leaderEpoch, log: null };
     }
-    const { logStart } = log;
-    const logEnd = isFull ? log.durableEnd : log.logEnd;
+    // The winner joins the ISR, so only synced records count. Otherwise a replica with a stalled
+    // disk could win, lose committed records in a crash, and still be eligible afterwards.
+    const { logStart, durableEnd: logEnd } = log;
     // A replica that copied a compacted log does not know the epochs of the removed offsets.
     const committedEnd = Math.min(logEnd, Math.max(replica.highWatermark, log.cleanedEnd));
     const { entries } = log.epochs.startFrom(Math.max(logStart, committedEnd - 1));
-    const epochs = entries.filter(({ start }) => !isFull || start < logEnd).slice(-epochsPerLogMax);
+    const startMax = isFull ? logEnd - 1 : logEnd;
+    const epochs = entries.filter(({ start }) => start <= startMax).slice(-epochsPerLogMax);
     const committedEpoch = log.epochs.epochOf(Math.min(log.committedEnd, logEnd) - 1);
     return { ...ref, leaderEpoch, log: { logStart, logEnd, epochs, committedEpoch, isFull } };
   }

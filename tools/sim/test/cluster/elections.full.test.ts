@@ -126,6 +126,29 @@ test("an election does not wait for a disk that hangs during log recovery", asyn
   expect(partition.state.leader).not.toBe(-1);
 });
 
+test("a replica cannot win an election with records that it has not synced", async () => {
+  const partition = await Partition.start();
+  const [leader, stalled, eligible] = partition.state.replicas as [NodeId, NodeId, NodeId];
+  await partition.write(5);
+  partition.node(stalled).disk.hang();
+  await partition.write(5);
+  await partition.fail(eligible);
+  // The stalled replica now gets the longest log, but has only five records on its disk.
+  await partition.write(3, 1);
+  await partition.pass(500);
+  const log = partition.node(stalled).logDirectory?.get(partition.state);
+  expect([log?.durableEnd, log?.logEnd]).toEqual([5, 13]);
+  await partition.fail(leader);
+  partition.restart(eligible);
+  await partition.pass(8_000);
+  await partition.fail(stalled, eligible);
+  partition.node(stalled).disk.recover();
+  partition.restart(stalled);
+  await partition.pass(8_000);
+  partition.restart(eligible);
+  await partition.expectRecords(10, [stalled, eligible]);
+});
+
 test("a rolled-back disk that leads while the others are away destroys nothing", async () => {
   const partition = await Partition.start();
   await partition.write(5);
