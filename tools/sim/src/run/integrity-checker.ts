@@ -2,7 +2,7 @@ import type { NodeId } from "@sordini/base";
 import { partitionOf, type PartitionState, partitionsOf, topicsOf } from "@sordini/metadata";
 import type { LogDirectory } from "@sordini/storage";
 import { InvariantViolation, type NodeView, type StateChecker } from "../checkers/cluster-view.ts";
-import { inspectSegments } from "../checkers/segment-files.ts";
+import { type CorruptRange, inspectSegments } from "../checkers/segment-files.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 
 /** A replica that a move removed while the remaining ones had corrupt batches. */
@@ -82,7 +82,13 @@ export class IntegrityChecker implements StateChecker {
     return state.isr.flatMap((nodeId) => {
       const { disk, logDirectory } = this.#cluster().node(nodeId);
       const log = logDirectory?.get(state);
-      const ranges = log === undefined ? [] : inspectSegments(disk.files, log).corruptRanges;
+      if (log === undefined) return [];
+      const { batches, corruptRanges } = inspectSegments(disk.files, log);
+      // After a repair has swapped in a new segment, a slow disk may still be deleting the old one.
+      const isReplaced = ({ path, from }: CorruptRange) =>
+        batches.some((batch) => batch.baseOffset === from && batch.path !== path) &&
+        log.integrity.corruptRanges.every((known) => known.path !== path);
+      const ranges = corruptRanges.filter((range) => !isReplaced(range));
       return ranges.map(({ problem }) => `on broker ${nodeId}, ${problem}`);
     });
   }
