@@ -109,6 +109,8 @@ export class RecurringLoad {
     while (this.#unread.size > 0 || [...this.#finals.values()].includes(null)) {
       await process.sleep(10);
     }
+    // A last send of `#use` must not arrive while the final readers compare the log.
+    await this.#producer.close();
     this.#recordReads(topicId);
     this.isDone = true;
     await this.#sdk.close();
