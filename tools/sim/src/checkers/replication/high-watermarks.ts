@@ -12,10 +12,7 @@ export class HighWatermarks implements ReplicaRule {
   check(observation: ReplicaObservation): void {
     const { model, nodeId, now, before } = observation;
     const { highWatermark } = now;
-    // A follower that copies a compacted log again starts like a new replica.
-    const isCopyingAgain =
-      now.role === "follower" && now.logEnd === 0 && observation.log.config.compaction !== null;
-    if (before !== null && highWatermark < before.highWatermark && !isCopyingAgain) {
+    if (before !== null && highWatermark < before.highWatermark && !isCopyingAgain(observation)) {
       const text = `${model.name} on ${nodeId}: the high watermark went from`;
       throw new InvariantViolation("I15", `${text} ${before.highWatermark} to ${highWatermark}`);
     }
@@ -50,4 +47,16 @@ export class HighWatermarks implements ReplicaRule {
     const text = `${model.name}: clients of ${nodeId} see a latest offset of ${offset}`;
     throw new InvariantViolation("I15", `${text}, but had already seen ${model.visibleBefore}`);
   }
+}
+
+/**
+ * Returns true if a follower has started again like a new replica. It does so with a compacted log,
+ * or after an election by logs if it cannot compare the records that it has deleted (I27). I16
+ * still checks that it was neither in sync nor eligible.
+ */
+function isCopyingAgain({ model, log, now, before }: ReplicaObservation): boolean {
+  if (now.role !== "follower" || now.logEnd > 0) return false;
+  if (log.config.compaction !== null) return true;
+  const hadOnlyDeleted = before !== null && before.highWatermark <= model.localStart;
+  return hadOnlyDeleted && model.state?.recoveryEpoch !== undefined;
 }
