@@ -384,8 +384,11 @@ export class SimNode implements NodeView {
     if (isFailure<LogDirectory>(opened)) return opened;
     const { logToSalvage } = this;
     this.logToSalvage = null;
-    if (logToSalvage !== null && !isFailure(await opened.repair(logToSalvage))) {
-      this.#host.counts.add("logs salvaged");
+    if (logToSalvage !== null) {
+      const repaired = await opened.repair(logToSalvage);
+      if (!isFailure(repaired)) this.#host.counts.add("logs salvaged");
+      // The real command is a process of its own, so no broker inherits a half-closed directory.
+      else if (!opened.online) return repaired;
     }
     if (this.process === process) this.logDirectory = opened;
     this.#host.appended.watch(opened);

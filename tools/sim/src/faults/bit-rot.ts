@@ -71,7 +71,13 @@ export const badSector: Fault = {
   name: "bad sector",
   weight: 2,
   inject: flipWhileRunning((nemesis, node, flip) => {
-    node.disk.files.makeUnreadable(flip.path, flip.position);
+    const { disk } = node;
+    disk.files.makeUnreadable(flip.path, flip.position);
+    // A crash can leave only one file of a snapshot. If that is unreadable, the broker takes its
+    // directory offline instead of forgetting producers, so an operator has to restart it.
+    const [snapshot] = /^.*\.producers/.exec(flip.path) ?? [];
+    const copies = disk.files.paths().filter((path) => snapshot && path.startsWith(snapshot));
+    if (copies.length === 1) disk.injectedErrors += 1;
     return corrupt(nemesis, node, flip);
   }),
 };
