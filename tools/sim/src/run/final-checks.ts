@@ -169,15 +169,24 @@ export class FinalChecks {
   async #checkTransactions(): Promise<void> {
     const { transactions } = this.#simulation.workloads;
     if (transactions === null) return;
-    const hasNoneOpen = () => transactions.openTransaction === undefined;
     const { world } = this.#simulation;
-    const { invariant, msMax } = deadlines.transactions;
-    if (!hasNoneOpen()) await world.run(world.nowMs + msMax, hasNoneOpen);
-    // The allowance is read only now, because a retired coordinator may have been fenced meanwhile.
-    const allowance = { invariant, msMax: transactions.timeoutAllowanceMs };
-    const describeOpen = () => `${transactions.openTransaction}, after a first wait of ${msMax} ms`;
-    await this.#simulation.runUntil(allowance, hasNoneOpen, describeOpen);
-    await this.#simulation.complete(transactions.check(), () => "a transactional read is stuck");
+    const wait: Simulation["runUntil"] = async ({ invariant, msMax }, isDone, describe) => {
+      if (!isDone()) await world.run(world.nowMs + msMax, isDone);
+      // The allowance is read only now, because a retired coordinator may just have been fenced.
+      const allowance = { invariant, msMax: transactions.timeoutAllowanceMs };
+      const describeBoth = () => `${describe()}, after a first wait of ${msMax} ms`;
+      await this.#simulation.runUntil(allowance, isDone, describeBoth);
+    };
+    const hasNoneOpen = () => transactions.openTransaction === undefined;
+    await wait(deadlines.transactions, hasNoneOpen, () => `${transactions.openTransaction}`);
+    // A stopped service's last write may still open a transaction, for which the read then waits.
+    let isRead = false;
+    void transactions.check().then(
+      () => (isRead = true),
+      (error: unknown) => world.fail(error),
+    );
+    const describeRead = () => "a transactional read is stuck";
+    await wait(deadlines.operations, () => isRead, describeRead);
   }
 
   async #checkRegistry(): Promise<void> {
