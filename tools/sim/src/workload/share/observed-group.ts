@@ -128,19 +128,23 @@ export class ObservedGroup {
       deadLetters: this.#deadLetters.records.filter((each) => each.partition === partition),
     };
     checkDeliveries(history, truth);
-    if (this.settings.delaysRetention) this.#checkRetention(history, log, stored?.progress);
+    if (this.settings.delaysRetention) this.#checkRetention(partition, log, stored?.progress);
     if (stored === undefined) return `${history.name} has no stored state`;
     return checkOutcomes(history, truth, stored.progress);
   }
 
   /** A run is much shorter than the delay, so retention may remove only finished jobs. */
-  #checkRetention({ name }: ShareHistory, log: JobLog, progress: ShareProgress | undefined): void {
+  #checkRetention(partition: number, log: JobLog, progress: ShareProgress | undefined): void {
+    const { name } = this.#histories[partition] as ShareHistory;
     const logStart = log.logStart();
     if (logStart === 0) return;
     this.#cluster.counts.add("queue log starts checked");
     const { expired = 0, dead = 0 } = progress?.counts ?? {};
-    // A dead letter also counts as expired if compaction has removed its job.
-    const compactedMax = this.#cluster.shape.cleanerBackoffMs > 0 ? dead : 0;
+    // A dead letter also counts as expired if compaction has removed its job. It stays in that
+    // count when the letter itself expires, and leaves `dead`.
+    const letters = this.#deadLetters.records.filter((each) => each.partition === partition);
+    const compactedMax =
+      this.#cluster.shape.cleanerBackoffMs > 0 ? Math.max(dead, letters.length) : 0;
     if (logStart <= (progress?.start ?? 0) && expired <= compactedMax) return;
     throw new InvariantViolation("I112", `${name} has lost unfinished jobs below ${logStart}`);
   }
