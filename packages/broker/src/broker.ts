@@ -372,7 +372,9 @@ export class Broker {
   #onProgress(logs: readonly PartitionLog[]): void {
     for (const log of logs) {
       const partition = this.#components.partitions.get(log.id);
-      if (partition?.log === log) partition.onProgress();
+      if (partition?.log !== log) continue;
+      partition.onProgress();
+      this.#manager?.onLogProgress(partition);
     }
   }
 

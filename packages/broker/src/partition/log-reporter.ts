@@ -61,6 +61,11 @@ export class LogReporter {
     void this.#send();
   }
 
+  /** Repeats a report, because a slow disk may sync more records after the leader has gone. */
+  onLogProgress(partition: Partition): void {
+    if (this.#leaderless.has(partition)) this.update(partition);
+  }
+
   /** Repeats all reports, for a controller that has just become active. */
   reportAll(): void {
     for (const partition of this.#leaderless) this.#unsent.add(partition);
@@ -92,7 +97,7 @@ export class LogReporter {
     this.#isSending = false;
   }
 
-  /** Returns null while the log can still change. `update` is called again when it cannot. */
+  /** Returns null while the log can gain or lose records. `update` is called again afterwards. */
   #describe({ ref, log, replica, isBusy }: Partition): ReportedPartition | null {
     const state = partitionOf(this.#options.view.image, ref);
     if (state?.leader !== -1 || replica.role !== "offline") return null;

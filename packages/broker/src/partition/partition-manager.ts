@@ -137,6 +137,11 @@ export class PartitionManager {
     return this.#options.logs.failedDirectoryIds;
   }
 
+  /** Called when a replica's log has written or synced more records. */
+  onLogProgress(partition: Partition): void {
+    this.#reporter.onLogProgress(partition);
+  }
+
   /** Takes the replicas of an offline log directory out of service (I26). */
   directoryOffline(): void {
     for (const partition of this.#options.partitions) {

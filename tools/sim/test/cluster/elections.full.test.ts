@@ -149,6 +149,21 @@ test("a replica cannot win an election with records that it has not synced", asy
   await partition.expectRecords(10, [stalled, eligible]);
 });
 
+test("records that are synced while there is no leader count in the election", async () => {
+  const partition = await Partition.start();
+  const [leader, stalled, eligible] = partition.state.replicas as [NodeId, NodeId, NodeId];
+  await partition.write(5);
+  const backup = partition.node(eligible).disk.files.image();
+  partition.node(stalled).disk.hang();
+  await partition.write(5);
+  await partition.fail(eligible, leader);
+  await partition.pass(500);
+  partition.node(stalled).disk.recover();
+  restoreLogs(partition.node(eligible), backup);
+  partition.restart(eligible);
+  await partition.expectRecords(10, [stalled, eligible]);
+});
+
 test("a rolled-back disk that leads while the others are away destroys nothing", async () => {
   const partition = await Partition.start();
   await partition.write(5);
