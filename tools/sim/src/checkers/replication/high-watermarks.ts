@@ -57,6 +57,6 @@ export class HighWatermarks implements ReplicaRule {
 function isCopyingAgain({ model, log, now, before }: ReplicaObservation): boolean {
   if (now.role !== "follower" || now.logEnd > 0) return false;
   if (log.config.compaction !== null) return true;
-  const hadOnlyDeleted = before !== null && before.highWatermark <= model.localStart;
-  return hadOnlyDeleted && model.state?.recoveryEpoch !== undefined;
+  if (before === null || before.highWatermark > model.localStart) return false;
+  return before.epochs.lastEpoch < (model.state?.recoveryEpoch ?? -1);
 }

@@ -32,15 +32,16 @@ export function checkWorkers(history: WorkerHistory): void {
 }
 
 function checkCrashes(job: string, runs: readonly Run[], history: WorkerHistory): void {
-  const crashes = runs.filter(({ result }) => result === "crash").length;
-  if (crashes <= crashesMax) return;
-  const lost = history.runs.filter(
-    (run) => run.partition === runs[0]?.partition && lossesOf(run, history).length > 0,
-  );
+  const crashes = runs.filter(({ result }) => result === "crash");
+  if (crashes.length <= crashesMax) return;
+  const { partition, startedMs } = crashes[2] as Run;
+  const lost = history.runs
+    .filter((run) => run.partition === partition && run.startedMs < startedMs)
+    .filter((run) => lossesOf(run, history).length > 0);
   const suspects = [...Map.groupBy(lost, (run) => run.job).values()].filter(
     ({ length }) => length > 1,
   );
-  if (crashes === crashesMax + 1 && suspects.length > suspectsAloneMax) return;
+  if (crashes.length === crashesMax + 1 && suspects.length > suspectsAloneMax) return;
   throw violation("I106", `${job} has crashed more than ${crashesMax} workers`, runs);
 }
 

@@ -142,7 +142,9 @@ export class ObservedGroup {
     const { expired = 0, dead = 0 } = progress?.counts ?? {};
     // A dead letter also counts as expired if compaction has removed its job. It stays in that
     // count when the letter itself expires, and leaves `dead`.
-    const letters = this.#deadLetters.records.filter((each) => each.partition === partition);
+    const letters = this.#deadLetters.records.filter(
+      (each) => each.partition === partition && each.value === "",
+    );
     const compactedMax =
       this.#cluster.shape.cleanerBackoffMs > 0 ? Math.max(dead, letters.length) : 0;
     if (logStart <= (progress?.start ?? 0) && expired <= compactedMax) return;
