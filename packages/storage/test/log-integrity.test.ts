@@ -107,6 +107,24 @@ test("a less compacted replica must clean before it supplies different batches",
   await repair(own, other);
 });
 
+test("adjacent batches that are recognizably the same need no cleaning", async () => {
+  const distinct = "abcdefghijkl";
+  const [own, other] = [await replicaWith(4000, distinct), await replicaWith(150, distinct)];
+  await clean(own);
+  await own.opened.directory.close();
+  // The index would prove the copy by its block's checksum.
+  own.files.unlink(own.first("index"));
+  const { directory } = await openUntailed(own.files, new TestClock());
+  const log = directory.get(logId(0))!;
+  const second = batchSizeAt(own.files.bytesOf(own.first()), 0);
+  for (const position of [65, second + 65, second + 18]) own.flip(position);
+  // The second batch has lost both its CRC and its content, so it could have been any other.
+  expect(await log.integrity.repair((await verify(log))[0]!, [sourceOf(other)])).toBe(false);
+  own.flip(second + 18);
+  await repair({ ...own, log }, other);
+  expect(await recordsIn(log)).toEqual(await recordsIn(other.log));
+});
+
 test("a replica that has diverged supplies nothing", async () => {
   const { log } = await replicaWith(4000);
   expect((await log.integrity.readRange({ from: 4, to: 5, epoch: 2 })).batches).toHaveLength(0);

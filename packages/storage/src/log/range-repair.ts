@@ -373,7 +373,13 @@ export class RangeRepair {
     // Without compaction, the same offsets and size mean the same bytes. With it, two replicas may
     // have removed different records of equal size, so the copy must also match the local bytes.
     if (!this.#mayBeCompacted(range)) return true;
-    return batches.length === 1 && this.#matchesCorruptBytes(range, copy);
+    let { position } = range;
+    for (const batch of batches) {
+      const part = { ...range, position, sizeBytes: batch.length };
+      if (!(await this.#matchesCorruptBytes(part, batch))) return false;
+      position += batch.length;
+    }
+    return true;
   }
 
   /**
