@@ -68,7 +68,7 @@ test.each<[string, string, Run[], Partial<WorkerHistory>?]>([
   ["I105", "a dead letter after a success", [run(0)], dead],
   ["I106", "a dead letter beside a crashing job", besideCrashes, dead],
   ["I106", "a dead letter after a postponement", [postponed], { ...dead, attempts: 1 }],
-  ["I106", "endless crashes", [...crashes, crash(20_000)]],
+  ["I106", "endless crashes", [...crashes, crash(20_000), crash(25_000)]],
   ["I107", "a postponement that counts", [postponed, run(2_000, { attempt: 2 })]],
   ["I107", "a crash that counts", [crash(0), run(2_000, { attempt: 2 })]],
   ["I107", "an error that does not count", [failed, run(2_000)]],

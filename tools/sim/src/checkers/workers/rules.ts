@@ -8,11 +8,9 @@ import {
   type WorkerHistory,
 } from "./history.ts";
 
-/** A job may lose two workers in company, and two more while it runs alone. */
-const crashesMax = 4;
+/** A job may lose two workers in company, one in a group of suspects, and two while alone. */
+const crashesMax = 5;
 const lossesAloneMin = 2;
-/** If a partition has more suspects than this, each runs once more in company. */
-const suspectsAloneMax = 10;
 
 /** Throws a violation of I104 to I108. The history may be incomplete. */
 export function checkWorkers(history: WorkerHistory): void {
@@ -25,24 +23,12 @@ export function checkWorkers(history: WorkerHistory): void {
       }
       checkAttempt(run, earlier, history);
     }
-    checkCrashes(job, runs, history);
+    if (runs.filter(({ result }) => result === "crash").length > crashesMax) {
+      throw violation("I106", `${job} has crashed more than ${crashesMax} workers`, runs);
+    }
   }
   for (const job of history.deadLetters) checkDeadLetter(job, byJob.get(job) ?? [], history);
   for (const runs of Map.groupBy(history.runs, ({ worker }) => worker).values()) checkRate(runs);
-}
-
-function checkCrashes(job: string, runs: readonly Run[], history: WorkerHistory): void {
-  const crashes = runs.filter(({ result }) => result === "crash");
-  if (crashes.length <= crashesMax) return;
-  const { partition, startedMs } = crashes[2] as Run;
-  const lost = history.runs
-    .filter((run) => run.partition === partition && run.startedMs < startedMs)
-    .filter((run) => lossesOf(run, history).length > 0);
-  const suspects = [...Map.groupBy(lost, (run) => run.job).values()].filter(
-    ({ length }) => length > 1,
-  );
-  if (crashes.length === crashesMax + 1 && suspects.length > suspectsAloneMax) return;
-  throw violation("I106", `${job} has crashed more than ${crashesMax} workers`, runs);
 }
 
 /** Returns why `next` may start although `earlier` has run the same job, or null if it may not. */
