@@ -126,6 +126,13 @@ export class Jobs {
     if (Math.min(letter.partition, letter.offset) < 0) {
       return invalid("A partition or an offset must not be negative");
     }
+    // A broker that is starting or behind may not know the queue yet. If it responded that nothing
+    // was handled, a redrive would send the jobs that were retried or removed.
+    const { view, sync } = this.#options;
+    const isKnown = topicByName(view.image, query.topic)?.partitions.has(query.partition);
+    if (!isKnown && !(await sync.barrier(internalTimeoutMs))) {
+      return failure("LEADER_NOT_AVAILABLE", "This broker has not caught up with the metadata");
+    }
     const topic = await this.#findTopic(query);
     if (isFailure<TopicImage>(topic) || !topic.partitions.has(query.partition)) {
       return { letterOffsets: [] };

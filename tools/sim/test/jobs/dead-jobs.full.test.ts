@@ -230,3 +230,23 @@ test("the query with an empty group id, which a redrive of 1.0.0-rc.2 sends, is 
     const query = { queue: { group: "", topic: "failed" }, handle: jobs[0]!.handle };
     expect(await admin.listHandledJobs(query)).toEqual({ letterOffsets: [] });
   }));
+
+test("a broker without current metadata does not claim that no job was handled", () =>
+  withQueue({ shape: { combined: false } }, async (fixture) => {
+    const { cluster, process, admin, queue, add, work, leader } = fixture;
+    await add("bad");
+    await work();
+    const [job] = (await queue.list("dead")).jobs;
+    await queue.remove(job!);
+    const broker = leader();
+    for (const id of cluster.controllerIds) cluster.network.block(id, broker.nodeId);
+    cluster.kill(broker);
+    broker.start();
+    const query = { queue: { group: "g", topic: "jobs" }, handle: job!.handle };
+    const handled = admin.listHandledJobs(query);
+    await process.sleep(3_000);
+    cluster.network.unblockAll();
+    expect(await handled).toEqual({ letterOffsets: [0] });
+    const unknown = { ...query, queue: { group: "g", topic: "forged" } };
+    expect(await admin.listHandledJobs(unknown)).toEqual({ letterOffsets: [] });
+  }));
