@@ -73,6 +73,17 @@ test("5,000 leader changes become three examples and one summary", () => {
   ]);
 });
 
+test.each([
+  { brokers: [2, 2, 2, 2, 2, 2], expected: 2 },
+  { brokers: [2, 2, 2, 2, 3, 2], expected: undefined },
+])("a summary names a broker only if all its events do: $brokers", ({ brokers, expected }) => {
+  const node = new Node();
+  for (const broker of brokers) node.log.record({ ...election("orders"), broker });
+  node.log.flush();
+  const summary = node.read().events.at(-1);
+  expect([summary?.count, summary?.broker]).toEqual([3, expected]);
+});
+
 test("a burst does not delay an event with another cause, or one in the next window", () => {
   const node = new Node();
   for (let i = 0; i < 100; i++) node.log.record(election("orders"));

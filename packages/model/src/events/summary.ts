@@ -19,6 +19,7 @@ export class Burst {
   readonly #first: ClusterEvent;
   readonly #subjects = new Map<string, EventSubject & { count: number }>();
   #count = 0;
+  #hasOneBroker = true;
 
   constructor(first: ClusterEvent) {
     this.#first = first;
@@ -26,6 +27,7 @@ export class Burst {
 
   add(event: ClusterEvent): void {
     this.#count += 1;
+    this.#hasOneBroker &&= event.broker === this.#first.broker;
     const key = subjectKeyOf(event);
     if (key === null) return;
     const known = this.#subjects.get(key);
@@ -39,7 +41,8 @@ export class Burst {
   summarize(): Summary {
     const { type, cause } = this.#first;
     const subjects = [...this.#subjects.values()].sort((a, b) => b.count - a.count);
-    const summary = { type, cause, count: this.#count, subjects };
+    const broker = this.#hasOneBroker ? this.#first.broker : undefined;
+    const summary = { type, cause, broker, count: this.#count, subjects };
     return { ...summary, message: sentenceOf(summary) };
   }
 }
