@@ -8,7 +8,10 @@ import {
   type WorkerHistory,
 } from "./history.ts";
 
-/** A job may lose two workers in company, one in a group of suspects, and two while alone. */
+/**
+ * The most workers that one job may crash: two while it runs beside ordinary jobs, one while it
+ * runs beside other suspects, and two while it runs alone. Then it must become a dead letter.
+ */
 const crashesMax = 5;
 const lossesAloneMin = 2;
 
