@@ -4,6 +4,7 @@ import {
   brokersOf,
   type Image,
   isBalancing,
+  isLive,
   partitionsOf,
   type PartitionState,
   reassignmentsOf,
@@ -99,15 +100,21 @@ export class MoveRecovery {
   async #checkBalancingRun(): Promise<void> {
     const { cluster } = this.#simulation;
     // The balancer rightly avoids a disk that was full, until the next report shows free space.
-    if (cluster.nodes().some(({ disk }) => disk.wasFull)) {
+    const onceFull = cluster.nodes().filter(({ disk }) => disk.wasFull);
+    if (onceFull.length > 0) {
       const reported = this.#client.process.sleep(diskReportMsMax);
       await this.#simulation.complete(reported, () => "the wait for disk reports does not end");
     }
     const partitionsBefore = describePartitions(cluster.image);
+    const describeOnceFull = () =>
+      onceFull.map((node) => [node.incarnation, isLive(cluster.image.brokers.get(node.nodeId))]);
+    const onceFullBefore = describeOnceFull().join();
     await this.#simulation.complete(this.#startBalancing(), () => "no balancing run can start");
     await this.#awaitNone(deadlines.balancing, () => this.#findBalancing());
     // A topic that is created just as the run ends may leave the cluster unbalanced.
     if (this.#isDegraded() || describePartitions(cluster.image) !== partitionsBefore) return;
+    // A broker that started on a full disk restarts at its first append, which a move may bring.
+    if (describeOnceFull().join() !== onceFullBefore) return this.#checkBalancingRun();
     const imbalance = findImbalance(cluster.image);
     if (imbalance !== null) throw new InvariantViolation("L13", `after a run, ${imbalance}`);
     cluster.counts.add("balancing runs checked");
