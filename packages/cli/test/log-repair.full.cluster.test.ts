@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -61,6 +61,20 @@ test("repairing the only replica keeps the intact batches and allows new writes"
   expect(await values()).toEqual(["a", "c"]);
   await runInProcess(["produce", "t"], { bootstrap: cluster.bootstrap, stdin: "d\n" });
   expect(await values()).toEqual(["a", "c", "d"]);
+});
+
+test("does not claim that nothing was lost if the log's end is unknown", async () => {
+  const node = cluster.node(1);
+  await runInProcess(["produce", "t"], { bootstrap: cluster.bootstrap, stdin: "last\n" });
+  await node.kill();
+  const data = node.dataDirectory;
+  for (const name of readdirSync(data)) if (name.startsWith("journal-")) rmSync(join(data, name));
+  writeFileSync(segment(), readFileSync(segment()).subarray(0, -1));
+
+  const { stdout } = await run("log", "repair", data, "--yes");
+  await node.start();
+  expect(await values()).toEqual(["a", "c", "d"]);
+  expect(stdout).toContain("newer records may be missing too");
 });
 
 test("rejects a directory that is in use or is not a log directory", async () => {

@@ -22,6 +22,9 @@ const markerWarning =
   "  Warning: this repair can change a transaction's outcome. If a lost offset held a commit or " +
   "abort marker, that transaction gets the outcome of its producer's next one.\n";
 
+const unknownEndWarning =
+  "  If the journal or the checkpoint was damaged, newer records may be missing too.\n";
+
 /** `sordini log repair DIRECTORY [LOG...]` */
 export function logRepair(context: Context): Command {
   return describedCommand("repair", {
@@ -80,6 +83,7 @@ async function repairAll(
       stdout,
       await (shouldApply ? applyRepair(directory, id) : previewRepair(directory, id)),
     );
+    if (reason !== undefined) await write(stdout, unknownEndWarning);
   }
   if (shouldApply) return;
   await write(

@@ -384,7 +384,9 @@ export class SimNode implements NodeView {
     if (isFailure<LogDirectory>(opened)) return opened;
     const { logToSalvage } = this;
     this.logToSalvage = null;
-    if (logToSalvage !== null) {
+    // If a second fault has hit the journal, the log's end is unknown. The operator then heeds the
+    // command's warning, and lets the broker copy the log from another replica.
+    if (logToSalvage !== null && opened.inventoryLoss === null) {
       const repaired = await opened.repair(logToSalvage);
       if (!isFailure(repaired)) this.#host.counts.add("logs salvaged");
       // The real command is a process of its own, so no broker inherits a half-closed directory.
