@@ -98,6 +98,31 @@ describe("one bad byte", () => {
   });
 });
 
+test.each([1, -1])("two bad bytes move no record and hide no loss (segment %i)", async (index) => {
+  const { files, bases } = await written();
+  const path = segment(bases.at(index) as number);
+  const intact = files.bytesOf(path);
+  const size = batchSizeAt(intact, 0);
+  // These flips hit the base offsets and the records of the last three batches.
+  const flips = [3, 2, 1].flatMap((back) => {
+    const at = intact.length - back * size;
+    return [2, 6, 7, 70].map((byte) => at + byte);
+  });
+  for (const pair of flips.flatMap((first, i) => flips.slice(i + 1).map((at) => [first, at]))) {
+    const disk = new MemoryFiles(files.image());
+    const bytes = intact.map((byte, at) => (pair.includes(at) ? byte ^ 1 : byte));
+    disk.plant(path, bytes);
+    const { directory: opened } = await openOn(disk);
+    const { lostRanges } = (await repaired(opened)).report;
+    const kept = [...iterateBatches(await readAll(opened.get(logId(0)) as PartitionLog))]
+      .filter(({ header }) => header.recordCount > 0)
+      .map(({ header }) => [header.baseOffset, header.maxTimestamp]);
+    const lost = lostRanges.flatMap(({ from, to }) => all.slice(from, to));
+    expect(kept, `${pair}`).toEqual(without(lost).map((offset) => [offset, 1000 + offset]));
+    expect(lost.length).toBeLessThanOrEqual(3);
+  }
+});
+
 test.each([0, 5000])("a bad sector at byte %i loses only the batches in its page", async (at) => {
   const files = new MemoryFiles();
   const world = await openOn(files);

@@ -30,10 +30,6 @@ import type { File } from "../ports/files.ts";
 
 /** An intact batch, with its base offset, epoch and magic corrected. */
 export interface SalvagedBatch {
-  /**
-   * True if unreadable bytes precede it. Otherwise an offset gap is due to compaction, not loss.
-   */
-  readonly isAfterCorruption: boolean;
   readonly bytes: Uint8Array;
   readonly baseOffset: Offset;
   readonly nextOffset: Offset;
@@ -49,6 +45,7 @@ export async function* salvageBatches(
   range: {
     readonly from: Offset;
     readonly to: Offset;
+    readonly knownEnd: Offset;
     readonly epochBefore: Epoch;
     readonly epochAfter: Epoch;
   },
@@ -66,8 +63,12 @@ export async function* salvageBatches(
       continue;
     }
     position += bytes.length;
-    const baseOffset = await reader.baseOffsetOf(bytes, { end: position, expected: next });
-    if (baseOffset === undefined) continue; // Its offsets have already been salvaged.
+    const place = { end: position, expected: next, knownEnd: range.knownEnd, isAfterCorruption };
+    const baseOffset = await reader.baseOffsetOf(bytes, place);
+    if (baseOffset === undefined) {
+      isAfterCorruption = true;
+      continue;
+    }
     if (leaderEpochAt(bytes, 0) > epoch) {
       const after = (await reader.epochAt(position)) ?? range.epochAfter;
       epoch = epochBetween(epoch, leaderEpochAt(bytes, 0), after);
@@ -79,7 +80,7 @@ export async function* salvageBatches(
       continue;
     }
     next = nextOffsetAt(bytes, 0);
-    yield { isAfterCorruption, bytes, baseOffset, nextOffset: next };
+    yield { bytes, baseOffset, nextOffset: next };
     isAfterCorruption = false;
   }
 }
@@ -88,6 +89,18 @@ export async function* salvageBatches(
 function epochBetween(before: Epoch, declared: Epoch, after: Epoch): Epoch {
   if (before < 0 && after < 0) return declared; // There is no neighbour to compare with.
   return Math.max(before, Math.min(declared, after));
+}
+
+/** Where an intact batch was found. */
+interface Place {
+  /** The file position after the batch. */
+  readonly end: number;
+  /** The offset after the last batch that was kept. */
+  readonly expected: Offset;
+  /** The offset after the file. It may be too low if the journal was corrupt. */
+  readonly knownEnd: Offset;
+  /** True if the bytes before the batch were dropped. */
+  readonly isAfterCorruption: boolean;
 }
 
 class BatchReader {
@@ -138,21 +151,30 @@ class BatchReader {
   }
 
   /**
-   * Returns the base offset of an intact batch that ends at file position `end`. An offset beyond
-   * the expected one is trusted, because batches may be missing, unless the next batch contradicts
-   * it.
+   * Returns the base offset of an intact batch, or undefined if it is in doubt. No CRC covers it,
+   * so it needs a neighbour's confirmation. For example, a batch that claims offset 7 has offset 3
+   * if it lies directly between the batches for 2 and 4. If the bytes before it are corrupt, only
+   * its own claim is left, which the next batch must not contradict.
    */
-  async baseOffsetOf(
-    bytes: Uint8Array,
-    { end, expected }: { readonly end: number; readonly expected: Offset },
-  ): Promise<Offset | undefined> {
-    const delta = viewOf(bytes).getInt32(lastOffsetDeltaAtByte);
-    if (isAt(bytes, expected)) return expected;
-    const next = await this.intactBatchAt(end);
-    if (next !== undefined && isAt(next, expected + delta + 1)) return expected;
+  async baseOffsetOf(bytes: Uint8Array, place: Place): Promise<Offset | undefined> {
+    const { expected, isAfterCorruption } = place;
+    if (!isAfterCorruption) {
+      const count = viewOf(bytes).getInt32(lastOffsetDeltaAtByte) + 1;
+      const fits = isAt(bytes, expected) || (await this.#isFollowedBy(expected + count, place));
+      return fits ? expected : undefined;
+    }
     if (!isLater(bytes, expected)) return undefined;
+    if ((await this.#isFollowedBy(nextOffsetAt(bytes, 0), place)) === false) return undefined;
     const baseOffset = baseOffsetAt(bytes, 0);
-    return baseOffset - expected <= segmentOffsetsLimit ? baseOffset : expected;
+    return baseOffset - expected <= segmentOffsetsLimit ? baseOffset : undefined;
+  }
+
+  /** Returns whether `offset` comes after the batch, or undefined if nothing tells. */
+  async #isFollowedBy(offset: Offset, place: Place): Promise<boolean | undefined> {
+    const { end, expected, knownEnd } = place;
+    if (end === this.#sizeBytes) return knownEnd > expected ? knownEnd === offset : undefined;
+    const next = await this.intactBatchAt(end);
+    return next && isAt(next, offset);
   }
 
   async #declaredSize(position: number): Promise<number | undefined> {

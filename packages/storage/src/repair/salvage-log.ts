@@ -124,6 +124,7 @@ class Salvage {
     const range = {
       from: this.#next,
       to: nextBase ?? Number.MAX_SAFE_INTEGER,
+      knownEnd: nextBase ?? state.endOffset,
       epochBefore: this.#epochs.lastEpoch,
       epochAfter: next === undefined ? state.epochs.lastEpoch : await this.#firstEpoch(next.path),
     };
@@ -131,11 +132,11 @@ class Salvage {
     const salvage = async (target: File | null): Promise<void> => {
       await withFile(files, { path, mode: "read" }, async (file) => {
         for await (const batch of salvageBatches({ file, sizeBytes, crc32c }, range)) {
-          if (batch.isAfterCorruption) await this.#fillTo(batch.baseOffset, out, target);
+          await this.#fillTo(batch.baseOffset, out, target);
           await this.#keep(batch, out, target);
         }
       });
-      await this.#fillTo(nextBase ?? state.endOffset, out, target);
+      await this.#fillTo(range.knownEnd, out, target);
       await target?.sync();
     };
     if (to === null) await salvage(null);
