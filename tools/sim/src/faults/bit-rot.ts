@@ -5,7 +5,12 @@ import { defaultLimits, logDirectoryName, type PartitionLog } from "@sordini/sto
 import type { FileOperation } from "@sordini/storage-testing";
 import { readCheckpoint, type ScannedGroup, scanJournal } from "@sordini/storage/journal-readers";
 import type { Chance } from "../chance.ts";
-import { inspectSegments, misdirectedMark, type StoredBatch } from "../checkers/segment-files.ts";
+import {
+  inspectSegments,
+  intactBatchesIn,
+  misdirectedMark,
+  type StoredBatch,
+} from "../checkers/segment-files.ts";
 import { logDirectory, type SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
@@ -95,8 +100,21 @@ function flipWhileRunning(apply: typeof corrupt): Fault["inject"] {
     if (nodes.length === 0) return null;
     const node = chance.pick(nodes);
     const flip = drawBitFlip(node, chance);
-    return flip === null ? null : apply(nemesis, node, flip);
+    if (flip === null) return null;
+    // An intact in-sync replica may lack an uncommitted batch. If that replica then leaves the ISR,
+    // two faulty disks could hold the only copies, which is beyond the guarantees.
+    if (!nemesis.budget.isOnlyFaultyDisk(node) && hitsUncommitted(node, flip)) return null;
+    return apply(nemesis, node, flip);
   };
+}
+
+function hitsUncommitted(node: SimNode, flip: BitFlip): boolean {
+  const log = logOfSegment(node, flip);
+  const replica = [...(node.broker?.replicas ?? [])].find((each) => each.log === log)?.replica;
+  if (replica === undefined) return false;
+  return intactBatchesIn(node.disk.files, flip.path).some(
+    ({ position, nextOffset }) => position <= flip.position && nextOffset > replica.highWatermark,
+  );
 }
 
 /**
