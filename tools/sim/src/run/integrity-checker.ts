@@ -88,7 +88,8 @@ export class IntegrityChecker implements StateChecker {
       const isReplaced = ({ path, from }: CorruptRange) =>
         batches.some((batch) => batch.baseOffset === from && batch.path !== path) &&
         log.integrity.corruptRanges.every((known) => known.path !== path);
-      const ranges = corruptRanges.filter((range) => !isReplaced(range));
+      // The same holds for a segment before the log start, whose records nobody needs.
+      const ranges = corruptRanges.filter((range) => range.to > log.logStart && !isReplaced(range));
       return ranges.map(({ problem }) => `on broker ${nodeId}, ${problem}`);
     });
   }
