@@ -7,6 +7,7 @@ import { emptyLogState, type LogState } from "../src/journal/log-state.ts";
 import { previewLogRepair, repairLog } from "../src/repair/repair-log.ts";
 import {
   appendMany,
+  batchAt,
   createLog,
   directory,
   logId,
@@ -20,10 +21,10 @@ const segment = (base: number, logName = `${logId(0).topicId}-0`): string =>
   `${directory}/${logName}/${String(base).padStart(20, "0")}.log`;
 
 /** A log of 40 one-record batches in several segments, closed cleanly. */
-async function written(): Promise<{ files: MemoryFiles; bases: number[] }> {
+async function written(segmentBytesMax = 1000): Promise<{ files: MemoryFiles; bases: number[] }> {
   const files = new MemoryFiles();
   const world = await openOn(files);
-  const log = await createLog(world, logId(0), { segmentBytesMax: 1000 });
+  const log = await createLog(world, logId(0), { segmentBytesMax });
   appendMany(log, 20, { epoch: 1 });
   log.beginEpoch(3);
   appendMany(log, 20, { epoch: 3 });
@@ -112,15 +113,57 @@ test.each([1, -1])("two bad bytes move no record and hide no loss (segment %i)",
     const disk = new MemoryFiles(files.image());
     const bytes = intact.map((byte, at) => (pair.includes(at) ? byte ^ 1 : byte));
     disk.plant(path, bytes);
-    const { directory: opened } = await openOn(disk);
-    const { lostRanges } = (await repaired(opened)).report;
-    const kept = [...iterateBatches(await readAll(opened.get(logId(0)) as PartitionLog))]
-      .filter(({ header }) => header.recordCount > 0)
-      .map(({ header }) => [header.baseOffset, header.maxTimestamp]);
-    const lost = lostRanges.flatMap(({ from, to }) => all.slice(from, to));
-    expect(kept, `${pair}`).toEqual(without(lost).map((offset) => [offset, 1000 + offset]));
-    expect(lost.length).toBeLessThanOrEqual(3);
+    expect((await lostByRepair(disk)).length, `${pair}`).toBeLessThanOrEqual(2);
   }
+});
+
+/** Repairs the log, and checks that each record either has its own offset or is reported as lost. */
+async function lostByRepair(files: MemoryFiles): Promise<number[]> {
+  const { directory: opened } = await openOn(files);
+  const { lostRanges } = (await repaired(opened)).report;
+  const kept = [...iterateBatches(await readAll(opened.get(logId(0)) as PartitionLog))]
+    .filter(({ header }) => header.recordCount > 0)
+    .map(({ header }) => [header.baseOffset, header.maxTimestamp]);
+  const lost = lostRanges.flatMap(({ from, to }) => all.slice(from, to));
+  expect(kept).toEqual(without(lost).map((offset) => [offset, 1000 + offset]));
+  return lost;
+}
+
+describe.each([true, false])("in the last segment (its end is known: %s)", (isEndKnown) => {
+  const size = batchAt(0).length;
+
+  async function oneSegment(): Promise<MemoryFiles> {
+    const { files } = await written(40 * size);
+    if (!isEndKnown) files.unlink(`${directory}/checkpoint`);
+    return files;
+  }
+
+  test.each([
+    { badRecords: [1, 3], badOffset: 2, lost: [1, 2, 3] },
+    { badRecords: [1], badOffset: 2, lost: [1] },
+    { badRecords: [1], badOffset: 3, lost: [1] },
+    { badRecords: [], badOffset: 39, lost: [] },
+  ])("a wrong offset costs no other batch: %j", async ({ badRecords, badOffset, lost }) => {
+    const files = await oneSegment();
+    for (const batch of badRecords) flip(files, segment(0), batch * size + 70);
+    flip(files, segment(0), badOffset * size + 6);
+    expect(await lostByRepair(files)).toEqual(lost);
+  });
+
+  test("another log's batches cost only those that they overwrite", async () => {
+    const files = await oneSegment();
+    const bytes = files.bytesOf(segment(0));
+    for (const i of [0, 1, 2]) bytes.set(batchAt(9000 + i), (4 + i) * size + 50);
+    files.plant(segment(0), bytes);
+    expect(await lostByRepair(files)).toEqual([4, 5, 6, 7]);
+  });
+});
+
+test("a file that overlaps the next one keeps its earlier batches", async () => {
+  const { files } = await written(1 << 20);
+  files.plant(segment(30), files.bytesOf(segment(0)).slice(30 * batchAt(0).length));
+  files.unlink(`${directory}/checkpoint`);
+  expect(await lostByRepair(files)).toEqual([]);
 });
 
 test.each([0, 5000])("a bad sector at byte %i loses only the batches in its page", async (at) => {

@@ -2,13 +2,11 @@ import {
   chunkBytesMax,
   type Crc32c,
   type Epoch,
-  MalformedError,
   type Offset,
   recordBatchBytesMax,
   viewOf,
 } from "@sordini/base";
 import {
-  baseOffsetAt,
   batchLengthAtByte,
   batchLengthEndsAtByte,
   batchOverheadBytes,
@@ -20,11 +18,11 @@ import {
   nextOffsetAt,
   stampBatch,
 } from "@sordini/records";
-import { segmentOffsetsLimit } from "../limits.ts";
 import { readAroundErrors } from "../log/bad-sectors.ts";
-import type { File } from "../ports/files.ts";
+import { type File, FileError } from "../ports/files.ts";
+import { type BatchRun, endOf, placeRuns, type SegmentBounds } from "./place-runs.ts";
 
-// Salvages every batch with a valid CRC from a corrupt segment file. The CRC does not cover the
+// Salvages the batches with a valid CRC from a corrupt segment file. The CRC does not cover the
 // base offset, length, leader epoch and magic, so wrong values there are corrected from the
 // neighbouring batches where possible. A bad sector reads as zeros, which no CRC accepts.
 
@@ -42,46 +40,33 @@ export interface SalvagedBatch {
  */
 export async function* salvageBatches(
   source: { readonly file: File; readonly sizeBytes: number; readonly crc32c: Crc32c },
-  range: {
-    readonly from: Offset;
-    readonly to: Offset;
-    readonly knownEnd: Offset;
+  range: Omit<SegmentBounds, "sizeBytes"> & {
     readonly epochBefore: Epoch;
     readonly epochAfter: Epoch;
   },
 ): AsyncGenerator<SalvagedBatch, void> {
   const reader = new BatchReader(source);
-  let next = range.from;
   let epoch = range.epochBefore;
-  let position = 0;
-  let isAfterCorruption = false;
-  while (position + batchOverheadBytes <= source.sizeBytes) {
-    const bytes = await reader.intactBatchAt(position);
-    if (bytes === undefined) {
-      isAfterCorruption = true;
-      position = await reader.skipCorruption(position, next);
-      continue;
+  const runs = await reader.findRuns(range.to);
+  for (const run of placeRuns(runs, { ...range, sizeBytes: source.sizeBytes })) {
+    let baseOffset = run.from;
+    let position = run.startByte;
+    while (position < run.endByte) {
+      const bytes = await reader.intactBatchAt(position);
+      if (bytes === undefined) {
+        throw new FileError("EIO", `The batch at offset ${baseOffset} has just become unreadable`);
+      }
+      position += bytes.length;
+      if (leaderEpochAt(bytes, 0) > epoch) {
+        const after = (await reader.epochAt(position)) ?? range.epochAfter;
+        epoch = epochBetween(epoch, leaderEpochAt(bytes, 0), after);
+      }
+      stampBatch(bytes, 0, { baseOffset, leaderEpoch: epoch });
+      bytes[magicAtByte] = 2;
+      const nextOffset = nextOffsetAt(bytes, 0);
+      yield { bytes, baseOffset, nextOffset };
+      baseOffset = nextOffset;
     }
-    position += bytes.length;
-    const place = { end: position, expected: next, knownEnd: range.knownEnd, isAfterCorruption };
-    const baseOffset = await reader.baseOffsetOf(bytes, place);
-    if (baseOffset === undefined) {
-      isAfterCorruption = true;
-      continue;
-    }
-    if (leaderEpochAt(bytes, 0) > epoch) {
-      const after = (await reader.epochAt(position)) ?? range.epochAfter;
-      epoch = epochBetween(epoch, leaderEpochAt(bytes, 0), after);
-    }
-    stampBatch(bytes, 0, { baseOffset, leaderEpoch: epoch });
-    bytes[magicAtByte] = 2;
-    if (nextOffsetAt(bytes, 0) > range.to) {
-      isAfterCorruption = true;
-      continue;
-    }
-    next = nextOffsetAt(bytes, 0);
-    yield { bytes, baseOffset, nextOffset: next };
-    isAfterCorruption = false;
   }
 }
 
@@ -89,18 +74,6 @@ export async function* salvageBatches(
 function epochBetween(before: Epoch, declared: Epoch, after: Epoch): Epoch {
   if (before < 0 && after < 0) return declared; // There is no neighbour to compare with.
   return Math.max(before, Math.min(declared, after));
-}
-
-/** Where an intact batch was found. */
-interface Place {
-  /** The file position after the batch. */
-  readonly end: number;
-  /** The offset after the last batch that was kept. */
-  readonly expected: Offset;
-  /** The offset after the file. It may be too low if the journal was corrupt. */
-  readonly knownEnd: Offset;
-  /** True if the bytes before the batch were dropped. */
-  readonly isAfterCorruption: boolean;
 }
 
 class BatchReader {
@@ -116,11 +89,40 @@ class BatchReader {
     this.#crc32c = crc32c;
   }
 
+  /** Returns all intact batches of the file, with the offsets that they claim. */
+  async findRuns(to: Offset): Promise<BatchRun[]> {
+    const runs: BatchRun[] = [];
+    for (let position = 0; position + batchOverheadBytes <= this.#sizeBytes; ) {
+      const bytes = await this.intactBatchAt(position);
+      if (bytes === undefined) {
+        position = await this.#skipCorruption(position);
+        continue;
+      }
+      const from = Number(viewOf(bytes).getBigInt64(0));
+      const last = runs.at(-1);
+      const count = viewOf(bytes).getInt32(lastOffsetDeltaAtByte) + 1;
+      // A file can overlap the next one, which must not cost the batches before the overlap.
+      const crosses = from <= to && from + count > to;
+      const continues = last?.endByte === position && endOf(last) === from && !crosses;
+      if (continues) runs.pop();
+      const run = continues ? last : { startByte: position, from, batches: 0, offsets: 0 };
+      position += bytes.length;
+      runs.push({
+        ...run,
+        endByte: position,
+        batches: run.batches + 1,
+        offsets: run.offsets + count,
+      });
+    }
+    return runs;
+  }
+
   /** Returns a copy of the batch at `position` if its CRC is valid. */
   async intactBatchAt(position: number): Promise<Uint8Array | undefined> {
     const size = await this.#declaredSize(position);
     if (size === undefined) return undefined;
     const bytes = (await this.#bytes(position, size)).slice();
+    if (viewOf(bytes).getInt32(lastOffsetDeltaAtByte) < 0) return undefined;
     return isBatchIntact(bytes, 0, this.#crc32c) ? bytes : undefined;
   }
 
@@ -135,7 +137,7 @@ class BatchReader {
    * if that leads to an intact batch, and otherwise searches byte by byte. The length is tried
    * first, because a record's value may itself look like a batch.
    */
-  async skipCorruption(position: number, expected: Offset): Promise<number> {
+  async #skipCorruption(position: number): Promise<number> {
     const size = await this.#declaredSize(position);
     if (size !== undefined) {
       const isEnd = position + size === this.#sizeBytes;
@@ -144,37 +146,11 @@ class BatchReader {
     }
     for (let at = position + 1; at + batchOverheadBytes <= this.#sizeBytes; at++) {
       const head = await this.#bytes(at, batchOverheadBytes);
-      if (magicAt(head, 0) !== 2 || !isLater(head, expected)) continue;
+      // These tests are far cheaper than the CRC. No real offset uses its two highest bytes.
+      if (magicAt(head, 0) !== 2 || viewOf(head).getUint16(0) !== 0) continue;
       if ((await this.intactBatchAt(at)) !== undefined) return at;
     }
     return this.#sizeBytes;
-  }
-
-  /**
-   * Returns the base offset of an intact batch, or undefined if it is in doubt. No CRC covers it,
-   * so it needs a neighbour's confirmation. For example, a batch that claims offset 7 has offset 3
-   * if it lies directly between the batches for 2 and 4. If the bytes before it are corrupt, only
-   * its own claim is left, which the next batch must not contradict.
-   */
-  async baseOffsetOf(bytes: Uint8Array, place: Place): Promise<Offset | undefined> {
-    const { expected, isAfterCorruption } = place;
-    if (!isAfterCorruption) {
-      const count = viewOf(bytes).getInt32(lastOffsetDeltaAtByte) + 1;
-      const fits = isAt(bytes, expected) || (await this.#isFollowedBy(expected + count, place));
-      return fits ? expected : undefined;
-    }
-    if (!isLater(bytes, expected)) return undefined;
-    if ((await this.#isFollowedBy(nextOffsetAt(bytes, 0), place)) === false) return undefined;
-    const baseOffset = baseOffsetAt(bytes, 0);
-    return baseOffset - expected <= segmentOffsetsLimit ? baseOffset : undefined;
-  }
-
-  /** Returns whether `offset` comes after the batch, or undefined if nothing tells. */
-  async #isFollowedBy(offset: Offset, place: Place): Promise<boolean | undefined> {
-    const { end, expected, knownEnd } = place;
-    if (end === this.#sizeBytes) return knownEnd > expected ? knownEnd === offset : undefined;
-    const next = await this.intactBatchAt(end);
-    return next && isAt(next, offset);
   }
 
   async #declaredSize(position: number): Promise<number | undefined> {
@@ -196,19 +172,5 @@ class BatchReader {
       return this.#buffer.subarray(0, length);
     }
     return this.#buffer.subarray(from, from + length);
-  }
-}
-
-function isAt(bytes: Uint8Array, offset: Offset): boolean {
-  return isLater(bytes, offset) && baseOffsetAt(bytes, 0) === offset;
-}
-
-/** Returns true if the batch's offsets are valid and start at or after `offset`. */
-function isLater(bytes: Uint8Array, offset: Offset): boolean {
-  try {
-    return baseOffsetAt(bytes, 0) >= offset && nextOffsetAt(bytes, 0) > offset;
-  } catch (error) {
-    if (error instanceof MalformedError) return false;
-    throw error;
   }
 }

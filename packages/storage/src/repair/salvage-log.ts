@@ -35,7 +35,7 @@ interface RepairOptions {
 }
 
 /**
- * Copies every readable batch of a log into a new, valid log. Each lost range becomes an empty
+ * Copies the readable batches of a log into a new, valid log. Each lost range becomes an empty
  * batch, as after compaction, so that no offset changes or is reused and consumers skip the range.
  */
 export async function salvageLog(
