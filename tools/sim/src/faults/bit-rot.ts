@@ -1,5 +1,5 @@
 import { crc32c, shuffled, viewOf } from "@sordini/base";
-import { partitionsOf, topicsOf } from "@sordini/metadata";
+import { partitionOf, partitionsOf, topicsOf } from "@sordini/metadata";
 import { attributesAtByte, batchOverheadBytes, crcAtByte } from "@sordini/records";
 import { defaultLimits, logDirectoryName, type PartitionLog } from "@sordini/storage";
 import type { FileOperation } from "@sordini/storage-testing";
@@ -100,18 +100,20 @@ function flipWhileRunning(apply: typeof corrupt): Fault["inject"] {
     if (nodes.length === 0) return null;
     const node = chance.pick(nodes);
     const flip = drawBitFlip(node, chance);
-    if (flip === null) return null;
-    // An intact in-sync replica may lack an uncommitted batch. If that replica then leaves the ISR,
-    // two faulty disks could hold the only copies, which is beyond the guarantees.
-    if (!nemesis.budget.isOnlyFaultyDisk(node) && hitsUncommitted(node, flip)) return null;
+    if (flip === null || mayHitLastCopy(nemesis, node, flip)) return null;
     return apply(nemesis, node, flip);
   };
 }
 
-function hitsUncommitted(node: SimNode, flip: BitFlip): boolean {
+/**
+ * An intact in-sync replica may lack an uncommitted batch. If that replica then leaves the ISR, two
+ * faulty disks could hold the only copies, which is beyond the guarantees.
+ */
+function mayHitLastCopy({ cluster, budget }: Nemesis, node: SimNode, flip: BitFlip): boolean {
   const log = logOfSegment(node, flip);
   const replica = [...(node.broker?.replicas ?? [])].find((each) => each.log === log)?.replica;
-  if (replica === undefined) return false;
+  if (log === undefined || replica === undefined) return false;
+  if (budget.isOnlyFaultyDisk(node, partitionOf(cluster.image, log.id)?.replicas)) return false;
   return intactBatchesIn(node.disk.files, flip.path).some(
     ({ position, nextOffset }) => position <= flip.position && nextOffset > replica.highWatermark,
   );

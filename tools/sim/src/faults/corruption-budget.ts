@@ -82,8 +82,8 @@ export class CorruptionBudget {
     );
   }
 
-  isOnlyFaultyDisk({ nodeId }: SimNode): boolean {
-    const others = this.#cluster.brokerIds.filter((id) => id !== nodeId);
+  isOnlyFaultyDisk({ nodeId }: SimNode, among = this.#cluster.brokerIds): boolean {
+    const others = among.filter((id) => id !== nodeId);
     return !others.some((id) => this.#brokers.has(id) || this.#hasFlippedByte(id));
   }
 

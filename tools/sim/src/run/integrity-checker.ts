@@ -10,7 +10,7 @@ interface Removal {
   readonly nodeId: NodeId;
   readonly directory: LogDirectory;
   readonly state: PartitionState;
-  readonly problems: readonly string[];
+  problems: readonly string[];
 }
 
 /**
@@ -22,6 +22,7 @@ export class IntegrityChecker implements StateChecker {
   readonly name = "Integrity";
   readonly #cluster: () => SimCluster;
   readonly #corrupted = new Set<NodeId>();
+  readonly #repairCounts = new Map<NodeId, number>();
   readonly #removals = new Set<Removal>();
   /** The metadata after the previous event, or null until a disk has been corrupted. */
   #image: SimCluster["image"] | null = null;
@@ -51,7 +52,18 @@ export class IntegrityChecker implements StateChecker {
       }
     }
     this.#image = image;
+    this.#forgetRepaired(nodeId, broker?.statistics.scrubCounts.repairedRanges ?? 0);
     for (const removal of this.#removals) this.#check(removal);
+  }
+
+  /** A fault may hit a repaired batch again, after its replica has rightly been found intact. */
+  #forgetRepaired(nodeId: NodeId, repairCount: number): void {
+    const hasRepaired = repairCount > (this.#repairCounts.get(nodeId) ?? 0);
+    this.#repairCounts.set(nodeId, repairCount);
+    for (const removal of hasRepaired ? this.#removals : []) {
+      const remaining = this.#problemsOf(removal.state);
+      removal.problems = removal.problems.filter((each) => remaining.includes(each));
+    }
   }
 
   #noteRemoval(nodeId: NodeId, state: PartitionState): void {

@@ -97,7 +97,7 @@ export class MoveRecovery {
     await this.#awaitNone({ ...deadlines.removals, msMax }, () => this.#findRemovedReplica());
   }
 
-  async #checkBalancingRun(): Promise<void> {
+  async #checkBalancingRun(repeats = 0): Promise<void> {
     const { cluster } = this.#simulation;
     // The balancer rightly avoids a disk that was full, until the next report shows free space.
     const onceFull = cluster.nodes().filter(({ disk }) => disk.wasFull);
@@ -114,7 +114,9 @@ export class MoveRecovery {
     // A topic that is created just as the run ends may leave the cluster unbalanced.
     if (this.#isDegraded() || describePartitions(cluster.image) !== partitionsBefore) return;
     // A broker that started on a full disk restarts at its first append, which a move may bring.
-    if (describeOnceFull().join() !== onceFullBefore) return this.#checkBalancingRun();
+    if (describeOnceFull().join() !== onceFullBefore && repeats < onceFull.length) {
+      return this.#checkBalancingRun(repeats + 1);
+    }
     const imbalance = findImbalance(cluster.image);
     if (imbalance !== null) throw new InvariantViolation("L13", `after a run, ${imbalance}`);
     cluster.counts.add("balancing runs checked");
