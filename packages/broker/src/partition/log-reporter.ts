@@ -115,7 +115,7 @@ export class LogReporter {
     // A replica that copied a compacted log does not know the epochs of the removed offsets.
     const committedEnd = Math.min(logEnd, Math.max(replica.highWatermark, log.cleanedEnd));
     const { entries } = log.epochs.startFrom(Math.max(logStart, committedEnd - 1));
-    // An epoch that starts at the log end has no records yet. A full disk may not have stored it.
+    // An epoch that starts at the log end has no synced records. A full disk may not store it.
     const startMax = isFull ? logEnd - 1 : logEnd;
     const epochs = entries.filter(({ start }) => start <= startMax).slice(-epochsPerLogMax);
     const committedEpoch = log.epochs.epochOf(Math.min(log.committedEnd, logEnd) - 1);
