@@ -13,12 +13,16 @@ export const longRetentionMs = 14 * 86_400_000;
  */
 export class LogStarts implements ReplicaRule {
   /** A deletion can finish after its leader has become a follower, or has restarted. */
-  readonly #pastLeaders = new Set<string>();
+  readonly #pastLeaders = new Map<string, { logEnd: number; sizeBytes: number }>();
 
   check(observation: ReplicaObservation): void {
     checkDeleted(observation);
     const { model, nodeId, log, now } = observation;
-    if (now.role === "leader") this.#pastLeaders.add(`${model.name} ${nodeId}`);
+    const key = `${model.name} ${nodeId}`;
+    const asLeader = this.#pastLeaders.get(key);
+    if (now.role === "leader") {
+      this.#pastLeaders.set(key, { logEnd: now.logEnd, sizeBytes: log.sizeBytes });
+    }
     model.localStart = Math.max(model.localStart, now.logStart);
     if (now.logStart <= model.logStart) return;
     if (now.logStart <= model.tieredEnd) {
@@ -27,10 +31,12 @@ export class LogStarts implements ReplicaRule {
       return;
     }
     const { retentionMs, retentionBytes } = log.config;
-    const isEnough = retentionBytes >= 0 && log.sizeBytes >= retentionBytes;
+    // As in Kafka, the size includes uncommitted records, which a crash may have removed since.
+    const { sizeBytes } = asLeader !== undefined && now.logEnd < asLeader.logEnd ? asLeader : log;
+    const isEnough = retentionBytes >= 0 && sizeBytes >= retentionBytes;
     const isRequested = now.logStart <= model.deletionRequestedTo;
     const where = `${model.name} on ${nodeId} starts at ${now.logStart}`;
-    if (!isRequested && !this.#pastLeaders.has(`${model.name} ${nodeId}`)) {
+    if (!isRequested && !this.#pastLeaders.has(key)) {
       throw new InvariantViolation("I81", `${where}, although no leader has decided that`);
     }
     if (retentionMs === longRetentionMs && !isEnough && !isRequested) {
