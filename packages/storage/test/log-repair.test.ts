@@ -159,6 +159,18 @@ describe.each([true, false])("in the last segment (its end is known: %s)", (isEn
   });
 });
 
+test("a misplaced sector does not displace a long run of batches", async () => {
+  const files = new MemoryFiles();
+  const world = await openOn(files);
+  appendMany(await createLog(world, logId(0), { segmentBytesMax: 1 << 20 }), 200, { epoch: 1 });
+  await world.directory.close();
+  files.unlink(`${directory}/checkpoint`);
+  files.plant(segment(0), files.bytesOf(segment(0)).copyWithin(12_288, 0, 512));
+  flip(files, segment(0), 70);
+  const { report } = await repaired((await openOn(files)).directory);
+  expect(report.keptBatches).toBeGreaterThanOrEqual(190);
+});
+
 test("a file that overlaps the next one keeps its earlier batches", async () => {
   const { files } = await written(1 << 20);
   files.plant(segment(30), files.bytesOf(segment(0)).slice(30 * batchAt(0).length));

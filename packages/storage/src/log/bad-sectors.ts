@@ -3,7 +3,7 @@ import { FileError } from "../ports/files.ts";
 import type { ScannedFile } from "./batch-scan.ts";
 
 /** The page cache reads whole pages, so a bad sector makes this many bytes unreadable. */
-const pageBytes = 4096;
+export const pageBytes = 4096;
 
 /** Returns true if a read has met a bad sector or a deleted file. Another copy must replace it. */
 export function isUnreadable(error: unknown): error is FileError {

@@ -1,5 +1,6 @@
 import type { Offset } from "@sordini/base";
 import { segmentOffsetsLimit } from "../limits.ts";
+import { pageBytes } from "../log/bad-sectors.ts";
 
 // No CRC covers a batch's base offset, and a disk can write valid batches to the wrong place. A
 // repair therefore looks at a whole file before it decides which offsets its batches have.
@@ -36,7 +37,7 @@ export function placeRuns(runs: readonly BatchRun[], bounds: SegmentBounds): Bat
   const start = { startByte: -1, endByte: 0, batches: 0, from: bounds.from, offsets: 0 };
   const placed: BatchRun[] = [start];
   const byEvidence = (a: BatchRun, b: BatchRun) =>
-    rankOf(a, bounds) - rankOf(b, bounds) || b.batches - a.batches;
+    weightOf(b) - weightOf(a) || rankOf(a, bounds) - rankOf(b, bounds) || b.batches - a.batches;
   for (const run of runs.toSorted(byEvidence)) {
     const index = placed.findLastIndex(({ startByte }) => startByte < run.startByte);
     const [before = start, after] = placed.slice(index, index + 2);
@@ -46,6 +47,14 @@ export function placeRuns(runs: readonly BatchRun[], bounds: SegmentBounds): Bat
     placed.splice(index + 1, 0, { ...run, from });
   }
   return placed.slice(1);
+}
+
+/**
+ * A run that is longer than a page outweighs every shorter run, whatever their ranks. Otherwise one
+ * misplaced page that happens to match an end of the file could displace all other batches.
+ */
+function weightOf({ startByte, endByte, batches }: BatchRun): number {
+  return batches > 1 && endByte - startByte > pageBytes ? endByte - startByte : 0;
 }
 
 /** A lower rank means better evidence. */
