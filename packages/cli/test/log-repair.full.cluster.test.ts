@@ -77,6 +77,26 @@ test("does not claim that nothing was lost if the log's end is unknown", async (
   expect(stdout).toContain("newer records may be missing too");
 });
 
+test("repairs empty partitions, and continues after a log that it cannot repair", async () => {
+  await run("topic", "create", "empty", "--partitions", "3", "--replication-factor", "1");
+  await run("consume", "empty", "--from", "0", "--exit-at-end");
+  const node = cluster.node(1);
+  await node.stop();
+  const data = node.dataDirectory;
+  writeFileSync(join(data, "checkpoint"), "");
+
+  const unknown = `${"B".repeat(21)}A-0`;
+  const logs = readdirSync(data).filter((name) => /^[\w-]{22}-\d$/.test(name));
+  const repaired = await run("log", "repair", "--yes", "--", data, unknown, ...logs);
+  expect(repaired.stdout).toContain(`failed: Log ${unknown} not found`);
+  expect(repaired.stderr).toContain("1 log could not be repaired");
+  expect(repaired.exitCode).toBe(1);
+  await node.start();
+  expect(await values()).toEqual(["a", "c", "d"]);
+  await runInProcess(["produce", "empty"], { bootstrap: cluster.bootstrap, stdin: "new\n" });
+  expect((await run("consume", "empty", "--from", "0", "--exit-at-end")).stdout).toBe("new\n");
+});
+
 test("rejects a directory that is in use or is not a log directory", async () => {
   const inUse = await run("log", "repair", cluster.node(1).dataDirectory);
   expect([inUse.exitCode, inUse.stdout]).toEqual([1, ""]);

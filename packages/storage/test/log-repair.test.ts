@@ -236,6 +236,23 @@ test("a second repair of a compacted log lists the holes of an interrupted one",
   expect(again).toMatchObject({ lostRanges: complete.lostRanges });
 });
 
+test("a log without records can be repaired after each loss of the checkpoint", async () => {
+  const files = new MemoryFiles();
+  let world = await openOn(files);
+  await createLog(world, logId(0));
+  for (const atMs of [1, 2]) {
+    await world.directory.close();
+    files.unlink(`${directory}/checkpoint`);
+    world = await openOn(files);
+    const { report, quarantinePath } = await repaired(world.directory);
+    expect(report).toMatchObject({ endOffset: 0, lostRanges: [] });
+    await files.rename({ from: quarantinePath, to: quarantinePath.replace(/\.\d+-/, `.${atMs}-`) });
+  }
+  appendMany(world.directory.get(logId(0)) as PartitionLog, 3);
+  await world.directory.flush();
+  expect((await openOn(files.kill())).directory.get(logId(0))?.logEnd).toBe(3);
+});
+
 test("accepted losses stay accepted after a crash", async () => {
   const { files, bases } = await written();
   flip(files, segment(bases[1] as number), 70);

@@ -1,5 +1,6 @@
 import { basename, resolve } from "node:path";
 import type { Command } from "commander";
+import type { Failure } from "@sordini/base";
 import type { LogDirectory, LogId, OffsetRange, RepairReport } from "@sordini/storage";
 import { describedCommand } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -75,15 +76,22 @@ async function repairAll(
     await write(stdout, "No log is marked corrupt. Specify a log by name to scan it.\n");
     return;
   }
+  let failures = 0;
   for (const id of ids) {
     const name = logDirectoryName(id);
     const reason = corrupt.find((each) => logDirectoryName(each.id) === name)?.reason;
     await write(stdout, `${name}: ${reason ?? "not marked corrupt"}\n`);
-    await write(
-      stdout,
-      await (shouldApply ? applyRepair(directory, id) : previewRepair(directory, id)),
-    );
-    if (reason !== undefined) await write(stdout, unknownEndWarning);
+    const outcome = await (shouldApply ? applyRepair(directory, id) : previewRepair(directory, id));
+    if (typeof outcome === "string") {
+      await write(stdout, reason === undefined ? outcome : outcome + unknownEndWarning);
+    } else {
+      failures += 1;
+      await write(stdout, `  failed: ${outcome.message}\n`);
+    }
+  }
+  if (failures > 0) {
+    const verb = shouldApply ? "could not" : "cannot";
+    throw new UserError(`${counted(failures, "log")} ${verb} be repaired, for the reasons above.`);
   }
   if (shouldApply) return;
   await write(
@@ -93,15 +101,15 @@ async function repairAll(
   );
 }
 
-async function previewRepair(directory: LogDirectory, id: LogId): Promise<string> {
+async function previewRepair(directory: LogDirectory, id: LogId): Promise<string | Failure> {
   const report = await directory.previewRepair(id);
-  if ("error" in report) throw new UserError(report.message);
+  if ("error" in report) return report;
   return formatReport(report);
 }
 
-async function applyRepair(directory: LogDirectory, id: LogId): Promise<string> {
+async function applyRepair(directory: LogDirectory, id: LogId): Promise<string | Failure> {
   const done = await directory.repair(id);
-  if ("error" in done) throw new UserError(done.message);
+  if ("error" in done) return done;
   return `${formatReport(done.report)}  repaired; the old files are in ${done.quarantinePath}\n`;
 }
 
@@ -110,7 +118,8 @@ function formatReport(report: RepairReport): string {
   const { logStart, endOffset, lostRanges, keptBatches, keptBytes } = report;
   const batches = counted(keptBatches, "batch", "batches");
   const size = inBytes(keptBytes);
-  const kept = `  kept: ${batches} (${size}), offsets ${logStart} to ${endOffset - 1}`;
+  const offsets = endOffset > logStart ? `, offsets ${logStart} to ${endOffset - 1}` : "";
+  const kept = `  kept: ${batches} (${size})${offsets}`;
   const count = lostRanges.reduce((sum, { from, to }) => sum + to - from, 0);
   if (count === 0) return `${kept}\n  lost: nothing\n`;
   const ranges = lostRanges.slice(0, rangesShownMax).map(rangeText).join(", ");

@@ -32,7 +32,7 @@ export function checkDisks(reports: readonly NodeReport[], usedPercentMax: numbe
       message: `A disk is full, or its broker is out of file descriptors: ${listed(full)}`,
       advice:
         "Grow the volume, lower a topic's retention.ms, or free space with " +
-        "`sordini topic delete TOPIC`. The broker then " +
+        "`sordini topic delete TOPIC` or `sordini quarantine delete`. The broker then " +
         "recovers by itself. `sordini cluster log-dirs` shows what uses the space.",
     }),
     ...finding("disk-nearly-full", nearlyFull, {

@@ -29,7 +29,10 @@ export function previewLogRepair(
   state: LogState,
 ): Promise<RepairReport | Failure> {
   const options = { ...context, from: logPathOf(context, state.id), to: null, state };
-  return repairOrFailure(state.id, async () => (await salvageLog(options)).report);
+  return repairOrFailure(
+    state.id,
+    async () => (await findMissingFiles(context, state)) ?? (await salvageLog(options)).report,
+  );
 }
 
 /** The callbacks through which the log directory takes part in a repair. */
@@ -61,7 +64,8 @@ async function repair(
   const { files, directory, clock } = context;
   const { id } = known;
   const from = logPathOf(context, id);
-  if ((await files.list(from)).length === 0) return nothingToRepair(context, id);
+  const missing = await findMissingFiles(context, known);
+  if (missing !== null) return missing;
   const repairPath = `${directory}/${repairDirectoryName(id)}`;
   await files.remove(repairPath); // An interrupted repair leaves only copies here.
   const options = { ...context, from, to: repairPath, state: known };
@@ -82,19 +86,18 @@ async function repair(
 }
 
 /**
- * Returns the error for an empty log directory, which an operator or an interrupted repair can
- * leave behind.
+ * Returns an error if an operator or an interrupted repair has removed all files of a log. A log
+ * without records has a directory, but needs no files.
  */
-async function nothingToRepair(context: RepairContext, id: LogId): Promise<Failure> {
+async function findMissingFiles(context: RepairContext, known: LogState): Promise<Failure | null> {
   const { files, directory } = context;
+  const { id, logStart, endOffset } = known;
   const path = logPathOf(context, id);
-  const quarantined = (await files.list(directory)).filter(({ name }) =>
-    isQuarantinedCopyOf(id, name),
-  );
-  const newest = quarantined
-    .map(({ name }) => name)
-    .toSorted()
-    .at(-1);
+  if ((await files.list(path)).length > 0) return null;
+  const names = (await files.list(directory)).map(({ name }) => name);
+  const newest = names.toSorted().findLast((name) => isQuarantinedCopyOf(id, name));
+  const hasCopy = newest !== undefined && (await files.list(`${directory}/${newest}`)).length > 0;
+  if (!hasCopy && logStart === endOffset && names.includes(logDirectoryName(id))) return null;
   const advice =
     newest === undefined
       ? "nothing can be recovered, so restore the directory or delete the topic"
