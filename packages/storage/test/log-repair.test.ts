@@ -117,7 +117,7 @@ test.each([1, -1])("two bad bytes move no record and hide no loss (segment %i)",
   }
 });
 
-/** Repairs the log, and checks that each record either has its own offset or is reported as lost. */
+/** Repairs the log, and checks that each record has its own offset or is reported as lost. */
 async function lostByRepair(files: MemoryFiles): Promise<number[]> {
   const { directory: opened } = await openOn(files);
   const { lostRanges } = (await repaired(opened)).report;
