@@ -38,7 +38,8 @@ export function checkDegradations(
  * Suppose that broker 2 leads epoch 0 with an uncommitted tail. Broker 1 is elected for epoch 1,
  * but dies before it leads, so the partition goes offline. It returns without the tail. Every node
  * would see the same if it had committed the tail in epoch 1, and its disk had been rolled back.
- * Only the simulator knows better, so broker 2 must keep a copy.
+ * Only the simulator knows better, so broker 2 must keep a copy. Other leaders in between change
+ * nothing, unless they committed a record of their own (figure 8 of the Raft paper).
  *
  * The same holds if broker 1 did lead, but a move had made it the only replica. It then returns
  * without an election by logs, so nothing records which of its epochs are intact.
@@ -50,11 +51,12 @@ export function requiredCopies(
   const states = topicsOf(before).flatMap((topic) => partitionsOf(topic));
   return states.flatMap((was) => {
     if (was.leader === -1 || partitionOf(image, was)?.leader !== -1) return [];
-    const leaders = replication.committedOf(was)?.leaders;
+    const model = replication.committedOf(was);
     const isOnlyReplica = was.replicas.length === 1;
-    if (leaders === undefined || (leaders.has(was.leaderEpoch) && !isOnlyReplica)) return [];
-    const earlier = [...leaders.keys()].filter((epoch) => epoch < was.leaderEpoch);
-    const tailEpoch = isOnlyReplica ? `(${earlier.join("|")})` : Math.max(...earlier);
+    if (model === undefined || (model.leaders.has(was.leaderEpoch) && !isOnlyReplica)) return [];
+    const from = isOnlyReplica ? 0 : model.epochs.lastEpoch;
+    const earlier = [...model.leaders.keys()].filter((at) => at >= from && at < was.leaderEpoch);
+    const tailEpoch = `(${earlier.join("|")})`;
     const name = String.raw`${was.topicId}-${was.partition}\.\d+-\d+\.${tailEpoch}-unconfirmed`;
     return new RegExp(`^/logs/quarantine/${name}`);
   });
