@@ -100,7 +100,7 @@ export class IntegrityChecker implements StateChecker {
       const isReplaced = ({ path, from }: CorruptRange) =>
         batches.some((batch) => batch.baseOffset === from && batch.path !== path) &&
         log.integrity.corruptRanges.every((known) => known.path !== path);
-      // The same holds for a segment before the log start, whose records nobody needs.
+      // The same holds for a segment before the log start, whose records need no repair.
       const ranges = corruptRanges.filter((range) => range.to > log.logStart && !isReplaced(range));
       return ranges.map(({ problem }) => `on broker ${nodeId}, ${problem}`);
     });
