@@ -17,7 +17,7 @@ const options: ScaleOptions = {
   historyPath: null,
 };
 
-test("a cluster grows and shrinks under load and kills", { timeout: 300_000 }, async () => {
+test("a cluster grows and shrinks under load and kills", async () => {
   const report = await runScale(options, new LiveView({ write: () => undefined }));
   expect(report.violations).toEqual([]);
   expect(report.resizes.map(({ brokers }) => brokers.length)).toEqual([5, 3]);
