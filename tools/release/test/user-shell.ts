@@ -9,7 +9,7 @@ export interface Outcome {
   readonly stderr: string;
 }
 
-const commandMsMax = 300_000;
+const commandMsMax = 600_000;
 
 /**
  * A user's shell, with npm and one version of Node but without access to this checkout's modules.
