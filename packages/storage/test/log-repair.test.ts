@@ -113,7 +113,7 @@ test.each([1, -1])("two bad bytes move no record and hide no loss (segment %i)",
     const disk = new MemoryFiles(files.image());
     const bytes = intact.map((byte, at) => (pair.includes(at) ? byte ^ 1 : byte));
     disk.plant(path, bytes);
-    expect((await lostByRepair(disk)).length, pair.join()).toBeLessThanOrEqual(2);
+    expect((await lostByRepair(disk)).length, `bytes ${pair.join()}`).toBeLessThanOrEqual(2);
   }
 });
 

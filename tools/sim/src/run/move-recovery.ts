@@ -4,7 +4,6 @@ import {
   brokersOf,
   type Image,
   isBalancing,
-  isLive,
   partitionsOf,
   type PartitionState,
   reassignmentsOf,
@@ -26,7 +25,7 @@ import {
 } from "../workload/moves/commands.ts";
 import type { MoveOperator } from "../workload/moves/move-operator.ts";
 import { type Deadline, deadlines, type Simulation } from "./simulation.ts";
-import { replicasOn, targetReplicas } from "../checkers/definitions.ts";
+import { isLive, replicasOn, targetReplicas } from "../checkers/definitions.ts";
 
 const diskReportMsMax = 7_000;
 const pollMs = 50;
