@@ -87,6 +87,8 @@ test("repairs empty partitions, and continues after a log that it cannot repair"
 
   const unknown = `${"B".repeat(21)}A-0`;
   const logs = readdirSync(data).filter((name) => /^[\w-]{22}-\d$/.test(name));
+  const preview = await run("log", "repair", "--", data, unknown, ...logs);
+  expect(preview.stdout).toContain("Nothing was changed");
   const repaired = await run("log", "repair", "--yes", "--", data, unknown, ...logs);
   expect(repaired.stdout).toContain(`failed: Log ${unknown} not found`);
   expect(repaired.stderr).toContain("1 log could not be repaired");

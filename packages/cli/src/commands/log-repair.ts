@@ -26,6 +26,10 @@ const markerWarning =
 const unknownEndWarning =
   "  If the journal or the checkpoint was damaged, newer records may be missing too.\n";
 
+const previewAdvice =
+  "Nothing was changed. If another replica is in sync, start the node instead, and it will " +
+  "fetch the data from there. Otherwise, run again with --yes.\n";
+
 /** `sordini log repair DIRECTORY [LOG...]` */
 export function logRepair(context: Context): Command {
   return describedCommand("repair", {
@@ -89,16 +93,11 @@ async function repairAll(
       await write(stdout, `  failed: ${outcome.message}\n`);
     }
   }
+  if (!shouldApply && failures < ids.length) await write(stdout, previewAdvice);
   if (failures > 0) {
     const verb = shouldApply ? "could not" : "cannot";
     throw new UserError(`${counted(failures, "log")} ${verb} be repaired, for the reasons above.`);
   }
-  if (shouldApply) return;
-  await write(
-    stdout,
-    "Nothing was changed. If another replica is in sync, start the node instead, and it will " +
-      "fetch the data from there. Otherwise, run again with --yes.\n",
-  );
 }
 
 async function previewRepair(directory: LogDirectory, id: LogId): Promise<string | Failure> {

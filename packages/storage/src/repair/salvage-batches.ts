@@ -89,7 +89,10 @@ class BatchReader {
     this.#crc32c = crc32c;
   }
 
-  /** Returns all intact batches of the file, with the offsets that they claim. */
+  /**
+   * Returns all intact batches of the file, with the offsets that they claim. `to` is the offset at
+   * which the file should end, and a batch that reaches beyond it starts a new run.
+   */
   async findRuns(to: Offset): Promise<BatchRun[]> {
     const runs: BatchRun[] = [];
     for (let position = 0; position + batchOverheadBytes <= this.#sizeBytes; ) {
