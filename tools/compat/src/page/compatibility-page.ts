@@ -45,15 +45,14 @@ The tests work around two bugs in the clients, which can also stall your consume
 /** The suite is not in this repository, so its results are written by hand. */
 const systemTests = `## Kafka's system tests
 
-Apache Kafka 4.3.1 has 90 system tests in its \`core\`, \`client\` and \`tools\` directories. On
-2027-01-02, we ran 62 of them unedited against Sordini, each with one set of parameters. An adapter
-replaced their machines with network namespaces, and the brokers' JMX with our metrics.
+Apache Kafka 4.3.1 has 90 system tests in its \`core\`, \`client\` and \`tools\` directories. In
+January 2027, we ran 71 of them unedited against Sordini, each with one set of parameters. An
+adapter replaced their machines with network namespaces, and the brokers' JMX with our metrics.
 
 | Result | Tests | Notes |
 | --- | --: | --- |
-| Passed | 60 | One needed a fix to a quota. Two others passed only when they were repeated. |
-| Failed | 2 | They meet [differences](./migrate/kafka-tools.md#differences) in Kafka's tools. |
-| Not run yet | 9 | |
+| Passed | 68 | One needed a fix to a quota. Two others passed only when they were repeated. |
+| Failed | 3 | They meet [differences](./migrate/kafka-tools.md#differences) in Kafka's tools. |
 | Left out | 5 | They need Kerberos, delegation tokens or several log directories. |
 | Left out | 8 | They upgrade Kafka itself, or read its metadata files. |
 | Left out | 6 | Five test the suite's own tools, and one needs the kernel to delay packets. |
