@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from "node:fs";
 import type { NodeProcess } from "@sordini/testing";
 import type { FaultKind } from "./fault.ts";
-import { FaultMissed, startNode } from "./fault.ts";
+import { FaultMissed, startNode, waitForEffect } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";
 
 /**
@@ -31,6 +31,8 @@ export const fullDisk: FaultKind = {
         filledBytes = await disk.fill();
       },
       async heal() {
+        // An overlapping fault can stop all writes, and only a write notices the full disk.
+        await waitForEffect(0, () => Number(findDiskFullLine(node, logStart) !== undefined));
         const logLine = findDiskFullLine(node, logStart);
         await disk?.free();
         await node.stop();
