@@ -1,5 +1,5 @@
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
+import type { ReplicaFacts, ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /** A topic with this `retention.ms` gets only current timestamps, so nothing in it expires. */
 export const longRetentionMs = 14 * 86_400_000;
@@ -13,16 +13,19 @@ export const longRetentionMs = 14 * 86_400_000;
  */
 export class LogStarts implements ReplicaRule {
   /** A deletion can finish after its leader has become a follower, or has restarted. */
-  readonly #pastLeaders = new Map<string, { logEnd: number; sizeBytes: number }>();
+  readonly #pastLeaders = new Map<string, ReplicaFacts>();
+  /** How much each log has shrunk since its start last moved. */
+  readonly #shrunkBytes = new Map<string, number>();
 
   check(observation: ReplicaObservation): void {
     checkDeleted(observation);
-    const { model, nodeId, log, now } = observation;
+    const { model, nodeId, log, now, before } = observation;
     const key = `${model.name} ${nodeId}`;
     const asLeader = this.#pastLeaders.get(key);
-    if (now.role === "leader") {
-      this.#pastLeaders.set(key, { logEnd: now.logEnd, sizeBytes: log.sizeBytes });
-    }
+    if (now.role === "leader") this.#pastLeaders.set(key, now);
+    const shrunkBytes = this.#shrunkBytes.get(key) ?? 0;
+    if (before?.logStart !== now.logStart) this.#shrunkBytes.delete(key);
+    else this.#shrunkBytes.set(key, shrunkBytes + Math.max(0, before.sizeBytes - now.sizeBytes));
     model.localStart = Math.max(model.localStart, now.logStart);
     if (now.logStart <= model.logStart) return;
     if (now.logStart <= model.tieredEnd) {
@@ -33,7 +36,8 @@ export class LogStarts implements ReplicaRule {
     const { retentionMs, retentionBytes } = log.config;
     // As in Kafka, the size includes uncommitted records, which a crash may have removed since.
     const { sizeBytes } = asLeader !== undefined && now.logEnd < asLeader.logEnd ? asLeader : log;
-    const isEnough = retentionBytes >= 0 && sizeBytes >= retentionBytes;
+    // Compaction can shrink the kept segments while the new log start is being made durable.
+    const isEnough = retentionBytes >= 0 && sizeBytes + shrunkBytes >= retentionBytes;
     const isRequested = now.logStart <= model.deletionRequestedTo;
     const where = `${model.name} on ${nodeId} starts at ${now.logStart}`;
     if (!isRequested && !this.#pastLeaders.has(key)) {

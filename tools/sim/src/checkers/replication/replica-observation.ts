@@ -11,6 +11,7 @@ export interface ReplicaFacts {
   readonly highWatermark: Offset;
   readonly logStart: Offset;
   readonly logEnd: Offset;
+  readonly sizeBytes: number;
   readonly durableEnd: Offset;
   readonly cleanedEnd: Offset;
   readonly storedCleanedByAll: Offset;
@@ -109,6 +110,7 @@ function isUnchanged(
     before.epochs === log.epochs &&
     before.online === log.online &&
     before.isBusy === isBusy &&
+    (log.config.retentionBytes < 0 || before.sizeBytes === log.sizeBytes) &&
     (replica.role !== "leader" ||
       (before.isr === replica.isr &&
         before.proposal === replica.proposal &&
@@ -125,6 +127,7 @@ function factsOf({ replica, isBusy }: ReplicaView, log: PartitionLog): ReplicaFa
     highWatermark: replica.highWatermark,
     logStart: log.logStart,
     logEnd: log.logEnd,
+    sizeBytes: log.sizeBytes,
     durableEnd: log.durableEnd,
     cleanedEnd: log.cleanedEnd,
     storedCleanedByAll: log.cleanedByAll.offset,
