@@ -122,6 +122,31 @@ describe("appending", () => {
   });
 });
 
+// With an older epoch, the replica would seem to have diverged, and would restart at offset 0.
+describe.each([
+  { durability: "fsync", segmentBytesMax: 1 },
+  { durability: "fsync", segmentBytesMax: 3000 },
+  { durability: "page-cache", segmentBytesMax: 1 },
+  { durability: "page-cache", segmentBytesMax: 3000 },
+] as const)("with $durability and segments of $segmentBytesMax bytes", (settings) => {
+  test("a crash keeps the epoch of the last deleted record", async () => {
+    const epochs = [1, 1, 2, 4, 4];
+    for (const [last, lastEpoch] of epochs.entries()) {
+      const { world, log, files } = await opened({ ...settings, retentionBytes: 0 });
+      log.beginEpoch(1);
+      for (const epoch of epochs) {
+        log.append(recordSetAt(log.logEnd, { epoch }));
+        await world.directory.flush();
+      }
+      log.sealExpired(last + 1, {});
+      await log.raiseLogStart(last + 1);
+      const again = (await openOn(files.kill())).directory.get(logId(0));
+      expect(again?.epochs.epochOf(last)).toBe(lastEpoch);
+      expect(again?.epochs).toEqual(log.epochs);
+    }
+  });
+});
+
 describe("reading", () => {
   test("returns what a linear scan would, at every offset, from memory and from disk", async () => {
     const { world, log, files } = await opened({ segmentBytesMax: 3000, indexIntervalBytes: 300 });

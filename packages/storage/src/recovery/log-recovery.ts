@@ -119,7 +119,12 @@ class LogRecovery {
     if (this.#plan.truncation?.isReset === true)
       return fullySynced(await this.#reset(this.#plan.truncation.offset));
     this.#firstBase = this.#findFirstBase();
-    if (this.#isAllBelowStart()) return fullySynced(await this.#startEmpty());
+    if (this.#isAllBelowStart()) {
+      // Nothing is rewritten, but only the journal may know the epoch of the last deleted record.
+      this.#firstBase = this.#plan.logStart;
+      await this.#replay();
+      return fullySynced(await this.#startEmpty());
+    }
     await this.#checkSynced();
     await this.#replay();
     await this.#removeBelowStart();
@@ -297,7 +302,7 @@ class LogRecovery {
     const end = this.#segments.sizeOf(segmentBase) ?? 0;
     let epoch: Epoch | undefined;
     const started = new Set(
-      [...this.#plan.state.epochs.entries, ...this.#plan.epochs].map(startOf),
+      [...this.#plan.state.epochs.entries, ...this.#plan.epochs].map(({ start }) => start),
     );
     const scan = { segment, position, offset, end };
     for await (const batch of scanBatches(this.#context, scan)) {
@@ -461,10 +466,6 @@ class LogRecovery {
     const within = this.#epochs.filter(({ start }) => start < end);
     return extendEpochs(state.epochs.truncateTo(truncation.offset), within, end);
   }
-}
-
-function startOf({ start }: EpochStart): Offset {
-  return start;
 }
 
 /**
