@@ -74,6 +74,8 @@ export class CrashScenario {
   /** Generates keys and triggers cleaning. Null disables both. */
   readonly #keys: Prng | null;
   readonly #limits: Partial<StorageLimits>;
+  /** True if retention often empties a log, which learns of new epochs from their batches. */
+  readonly #expiresOften: boolean;
   #files: MemoryFiles = memoryFiles();
   #models = new Map<number, Model>();
   #opened: Opened | undefined;
@@ -83,12 +85,16 @@ export class CrashScenario {
   /** The situations that occurred, so that the test can assert its coverage. */
   readonly seen = new Set<string>();
 
-  constructor(seed: number, { hasGaps = false, isCleaned = false, syncsDirectly = false } = {}) {
+  constructor(
+    seed: number,
+    { hasGaps = false, isCleaned = false, syncsDirectly = false, expiresOften = false } = {},
+  ) {
+    this.#expiresOften = expiresOften;
     this.#rng = new Prng(seed);
     this.#gaps = hasGaps ? new Prng(seed) : null;
     this.#keys = isCleaned ? new Prng(seed) : null;
     const isLarge = this.#keys !== null && randomBelow(this.#keys, 2) === 0;
-    const limits = isLarge ? { ...tinyLimits, ...largeJournal } : tinyLimits;
+    const limits = isLarge || expiresOften ? { ...tinyLimits, ...largeJournal } : tinyLimits;
     this.#limits = syncsDirectly ? { ...limits, ...frequentDirectSyncs } : limits;
   }
 
@@ -236,9 +242,11 @@ export class CrashScenario {
   #checkEpochs(model: Model, log: PartitionLog): void {
     const { entries } = log.epochs;
     for (const { start } of entries) assert(start <= log.logEnd, `epoch ahead: ${start} (I21)`);
-    for (const { base, bytes } of model.batches) {
-      if (base < log.logStart || base >= log.logEnd) continue;
-      assert(log.epochs.epochOf(base) === bytes[15], `wrong epoch at offset ${base} (I21)`);
+    for (const { base, next, bytes } of model.batches) {
+      // The last deleted record keeps its epoch, so that an emptied log can still be compared.
+      const offset = Math.max(base, log.logStart - 1);
+      if (offset >= next || offset >= log.logEnd) continue;
+      assert(log.epochs.epochOf(offset) === bytes[15], `wrong epoch at offset ${offset} (I21)`);
     }
     if (model.pending?.kind === "truncate" || model.pending?.kind === "reset") return;
     for (const { epoch, start } of model.durablyBegun) {
@@ -265,7 +273,9 @@ export class CrashScenario {
 
   async #step(model: Model, log: PartitionLog): Promise<void> {
     const roll = this.#below(100);
-    if (roll < 70) this.#append(model, log);
+    if (this.#expiresOften && roll < 15) await this.#expire(model, log);
+    else if (this.#expiresOften && roll < 25) model.epoch += 1;
+    else if (roll < 70) this.#append(model, log);
     else if (roll < 80) await this.#flush();
     else if (roll < 86) this.#beginEpoch(model, log);
     else if (roll < 92) await this.#truncate(model, log);

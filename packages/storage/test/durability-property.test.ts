@@ -12,6 +12,7 @@ test("after any crash, each log is a prefix that contains all durable records", 
       hasGaps: seed % 2 === 1,
       isCleaned: seed % 3 === 2,
       syncsDirectly: seed % 5 < 2,
+      expiresOften: seed % 7 < 3,
     });
     try {
       await scenario.run(3);
