@@ -1,11 +1,5 @@
 import type { Epoch, EpochHistory, EpochStart, Offset } from "@sordini/base";
-import {
-  baseOffsetAt,
-  batchSizeAt,
-  leaderEpochAt,
-  magicAtByte,
-  nextOffsetAt,
-} from "@sordini/records";
+import { baseOffsetAt, leaderEpochAt, magicAtByte } from "@sordini/records";
 import { LogCorruptError } from "../errors.ts";
 import { prefixCrcOf, isRecordSetIntact, type JournalEntry } from "../journal/journal-format.ts";
 import { readJournaledAppend } from "../journal/journal-scan.ts";
@@ -15,6 +9,7 @@ import { type ScannedBatch, scanBatches } from "../log/batch-scan.ts";
 import { logDirectoryName } from "../log/names.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
+import { epochsIn, extendEpochs } from "./recovered-epochs.ts";
 import type { LogPlan, PlannedAppend } from "./recovery-plan.ts";
 import { SegmentFiles } from "./segment-files.ts";
 
@@ -131,7 +126,11 @@ class LogRecovery {
     await this.#segments.removeLeftovers();
     const end = await this.#scan();
     this.#checkEnd(end);
-    if (this.#plan.logStart > end.offset) return fullySynced(await this.#startEmpty());
+    const { logStart, state } = this.#plan;
+    // The last checkpoint may have skipped the sync of a segment that was then emptied. Its file
+    // can have the right size and still lack sectors, so the log must not continue in it.
+    const wasEmptied = logStart === end.offset && logStart > state.logStart;
+    if (wasEmptied || logStart > end.offset) return fullySynced(await this.#startEmpty());
     return this.#finish(end);
   }
 
@@ -219,13 +218,16 @@ class LogRecovery {
   }
 
   /**
-   * Returns true if the log start has reached the durable end and the active segment has no file.
-   * That file was either never created, or was removed by an earlier recovery that crashed.
+   * Returns true if the log start has reached the durable end, and the active segment's file is
+   * missing or short. A checkpoint does not sync a segment that retention deletes meanwhile, so a
+   * power loss can bring that file back incomplete.
    */
   #isAllBelowStart(): boolean {
     const { state, appends, logStart } = this.#plan;
     const lastEnd = appends.at(-1)?.entry.nextOffset ?? state.endOffset;
-    return lastEnd <= logStart && !this.#segments.has(this.#firstBase);
+    const synced = state.segments.find(({ baseOffset }) => baseOffset === this.#firstBase);
+    const isShort = synced !== undefined && this.#segments.isShort(synced);
+    return lastEnd <= logStart && (isShort || !this.#segments.has(this.#firstBase));
   }
 
   async #startEmpty(): Promise<LogState> {
@@ -466,34 +468,4 @@ class LogRecovery {
     const within = this.#epochs.filter(({ start }) => start < end);
     return extendEpochs(state.epochs.truncateTo(truncation.offset), within, end);
   }
-}
-
-/**
- * Extends the synced epoch history up to `end` with the epochs from the journal and the batches. If
- * two start at the same offset, the batch's epoch wins, because the other one wrote nothing.
- */
-function extendEpochs(
-  synced: EpochHistory,
-  later: readonly EpochStart[],
-  end: Offset,
-): EpochHistory {
-  let history = synced.truncateTo(end + 1);
-  for (const { epoch, start } of later.toSorted((a, b) => a.start - b.start)) {
-    const isRelevant = start <= end && start >= (history.entries.at(-1)?.start ?? 0);
-    if (!isRelevant || epoch < history.truncateTo(start).lastEpoch) continue;
-    history = history.assign({ epoch, start });
-  }
-  return history;
-}
-
-/** Returns the epochs of a record set that follows the offset `start`. */
-function epochsIn(recordSet: Uint8Array, start: Offset): EpochStart[] {
-  const found: EpochStart[] = [];
-  let offset = start;
-  for (let at = 0; at < recordSet.length; at += batchSizeAt(recordSet, at)) {
-    const epoch = leaderEpochAt(recordSet, at);
-    if (epoch !== found.at(-1)?.epoch) found.push({ epoch, start: offset });
-    offset = nextOffsetAt(recordSet, at);
-  }
-  return found;
 }
