@@ -1,5 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { Prng } from "@sordini/base";
+import type { FileOperation, MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { checkpointSyncsMax } from "../src/limits.ts";
 import { verify } from "./corruption-world.ts";
@@ -28,6 +29,73 @@ test("a power loss while retention deletes an unsynced segment corrupts nothing"
     expect(await verify(reopened)).toEqual([]);
   }
 });
+
+test.each([
+  { name: "a torn append", crash: tearAppend },
+  { name: "an unfinished truncation", crash: killDuringTruncation },
+])("the recovery of an emptied log with $name can be killed and repeated", async ({ crash }) => {
+  for (let seed = 1; seed <= 12; seed++) {
+    const files = await crash(seed);
+    // Recovery has changed the log's files when it begins to write its checkpoint.
+    const stalled = stallAt(files, ({ path }) => path.endsWith("checkpoint.tmp"));
+    void openOn(files);
+    await stalled;
+    const { directory } = await openOn(files.kill());
+    expect(directory.corruptLogs()).toEqual([]);
+    expect(directory.get(id)?.logStart).toBe(6);
+  }
+});
+
+test.each(["crash", "shutdown"])("an emptied log keeps cleanedByAll after a %s", async (stop) => {
+  const { files, world, log } = await logWith(6);
+  await log.cleanedByAll.raise(5);
+  log.reconfigure({ ...log.config, retentionBytes: 0 });
+  await log.raiseLogStart(log.sealExpired(6, {}));
+  if (stop === "shutdown") await world.directory.close();
+  // A truncation lowers only an offset that it knows, and a stale one would cover reused offsets.
+  expect((await openOn(files.kill())).directory.get(id)?.cleanedByAll.offset).toBe(5);
+});
+
+/** Returns a log whose batches are all in the last checkpoint. */
+async function logWith(count: number) {
+  const files = memoryFiles();
+  const first = await openOn(files);
+  appendMany(await createLog(first, id), count);
+  await first.directory.close();
+  const world = await openOn(files);
+  const log = world.directory.get(id);
+  expect.assert(log !== undefined);
+  return { files, world, log };
+}
+
+async function tearAppend(seed: number): Promise<MemoryFiles> {
+  const { files, log } = await logWith(6);
+  await log.raiseLogStart(6);
+  const stalled = stallAt(files, ({ kind }) => kind === "sync");
+  appendMany(log, 1, { valueBytes: 1500 });
+  await stalled;
+  return files.losePower(new Prng(seed));
+}
+
+async function killDuringTruncation(): Promise<MemoryFiles> {
+  const { files, log } = await logWith(10);
+  await log.raiseLogStart(6);
+  const stalled = stallAt(files, ({ kind, path }) => kind === "truncate" && path.endsWith(".log"));
+  void log.truncateTo(6);
+  await stalled;
+  return files.kill();
+}
+
+/** Holds the matching operations for ever, and resolves when the first one has begun. */
+function stallAt(files: MemoryFiles, matches: (operation: FileOperation) => boolean) {
+  const stalled = Promise.withResolvers<void>();
+  files.onOperation = (operation) => {
+    if (!matches(operation)) return undefined;
+    stalled.resolve();
+    return new Promise(() => undefined);
+  };
+  return stalled.promise;
+}
 
 /**
  * Lets retention empty a log while the checkpoint is still syncing the other logs. The checkpoint

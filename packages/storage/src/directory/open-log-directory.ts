@@ -349,8 +349,11 @@ function logIdsOf(entries: readonly DirectoryEntry[]): LogId[] {
 
 /** Detects missing or truncated segments after a clean shutdown, when nothing is scanned (F16). */
 async function checkSizes(context: RecoveryContext, state: LogState): Promise<LogState> {
-  if (state.corruption !== null || state.segments.length === 0) return state;
-  const path = `${context.directory}/${logDirectoryName(state.id)}`;
+  const logName = logDirectoryName(state.id);
+  // A log that retention has emptied can still have the file of `cleanedByAll`.
+  const wasWritten = state.endOffset > 0 && context.subdirectories.has(logName);
+  if (state.corruption !== null || (state.segments.length === 0 && !wasWritten)) return state;
+  const path = `${context.directory}/${logName}`;
   const sizes = new Map<string, number>();
   let cleanedByAll = 0;
   for (const { name, sizeBytes } of await context.files.list(path)) {

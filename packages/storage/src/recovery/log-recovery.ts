@@ -126,11 +126,10 @@ class LogRecovery {
     await this.#segments.removeLeftovers();
     const end = await this.#scan();
     this.#checkEnd(end);
-    const { logStart, state } = this.#plan;
-    // The last checkpoint may have skipped the sync of a segment that was then emptied. Its file
-    // can have the right size and still lack sectors, so the log must not continue in it.
-    const wasEmptied = logStart === end.offset && logStart > state.logStart;
-    if (wasEmptied || logStart > end.offset) return fullySynced(await this.#startEmpty());
+    const { logStart } = this.#plan;
+    if (logStart > end.offset || (logStart === end.offset && this.#wasEmptied)) {
+      return fullySynced(await this.#startEmpty());
+    }
     return this.#finish(end);
   }
 
@@ -217,17 +216,32 @@ class LogRecovery {
     return Math.max(known[0] ?? state.endOffset, ...below);
   }
 
+  /** The last end offset that the checkpoint or the journal records, even for a torn append. */
+  get #recordedEnd(): Offset {
+    return this.#plan.appends.at(-1)?.entry.nextOffset ?? this.#plan.state.endOffset;
+  }
+
   /**
-   * Returns true if the log start has reached the durable end, and the active segment's file is
-   * missing or short. A checkpoint does not sync a segment that retention deletes meanwhile, so a
-   * power loss can bring that file back incomplete.
+   * True if the log start has risen to the recorded end since the last checkpoint. That checkpoint
+   * has not synced a segment that retention took out while it ran. After a power loss, the file can
+   * be short or lack sectors, so the log must not continue in it. Recovery cannot tell that case
+   * from DeleteRecords, whose segment is intact but just as dispensable.
+   */
+  get #wasEmptied(): boolean {
+    const { state, logStart } = this.#plan;
+    return logStart > state.logStart && logStart >= this.#recordedEnd;
+  }
+
+  /**
+   * Returns true if the log start has reached the recorded end, and the active segment has no
+   * complete file. A missing one was never created, or was removed by retention or by an earlier
+   * recovery that crashed.
    */
   #isAllBelowStart(): boolean {
-    const { state, appends, logStart } = this.#plan;
-    const lastEnd = appends.at(-1)?.entry.nextOffset ?? state.endOffset;
+    const { state, logStart } = this.#plan;
+    if (!this.#segments.has(this.#firstBase)) return logStart >= this.#recordedEnd;
     const synced = state.segments.find(({ baseOffset }) => baseOffset === this.#firstBase);
-    const isShort = synced !== undefined && this.#segments.isShort(synced);
-    return lastEnd <= logStart && (isShort || !this.#segments.has(this.#firstBase));
+    return this.#wasEmptied && synced !== undefined && this.#segments.isShort(synced);
   }
 
   async #startEmpty(): Promise<LogState> {
@@ -237,7 +251,7 @@ class LogRecovery {
     const wasEmpty = state.segments.length === 0 && state.logStart === logStart;
     const isUntouched = wasEmpty && this.#segments.found.length === 0;
     const empty = isUntouched ? emptyLogState(id, logStart) : await this.#reset(logStart);
-    return { ...empty, epochs };
+    return { ...empty, epochs, cleanedByAll: this.#segments.cleanedByAll };
   }
 
   async #removeBelowStart(): Promise<void> {
@@ -442,7 +456,7 @@ class LogRecovery {
     await this.#segments.removeLeftovers();
     if (offset === 0) await this.#segments.removeSnapshots();
     await this.#segments.syncDirectory();
-    return emptyLogState(this.#plan.id, offset);
+    return { ...emptyLogState(this.#plan.id, offset), cleanedByAll: this.#segments.cleanedByAll };
   }
 
   /**
