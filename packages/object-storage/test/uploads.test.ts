@@ -1,4 +1,4 @@
-import { failure } from "@sordini/base";
+import { failure, sleep } from "@sordini/base";
 import {
   type CommitPointers,
   decodeRecords,
@@ -397,6 +397,24 @@ describe("a compacted topic (I96)", () => {
     expect((await copy()).records).toEqual([large, "gone=1", "gone", "other=1"]);
     await time.advance(2000);
     expect(await cluster.at(2).read(ref)).toHaveLength(2);
+  });
+
+  test("is copied as far as an earlier leader has compacted it", async () => {
+    const { cluster, ref, time, store, write, restart, log, pointer, copy } = await startCompacted([
+      1, 2,
+    ]);
+    store.onCall = () => "unavailable";
+    await cluster.shutdown(2);
+    await write("a=1", ...many, "a=2", "last=1");
+    await time.until(() => log().cleanedEnd > many.length + 1);
+    // Broker 2 copies the compacted records into its active segment, and then becomes the leader.
+    await cluster.startBroker(2);
+    await time.until(() => cluster.state(ref).isr.includes(2));
+    await restart(1, store);
+    expect(log().activeSegmentBase).toBeLessThan(many.length);
+    store.onCall = ({ operation }) => (operation === "put" ? sleep(time, 50) : undefined);
+    await time.until(() => (pointer()?.end ?? 0) > 0);
+    expect((await copy()).records).toContain("a=2");
   });
 
   test("gets a fresh copy if a broker without the store has removed a tombstone", async () => {

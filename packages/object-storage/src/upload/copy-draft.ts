@@ -156,13 +156,15 @@ export class CopyDraft {
 
   /**
    * Returns the offset that the draft must reach before its commit. A fresh copy must not be
-   * shorter than the one that it replaces. A compacted log must be copied as far as the cleaner may
-   * have read, or a key could lack both its old and its new value.
+   * shorter than the one that it replaces. A compacted log must be copied as far as a cleaner may
+   * have read, or a key could lack both its old and its new value. This broker's cleaner stops at
+   * the active segment, but an earlier leader's may have read up to the start of this epoch.
    */
   #requiredEnd(): Offset {
     const { leader, pointer, partition } = this.#remote;
-    const { config, activeSegmentBase } = this.#log;
-    const cleanable = config.compaction === null ? 0 : activeSegmentBase;
+    const { config, activeSegmentBase, epochs } = this.#log;
+    const epochStart = epochs.entries.at(-1)?.start ?? 0;
+    const cleanable = config.compaction === null ? 0 : Math.max(activeSegmentBase, epochStart);
     const wanted = Math.max(cleanable, partition.cleanedByAll, pointer?.end ?? 0);
     // A repair begins below the end of the copy, which must never go back (I95).
     const continuedEnd = this.isFresh ? 0 : (pointer?.end ?? 0);
