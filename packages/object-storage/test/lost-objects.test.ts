@@ -280,6 +280,17 @@ test("a corrupt manifest that tiering has found marks only its own backup", asyn
   expect(backups.map(({ problems }) => problems.length)).toEqual([1, 0]);
 });
 
+test("an object that has lost only the end of its manifest marks only its own backup", async () => {
+  const { topic, objects, add, nameAt, settle, loss, backUp } = await startTiered();
+  for (let i = 0; i < 3; i++) await add(1).then(backUp);
+  await topic.offload();
+  objects.set(nameAt(-2), objects.get(nameAt(-2))!.slice(0, -1));
+  await settle();
+  const backups = await listBackups({ store: topic.store, crc32c }, topic.cluster.clusterId);
+  expect(backups.map(({ problems }) => problems.length)).toEqual([0, 1, 0]);
+  expect([loss(), await backUp()]).toMatchObject([undefined, { problems: [] }]);
+});
+
 test("the next leader repairs a corrupt object that it has not verified itself", async () => {
   const { topic, objects, add, nameAt, settle, backUp } = await startTiered();
   const { store, cluster } = topic;

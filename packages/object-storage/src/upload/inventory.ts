@@ -155,7 +155,7 @@ export class Inventory {
 
   #checkData(extent: Extent): Walk {
     const listed = this.files[this.#positions.get(extent.file) ?? -1];
-    if (isHole(extent) || listed?.sizeBytes !== objectBytesOf(extent)) {
+    if (isHole(extent) || listed === undefined || !hasAllRecords(listed, extent)) {
       return this.#visit(extent, false);
     }
     const { file, to } = extent;
@@ -222,6 +222,11 @@ export function describeLosses(name: string, losses: readonly Loss[]): string {
       : `the manifest of ${name}`;
   const others = losses.length > 1 ? ` and ${losses.length - 1} more` : "";
   return `The object store has lost ${what} (object ${file}${others})`;
+}
+
+/** An object that is cut off within its manifest still has its records, as `verifyRange` finds. */
+function hasAllRecords({ sizeBytes }: ListedFile, extent: Extent): boolean {
+  return sizeBytes >= extent.bytes + extent.footerBytes && sizeBytes <= objectBytesOf(extent);
 }
 
 function merge(walks: readonly Walk[]): Walk {
