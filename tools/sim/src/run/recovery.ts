@@ -1,6 +1,7 @@
 import type { Millis } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
 import { Chance } from "../chance.ts";
+import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { MoveRecovery } from "./move-recovery.ts";
 import { notInSync } from "./not-in-sync.ts";
 import { watchOverload } from "./overload.ts";
@@ -161,7 +162,14 @@ export class Recovery {
         workloads.stopAllButCoordinated();
       return share.outstanding === null;
     };
-    await this.#simulation.runUntil(deadlines.share, isDrained, () => share.outstanding ?? "");
+    const { invariant, msMax } = deadlines.share;
+    const drainsWithin = (ms: number) => cluster.world.run(cluster.nowMs + ms, isDrained);
+    if (isDrained() || (await drainsWithin(msMax))) return;
+    // The deadline is extended once, by the time for which the queue has had to wait by design.
+    const excusedMs = "excusedMs" in share ? share.excusedMs : 0;
+    if (await drainsWithin(excusedMs)) return;
+    const text = `timed out after ${Math.round(msMax + excusedMs)} ms: ${share.outstanding}`;
+    throw new InvariantViolation(invariant, text);
   }
 
   #isAnyWaitingForDisk(partitions: readonly PartitionState[]): boolean {

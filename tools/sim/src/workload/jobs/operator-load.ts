@@ -1,3 +1,4 @@
+import type { Millis } from "@sordini/base";
 import {
   type ClientApi,
   type JobState,
@@ -30,6 +31,8 @@ const agedMs = 0.95 * retentionMs;
 export class JobOperatorLoad {
   /** Why the queue has not drained yet (L17), or null once the workload has ended. */
   outstanding: string | null = "the operator's queue still has jobs";
+  /** How long the last purge has waited for a killed worker's session to expire. */
+  excusedMs: Millis = 0;
   readonly #client: ClusterClient;
   readonly #sdk: ClientApi;
   readonly #queue: Queue;
@@ -136,7 +139,9 @@ export class JobOperatorLoad {
     cluster.world.note("JOBS purge");
     const purge = () => this.#sdk.admin().resetQueue(group, { to: "latest" });
     // The killed worker is a member until its session expires.
+    const startMs = cluster.nowMs;
     while (!this.#isLost() && (await unlessOutage(purge(), "NON_EMPTY_GROUP")) === null) {
+      this.excusedMs = cluster.nowMs - startMs;
       await process.sleep(5 * pollMs);
     }
     cluster.counts.add("purges of jobs");
