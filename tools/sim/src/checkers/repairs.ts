@@ -1,7 +1,12 @@
 import type { NodeId, Offset } from "@sordini/base";
 import type { PartitionLog } from "@sordini/storage";
 import type { MemoryFiles } from "@sordini/storage-testing";
-import { type CorruptRange, inspectSegments, inspectSidecars } from "./segment-files.ts";
+import {
+  type CorruptRange,
+  findMissingRange,
+  inspectSegments,
+  inspectSidecars,
+} from "./segment-files.ts";
 
 /** An open log, and the disk that holds it. */
 export interface StoredLog {
@@ -31,7 +36,10 @@ export function findUnrepaired({ nodeId, files, log }: StoredLog, copies: Copies
   const isRepairable = (range: CorruptRange) =>
     (hasOtherInSync && range.from < copies.committedEnd) ||
     copies.others.some((other) => hasCopy(other, range, log));
-  const { corruptRanges } = inspectSegments(files, log);
+  const { batches, corruptRanges } = inspectSegments(files, log);
+  // A file that is too short has no corrupt bytes if it ends between two batches.
+  const missing = corruptRanges.length === 0 ? findMissingRange(log, batches) : null;
+  if (missing !== null && isRepairable(missing)) return [missing.problem];
   // An index or a checksum is computed from all batches of its segment, so it is repaired last.
   const sidecars = inspectSidecars(files, log).filter(({ segmentPath }) =>
     corruptRanges.every(({ path }) => path !== segmentPath),

@@ -67,9 +67,20 @@ export function inspectSegments(
 /** Returns true if no segment is corrupt, and no sealed one is truncated or missing. */
 export function hasIntactSegments(files: MemoryFiles, log: PartitionLog): boolean {
   const { batches, corruptRanges } = inspectSegments(files, log);
-  let end = log.logStart;
-  for (const batch of batches) if (batch.baseOffset <= end) end = Math.max(end, batch.nextOffset);
-  return corruptRanges.length === 0 && end >= log.activeSegmentBase;
+  return corruptRanges.length === 0 && findMissingRange(log, batches) === null;
+}
+
+/** Returns the first offsets below the active segment that no valid batch has, or null. */
+export function findMissingRange(
+  log: PartitionLog,
+  batches: readonly StoredBatch[],
+): CorruptRange | null {
+  let from = log.logStart;
+  for (const each of batches) if (each.baseOffset <= from) from = Math.max(from, each.nextOffset);
+  if (from >= log.activeSegmentBase) return null;
+  const to = batches.find(({ baseOffset }) => baseOffset > from)?.baseOffset ?? log.logEnd;
+  const path = directoryOf(log);
+  return { path, from, to, problem: `${path} has no batch for offset ${from}` };
 }
 
 /** Returns the batches of a file whose CRC is right. It covers neither offset nor epoch. */

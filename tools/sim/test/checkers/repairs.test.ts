@@ -47,3 +47,11 @@ test("a committed batch must have a copy while another replica is in sync", () =
   expect(findUnrepaired(logOf(".x"), { ...copies, committedEnd: 1 })).toEqual([]);
   expect(findUnrepaired(logOf(".x"), { ...copies, committedEnd: 2 })).toEqual(at(1));
 });
+
+test("a sealed segment that ends early between two batches is not repaired yet", () => {
+  const stored = logOf("..");
+  const short = { ...stored, log: { ...stored.log, logEnd: 4, activeSegmentBase: 4 } };
+  expect(findUnrepaired(short, { ...alone, others: [logOf("....")] })).toEqual([
+    expect.stringContaining("has no batch for offset 2"),
+  ]);
+});
