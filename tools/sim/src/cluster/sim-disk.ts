@@ -103,6 +103,8 @@ export class SimDisk {
   injectedErrors = 0;
   /** True if the disk has ever been full. */
   wasFull = false;
+  /** The directories that recovery has quarantined because the journal had lost their logs. */
+  readonly unknownLogPaths: string[] = [];
 
   constructor(chance: Chance, syncMs: SyncMs, ioMs: IoMs = instantIo) {
     this.#chance = chance;

@@ -11,6 +11,8 @@ export class Truncations implements ReplicaRule {
     const newEnd = now.logEnd;
     if (before === null || newEnd >= before.logEnd) return;
     if (now.leaderEpoch !== model.state?.leaderEpoch) return;
+    // To free space, a full disk drops the appends that it never synced, and so never reported.
+    if (!before.online && newEnd >= before.durableEnd) return;
     // A leader does not know the epochs of deleted or compacted offsets.
     if (newEnd < model.localStart || log.config.compaction !== null) return;
     if (newEnd >= model.highWatermark) return;
