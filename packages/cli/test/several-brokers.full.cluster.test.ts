@@ -1,8 +1,9 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { type AddressInfo, createServer, type Server } from "node:net";
+import { createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
 import { supports } from "@sordini/platform";
+import { freePorts } from "@sordini/testing";
 import { expect, onTestFinished, test } from "vitest";
 import { Sordini, sordini } from "./support/binary.ts";
 import { temporaryDirectory } from "./support/temporary.ts";
@@ -31,9 +32,7 @@ function listen(port: number): Promise<Server> {
  * the second broker also gets a free port.
  */
 async function machine(nodeId: number, settings: readonly string[] = []): Promise<Machine> {
-  const servers = await Promise.all([0, 0, 0].map(listen));
-  const ports = servers.map((server) => (server.address() as AddressInfo).port);
-  await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
+  const ports = await freePorts(3);
   const [port = 0, secondPort = 0, controllerPort = 0] = ports.toSorted((a, b) => a - b);
   const directory = temporaryDirectory();
   const [config, data] = [join(directory, "server.properties"), join(directory, "data")];
@@ -61,9 +60,10 @@ async function machine(nodeId: number, settings: readonly string[] = []): Promis
 async function serve({ config }: Machine, brokers: number): Promise<Sordini> {
   const server = new Sordini(["server", "--config", config, "--brokers", `${brokers}`]);
   onTestFinished(() => server[Symbol.asyncDispose]());
-  const state = () =>
-    server.process.exitCode === null ? server.stdout.match(/ is serving /g)?.length : server.stderr;
-  await expect.poll(state, patiently).toBe(brokers);
+  const serving = () => server.stdout.match(/ is serving /g)?.length;
+  const hasExited = () => server.process.exitCode !== null;
+  await expect.poll(() => serving() === brokers || hasExited(), patiently).toBe(true);
+  if (hasExited()) throw new Error(`The server has exited:\n${(await server.finished).stderr}`);
   return server;
 }
 

@@ -1,10 +1,9 @@
-import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { identify } from "@sordini/peers";
 import { withForwardSlashes } from "@sordini/platform";
+import { freePorts } from "@sordini/testing";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { loadConfig } from "../src/config/load.ts";
 import { parseProperties } from "../src/config/properties.ts";
@@ -14,7 +13,7 @@ test("a start that is cancelled still writes the pending counts of the audit log
   const directory = mkdtempSync(join(tmpdir(), "sordini-cancelled-start-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const auditFile = join(directory, "audit.log");
-  const port = await freePort();
+  const [port] = await freePorts(1);
   // Controller 2 never starts, so this node keeps waiting to agree on a cluster id.
   const properties = `node.id=1
     process.roles=controller
@@ -44,11 +43,3 @@ test("a start that is cancelled still writes the pending counts of the audit log
   const lastLine = readFileSync(auditFile, "utf8").trim().split("\n").at(-1) ?? "";
   expect(JSON.parse(lastLine)).toMatchObject({ result: "failure", count: 1 });
 });
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
-}
