@@ -43,6 +43,9 @@ export function checkDegradations(
  *
  * The same holds if broker 1 did lead, but a move had made it the only replica. It then returns
  * without an election by logs, so nothing records which of its epochs are intact.
+ *
+ * Removing a replica raises the leader epoch even while the partition is offline. The metadata then
+ * looks as if the previous epoch had a leader that died, so that case is the same too.
  */
 export function requiredCopies(
   { before, image }: { readonly before: Image; readonly image: Image },
@@ -50,7 +53,8 @@ export function requiredCopies(
 ): RegExp[] {
   const states = topicsOf(before).flatMap((topic) => partitionsOf(topic));
   return states.flatMap((was) => {
-    if (was.leader === -1 || partitionOf(image, was)?.leader !== -1) return [];
+    const now = partitionOf(image, was);
+    if (now?.leader !== -1 || now.leaderEpoch === was.leaderEpoch) return [];
     const model = replication.committedOf(was);
     const isOnlyReplica = was.replicas.length === 1;
     if (model === undefined || (model.leaders.has(was.leaderEpoch) && !isOnlyReplica)) return [];

@@ -304,6 +304,33 @@ test.each([true, false])("a removed tail is kept if the last copy restarts (%s)"
   expect(hasRequiredCopy(first)).toBe(does);
 });
 
+test.each([true, false])("a tail is kept if a move is cancelled while offline (%s)", async (is) => {
+  const replication = new ReplicationChecker();
+  const shape = { brokers: 3, replicationFactor: 2, minInsync: 1 };
+  const partition = await Partition.start(shape, [replication]);
+  const { cluster } = partition;
+  const [first, second] = partition.state.replicas as [NodeId, NodeId];
+  const third = cluster.brokerIds.find((id) => id !== first && id !== second) as NodeId;
+  const hasRequiredCopy = watchRequiredCopies(partition, replication);
+  await partition.write(5);
+  await partition.fail(third);
+  await partition.reassign([first, second, third]);
+  cluster.network.block(first, second);
+  await partition.write(3, 1);
+  await partition.pass(50);
+  await partition.fail(first);
+  await partition.pass(50);
+  await partition.fail(second);
+  cluster.network.unblockAll();
+  if (is) await partition.reassign(null);
+  partition.restart(second);
+  await partition.awaitIsr([second]);
+  partition.restart(first);
+  await partition.awaitIsr([first]);
+  expect(partition.quarantinedOffsets(first)).toEqual(is ? [5, 8] : []);
+  expect(hasRequiredCopy(first)).toBe(is);
+});
+
 test("a move to one replica waits for a broker that has failed unnoticed (I58)", async () => {
   const partition = await Partition.start();
   await partition.write(5);
