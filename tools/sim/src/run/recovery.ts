@@ -164,9 +164,11 @@ export class Recovery {
     };
     const { invariant, msMax } = deadlines.share;
     const drainsWithin = (ms: number) => cluster.world.run(cluster.nowMs + ms, isDrained);
+    const excusedSoFarMs = () => ("excusedMs" in share ? share.excusedMs : 0);
+    const earlierMs = excusedSoFarMs();
     if (isDrained() || (await drainsWithin(msMax))) return;
-    // The deadline is extended once, by the time for which the queue has had to wait by design.
-    const excusedMs = "excusedMs" in share ? share.excusedMs : 0;
+    // The deadline is extended once, by the part of it that the queue spent waiting by design.
+    const excusedMs = excusedSoFarMs() - earlierMs;
     if (await drainsWithin(excusedMs)) return;
     const text = `timed out after ${Math.round(msMax + excusedMs)} ms: ${share.outstanding}`;
     throw new InvariantViolation(invariant, text);
