@@ -13,7 +13,7 @@ test("a start that is cancelled still writes the pending counts of the audit log
   const directory = mkdtempSync(join(tmpdir(), "sordini-cancelled-start-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const auditFile = join(directory, "audit.log");
-  const [port] = await freePorts(1);
+  const [port = 0] = await freePorts(1);
   // Controller 2 never starts, so this node keeps waiting to agree on a cluster id.
   const properties = `node.id=1
     process.roles=controller

@@ -454,7 +454,7 @@ class Partition {
     assert.propertyVal(await this.#complete(reply), "kind", command.kind);
   }
 
-  reassign(replicas: readonly NodeId[]): Promise<void> {
+  reassign(replicas: readonly NodeId[] | null): Promise<void> {
     return this.submit({
       kind: "alterReassignments",
       partitions: [{ topic, partition: 0, replicas }],
