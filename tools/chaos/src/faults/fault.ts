@@ -71,11 +71,12 @@ export class FaultMissed extends Error {
   override readonly name = "FaultMissed";
 }
 
-const effectMsMax = 10_000;
+/** This outlasts an overlapping fault that stops all traffic, such as a crash of every node. */
+const effectMsMax = 30_000;
 const pollMs = 20;
 
 /**
- * Waits up to 10 s for the counter `amount` to exceed `before`, and returns the increase (0 on a
+ * Waits up to 30 s for the counter `amount` to exceed `before`, and returns the increase (0 on a
  * timeout). A fault on a link has no effect until traffic crosses that link, so it must stay in
  * place until then.
  */
