@@ -1,4 +1,4 @@
-import type { NodeId } from "@sordini/base";
+import { type NodeId, partitionKey } from "@sordini/base";
 import { partitionOf, type PartitionState, partitionsOf, topicsOf } from "@sordini/metadata";
 import type { LogDirectory } from "@sordini/storage";
 import { InvariantViolation, type NodeView, type StateChecker } from "../checkers/cluster-view.ts";
@@ -9,7 +9,7 @@ import type { SimCluster } from "../cluster/sim-cluster.ts";
 interface Removal {
   readonly nodeId: NodeId;
   readonly directory: LogDirectory;
-  readonly state: PartitionState;
+  state: PartitionState;
   problems: readonly string[];
 }
 
@@ -49,7 +49,8 @@ export class IntegrityChecker implements StateChecker {
       for (const state of topicsOf(image).flatMap((topic) => partitionsOf(topic))) {
         const before = partitionOf(this.#image, state) ?? state;
         for (const id of before.replicas.filter((each) => !state.replicas.includes(each))) {
-          if (!this.#isStillRemoving(id, before)) this.#noteRemoval(id, state);
+          if (this.#isStillRemoving(id, before)) this.#resumeRemoval(id, state);
+          else this.#noteRemoval(id, state);
         }
       }
     }
@@ -68,13 +69,21 @@ export class IntegrityChecker implements StateChecker {
     }
   }
 
-  /**
-   * Returns true if the partition has moved back to a broker that has not opened a log for it yet.
-   * The log that it keeps was verified for the earlier removal, which has its own check.
-   */
+  /** Returns true if the partition has moved back to a broker that has not opened its log yet. */
   #isStillRemoving(nodeId: NodeId, state: PartitionState): boolean {
     if (state.removals?.some(({ brokerId }) => brokerId === nodeId) !== true) return false;
     return this.#cluster().replicaAt(nodeId, state)?.log === null;
+  }
+
+  /**
+   * Goes on checking a removal after a move back was cancelled. The broker does not verify the
+   * other replicas again, so only the corrupt batches that preceded the removal must stop it.
+   */
+  #resumeRemoval(nodeId: NodeId, state: PartitionState): void {
+    for (const removal of this.#removals) {
+      const isSamePartition = partitionKey(removal.state) === partitionKey(state);
+      if (removal.nodeId === nodeId && isSamePartition) removal.state = state;
+    }
   }
 
   #noteRemoval(nodeId: NodeId, state: PartitionState): void {
