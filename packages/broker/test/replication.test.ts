@@ -150,6 +150,21 @@ describe("three brokers", () => {
     }
   });
 
+  test("an eligible replica leads alone, but not after it has restarted", async () => {
+    const cluster = await TestCluster.start([1, 2, 3]);
+    const flights = await cluster.topic("flights", rf3);
+    await cluster.at(1).produce(flights, ["a"]);
+    cluster.killAndFence(3);
+    cluster.controller.fence(2);
+    cluster.killAndFence(1);
+    expect(cluster.state(flights)).toMatchObject({ leader: -1, elr: [2] });
+    await cluster.time.until(() => cluster.state(flights).leader === 2, 30_000);
+    cluster.killAndFence(2);
+    await cluster.startBroker(2);
+    await cluster.time.advance(30_000);
+    expect(cluster.state(flights).leader).toBe(-1);
+  });
+
   test("a smaller ISR counts only once it is committed (I19)", async () => {
     const cluster = await TestCluster.start([1, 2, 3]);
     const flights = await cluster.topic("flights", rf3);
