@@ -52,7 +52,7 @@ function formatConditions(product: Product): string[] {
   const results = Object.values(readResults(product));
   if (results.length === 0) return [];
   const all = (key: "version" | "date" | "cores") =>
-    [...new Set(results.map((each) => each[key]))].join(", ");
+    [...new Set(results.map((each) => each[key]))].join(" or ");
   const loads = results.map(({ loadAverage }) => loadAverage);
   return [
     `- ${names[product]} ${all("version")} was measured on ${all("date")}, on ${all("cores")} ` +
