@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
-import { afterEach, expect, test } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import { type Finished, sordini } from "./support/binary.ts";
 
 // Recovers a quorum that has lost its Raft state from the data that remains on disk.
@@ -84,3 +84,13 @@ test("recovers from one metadata log after all three controllers lose their vote
   await cluster.node(1).kill();
   expect(await valuesOf(bootstrap, "t")).toEqual(numbered("r", 30));
 }, 120_000);
+
+test("warns if it has to create the metadata log without LevelDB", async () => {
+  cluster = await startCluster({ brokers: 1 });
+  await cluster.stop();
+  const { dataDirectory } = cluster.node(1);
+  rmSync(join(metadataIn(dataDirectory), "log"), { recursive: true });
+  vi.stubEnv("NODE_OPTIONS", "--no-addons");
+  const { stderr, exitCode } = await sordini(["quorum", "recover", dataDirectory, "--yes"]);
+  expect([stderr, exitCode]).toEqual([expect.stringContaining("in the portable format"), 0]);
+});

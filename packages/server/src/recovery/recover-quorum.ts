@@ -151,7 +151,7 @@ async function writeAndMove(plan: RecoveryPlan, log: LogSink): Promise<string[]>
   const brokerEpoch = Math.max(...directories.map((directory) => directory.brokerEpoch));
   const topics = plan.rebuildsTopics ? await rebuildTopics(plan, log) : [];
   for (const directory of directories) await removeUncommitted(directory.metadata);
-  const location = new StoreDirectory(join(staging, "log"));
+  const location = new StoreDirectory(join(staging, "log"), { log });
   const raftFiles = new DirectoryRaftFiles(files, staging);
   await writeRecovered(
     { location, files: raftFiles, crc32c: systemCrc32c, rng: systemRng(), clusterId },
