@@ -3,8 +3,8 @@ import { type Api, apis } from "@sordini/wire";
 import type { Capabilities } from "../connection/capabilities.ts";
 import type { Body, Response, VersionRange } from "../connection/request.ts";
 import { ResponseTime } from "../connection/response-time.ts";
-import type { SordiniError } from "../errors.ts";
-import { silentBrokerMs } from "../limits.ts";
+import { type SordiniError, TimeoutError } from "../errors.ts";
+import { metadataMaxAgeMsDefault, silentBrokerMs } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Deadline } from "../runtime/deadline.ts";
@@ -34,6 +34,8 @@ export interface CallOptions<Result = unknown> {
   readonly errorIn?: (response: Result) => SordiniError | null;
 }
 
+type Send<Result> = (address: Address, timeoutMs: number) => Promise<Result>;
+
 /** The options of a read whose caller has a retry loop, and so should learn of failures soon. */
 export const lookupCall = { isReadOnly: true, retryMs: silentBrokerMs } as const;
 
@@ -44,9 +46,13 @@ export class Brokers {
   readonly #options: BrokersOptions;
   #addresses: readonly Address[];
   #live = new Set<string>();
+  /** When the brokers were last listed. */
+  #listedMs = -Infinity;
   #index = 0;
   readonly #responseTime = new ResponseTime();
   #hasConnected = false;
+  /** False before the first response, and from a write's timeout until the next response. */
+  #isResponsive = false;
 
   constructor(options: BrokersOptions) {
     this.#options = options;
@@ -91,11 +97,12 @@ export class Brokers {
 
   /**
    * Adopts the cluster's live brokers, and forgets those that have left. The bootstrap
-   * addresses remain as a fallback.
+   * addresses remain as a fallback, and so does the list's `source`. After an outage, for example,
+   * a starting broker may list only one that has died, and not itself.
    */
-  setBrokers(brokers: readonly Address[]): void {
-    const { bootstrap, connections } = this.#options;
-    connections.retainOnly([...brokers, ...bootstrap]);
+  setBrokers(brokers: readonly Address[], source?: Address): void {
+    const { bootstrap, connections, runtime } = this.#options;
+    this.#listedMs = runtime.clock.monotonicMs();
     const current = this.#current();
     const live = brokers.map(({ host, port }) => ({ host, port }));
     for (const address of live) {
@@ -105,6 +112,10 @@ export class Brokers {
     const all = new Map([...live, ...bootstrap].map((a) => [formatEndpoint(a), a]));
     this.#addresses = [...all.values()];
     this.prefer(current);
+    // The source is added last, because a broker that does not list itself must not be preferred.
+    if (source !== undefined) all.set(formatEndpoint(source), source);
+    this.#addresses = [...all.values()];
+    connections.retainOnly(this.#addresses);
   }
 
   /** Makes the next call use another broker, for example after a stale response. */
@@ -125,7 +136,7 @@ export class Brokers {
 
   /**
    * Sends a request to any broker, with the retries of `withAnyBroker`. The brokers of every
-   * Metadata response are adopted, so that any client can outlive its bootstrap brokers.
+   * Metadata response are adopted.
    */
   async request<A extends Api>(
     api: A,
@@ -133,21 +144,13 @@ export class Brokers {
     options: CallOptions<Response<A>> & VersionRange = {},
   ): Promise<Response<A>> {
     const { minVersion, maxVersion, isReadOnly } = options;
-    const response = await this.withAnyBroker(
-      (address, timeoutMs) =>
-        this.connections.request(address, {
-          api,
-          body,
-          timeoutMs,
-          minVersion,
-          maxVersion,
-          isReadOnly,
-        }),
-      options,
-    );
-    if (api.key === apis.metadata.key) {
-      this.setBrokers((response as Response<typeof apis.metadata>).brokers);
-    }
+    const request = { api, body, minVersion, maxVersion, isReadOnly };
+    const send = (address: Address, timeoutMs: number) =>
+      this.connections.request(address, { ...request, timeoutMs });
+    if (api.key !== apis.metadata.key) return this.withAnyBroker(send, options);
+    const { address, response } = await this.#call(send, options);
+    const { brokers } = response as unknown as Response<typeof apis.metadata>;
+    this.setBrokers(brokers, address);
     return response;
   }
 
@@ -169,16 +172,31 @@ export class Brokers {
    * TimeoutError. A read-only call tries every address at least once, even after the deadline.
    * After each second of silence it also tries the next address, and takes the first response.
    * An AuthenticationError concerns one broker, so it is thrown only after all have been tried.
+   * The call also renews an old list of brokers, so any client can outlive its bootstrap brokers.
    */
   async withAnyBroker<Result>(
-    send: (address: Address, timeoutMs: number) => Promise<Result>,
+    send: Send<Result>,
     options: CallOptions<Result> = {},
   ): Promise<Result> {
+    const { address, response } = await this.#call(send, options);
+    const nowMs = this.runtime.clock.monotonicMs();
+    if (nowMs - this.#listedMs < metadataMaxAgeMsDefault) return response;
+    this.#listedMs = nowMs;
+    // This comes second and may fail, because a broker without metadata can still describe itself.
+    const request = { api: apis.metadata, body: metadataRequest([]), isReadOnly: true };
+    await this.connections.request(address, { ...request, timeoutMs: this.surveyTimeoutMs }).then(
+      ({ brokers }) => this.setBrokers(brokers, address),
+      (error: unknown) => this.runtime.log?.debug({ err: error }, "Could not list the brokers"),
+    );
+    return response;
+  }
+
+  async #call<Result>(send: Send<Result>, options: CallOptions<Result>) {
     const { requestTimeoutMs, runtime } = this.#options;
     const { timeoutMs = requestTimeoutMs, retryMs = timeoutMs, isReadOnly = false } = options;
     const { onFailed, errorIn, isIdempotent = isReadOnly } = options;
     // A write spends its whole timeout on one broker, so find a reachable broker first.
-    if (!this.#hasConnected && !isReadOnly) await this.fetchLive({ onFailed });
+    if (!this.#isResponsive && !isReadOnly) await this.fetchLive({ onFailed });
     let hasAvoided = false;
     const served = await new AnyBrokerCall({
       runtime,
@@ -200,8 +218,12 @@ export class Brokers {
       },
       send: async (address, leftMs) => {
         const startMs = runtime.clock.monotonicMs();
-        const response = await send(address, leftMs);
+        const response = await send(address, leftMs).catch((error: unknown) => {
+          if (error instanceof TimeoutError && !isReadOnly) this.#isResponsive = false;
+          throw error;
+        });
         this.#hasConnected = true;
+        this.#isResponsive = true;
         const rejection = errorIn?.(response) ?? null;
         if (rejection !== null) throw rejection;
         return { address, response, afterMs: runtime.clock.monotonicMs() - startMs };
@@ -209,7 +231,7 @@ export class Brokers {
     }).run();
     if (isReadOnly) this.#responseTime.record(served.afterMs, { timeoutMs });
     if (hasAvoided) this.prefer(served.address);
-    return served.response;
+    return served;
   }
 
   /** Makes the next call use this broker. */

@@ -1,11 +1,11 @@
 import { errorCode } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Brokers } from "../../src/cluster/brokers.ts";
 import { Connections } from "../../src/cluster/connections.ts";
-import { SordiniError } from "../../src/errors.ts";
+import { SordiniError, TimeoutError } from "../../src/errors.ts";
 import type { SaslOptions } from "../../src/index.ts";
-import { pooledConnectionsMax } from "../../src/limits.ts";
+import { metadataMaxAgeMsDefault, pooledConnectionsMax } from "../../src/limits.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";
 import { FakeListener } from "../fake/fake-listener.ts";
 
@@ -91,17 +91,87 @@ test("slow requests use a bounded number of connections, and do not delay metada
   expect(listener.sockets.size).toBe(pooledConnectionsMax + 1);
 });
 
-// An admin client that waited for a backup hung after its only bootstrap broker had been retired.
-test("a client that has only made a change goes on when its bootstrap broker leaves", async () => {
-  const [retired, remaining] = [await listen("a"), await listen("a")];
-  const live = [retired, remaining].map(({ host, port }, nodeId) => ({ nodeId, host, port }));
-  retired.serve(apis.metadata, () => ({ clusterId: "a", brokers: live, topics: [] }));
-  for (const each of [retired, remaining]) {
-    each.serve(apis.deleteGroups, () => ({ results: [] }));
+describe("a client whose only bootstrap broker leaves", () => {
+  const read = { isReadOnly: true, retryMs: 0 };
+  const listGroups = (brokers: Brokers) => brokers.request(apis.listGroups, {}, read);
+
+  /** Starts three brokers. Each reports those in `listed`, which at first are the first two. */
+  async function start() {
+    const all = [await listen("a"), await listen("a"), await listen("a")] as const;
+    const cluster = { listed: all.slice(0, 2), skippedMs: 0 };
+    for (const each of all) {
+      each.serve(apis.metadata, () => ({
+        clusterId: "a",
+        brokers: cluster.listed.map(({ host, port }, nodeId) => ({ nodeId, host, port })),
+        topics: [],
+      }));
+      each.serve(apis.listGroups, () => ({ errorCode: 0, groups: [] }));
+      each.serve(apis.deleteGroups, () => ({ results: [] }));
+    }
+    const brokers = brokersOf([all[0]]);
+    const { clock } = brokers.runtime;
+    const monotonicMs = clock.monotonicMs.bind(clock);
+    vi.spyOn(clock, "monotonicMs").mockImplementation(() => monotonicMs() + cluster.skippedMs);
+    return { all, cluster, brokers };
   }
-  const brokers = brokersOf([retired]);
-  await brokers.request(apis.deleteGroups, { groupsNames: [] });
-  retired.close();
-  const read = brokers.request(apis.metadata, { topics: [] }, { isReadOnly: true, retryMs: 0 });
-  await expect(read).resolves.toMatchObject({ brokers: [] });
+
+  // An admin client that waited for a backup hung after its bootstrap broker had been retired.
+  test.each([
+    ["a change", (brokers: Brokers) => brokers.request(apis.deleteGroups, { groupsNames: [] })],
+    ["a read", listGroups],
+  ])("goes on if its first call was %s", async (_, call) => {
+    const { all, brokers } = await start();
+    await call(brokers);
+    all[0].close();
+    await expect(listGroups(brokers)).resolves.toMatchObject({ groups: [] });
+  });
+
+  test("knows a broker that was added later, although it never asks for metadata", async () => {
+    const { all, cluster, brokers } = await start();
+    await listGroups(brokers);
+    cluster.listed = [all[0], all[2]];
+    cluster.skippedMs += metadataMaxAgeMsDefault;
+    await listGroups(brokers);
+    for (const each of all.slice(0, 2)) each.close();
+    await expect(listGroups(brokers)).resolves.toMatchObject({ groups: [] });
+  });
+
+  test.each([
+    ["no broker", 0],
+    ["only the one that left", 1],
+  ])("goes on after a starting broker has listed %s", async (_, count) => {
+    const { all, cluster, brokers } = await start();
+    await brokers.fetchLive({});
+    all[0].close();
+    cluster.listed = all.slice(0, count);
+    await brokers.fetchLive({});
+    await expect(listGroups(brokers)).resolves.toMatchObject({ groups: [] });
+  });
+});
+
+test("a read succeeds on a broker that cannot list the brokers yet", async () => {
+  const listener = await listen("a");
+  listener.serve(apis.listGroups, () => {
+    listener.serve(apis.metadata, () => new Promise<never>(() => undefined));
+    return { errorCode: 0, groups: [] };
+  });
+  const groups = brokersOf([listener]).request(apis.listGroups, {}, { isReadOnly: true });
+  await expect(groups).resolves.toMatchObject({ groups: [] });
+});
+
+test.each([
+  ["another broker if that one is frozen", true],
+  ["the same broker if it still responds", false],
+])("after a change has timed out, the next one uses %s", async (_, isFrozen) => {
+  const [first, second] = [await listen("a"), await listen("a")];
+  const brokers = brokersOf([first, second]);
+  const requested: number[] = [];
+  const send = async ({ port }: { port: number }): Promise<void> => {
+    if (requested.push(port) > 1) return;
+    if (isFrozen) first.serve(apis.metadata, () => new Promise<never>(() => undefined));
+    throw new TimeoutError("The change took too long");
+  };
+  await expect(brokers.withAnyBroker(send)).rejects.toThrow(TimeoutError);
+  await brokers.withAnyBroker(send);
+  expect(requested).toEqual([first.port, (isFrozen ? second : first).port]);
 });

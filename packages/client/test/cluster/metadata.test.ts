@@ -24,8 +24,6 @@ class HeldBrokers {
     this.#pending.shift()?.();
   }
 
-  setBrokers(): void {}
-
   avoid(): void {}
 }
 
@@ -75,7 +73,7 @@ async function knownAfter(
     const topic = { name: "t", topicId, partitions, errorCode: code, errorMessage: "" };
     return { brokers: [], topics: [topic], metadataOffset };
   });
-  const brokers = { request: () => Promise.resolve(responses.shift()), setBrokers: () => {} };
+  const brokers = { request: () => Promise.resolve(responses.shift()) };
   const runtime = systemRuntime({ connectTimeoutMs: 1_000 });
   const metadata = new Metadata({
     brokers: brokers as unknown as Brokers,
@@ -115,7 +113,7 @@ test.each([
   const runtime = systemRuntime({ connectTimeoutMs: 1_000 });
   let nowMs = 0;
   const metadata = new Metadata({
-    brokers: { request: call, setBrokers: () => {}, avoid: () => {} } as unknown as Brokers,
+    brokers: { request: call, avoid: () => {} } as unknown as Brokers,
     runtime: { ...runtime, clock: { monotonicMs: () => nowMs, wallMs: () => 0 } },
     maxAgeMs: 1_000,
   });
