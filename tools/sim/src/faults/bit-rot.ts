@@ -59,8 +59,9 @@ export const silentRot: Fault = {
     if (flip === null) return null;
     const downMs = nemesis.pickDownMs(chance);
     const log = logOfSegment(node, flip);
+    const isOnlyCopy = hitsUnreplicatedBatch(nemesis, node, flip);
     cluster.kill(node);
-    if (log !== undefined && chance.isHit(0.3)) {
+    if (log !== undefined && chance.isHit(0.3) && !isOnlyCopy) {
       node.logToSalvage = log.id;
       budget.spendLogs(node);
     }
@@ -68,6 +69,22 @@ export const silentRot: Fault = {
     return corrupt(nemesis, node, flip);
   },
 };
+
+/**
+ * Returns true if no other replica has synced the batch yet. A repair would drop it for good, and
+ * the checkers would miss it once the high watermark has passed the hole.
+ */
+function hitsUnreplicatedBatch({ cluster }: Nemesis, node: SimNode, flip: BitFlip): boolean {
+  const log = logOfSegment(node, flip);
+  if (log === undefined) return false;
+  const others = cluster.nodes().filter((each) => each !== node);
+  const ends = others.map((each) => each.logDirectory?.get(log.id)?.durableEnd ?? 0);
+  const committedEnd = cluster.replicaAt(node.nodeId, log.id)?.replica.highWatermark ?? 0;
+  const replicatedEnd = Math.max(committedEnd, ...ends);
+  return intactBatchesIn(node.disk.files, flip.path).some(
+    ({ position, nextOffset }) => position <= flip.position && nextOffset > replicatedEnd,
+  );
+}
 
 /** Flips a bit of a segment while the broker runs and may be reading or cleaning it (F15). */
 export const liveRot: Fault = { name: "live rot", weight: 3, inject: flipWhileRunning(corrupt) };

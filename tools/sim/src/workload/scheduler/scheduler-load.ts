@@ -21,6 +21,7 @@ const compactionConfigs = {
   "min.cleanable.dirty.ratio": "0.01",
   "delete.retention.ms": "200",
 };
+const unlimitedRetention = ["retention.ms", "retention.bytes"].map((key) => ({ key, value: "-1" }));
 const pollMs = 20;
 /** The short delays have ended this long after the writers have stopped. */
 const drainMs = 3_000;
@@ -60,6 +61,8 @@ export class SchedulerLoad {
     const { replicationFactor } = cluster.shape;
     const sizes = { partitions: delayedPartitions, replicationFactor, assignments: [] };
     const configs = [{ key: "max.message.bytes", value: "200" }];
+    // Once its producer has expired, only the first copy itself can prevent a second (I120).
+    if (cluster.shape.expiresProducers) configs.push(...unlimitedRetention);
     const topics = [{ name: delayedTopic, ...sizes, configs }];
     while (this.#partitionsOf(delayedTopic).length === 0) {
       await this.#client.submit({ kind: "createTopics", topics, validateOnly: false }, 1_000);
