@@ -72,7 +72,7 @@ export const silentRot: Fault = {
 
 /**
  * Returns true if no other replica has synced the batch yet. A repair would drop it for good, and
- * the checkers would miss it once the high watermark has passed the hole.
+ * the checkers would report it as lost once the high watermark had passed its offsets.
  */
 function hitsUnreplicatedBatch({ cluster }: Nemesis, node: SimNode, flip: BitFlip): boolean {
   const log = logOfSegment(node, flip);
@@ -80,9 +80,13 @@ function hitsUnreplicatedBatch({ cluster }: Nemesis, node: SimNode, flip: BitFli
   const others = cluster.nodes().filter((each) => each !== node);
   const ends = others.map((each) => each.logDirectory?.get(log.id)?.durableEnd ?? 0);
   const committedEnd = cluster.replicaAt(node.nodeId, log.id)?.replica.highWatermark ?? 0;
-  const replicatedEnd = Math.max(committedEnd, ...ends);
-  return intactBatchesIn(node.disk.files, flip.path).some(
-    ({ position, nextOffset }) => position <= flip.position && nextOffset > replicatedEnd,
+  return hitsBatchBeyond(node, flip, Math.max(committedEnd, ...ends));
+}
+
+/** Returns true if the flipped bit is in or after a batch that ends beyond this offset. */
+function hitsBatchBeyond({ disk }: SimNode, flip: BitFlip, offset: number): boolean {
+  return intactBatchesIn(disk.files, flip.path).some(
+    ({ position, nextOffset }) => position <= flip.position && nextOffset > offset,
   );
 }
 
@@ -142,9 +146,7 @@ function mayHitLastCopy({ cluster, budget }: Nemesis, node: SimNode, flip: BitFl
   const replica = [...(node.broker?.replicas ?? [])].find((each) => each.log === log)?.replica;
   if (log === undefined || replica === undefined) return false;
   if (budget.isOnlyFaultyDisk(node, partitionOf(cluster.image, log.id)?.replicas)) return false;
-  return intactBatchesIn(node.disk.files, flip.path).some(
-    ({ position, nextOffset }) => position <= flip.position && nextOffset > replica.highWatermark,
-  );
+  return hitsBatchBeyond(node, flip, replica.highWatermark);
 }
 
 /**
