@@ -46,12 +46,15 @@ export class Brokers {
   readonly #options: BrokersOptions;
   #addresses: readonly Address[];
   #live = new Set<string>();
-  /** When the brokers were last listed. */
+  /** When the client last received or requested the list of brokers. */
   #listedMs = -Infinity;
   #index = 0;
   readonly #responseTime = new ResponseTime();
   #hasConnected = false;
-  /** False before the first response, and from a write's timeout until the next response. */
+  /**
+   * Whether a write can go straight to the current broker. This is false in a new client and after
+   * a write has timed out, until some broker responds.
+   */
   #isResponsive = false;
 
   constructor(options: BrokersOptions) {
@@ -97,8 +100,8 @@ export class Brokers {
 
   /**
    * Adopts the cluster's live brokers, and forgets those that have left. The bootstrap
-   * addresses remain as a fallback, and so does the list's `source`. After an outage, for example,
-   * a starting broker may list only one that has died, and not itself.
+   * addresses remain as a fallback, and so does `source`, the broker that sent the list. After an
+   * outage, a starting broker may list only a dead broker, and omit itself because it is fenced.
    */
   setBrokers(brokers: readonly Address[], source?: Address): void {
     const { bootstrap, connections, runtime } = this.#options;
@@ -182,7 +185,8 @@ export class Brokers {
     const nowMs = this.runtime.clock.monotonicMs();
     if (nowMs - this.#listedMs < metadataMaxAgeMsDefault) return response;
     this.#listedMs = nowMs;
-    // This comes second and may fail, because a broker without metadata can still describe itself.
+    // The Metadata request follows the call and may fail, so that diagnostic calls still work on
+    // a broker that has no metadata yet.
     const request = { api: apis.metadata, body: metadataRequest([]), isReadOnly: true };
     await this.connections.request(address, { ...request, timeoutMs: this.surveyTimeoutMs }).then(
       ({ brokers }) => this.setBrokers(brokers, address),

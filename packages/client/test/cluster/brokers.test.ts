@@ -95,7 +95,7 @@ describe("a client whose only bootstrap broker leaves", () => {
   const read = { isReadOnly: true, retryMs: 0 };
   const listGroups = (brokers: Brokers) => brokers.request(apis.listGroups, {}, read);
 
-  /** Starts three brokers. Each reports those in `listed`, which at first are the first two. */
+  /** Starts three brokers. Metadata responses list `cluster.listed`, initially two of them. */
   async function start() {
     const all = [await listen("a"), await listen("a"), await listen("a")] as const;
     const cluster = { listed: all.slice(0, 2), skippedMs: 0 };

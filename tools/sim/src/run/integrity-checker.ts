@@ -69,7 +69,10 @@ export class IntegrityChecker implements StateChecker {
     }
   }
 
-  /** Returns true if the partition has moved back to a broker that has not opened its log yet. */
+  /**
+   * Returns true if a reassignment has added the broker again while it was still removing its
+   * previous replica, so that it has not opened a log for the new one yet.
+   */
   #isStillRemoving(nodeId: NodeId, state: PartitionState): boolean {
     if (state.removals?.some(({ brokerId }) => brokerId === nodeId) !== true) return false;
     return this.#cluster().replicaAt(nodeId, state)?.log === null;

@@ -61,7 +61,8 @@ export class SchedulerLoad {
     const { replicationFactor } = cluster.shape;
     const sizes = { partitions: delayedPartitions, replicationFactor, assignments: [] };
     const configs = [{ key: "max.message.bytes", value: "200" }];
-    // Once its producer has expired, only the first copy itself can prevent a second (I120).
+    // After the scheduler's producer id has expired, the leader recognizes a retry only by finding
+    // the first copy in its log. Retention must therefore not delete that copy (I120).
     if (cluster.shape.expiresProducers) configs.push(...unlimitedRetention);
     const topics = [{ name: delayedTopic, ...sizes, configs }];
     while (this.#partitionsOf(delayedTopic).length === 0) {
