@@ -219,11 +219,20 @@ export function toAssignment(
   );
 }
 
+/**
+ * Deletes a group. A coordinator that loses its leadership during the write responds with
+ * COORDINATOR_NOT_AVAILABLE, but the next one may still commit that write and not find the group.
+ */
 export async function deleteGroup(context: LeadersContext, groupId: string): Promise<void> {
+  let mayBeDeleted = false;
   await withCoordinator(context, { groupId }, async (address, timeoutMs) => {
     const request = { api: apis.deleteGroups, body: { groupsNames: [groupId] }, timeoutMs };
     const [result] = (await context.brokers.connections.request(address, request)).results;
-    if (result?.errorCode) throw errorOfGroup(result.errorCode, groupId, result.errorMessage);
+    if (!result?.errorCode) return;
+    const error = errorOfGroup(result.errorCode, groupId, result.errorMessage);
+    if (mayBeDeleted && error.code === "GROUP_ID_NOT_FOUND") return;
+    mayBeDeleted ||= error.code === "COORDINATOR_NOT_AVAILABLE";
+    throw error;
   });
 }
 

@@ -1,4 +1,4 @@
-import { errorCode } from "@sordini/base";
+import { errorCode, type ErrorName } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { describe, expect, test, vi } from "vitest";
 import { Metadata } from "../../src/cluster/metadata.ts";
@@ -312,6 +312,30 @@ describe("the cluster", () => {
     await w.admin.createAcls([{ principal: "User:a", operation: "all", resourceType: "cluster" }]);
     expect(offsets).toEqual([42, 42]);
   });
+});
+
+describe("a deletion whose retry does not find the group", () => {
+  async function deleteAfter(error: ErrorName) {
+    await using w = await setUp(30_000);
+    const errors = [error];
+    for (const { listener } of w.cluster.brokers) {
+      listener.serve(apis.deleteGroups, () => ({
+        results: [{ groupId: "g", errorCode: errorCode(errors.pop() ?? "GROUP_ID_NOT_FOUND") }],
+      }));
+    }
+    return await w.admin.deleteGroups(["g"]);
+  }
+
+  test("succeeds if the first coordinator may have deleted it", async () => {
+    await expect(deleteAfter("COORDINATOR_NOT_AVAILABLE")).resolves.toBeUndefined();
+  });
+
+  test.each(["NOT_COORDINATOR", "COORDINATOR_LOAD_IN_PROGRESS"] as const)(
+    "fails if the first attempt was refused with %s",
+    async (error) => {
+      await expect(deleteAfter(error)).rejects.toMatchObject({ code: "GROUP_ID_NOT_FOUND" });
+    },
+  );
 });
 
 function serveQuorum({ brokers }: FakeCluster): void {
