@@ -77,13 +77,16 @@ async function startApplication(cluster: Cluster, directory: string): Promise<In
     tenant: tenant.clientOptions,
     caFile: cluster.security.caFile,
   };
+  // V8 grows and shrinks the young generation by up to 130 MB, which would look like a leak in the
+  // resident memory, or hide one. The nodes limit theirs themselves.
+  const nodeOptions = `${nodeOptionsIn(directory)} --max-semi-space-size=4`;
   return new InstanceProcess({
     name: "application",
     program: pathToFileURL(join(directory, "application.mjs")),
     bootstrap: cluster.bootstrap,
     stateDir: directory,
     logFile: join(directory, "application.log"),
-    environment: { NODE_OPTIONS: nodeOptionsIn(directory), ACCESS: JSON.stringify(access) },
+    environment: { NODE_OPTIONS: nodeOptions, ACCESS: JSON.stringify(access) },
   });
 }
 
