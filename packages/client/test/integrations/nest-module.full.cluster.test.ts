@@ -5,11 +5,12 @@ import { EventPattern } from "@nestjs/microservices";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Client, json } from "../../src/index.ts";
 import { SordiniModule, SordiniServer } from "../../src/integrations/nestjs.ts";
+import { lacksQueues } from "../queue/support.ts";
 import { controller, useNestApps } from "./nest-apps.ts";
 
 const { sdk, clientOptions, createTopics, sordiniServer } = useNestApps();
 
-test.each(["first", "last"])(
+test.skipIf(lacksQueues).each(["first", "last"])(
   "imported %s, it stops handlers first and sends last",
   async (name) => {
     await createTopics([name, `${name}.out`]);
