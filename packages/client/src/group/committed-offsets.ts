@@ -81,8 +81,20 @@ export async function sendCommit(channel: CoordinatorChannel, commit: MemberComm
     const topics = await commitOffsets(committer, offsets, ({ api, body, ...range }) =>
       channel.send(api, body, range),
     );
-    const unknown = indexByPartition(flattenTopics(topics).filter((each) => !checkPartition(each)));
-    const dropped = offsets.filter((each) => unknown.has(partitionName(each)));
-    if (dropped.length > 0) await confirmDeleted(commit, dropped);
+    await checkCommitted(commit, offsets, topics);
   });
+}
+
+/**
+ * Throws the first error of a commit's response. Only a deleted topic may be unknown: for a new one
+ * that the coordinator has not learned of yet, this throws a retriable error.
+ */
+export async function checkCommitted(
+  context: DeletionContext,
+  offsets: readonly QueriedPartition[],
+  topics: Awaited<ReturnType<typeof commitOffsets>>,
+): Promise<void> {
+  const unknown = indexByPartition(flattenTopics(topics).filter((each) => !checkPartition(each)));
+  const dropped = offsets.filter((each) => unknown.has(partitionName(each)));
+  if (dropped.length > 0) await confirmDeleted(context, dropped);
 }

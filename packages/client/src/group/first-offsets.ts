@@ -3,13 +3,12 @@ import { sendWithOrigins } from "../cluster/commit-metadata.ts";
 import { withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { splitIntoRequests } from "../cluster/offset-commits.ts";
-import { checkPartition, commitOffsets } from "../cluster/offset-requests.ts";
-import { flattenTopics } from "../cluster/topic-partitions.ts";
+import { commitOffsets } from "../cluster/offset-requests.ts";
 import type { SordiniError } from "../errors.ts";
 import { isFatal } from "../fatal-errors.ts";
 import type { MemberIdentity } from "../types/group.ts";
 import type { GroupPartition } from "./ownership.ts";
-import { fetchCommitted } from "./committed-offsets.ts";
+import { checkCommitted, fetchCommitted } from "./committed-offsets.ts";
 import type { GroupSettings } from "./settings.ts";
 
 export interface FirstOffsets {
@@ -69,7 +68,7 @@ function tryCommit(context: LeadersContext, first: FirstOffsets): Promise<boolea
         const topics = await commitOffsets(committer, offsets, (request) =>
           context.brokers.connections.request(address, { ...request, timeoutMs }),
         );
-        for (const result of flattenTopics(topics)) checkPartition(result);
+        await checkCommitted(context, offsets, topics);
       });
     }
     return true;

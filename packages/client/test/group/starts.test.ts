@@ -66,9 +66,13 @@ async function setUp(commits: readonly (Stored | undefined)[] = []) {
   return { cluster, context, coordinator, write, prepare };
 }
 
-/** Serves the offsets of the first topic `t`. `onFetch` returns an error code, or 0. */
+/** Serves the offsets of the first topic `t`. The two callbacks return an error code, or 0. */
 function serveOffsets(cluster: FakeCluster, stored: (Stored | undefined)[]) {
-  const coordinator = { stored, onFetch: (_requireStable: boolean): number => 0 };
+  const coordinator = {
+    stored,
+    onFetch: (_requireStable: boolean): number => 0,
+    onCommit: (): number => 0,
+  };
   const { listener } = cluster.broker(0);
   listener.serve(apis.offsetFetch, ({ groups, requireStable }) => {
     const code = coordinator.onFetch(requireStable);
@@ -93,6 +97,8 @@ function serveOffsets(cluster: FakeCluster, stored: (Stored | undefined)[]) {
     topics: topics.map(({ topicId, partitions }) => ({
       topicId,
       partitions: partitions.map(({ partitionIndex, committedOffset, committedMetadata }) => {
+        const code = coordinator.onCommit();
+        if (code !== 0) return { partitionIndex, errorCode: code };
         stored[partitionIndex] = { offset: committedOffset, metadata: committedMetadata ?? "" };
         return { partitionIndex, errorCode: 0 };
       }),
@@ -246,4 +252,24 @@ test("with onStartsCommitted, a partition that was added is still read in full",
   const { starts, assign } = await prepare({ onCommitted: () => {} });
   await starts.commitEnds(context, () => ({ id: "member", epoch: 1 }));
   expect(offsetsOf(await assign())).toEqual([2, 5, 0]);
+});
+
+test("with onStartsCommitted, a coordinator that lacks a new topic delays the start", async () => {
+  const { context, coordinator, write, prepare } = await setUp();
+  const { starts, assign } = await prepare({ onCommitted: () => write("t", 1) });
+  // Kafka 3.9 responds to OffsetFetch for any topic, so only the commit shows that it lags.
+  const errors = [errorCode("UNKNOWN_TOPIC_OR_PARTITION")];
+  coordinator.onCommit = () => errors.pop() ?? 0;
+  await starts.commitEnds(context, () => ({ id: "member", epoch: 1 }));
+  expect(offsetsOf(await assign())).toEqual([5, 5, 5]);
+});
+
+test("with onStartsCommitted, a deleted topic does not delay the start", async () => {
+  const { cluster, context, coordinator, prepare } = await setUp();
+  const onCommitted = vi.fn();
+  const { starts } = await prepare({ onCommitted });
+  cluster.topics.delete("t");
+  coordinator.onCommit = () => errorCode("UNKNOWN_TOPIC_OR_PARTITION");
+  await starts.commitEnds(context, () => ({ id: "member", epoch: 1 }));
+  expect(onCommitted).toHaveBeenCalledOnce();
 });
