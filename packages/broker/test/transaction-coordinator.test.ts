@@ -1,9 +1,10 @@
+import { isFailure } from "@sordini/base";
 import { topicByName } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import { offsetsTopic } from "../src/groups/offsets-topic.ts";
 import { transactionStateTopic } from "../src/transactions/state-topic.ts";
 import { commitOf } from "./group-member.ts";
-import { call, transactionalId, TransactionCluster } from "./transaction-cluster.ts";
+import { call, TestProducer, transactionalId, TransactionCluster } from "./transaction-cluster.ts";
 
 const versions = [1, 2] as const;
 
@@ -140,5 +141,29 @@ test.each(versions)(
     const recreated = await cluster.named("orders", [2]);
     await expect(producer.send(recreated, "x")).rejects.toThrow(/coordinator/i);
     expect(await cluster.contentOf(recreated)).toEqual([]);
+  },
+);
+
+test.each(versions)(
+  "a new producer is not fenced by its own request that timed out (version %i)",
+  async (version) => {
+    const cluster = await TransactionCluster.create();
+    const alone = await cluster.named("alone", [3]);
+    const predecessor = await cluster.producer(version);
+    await predecessor.send(alone, "x");
+    cluster.killAndFence(3);
+    // Both requests wait for the abort, whose marker needs broker 3. The first one causes that
+    // abort, so it begins to wait after the second one.
+    const request = { transactionalId, transactionTimeoutMs: 10_000, known: null };
+    const init = () => cluster.transactions.init({ ...request, hasSession: false }, call);
+    const [abandoned, retried] = [init(), init()];
+    await cluster.time.advance(10);
+    await cluster.startBroker(3);
+    const identity = await cluster.run(retried);
+    await cluster.run(abandoned);
+    if (isFailure(identity)) throw new Error(identity.message);
+    const successor = new TestProducer(cluster, { transactionalId, ...identity }, version);
+    await successor.send(cluster.a, "next");
+    expect(await successor.end("commit")).toBeNull();
   },
 );

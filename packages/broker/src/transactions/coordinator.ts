@@ -69,6 +69,8 @@ export class TransactionCoordinator implements TransactionsApi {
   readonly #connections: ProducerConnections;
   /** The number of requests that wait for a transaction to complete. */
   #waitingCount = 0;
+  /** The latest unanswered InitProducerId of a new producer, by transactional id. */
+  readonly #takeovers = new Map<string, TransactionCommand>();
 
   constructor(options: TransactionCoordinatorOptions) {
     const now = () => options.clock.monotonicMs();
@@ -120,9 +122,14 @@ export class TransactionCoordinator implements TransactionsApi {
   }
 
   async init(request: InitTransactionsRequest, call: Call): Promise<ProducerIdentity | Failure> {
-    const refused = checkTransactionalId(request.transactionalId);
+    const { transactionalId, known } = request;
+    const refused = checkTransactionalId(transactionalId);
     if (refused !== null) return refused;
-    return identityOf(await this.#submit({ ...request, kind: "initProducer" }, call));
+    const command = { ...request, kind: "initProducer" } as const;
+    if (known === null) this.#takeovers.set(transactionalId, command);
+    const reply = await this.#submit(command, call);
+    if (this.#takeovers.get(transactionalId) === command) this.#takeovers.delete(transactionalId);
+    return identityOf(reply);
   }
 
   async addPartitions(request: AddPartitionsRequest, call: Call): Promise<Failure | null> {
@@ -237,6 +244,7 @@ export class TransactionCoordinator implements TransactionsApi {
         await this.#waitForCompletion(shard, transactionalId, deadlineMs - clock.monotonicMs());
         if (shard.handler.isCompleting(transactionalId)) return stillCompleting(transactionalId);
       }
+      if (this.#isSuperseded(command)) return stillCompleting(transactionalId);
       const call = this.#runtime.newCall(deadlineMs - clock.monotonicMs(), caller?.principal);
       void shard.submit(command, call);
       // Each kind of command has its own kind of reply, which the runtime's types do not show.
@@ -247,6 +255,15 @@ export class TransactionCoordinator implements TransactionsApi {
       // (docs/design/transactions.md#delayed-requests).
       if (command.kind === "endTransaction" && command.version === 1) return reply;
     }
+  }
+
+  /**
+   * Returns whether a later takeover of the id has arrived. That may be the retry of a producer
+   * that has given up on this request, which would fence its own producer if it ran second.
+   */
+  #isSuperseded(command: TransactionCommand): boolean {
+    if (command.kind !== "initProducer" || command.known !== null) return false;
+    return this.#takeovers.get(command.transactionalId) !== command;
   }
 
   /** Returns at once if too many requests are waiting already. */
