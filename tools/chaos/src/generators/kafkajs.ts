@@ -12,7 +12,7 @@ interface QueuedRecord {
 }
 
 /**
- * Creates an idempotent kafkajs producer with the default retry settings. It works around two
+ * Creates idempotent kafkajs producers with the default retry settings. It works around three
  * kafkajs bugs:
  * - Each `send` call covers only one partition. If a call covers several and a broker dies, kafkajs
  *   drops that broker's partitions when their new leader has already responded for others, and
@@ -20,6 +20,9 @@ interface QueuedRecord {
  * - Calls for a partition never overlap. When a request fails, kafkajs reuses its sequence numbers
  *   for the next call, although the first records may have been stored. The broker then returns
  *   OUT_OF_ORDER_SEQUENCE_NUMBER, which kafkajs does not retry.
+ * - Each partition has its own producer. If one call loses its connection to the bootstrap broker
+ *   while another refreshes the metadata, kafkajs gives that broker's id to another broker. From
+ *   then on, it sends that one empty requests, and still resolves (`seedBroker` in `brokerPool.js`).
  *
  * The `requestQueue` of kafkajs also sets a negative timeout, which newer versions of Node warn
  * about. The npm scripts disable that warning.
@@ -29,10 +32,10 @@ export function openKafkaJs(options: GeneratorOptions): Generator {
 }
 
 class KafkaJsGenerator implements Generator {
-  readonly #producer: Producer;
+  readonly #producers: readonly Producer[];
   readonly #queues: readonly PartitionQueue[];
   readonly #partitionOf: (record: GeneratedRecord) => number;
-  #connecting: Promise<void> | undefined;
+  #connecting: Promise<unknown> | undefined;
 
   constructor({ bootstrap, credentials, clientId, topic, partitions }: GeneratorOptions) {
     const kafka = new Kafka({
@@ -41,12 +44,10 @@ class KafkaJsGenerator implements Generator {
       ...kafkajsSecurityOf(credentials),
       logLevel: logLevel.NOTHING,
     });
-    const producer = kafka.producer({
-      idempotent: true,
-      createPartitioner: Partitioners.DefaultPartitioner,
-    });
-    this.#producer = producer;
-    this.#queues = Array.from({ length: partitions }, (_, partition) => {
+    this.#producers = Array.from({ length: partitions }, () =>
+      kafka.producer({ idempotent: true, createPartitioner: Partitioners.DefaultPartitioner }),
+    );
+    this.#queues = this.#producers.map((producer, partition) => {
       return new PartitionQueue(producer, topic, partition);
     });
     const choose = Partitioners.DefaultPartitioner();
@@ -55,7 +56,7 @@ class KafkaJsGenerator implements Generator {
   }
 
   async ready(): Promise<void> {
-    this.#connecting ??= this.#producer.connect();
+    this.#connecting ??= Promise.all(this.#producers.map((producer) => producer.connect()));
     await this.#connecting;
     await Promise.all(this.#queues.map((queue) => queue.waitForSpace()));
   }
@@ -71,8 +72,8 @@ class KafkaJsGenerator implements Generator {
     await Promise.all(this.#queues.map((queue) => queue.flush()));
   }
 
-  close(): Promise<void> {
-    return this.#producer.disconnect();
+  async close(): Promise<void> {
+    await Promise.all(this.#producers.map((producer) => producer.disconnect()));
   }
 }
 
