@@ -6,7 +6,9 @@ import { startCluster } from "@sordini/testing";
 import { expect, onTestFinished, test } from "vitest";
 
 const flightsPerRound = 3000;
-const soon = { timeout: 60_000, interval: 20 };
+// If a worker dies together with its coordinator, the next worker waits until the open transaction
+// times out, which takes a minute.
+const soon = { timeout: 120_000, interval: 20 };
 
 function startExample(bootstrap: string, instance: number) {
   const child = spawn(process.execPath, ["src/main.ts"], {
