@@ -160,7 +160,7 @@ test.each(versions)(
     await cluster.time.advance(10);
     await cluster.startBroker(3);
     const identity = await cluster.run(retried);
-    await cluster.run(abandoned);
+    expect(await cluster.run(abandoned)).toMatchObject({ error: "CONCURRENT_TRANSACTIONS" });
     if (isFailure(identity)) throw new Error(identity.message);
     const successor = new TestProducer(cluster, { transactionalId, ...identity }, version);
     await successor.send(cluster.a, "next");

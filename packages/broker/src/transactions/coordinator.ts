@@ -1,5 +1,6 @@
 import {
   type Failure,
+  failure,
   isFailure,
   type Millis,
   type NodeId,
@@ -69,8 +70,8 @@ export class TransactionCoordinator implements TransactionsApi {
   readonly #connections: ProducerConnections;
   /** The number of requests that wait for a transaction to complete. */
   #waitingCount = 0;
-  /** The latest unanswered InitProducerId of a new producer, by transactional id. */
-  readonly #takeovers = new Map<string, TransactionCommand>();
+  /** Each id's latest InitProducerId from a new producer, until that request is answered. */
+  readonly #latestInits = new Map<string, TransactionCommand>();
 
   constructor(options: TransactionCoordinatorOptions) {
     const now = () => options.clock.monotonicMs();
@@ -126,9 +127,10 @@ export class TransactionCoordinator implements TransactionsApi {
     const refused = checkTransactionalId(transactionalId);
     if (refused !== null) return refused;
     const command = { ...request, kind: "initProducer" } as const;
-    if (known === null) this.#takeovers.set(transactionalId, command);
+    if (known === null) this.#latestInits.set(transactionalId, command);
     const reply = await this.#submit(command, call);
-    if (this.#takeovers.get(transactionalId) === command) this.#takeovers.delete(transactionalId);
+    if (this.#latestInits.get(transactionalId) === command)
+      this.#latestInits.delete(transactionalId);
     return identityOf(reply);
   }
 
@@ -244,7 +246,7 @@ export class TransactionCoordinator implements TransactionsApi {
         await this.#waitForCompletion(shard, transactionalId, deadlineMs - clock.monotonicMs());
         if (shard.handler.isCompleting(transactionalId)) return stillCompleting(transactionalId);
       }
-      if (this.#isSuperseded(command)) return stillCompleting(transactionalId);
+      if (this.#isSuperseded(command)) return superseded;
       const call = this.#runtime.newCall(deadlineMs - clock.monotonicMs(), caller?.principal);
       void shard.submit(command, call);
       // Each kind of command has its own kind of reply, which the runtime's types do not show.
@@ -258,12 +260,12 @@ export class TransactionCoordinator implements TransactionsApi {
   }
 
   /**
-   * Returns whether a later takeover of the id has arrived. That may be the retry of a producer
-   * that has given up on this request, which would fence its own producer if it ran second.
+   * Returns whether a new producer's InitProducerId is no longer the latest one. The later one may
+   * be its retry. If this request ran after that retry, it would fence its own producer.
    */
   #isSuperseded(command: TransactionCommand): boolean {
     if (command.kind !== "initProducer" || command.known !== null) return false;
-    return this.#takeovers.get(command.transactionalId) !== command;
+    return this.#latestInits.get(command.transactionalId) !== command;
   }
 
   /** Returns at once if too many requests are waiting already. */
@@ -291,6 +293,11 @@ export class TransactionCoordinator implements TransactionsApi {
     };
   }
 }
+
+const superseded = failure(
+  "CONCURRENT_TRANSACTIONS",
+  "A later InitProducerId request has arrived for this transactional id; retry",
+);
 
 function accountingOf(budgets: Budgets): Accounting<TransactionTypes> {
   return {
