@@ -21,8 +21,8 @@ interface QueuedRecord {
  *   for the next call, although the first records may have been stored. The broker then returns
  *   OUT_OF_ORDER_SEQUENCE_NUMBER, which kafkajs does not retry.
  * - Each partition has its own producer. If one call loses its connection to the bootstrap broker
- *   while another refreshes the metadata, kafkajs gives that broker's id to another broker. From
- *   then on, it sends that one empty requests, and still resolves (`seedBroker` in `brokerPool.js`).
+ *   while another refreshes the metadata, kafkajs gives that broker's id to a second broker. Its
+ *   requests to the second broker are then empty, and still resolve (`brokerPool.js`).
  *
  * The `requestQueue` of kafkajs also sets a negative timeout, which newer versions of Node warn
  * about. The npm scripts disable that warning.
