@@ -1,8 +1,11 @@
+import { dirname } from "node:path/posix";
 import { setImmediate as nextTick } from "node:timers/promises";
+import type { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test, vi } from "vitest";
 import { FileError, type PartitionLog } from "../src/index.ts";
 import { lastCheckpointSyncsMax } from "../src/limits.ts";
-import { appendMany, createLog, logId, memoryFiles, openOn, tinyLimits } from "./world.ts";
+import { appendKeyed, cleaningUpTo, compaction } from "./cleaning-world.ts";
+import { appendMany, config, createLog, logId, memoryFiles, openOn, tinyLimits } from "./world.ts";
 
 // A broker with 10,000 partitions shuts down in seconds because it syncs many files concurrently.
 
@@ -114,3 +117,79 @@ test.each([true, false])("an offline tool keeps wasCleanShutdown = %s", async (w
   expect(directory.wasCleanShutdown).toBe(wasClean);
   expect(directory.get(logId(0))?.logEnd).toBe(3);
 });
+
+// Seed 1649627199: a start after a clean shutdown removes no files. Segments that a power loss had
+// brought back therefore stayed on the disk, with the records that compaction had removed.
+test.each([
+  ["the cleaner before a kill", (files: MemoryFiles) => files.kill()],
+  ["recovery after a power loss", withoutUnsyncedChanges],
+])("a clean shutdown makes the removal of segments by %s durable", async (_, crash) => {
+  const running = memoryFiles();
+  const { log } = await openCompactableLog(running);
+  await log.clean(cleaningUpTo(log.logEnd));
+  const kept = segmentsOn(running);
+  expect(segmentsOn(withoutUnsyncedChanges(running))).not.toEqual(kept);
+
+  const files = crash(running);
+  await (await openOn(files, { limits: largeLimits })).directory.close();
+
+  expect(segmentsOn(withoutUnsyncedChanges(files))).toEqual(kept);
+});
+
+test("a clean shutdown makes a removal durable that ended after the last checkpoint", async () => {
+  const files = memoryFiles();
+  const { opened, log } = await openCompactableLog(files);
+  const other = await createLog(opened, logId(1));
+  const removal = Promise.withResolvers<void>();
+  const checkpointed = Promise.withResolvers<void>();
+  files.onOperation = ({ kind, path }) => {
+    if (kind === "rename" && path.endsWith("/checkpoint")) checkpointed.resolve();
+    if (kind !== "remove" || !path.endsWith(".log")) return undefined;
+    removal.resolve();
+    return checkpointed.promise;
+  };
+  const raised = log.raiseLogStart(log.activeSegmentBase);
+  await removal.promise;
+  appendMany(other, 20); // These records make a checkpoint due.
+  await raised;
+  await opened.directory.close();
+
+  expect(segmentsOn(withoutUnsyncedChanges(files))).toEqual(segmentsOn(files));
+});
+
+test("a clean shutdown makes the removal of a stopped pass's file durable", async () => {
+  const files = memoryFiles();
+  const { opened, log } = await openCompactableLog(files);
+  const kept = segmentsOn(files);
+  const pace = async () => {
+    const [written] = segmentsOn(files).filter((path) => !kept.includes(path));
+    // Any other sync of the directory can make the new file's name durable.
+    if (written !== undefined) await files.syncDirectory(dirname(written));
+    return written === undefined;
+  };
+  expect(await log.clean(cleaningUpTo(log.logEnd, { pace }))).toBeNull();
+  await opened.directory.close();
+
+  expect(segmentsOn(withoutUnsyncedChanges(files))).toEqual(kept);
+});
+
+/** Opens a directory whose only log has one key in many segments, all of them synced. */
+async function openCompactableLog(files: MemoryFiles) {
+  const settings = { ...config, compaction, segmentBytesMax: 200 };
+  const first = await openOn(files);
+  const created = await createLog(first, logId(0), settings);
+  for (let i = 0; i < 20; i++) appendKeyed(created, [["key", "value"]], { timestamp: 1 });
+  await first.directory.close();
+  const limits = { ...largeLimits, checkpointBytes: 1000 };
+  const opened = await openOn(files, { config: settings, limits });
+  return { opened, log: opened.directory.get(logId(0)) as PartitionLog };
+}
+
+function withoutUnsyncedChanges(files: MemoryFiles): MemoryFiles {
+  const [survivor] = files.powerLossOutcomes(() => false);
+  return survivor!;
+}
+
+function segmentsOn(files: MemoryFiles): string[] {
+  return files.paths().filter((path) => path.endsWith(".log"));
+}

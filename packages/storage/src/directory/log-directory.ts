@@ -428,6 +428,11 @@ export class DiskLogDirectory implements LogDirectory {
    */
   async #closeCleanly(): Promise<void> {
     await this.#shared.commits.close();
+    // Only recovery removes a segment that a power loss has brought back. A removal that ended
+    // after its log's last checkpoint must therefore be synced too.
+    for (const { contents } of this.#logs.values()) {
+      if (contents.segments.isDirectoryDirty) this.#checkpointer.noteDirty(contents);
+    }
     await this.#checkpointer.runLast({ isClean: this.#marksCleanShutdown });
     // Even a small index is stored, because a rebuilt one cannot reveal a misdirected write.
     const indexed = [...this.#logs.values()]

@@ -85,6 +85,7 @@ export class LogCompactor implements CleanedLog<Segment> {
       return await done;
     } finally {
       this.#running = null;
+      this.#contents.segments.noteDirectoryChanged(); // It may have discarded an unfinished file.
     }
   }
 
@@ -173,7 +174,7 @@ export class LogCompactor implements CleanedLog<Segment> {
     const start = segments.indexOf(sources);
     const next = segments.all[start + sources.length];
     if (start < 0 || next === undefined) return false; // Retention has removed some of them.
-    segments.noteFileCreated();
+    segments.noteDirectoryChanged();
     await segments.sync();
     const before = segments.all.slice(0, start).map((segment) => segment.writtenState);
     const endOffset = next.baseOffset;

@@ -140,7 +140,7 @@ export class LogContents implements TailedLog {
   noteWritten(append: QueuedAppend, { isCached }: { readonly isCached: boolean }): void {
     append.isWritten = true;
     append.segment.noteWritten(append.position + append.bytes.length);
-    if (append.position === 0) this.segments.noteFileCreated();
+    if (append.position === 0) this.segments.noteDirectoryChanged();
     this.writtenEnd = append.nextOffset;
     if (append.isCold) this.#shared.tail.drop(this.tail, append.nextOffset);
     this.#shared.noteDirty(this);

@@ -70,6 +70,10 @@ export class LogSegments {
     return this.#all.reduce((sum, segment) => sum + segment.sizeBytes, 0);
   }
 
+  get isDirectoryDirty(): boolean {
+    return this.#isDirectoryDirty;
+  }
+
   /** See `PartitionLog.sizeBytesFrom`. */
   sizeBytesFrom(offset: Offset): number {
     let total = 0;
@@ -100,8 +104,8 @@ export class LogSegments {
     return this.#add();
   }
 
-  /** Makes the next `sync` include the directory, because a file's name is not durable yet. */
-  noteFileCreated(): void {
+  /** Makes the next `sync` include the directory, because a file was created or removed. */
+  noteDirectoryChanged(): void {
     this.#isDirectoryDirty = true;
   }
 
