@@ -14,7 +14,7 @@ import type { Exemptions } from "./exemptions.ts";
 /** Why the cluster is not fully in sync. */
 interface NotInSync {
   readonly text: string;
-  /** True if every missing replica is only waiting for its disk to sync. */
+  /** True if every missing replica, or the metadata log, may only be waiting for a disk to sync. */
   readonly waitsForDisk: boolean;
   /** A partition without a leader whose last replica waits for a broker that cannot register. */
   readonly stranded?: { readonly topic: string; readonly partition: number };
@@ -60,7 +60,8 @@ export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync
   // This reason comes last, or constant ISR changes would hide an overloaded disk (seed 87000881).
   const core = active?.controller?.raft.core;
   if (core !== undefined && core.log.last.index > core.commit) {
-    return because(`controller ${active?.nodeId} has uncommitted entries`);
+    // On slow disks, the workloads can keep an entry uncommitted at all times (seed 1649627040).
+    return { text: `controller ${active?.nodeId} has uncommitted entries`, waitsForDisk: true };
   }
   return null;
 }
