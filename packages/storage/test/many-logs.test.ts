@@ -17,7 +17,7 @@ function syncsOf(files: MemoryFiles): string[] {
   return synced;
 }
 
-test("unchanged logs are not synced at shutdown or after a kill", async () => {
+test("unchanged logs are not synced, except for their directories once after a crash", async () => {
   const files = memoryFiles();
   const opened = await openOn(files, { limits });
   for (let i = 0; i < logCount; i++) await createLog(opened, logId(i));
@@ -31,10 +31,16 @@ test("unchanged logs are not synced at shutdown or after a kill", async () => {
   expect([...again.directory.logs()]).toHaveLength(logCount + 1);
   expect(ofLogs(atStart)).toHaveLength(0); // The written log's tail is journaled instead.
 
-  appendMany(again.directory.get(logId(logCount))!, 1);
-  const atStop = syncsOf(afterKill);
+  // The killed process may have removed a file from any log without a sync.
+  const atFirstStop = syncsOf(afterKill);
   await again.directory.close();
-  expect(ofLogs(atStop)).toHaveLength(2); // These are one segment and its directory.
+  expect(ofLogs(atFirstStop)).toHaveLength(logCount + 2); // The written log also syncs a segment.
+
+  const { directory } = await openOn(afterKill, { limits });
+  appendMany(directory.get(logId(logCount))!, 1);
+  const atStop = syncsOf(afterKill);
+  await directory.close();
+  expect(ofLogs(atStop)).toHaveLength(1);
 });
 
 test("a log that replaces a deleted one is in the next checkpoint", async () => {

@@ -428,9 +428,10 @@ export class DiskLogDirectory implements LogDirectory {
    */
   async #closeCleanly(): Promise<void> {
     await this.#shared.commits.close();
-    // Only recovery removes a segment that a power loss has brought back. A removal that ended
-    // after its log's last checkpoint must therefore be synced too.
+    // The next start skips recovery, so it would not remove a file that a power loss brings back.
+    // After a crash, any log can have a removal that the last process or recovery did not sync.
     for (const { contents } of this.#logs.values()) {
+      if (!this.wasCleanShutdown) contents.segments.noteDirectoryChanged();
       if (contents.segments.isDirectoryDirty) this.#checkpointer.noteDirty(contents);
     }
     await this.#checkpointer.runLast({ isClean: this.#marksCleanShutdown });

@@ -85,7 +85,7 @@ export class LogCompactor implements CleanedLog<Segment> {
       return await done;
     } finally {
       this.#running = null;
-      this.#contents.segments.noteDirectoryChanged(); // It may have discarded an unfinished file.
+      this.#contents.segments.noteDirectoryChanged(); // The pass may have discarded its file.
     }
   }
 

@@ -1,5 +1,6 @@
 import { chunkBytesMax, joinBytes, type Offset } from "@sordini/base";
 import { LogCorruptError } from "../errors.ts";
+import type { LogState } from "../journal/log-state.ts";
 import { ioBytesMin } from "../limits.ts";
 import { isUnreadable, readUntilError } from "../log/bad-sectors.ts";
 import { snapshotName } from "../log/log-snapshots.ts";
@@ -11,7 +12,6 @@ import {
 } from "../log/names.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import type { File, Files } from "../ports/files.ts";
-import type { LogPlan } from "./recovery-plan.ts";
 
 interface FoundSegment {
   readonly baseOffset: Offset;
@@ -58,7 +58,7 @@ export class SegmentFiles {
   static async find(
     context: { readonly files: Files; readonly cache: FileCache },
     path: string,
-    { state: synced, logStart, truncation }: LogPlan,
+    synced: Pick<LogState, "segments" | "endOffset">,
   ): Promise<SegmentFiles> {
     const generations = new Map(
       synced.segments.map(({ baseOffset, generation }) => [baseOffset, generation]),
@@ -78,9 +78,7 @@ export class SegmentFiles {
     }
     // A killed process may not have synced these names, and the broker deletes because of them.
     const hasSnapshot = entries.some(({ name }) => snapshotName.test(name));
-    // It may not have synced its removals either, and those leave no trace in the list.
-    const mayHaveRemoved = wasReplaced || logStart > 0 || truncation !== null;
-    if (hasSnapshot || segments.cleanedByAll > 0 || mayHaveRemoved) await segments.syncDirectory();
+    if (hasSnapshot || segments.cleanedByAll > 0) await segments.syncDirectory();
     return segments;
   }
 
@@ -219,7 +217,7 @@ export class SegmentFiles {
    */
   async sync({ hasNewNames }: { readonly hasNewNames: boolean }): Promise<void> {
     for (const baseOffset of this.#touched) await this.#use(baseOffset, (file) => file.sync());
-    if (hasNewNames || this.#hasRemovedData || this.#touched.size > 0) await this.syncDirectory();
+    if (hasNewNames || this.#touched.size > 0) await this.syncDirectory();
   }
 
   syncDirectory(): Promise<void> {
