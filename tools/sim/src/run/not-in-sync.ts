@@ -1,4 +1,4 @@
-import type { NodeId } from "@sordini/base";
+import type { Millis, NodeId } from "@sordini/base";
 import {
   brokersOf,
   type Image,
@@ -14,7 +14,7 @@ import type { Exemptions } from "./exemptions.ts";
 /** Why the cluster is not fully in sync. */
 interface NotInSync {
   readonly text: string;
-  /** True if every missing replica, or the metadata log, may only be waiting for a disk to sync. */
+  /** True if every missing replica, or the metadata log, is only waiting for a disk to sync. */
   readonly waitsForDisk: boolean;
   /** A partition without a leader whose last replica waits for a broker that cannot register. */
   readonly stranded?: { readonly topic: string; readonly partition: number };
@@ -61,9 +61,21 @@ export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync
   const core = active?.controller?.raft.core;
   if (core !== undefined && core.log.last.index > core.commit) {
     // On slow disks, the workloads can keep an entry uncommitted at all times (seed 1649627040).
-    return { text: `controller ${active?.nodeId} has uncommitted entries`, waitsForDisk: true };
+    const waitsForDisk = isAdvancing(core, cluster.world.nowMs);
+    return { text: `controller ${active?.nodeId} has uncommitted entries`, waitsForDisk };
   }
   return null;
+}
+
+const commitPauseMsMax = 1000;
+const lastCommits = new WeakMap<object, { readonly commit: number; readonly atMs: Millis }>();
+
+/** Returns true if the commit index has risen recently. A stalled quorum gets no relief. */
+function isAdvancing(core: { readonly commit: number }, nowMs: Millis): boolean {
+  const last = lastCommits.get(core);
+  if (last?.commit === core.commit) return nowMs - last.atMs < commitPauseMsMax;
+  lastCommits.set(core, { commit: core.commit, atMs: nowMs });
+  return true;
 }
 
 const incompleteByImage = new WeakMap<Image, readonly PartitionState[]>();
