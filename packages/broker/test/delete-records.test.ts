@@ -1,4 +1,5 @@
 import type { PartitionRef } from "@sordini/metadata";
+import { FileError } from "@sordini/storage";
 import { describe, expect, test, vi } from "vitest";
 import type { DeletedRecords } from "../src/api.ts";
 import { CommitHold } from "../src/replicas/commit-hold.ts";
@@ -56,6 +57,28 @@ describe("DeleteRecords", () => {
       error: "OFFSET_OUT_OF_RANGE",
     });
     expect(await cluster.at(1).read(flights, 2)).toEqual(["c", "d"]);
+  });
+
+  // In seed 3230647987, the attempt met a corrupt batch. Only a push made the follower try again,
+  // and a partition below its minimum ISR gets no records to push.
+  test("a follower that fails to delete tries again, and rejoins an idle partition", async () => {
+    const world = await replicated([1, 2], ["a", "b", "c"]);
+    const { cluster, flights } = world;
+    await cluster.shutdown(2);
+    await deleteBefore(world, 2, { timeoutMs: 100 });
+    let isFailing = true;
+    cluster.disks.get(2)!.onOperation = ({ kind, path }) => {
+      const isSegment = kind === "open" && path.endsWith(".log");
+      if (isSegment && isFailing) throw new FileError("EMFILE", "too many open files");
+    };
+    await cluster.startBroker(2);
+    await cluster.time.advance(500);
+    expect(starts(cluster, [2])).toEqual([0]);
+
+    isFailing = false;
+
+    await cluster.time.until(() => cluster.state(flights).isr.length === 2, 5_000);
+    expect(starts(cluster, [2])).toEqual([2]);
   });
 
   test("responds only after a hold of the commits has ended", async () => {

@@ -10,6 +10,7 @@ import {
   type LogSink,
   type NodeId,
   type Offset,
+  sleep,
   type Timers,
 } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
@@ -36,6 +37,7 @@ import {
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 import type { ColdLog } from "../cold-log.ts";
+import { slowRetryMs } from "../limits.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import { attachResponseOf } from "./attach-responses.ts";
 import { firstBatchOffset, type PushedRecordSet, validatePushedBatches } from "./pushed-batches.ts";
@@ -392,17 +394,18 @@ export class FollowerReplica implements Role, ReadableReplica {
     this.#isRaisingStart = true;
     // The active segment is never removed, so it is rolled once all of its records are deleted.
     if (target === log.logEnd) log.sealBelow(target);
-    this.#partition.raiseLogStart(target).then(
-      () => {
-        this.#isRaisingStart = false;
-        // The leader's log start may have risen again meanwhile, and the leader does not resend it.
-        if (!this.#hasEnded && this.isReplicating) this.#followLogStart(this.#leaderStart);
-      },
-      (error: unknown) => {
-        this.#isRaisingStart = false;
+    void this.#partition
+      .raiseLogStart(target)
+      .catch((error: unknown) => {
         this.#partition.failed(error);
-      },
-    );
+        return sleep(this.#host.timers, slowRetryMs);
+      })
+      .then(() => {
+        this.#isRaisingStart = false;
+        // The attempt may have failed, or the leader's log start may have risen again meanwhile.
+        // The leader does not resend it, and keeps this replica out of the ISR until it follows.
+        if (!this.#hasEnded && this.isReplicating) this.#followLogStart(this.#leaderStart);
+      });
   }
 
   // Fetch from follower (KIP-392).
