@@ -70,7 +70,10 @@ export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync
 const commitPauseMsMax = 1000;
 const lastCommits = new WeakMap<object, { readonly commit: number; readonly atMs: Millis }>();
 
-/** Returns true if the commit index has risen recently. A stalled quorum gets no relief. */
+/**
+ * Returns true if the commit index has risen recently. Only then may the simulator stop the
+ * workloads, because that would hide a quorum that commits nothing under load.
+ */
 function isAdvancing(core: { readonly commit: number }, nowMs: Millis): boolean {
   const last = lastCommits.get(core);
   if (last?.commit === core.commit) return nowMs - last.atMs < commitPauseMsMax;
