@@ -16,7 +16,6 @@ await using client = new Client({
 });
 const consumer = client.consumer({
   group: "payouts",
-  from: "earliest",
   onAssigned: (added) => console.log(`${transactionalId} was assigned ${added.length} partitions`),
 });
 process.once("SIGTERM", () => void consumer.close());

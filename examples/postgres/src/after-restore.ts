@@ -44,7 +44,7 @@ async function retainedSince(name: string): Promise<Date> {
 /** Fills the table `restored` with the outbox ids in the topics, which may not fit into memory. */
 async function listRestoredIds(): Promise<void> {
   await db.query("CREATE TEMPORARY TABLE restored (outbox_id text)");
-  await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
+  await using consumer = client.consumer({ stopAtEnd: true });
   const ids: string[] = [];
   const flush = () => db.query("INSERT INTO restored SELECT unnest($1::text[])", [ids.splice(0)]);
   for await (const { headers } of consumer.subscribe(topics)) {

@@ -123,7 +123,7 @@ export class Fixture {
   }
 
   async published() {
-    await using consumer = this.client.consumer({ from: "earliest", stopAtEnd: true });
+    await using consumer = this.client.consumer({ stopAtEnd: true });
     const records = [];
     for await (const record of consumer.subscribe(payments)) records.push(record);
     return records;

@@ -22,7 +22,7 @@ export async function startShop(options: ShopOptions) {
   const topics = [{ ...orders, partitions: 3 }, failedOrders, mails, revenue];
   await client.admin().createTopics(topics, { ifNotExists: true });
 
-  const billing = client.consumer({ group: "shop.billing", from: "earliest" });
+  const billing = client.consumer({ group: "shop.billing" });
   const mailer = client.queue(mails);
   const digest = { to: "owner@example.com", subject: "Your daily digest" };
   await mailer.repeat({ value: digest }, { id: "digest", cron: digestCron });

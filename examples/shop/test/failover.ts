@@ -105,7 +105,7 @@ async function responds(path: string): Promise<boolean> {
 
 async function read<T extends Topic>(topic: T) {
   const records = [];
-  const consumer = client.consumer({ from: "earliest", stopAtEnd: true });
+  const consumer = client.consumer({ stopAtEnd: true });
   for await (const record of consumer.subscribe(topic)) records.push(record);
   return records;
 }

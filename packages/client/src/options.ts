@@ -127,8 +127,9 @@ export const groupOptionNames: readonly (keyof GroupOptions)[] = [
 ];
 
 export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
+  const isLiveFeed = options.group === undefined && options.stopAtEnd !== true;
   const settings = {
-    from: options.from ?? "latest",
+    from: options.from ?? (isLiveFeed ? "latest" : "earliest"),
     isolation: options.isolation ?? "read_committed",
     stopAtEnd: options.stopAtEnd ?? false,
     outOfRange: options.outOfRange ?? (options.group === undefined ? "error" : "earliest"),

@@ -39,7 +39,7 @@ export const sendFlights: Application = async (client, signal) => {
 
 /** Writes an alert for each late flight, exactly once. A few records become dead letters. */
 export const notifyOfDelays: Application = async (client, signal) => {
-  await using consumer = client.consumer({ group: groups.keepingUp, from: "earliest" });
+  await using consumer = client.consumer({ group: groups.keepingUp });
   await consumer.run(
     flightsTopic,
     ({ value: flight, offset }, { tx }) => {
@@ -57,7 +57,7 @@ export const notifyOfDelays: Application = async (client, signal) => {
 /** Handles the flights more slowly than they arrive in any partition, so that its lag grows. */
 export const billSlowly: Application = async (client, signal) => {
   const handlingMs = (1000 * flightPartitions) / (0.25 * rate.meanPerSecond);
-  await using consumer = client.consumer({ group: groups.lagging, from: "earliest" });
+  await using consumer = client.consumer({ group: groups.lagging });
   await consumer.run(flightsTopic, () => setTimeout(handlingMs), {
     concurrency: flightPartitions,
     signal,

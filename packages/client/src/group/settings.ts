@@ -12,7 +12,11 @@ import type { GroupOptions } from "../types/group.ts";
  */
 export const onStartsCommitted = Symbol.for("sordini.onStartsCommitted");
 
+/** The key of an internal option that selects topics to start at "latest" in place of `from`. */
+export const isLiveTopic = Symbol.for("sordini.isLiveTopic");
+
 export interface GroupSettings extends GroupOptions {
+  readonly [isLiveTopic]?: (topic: string) => boolean;
   readonly [onStartsCommitted]?: () => void;
   readonly group: string;
   readonly autoCommitMs: number | false;

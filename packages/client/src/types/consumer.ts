@@ -140,9 +140,10 @@ export interface PartitionPosition extends TopicPartition {
 /** Options for `client.consumer()`. */
 export interface ConsumerOptions extends GroupOptions {
   /**
-   * Where to start reading. Default: "latest". In a group, this applies only to partitions without
-   * a committed offset. With "latest", a partition is read from its beginning if it was added while
-   * the member ran, or if the SDK's earlier commits show that the group began without it.
+   * Where to start reading. Default: "earliest" with a `group` or `stopAtEnd`, and otherwise
+   * "latest". In a group, this applies only to partitions without a committed offset. With
+   * "latest", a partition is read from its beginning if it was added while the member ran, or if
+   * the SDK's earlier commits show that the group began without it.
    */
   readonly from?: StartPosition;
   /**

@@ -99,6 +99,17 @@ describe("where reading begins and ends", () => {
     expect(seen).toEqual(expected);
   });
 
+  test("without from, stopAtEnd reads all records, and a live feed only new ones", async () => {
+    await using w = await setUp([["old"]]);
+    const script = w.client.consumer({ stopAtEnd: true }).subscribe(topic);
+    expect(await Array.fromAsync(script, ({ value }) => value)).toEqual(["old"]);
+    const feed = w.client.consumer();
+    const next = feed.subscribe(topic).next();
+    await expect.poll(() => feed.assignment).toHaveLength(1);
+    w.cluster.log("t").write([{ value: "new" }]);
+    expect((await next).value).toMatchObject({ value: "new" });
+  });
+
   test("reads one partition from its own offset, with all record fields", async () => {
     await using w = await setUp(batches, 2);
     const headers = [

@@ -5,7 +5,12 @@ import { type CommitNote, encodeCommitNote } from "@sordini/model";
 import { apis } from "@sordini/wire";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { Ownership } from "../../src/group/ownership.ts";
-import { type GroupSettings, groupSettings, onStartsCommitted } from "../../src/group/settings.ts";
+import {
+  type GroupSettings,
+  groupSettings,
+  isLiveTopic,
+  onStartsCommitted,
+} from "../../src/group/settings.ts";
 import { Starts } from "../../src/group/starts.ts";
 import { Subscription } from "../../src/group/subscription.ts";
 import { Client, type ConsumerOptions, NonRetriableError } from "../../src/index.ts";
@@ -23,6 +28,7 @@ interface MemberOptions extends Pick<ConsumerOptions, "from" | "startAt"> {
   readonly source?: string | RegExp;
   readonly holdsKeys?: boolean;
   readonly onCommitted?: () => void;
+  readonly isLive?: (topic: string) => boolean;
 }
 
 /** Creates the topic `t`, with five records in each of three partitions. */
@@ -41,9 +47,10 @@ async function setUp(commits: readonly (Stored | undefined)[] = []) {
 
   /** Returns a member that is about to join. */
   const prepare = async (options: MemberOptions = {}) => {
-    const { source = "t", holdsKeys = false, onCommitted, ...given } = options;
-    const all = { group: "billing", ...given };
-    const group = { ...groupSettings(all), [onStartsCommitted]: onCommitted } as GroupSettings;
+    const { source = "t", holdsKeys = false, onCommitted, isLive, ...given } = options;
+    const all = { group: "billing", from: "latest", ...given } as const;
+    const internal = { [onStartsCommitted]: onCommitted, [isLiveTopic]: isLive };
+    const group = { ...groupSettings(all), ...internal } as GroupSettings;
     const [settings, subscription] = [consumerSettings(all), new Subscription([source])];
     const starts = new Starts({ groupId: all.group, group, settings, subscription, holdsKeys });
     await starts.prepare(context);
@@ -233,6 +240,23 @@ test("only the group's next owner skips the records that a note calls finished",
   const [unkeyed] = await ownershipsOf({});
   expect(unkeyed?.uncommitted).toEqual({ offset: 0, round: 0, held: undefined });
   expect(unkeyed?.heldKeys).toBeUndefined();
+});
+
+test("without from, a group reads each partition that has no commit in full", async () => {
+  const { prepare } = await setUp([{ offset: 2 }]);
+  const { starts, assign } = await prepare({ from: undefined });
+  expect(starts.mayMissRecords).toBe(false);
+  expect(offsetsOf(await assign())).toEqual([2, 0, 0]);
+});
+
+test("a live topic starts at its end, while other topics are read in full", async () => {
+  const { cluster, write, prepare } = await setUp();
+  cluster.createTopic("requests", 2);
+  write("requests", 4);
+  const isLive = (topic: string) => topic === "requests";
+  const { assign } = await prepare({ from: undefined, source: /^(t|requests)$/, isLive });
+  expect(offsetsOf(await assign("requests"))).toEqual([4, 4]);
+  expect(offsetsOf(await assign("t"))).toEqual([0, 0, 0]);
 });
 
 test("with onStartsCommitted, a record that is sent during the join is not skipped", async () => {

@@ -169,6 +169,25 @@ test("clients that share a partition get every reply in a rollout and a rollback
   await Promise.all([...loops, deploy().finally(() => stop.abort())]);
 }, 180_000);
 
+test.each([
+  { from: undefined, requests: ["after"] },
+  { from: "earliest", requests: ["before", "after"] },
+] as const)("from $from, a new group gets all events, and the requests $requests", async (row) => {
+  const { createTopics, sordiniProxy, sordiniServer } = apps;
+  const [event, call] = [`event-${row.from}`, `call-${row.from}`];
+  await createTopics([event, call]);
+  const [events, requests]: [string[], string[]] = [[], []];
+  for (const topic of [event, call]) await emit(sordiniProxy(), topic, "before");
+  const handlers = [
+    controller([EventPattern(event)], (text) => events.push(text)),
+    controller([MessagePattern(call)], (text) => requests.push(text)),
+  ];
+  await sordiniServer(event, handlers, { consumer: { from: row.from } });
+  for (const topic of [event, call]) await emit(sordiniProxy(), topic, "after");
+  await expect.poll(() => events).toEqual(["before", "after"]);
+  await expect.poll(() => requests).toEqual(row.requests);
+});
+
 test("a new group gets an event sent after listen, however late it is assigned", async () => {
   const { sdk, createTopics, sordiniProxy, sordiniServer } = apps;
   await createTopics(["early"]);
@@ -177,7 +196,8 @@ test("a new group gets an event sent after listen, however late it is assigned",
   const holding = holder.run("early", () => {});
   await expect.poll(() => holder.assignment).toHaveLength(1);
   const seen: string[] = [];
-  await sordiniServer("early", [controller([EventPattern("early")], (text) => seen.push(text))]);
+  const handlers = [controller([EventPattern("early")], (text) => seen.push(text))];
+  await sordiniServer("early", handlers, { consumer: { from: "latest" } });
   await emit(sordiniProxy(), "early", "after");
   await holder.close();
   await holding;
@@ -196,7 +216,7 @@ test.each(groupProtocols)(
     const topic = `handover-${groupProtocol}`;
     await createTopics([topic]);
     await emit(sordiniProxy(), topic, "before");
-    const consumer = { groupProtocol, autoCommitMs: false } as const;
+    const consumer = { groupProtocol, autoCommitMs: false, from: "latest" } as const;
     await using holder = sdk().consumer({ ...consumer, group: `${topic}-server` });
     const holding = holder.run(topic, () => {});
     await expect.poll(() => holder.assignment).toHaveLength(1);

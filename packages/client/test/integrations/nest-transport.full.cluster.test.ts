@@ -164,7 +164,7 @@ test("options of Nest's transport are refused with their replacement", () => {
   const client = { bootstrap: "localhost:9092" };
   const server = (options: object) => () => new SordiniServer({ client, ...options });
   expect(server({ client: { brokers: [] } })).toThrow("bootstrap");
-  expect(server({ subscribe: { fromBeginning: true } })).toThrow('from: "earliest"');
+  expect(server({ subscribe: { fromBeginning: true } })).toThrow("a new group gets all events");
   expect(server({ consumer: { group: "billing" } })).toThrow("groupId");
   expect(() => new SordiniClientProxy({ client, consumer: {} } as never)).toThrow(
     "without a group",

@@ -177,7 +177,7 @@ function oncePerField(): FaultyClient["errorFor"] {
 
 test('a member starts at "latest" despite unexpected errors', async () => {
   const assigned = Promise.withResolvers<void>();
-  const options = { group: "g", onAssigned: () => assigned.resolve() };
+  const options = { group: "g", from: "latest", onAssigned: () => assigned.resolve() } as const;
   const { client, settle } = await setUp(({ sdk }) => sdk.consumer(options).run(orders, () => {}));
   client.errorFor = oncePerField();
   await expect(settle(assigned.promise)).resolves.toBeUndefined();

@@ -40,7 +40,10 @@ export interface TransportOptions {
 
 /** The options of `SordiniServer`. */
 export interface SordiniServerOptions extends TransportOptions {
-  /** The options of the SDK's consumer. As in Nest, `autoCreateTopics` is true by default. */
+  /**
+   * The options of the SDK's consumer. As in Nest, `autoCreateTopics` is true by default. Unless
+   * `from` is set, a new group gets all stored events, but only the requests sent after `listen`.
+   */
   readonly consumer?: Omit<ConsumerOptions, "group"> & {
     /** As in Nest, "billing" means the group "billing-server". Default: "nestjs-group". */
     readonly groupId?: string;
@@ -73,7 +76,7 @@ const advice: Readonly<Record<string, string>> = {
   consumer: "remove it, because replies are read without a group",
   producerOnlyMode: "remove it, because only requests start a consumer",
   send: "pass acks and compression in producer",
-  subscribe: 'instead of fromBeginning, give the server consumer: { from: "earliest" }',
+  subscribe: 'remove it, because a new group gets all events unless consumer.from is "latest"',
 };
 
 /** Throws INVALID_CONFIG for an option that is neither shared nor one of `names`. */

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type KafkaStatus, ServerKafka, type WritePacket } from "@nestjs/microservices";
 import type * as kafkajs from "@nestjs/microservices/external/kafka.interface.js";
 import type { Observable, Subscription } from "rxjs";
-import { onStartsCommitted } from "../../group/settings.ts";
+import { isLiveTopic, onStartsCommitted } from "../../group/settings.ts";
 import {
   type Client,
   type ConsumedRecord,
@@ -47,7 +47,7 @@ export class SordiniServer extends ServerKafka {
   readonly #parser: TypedParser;
   readonly #topics = new Map<string, TopicDefinition>();
   readonly #replies = new Set<ReplyWriter>();
-  /** After this, any instance of a new group gets the events that are sent from then on. */
+  /** After this, any instance of a new group gets the records that are sent from then on. */
   readonly #startsCommitted = Promise.withResolvers<void>();
   #wasAssigned = false;
   #stopped: Promise<void> | null = null;
@@ -60,7 +60,13 @@ export class SordiniServer extends ServerKafka {
     this.#parser = new TypedParser(options.parser);
     this.parser = this.#parser;
     this.#client = createTransportClient(options, "-server");
-    const defaults = { autoCreateTopics: true, [onStartsCommitted]: this.#startsCommitted.resolve };
+    const defaults = {
+      autoCreateTopics: true,
+      [onStartsCommitted]: this.#startsCommitted.resolve,
+      // A new group skips earlier requests, because their callers may have given up long ago.
+      [isLiveTopic]: (topic: string) =>
+        consumer.from === undefined && !this.messageHandlers.get(topic)?.isEventHandler,
+    };
     this.#consumer = this.#client.consumer({
       ...defaults,
       ...consumer,
