@@ -294,6 +294,7 @@ export class ClusterClient implements ClientApi {
     return {
       runtime: this.#runtime,
       preparations: this.#preparations,
+      metadata: this.#metadata,
       timeoutMs: this.#requestTimeoutMs,
       signal: signal === undefined ? closed : AbortSignal.any([closed, signal]),
     };

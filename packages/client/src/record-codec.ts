@@ -1,12 +1,15 @@
 // Implements `client.encode` and `client.decode` with the steps of a producer and of a consumer.
 import { utf8DecodeEscaped } from "@sordini/base";
 import type { RecordContent } from "@sordini/records";
+import type { Metadata } from "./cluster/metadata.ts";
+import { findPartitionCount } from "./cluster/partition-count.ts";
 import { BatchDecoders } from "./consumer/batch-decoders.ts";
 import { SerializationError } from "./errors.ts";
 import { checkSerdes } from "./options.ts";
 import type { Preparations } from "./preparation/preparations.ts";
 import type { PreparationWait } from "./preparation/prepared.ts";
 import { type AnyRecord, contentOf, copyOf, nameOf } from "./producer/content.ts";
+import { forwardedPartitionOf, hasSameKey, partitionOriginOf } from "./record-origin.ts";
 import type { OutgoingRecord } from "./types/producer.ts";
 import type { Bytes, RecordSide } from "./types/serde.ts";
 import type { ReceivedKey, ReceivedValue, Topic, TopicDefinition } from "./types/topic.ts";
@@ -14,16 +17,27 @@ import { Wait } from "./wait-reporter.ts";
 
 export interface CodecContext extends Pick<PreparationWait, "runtime" | "signal" | "timeoutMs"> {
   readonly preparations: Preparations;
+  readonly metadata: Metadata;
 }
 
 export async function encodeRecord(topic: Topic, record: AnyRecord, context: CodecContext) {
   context.signal.throwIfAborted();
   const serialized = copyOf(contentOf(topic, record));
-  const { timestampMs, partition } = record;
+  const { timestampMs } = record;
+  const origin = partitionOriginOf(record);
+  let { partition } = record;
   const framing = context.preparations.framingOf(topic);
   if (framing?.isReady === false) await framing.prepare(startWait(context));
+  const fields = fieldsOf(framing?.apply(serialized) ?? serialized);
+  if (origin !== undefined) {
+    // The result may be stored without its origin, so the producer could not decide this later.
+    const partitionCount = hasSameKey(origin, fields.key)
+      ? await findPartitionCount(context, nameOf(topic))
+      : undefined;
+    partition = forwardedPartitionOf(origin, { key: fields.key, partitionCount });
+  }
   return {
-    ...fieldsOf(framing?.apply(serialized) ?? serialized),
+    ...fields,
     ...(timestampMs !== undefined && { timestampMs }),
     ...(partition !== undefined && { partition }),
   };

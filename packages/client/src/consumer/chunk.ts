@@ -25,6 +25,7 @@ export interface ChunkOptions {
     FetchedPartition,
     "highWatermark" | "lastStableOffset" | "abortedTransactions"
   >;
+  readonly partitionCount: number | undefined;
   readonly maxDecompressedBytes: number;
   readonly fetchedAtMs: Millis;
 }
@@ -128,6 +129,7 @@ export class Chunk {
       topicPartition,
       definition: partition.definition,
       header,
+      partitionCount: this.#options.partitionCount,
       firstOffset,
       highWatermark: result.highWatermark,
       lastStableOffset: result.lastStableOffset,

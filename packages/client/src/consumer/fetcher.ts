@@ -191,6 +191,7 @@ export class Fetcher {
               lastStableOffset: result.lastStableOffset,
               abortedTransactions: result.abortedTransactions,
             },
+            partitionCount: this.#topicOf(partition)?.partitions.length,
             maxDecompressedBytes,
             fetchedAtMs: this.#nowMs,
           });

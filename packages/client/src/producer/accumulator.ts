@@ -8,6 +8,7 @@ import { SordiniError } from "../errors.ts";
 import { batchSpanFraction, deletedTopicIdleMs, senderTickMs } from "../limits.ts";
 import type { ProducerSettings } from "../options.ts";
 import type { Framing } from "../preparation/framing.ts";
+import { forwardedPartitionOf, type RecordOrigin } from "../record-origin.ts";
 import { Guard } from "../runtime/guard.ts";
 import { RunningClock } from "../runtime/running-clock.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -51,6 +52,8 @@ export interface SerializedRecord {
   readonly content: RecordContent;
   readonly timestampMs: number;
   readonly partition: number | undefined;
+  /** Set if `partition` is only the one from which the record was consumed. */
+  readonly origin: RecordOrigin | undefined;
   readonly framing: Framing | null;
 }
 
@@ -156,9 +159,13 @@ export class Accumulator {
    * `sinceMs` on the running clock, by default from now.
    */
   put(entry: TopicEntry, record: SerializedRecord, sinceMs?: Millis): Deliveries {
-    const { owner, timestampMs, partition, framing } = record;
+    const { owner, timestampMs, origin, framing } = record;
     const writer = writerOf(entry);
     const content = framing === null ? record.content : framing.apply(record.content);
+    const partition =
+      origin === undefined
+        ? record.partition
+        : forwardedPartitionOf(origin, { key: content.key, partitionCount: writer.queues.length });
     const { metadata } = this.#context;
     // The partition may have just been added. Refresh so that the caller's retry can succeed.
     if (partition !== undefined && partition >= writer.queues.length) metadata.refreshSoon();

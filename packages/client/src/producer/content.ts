@@ -1,9 +1,11 @@
 import { type Clock, escapedBytesOf } from "@sordini/base";
+import { jobHeaders } from "@sordini/model";
 import type { RecordContent, RecordHeader } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
 import { waitingSendOverheadBytes } from "../limits.ts";
 import { suggestOption } from "../option-hints.ts";
 import { formatValue, loneSurrogateProblem, notASerde } from "../options.ts";
+import { consumedOriginOf } from "../record-origin.ts";
 import type { OutgoingRecord } from "../types/producer.ts";
 import type { Bytes, Serde } from "../types/serde.ts";
 import type { Topic } from "../types/topic.ts";
@@ -26,7 +28,7 @@ export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   return {
     key: toBytes(definition?.key, key, { topic: name, side: "key" }),
     value: toBytes(definition?.value, value, { topic: name, side: "value" }),
-    headers: headers === undefined ? undefined : toHeaders(headers, name),
+    headers: headers === undefined ? undefined : withoutInherited(toHeaders(headers, name), record),
   };
 }
 
@@ -135,6 +137,15 @@ function toHeaders(headers: unknown, topic: string): readonly RecordHeader[] {
       throw malformed(`The name of header ${index} is ${formatValue(key)}`);
     return toHeader(key, value, topic);
   });
+}
+
+/** Removes the headers that identify the job from which a record was made. */
+function withoutInherited(
+  headers: readonly RecordHeader[],
+  record: AnyRecord,
+): readonly RecordHeader[] {
+  const isFromJob = (consumedOriginOf(record) ?? consumedOriginOf(record.headers ?? {}))?.isJob;
+  return isFromJob ? headers.filter(({ key }) => !jobHeaders.has(key)) : headers;
 }
 
 function toHeader(key: string, value: unknown, topic: string): RecordHeader {

@@ -4,6 +4,7 @@ import type { SordiniError } from "../errors.ts";
 import { checkIterable, closeTimeoutMs, invalid, formatValue } from "../options.ts";
 import type { Framing } from "../preparation/framing.ts";
 import type { Preparations } from "../preparation/preparations.ts";
+import { copyOfOrigin, partitionOriginOf } from "../record-origin.ts";
 import { sendChannel } from "../runtime/channels.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type {
@@ -196,9 +197,10 @@ export class RecordProducer implements Producer {
     const content = contentOf(topic, record);
     const timestampMs = timestampOf(record, this.#clock);
     const { partition } = record;
+    const origin = partitionOriginOf(record);
     const owner = this.#owner;
     if (!sendChannel.hasSubscribers || !this.#context.tracesSends) {
-      return { owner, content, timestampMs, partition, framing, trace: null };
+      return { owner, content, timestampMs, partition, origin, framing, trace: null };
     }
     const transactionalId = this.#context.settings.transactionalId ?? null;
     const trace = new SendTrace({ topic: nameOf(topic), record, transactionalId });
@@ -207,6 +209,7 @@ export class RecordProducer implements Producer {
       content: trace.withAddedHeaders(content),
       timestampMs,
       partition,
+      origin,
       framing,
       trace,
     };
@@ -229,7 +232,7 @@ export class RecordProducer implements Producer {
 
   #sendLater(
     entry: TopicEntry,
-    { owner, content, timestampMs, partition, framing }: SerializedRecord,
+    { owner, content, timestampMs, partition, origin, framing }: SerializedRecord,
     signal: AbortSignal | undefined,
   ): Promise<RecordMetadata> {
     const outcome = Promise.withResolvers<RecordMetadata>();
@@ -238,6 +241,7 @@ export class RecordProducer implements Producer {
       content: copyOf(content),
       timestampMs,
       partition,
+      origin: copyOfOrigin(origin),
       framing,
       signal,
       outcome,

@@ -35,6 +35,8 @@ export async function readAcquired(
   bytes: Uint8Array,
 ): Promise<FetchedJob[]> {
   const { topicPartition } = (locks[0] as Lock).owner;
+  const partitionCount = context.metadata.topic(topicPartition.topic)?.partitions.length;
+  const shared = { topicPartition, partitionCount, definition: context.topic, isJob: true };
   const records: FetchedJob[] = [];
   let index = 0;
   const firstAcquiredFrom = (offset: number): number => {
@@ -44,7 +46,7 @@ export async function readAcquired(
   for (const batch of iterateBatches(bytes)) {
     const { header } = batch;
     if (firstAcquiredFrom(header.baseOffset) >= header.nextOffset || header.isControl) continue;
-    let source: RecordSource = { topicPartition, header, definition: context.topic };
+    let source: RecordSource = { ...shared, header };
     const views: RecordView[] = [];
     try {
       const plain = decompress(bytes, batch);

@@ -1,9 +1,11 @@
 import { randomUuid } from "@sordini/base";
 import { jobIdHeader } from "@sordini/model";
+import { findPartitionCount } from "../cluster/partition-count.ts";
 import { SerializationError, SordiniError, TimeoutError } from "../errors.ts";
 import type { Framing } from "../preparation/framing.ts";
 import { type AnyRecord, contentOf, copyOf } from "../producer/content.ts";
 import { SendTrace } from "../producer/send-trace.ts";
+import { forwardedPartitionOf, partitionOriginOf } from "../record-origin.ts";
 import { sendChannel } from "../runtime/channels.ts";
 import { Deadline } from "../runtime/deadline.ts";
 import type { SendOptions } from "../types/producer.ts";
@@ -35,7 +37,7 @@ export class DelayedJobs {
   readonly #context: DelayedJobsContext;
   #scheduled: ScheduledRecords | null = null;
   readonly #closed = new AbortController();
-  /** The pending preparation of the serdes. Every call awaits it, which keeps calls in order. */
+  /** A pending lookup of the schemas or the topic. Every call awaits it, to keep its order. */
   #preparing: Promise<void> | null = null;
   #framing: Framing | null = null;
   #pendingBytes = 0;
@@ -45,7 +47,7 @@ export class DelayedJobs {
   }
 
   async add(record: AnyRecord, options: JobOptions): Promise<AddedJob> {
-    const { runtime, topic, preparations } = this.#context;
+    const { runtime, topic, preparations, metadata } = this.#context;
     const { id = randomUuid(runtime.rng), delayMs, at, cron, timeZone, signal } = options;
     const hasId = options.id !== undefined;
     const { deduplicateMs = hasId ? deduplicateMsDefault : 0 } = options;
@@ -60,20 +62,27 @@ export class DelayedJobs {
     }
     const timing = { delayMs, atMs: at?.getTime(), cron, timeZone };
     const target = { ...timing, id, deduplicateMs, partition: record.partition };
+    const origin = partitionOriginOf(record);
     const event = { topic: topic.name, record, transactionalId: null };
     const trace = sendChannel.hasSubscribers ? new SendTrace(event) : null;
     const sizeBytes = (content.key?.length ?? 0) + (content.value?.length ?? 0);
     this.#pendingBytes += sizeBytes;
     try {
       const framing = (this.#framing ??= preparations.framingOf(topic));
-      if (framing?.isReady === false) this.#preparing ??= this.#prepare(framing);
+      if (framing?.isReady === false) this.#preparing ??= this.#holdCalls(this.#prepare(framing));
+      if (origin && !metadata.topic(topic.name)) this.#preparing = this.#holdCalls(this.#lookUp());
       const { isDuplicate } = await this.#call((scheduled, isAbandoned) => {
         // The ticks of a repeating job do not belong to the trace of the call that has created it.
         const traced = trace && cron === undefined ? trace.withAddedHeaders(content) : content;
         const { key, value, headers: framed } = framing?.apply(traced) ?? traced;
         const headers = (framed ?? []).map((header) => ({ ...header, key: header.key as string }));
         headers.push({ key: jobIdHeader, value: id });
-        return scheduled.schedule({ ...target, key, value, headers }, { signal, isAbandoned });
+        const partitionCount = origin && metadata.topic(topic.name)?.partitions.length;
+        const partition = origin
+          ? forwardedPartitionOf(origin, { key, partitionCount })
+          : target.partition;
+        const job = { ...target, partition, key, value, headers };
+        return scheduled.schedule(job, { signal, isAbandoned });
       });
       trace?.end({});
       return { id, isDuplicate };
@@ -135,10 +144,24 @@ export class DelayedJobs {
     const wait = new Wait(runtime.clock);
     const times = { timeoutMs: brokers.requestTimeoutMs, sinceMs: wait.sinceMs };
     const prepared = framing.prepare({ runtime, wait, signal, ...times });
-    const preparing = new WaitReporter(runtime).during(wait, prepared);
+    return new WaitReporter(runtime).during(wait, prepared);
+  }
+
+  /** Caches the topic's metadata, after whatever the earlier calls are waiting for. */
+  async #lookUp(): Promise<void> {
+    const { metadata, brokers, topic } = this.#context;
+    await this.#preparing;
+    const lookup = { metadata, timeoutMs: brokers.requestTimeoutMs, signal: this.#closed.signal };
+    await findPartitionCount(lookup, topic.name);
+  }
+
+  /** Returns `preparing`, and stops later calls from waiting for it once it has settled. */
+  #holdCalls(preparing: Promise<void>): Promise<void> {
     // The waiting calls resume directly after this callback, so no new call can overtake them. They
     // also receive any error.
-    const clear = () => (this.#preparing = null);
+    const clear = (): void => {
+      if (this.#preparing === preparing) this.#preparing = null;
+    };
     preparing.then(clear, clear);
     return preparing;
   }

@@ -3,6 +3,7 @@ import { heldRecordOverheadBytes } from "../limits.ts";
 import { checkIterable } from "../options.ts";
 import { contentOf, copyOf, nameOf, timestampOf } from "../producer/content.ts";
 import { SendTrace } from "../producer/send-trace.ts";
+import { copyOfOrigin, originKey, partitionOriginOf, type RecordOrigin } from "../record-origin.ts";
 import { sendChannel } from "../runtime/channels.ts";
 import { bytes } from "../serializers.ts";
 import { invalidState } from "../transactions/failures.ts";
@@ -15,7 +16,7 @@ import type { Topic } from "../types/topic.ts";
 export interface HeldRecord {
   /** Its serdes only frame the record, once the producer has prepared them. */
   readonly topic: Topic;
-  readonly record: OutgoingRecord;
+  readonly record: OutgoingRecord & { readonly [originKey]: RecordOrigin | undefined };
   /** An estimate of the memory that the record occupies. */
   readonly sizeBytes: number;
 }
@@ -72,6 +73,7 @@ export class Outbox implements HandlerTransaction {
       topic: forSerialized(topic),
       record: {
         partition: record.partition,
+        [originKey]: copyOfOrigin(partitionOriginOf(record)),
         timestampMs,
         key,
         value,

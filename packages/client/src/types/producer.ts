@@ -13,7 +13,8 @@ export type HeadersInput =
 /**
  * A record to send. Any other field, such as `timestamp`, is refused with a `SerializationError`.
  * A consumed record can be sent as it is: its `topic` and `offset` are ignored, and it keeps its
- * `timestampMs` and its `partition`.
+ * `timestampMs`. It and a spread of it keep its `partition` only with the same key, in a topic with
+ * as many partitions. Otherwise the partitioner chooses, unless you set another `partition`.
  */
 export interface OutgoingRecord<Key = Bytes, Value = Bytes> {
   /** The key. Records with the same key go to the same partition. */

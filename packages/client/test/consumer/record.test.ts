@@ -24,7 +24,8 @@ test("console.log, JSON and spread show a typed record", async () => {
   const headers = [{ key: "trace", value: "1" }];
   const { batch, record } = await consumed(typed, { key: "k", value: '{"a":1}', headers });
   const fields = { ...location, key: "k", value: { a: 1 } };
-  expect({ ...record }).toEqual({ ...fields, headers: record.headers });
+  const spread = Object.fromEntries(Object.entries({ ...record }));
+  expect(spread).toEqual({ ...fields, headers: record.headers });
   expect(viaJson(record)).toEqual({ ...fields, headers: [{ name: "trace", value: "1" }] });
   expect(logged(record)).toBe(
     "{ topic: 't', partition: 0, offset: 0, timestampMs: 1000, key: 'k', value: { a: 1 }, " +

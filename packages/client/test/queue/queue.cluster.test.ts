@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, expectTypeOf, test, vi } from "vitest";
-import { Client, NonRetriableError, redrive, RetryAfter } from "../../src/index.ts";
+import { Client, NonRetriableError, partitionOfKey, redrive, RetryAfter } from "../../src/index.ts";
 import { createQueue, deadLetters, deadLetterTopicOf, lacksQueues, numbered } from "./support.ts";
 
 let cluster: TestCluster;
@@ -55,6 +55,35 @@ test("a redrive understands the dead letters of Kafka's brokers", async () => {
   const { value } = await consumer.subscribe(origin.topic)[Symbol.asyncIterator]().next();
   expect(value).toMatchObject({ partition: 1, value: 7, headers: { size: 0 } });
 });
+
+test.skipIf(isKafka)(
+  "a job that is sent on keeps neither its id nor a wrong partition",
+  async () => {
+    const [first, next] = [await createQueue(client, 4), await createQueue(client, 4)];
+    const own = (partitionOfKey("k", 4) + 1) % 4;
+    const key = ["a", "b", "c"].find((each) => partitionOfKey(each, 4) !== own) as string;
+    // This client has never seen the second topic when it adds the first job to it.
+    await using worker = new Client({ bootstrap: cluster.bootstrap });
+    const [source, target] = [first.open(worker), next.open(worker)];
+    await source.add({ key: "k", value: 0, partition: own }, { id: "first" });
+    void source.run(async (job) => {
+      await Promise.all([
+        target.add({ ...job, value: 1 }, { delayMs: 1 }),
+        target.add({ ...job, key, value: 2 }, { delayMs: 1 }),
+      ]);
+      await target.add({ ...job, key, value: 3 });
+      await worker.producer().send(next.topic, { ...job, value: 4 });
+      await worker.producer().send(next.topic, { key, value: 5, headers: job.headers });
+    });
+    const seen: Record<number, unknown> = {};
+    void target.run(
+      ({ value, partition, id }) => void (seen[value] = id === "first" ? id : partition),
+    );
+    const hashed = partitionOfKey(key, 4);
+    const expected = { 1: own, 2: hashed, 3: hashed, 4: own, 5: hashed };
+    await expect.poll(() => seen, { timeout: 20_000 }).toEqual(expected);
+  },
+);
 
 test.runIf(lacksQueues)("an old Kafka is refused", async () => {
   await using jobs = (await createQueue(client)).open();

@@ -1,0 +1,76 @@
+import { deepStrictEqual } from "node:assert";
+import { inspect } from "node:util";
+import { expect, onTestFinished, test } from "vitest";
+import { Client, type ConsumedRecord, partitionOfKey } from "../../src/index.ts";
+import { Outbox } from "../../src/run/outbox.ts";
+import { FakeCluster } from "../fake/fake-cluster.ts";
+
+/** The source has 4 partitions, and its record is not where the default partitioner puts it. */
+const own = (partitionOfKey("k", 4) + 1) % 4;
+const newKey = ["a", "b", "c"].find((key) => partitionOfKey(key, 4) !== own) as string;
+
+async function start() {
+  const cluster = await FakeCluster.start(1);
+  const client = new Client({ bootstrap: cluster.bootstrap });
+  onTestFinished(async () => {
+    await client.close();
+    cluster[Symbol.dispose]();
+  });
+  for (const [name, size] of Object.entries({ source: 4, same: 4, larger: 64, smaller: 1 })) {
+    cluster.createTopic(name, size);
+  }
+  await client.producer().send("source", { key: "k", value: "v", partition: own });
+  const read = async (): Promise<ConsumedRecord> => {
+    const source = { topic: "source", partition: own, from: "earliest" } as const;
+    for await (const record of client.consumer().subscribe(source)) return record;
+    throw new Error("no record came");
+  };
+  return { client, record: await read(), read };
+}
+
+type Sent = Parameters<Outbox["send"]>[1];
+const ways: Record<string, (client: Client, topic: string, record: Sent) => Promise<number>> = {
+  send: async (client, topic, record) => (await client.producer().send(topic, record)).partition,
+  sendMany: async (client, topic, record) =>
+    (await client.producer().sendMany(topic, [record]))[0]?.partition ?? -1,
+  async outbox(client, topic, record) {
+    const outbox = new Outbox({ wallMs: () => 1, monotonicMs: () => 1 }, "id");
+    outbox.send(topic, record);
+    const records = Outbox.close(outbox).map((held) => held.record);
+    return (await client.producer().sendMany(topic, records))[0]?.partition ?? -1;
+  },
+  async encode(client, topic, record) {
+    // A database keeps only the named fields.
+    const stored = structuredClone(await client.encode(topic, record));
+    return (await client.producer().send(topic, stored)).partition;
+  },
+};
+
+test.each(Object.entries(ways))(
+  "%s takes a record's own partition for no choice",
+  async (_, way) => {
+    const { client, record } = await start();
+    const send = (topic: string, sent: Sent) => way(client, topic, sent);
+    expect(await send("same", { ...record, key: newKey })).toBe(partitionOfKey(newKey, 4));
+    const withHeaders = { ...record, key: newKey, headers: { a: "1" } };
+    expect(await send("same", withHeaders)).toBe(partitionOfKey(newKey, 4));
+    expect(await send("larger", record)).toBe(partitionOfKey("k", 64));
+    expect(await send("smaller", record)).toBe(0);
+
+    expect(await send("same", record)).toBe(own);
+    expect(await send("source", { ...record, key: "k", value: "other" })).toBe(own);
+    expect(await send("larger", { ...record, key: newKey, partition: 9 })).toBe(9);
+    expect(await send("larger", { key: newKey, value: "v", partition: record.partition })).toBe(
+      own,
+    );
+  },
+);
+
+test("the origin is not in JSON, and keeps equal records equal", async () => {
+  const { record, read } = await start();
+  deepStrictEqual(await read(), record);
+  expect({ ...(await read()) }).toEqual({ ...record });
+  const fields = ["topic", "partition", "offset", "timestampMs", "key", "value", "headers"];
+  expect(Object.keys(JSON.parse(JSON.stringify({ ...record })))).toEqual(fields);
+  expect(inspect(record)).not.toContain("Symbol");
+});
