@@ -22,6 +22,8 @@ test.each<[Partial<Acl>, string]>([
   [{ resourceName: "* " }, "space"],
   [{ resourceType: "transactionalId", resourceName: "\thr" }, "space"],
   [{ principal: "User:intern-*" }, "is no wildcard"],
+  [{ principal: "User:*-prod" }, "is no wildcard"],
+  [{ principal: "User:intern-*-eu" }, "is no wildcard"],
   [{ principal: "User: intern" }, "space"],
   [{ principal: "User:intern\n" }, "space"],
   [{ principal: " User:intern" }, "space"],

@@ -32,7 +32,8 @@ export function findResourceMistake({
 
 /** Returns why a name, such as a new user's, is probably not the one that was meant, or null. */
 export function findNameMistake(kind: string, name: string): string | null {
-  if (name.endsWith("*")) {
+  // A wildcard certificate's name, such as CN=*.example.com, is exact.
+  if (/[-_]\*|\*([-_]|$)/.test(name)) {
     return `The * in the ${kind} ${quoted(name)} is no wildcard. Give one exact name.`;
   }
   if (name === name.trim()) return null;
