@@ -10,6 +10,8 @@ CREATE TABLE payments (
 -- so that a later insert gets a higher id in every session.
 CREATE TABLE outbox (
   id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+  -- This identifies the row, because ids repeat in another database, and after lost commits.
+  uuid uuid NOT NULL DEFAULT gen_random_uuid(),
   topic text NOT NULL,
   key bytea,
   value bytea,
@@ -47,7 +49,7 @@ CREATE TABLE consumer_offsets (
 
 -- The outbox rows that have been applied.
 CREATE TABLE inbox (
-  outbox_id text PRIMARY KEY,
+  outbox_uuid text PRIMARY KEY,
   received_at timestamptz NOT NULL DEFAULT now()
 );
 

@@ -41,15 +41,15 @@ async function retainedSince(name: string): Promise<Date> {
   return new Date(Math.max(0, Date.parse(created) - retentionMs - 15 * 60_000));
 }
 
-/** Fills the table `restored` with the outbox ids in the topics, which may not fit into memory. */
+/** Fills the table `restored` with the UUIDs in the topics, which may not fit into memory. */
 async function listRestoredIds(): Promise<void> {
-  await db.query("CREATE TEMPORARY TABLE restored (outbox_id text)");
+  await db.query("CREATE TEMPORARY TABLE restored (outbox_uuid text)");
   await using consumer = client.consumer({ stopAtEnd: true });
   const ids: string[] = [];
   const flush = () => db.query("INSERT INTO restored SELECT unnest($1::text[])", [ids.splice(0)]);
   for await (const { headers } of consumer.subscribe(topics)) {
-    const id = headers.get("outbox-id") ?? "";
-    if (/^\d+$/.test(id)) ids.push(id);
+    const id = headers.get("outbox-uuid") ?? "";
+    if (/^[\da-f-]{36}$/.test(id)) ids.push(id);
     if (ids.length === 10_000) await flush();
   }
   await flush();
@@ -59,12 +59,12 @@ await correctOffsets();
 await listRestoredIds();
 for (const topic of topics) {
   // Rows from before the backup can be missing too, after a restore with --accept-gaps.
-  // The rows keep their ids, so a sink that has applied them skips them.
+  // The rows keep their UUIDs, so a sink that has applied them skips them.
   const { rowCount } = await db.query(
     `WITH lost AS (
        DELETE FROM outbox_history WHERE topic = $1 AND published_at >= $2
-       AND NOT EXISTS (SELECT FROM restored WHERE outbox_id = id::text)
-       RETURNING id, topic, key, value, headers
+       AND NOT EXISTS (SELECT FROM restored WHERE outbox_uuid = uuid::text)
+       RETURNING id, uuid, topic, key, value, headers
      )
      INSERT INTO outbox OVERRIDING SYSTEM VALUE SELECT * FROM lost`,
     [topic, await retainedSince(topic)],

@@ -18,7 +18,7 @@ interface Payment {
   readonly account: string;
   readonly cents: number;
   /** Null if the record was not published from the outbox. */
-  readonly outboxId: string | null;
+  readonly outboxUuid: string | null;
 }
 
 /** Adds payments to their balances, in the open transaction of `db`. This is not idempotent. */
@@ -44,10 +44,10 @@ export async function addToBalances(db: PoolClient, records: readonly PaymentRec
 function parse(record: PaymentRecord): Payment | null {
   try {
     const { key: account, value, headers } = record;
-    const outboxId = headers.get("outbox-id") ?? null;
-    if (account === null || !isIndexable(account) || !isIndexable(outboxId ?? "")) return null;
+    const outboxUuid = headers.get("outbox-uuid") ?? null;
+    if (account === null || !isIndexable(account) || !isIndexable(outboxUuid ?? "")) return null;
     if (!value || Math.abs(value.cents) >= 2 ** 31) return null;
-    return { account, cents: value.cents, outboxId };
+    return { account, cents: value.cents, outboxUuid };
   } catch (error) {
     if (error instanceof SerializationError) return null;
     throw error;
@@ -63,13 +63,13 @@ async function storeInvalid(db: PoolClient, { topic, partition, offset, rawValue
   await db.query("INSERT INTO invalid_records VALUES ($1, $2, $3, $4)", row);
 }
 
-/** A row that the relay published twice has two offsets, so only its id shows the duplicate. */
+/** A row that the relay published twice has two offsets, so only its UUID shows the duplicate. */
 async function withoutDuplicates(db: PoolClient, all: readonly Payment[]): Promise<Payment[]> {
-  const { rows } = await db.query<{ outbox_id: string }>(
-    "INSERT INTO inbox SELECT unnest($1::text[]) ON CONFLICT DO NOTHING RETURNING outbox_id",
-    [all.flatMap(({ outboxId }) => outboxId ?? [])],
+  const { rows } = await db.query<{ outbox_uuid: string }>(
+    "INSERT INTO inbox SELECT unnest($1::text[]) ON CONFLICT DO NOTHING RETURNING outbox_uuid",
+    [all.flatMap(({ outboxUuid }) => outboxUuid ?? [])],
   );
-  const newIds = new Set(rows.map((row) => row.outbox_id));
+  const newIds = new Set(rows.map((row) => row.outbox_uuid));
   // `delete` returns true only once, which removes a second copy in the same batch.
-  return all.filter(({ outboxId }) => outboxId === null || newIds.delete(outboxId));
+  return all.filter(({ outboxUuid }) => outboxUuid === null || newIds.delete(outboxUuid));
 }

@@ -27,24 +27,25 @@ export async function addToOutbox(db: PoolClient, { topic, key, value, headers }
 
 /**
  * Publishes the oldest rows, moves them to the history, and returns their number. After a failure
- * between those two steps, the next call publishes them again with the same `outbox-id` headers.
+ * between those two steps, the next call publishes them again with the same `outbox-uuid` headers.
  */
 export function publishOutbox(pool: Pool, producer: TransactionalProducer): Promise<number> {
   return transaction(pool, async (db) => {
     // One relay works at a time. With SKIP LOCKED, a key's later row could overtake an earlier one.
     const lock = await db.query("SELECT WHERE pg_try_advisory_xact_lock(hashtext('outbox'))");
     if (lock.rowCount === 0) return 0;
-    const { rows } = await db.query<OutboxRecord & { id: string }>(
-      "SELECT id, topic, key, value, headers FROM outbox ORDER BY id LIMIT 500",
+    const { rows } = await db.query<OutboxRecord & { id: string; uuid: string }>(
+      "SELECT id, uuid, topic, key, value, headers FROM outbox ORDER BY id LIMIT 500",
     );
     if (rows.length === 0) return 0;
 
     // Without a transaction, one send could fail while a later one with the same key succeeds.
     await using tx = await producer.transaction();
     await Promise.all(
-      rows.map(({ id, topic, key, value, headers }) =>
-        tx.send(topic, { key, value, headers: [...headers, ["outbox-id", id]] }),
-      ),
+      rows.map(({ id, uuid, topic, key, value, headers }) => {
+        const ids = Object.entries({ "outbox-id": id, "outbox-uuid": uuid });
+        return tx.send(topic, { key, value, headers: [...headers, ...ids] });
+      }),
     );
     await tx.commit();
 

@@ -115,7 +115,7 @@ export class Fixture {
     });
   }
 
-  /** Sends payments without an `outbox-id`, so that the inbox cannot hide a wrong offset. */
+  /** Sends payments without an `outbox-uuid`, so that the inbox cannot hide a wrong offset. */
   async send(count: number): Promise<void> {
     const records = Array.from({ length: count }, () => this.next());
     await using producer = this.client.producer();
@@ -159,7 +159,7 @@ export class Fixture {
     const byKey = (records: { key: string | null }[]) => Map.groupBy(records, ({ key }) => key);
     const firstCopies = async () => {
       const byId = (await this.published()).map(
-        ({ key, value, headers }) => [headers.get("outbox-id"), { key, value }] as const,
+        ({ key, value, headers }) => [headers.get("outbox-uuid"), { key, value }] as const,
       );
       return byKey([...new Map(byId).values()]);
     };

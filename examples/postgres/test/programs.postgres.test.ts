@@ -211,6 +211,20 @@ describe.runIf(programs)("the sink", () => {
     fixture.spawn("sink");
     await fixture.expectBalances();
   });
+
+  test("counts new payments whose outbox has used their ids before", async () => {
+    const fixture = await Fixture.start(server);
+    fixture.spawn("relay");
+    fixture.spawn("sink");
+    await fixture.pay(10);
+    await fixture.expectPublished();
+    await fixture.expectBalances();
+    // A second database starts at 1 too, and one that has lost commits repeats its last ids.
+    await fixture.pool.query("ALTER TABLE outbox ALTER id RESTART");
+    await fixture.pay(10);
+    await fixture.expectPublished();
+    await fixture.expectBalances();
+  });
 });
 
 describe.runIf(programs)("a replaced log", () => {
@@ -289,7 +303,7 @@ describe.runIf(programs)("a restored topic", () => {
     await fixture.pool.query(
       `UPDATE outbox_history SET published_at = now() - interval '6 days';
        INSERT INTO outbox_history
-       VALUES (0, 'payments', 'ada', '', '[]', now() - interval '8 days')`,
+       VALUES (0, gen_random_uuid(), 'payments', 'ada', '', '[]', now() - interval '8 days')`,
     );
     const { id } = await fixture.client.admin().createBackup();
     const backupTime = new Date().toISOString();
