@@ -2,6 +2,7 @@ import { type CoordinatorRecord, encodeRecord } from "@sordini/coordinators";
 import { describe, expect, test } from "vitest";
 import { Commits } from "../../src/checkers/groups/commits.ts";
 import { Incarnations } from "../../src/checkers/groups/incarnations.ts";
+import { KeyOrder } from "../../src/checkers/groups/key-order.ts";
 import { Ownership } from "../../src/checkers/groups/ownership.ts";
 import { Processing } from "../../src/checkers/groups/processing.ts";
 
@@ -134,5 +135,24 @@ describe("OffsetsNeverRegress", () => {
     commits.fetched(1, { requestedMs: 12, respondedMs: 14 });
     commits.fetched(2, { requestedMs: 12, respondedMs: 14 });
     commits.check("flights-0");
+  });
+});
+
+describe("each key ends on its last record", () => {
+  const checkOf = (offsets: number[], { committed = 0, logStart = 0 }) => {
+    const order = new KeyOrder("flights-0");
+    for (const offset of offsets) order.handled({ key: "k", offset, logStart });
+    return () => order.check({ committed, logStart });
+  };
+
+  test("a repeat must reach the last record before the group commits past it", () => {
+    expect(checkOf([1, 2, 1, 2], { committed: 3 })).not.toThrow();
+    expect(checkOf([1, 2, 1], { committed: 2 })).not.toThrow();
+    expect(checkOf([1, 2, 1], { committed: 3 })).toThrow("I151");
+  });
+
+  test("a later record does not hide an omitted one, unless that was deleted", () => {
+    expect(checkOf([1, 2, 1, 5], { committed: 6 })).toThrow("I151");
+    expect(checkOf([1, 2, 1, 5], { committed: 6, logStart: 3 })).not.toThrow();
   });
 });

@@ -1,5 +1,6 @@
 import type { Offset } from "@sordini/base";
 import { InvariantViolation } from "../cluster-view.ts";
+import { type HandlerCall, KeyOrder } from "./key-order.ts";
 
 /** The point in a group's history at which a partition was assigned. */
 interface GroupEpoch {
@@ -26,6 +27,7 @@ interface Position {
  * were lost with a disk.
  */
 export class Processing {
+  readonly keyOrder: KeyOrder;
   readonly #name: string;
   readonly #finished = new Set<Offset>();
   /** Every record below this offset has been processed or deleted. */
@@ -37,6 +39,12 @@ export class Processing {
 
   constructor(name: string) {
     this.#name = name;
+    this.keyOrder = new KeyOrder(name);
+  }
+
+  /** I151 orders the calls of owners. A member may not know yet that it has been replaced. */
+  started(tenure: Tenure, call: HandlerCall): void {
+    if (tenure === this.#newest) this.keyOrder.handled(call);
   }
 
   finished(offset: Offset): void {

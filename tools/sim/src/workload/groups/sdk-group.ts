@@ -8,8 +8,11 @@ import {
 import { Chance } from "../../chance.ts";
 import type { CommittedLog } from "../../checkers/committed-log.ts";
 import { Incarnations } from "../../checkers/groups/incarnations.ts";
+import { lastCommitsOf } from "../../checkers/groups/key-order.ts";
 import { Processing } from "../../checkers/groups/processing.ts";
+import { sessionMs } from "../../cluster/shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
+import type { SimProcess } from "../../world/sim-process.ts";
 import { permanentTopic } from "../topics.ts";
 import { SdkMember } from "./sdk-member.ts";
 
@@ -23,6 +26,7 @@ export interface PartitionTruth {
 }
 
 const groupId = "services";
+const faults = ["stop", "kill", "reset", "freeze", "takeover", "absence", "none"] as const;
 
 /** Two SDK consumers that share the permanent topic, and are stopped, killed and paused. */
 export class SdkGroup {
@@ -76,7 +80,14 @@ export class SdkGroup {
   }
 
   check(): void {
-    for (const { partition } of this.#available) this.#processingOf(partition).check();
+    const log = this.#truth.follow(() => this.partition);
+    const commits = lastCommitsOf(groupId, log);
+    for (const { partition } of this.#available) {
+      const processing = this.#processingOf(partition);
+      const committed = commits.get(partition) ?? 0;
+      processing.check();
+      processing.keyOrder.check({ committed, logStart: this.#logStartOf(partition) });
+    }
   }
 
   get #available(): readonly PartitionState[] {
@@ -90,21 +101,49 @@ export class SdkGroup {
       await process.sleep(this.#chance.within(50, 900));
       if (this.#members.length === 0) return;
       this.#members = this.#members.map((each) => (each.hasEnded ? this.#newMember() : each));
-      if (!this.#isChurnStopped) this.#injectFault(this.#chance.pick(this.#members));
+      if (!this.#isChurnStopped) await this.#injectFault(process);
     }
   }
 
-  #injectFault(member: SdkMember): void {
+  async #injectFault(supervisor: SimProcess): Promise<void> {
     const { world, network } = this.#cluster;
+    const member = this.#chance.pick(this.#members);
+    const other = this.#members.find((each) => each !== member) as SdkMember;
     const { process } = member;
-    const fault = this.#chance.pick(["stop", "kill", "reset", "freeze", "none"] as const);
+    const fault = this.#chance.pick(faults);
     world.note(`member ${process.nodeId}: ${fault}`);
     if (fault === "stop") member.stop();
     if (fault === "kill") member.kill();
     if (fault === "reset") network.reset(process.nodeId, this.partition?.leader ?? -1);
-    if (fault !== "freeze" || process.isPaused) return;
+    if (process.isPaused) return;
+    if (fault === "takeover" || fault === "absence") {
+      if (fault === "absence") other.kill();
+      return this.#outlastSession(member, { other, supervisor });
+    }
+    if (fault !== "freeze") return;
     process.pause();
     world.after(this.#chance.within(0, 2_000), "a member resumes", () => process.resume());
+  }
+
+  /**
+   * Freezes a member until its session has expired. If the other one takes over, it dies after its
+   * first record, before it can commit. The frozen member then returns to an unchanged offset.
+   */
+  async #outlastSession(
+    { process, consumer }: SdkMember,
+    { other, supervisor }: { other: SdkMember; supervisor: SimProcess },
+  ): Promise<void> {
+    const { world } = this.#cluster;
+    const owned = new Set(consumer.assignment.map(({ partition }) => partition));
+    other.onProcessed = (partition) => {
+      if (!owned.has(partition)) return;
+      other.onProcessed = null;
+      world.after(0, "a member dies after a takeover", () => other.kill());
+    };
+    process.pause();
+    await supervisor.sleep(sessionMs + 400);
+    other.onProcessed = null;
+    process.resume();
   }
 
   #newMember(): SdkMember {
@@ -114,11 +153,13 @@ export class SdkGroup {
       chance: this.#chance,
       incarnations: this.#incarnations,
       processingOf: (partition) => this.#processingOf(partition),
-      logStartOf: (partition) => {
-        const topicId = this.#cluster.image.topicIds.get(permanentTopic) ?? "";
-        return this.#truth.logStartOf({ topicId, partition });
-      },
+      logStartOf: (partition) => this.#logStartOf(partition),
     });
+  }
+
+  #logStartOf(partition: number): number {
+    const topicId = this.#cluster.image.topicIds.get(permanentTopic) ?? "";
+    return this.#truth.logStartOf({ topicId, partition });
   }
 
   #processingOf(partition: number): Processing {

@@ -30,6 +30,8 @@ export class SdkMember {
   readonly process: SimProcess;
   readonly consumer: Consumer;
   hasEnded = false;
+  /** Called when a record has been processed. */
+  onProcessed: ((partition: number) => void) | null = null;
   readonly #options: SdkMemberOptions;
   readonly #tenures = new Map<number, Tenure & { busy: number }>();
   readonly #stop = new AbortController();
@@ -64,6 +66,7 @@ export class SdkMember {
 
   kill(): void {
     const { cluster, chance } = this.#options;
+    if (this.hasEnded) return;
     this.hasEnded = true;
     this.process.kill();
     cluster.network.ended(this.process, chance.pick(["reset", "silent"] as const));
@@ -118,9 +121,13 @@ export class SdkMember {
     throw chance.isHit(0.5) ? plannedFailure : new RetryAfter(chance.between(0, 300));
   }
 
-  async #work({ partition, offset }: ConsumedRecord): Promise<void> {
-    const { cluster, chance, processingOf } = this.#options;
+  async #work({ partition, offset, key }: ConsumedRecord): Promise<void> {
+    const { cluster, chance, processingOf, logStartOf } = this.#options;
     const tenure = this.#tenureOf(partition);
+    if (key !== null) {
+      const call = { key: Buffer.from(key).toString(), offset, logStart: logStartOf(partition) };
+      processingOf(partition).started(tenure, call);
+    }
     tenure.busy += 1;
     try {
       if (chance.isHit(this.#slowFraction)) await this.#processSlowly(partition);
@@ -129,6 +136,7 @@ export class SdkMember {
     }
     processingOf(partition).finished(offset);
     cluster.counts.add("records processed by SDK members");
+    this.onProcessed?.(partition);
   }
 
   /** Processes a record slowly, and checks that no commit passes it in the meantime. */
