@@ -77,6 +77,11 @@ export class ConsumerProtocol implements GroupProtocol {
     if (this.#isSordini && !this.#isAwaitingUpdate) void this.#awaitUpdate(channel);
   }
 
+  async isGroupEmpty(channel: CoordinatorChannel): Promise<boolean> {
+    const group = await this.#describeGroup(channel);
+    return group?.errorCode === 0 && group.groupState === "Empty";
+  }
+
   reset(): void {
     this.#epoch = epochs.joining;
     this.#settledEpoch = null;
@@ -131,8 +136,7 @@ export class ConsumerProtocol implements GroupProtocol {
     const { needsSettled, isStarting } = this.#host;
     if (!needsSettled && !isStarting()) return false;
     if (this.#settledEpoch === this.#epoch) return true;
-    const request = { groupIds: [this.#host.group.group], includeAuthorizedOperations: false };
-    const [group] = (await channel.send(apis.consumerGroupDescribe, request)).groups;
+    const group = await this.#describeGroup(channel);
     // Kafka refuses if another member has a topic that this one may not describe. That must not
     // end a member that only wanted to know whether it is ready.
     if (!needsSettled && group?.errorCode === errorCode("TOPIC_AUTHORIZATION_FAILED")) return true;
@@ -144,6 +148,11 @@ export class ConsumerProtocol implements GroupProtocol {
     );
     if (hasAll) this.#settledEpoch = this.#epoch;
     return hasAll === true;
+  }
+
+  async #describeGroup(channel: CoordinatorChannel) {
+    const request = { groupIds: [this.#host.group.group], includeAuthorizedOperations: false };
+    return (await channel.send(apis.consumerGroupDescribe, request)).groups[0];
   }
 
   /** The coordinator responds at the latest when the member's next request arrives. */

@@ -2,10 +2,13 @@ import { partitionKey } from "@sordini/base";
 import { Notifier } from "../notifier.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import type { BatchIteration } from "../consumer/batch-iteration.ts";
+import type { WarnOfMove } from "../consumer/move-warnings.ts";
 import { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Ownership, type GroupPartition } from "./ownership.ts";
 import type { CommitEntry, Commits } from "./commit-queue.ts";
+import type { Absence } from "./absence.ts";
+import { FormerOwnerships } from "./former-ownerships.ts";
 import type { HookName, Hooks } from "./hooks.ts";
 import type { ActiveWork } from "./active-work.ts";
 import type { Assignment } from "./protocol.ts";
@@ -26,6 +29,7 @@ export interface OwnershipsOptions {
   readonly isLoop: boolean;
   /** True if finished work is final. With transactions or manual commits, only a commit is. */
   readonly keepsWork: boolean;
+  readonly warnOfMove: WarnOfMove;
   readonly onChanged: () => void;
   /** Called after the member has released partitions, so that it can notify the coordinator. */
   readonly onReleased: () => void;
@@ -34,6 +38,8 @@ export interface OwnershipsOptions {
 
 /** A partition in the member's target assignment. */
 interface Target extends GroupPartition {
+  /** The generation or member epoch in which it was assigned. */
+  readonly epoch: number | undefined;
   /** Null until the start offset is known. */
   ownership: Ownership | null;
 }
@@ -52,8 +58,7 @@ export class Ownerships {
   readonly #held = new Map<string, Ownership>();
   /** Lost partitions for which `onLost` has not been called yet. */
   readonly #lost: Ownership[] = [];
-  /** The last ownership of each lost partition that has not come back, keyed by `partitionName`. */
-  readonly #previous = new Map<string, Ownership>();
+  readonly #former: FormerOwnerships;
   #isSettled = false;
   #isIdle = false;
   #isLeaving = false;
@@ -62,6 +67,7 @@ export class Ownerships {
 
   constructor(options: OwnershipsOptions) {
     this.#options = options;
+    this.#former = new FormerOwnerships(options.warnOfMove);
   }
 
   get held(): readonly Ownership[] {
@@ -88,11 +94,11 @@ export class Ownerships {
     return this.#held.get(partitionName(topicPartition));
   }
 
-  assign({ partitions, isSettled }: Assignment): void {
+  assign({ partitions, isSettled }: Assignment, epoch?: number): void {
     if (this.#isLeaving) return;
     const before = this.#targets;
     const targets = partitions.map(
-      (each) => before.get(partitionKey(each)) ?? { ...each, ownership: null },
+      (each) => before.get(partitionKey(each)) ?? { ...each, epoch, ownership: null },
     );
     this.#targets = new Map(targets.map((target) => [partitionKey(target), target]));
     this.#isSettled = isSettled;
@@ -107,12 +113,12 @@ export class Ownerships {
   }
 
   /** Drops all partitions without waiting or committing, since others may already own them. */
-  lose(reason: unknown): void {
+  lose(reason: unknown, absence: Absence | null = null): void {
     const { commits, activeWork, keepsWork } = this.#options;
     this.#targets = new Map();
     this.#isSettled = false;
     for (const ownership of this.held) {
-      if (keepsWork) this.#previous.set(partitionName(ownership), ownership);
+      if (keepsWork) this.#former.onLost(ownership, absence);
       this.#lost.push(ownership);
       this.#drop(ownership, reason);
     }
@@ -227,11 +233,8 @@ export class Ownerships {
   async #take(ownerships: readonly Ownership[]): Promise<void> {
     const { iteration, activeWork } = this.#options;
     for (const ownership of ownerships) {
-      const name = partitionName(ownership);
-      const previous = this.#previous.get(name);
-      if (previous !== undefined) ownership.keepWorkOf(previous);
-      this.#previous.delete(name);
-      this.#held.set(name, ownership);
+      this.#former.onTaken(ownership, this.#targets.get(partitionKey(ownership))?.epoch);
+      this.#held.set(partitionName(ownership), ownership);
       ownership.earlierOwnershipsEndedMs = activeWork.lastReleaseMs;
       ownership.assigned.pauses.add("rebalance");
     }

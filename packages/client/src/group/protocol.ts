@@ -49,6 +49,8 @@ export interface GroupProtocol {
   heartbeat(channel: CoordinatorChannel): Promise<number>;
   /** Called when the session has nothing to send. */
   onIdle?(channel: CoordinatorChannel): void;
+  /** Resolves to true if the group has no members, and to false if it has or is not described. */
+  isGroupEmpty(channel: CoordinatorChannel): Promise<boolean>;
   /** Makes the next heartbeat join the group again, without any partitions. */
   reset(): void;
   /** A static member that leaves temporarily keeps its assignment. */

@@ -9,6 +9,7 @@ import { instanceReleaseMarginMs, leaseMsMin } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { MemberIdentity } from "../types/group.ts";
 import { Wait } from "../wait-reporter.ts";
+import { Absence } from "./absence.ts";
 import { ClassicProtocol } from "./classic/classic-protocol.ts";
 import type { Commit, CommitQueue } from "./commit-queue.ts";
 import { sendCommit } from "./committed-offsets.ts";
@@ -26,7 +27,7 @@ export interface SessionOptions extends CoordinatorContext, Member {
   readonly commits: CommitQueue;
   readonly metadata: Metadata;
   /** Called when the member was fenced. It must drop all partitions before the session rejoins. */
-  readonly onFenced: (error: SordiniError) => void;
+  readonly onFenced: (error: SordiniError, absence: Absence | null) => void;
 }
 
 /** A session expires after about this many attempts. */
@@ -64,6 +65,8 @@ export class Session {
    */
   #address: Address | null = null;
   #leaving: { readonly isTemporary: boolean } | null = null;
+  /** Set from the loss of the membership until the member starts to join again. */
+  #absence: Absence | null = null;
   #heartbeatAtMs: Millis = 0;
   #isHeartbeatDue = true;
   #hasJoined = false;
@@ -83,7 +86,7 @@ export class Session {
         this.#lastHeartbeatMs = sentMs;
         if (this.#channel?.isOpen) this.leaseUntilMs = sentMs + this.#leaseMs;
       },
-      lose: (cause) => this.#lose(cause),
+      lose: (cause) => this.#lose(cause, null),
       heartbeatSoon: () => this.heartbeatSoon(),
     };
     options.signal.addEventListener("abort", () => {
@@ -224,6 +227,8 @@ export class Session {
   }
 
   async #heartbeat(channel: CoordinatorChannel, protocol: GroupProtocol): Promise<void> {
+    if (this.#absence !== null) this.#absence.wasGroupEmpty = await protocol.isGroupEmpty(channel);
+    this.#absence = null;
     this.#isHeartbeatDue = false;
     const sentMs = this.#nowMs;
     const intervalMs = Math.min(await protocol.heartbeat(channel), this.#leaseMs / 2);
@@ -289,11 +294,12 @@ export class Session {
   }
 
   #fenced(cause: SordiniError): void {
+    if (this.member !== undefined) this.#absence = new Absence(this.member.epoch);
     this.#protocol?.reset();
-    this.#lose(cause);
+    this.#lose(cause, this.#absence);
   }
 
-  #lose(cause: SordiniError): void {
+  #lose(cause: SordiniError, absence: Absence | null): void {
     this.leaseUntilMs = Number.NEGATIVE_INFINITY;
     const message = `The consumer has lost its partitions in group "${this.#options.group.group}"`;
     const error = new SordiniError("FENCED_MEMBER_EPOCH", `${message}: ${cause.message}`, {
@@ -301,7 +307,7 @@ export class Session {
     });
     const { runtime, group, onFenced } = this.#options;
     runtime.log?.warn({ group: group.group, err: cause }, "The consumer must rejoin its group");
-    onFenced(error);
+    onFenced(error, absence);
   }
 
   get #sessionTimeoutMs(): number {

@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
 import { AssignedPartition } from "../../src/consumer/assigned-partition.ts";
+import { Absence } from "../../src/group/absence.ts";
+import { FormerOwnerships } from "../../src/group/former-ownerships.ts";
 import { Ownership } from "../../src/group/ownership.ts";
 
 function ownershipAt({ topicId = "a", offset = 10, endOffset = Infinity } = {}): Ownership {
@@ -18,9 +20,32 @@ function lostOwnership(): Ownership {
   return lost;
 }
 
+/** The member lost the partition in epoch 5. Returns the warnings. */
+function takeBack(
+  ownership: Ownership,
+  { lost = lostOwnership(), wasGroupEmpty = true, epoch = 7 } = {},
+): unknown[] {
+  const warnings: unknown[] = [];
+  const former = new FormerOwnerships((_, move) => warnings.push(move));
+  former.onLost(lost, Object.assign(new Absence(5), { wasGroupEmpty }));
+  former.onTaken(ownership, epoch);
+  return warnings;
+}
+
+test.each([
+  ["the group had another member", { wasGroupEmpty: false }],
+  ["another member has come and gone", { epoch: 9 }],
+  ["another member has joined first", { epoch: 8 }],
+  ["the group was recreated", { epoch: 1 }],
+])("finished work repeats, with a warning, if %s", (_, absence) => {
+  const ownership = ownershipAt();
+  expect(takeBack(ownership, absence)).toEqual([{ cause: "unproven", position: 15, offset: 10 }]);
+  expect(ownership.assigned.position).toBe(10);
+});
+
 test("an ownership resumes at the first unfinished record, with the epochs that were read", () => {
   const ownership = ownershipAt();
-  ownership.keepWorkOf(lostOwnership());
+  takeBack(ownership);
   expect(ownership.uncommitted?.offset).toBe(15);
   expect(ownership.assigned).toMatchObject({ position: 15, leaderEpoch: 3 });
   expect(ownership.assigned.epochs.entries).toEqual([{ epoch: 3, start: 10 }]);
@@ -33,14 +58,14 @@ test.each([
   ["the log has become shorter", { endOffset: 12 }],
 ])("no work is kept if %s", (_, start) => {
   const ownership = ownershipAt(start);
-  ownership.keepWorkOf(lostOwnership());
+  takeBack(ownership);
   expect(ownership.uncommitted).toBeNull();
 });
 
 test("an uncommitted seek is not kept", () => {
   const [ownership, lost] = [ownershipAt(), lostOwnership()];
   lost.moveTo(100);
-  ownership.keepWorkOf(lost);
+  takeBack(ownership, { lost });
   expect(ownership.offset).toBe(10);
 });
 
@@ -49,6 +74,6 @@ test.each([
   ["starts there, but the group's offset was deleted", { offset: 10, committed: -1 }],
 ])("no work is kept if the partition %s", (_, { offset, committed }) => {
   const ownership = new Ownership(ownershipAt({ offset }).assigned, committed);
-  ownership.keepWorkOf(lostOwnership());
+  takeBack(ownership);
   expect(ownership.offset).toBe(offset);
 });

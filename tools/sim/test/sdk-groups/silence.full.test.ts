@@ -1,8 +1,8 @@
-import type { ConsumerOptions } from "@sordini/client";
+import { type ConsumerOptions, RetryAfter } from "@sordini/client";
 import { describe, expect, test, vi } from "vitest";
 import { sessionMs } from "../../src/cluster/shape.ts";
 import { createSdk } from "../../src/workload/sdk-client.ts";
-import { type GroupFixture, orders, type Service, withCluster } from "./fixture.ts";
+import { type GroupFixture, type Order, orders, type Service, withCluster } from "./fixture.ts";
 
 /** Blocks the service's event loop. No timer or response runs before the caller continues. */
 async function block(fixture: GroupFixture, { process }: Pick<Service, "process">, ms: number) {
@@ -90,6 +90,7 @@ describe("after a block beyond the session timeout", () => {
       { options: { groupProtocol: "classic", sessionTimeoutMs: sessionMs } },
       "012",
     ],
+    ["a static member keeps it too", { options: { instanceId: "a" } }, "012"],
     ["a handler that returns after the loss runs again", { isLate: true }, "0112"],
     ["a freeze is not a hang", { isLate: true, options: { maxProcessingMs: 2_000 } }, "0112"],
     ["a handler may have obeyed its signal", { isLate: true, readsSignal: true }, "0112"],
@@ -117,6 +118,47 @@ describe("after a block beyond the session timeout", () => {
       );
       await Promise.race([running, fixture.until(() => fixture.seen.includes("2"))]);
       expect(fixture.seen.join("")).toBe(expected);
+    })(),
+  );
+});
+
+describe.each(["consumer", "classic"] as const)("a %s member that returns", (groupProtocol) => {
+  const session = groupProtocol === "classic" ? { sessionTimeoutMs: sessionMs } : {};
+  const options = { groupProtocol, autoCommitMs: 60_000, ...session };
+
+  test.each([
+    ["key", "joins later", "dies"],
+    ["partition", "joins later", "dies"],
+    ["partition", "is a member already", "dies"],
+    ["partition", "is a member already", "stays"],
+  ] as const)("repeats its work by %s if another one %s, takes over and %s", (orderBy, at, end) =>
+    withCluster(1, async (fixture) => {
+      const [first, other] = [fixture.service(options), fixture.service(options)];
+      const handle = ({ value }: Order) => void fixture.seen.push(value);
+      // The other member repeats the first record, and never commits.
+      const startOther = () =>
+        void other.consumer.run(orders, (record) => {
+          handle(record);
+          throw new RetryAfter(60_000);
+        });
+      void first.consumer.run(orders, handle, { orderBy });
+      await fixture.untilEachHas(1, first);
+      if (at === "is a member already") startOther();
+      await fixture.process.sleep(2_000);
+      await fixture.send(2, () => "k");
+      await fixture.until(() => fixture.seen.length === 2);
+      first.process.pause();
+      if (at === "joins later") startOther();
+      await fixture.until(() => fixture.seen.length === 3);
+      if (end === "dies") fixture.kill(other);
+      await fixture.process.sleep(2 * sessionMs);
+      first.process.resume();
+      await fixture.process.sleep(2_000);
+      if (end === "stays") await other.consumer.close();
+      await fixture.untilEachHas(1, first);
+      await fixture.send(1, () => "k");
+      await fixture.until(() => fixture.seen.includes("2"));
+      expect(fixture.seen.join("")).toBe("010012");
     })(),
   );
 });

@@ -1,11 +1,11 @@
 // A group's offset must never pass an unfinished record, and a failed commit must never succeed.
 import { errorCode } from "@sordini/base";
 import { expect, test } from "vitest";
+import { sessionMs } from "../../src/cluster/shape.ts";
 import { FaultyClient } from "../sdk-errors/faulty-client.ts";
 import { type GroupFixture, orders, ordersPartition, withCluster } from "./fixture.ts";
 
 const commitError = "OffsetCommit.topics.partitions.errorCode";
-const heartbeatError = "ConsumerGroupHeartbeat.errorCode";
 const codes = {
   unknownMemberId: errorCode("UNKNOWN_MEMBER_ID"),
   groupAuthorizationFailed: errorCode("GROUP_AUTHORIZATION_FAILED"),
@@ -70,10 +70,12 @@ test(
 test.each(["run", "loop"])("a %s repeats a record that it gave up with its partition", (kind) =>
   withCluster(1, async (fixture) => {
     await fixture.send(3);
-    const { consumer, failOnce } = faultyMember(fixture);
+    const { consumer, process } = fixture.service({ stopAtEnd: true });
     const handle = async ({ offset }: { readonly offset: number }) => {
       if (fixture.seen.push(`${offset}`) !== 2) return;
-      failOnce(heartbeatError, codes.unknownMemberId);
+      process.pause();
+      await fixture.process.sleep(2 * sessionMs);
+      process.resume();
       await fixture.until(() => consumer.assignment.length === 0);
     };
     if (kind === "run") await consumer.run(orders, handle);

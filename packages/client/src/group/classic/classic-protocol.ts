@@ -97,6 +97,13 @@ export class ClassicProtocol implements GroupProtocol {
     return classicHeartbeatMs;
   }
 
+  async isGroupEmpty(channel: CoordinatorChannel): Promise<boolean> {
+    const { groups } = await channel.send(apis.describeGroups, {
+      groups: [this.#host.group.group],
+    });
+    return groups[0]?.errorCode === 0 && groups[0].groupState === "Empty";
+  }
+
   /** The member keeps its id, or the group would wait for that id's session to expire. */
   reset(): void {
     this.#generation = noGeneration;

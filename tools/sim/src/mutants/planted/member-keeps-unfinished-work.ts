@@ -5,16 +5,7 @@ export default {
   name: "member-keeps-unfinished-work",
   what: "A member that gets a lost partition back continues after the records that it had fetched.",
   breaks: ["I41"],
-  focus: {
-    ...groupFocus(["pause"], {
-      combined: true,
-      groups: 2,
-      looksLikeKafka3: false,
-      recordsPerBatchMax: 10,
-      segmentBytes: 1 << 20,
-    }),
-    intervalMs: 300,
-  },
+  focus: groupFocus(["reset"], { groups: 2, recordsPerBatchMax: 10, segmentBytes: 1 << 20 }),
   edits: [
     {
       file: "packages/client/src/group/ownership.ts",

@@ -1,0 +1,30 @@
+import type { Runtime } from "../runtime/runtime.ts";
+import type { TopicPartition } from "../types/topic.ts";
+
+const messages = {
+  unproven:
+    "Finished records are handled again, because the consumer lost its partition before it could " +
+    "commit. If a handler blocks the event loop beyond the session timeout, use a worker thread",
+};
+
+/** A change of position that the application has not requested. */
+export interface Move {
+  readonly cause: keyof typeof messages;
+  /** Where the consumer would have continued. */
+  readonly position: number;
+  /** Where it continues instead. */
+  readonly offset: number;
+}
+
+export type WarnOfMove = (topicPartition: TopicPartition, move: Move) => void;
+
+/** Returns a function that logs each move, or prints it on stderr if there is no logger. */
+export function moveWarnings({ log, printWarning }: Runtime, group?: string): WarnOfMove {
+  return ({ topic, partition }, { cause, position, offset }) => {
+    const message = messages[cause];
+    if (log !== undefined) return log.warn({ group, topic, partition, position, offset }, message);
+    const reader = group === undefined ? "the consumer" : `group "${group}"`;
+    const move = `continues ${topic}-${partition} at offset ${offset} instead of ${position}`;
+    printWarning?.(`${message} (${reader} ${move})`);
+  };
+}
