@@ -30,6 +30,8 @@ export async function listOffsets(
     );
   }
   const partitions = await expandPartitions(context, sources);
+  // A cached topic may have gained partitions since. The lookup below loads any other topic.
+  await context.metadata.include(partitions.filter(({ topic }) => context.metadata.topic(topic)));
   const requested = partitions.map((each) => ({ ...each, timestampMs }));
   const found = await lookUpOffsets({ ...context, readsCommitted }, requested);
   return found.map(({ topic, partition, offset, timestampMs: time, leaderEpoch }) => ({

@@ -11,7 +11,7 @@ import { inspectDescription } from "./status-topic.ts";
 export interface AddedPartitionsReport {
   /** The harms that need a confirmation: split keys, reordered records and apps that would stop. */
   readonly risks: readonly string[];
-  /** The apps that could drop records as late, and what could not be checked. */
+  /** What could not be checked. */
   readonly warnings: readonly string[];
 }
 
@@ -47,12 +47,6 @@ export async function checkAddedPartitions(
     const description = await attempt(`Streams app "${app}" would stop`, inspection);
     const reason = description && reasonToStop(description, topic);
     if (reason) risks.push(`Streams app "${app}" would stop, because ${reason}`);
-    else if (description && sendsWatermarks(description, topic)) {
-      warnings.push(
-        `If Streams app "${app}" is running, it can drop the first records of the new ` +
-          "partitions as late. Stop it first, or write to the topic only once it reads them.",
-      );
-    }
   };
   const [compacted, unfinished] = await Promise.all([
     attempt("a compacted key would be split", checkCompactedKeys(admin, { topic, cleanupPolicy })),
@@ -63,14 +57,6 @@ export async function checkAddedPartitions(
     risks: [...risks.sort(), compacted ?? [], unfinished?.risk ?? []].flat(),
     warnings: [...warnings.sort(), ...(unfinished?.warnings ?? [])],
   };
-}
-
-/** Whether the app reads the topic, and combines the watermarks of partitions behind a `keyBy`. */
-function sendsWatermarks({ stores, subtopologies }: AppDescription, topic: string): boolean {
-  return (
-    subtopologies.flat().includes(topic) &&
-    stores.some(({ layout }) => layout.startsWith("watermarks"))
-  );
 }
 
 function reasonToStop({ nodes, subtopologies }: AppDescription, topic: string): string | null {

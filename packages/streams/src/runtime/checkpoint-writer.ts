@@ -1,6 +1,6 @@
 import { itemsPerTickMax } from "@sordini/base";
 import type { OnDelivery, Transaction } from "@sordini/client";
-import type { StoreDefinition } from "../contracts/plan.ts";
+import type { StoreDefinition, Subtopology } from "../contracts/plan.ts";
 import type { ChangelogEnd, StoreChanges } from "../contracts/store.ts";
 import {
   type CheckedRecord,
@@ -10,6 +10,7 @@ import {
 } from "../contracts/task.ts";
 import type { PositionedCheckpoint } from "../task/replay/replaying-task.ts";
 import { deadLetterRecordOf } from "../task/dead-letters.ts";
+import { withPartitionCount } from "../task/time/format.ts";
 import type { InstanceContext } from "./context.ts";
 import type { RefusedRecord } from "./failures.ts";
 
@@ -23,9 +24,11 @@ export interface CheckpointWriterOptions {
 interface TaskCheckpoint {
   readonly task: {
     readonly partition: number;
-    readonly subtopology: { readonly stores: readonly StoreDefinition[] };
+    readonly subtopology: Pick<Subtopology, "stores" | "sources">;
   };
   readonly checkpoint: PositionedCheckpoint;
+  /** The partition counts of the user's topics, read after the checkpoint was taken. */
+  readonly partitionCounts: ReadonlyMap<string, number>;
 }
 
 /** A record to send, and the input record or store entry that caused it. */
@@ -71,7 +74,7 @@ export class CheckpointWriter {
   }
 
   *#writesOf(
-    { task: { partition, subtopology }, checkpoint }: TaskCheckpoint,
+    { task: { partition, subtopology }, checkpoint, partitionCounts }: TaskCheckpoint,
     changelogEnds: Map<string, ChangelogEnd>,
   ): Generator<Write> {
     for (const store of subtopology.stores) {
@@ -83,7 +86,9 @@ export class CheckpointWriter {
     for (const { sink, record, origin } of checkpoint.outputs) {
       yield { topic: sink.topic, record, origin, partition };
     }
-    for (const { topic, record } of checkpoint.watermarks) {
+    const counts = subtopology.sources.map(({ topicName }) => partitionCounts.get(topicName) ?? 0);
+    for (const { topic, record: sent } of checkpoint.watermarks) {
+      const record = { ...sent, value: withPartitionCount(sent.value, Math.max(...counts)) };
       yield { topic, record, origin: { kind: "entry", store: topic, key: "watermark" }, partition };
     }
     for (const letter of checkpoint.deadLetters) {

@@ -5,6 +5,7 @@ import { sinkFieldOf } from "../contracts/chains.ts";
 import { decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import type { TaskOptions } from "../contracts/task.ts";
 import { type InstanceContext, throwIfFatal } from "./context.ts";
+import { listEnds } from "./current-partitions.ts";
 import { retryDelays, timePollMs, topicCheckIntervalMs } from "./limits.ts";
 import type { WriterWatcher } from "./writer-watcher.ts";
 
@@ -122,12 +123,6 @@ async function awaitProcessed(
     ends = ends.filter((end) => (committed.get(idOf(end)) ?? 0) < (end.offset as number));
     if (ends.length > 0) await sleep(timers, timePollMs.min, signal);
   }
-}
-
-/** Lists high watermarks, because a committed update can lie beyond the last stable offset. */
-async function listEnds(admin: Admin, sources: readonly (string | TopicPartition)[]) {
-  if (sources.length === 0) return [];
-  return admin.listOffsets(sources, "latest", { isolation: "read_uncommitted" });
 }
 
 function idOf({ topic, partition }: TopicPartition): string {

@@ -7,6 +7,7 @@ import { type CommitMetadata, decodeCommitMetadata } from "../contracts/commit-m
 import { clockSkewMsMax, timeOfCommit } from "../contracts/time.ts";
 import type { PartitionState, TimeAdvisor } from "../task/time/advisor.ts";
 import type { InstanceContext } from "./context.ts";
+import { listEnds } from "./current-partitions.ts";
 import { idlePartitionMsDefault, restAfterMs, restingPollMs, timePollMs } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { TaskManager } from "./task-manager.ts";
@@ -135,12 +136,10 @@ async function readSnapshot(
   };
   await Promise.all(Array.from(new Set([app, ...chain.map((each) => each.app)]), readCommits));
   // The ends are read second, so they include all records that were written before those commits.
-  const listEnds = (topics: readonly string[]) =>
-    admin.listOffsets(topics, "latest", { isolation: "read_uncommitted" });
   const inputs = [...new Set(chain.flatMap((each) => each.inputs))];
   const [own, others] = await Promise.all([
-    listEnds(advisor.topics),
-    inputs.length === 0 ? [] : listEnds(inputs).catch(orNone),
+    listEnds(admin, advisor.topics),
+    listEnds(admin, inputs).catch(orNone),
   ]);
   const ends = new Map<string, number[]>();
   for (const { topic, partition, offset } of [...others, ...own]) {

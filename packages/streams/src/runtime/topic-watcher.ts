@@ -1,8 +1,8 @@
-import { type Admin, SordiniError, type TopicDescription } from "@sordini/client";
+import type { Admin } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
-import { isMissingTopic } from "../topics.ts";
 import { oncePerTick } from "../waiting.ts";
 import { type InstanceContext, repeat, throwIfFatal } from "./context.ts";
+import { describeExisting } from "./current-partitions.ts";
 import { topicCheckIntervalMs } from "./limits.ts";
 
 export interface TopicWatcherOptions {
@@ -56,7 +56,7 @@ export class TopicWatcher {
   }
 
   async #check(): Promise<readonly string[]> {
-    const topics = await this.#describe();
+    const topics = await describeExisting(this.#admin, this.#names);
     for (const { name, topicId } of topics) {
       const known = this.#topicIds.get(name) ?? topicId;
       if (known !== topicId) throw this.#errorFor(name, "deleted and created again");
@@ -64,18 +64,6 @@ export class TopicWatcher {
     }
     const found = new Set(topics.map(({ name }) => name));
     return this.#names.filter((name) => !found.has(name));
-  }
-
-  async #describe(): Promise<TopicDescription[]> {
-    try {
-      return await this.#admin.describeTopics(this.#names);
-    } catch (failure) {
-      if (!(failure instanceof SordiniError) || failure.items === undefined) throw failure;
-      return failure.items.flatMap(({ error, value }) => {
-        if (error !== null && !isMissingTopic(error)) throw error;
-        return error === null ? [value as TopicDescription] : [];
-      });
-    }
   }
 
   #errorFor(topic: string, change: string): StreamsError {

@@ -1,4 +1,6 @@
+import { abortable } from "@sordini/base";
 import {
+  type Admin,
   type Consumer,
   isFatal,
   ProducerFencedError,
@@ -13,6 +15,7 @@ import type { ActiveTask } from "./active-task.ts";
 import { CheckpointWriter } from "./checkpoint-writer.ts";
 import type { CommitCopies } from "./commit-copies.ts";
 import { backOff, type InstanceContext } from "./context.ts";
+import { countPartitions } from "./current-partitions.ts";
 import { causeOf, isRecordError, refusedError } from "./failures.ts";
 import type { KeyAgreement } from "./key-agreement.ts";
 import type { LimitWatcher } from "./limit-watcher.ts";
@@ -21,6 +24,7 @@ export interface TransactionsOptions {
   /** Creates a producer whose transactional id is the instance's, followed by `suffix`. */
   readonly newProducer: (suffix: string) => TransactionalProducer;
   readonly consumer: Consumer;
+  readonly admin: Admin;
   readonly copies: CommitCopies;
   readonly deadLetterTopic: string | null;
   readonly limitWatcher: LimitWatcher;
@@ -42,6 +46,8 @@ export interface CommittedCheckpoint extends PendingCheckpoint {
   /** The offset after the last changelog record of each store that has changed. */
   readonly changelogEnds: ReadonlyMap<string, ChangelogEnd>;
 }
+
+type PartitionCounts = ReadonlyMap<string, number>;
 
 /** An instance that is fenced twice within this time may share its id with another one. */
 const fencedAgainMsMin = 10 * 60_000;
@@ -100,7 +106,8 @@ export class Transactions {
       });
       try {
         await agreement.confirm();
-        const committed = await this.#attempt(pending, writer);
+        const partitionCounts = await this.#countSourcePartitions(pending);
+        const committed = await this.#attempt(pending, writer, partitionCounts);
         if (committed !== null) return committed;
       } catch (error) {
         if (signal.aborted) return [];
@@ -167,10 +174,24 @@ export class Transactions {
     return true;
   }
 
+  /**
+   * A watermark says for how many partitions its readers must wait. The count is read after the
+   * task has read its records, so it includes every partition that has had a record before those.
+   */
+  #countSourcePartitions(pending: readonly PendingCheckpoint[]): Promise<PartitionCounts> {
+    const topics = pending
+      .filter(({ checkpoint }) => checkpoint.watermarks.length > 0)
+      .flatMap(({ task }) => task.subtopology.sources)
+      .flatMap(({ topicName, isRepartition }) => (isRepartition ? [] : [topicName]));
+    const counting = countPartitions(this.#options.admin, [...new Set(topics)]);
+    return abortable(counting, this.#context.signal);
+  }
+
   /** Returns null if a task was lost before the commit. The transaction is then aborted. */
   async #attempt(
     pending: readonly PendingCheckpoint[],
     writer: CheckpointWriter,
+    partitionCounts: PartitionCounts,
   ): Promise<CommittedCheckpoint[] | null> {
     const { consumer, copies, address } = this.#options;
     const isOwned = (): boolean => pending.every(({ task }) => task.isOwned);
@@ -189,7 +210,8 @@ export class Transactions {
     await copies.write(tx, copied.flatMap(commitsOf));
     const committed: CommittedCheckpoint[] = [];
     for (const each of pending) {
-      committed.push({ ...each, changelogEnds: await writer.write(tx, each) });
+      const changelogEnds = await writer.write(tx, { ...each, partitionCounts });
+      committed.push({ ...each, changelogEnds });
     }
     if (!isOwned()) return null;
     await this.#commitUntilKnown(tx);

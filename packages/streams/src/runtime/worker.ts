@@ -283,6 +283,7 @@ export class Worker {
         }),
       copies: this.#copies,
       consumer: this.#consumer,
+      admin: this.#admin,
       deadLetterTopic: this.#deadLetterTopic,
       limitWatcher: this.#limitWatcher,
       agreement: this.#agreement,

@@ -31,6 +31,12 @@ export function formatWatermark(watermark: UpstreamWatermark): string {
   return `${scope} ${partition} ${partitionCount} ${watermarkMs}`;
 }
 
+/** Returns a formatted watermark whose readers wait for at least `count` upstream partitions. */
+export function withPartitionCount(text: string, count: number): string {
+  const [scope, partition, known, time] = text.split(" ");
+  return `${scope} ${partition} ${Math.max(Number(known), count)} ${time}`;
+}
+
 /** Returns null for any other record. */
 export function parseWatermark(record: InputRecord): UpstreamWatermark | null {
   const match = record.rawKey === null ? watermarkPattern.exec(textOf(record)) : null;
