@@ -8,12 +8,14 @@ import { Positions } from "../task/replay/positions.ts";
 import { replaysOf } from "../task/replay/replay-plan.ts";
 import type { DeploymentPlan, DeploymentStep } from "../types/deployment.ts";
 import { decide, type NeededRange, noWayBack, switchesBuffer } from "./decisions.ts";
-import { findPart, isLive, livesOf, type RecordedPart } from "./manifest.ts";
+import { findPart, isLive, livesOf, type Manifest, type RecordedPart } from "./manifest.ts";
 import { type Commit, commitOf, type Facts, type Proposal, propose, wasLive } from "./proposal.ts";
 import { changedOptionsOf } from "./recorded-options.ts";
 
 export interface Deployment extends Pick<Proposal, "manifest" | "partitionCounts"> {
   readonly report: DeploymentPlan;
+  /** Whether the app starts over, so that no instance of an earlier revision may run again. */
+  readonly startsOver: boolean;
 }
 
 interface TaskReplay extends Replay {
@@ -23,6 +25,27 @@ interface TaskReplay extends Replay {
 /** Decides what starting a topology does to each part. Throws PARTITION_COUNT_MISMATCH. */
 export function planDeployment(plan: Plan, facts: Facts): Deployment {
   const proposal = propose(plan, facts);
+  const deployment = decideAll(plan, facts, proposal);
+  if (!deployment.report.isRefused || !facts.isUnused()) return deployment;
+  // An app without input has neither state nor results that the new topology could contradict.
+  const forgetful = { ...facts, recorded: withoutHistory(facts.recorded, proposal) };
+  const fresh = decideAll(plan, forgetful, propose(plan, forgetful, proposal.partitionCounts));
+  return { ...fresh, startsOver: true, report: withVerdict({ ...fresh.report, needsStop: true }) };
+}
+
+/**
+ * Keeps only what concerns existing topics: the parts that will be retired, and those whose topics
+ * have the wrong number of partitions.
+ */
+function withoutHistory(recorded: Manifest | null, { defined }: Proposal): Manifest | null {
+  if (recorded === null) return null;
+  const isReused = ({ topic, partitions }: RecordedPart) =>
+    defined.some((part) => part.topic === topic && part.partitions === partitions);
+  const parts = recorded.parts.filter((part) => !isReused(part));
+  return { ...recorded, parts, routes: [], fixedOptions: {} };
+}
+
+function decideAll(plan: Plan, facts: Facts, proposal: Proposal): Deployment {
   const { manifest, partitionCounts, replacements } = proposal;
   const tasks = plan.subtopologies.map((each) => tasksOf(each, proposal, facts));
   const allReplays = tasks.flatMap((each) => each.flatMap(taskReplaysOf));
@@ -48,7 +71,8 @@ export function planDeployment(plan: Plan, facts: Facts): Deployment {
     manifest.parts
       .map((part) => ({ part, facts, proposal }))
       .some((subject) => switchesBuffer(subject) || noWayBack(subject) !== null);
-  return { manifest, partitionCounts, report: withVerdict({ app: plan.name, needsStop, steps }) };
+  const report = withVerdict({ app: plan.name, needsStop, steps });
+  return { manifest, partitionCounts, report, startsOver: false };
 }
 
 /** Returns the plan that consists of these steps. */

@@ -5,8 +5,9 @@ import { ownMetadataOf } from "../contracts/commit-metadata.ts";
 import { scheduledKeys } from "../contracts/operator.ts";
 import type { Plan } from "../contracts/plan.ts";
 import { timeOfCommit } from "../contracts/time.ts";
+import { firstOffsetIn } from "../task/replay/positions.ts";
 import { parseWatermark } from "../task/time/format.ts";
-import { describeSettings, findTopics, recoverFrom } from "./cluster.ts";
+import { describeSettings, findTopics, ignoreMissingTopic, recoverFrom } from "./cluster.ts";
 import { type Deployment, planDeployment } from "./deployment.ts";
 import type { AppMetadata } from "./metadata-entries.ts";
 import {
@@ -54,6 +55,7 @@ export async function readDeployment(
     hasGaps: (range) => lazily(`gaps ${keyOf(range)}`, () => hasGaps(client, range)) ?? false,
     hasRecords: (range) => lazily(keyOf(range), () => hasRecords(client, range)) ?? false,
     hasWaiting: (topic) => lazily(topic, () => hasWaiting(client, topic)) ?? false,
+    isUnused: () => lazily("is unused", () => isUnused(client, metadata)) ?? false,
   };
   for (;;) {
     const deployment = planDeployment(plan, facts);
@@ -84,6 +86,34 @@ async function readCommits(client: ClientApi, plan: Plan, metadata: AppMetadata 
       Array.from({ length }, (_, partition) => commitOf(`${topic}-${partition}`)),
     ]),
   );
+}
+
+/** A task commits its start offsets before it reads anything, so a commit alone is no input. */
+async function isUnused(client: ClientApi, metadata: AppMetadata | null): Promise<boolean> {
+  if (metadata === null || metadata.manifest === null) return false;
+  const offsets = await client.admin().listGroupOffsets(metadata.app);
+  const names = new Set(offsets.map(({ topic, partition }) => `${topic}-${partition}`));
+  if ([...metadata.started].some((name) => !names.has(name))) return false;
+  for (const committed of offsets) {
+    const parts = ownMetadataOf(committed)?.parts;
+    if (parts === undefined || firstOffsetIn(parts) !== committed.offset) return false;
+  }
+  // The offsets begin again if a source is recreated or rewound, but the state remains.
+  for (const { topic } of metadata.manifest.parts) {
+    if (await hasData(client, topic).catch(ignoreMissingTopic)) return false;
+  }
+  return true;
+}
+
+/** Whether a changelog or a repartition topic has a value. A task's barrier has none. */
+async function hasData(client: ClientApi, topic: string): Promise<boolean> {
+  await using consumer = client.consumer({
+    ...scan,
+    from: "earliest",
+    isolation: "read_committed",
+  });
+  for await (const { value } of consumer.subscribe(topic)) if (value !== null) return true;
+  return false;
 }
 
 async function readLogs(client: ClientApi, topic: string): Promise<LogBounds[]> {

@@ -28,6 +28,8 @@ interface ManifestEntry extends EntryTopicIds {
   readonly manifest: Manifest;
   /** The start offsets of the user's topics that no earlier revision has as a source. */
   readonly sourceStarts: readonly SourceStart[];
+  /** Whether the manifest disregards the earlier ones, which had processed no input. */
+  readonly startsOver?: boolean | undefined;
 }
 
 /** The result of replaying an app's entries. */
@@ -39,6 +41,8 @@ export interface AppMetadata {
   readonly reserved: ReadonlySet<string>;
   /** The number of accepted manifests. */
   readonly revision: number;
+  /** The oldest revision whose instances may still run. */
+  readonly revisionMin: number;
   readonly manifest: Manifest | null;
   /** The id that each internal topic of the manifest had when it was created. */
   readonly topicIds: ReadonlyMap<string, string>;
@@ -64,6 +68,7 @@ const entrySchema: v.GenericSchema<MetadataEntry> = v.variant("kind", [
     manifest: manifestSchema,
     topicIds: v.record(text, text),
     sourceStarts: v.array(v.object({ topic: text, topicId: text, offsets: v.array(natural) })),
+    startsOver: v.optional(v.boolean()),
   }),
   v.object({ kind: v.literal("keys"), pins: v.array(pinSchema) }),
   v.object({ kind: v.literal("started"), partitions: v.array(text) }),
@@ -101,6 +106,7 @@ export function initialMetadata({ app, secret }: Pick<AppMetadata, "app" | "secr
     secret,
     reserved: new Set(),
     revision: 0,
+    revisionMin: 0,
     manifest: null,
     topicIds: new Map(),
     sourceStarts: [],
@@ -133,6 +139,7 @@ function applyManifest(metadata: AppMetadata, entry: ManifestEntry): AppMetadata
   return {
     ...metadata,
     revision,
+    revisionMin: entry.startsOver ? revision : metadata.revisionMin,
     manifest,
     reserved: new Set([...metadata.reserved].filter(isKept)),
     topicIds: new Map([...topicIds, ...Object.entries(entry.topicIds)]),

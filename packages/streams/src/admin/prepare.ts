@@ -76,6 +76,8 @@ export interface StartableApp extends PreparedApp {
   /** Where the tasks start in the user's topics if they have no committed offset. */
   readonly sourceStarts: readonly SourceStart[];
   readonly started: AppMetadata["started"];
+  /** The revision of the manifest that describes the topology. */
+  readonly revision: number;
 }
 
 /** An attempt to record the manifest fails if an instance with another topology is first. */
@@ -107,7 +109,7 @@ export async function prepareApp(
     if (!isRecorded())
       metadata = await recordManifest(client, { metadata, deployment, read }, options);
     if (!isRecorded()) continue;
-    const { secret, topicIds, started } = metadata;
+    const { secret, topicIds, started, revision } = metadata;
     const inputs = inputsOf(plan);
     const starts = metadata.sourceStarts.filter(({ topic }) => inputs.includes(topic));
     const [sourceStarts] = await Promise.all([
@@ -123,7 +125,8 @@ export async function prepareApp(
       parts: describeParts(plan, livesOf(manifest)),
       retired: retiredPartsOf(manifest),
     });
-    return { partitionCounts, secret, topicIds, sourceStarts, started, lives: livesOf(manifest) };
+    const lives = livesOf(manifest);
+    return { partitionCounts, secret, topicIds, sourceStarts, started, revision, lives };
   }
   throw new StreamsError(
     "TOPOLOGY_CHANGED",
@@ -269,7 +272,7 @@ async function recordManifest(
   { replicationFactor, from = "earliest" }: PrepareOptions,
 ): Promise<AppMetadata> {
   const { app, revision } = metadata;
-  const { manifest: wanted, report } = deployment;
+  const { manifest: wanted, report, startsOver } = deployment;
   const memberCount = report.needsStop ? await countMembers(client, app) : 0;
   const existing = await listTopics(client);
   // Another instance writes to the metadata before it creates a topic or joins the group. This read
@@ -300,6 +303,7 @@ async function recordManifest(
     manifest: wanted,
     topicIds,
     sourceStarts: await lookUpStarts(client, newSources, from),
+    startsOver,
   });
 }
 

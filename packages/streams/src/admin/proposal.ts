@@ -28,6 +28,8 @@ export interface Facts {
   hasRecords(range: OffsetRange): boolean;
   /** Whether any partition of a store has an entry that waits for a watermark. */
   hasWaiting(changelogTopic: string): boolean;
+  /** Whether it is certain that no version of the app has committed an input record. */
+  isUnused(): boolean;
 }
 
 export interface LogBounds {
@@ -69,9 +71,12 @@ export type DefinedPart = Omit<RecordedPart, "generation" | "startsEmpty" | "ret
  * The manifest does not depend on the order in which the topology was defined, and equals the
  * recorded one if nothing has changed. Throws PARTITION_COUNT_MISMATCH.
  */
-export function propose(plan: Plan, facts: Facts): Proposal {
+export function propose(
+  plan: Plan,
+  facts: Facts,
+  partitionCounts = partitionCountsOf(plan, facts),
+): Proposal {
   const { recorded, revision } = facts;
-  const partitionCounts = partitionCountsOf(plan, facts);
   const defined = [...partitionCounts].flatMap((entry) => definedPartsOf(plan, ...entry));
   const paths = pathsOf(plan);
   const routesWith = (parts: RecordedPart[]) => {

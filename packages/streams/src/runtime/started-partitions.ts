@@ -6,6 +6,7 @@ import type {
   TopicPartition,
 } from "@sordini/client";
 import { readMetadata, sendEntry } from "../admin/metadata-topic.ts";
+import { StreamsError } from "../errors.ts";
 import { oncePerTick } from "../waiting.ts";
 import type { InstanceContext } from "./context.ts";
 import { type LostOffset, missingOffsetsError } from "./failures.ts";
@@ -15,6 +16,8 @@ export interface StartedPartitionsOptions {
   readonly consumer: Consumer;
   /** The partitions that the metadata topic had recorded when the instance started. */
   readonly known: ReadonlySet<string>;
+  /** The revision of the manifest with which the instance has started. */
+  readonly revision: number;
   /** The topics that the app reads, including its repartition topics. */
   readonly sources: readonly string[];
   readonly describeLost: (partitions: readonly TopicPartition[]) => Promise<LostOffset[]>;
@@ -33,6 +36,8 @@ export class StartedPartitions {
   readonly #started: Set<string>;
   /** The partitions whose offsets the next request fetches. */
   readonly #requested: TopicPartition[] = [];
+  /** Whether the metadata has been read since the instance first joined its group. */
+  #hasRefreshed = false;
 
   constructor(context: InstanceContext, options: StartedPartitionsOptions) {
     this.#context = context;
@@ -48,10 +53,11 @@ export class StartedPartitions {
 
   /**
    * Resolves to the committed offsets, which are null for partitions that have never had one.
-   * Rejects with MISSING_OFFSETS if a partition has lost its committed offset.
+   * Rejects with MISSING_OFFSETS if a partition has lost its committed offset, and with
+   * TOPOLOGY_CHANGED if another version has replaced this one before it joined the group.
    */
   async committed(partitions: readonly TopicPartition[]): Promise<ConsumerOffset[]> {
-    if (!this.includes(partitions)) await this.#refresh();
+    if (!this.#hasRefreshed || !this.includes(partitions)) await this.#refresh();
     // The offsets are read second, because they are written first.
     this.#requested.push(...partitions);
     const byName = await this.#fetchRequested();
@@ -94,7 +100,15 @@ export class StartedPartitions {
   readonly #refresh = oncePerTick(async () => {
     const { app, signal } = this.#context;
     const metadata = await readMetadata(this.#options.client, app, signal);
+    if ((metadata?.revisionMin ?? 0) > this.#options.revision) {
+      throw new StreamsError(
+        "TOPOLOGY_CHANGED",
+        `Another topology of app "${app}" was deployed while this instance was starting, and ` +
+          "the two cannot run side by side. Deploy one version.",
+      );
+    }
     for (const name of metadata?.started ?? []) this.#started.add(name);
+    this.#hasRefreshed = true;
   });
 }
 

@@ -45,6 +45,7 @@ export interface WorkerOptions extends Pick<StartOptions, Settings>, ReplaySuppo
   readonly topicIds: ReadonlyMap<string, string>;
   readonly sourceStarts: readonly SourceStart[];
   readonly started: ReadonlySet<string>;
+  readonly revision: number;
   readonly state: TaskStores;
   readonly instanceId: string;
   readonly repartitionHistoryMs?: number | undefined;
@@ -100,6 +101,7 @@ export class Worker {
       client,
       consumer,
       known: options.started,
+      revision: options.revision,
       sources: sources.map(({ topicName }) => topicName),
       describeLost: (partitions) => this.#copies.describeLost(partitions),
     });

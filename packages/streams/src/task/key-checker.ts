@@ -149,7 +149,8 @@ function wrongPartition({ topics }: KeyGroup, record: InputRecord, reason: strin
       "(librdkafka uses CRC-32, whereas Java, the SDK and keyBy use murmur2), or a partition " +
       "count has changed, call keyBy before the first stateful operator. If all producers use " +
       "one custom partitioner, pass it as the partitioner option of the source. In both cases, " +
-      "give the stores new names.",
+      "give the stores new names. If the app has already committed input, it may also need new " +
+      "sink topics or a reset, which plan() tells you.",
   );
 }
 

@@ -34,6 +34,7 @@ class App {
       hasGaps: () => false,
       hasRecords: () => false,
       hasWaiting: () => false,
+      isUnused: () => false,
       ...facts,
     });
   }

@@ -2,8 +2,13 @@
 
 import { Client, string } from "@sordini/client";
 import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { systemClock, systemRng, systemTimers } from "@sordini/platform/system";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { prepareApp } from "../../src/admin/prepare.ts";
 import { resetApp, type Topology, topology } from "../../src/index.ts";
+import { MemoryStoreProvider } from "../../src/memory/memory-provider.ts";
+import { startInstance } from "../../src/runtime/instance.ts";
+import { planOf } from "../../src/topology/plans.ts";
 import { inspectApp } from "../../src/tools.ts";
 import { createTopics, read, readAtLeast, stateDirectory, until } from "../runtime/support.ts";
 
@@ -194,4 +199,51 @@ test("a store catches up across transaction markers, but not compacted records",
     return (await version("new").plan(client)).isRefused;
   });
   await expect(start(version("new"))).rejects.toThrow("some have been compacted");
+});
+
+test("any change is accepted until the app has committed input", async () => {
+  await createTopics(client, 2, ["rides", "ride-counts"]);
+  const version = (keyBy: string | null) =>
+    topology("fleet", ({ stream }) => {
+      const rides = stream(named("rides"));
+      const counts = (keyBy === null ? rides : rides.keyBy(keyBy, (_, key) => key!)).count("n");
+      counts.changes().map(String).to(named("ride-counts"));
+      return { counts };
+    });
+  {
+    await using app = await start(version(null));
+    await until(async () => (await client.admin().listGroupOffsets("fleet")).length === 2);
+    await expect(start(version("first"))).rejects.toMatchObject({ code: "APP_RUNNING" });
+    expect(app.counts.processed).toBe(0);
+  }
+  await send("rides", "");
+  expect(await version("first").plan(client)).toMatchObject({ isRefused: false, needsStop: true });
+  {
+    await using app = await start(version("first"));
+    await untilAll(app.tables.counts, 1);
+  }
+  expect(await read(client, "ride-counts")).toHaveLength(keys.length);
+  expect(await version("first").plan(client)).toMatchObject({ isRefused: false, needsStop: false });
+  for (const keyBy of [null, "second"]) {
+    expect((await version(keyBy).plan(client)).isRefused).toBe(true);
+  }
+});
+
+test("an instance stops if the app has started over before it joined the group", async () => {
+  await createTopics(client, 1, ["bids"]);
+  const counting = topology("auction", ({ stream }) => void stream(named("bids")).count("x"));
+  const keeping = topology("auction", ({ stream }) => void stream(named("bids")).toTable("x"));
+  const options = { clock: systemClock, timers: systemTimers, newSecret: () => "secret" };
+  const started = startInstance(planOf(counting), {
+    ...options,
+    client,
+    rng: systemRng,
+    stores: new MemoryStoreProvider("first"),
+    // An instance starts its queries after it has recorded its topology, and before it joins.
+    async startQueries() {
+      await prepareApp(client, planOf(keeping), options);
+      return { address: "", access: {} as never, close: async () => {} };
+    },
+  });
+  await expect(started.then((app) => app.stopped)).rejects.toThrow("while this instance was");
 });

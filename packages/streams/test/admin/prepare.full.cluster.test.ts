@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { type Admin, Client, type ClientApi, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { readMetadata } from "../../src/admin/metadata-topic.ts";
 import { describeApp, type PrepareOptions, prepareApp } from "../../src/admin/prepare.ts";
 import type { Plan } from "../../src/contracts/plan.ts";
 import { resetApp, type Sources, topology } from "../../src/index.ts";
@@ -90,7 +91,7 @@ describe.concurrent("prepareApp", () => {
     expect([...(results[0]?.partitionCounts.values() ?? [])]).toEqual([2, 2]);
     const described = await describeApp(client, plan);
     const sourceStarts = [{ topic: "lines", topicId: expect.any(String), offsets: [] }];
-    const expected = { ...described, sourceStarts, started: new Set() };
+    const expected = { ...described, sourceStarts, revision: 1, started: new Set() };
     for (const result of results) expect(result).toEqual(expected);
     const names = await topicsOf("race");
     expect(names).toEqual([
@@ -116,10 +117,11 @@ describe.concurrent("prepareApp", () => {
       counting("duel", ["x"]),
       planFor("duel", ({ stream }) => stream(lines).toTable("x")),
     ];
-    const results = await Promise.allSettled(plans.map((plan) => prepare(plan)));
-    expect(results.filter(({ status }) => status === "rejected")).toMatchObject([
-      { reason: { code: "TOPOLOGY_CHANGED" } },
-    ]);
+    const prepared = await Promise.all(plans.map((plan) => prepare(plan)));
+    // Neither has had input, so the later one starts over, and the other may not run.
+    const revisions = prepared.map(({ revision }) => revision);
+    const metadata = await readMetadata(client, "duel");
+    expect(revisions.filter((each) => each >= (metadata?.revisionMin ?? 0))).toHaveLength(1);
     await resetApp(client, "duel");
     expect(await topicsOf("duel")).toEqual([]);
   });

@@ -141,6 +141,11 @@ export function currentGenerationsIn(text: string): Map<string, number> {
   return new Map(current.map(([id, { generation }]) => [id, generation]));
 }
 
+/** Returns the offset at which the app began to read a source, from its committed text. */
+export function firstOffsetIn(text: string): number {
+  return decodeEntries(text).firstOffset;
+}
+
 /** Whether records or watermarks lie between two positions. */
 export function isBefore(a: Position, b: Position): boolean {
   if (a.offset !== b.offset) return a.offset < b.offset;
