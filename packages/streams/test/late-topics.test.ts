@@ -59,3 +59,25 @@ test("a topic for late records must fit them, and must not feed the window", () 
   );
   expect(loop).toThrow("late again forever");
 });
+
+test.each([
+  { title: "long after its window", partnerMs: 51, timeMs: 50 },
+  { title: "after its partner has expired", partnerMs: 72, timeMs: 80 },
+  { title: "although a partner is still buffered", partnerMs: 80, timeMs: 75 },
+])("a left join gives no result for a record that arrives $title", async (each) => {
+  const out = { ...notes, name: "out" } as const;
+  const app = topology("app", ({ stream }) => {
+    const options = { name: "pairs", withinMs: 10, graceMs: 2, late: { left: late } };
+    stream(sales)
+      .leftJoin(stream(notes), (_sale, note) => note ?? "unmatched", options)
+      .to(out);
+  });
+  const driver = testDriver(app);
+  await driver.send(notes, { key: "k", value: "note", timestampMs: each.partnerMs });
+  await driver.send(notes, { key: "other", value: "note", timestampMs: 100 });
+  await driver.send(sales, sale(each.timeMs));
+  await driver.advanceTime(1_000);
+  expect(driver.read(out)).toEqual([]);
+  expect(driver.read(late)).toMatchObject([sale(each.timeMs)]);
+  expect(driver.counts).toMatchObject({ late: 1, unmatched: 0 });
+});

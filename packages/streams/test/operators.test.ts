@@ -104,10 +104,10 @@ describe("aggregations", () => {
     expect(await run(define).a("k=x@5 j=y@1 k=z@3")).toBe("k=x@5 j=y@1 k=xz@5");
   });
 
-  test("skip and count null keys and values", async () => {
+  test("skip and count null values, also without a key", async () => {
     const app = run(define);
-    expect(await app.a("-=x@1 k=-@2")).toBe("");
-    expect(app.driver.counts).toMatchObject({ nullKey: 1, nullValue: 1 });
+    expect(await app.a("-=-@1 k=-@2")).toBe("");
+    expect(app.driver.counts).toMatchObject({ nullKey: 0, nullValue: 2 });
   });
 
   test("start from the initial value after a null result", async () => {
@@ -266,8 +266,8 @@ describe("joins of two streams", () => {
     expect(await app.b("j=z@136 j=z@500")).toBe("k=x&null@120");
   });
 
-  test("emit an unmatched record at once if it has no key or is late", async () => {
-    expect(await left().a("-=x@1 j=y@100 k=z@2")).toBe("-=x&null@1 k=z&null@2");
+  test("emit an unmatched record at once if it has no key, and never if it is late", async () => {
+    expect(await left().a("-=x@1 j=y@100 k=z@2")).toBe("-=x&null@1");
   });
 });
 

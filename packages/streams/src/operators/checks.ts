@@ -15,8 +15,13 @@ export function dropsNullValue(context: OperatorContext, message: Message): bool
   return true;
 }
 
-export function dropsNull(context: OperatorContext, message: Message): boolean {
-  return dropsNullKey(context, message) || dropsNullValue(context, message);
+/** Throws if the message has no key, because a result that is kept by key would lack it. */
+export function requireKey({ key }: Message): void {
+  if (key !== null) return;
+  throw new TypeError(
+    "The record has no key, but this operator keeps its state by key. Give it one with keyBy, " +
+      "or remove such records first with `filter((_, key) => key !== null)`.",
+  );
 }
 
 /** Returns the result of a callback, and throws if it is a promise. */

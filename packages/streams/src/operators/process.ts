@@ -9,7 +9,7 @@ import {
 } from "../contracts/operator.ts";
 import type { Processor, ProcessorContext } from "../types/state.ts";
 import type { Meta } from "../types/stream.ts";
-import { checkedTime, checkSynchronous, dropsNullKey } from "./checks.ts";
+import { checkedTime, checkSynchronous, requireKey } from "./checks.ts";
 import { type Codec, stateKey } from "./codecs.ts";
 import { noHeaders } from "./headers.ts";
 import type { OperatorFactory } from "./stateless.ts";
@@ -51,7 +51,7 @@ export function runProcessor(
     return {
       schedule: { delayMs: 0, onDue },
       process(message) {
-        if (dropsNullKey(context, message)) return;
+        requireKey(message);
         const { timeMs } = message.meta;
         store.advanceTime(timeMs);
         if (scope.hasOnTimer && timeMs > store.timeMs) waiting.add(message);

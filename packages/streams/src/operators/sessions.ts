@@ -13,7 +13,7 @@ import {
   unrepeatableKey,
 } from "../contracts/operator.ts";
 import type { SessionWindows, WindowBounds } from "../types/stream.ts";
-import { checkedResult, dropsNull } from "./checks.ts";
+import { checkedResult, dropsNullValue, requireKey } from "./checks.ts";
 import { stateKey } from "./codecs.ts";
 import { noHeaders } from "./headers.ts";
 import type { Aggregator, KeyedStore } from "./tables.ts";
@@ -59,7 +59,8 @@ export class SessionOperator implements Operator {
   }
 
   process(message: Message): void {
-    if (dropsNull(this.#context, message)) return;
+    if (dropsNullValue(this.#context, message)) return;
+    requireKey(message);
     const { windows, keys, values } = this.#aggregation;
     const { timeMs } = message.meta;
     this.#store.advanceTime(timeMs);

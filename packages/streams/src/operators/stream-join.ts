@@ -59,6 +59,11 @@ export class StreamJoinOperator implements Operator {
     if (dropsNullValue(this.#context, message)) return;
     if (message.key === null) return this.#emitUnmatched(message);
     this.#store.advanceTime(message.meta.timeMs);
+    if (message.meta.timeMs < this.#oldestMs) {
+      this.#context.drop("late");
+      // A late record can still find partners, but a left join has already reported its results.
+      if (this.#join.isLeftJoin) return;
+    }
     if (isLeft) this.#processLeft(message);
     else this.#processRight(message);
   }
@@ -69,12 +74,13 @@ export class StreamJoinOperator implements Operator {
     const { timeMs, headers } = message.meta;
     const encodedKey = keys.encode(message);
     const partners = this.#find(rightSide + encodedKey, timeMs - beforeMs, timeMs + afterMs);
+    const isUnmatched = this.#join.isLeftJoin && partners.length === 0;
+    // The partner may have expired, or be delayed too, so the join cannot say that there is none.
+    if (isUnmatched && this.#hasClosed(timeMs)) return this.#context.drop("late");
     const needsPartner = !this.#join.isLeftJoin && partners.length === 0;
     const id = this.#add(leftSide + encodedKey, { values: leftValues, needsPartner }, message);
-    if (this.#join.isLeftJoin && partners.length === 0) {
-      const unmatchedKey = id === null ? null : this.#unmatchedKey({ id, timeMs });
-      if (unmatchedKey === null) this.#emitUnmatched(message);
-      else this.#store.put(unmatchedKey, this.#encodeUnmatched(message));
+    if (isUnmatched && id !== null) {
+      this.#store.put(this.#unmatchedKey({ id, timeMs }), this.#encodeUnmatched(message));
     }
     for (const partner of partners) {
       const result = joiner(value, rightValues.decode(partner.text), key);
@@ -104,17 +110,14 @@ export class StreamJoinOperator implements Operator {
     return this.#store.timeMs - beforeMs - afterMs - graceMs;
   }
 
-  /** Buffers a record and returns its id, or counts it as late and returns null. */
+  /** Buffers a record and returns its id, or returns null if it has expired. */
   #add(
     list: string,
     { values, needsPartner }: { readonly values: Codec; readonly needsPartner: boolean },
     { value, original, meta: { timeMs } }: Message,
   ): string | null {
-    if (timeMs >= this.#oldestMs) {
-      return this.#buffer.add(list, { timeMs, text: values.encode(value, original) }, needsPartner);
-    }
-    this.#context.drop("late");
-    return null;
+    if (timeMs < this.#oldestMs) return null;
+    return this.#buffer.add(list, { timeMs, text: values.encode(value, original) }, needsPartner);
   }
 
   /**
@@ -126,15 +129,18 @@ export class StreamJoinOperator implements Operator {
   }
 
   #markMatched(record: StoredRecord): void {
+    if (this.#hasClosed(record.timeMs)) return;
     const key = this.#unmatchedKey(record);
-    if (key !== null && this.#store.get(key) !== undefined) this.#store.delete(key);
+    if (this.#store.get(key) !== undefined) this.#store.delete(key);
   }
 
-  /** Returns the scheduled key of an unmatched left record, or null if its window has closed. */
-  #unmatchedKey({ id, timeMs }: Pick<StoredRecord, "id" | "timeMs">): string | null {
-    const endMs = timeMs + this.#join.afterMs;
-    const hasClosed = endMs + this.schedule.delayMs <= this.#store.timeMs;
-    return hasClosed ? null : scheduledKey(endMs, unmatched + id);
+  /** Whether the window of a left record with this time has closed. */
+  #hasClosed(timeMs: number): boolean {
+    return timeMs + this.#join.afterMs + this.schedule.delayMs <= this.#store.timeMs;
+  }
+
+  #unmatchedKey({ id, timeMs }: Pick<StoredRecord, "id" | "timeMs">): string {
+    return scheduledKey(timeMs + this.#join.afterMs, unmatched + id);
   }
 
   #expire(entry: ScheduledEntry): void {

@@ -4,7 +4,7 @@
 import { SerializationError } from "@sordini/client";
 import type { Keyed, Message, OperatorContext, Store } from "../contracts/operator.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
-import { checkedResult, dropsNull, dropsNullKey, dropsNullValue } from "./checks.ts";
+import { checkedResult, dropsNullKey, dropsNullValue, requireKey } from "./checks.ts";
 import {
   type Codec,
   decodeTimed,
@@ -68,7 +68,9 @@ export function storeLatest({ definition, keys, values }: KeyedStore): OperatorF
     return {
       schedule: history?.schedule,
       process(message) {
-        if (dropsNullKey(context, message)) return;
+        // A source table has no step before it that could remove such a record.
+        if (definition.isSourceTable && dropsNullKey(context, message)) return;
+        requireKey(message);
         const { key, keyBytes, value, original, meta } = message;
         const entryKey = stateKey(keys.encode(message));
         const entry = store.get(entryKey);
@@ -93,7 +95,8 @@ export function aggregateByKey(
     return {
       schedule: history?.schedule,
       process(message) {
-        if (dropsNull(context, message)) return;
+        if (dropsNullValue(context, message)) return;
+        requireKey(message);
         const { key, keyBytes } = message;
         const entryKey = stateKey(keys.encode(message));
         const entry = store.get(entryKey);

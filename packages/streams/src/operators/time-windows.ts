@@ -10,7 +10,7 @@ import {
   scheduledKey,
 } from "../contracts/operator.ts";
 import type { TimeWindows, WindowMeta } from "../types/stream.ts";
-import { checkedResult, checkedTime, dropsNull } from "./checks.ts";
+import { checkedResult, checkedTime, dropsNullValue, requireKey } from "./checks.ts";
 import { decodeTimed, encodeTimed } from "./codecs.ts";
 import { noHeaders } from "./headers.ts";
 import type { Aggregator, KeyedStore } from "./tables.ts";
@@ -40,7 +40,8 @@ export class TimeWindowOperator implements Operator {
   }
 
   process(message: Message): void {
-    if (dropsNull(this.#context, message)) return;
+    if (dropsNullValue(this.#context, message)) return;
+    requireKey(message);
     const { sizeMs, advanceMs, graceMs } = this.#aggregation.windows;
     const { timeMs } = message.meta;
     checkedTime(timeMs + sizeMs, "The end of a window");

@@ -41,9 +41,9 @@ declare const keyType: unique symbol;
 /**
  * An unbounded sequence of records. To branch, use a stream twice.
  *
- * Aggregations and joins drop and count the records whose key or value is null, except that
- * `leftJoin` keeps a left record without a key. They treat an undefined value as null. Storing an
- * undefined value or writing it to a topic fails the record.
+ * A record without a key fails in an aggregation, `toTable` or `process`. As in SQL, joins drop and
+ * count it, except that `leftJoin` keeps a left record. Aggregations and joins drop and count null
+ * and undefined values. Storing an undefined value or writing it to a topic fails the record.
  *
  * A `name` identifies an operator's state and its internal topic, so it must stay the same across
  * deployments. It consists of ASCII letters, digits, ".", "_" and "-". An operator throws
@@ -228,8 +228,9 @@ export interface JoinWindow {
   readonly withinMs: number | { readonly before: number; readonly after: number };
   /**
    * How long to wait for out-of-order records. A record is buffered until the join's event time is
-   * more than `before + after + graceMs` past the record's. One that arrives after that is counted
-   * as late, and is only joined with what is still buffered.
+   * more than `before + after + graceMs` past the record's. One that arrives after that is late.
+   * `join` still joins it with what is buffered, and `leftJoin` gives no result. In a `leftJoin`, a
+   * left record without a partner is late as soon as it is more than `after + graceMs` behind.
    */
   readonly graceMs: number;
 }

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.*;
+import java.util.function.Predicate;
 import org.apache.kafka.common.serialization.*;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.*;
@@ -47,9 +48,8 @@ public class StreamsOracle {
     settings.put("statestore.cache.max.bytes", 0);
     settings.put("default.key.serde", Serdes.StringSerde.class);
     settings.put("default.value.serde", Serdes.StringSerde.class);
-    if (adjustments.contains("unmatched-timing")) {
-      settings.put("processor.wrapper.class", PunctualLeftJoins.class);
-    }
+    settings.put("processor.wrapper.class", AdjustedJoins.class);
+    settings.put("adjustments", adjustments);
     builder = new StreamsBuilder(new TopologyConfig(new StreamsConfig(settings)));
     for (JsonNode node : testCase.get("nodes")) add(new Node(node));
     try (var driver = new TopologyTestDriver(builder.build(), settings)) {
@@ -259,24 +259,78 @@ public class StreamsOracle {
     }
   }
 
-  /**
-   * Turns off the shortcuts that make a left join emit an unmatched record before or after its
-   * window and grace period end. Kafka has no setting for them, so this edits the join's clock.
-   */
-  public static class PunctualLeftJoins extends NoOpProcessorWrapper {
+  /** Wraps both sides of each join of two streams, whose rules Kafka has no settings for. */
+  public static class AdjustedJoins extends NoOpProcessorWrapper {
+    /** The time of each join, by the clock that its two sides share. */
+    final Map<Object, Long> times = new IdentityHashMap<>();
+    /** By names such as "n4-this". */
+    final Map<String, JoinSide> sides = new HashMap<>();
+    Set<?> adjustments;
+
+    public void configure(Map<String, ?> settings) {
+      adjustments = (Set<?>) settings.get("adjustments");
+    }
+
     public <A, B, C, D> WrappedProcessorSupplier<A, B, C, D> wrapProcessorSupplier(
         String name, ProcessorSupplier<A, B, C, D> supplier) {
-      if (!name.endsWith("-this-join") && !name.endsWith("-other-join")) {
+      if (!name.matches(".*-(this|other)-(join|windowed)")) {
         return ProcessorWrapper.asWrapped(supplier);
       }
-      long graceMs = new Field(supplier, "joinGraceMs").get();
+      String side = name.replaceAll("-outer|-join|-windowed", "");
       return ProcessorWrapper.asWrapped(new ProcessorSupplier<>() {
         public Set<StoreBuilder<?>> stores() { return supplier.stores(); }
-        public Processor<A, B, C, D> get() { return new PunctualJoin<>(supplier.get(), graceMs); }
+
+        public Processor<A, B, C, D> get() {
+          var own = supplier.get();
+          if (name.endsWith("-windowed")) {
+            if (!adjustments.contains("late-in-left-join")) return own;
+            return new Guarded<>(own, record -> !sides.get(side).hides(record));
+          }
+          sides.put(side, new JoinSide(supplier, own, times));
+          if (!adjustments.contains("unmatched-timing")) return own;
+          return new PunctualJoin<>(own, new Field(supplier, "joinGraceMs").<Long>get());
+        }
       });
     }
   }
 
+  record Guarded<A, B, C, D>(Processor<A, B, C, D> next, Predicate<Record<A, B>> accepts)
+      implements Processor<A, B, C, D> {
+    public void init(ProcessorContext<C, D> context) { next.init(context); }
+
+    public void process(Record<A, B> record) {
+      if (accepts.test(record)) next.process(record);
+    }
+  }
+
+  /** Finds the late records of one side of a left join, before Kafka buffers and joins them. */
+  record JoinSide(Object supplier, Object join, Map<Object, Long> times) {
+    boolean hides(Record<?, ?> record) {
+      boolean isLeftJoin = new Field(join, "outerJoinStore").<Optional<?>>get().isPresent();
+      return isLeftJoin && record.key() != null && record.value() != null && isLate(record);
+    }
+
+    boolean isLate(Record<?, ?> record) {
+      long atMs = record.timestamp();
+      long timeMs = times.merge(new Field(join, "sharedTimeTracker").get(), atMs, Math::max);
+      long beforeMs = new Field(supplier, "joinBeforeMs").get();
+      long afterMs = new Field(supplier, "joinAfterMs").get();
+      long graceMs = new Field(supplier, "joinGraceMs").get();
+      if (atMs + afterMs + graceMs >= timeMs) return false;
+      if (atMs + beforeMs + afterMs + graceMs < timeMs) return true;
+      if (!new Field(supplier, "outer").<Boolean>get()) return false;
+      WindowStore<Object, ?> others = new Field(join, "otherWindowStore").get();
+      long fromMs = Math.max(0, atMs - beforeMs);
+      try (var partners = others.fetch(record.key(), fromMs, atMs + afterMs)) {
+        return !partners.hasNext();
+      }
+    }
+  }
+
+  /**
+   * Turns off the shortcuts that make a left join emit an unmatched record before or after its
+   * window and grace period end, by editing the join's clock.
+   */
   record PunctualJoin<A, B, C, D>(Processor<A, B, C, D> join, long graceMs)
       implements Processor<A, B, C, D> {
     public void init(ProcessorContext<C, D> context) { join.init(context); }

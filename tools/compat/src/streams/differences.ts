@@ -152,6 +152,20 @@ export const differences: readonly Difference[] = [
     },
   },
   {
+    name: "late-in-left-join",
+    description:
+      "A late record gives no result in a left join of two streams. A left record is also " +
+      "late if its window has closed and it finds no partner. Kafka Streams joins a late record " +
+      "with what is still buffered, or emits it as unmatched.",
+    appliesTo: ({ node }) => node.op === "streamJoin" && node.isLeft,
+    example: {
+      nodes: joinOf({ ...join, isLeft: true }),
+      records: records("right b 100", "left a 1"),
+      kafka: ["step 1: a=1?out at 1"],
+      sordini: [],
+    },
+  },
+  {
     name: "unmatched-order",
     description:
       "A left join of two streams emits the unmatched records whose windows a record has closed " +

@@ -59,6 +59,11 @@ function outputTopic(id: string) {
   return { name: `${id}-output`, key: string, value: json<Observed>() } as const;
 }
 
+/** Kafka Streams drops a record without a key where Sordini would fail it. */
+function withKeys(stream: TextStream): TextStream {
+  return stream.filter((_value, key) => key !== null);
+}
+
 class Builder {
   readonly #sources: Sources;
   readonly #streams = new Map<string | undefined, TextStream>();
@@ -94,7 +99,7 @@ class Builder {
       case "table":
         return this.#sources.table(inputTopic(node.id));
       case "toTable":
-        return stream.toTable(node.id);
+        return withKeys(stream).toTable(node.id);
       case "tableMap":
         return table.map(map);
       case "tableFilter":
@@ -103,8 +108,8 @@ class Builder {
         if (node.isLeft) return table.leftJoin(otherTable, joinOrDelete);
         return table.join(otherTable, joinOrDelete);
       case "aggregate":
-        if (node.aggregator === "count") return stream.count(node.id).map(String);
-        return stream.aggregate<string>(node.id, () => "", add);
+        if (node.aggregator === "count") return withKeys(stream).count(node.id).map(String);
+        return withKeys(stream).aggregate<string>(node.id, () => "", add);
       default:
         throw new Error(`The operator ${node.op} does not return a table`);
     }
@@ -164,7 +169,7 @@ class Builder {
   }
 
   #aggregateWindows(node: CaseNode & (TimeWindow | SessionWindow)): Windows {
-    const { stream } = this.#inputsOf(node);
+    const stream = withKeys(this.#inputsOf(node).stream);
     const { add, merge } = callbacksOf(node);
     const { id, aggregator, graceMs } = node;
     if (node.op === "sessionWindow") {
