@@ -19,6 +19,8 @@ export const recordHeaders: Readonly<Record<string, string>> = {
   [jobIdHeader]: "The id of a job that was added with an id or a delay, or that was copied.",
   [jobBatchHeader]: "The scheduler's batch of a tick, which tells the tick from a copy of it.",
   [jobTickHeader]: "When a run of a repeating job was due, in milliseconds since 1970.",
+  "sordini.late.*":
+    "The `operator`, event `time`, join `side` and source `topic` of a late record of Streams.",
   "sordini.refused-time": "The event time that Streams has refused, in a topic for late records.",
   "sordini.owner": "The principal whose limits an entry in an internal topic counts against.",
   "sordini.registry": "Tells Sordini's records in `_schemas` from those of another registry.",

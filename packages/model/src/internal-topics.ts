@@ -10,6 +10,11 @@ export function statusTopicOf(app: string): string {
   return app + statusSuffix;
 }
 
+/** Returns the name of the topic in which a Streams app keeps late records by default. */
+export function lateTopicOf(app: string): string {
+  return `${app}-streams-late`;
+}
+
 /** Returns the sorted names of the Streams apps whose status topic is among `topics`. */
 export function appsAmong(topics: readonly { readonly name: string }[]): string[] {
   return topics
@@ -20,6 +25,6 @@ export function appsAmong(topics: readonly { readonly name: string }[]): string[
 
 /** Whether a topic is named like an internal topic of the Streams app `app`. */
 export function isNamedAfterApp(topic: string, app: string): boolean {
-  if (topic === `${app}-metadata` || topic === statusTopicOf(app)) return true;
+  if ([`${app}-metadata`, statusTopicOf(app), lateTopicOf(app)].includes(topic)) return true;
   return topic.startsWith(app) && /^-.+-(changelog|repartition)$/.test(topic.slice(app.length));
 }

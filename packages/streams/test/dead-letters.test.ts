@@ -8,9 +8,10 @@ const compacted = { "cleanup.policy": "compact" };
 const small = { "max.message.bytes": "1000" };
 
 const repeater = topology("app", ({ stream }) => {
-  const counts = stream(input).count("counts");
+  const hasKey = (_value: unknown, key: unknown) => key !== null;
+  const counts = stream(input).filter(hasKey).count("counts");
   const texts = stream(input).map((length) => "é".repeat(Number(length)));
-  texts.toTable("texts");
+  texts.filter(hasKey).toTable("texts");
   texts.keyBy("all", () => "all");
   texts.to(output);
   return { counts };

@@ -40,8 +40,8 @@ export function checkApps({ apps = [] }: FeatureFacts): Finding[] {
     ...finding("apps-dropping-records", dropping, {
       message: `Streams apps have recently dropped late records: ${listed(dropping)}`,
       advice:
-        "Find the operator with `sordini streams describe`. Raise its `graceMs`, or keep such " +
-        "records in a `late` topic.",
+        "Find the operator with `sordini streams describe`. Raise its `graceMs`, or handle such " +
+        "records with a `late` topic. Without one, `<app>-streams-late` keeps them for 30 days.",
     }),
     ...finding("apps-failing", failing, {
       message: `Instances of Streams apps have recently stopped with an error: ${listed(failing)}`,

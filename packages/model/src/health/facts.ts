@@ -265,7 +265,7 @@ export interface AppFacts {
   readonly hasCrashed: boolean;
   /** True if an error has recently stopped an instance, or refused its start. */
   readonly hasFailed: boolean;
-  /** True if it has recently dropped late records that no topic keeps. */
+  /** True if it has recently dropped late records for which it names no `late` topic. */
   readonly hasDropped: boolean;
   /** True if it has recently written to a late topic or to its dead-letter topic. */
   readonly hasDiverted: boolean;

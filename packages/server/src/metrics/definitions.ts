@@ -113,7 +113,7 @@ const apps = {
     ["streams_app"],
   ),
   sordini_streams_app_dropping: gauge(
-    "1 if the app has recently dropped late records that no late topic keeps.",
+    "1 if the app has recently dropped late records without a late option.",
     ["streams_app"],
   ),
   sordini_streams_app_records: gauge(

@@ -1,6 +1,6 @@
 // A description is what tools show of a topology. Other apps find their writers in it.
 
-import { statusTopicOf } from "@sordini/model/internal-topics";
+import { lateTopicOf, statusTopicOf } from "@sordini/model/internal-topics";
 import * as v from "valibot";
 import type { Plan, PlanNode } from "../contracts/plan.ts";
 import { reachable } from "../reachable.ts";
@@ -169,6 +169,7 @@ export function internalTopicsIn(
     ...stores.map(({ changelogTopic }) => changelogTopic),
     ...nodes.filter(({ kind }) => kind === "repartition").map(({ label }) => label),
     ...retired.map(({ topic }) => topic),
+    lateTopicOf(app),
     statusTopicOf(app),
     metadataTopicOf(app),
   ];

@@ -1,5 +1,6 @@
 import { counted } from "@sordini/base";
 import { type ClientApi, SordiniError } from "@sordini/client";
+import { lateTopicOf } from "@sordini/model/internal-topics";
 import * as v from "valibot";
 import { invalidOption, listed, StreamsError } from "../errors.ts";
 import {
@@ -190,7 +191,7 @@ async function checkMayDelete(
   );
 }
 
-/** Returns the app's changelog, repartition and status topics that still exist. */
+/** Returns the app's changelog, repartition, status and late topics that still exist. */
 async function findOwnTopics(client: ClientApi, metadata: AppMetadata): Promise<string[]> {
   const recorded = internalTopicsOf(metadata.app, metadata.manifest).map(({ name }) => name);
   const own = [...(await findTopics(client, recorded)).keys()];
@@ -206,5 +207,7 @@ async function findOwnTopics(client: ClientApi, metadata: AppMetadata): Promise<
     const ends = await client.admin().listOffsets([name], "latest");
     if (!conflicts.has(name) && ends.every(({ offset }) => offset === 0)) own.push(name);
   }
+  // The metadata does not name this topic, because earlier versions would refuse such an entry.
+  if (existing.has(lateTopicOf(metadata.app))) own.push(lateTopicOf(metadata.app));
   return own.sort();
 }

@@ -1,11 +1,12 @@
 import type { ConfigEntry } from "@sordini/client";
 import { deleteRetentionMsMin } from "../contracts/store.ts";
 
-export type TopicKind = "changelog" | "repartition" | "status" | "metadata";
+export type TopicKind = "changelog" | "repartition" | "status" | "metadata" | "late";
 
 type Settings = Readonly<Record<string, string>>;
 
 const mebibyte = 1 << 20;
+const lateRetentionMs = 30 * 24 * 3_600_000;
 const longMax = "9223372036854775807";
 
 const neverExpires: Settings = { "retention.ms": "-1", "retention.bytes": "-1" };
@@ -17,6 +18,7 @@ const requiredSettings: Readonly<Record<TopicKind, Settings>> = {
   // The instances delete the records of a repartition topic once they have processed them.
   repartition: { "cleanup.policy": "delete", ...neverExpires },
   metadata: { "cleanup.policy": "delete", ...neverExpires },
+  late: { "cleanup.policy": "delete" },
 };
 
 /** The settings that override the brokers' defaults at creation. An operator may change them. */
@@ -50,6 +52,7 @@ const metadataSignature = { key: "max.message.bytes", value: "4194371" } as cons
 export function settingsOf(kind: TopicKind): Settings {
   const settings = { ...initialSettings, ...requiredSettings[kind] };
   if (kind === "status") return { ...settings, ...statusSettings };
+  if (kind === "late") return { ...settings, "retention.ms": `${lateRetentionMs}` };
   if (kind !== "metadata") return settings;
   return { ...settings, [metadataSignature.key]: metadataSignature.value };
 }

@@ -143,6 +143,11 @@ export interface OperatorNode extends NodeBase {
   /** The stores of other nodes that the node reads. */
   readonly reads: readonly string[];
   readonly time?: TimeUse | undefined;
+  /**
+   * Encodes the late messages of each input for the app's own late topic, and throws if it cannot.
+   * An input has no entry if it has no late messages, or if the user has named a topic for them.
+   */
+  readonly lateEncoders?: readonly (((message: Message) => OutputRecord) | undefined)[];
   create(context: OperatorContext): Operator;
 }
 

@@ -137,6 +137,7 @@ export interface Checkpoint {
   /** What the readers of the task's sinks must know, by source topic. */
   readonly notes: ReadonlyMap<string, ChainFields>;
   readonly deadLetters: readonly DeadLetter[];
+  readonly lateRecords: readonly LateRecord[];
   readonly counts: RecordCounts;
   readonly nodeCounts: CountsByNode;
   /** Tells the task that the stores contain the changes, so that it can forget them. */
@@ -204,6 +205,16 @@ export interface Output {
   readonly sink: SinkNode;
   readonly record: OutputRecord;
   readonly origin: OriginId;
+}
+
+/** A late record for the app's own late topic. */
+export interface LateRecord {
+  /** The operator that has dropped it. */
+  readonly node: PlanNode;
+  readonly origin: OriginId;
+  /** Null if it could not be encoded, for the reason in `error`. */
+  readonly record: OutputRecord | null;
+  readonly error?: unknown;
 }
 
 export interface DeadLetter {

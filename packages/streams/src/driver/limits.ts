@@ -1,3 +1,4 @@
+import { lateTopicOf } from "@sordini/model/internal-topics";
 import { systemClock } from "@sordini/platform/system";
 import { settingsOf } from "../admin/topic-settings.ts";
 import type { Plan } from "../contracts/plan.ts";
@@ -41,6 +42,7 @@ export function checkConfigs(
 
 function defaultsOf(plan: Plan, deadLetterTopic: string | null): Map<string, TopicSettings> {
   const defaults = new Map<string, TopicSettings>();
+  defaults.set(lateTopicOf(plan.name), settingsOf("late"));
   if (deadLetterTopic !== null) defaults.set(deadLetterTopic, brokerDefaults);
   for (const { nodes, stores } of plan.subtopologies) {
     for (const { changelogTopic } of stores) defaults.set(changelogTopic, settingsOf("changelog"));

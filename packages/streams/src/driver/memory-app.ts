@@ -1,10 +1,11 @@
+import { lateTopicOf } from "@sordini/model/internal-topics";
 import { Chains } from "../chains/chains.ts";
 import type { ChainSnapshot } from "../chains/follower.ts";
 import { livesOf } from "../admin/manifest.ts";
 import type { PartLives } from "../contracts/parts.ts";
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import type { LocalStore, StateAccess, StorePartition } from "../contracts/store.ts";
-import type { DeadLetter, WriteLimits } from "../contracts/task.ts";
+import type { DeadLetter, LateRecord, WriteLimits } from "../contracts/task.ts";
 import type { PositionedCheckpoint } from "../task/replay/replaying-task.ts";
 import { type RecordFailedError, StreamsError } from "../errors.ts";
 import { deadLetterRecordOf } from "../task/dead-letters.ts";
@@ -96,6 +97,7 @@ export class MemoryApp implements StateAccess {
       if (node.kind === "sink") this.#state.topicNamed(node.topicName);
     }
     if (deadLetterTopic !== null) this.#state.topicNamed(deadLetterTopic);
+    this.#state.topicNamed(lateTopicOf(plan.name), 1);
     const readers = Array.from(
       plan.tables,
       ([name, table]) => [name, table.createReader(this)] as const,
@@ -253,7 +255,7 @@ export class MemoryApp implements StateAccess {
   }
 
   #publish(
-    { outputs, watermarks, deadLetters, counts }: PositionedCheckpoint,
+    { outputs, watermarks, deadLetters, lateRecords, counts }: PositionedCheckpoint,
     partition: number,
   ): void {
     for (const { sink, record } of outputs) {
@@ -267,7 +269,14 @@ export class MemoryApp implements StateAccess {
       this.#topic(topic).append({ ...record, timestampMs: 0 });
     }
     for (const letter of deadLetters) this.#addDeadLetter(letter, partition);
+    for (const late of lateRecords) this.#addLateRecord(late, partition);
     this.#counts = addCounts(this.#counts, counts);
+  }
+
+  #addLateRecord({ record, origin }: LateRecord, partition: number): void {
+    const name = lateTopicOf(this.#name);
+    if (record === null || this.#limits.of(name).check(record, origin, partition) !== null) return;
+    this.#topic(name).append({ ...record, timestampMs: 0 });
   }
 
   #addDeadLetter(letter: DeadLetter, partition: number): void {

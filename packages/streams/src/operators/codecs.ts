@@ -28,11 +28,14 @@ export const jsonValues: Codec = {
   decode: parseExtended,
 };
 
+/** Describes the codec whose text is the output of a serde, in Base64. */
+export const serdeValuesDescription = "values from a serde";
+
 export function valueCodecOf(serde: AnySerde | undefined): Codec {
   if (serde === undefined) return jsonValues;
   if (serde.preparation !== undefined) return schemaValues(serde);
   return {
-    description: "values from a serde",
+    description: serdeValuesDescription,
     encode: (value) => bufferOf(serializeWith(serde, value)).toString("base64"),
     decode: (text) => payloadOf(serde).deserialize(new Uint8Array(Buffer.from(text, "base64"))),
   };

@@ -4,6 +4,7 @@ import type { StoreDefinition, Subtopology } from "../contracts/plan.ts";
 import type { ChangelogEnd, StoreChanges } from "../contracts/store.ts";
 import {
   type CheckedRecord,
+  type LateRecord,
   type WriteLimits,
   type OriginId,
   originIdOf,
@@ -16,9 +17,17 @@ import type { RefusedRecord } from "./failures.ts";
 
 export interface CheckpointWriterOptions {
   readonly deadLetterTopic: string | null;
+  readonly lateTopic: LateTarget;
   readonly limits: WriteLimits;
   /** Whether to find out which record the brokers have refused. */
   readonly tracesRecords: boolean;
+}
+
+/** The app's own topic for late records. */
+export interface LateTarget {
+  readonly name: string;
+  /** Returns why a record of the task of `partition` cannot be written now, or null. */
+  check(late: LateRecord, partition: number): unknown;
 }
 
 interface TaskCheckpoint {
@@ -45,6 +54,12 @@ export class CheckpointWriter {
    * transaction is aborted.
    */
   refused: (Write & Pick<TaskCheckpoint, "task">) | null = null;
+  /** Whether the transaction has any late record. */
+  hasLateRecords = false;
+  /** How many of them the brokers have not acknowledged. */
+  pendingLateRecords = 0;
+  /** For each late record that was left out, the reason. */
+  readonly lateErrors: unknown[] = [];
   readonly #context: Pick<InstanceContext, "app" | "timers">;
   readonly #options: CheckpointWriterOptions;
   #recordsInTick = 0;
@@ -97,6 +112,23 @@ export class CheckpointWriter {
       const limit = this.#options.limits.of(topic);
       const record = deadLetterRecordOf(letter, { group: this.#context.app, partition, limit });
       yield { topic, record, origin: originIdOf(letter.origin), partition, isDeadLetter: true };
+    }
+    yield* this.#lateWrites(checkpoint.lateRecords, partition);
+  }
+
+  *#lateWrites(lateRecords: readonly LateRecord[], partition: number): Generator<Write> {
+    const { lateTopic } = this.#options;
+    const onStored = () => void this.pendingLateRecords--;
+    for (const late of lateRecords) {
+      const { record, origin } = late;
+      const error = lateTopic.check(late, partition);
+      if (record === null || error !== null) {
+        this.lateErrors.push(error);
+        continue;
+      }
+      this.hasLateRecords = true;
+      this.pendingLateRecords++;
+      yield { topic: lateTopic.name, record, origin, partition, onStored };
     }
   }
 

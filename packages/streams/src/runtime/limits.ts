@@ -46,6 +46,10 @@ export const trimIntervalMs = 30_000;
 export const repartitionHistoryMsMax = 7 * 24 * 3_600_000;
 /** The shortest time between two warnings about late records. */
 export const lateWarningIntervalMs = 60_000;
+/** How long a commit waits for the app's own late topic to be created, or to have a leader. */
+export const lateTopicWaitMs = 5_000;
+/** How long that topic is left out of the transactions after it has failed. */
+export const lateTopicPauseMs = 60_000;
 /** The shortest time between two warnings about results that are older than a topic's retention. */
 export const expiredWarningIntervalMs = 3_600_000;
 /** How often an app with stores commits even its idle tasks. */

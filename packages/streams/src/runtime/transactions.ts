@@ -18,6 +18,7 @@ import { backOff, type InstanceContext } from "./context.ts";
 import { countPartitions } from "./current-partitions.ts";
 import { causeOf, isRecordError, refusedError } from "./failures.ts";
 import type { KeyAgreement } from "./key-agreement.ts";
+import type { LateTopic } from "./late-topic.ts";
 import type { LimitWatcher } from "./limit-watcher.ts";
 
 export interface TransactionsOptions {
@@ -27,6 +28,9 @@ export interface TransactionsOptions {
   readonly admin: Admin;
   readonly copies: CommitCopies;
   readonly deadLetterTopic: string | null;
+  readonly lateTopic: LateTopic;
+  /** Called after a commit, with the reason for each late record that it has left out. */
+  readonly onLateErrors: (errors: readonly unknown[]) => void;
   readonly limitWatcher: LimitWatcher;
   readonly agreement: KeyAgreement;
   /** Called for a task that must start again, so that the cause of a refused record fails. */
@@ -92,7 +96,7 @@ export class Transactions {
    */
   async commit(checkpoints: readonly PendingCheckpoint[]): Promise<CommittedCheckpoint[]> {
     const { app, logger, signal } = this.#context;
-    const { deadLetterTopic, onOutcomeLost, agreement } = this.#options;
+    const { deadLetterTopic, lateTopic, onOutcomeLost, agreement } = this.#options;
     const { limits } = this.#options.limitWatcher;
     // Finding the refused record costs a callback for each record, so only a retry does it.
     let tracesRecords = false;
@@ -101,6 +105,7 @@ export class Transactions {
       if (pending.length === 0 || signal.aborted) return [];
       const writer = new CheckpointWriter(this.#context, {
         deadLetterTopic,
+        lateTopic,
         limits,
         tracesRecords,
       });
@@ -112,6 +117,7 @@ export class Transactions {
       } catch (error) {
         if (signal.aborted) return [];
         const cause = causeOf(error);
+        const isLateTopicAtFault = lateTopic.onFailed(cause, writer);
         if (cause instanceof ProducerFencedError) {
           await this.#replaceProducer(cause);
           await backOff(this.#context, attempt);
@@ -125,9 +131,13 @@ export class Transactions {
           onOutcomeLost();
           return [];
         }
-        if (isPermanent(error) && pending.every(({ task }) => task.isOwned)) {
+        if (isLateTopicAtFault) {
+          tracesRecords = true;
+        } else if (isPermanent(error) && pending.every(({ task }) => task.isOwned)) {
           if (tracesRecords && !(await this.#learnFrom(writer, cause))) {
-            throw refusedError(cause, writer.refused);
+            // An error need not name its topic, so it must recur without the late records.
+            if (!writer.hasLateRecords) throw refusedError(cause, writer.refused);
+            lateTopic.pause(cause);
           }
           tracesRecords = true;
         }
@@ -193,7 +203,9 @@ export class Transactions {
     writer: CheckpointWriter,
     partitionCounts: PartitionCounts,
   ): Promise<CommittedCheckpoint[] | null> {
-    const { consumer, copies, address } = this.#options;
+    const { consumer, copies, address, lateTopic, onLateErrors } = this.#options;
+    const hasLate = ({ checkpoint }: PendingCheckpoint) => checkpoint.lateRecords.length > 0;
+    if (pending.some(hasLate)) await lateTopic.open();
     const isOwned = (): boolean => pending.every(({ task }) => task.isOwned);
     await using tx = await this.#producer.transaction();
     // If a closed task's partitions were assigned again, the consumer would accept its old offsets.
@@ -215,6 +227,8 @@ export class Transactions {
     }
     if (!isOwned()) return null;
     await this.#commitUntilKnown(tx);
+    if (writer.hasLateRecords) lateTopic.onWritten();
+    onLateErrors(writer.lateErrors);
     return committed;
   }
 

@@ -12,7 +12,8 @@ import { CommitCopies } from "./commit-copies.ts";
 import { Committer } from "./committer.ts";
 import { type InstanceContext, repeat, startStep } from "./context.ts";
 import { InputLoop } from "./input-loop.ts";
-import { LateRecordReporter } from "./late-records.ts";
+import { LateRecordReporter, LostLateRecordReporter } from "./late-records.ts";
+import { LateTopic } from "./late-topic.ts";
 import { LimitWatcher } from "./limit-watcher.ts";
 import { commitIntervalMsDefault, fetchBytes, idleCommitIntervalMs } from "./limits.ts";
 import { KeyAgreement } from "./key-agreement.ts";
@@ -35,6 +36,7 @@ type Settings =
   | "idlePartitionMs"
   | "commitIntervalMs"
   | "producer"
+  | "replicationFactor"
   | "waitForApps";
 
 export interface WorkerOptions extends Pick<StartOptions, Settings>, ReplaySupport {
@@ -276,6 +278,7 @@ export class Worker {
   #newTransactions(): Transactions {
     const { client, producer, instanceId } = this.#options;
     const transactionalId = `${this.#context.app}-${instanceId}`;
+    const lostRecords = new LostLateRecordReporter(this.#context);
     return new Transactions(this.#context, {
       newProducer: (suffix) =>
         client.producer({
@@ -287,6 +290,8 @@ export class Worker {
       consumer: this.#consumer,
       admin: this.#admin,
       deadLetterTopic: this.#deadLetterTopic,
+      lateTopic: new LateTopic(this.#context, this.#options),
+      onLateErrors: (errors) => lostRecords.report(errors),
       limitWatcher: this.#limitWatcher,
       agreement: this.#agreement,
       onRefused: (refused) => this.tasks.restart((task) => task === refused),

@@ -55,8 +55,7 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
     }
     if (isLateSink(node)) continue;
     const stage = stages.get(node) as number;
-    const lateSinks = nodes.filter(isLateSink).filter(({ inputs }) => inputs[0] === node);
-    const operator = withLateSinks(lateSinks, { nodes, executor }, (onLate) =>
+    const operator = withLateReceivers(lateReceiversOf(node, nodes, executor), (onLate) =>
       createOperator(node, { index, emit, onLate }, options),
     );
     const { schedule } = operator;
@@ -116,22 +115,45 @@ function isLateSink(node: PlanNode): node is SinkNode & { readonly lateInput: nu
   return node.kind === "sink" && node.lateInput !== undefined;
 }
 
-/** Creates an operator, and passes each message that it drops as late to its input's sink. */
-function withLateSinks(
-  sinks: readonly SinkNode[],
-  { nodes, executor }: { readonly nodes: readonly PlanNode[]; readonly executor: Executor },
+/** Returns the receivers of the messages that a node drops as late, by its input. */
+function lateReceiversOf(
+  node: PlanNode,
+  nodes: readonly PlanNode[],
+  executor: Executor,
+): Map<number, Receiver> {
+  const receivers = new Map<number, Receiver>();
+  for (const sink of nodes.filter(isLateSink).filter(({ inputs }) => inputs[0] === node)) {
+    const receiver = guardInput(createSink(sink, executor), { node: sink, position: 0 }, executor);
+    receivers.set(
+      sink.lateInput,
+      counted(receiver, counterOf(nodes.indexOf(sink), "in"), executor),
+    );
+  }
+  const encoders = (node.kind === "operator" && node.lateEncoders) || [];
+  for (const [input, encode] of encoders.entries()) {
+    if (encode === undefined) continue;
+    receivers.set(input, (message) => {
+      const { job } = executor;
+      const origin = originIdOf(job.origin);
+      try {
+        job.addEffect({ node, origin, record: encode(message) });
+      } catch (error) {
+        // The user has not asked for this record, so the instance only warns that it is missing.
+        job.addEffect({ node, origin, record: null, error });
+      }
+    });
+  }
+  return receivers;
+}
+
+/** Creates an operator, and passes each message that it drops as late to its input's receiver. */
+function withLateReceivers(
+  receivers: ReadonlyMap<number, Receiver>,
   create: (onLate: () => void) => Operator,
 ): Operator {
   let lateCount = 0;
   const operator = create(() => lateCount++);
-  if (sinks.length === 0) return operator;
-  const receiverOf = (sink: SinkNode) =>
-    counted(
-      guardInput(createSink(sink, executor), { node: sink, position: 0 }, executor),
-      counterOf(nodes.indexOf(sink), "in"),
-      executor,
-    );
-  const receivers = new Map(sinks.map((sink) => [sink.lateInput, receiverOf(sink)]));
+  if (receivers.size === 0) return operator;
   return {
     ...operator,
     process(message, input) {

@@ -1,12 +1,15 @@
 import type { RecordHeaders } from "@sordini/client";
 import type { Message } from "../contracts/operator.ts";
-import type { Origin, Output } from "../contracts/task.ts";
+import type { LateRecord, Origin, Output } from "../contracts/task.ts";
 import type { RecordsTime, Watermarks } from "../contracts/time.ts";
 import type { DropReason } from "../types/app.ts";
 import type { Write } from "./buffered-store.ts";
 import type { PlanNode } from "../contracts/plan.ts";
 
 export type Receiver = (message: Message) => void;
+
+/** A record to write, the reason for a dropped message, or a counter from `counterOf`. */
+type Effect = Output | LateRecord | DropReason | number;
 
 /**
  * The processing of one input record or due entry. It collects the writes and outputs as it passes
@@ -19,8 +22,7 @@ export class Job {
   headers: RecordHeaders | undefined;
   /** The newest of the job's writes to stores, which links to the earlier ones. */
   lastWrite: Write | null = null;
-  /** The job's outputs, the reason for each dropped message, and counters from `counterOf`. */
-  effects: (Output | DropReason | number)[] | null = null;
+  effects: Effect[] | null = null;
   /** The messages for the next stage, in the order in which they were emitted. */
   handoffs: Handoff[] | null = null;
   /** The number of handoffs whose `mapAsync` call has not settled. */
@@ -44,7 +46,7 @@ export class Job {
     this.origin = origin;
   }
 
-  addEffect(effect: Output | DropReason | number): void {
+  addEffect(effect: Effect): void {
     if (this.effects === null) this.effects = [effect];
     else this.effects.push(effect);
   }

@@ -2,7 +2,7 @@ import { hexEncode } from "@sordini/base";
 import type { Bytes } from "@sordini/client";
 import type { CommitMetadata } from "../contracts/commit-metadata.ts";
 import type { SinkNode } from "../contracts/plan.ts";
-import type { Checkpoint, DeadLetter, Origin, Output } from "../contracts/task.ts";
+import type { Checkpoint, DeadLetter, LateRecord, Origin, Output } from "../contracts/task.ts";
 import type { RecordCounts } from "../types/app.ts";
 import type { Job } from "./job.ts";
 import type { NodeCounters } from "./node-counts.ts";
@@ -29,6 +29,7 @@ export class Results {
   readonly #outputs: (Output | null)[] = [];
   readonly #lastIndexes = new Map<SinkNode, IndexesByKey>();
   readonly #deadLetters: DeadLetter[] = [];
+  readonly #lateRecords: LateRecord[] = [];
   readonly #counts: Record<keyof RecordCounts, number> = { ...noCounts };
   readonly #counters: NodeCounters;
   #sizeBytes = 0;
@@ -49,15 +50,17 @@ export class Results {
     for (const effect of effects) {
       if (typeof effect === "number") this.#counters.add(effect);
       else if (typeof effect === "string") this.#counts[effect]++;
-      else this.#addOutput(effect);
+      else if ("sink" in effect) this.#addOutput(effect);
+      else this.#addLateRecord(effect);
     }
   }
 
-  take(): Pick<Checkpoint, "outputs" | "deadLetters" | "counts" | "nodeCounts"> {
+  take(): Pick<Checkpoint, "outputs" | "deadLetters" | "lateRecords" | "counts" | "nodeCounts"> {
     const outputs = this.#outputs.filter((output) => output !== null);
     return {
       outputs,
       deadLetters: this.#deadLetters,
+      lateRecords: this.#lateRecords,
       counts: this.#counts,
       nodeCounts: this.#counters.take(),
     };
@@ -67,6 +70,11 @@ export class Results {
     this.#deadLetters.push(letter);
     this.#counts.deadLettered++;
     this.#sizeBytes += deadLetterOverheadBytes + sizeOfOrigin(letter.origin);
+  }
+
+  #addLateRecord(late: LateRecord): void {
+    this.#lateRecords.push(late);
+    this.#sizeBytes += sizeOfOutput(late);
   }
 
   #addOutput(output: Output): void {
@@ -120,7 +128,8 @@ export function sizeOfJob({ origin, effects }: Job): number {
   return bytes;
 }
 
-function sizeOfOutput({ record }: Output): number {
+function sizeOfOutput({ record }: Output | LateRecord): number {
+  if (record === null) return deadLetterOverheadBytes;
   let bytes = outputOverheadBytes + (record.key?.length ?? 0) + (record.value?.length ?? 0);
   if (record.headers === undefined) return bytes;
   for (const [name, value] of record.headers) {

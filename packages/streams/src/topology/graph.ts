@@ -1,3 +1,4 @@
+import { lateTopicOf } from "@sordini/model/internal-topics";
 import type { OperatorNode, PlanNode, StoreDefinition, StoreEntries } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";
 import { type Codec, jsonValues } from "../operators/codecs.ts";
@@ -57,6 +58,8 @@ export class Graph {
   readonly stores = new Map<string, StoreDefinition>();
   readonly originals = new OriginalValues();
   readonly tableJoins: TableJoinNode[] = [];
+  /** The codec of the values of each repartition topic, by its source. */
+  readonly repartitionCodecs = new Map<PlanNode, Codec>();
   /** Maps the normalized name of each internal topic to the name of its store or `keyBy`. */
   readonly #internalTopics = new Map<string, string>();
   #isSealed = false;
@@ -121,7 +124,8 @@ export class Graph {
   }
 
   isInternalTopic(topic: string): boolean {
-    return topic === `${this.name}-metadata` || this.#internalTopics.has(normalized(topic));
+    if (topic === `${this.name}-metadata` || topic === lateTopicOf(this.name)) return true;
+    return this.#internalTopics.has(normalized(topic));
   }
 
   checkOpen(): void {

@@ -3,7 +3,7 @@ import { StreamJoinOperator } from "../operators/stream-join.ts";
 import { type Joiner, joinWithTable } from "../operators/tables.ts";
 import type { JoinOptions, LateJoinOptions, TableJoinOptions } from "../types/stream.ts";
 import { addOperator, checkSameGraph, labelOf, type Outlet, valueCodecAfter } from "./graph.ts";
-import { addLateSinks } from "./late-sinks.ts";
+import { inputCodecOf, routeLateRecords } from "./late-sinks.ts";
 import { checkedKeyCodec } from "./key-sources.ts";
 import type { TableBuilder } from "./table.ts";
 import { timeUseOf } from "./traversal.ts";
@@ -35,6 +35,7 @@ export function addTableJoin(stream: Outlet, table: TableBuilder, spec: JoinSpec
     time: { joinsTable: true },
     create: joinWithTable({ right: table.lookup, joiner, isLeftJoin, isAsOf }),
   });
+  routeLateRecords(outlet, [{ keys, values: inputCodecOf(stream) }]);
   stream.graph.tableJoins.push({ node: outlet.node, keys, stores, version });
   return outlet;
 }
@@ -86,7 +87,11 @@ export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outl
     create: (context) => new StreamJoinOperator(context, join),
   });
   checkOptionNames(options.late, ["left", "right"], `the late option of ${label}`);
-  addLateSinks(outlet, [options.late?.left, options.late?.right]);
+  const { keys, leftValues, rightValues } = join;
+  routeLateRecords(outlet, [
+    { keys, values: leftValues, side: "left", topic: options.late?.left },
+    { keys, values: rightValues, side: "right", topic: options.late?.right },
+  ]);
   return outlet;
 }
 

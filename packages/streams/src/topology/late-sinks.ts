@@ -1,13 +1,24 @@
 import type { Topic } from "@sordini/client";
 import type { PlanNode } from "../contracts/plan.ts";
+import type { Codec } from "../operators/codecs.ts";
+import { type LateInput, lateEncoderOf } from "../operators/late-encoding.ts";
 import type { Graph, Outlet } from "./graph.ts";
 import { addSink } from "./sinks.ts";
 import { checkedTopic, invalidTopology } from "./validation.ts";
 
-/** Writes the late records of each input of an operator to the topic at the same position. */
-export function addLateSinks(operator: Outlet, topics: readonly (Topic | undefined)[]): void {
+/** One input of an operator, with the topic that the user has named for its late records. */
+interface LateRoute extends Omit<LateInput, "label"> {
+  readonly topic?: Topic | undefined;
+}
+
+/** Writes the late records of each input of an operator to its topic, or else to the app's own. */
+export function routeLateRecords(operator: Outlet, routes: readonly LateRoute[]): void {
   const { graph, node } = operator;
-  for (const [lateInput, topic] of topics.entries()) {
+  const lateEncoders = routes.map(({ topic, ...input }) =>
+    topic === undefined ? lateEncoderOf({ ...input, label: node.label }) : undefined,
+  );
+  Object.assign(node, { lateEncoders });
+  for (const [lateInput, { topic }] of routes.entries()) {
     if (topic === undefined) continue;
     const { name } = checkedTopic(topic, `the late option of ${node.label}`);
     if (readsTopic(graph, node, name)) {
@@ -19,6 +30,16 @@ export function addLateSinks(operator: Outlet, topics: readonly (Topic | undefin
     addSink(operator, topic, { keepsLastOnly: false });
     Object.assign(graph.nodes.at(-1) as PlanNode, { label: `late to "${name}"`, lateInput });
   }
+}
+
+/**
+ * Returns the codec for the input of an operator that does not store it. While the values are those
+ * of a `keyBy`, its serde applies, which may be needed for their class or to encrypt them.
+ */
+export function inputCodecOf({ graph, node }: Outlet): Codec {
+  let origin = node;
+  while (origin.label === "filter") origin = origin.inputs[0] as PlanNode;
+  return graph.repartitionCodecs.get(origin) ?? graph.originals.codecOf(undefined);
 }
 
 function readsTopic(graph: Graph, node: PlanNode, topic: string): boolean {

@@ -6,6 +6,7 @@
 import type { OperatorNode, PlanNode } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";
 import type { KeyCodec } from "../operators/keys.ts";
+import { lateEncoderOf } from "../operators/late-encoding.ts";
 import { orderInput } from "../operators/ordered-input.ts";
 import type { KeyedStore } from "../operators/tables.ts";
 import { type Graph, valueCodecAfter } from "./graph.ts";
@@ -147,6 +148,7 @@ function orderBefore(graph: Graph, node: PlanNode, ordering: Ordering): void {
       holdBack,
       awaitsTables: awaited.length > 0,
     },
+    lateEncoders: [lateEncoderOf({ label, keys, values })],
     create: orderInput({ store: name, keys, values, delayMs }),
   };
   graph.nodes.splice(graph.nodes.indexOf(node), 0, order);

@@ -136,6 +136,7 @@ export function addRepartitionTopic(input: Outlet, spec: RepartitionSpec): Outle
       return { key: record.key, keyBytes, value, original, meta, isRefused };
     },
   });
+  graph.repartitionCodecs.set(node, values);
   return { graph, node, keySources: [keySource] };
 }
 

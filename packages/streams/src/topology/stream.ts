@@ -31,7 +31,7 @@ import {
   valueCodecAfter,
 } from "./graph.ts";
 import { type AnyJoinOptions, addStreamJoin, addTableJoin, type JoinSpec } from "./joins.ts";
-import { addLateSinks } from "./late-sinks.ts";
+import { routeLateRecords } from "./late-sinks.ts";
 import { addRepartition, addSink, type RepartitionOptions } from "./sinks.ts";
 import { TableBuilder } from "./table.ts";
 import { checkedInteger, checkFunction, checkOptionNames, invalidTopology } from "./validation.ts";
@@ -149,7 +149,7 @@ export class StreamBuilder {
     const inputValues = valueCodecAfter(this.#outlet, options?.inputSerde, label);
     const create = runProcessor(store, processor, inputValues);
     const outlet = addOperator([this.#outlet], { label, store: definition, time, create });
-    addLateSinks(outlet, [options?.late]);
+    routeLateRecords(outlet, [{ keys: store.keys, values: inputValues, topic: options?.late }]);
     return toStream(outlet);
   }
 

@@ -8,7 +8,7 @@ import type { Aggregator } from "../operators/tables.ts";
 import { TimeWindowOperator, type WindowMessage } from "../operators/time-windows.ts";
 import type { SessionWindows, TimeWindows } from "../types/stream.ts";
 import { addKeyedStore, addOperator, type Outlet, type StoreSpec } from "./graph.ts";
-import { addLateSinks } from "./late-sinks.ts";
+import { inputCodecOf, routeLateRecords } from "./late-sinks.ts";
 import type { StreamFactory } from "./table.ts";
 import { checkFunction, checkOptionNames } from "./validation.ts";
 import { describeWindows } from "./windows.ts";
@@ -62,7 +62,8 @@ export class WindowedStreamBuilder {
   readonly #input: Outlet;
   readonly #windows: TimeWindows | SessionWindows;
   readonly #toStream: StreamFactory;
-  #late: Topic | undefined;
+  readonly #late: Topic | undefined;
+  #hasAggregation = false;
 
   constructor(
     input: Outlet,
@@ -112,9 +113,12 @@ export class WindowedStreamBuilder {
     const advanceMs = windows.kind === "time" ? windows.advanceMs : undefined;
     const time = { spanMs: spanOf(windows), advanceMs, finalAfterMs, graceMs: windows.graceMs };
     const outlet = addOperator([this.#input], { label, store: definition, time, create });
-    addLateSinks(outlet, [this.#late]);
-    // Further aggregations of these windows drop the same records, which are written only once.
-    this.#late = undefined;
+    // All aggregations of these windows drop the same records, which a named topic gets once.
+    if (this.#late === undefined || !this.#hasAggregation) {
+      const values = inputCodecOf(this.#input);
+      routeLateRecords(outlet, [{ keys: store.keys, values, topic: this.#late }]);
+    }
+    this.#hasAggregation = true;
     return new WindowedTableBuilder(
       outlet,
       { stores: [definition], createReader },

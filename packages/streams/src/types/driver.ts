@@ -56,7 +56,10 @@ export interface TestDriver<Tables> {
   pause(): void;
   /** Processes the backlog that has built up since `pause`. */
   resume(): Promise<void>;
-  /** Returns the records that a topic has received since the last call, in the order written. */
+  /**
+   * Returns the records that a topic has received since the last call, in the order written. The
+   * topic `<app>-streams-late` has the late records for which the topology names no topic.
+   */
   read<const T extends Topic>(topic: T): TestRecord<KeyOf<T>, ReceivedValue<T>>[];
   /**
    * Advances the event time of windows, joins of two streams and timers, as `idleMs` does in an app

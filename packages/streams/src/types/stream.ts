@@ -195,14 +195,14 @@ export interface TableJoinOptions {
 export interface WindowOptions<Late = Topic> {
   /**
    * An existing topic for the records that have missed a window. Each is written once, as `to`
-   * would write it just before `window`. Default: late records are only counted.
+   * would write it just before `window`. Default: `<app>-streams-late`, which the app creates.
    */
   readonly late?: Late;
 }
 
 /** Says where the late records of a join of two streams go. */
 export interface LateJoinOptions<Left = Topic, Right = Topic> {
-  /** An existing topic for the late records of each stream. Default: they are only counted. */
+  /** An existing topic for the late records of each stream. Default: `<app>-streams-late`. */
   readonly late?: { readonly left?: Left; readonly right?: Right };
 }
 

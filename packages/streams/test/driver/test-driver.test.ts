@@ -209,7 +209,7 @@ describe("mistakes", () => {
     await expect(driver.send(totals, { value: 1 })).rejects.toThrow(
       'The topology does not read "totals". Send to one of "orders".',
     );
-    expect(() => driver.read("total")).toThrow('Read one of "orders", "totals".');
+    expect(() => driver.read("total")).toThrow('Read one of "orders", "totals",');
     await expect(driver.advanceTime(-1)).rejects.toThrow("non-negative integer");
   });
 });

@@ -5,7 +5,15 @@ import { describeApp } from "../../src/admin/prepare.ts";
 import { resetApp, topology } from "../../src/index.ts";
 import { startQueryService } from "../../src/queries/service.ts";
 import { planOf } from "../../src/topology/plans.ts";
-import { createTopics, runningTasks, stateDirectory, tenWords, until } from "../runtime/support.ts";
+import { minuteCount } from "../runtime/minute-count.ts";
+import {
+  createTopics,
+ 
+  runningTasks,
+  stateDirectory,
+  tenWords,
+  until,
+} from "../runtime/support.ts";
 
 type Permission = Omit<NewAcl, "principal">;
 
@@ -149,3 +157,28 @@ async function expectSafeResets(client: Client): Promise<void> {
   expect(names.filter((name) => name.startsWith("shop-"))).toEqual([]);
   expect(await root.admin().listGroupOffsets(shop.name)).toEqual([]);
 }
+
+test.each(["nothing", "create", "write", "describeConfigs"] as const)(
+  "an app with late records continues if its late topic denies %s",
+  async (operation) => {
+    const name = `shop-${operation}`;
+    const { app, sales, late, saleAt } = minuteCount(name);
+    const denial = { resourceType: "topic", resourceName: late.name, permission: "deny" } as const;
+    const client = await connectAs(name, [
+      ...instanceAcls,
+      { resourceType: "topic", resourceName: sales.name, operation: "read" },
+      { resourceType: "group", resourceName: name, operation: "read" },
+      ...(operation === "nothing" ? [] : [{ ...denial, operation }]),
+    ]);
+    const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
+    await createTopics(root, 1, [sales]);
+    await using producer = root.producer();
+    await producer.sendMany(sales, [saleAt(5, "first"), saleAt(1, "delayed"), saleAt(6, "last")]);
+    await using running = await app.start(client, { stateDir: stateDirectory(), logger });
+    await Promise.race([running.stopped, until(() => running.counts.processed === 3)]);
+    expect(running.counts.late).toBe(1);
+    const losses = logger.warn.mock.calls.filter(([, text]) => text.includes("cannot keep late"));
+    const loss = { topic: late.name, count: 1, err: { code: "TOPIC_AUTHORIZATION_FAILED" } };
+    expect(losses.map(([fields]) => fields)).toMatchObject(operation === "nothing" ? [] : [loss]);
+  },
+);

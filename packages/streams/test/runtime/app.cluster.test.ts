@@ -1,8 +1,8 @@
 import { Client, json, string } from "@sordini/client";
 import { avro } from "@sordini/client/avro";
 import { startCluster, startRegistry, type TestCluster } from "@sordini/compat/test-cluster";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { type HydrationProgress, topology, tumbling } from "../../src/index.ts";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { type HydrationProgress, resetApp, topology, tumbling } from "../../src/index.ts";
 import {
   collect,
   createTopics,
@@ -12,6 +12,7 @@ import {
   tenWords,
   until,
 } from "./support.ts";
+import { minuteCount } from "./minute-count.ts";
 import { wordCount } from "./word-count.ts";
 
 let cluster: TestCluster;
@@ -136,4 +137,28 @@ test("reads and writes registered schemas, and sends failed records to dead lett
   expect(header("offset")).toEqual(["1", "2"]);
   expect(header("error")).toEqual(["SerializationError", "RangeError"]);
   await until(() => app.counts.deadLettered === 2);
+});
+
+test("creates a topic for the first late record, and a reset deletes it", async () => {
+  const { app, sales, late, saleAt } = minuteCount("tardy");
+  const admin = client.admin();
+  const hasTopic = async () => (await admin.listTopics()).some(({ name }) => name === late.name);
+  const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
+  await createTopics(client, 1, [sales]);
+  await using producer = client.producer();
+  await using running = await app.start(client, { stateDir: stateDirectory(), logger });
+  await producer.send(sales, saleAt(5, "punctual"));
+  await until(() => running.counts.processed === 1);
+  expect(await hasTopic()).toBe(false);
+
+  await producer.send(sales, saleAt(1, "delayed"));
+  await until(() => running.counts.late === 1);
+  expect(await readAtLeast(client, late, 1)).toMatchObject([{ key: "oslo", value: "delayed" }]);
+  expect(JSON.stringify(logger.warn.mock.calls)).toContain(late.name);
+  const [described] = await admin.describeConfigs([{ type: "topic", name: late.name }]);
+  const retention = described?.entries.find(({ key }) => key === "retention.ms");
+  expect(retention?.value).toBe(String(30 * 86_400_000));
+  await running.close();
+  expect((await resetApp(client, "tardy")).topics).toContain(late.name);
+  await until(async () => !(await hasTopic()));
 });

@@ -7,7 +7,9 @@ import { useQuery } from "./hooks.ts";
  * undefined until that is known.
  */
 export function useAppOfTopic(topic: string): string | null | undefined {
-  const mayBeInternal = /-(changelog|repartition|metadata|streams-status)$/.test(topic);
+  const mayBeInternal = /-(changelog|repartition|metadata|streams-status|streams-late)$/.test(
+    topic,
+  );
   const input = mayBeInternal ? { topics: [topic] } : null;
   const { data } = useQuery("apps.ofTopics", input, { refreshMs: null });
   if (!mayBeInternal) return null;

@@ -213,6 +213,10 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
       parts: positions.encode(),
       notes: withoutSinks(this.#options.notes),
       deadLetters,
+      // The other operators of a replay have had these records before.
+      lateRecords: checkpoint.lateRecords.filter(({ node }) =>
+        replay.targets.some(({ nodes }) => nodes.includes(node)),
+      ),
       counts: { ...noCounts, deadLettered: deadLetters.length, skippedInReplay },
       nodeCounts: new Map(),
       release: async () => {

@@ -154,7 +154,9 @@ export class TaskTime {
       this.#sourceTimes[this.#topics.indexOf(origin.record.topic)] = sourceTime;
     }
     if (effects === null || !this.#hasSortedSink) return;
-    job.effects = effects.map((each) => (typeof each !== "object" ? each : this.#keyed(each, job)));
+    job.effects = effects.map((each) =>
+      typeof each === "object" && "sink" in each ? this.#keyed(each, job) : each,
+    );
   }
 
   checkpoint(): Pick<Checkpoint, "times" | "watermarks"> {

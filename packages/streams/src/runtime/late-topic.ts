@@ -1,0 +1,120 @@
+import { abortable, within } from "@sordini/base";
+import { type ClientApi, SordiniError } from "@sordini/client";
+import { lateTopicOf, statusTopicOf } from "@sordini/model/internal-topics";
+import { createTopics, describeSettings, ignoreMissingTopic } from "../admin/cluster.ts";
+import { settingsOf } from "../admin/topic-settings.ts";
+import type { LateRecord } from "../contracts/task.ts";
+import { TopicLimit } from "../task/topic-limits.ts";
+import type { CheckpointWriter, LateTarget } from "./checkpoint-writer.ts";
+import type { InstanceContext } from "./context.ts";
+import { isRecordError } from "./failures.ts";
+import { lateTopicPauseMs, lateTopicWaitMs, limitCheckIntervalMs } from "./limits.ts";
+
+export interface LateTopicOptions {
+  readonly client: ClientApi;
+  readonly replicationFactor?: number | undefined;
+}
+
+/**
+ * Decides which late records a transaction writes to `<app>-streams-late`, and creates that topic
+ * for the first one. The results matter more than these records, so a topic that does not work is
+ * left out of the transactions for a while.
+ */
+export class LateTopic implements LateTarget {
+  readonly name: string;
+  readonly #context: InstanceContext;
+  readonly #options: LateTopicOptions;
+  readonly #limit: TopicLimit;
+  #checkedAtMs = -Infinity;
+  #openedAtMs = -Infinity;
+  /** Whether the last transaction that wrote to the topic has failed because of it. */
+  #hasFailed = false;
+  #pause: { readonly untilMs: number; readonly error: unknown } | null = null;
+
+  constructor(context: InstanceContext, options: LateTopicOptions) {
+    this.name = lateTopicOf(context.app);
+    this.#context = context;
+    this.#options = options;
+    this.#limit = new TopicLimit(this.name);
+  }
+
+  /** Prepares the topic for a transaction. Rejects only if the app's status topic fails too. */
+  async open(): Promise<void> {
+    const { clock } = this.#context;
+    const nowMs = clock.monotonicMs();
+    if (this.#pause !== null && nowMs < this.#pause.untilMs) return;
+    this.#pause = null;
+    if (nowMs - this.#checkedAtMs >= limitCheckIntervalMs) {
+      await this.#checkInTime().catch(() => this.#checkAgain());
+    }
+    this.#openedAtMs = clock.monotonicMs();
+  }
+
+  check({ record, error, origin }: LateRecord, partition: number): unknown {
+    if (record === null) return error;
+    return this.#pause === null ? this.#limit.check(record, origin, partition) : this.#pause.error;
+  }
+
+  /** Reports that a transaction with late records has committed. */
+  onWritten(): void {
+    this.#hasFailed = false;
+  }
+
+  /** Returns true if the topic may have failed a transaction, so that a retry can succeed. */
+  onFailed(
+    error: unknown,
+    { refused, pendingLateRecords }: Pick<CheckpointWriter, "refused" | "pendingLateRecords">,
+  ): boolean {
+    const { clock } = this.#context;
+    const isNamed = error instanceof SordiniError && error.topic === this.name;
+    // With too few in-sync replicas, the transaction times out, and that error names no topic.
+    const isSlow = clock.monotonicMs() - this.#openedAtMs > lateTopicWaitMs;
+    if (!isNamed && !(isSlow && pendingLateRecords > 0)) return false;
+    const isOneRecord = refused?.topic === this.name && isRecordError(error);
+    if (isOneRecord && this.#limit.learn({ ...refused, error }, clock.wallMs())) return true;
+    // The first retry creates a topic that was deleted, and finds a record that was refused.
+    if (this.#hasFailed) this.pause(error);
+    this.#hasFailed = true;
+    this.#checkedAtMs = -Infinity;
+    return true;
+  }
+
+  /** Leaves the topic out of the next transactions. */
+  pause(error: unknown): void {
+    this.#pause = { untilMs: this.#context.clock.monotonicMs() + lateTopicPauseMs, error };
+  }
+
+  /** Waits out an outage of the whole cluster first, which must not cost any late records. */
+  async #checkAgain(): Promise<void> {
+    const { app, signal } = this.#context;
+    const ends = this.#options.client.admin().listOffsets([statusTopicOf(app)], "latest");
+    await abortable(ends, signal);
+    await this.#checkInTime().catch((error: unknown) => this.pause(error));
+  }
+
+  async #checkInTime(): Promise<void> {
+    const { clock, signal } = this.#context;
+    if (!(await within(this.#context, abortable(this.#check(), signal), lateTopicWaitMs))) {
+      throw new Error(`Topic "${this.name}" was not available within ${lateTopicWaitMs} ms`);
+    }
+    this.#checkedAtMs = clock.monotonicMs();
+  }
+
+  /** Creates the topic if it is missing, reads its limits, and waits until it has a leader. */
+  async #check(): Promise<void> {
+    const { client, replicationFactor } = this.#options;
+    const { name } = this;
+    const admin = client.admin();
+    const described = await admin
+      .describeConfigs([{ type: "topic", name }])
+      .catch(ignoreMissingTopic);
+    if (described === undefined) {
+      const topic = { name, partitions: 1, config: settingsOf("late") };
+      await createTopics(client, [topic], replicationFactor);
+    }
+    await admin.listOffsets([name], "latest");
+    const entries = described?.[0]?.entries ?? (await describeSettings(client, name));
+    this.#limit.configure(Object.fromEntries(entries.map(({ key, value }) => [key, value])));
+    this.#limit.expire();
+  }
+}
