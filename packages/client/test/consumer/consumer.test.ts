@@ -102,7 +102,8 @@ describe("where reading begins and ends", () => {
   test("without from, stopAtEnd reads all records, and a live feed only new ones", async () => {
     await using w = await setUp([["old"]]);
     const script = w.client.consumer({ stopAtEnd: true }).subscribe(topic);
-    expect(await Array.fromAsync(script, ({ value }) => value)).toEqual(["old"]);
+    expect((await script.next()).value).toMatchObject({ value: "old" });
+    expect((await script.next()).done).toBe(true);
     const feed = w.client.consumer();
     const next = feed.subscribe(topic).next();
     await expect.poll(() => feed.assignment).toHaveLength(1);

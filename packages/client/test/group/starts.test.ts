@@ -28,6 +28,8 @@ interface MemberOptions extends Pick<ConsumerOptions, "from" | "startAt"> {
   readonly source?: string | RegExp;
   readonly holdsKeys?: boolean;
   readonly onCommitted?: () => void;
+  /** Leaves out `from`, for which these tests otherwise pass "latest". */
+  readonly hasDefaultStart?: boolean;
   readonly isLive?: (topic: string) => boolean;
 }
 
@@ -47,8 +49,13 @@ async function setUp(commits: readonly (Stored | undefined)[] = []) {
 
   /** Returns a member that is about to join. */
   const prepare = async (options: MemberOptions = {}) => {
-    const { source = "t", holdsKeys = false, onCommitted, isLive, ...given } = options;
-    const all = { group: "billing", from: "latest", ...given } as const;
+    const { source = "t", holdsKeys = false, onCommitted, isLive, ...rest } = options;
+    const { hasDefaultStart, ...given } = rest;
+    const all = {
+      group: "billing",
+      ...(!hasDefaultStart && { from: "latest" as const }),
+      ...given,
+    };
     const internal = { [onStartsCommitted]: onCommitted, [isLiveTopic]: isLive };
     const group = { ...groupSettings(all), ...internal } as GroupSettings;
     const [settings, subscription] = [consumerSettings(all), new Subscription([source])];
@@ -244,7 +251,7 @@ test("only the group's next owner skips the records that a note calls finished",
 
 test("without from, a group reads each partition that has no commit in full", async () => {
   const { prepare } = await setUp([{ offset: 2 }]);
-  const { starts, assign } = await prepare({ from: undefined });
+  const { starts, assign } = await prepare({ hasDefaultStart: true });
   expect(starts.mayMissRecords).toBe(false);
   expect(offsetsOf(await assign())).toEqual([2, 0, 0]);
 });
@@ -254,7 +261,7 @@ test("a live topic starts at its end, while other topics are read in full", asyn
   cluster.createTopic("requests", 2);
   write("requests", 4);
   const isLive = (topic: string) => topic === "requests";
-  const { assign } = await prepare({ from: undefined, source: /^(t|requests)$/, isLive });
+  const { assign } = await prepare({ hasDefaultStart: true, source: /^(t|requests)$/, isLive });
   expect(offsetsOf(await assign("requests"))).toEqual([4, 4]);
   expect(offsetsOf(await assign("t"))).toEqual([0, 0, 0]);
 });

@@ -170,11 +170,11 @@ test("clients that share a partition get every reply in a rollout and a rollback
 }, 180_000);
 
 test.each([
-  { from: undefined, requests: ["after"] },
-  { from: "earliest", requests: ["before", "after"] },
-] as const)("from $from, a new group gets all events, and the requests $requests", async (row) => {
+  { name: "unset", consumer: {}, requests: ["after"] },
+  { name: "earliest", consumer: { from: "earliest" }, requests: ["before", "after"] },
+] as const)("from $name, a new group gets all events, and the requests $requests", async (row) => {
   const { createTopics, sordiniProxy, sordiniServer } = apps;
-  const [event, call] = [`event-${row.from}`, `call-${row.from}`];
+  const [event, call] = [`event-${row.name}`, `call-${row.name}`];
   await createTopics([event, call]);
   const [events, requests]: [string[], string[]] = [[], []];
   for (const topic of [event, call]) await emit(sordiniProxy(), topic, "before");
@@ -182,7 +182,7 @@ test.each([
     controller([EventPattern(event)], (text) => events.push(text)),
     controller([MessagePattern(call)], (text) => requests.push(text)),
   ];
-  await sordiniServer(event, handlers, { consumer: { from: row.from } });
+  await sordiniServer(event, handlers, { consumer: row.consumer });
   for (const topic of [event, call]) await emit(sordiniProxy(), topic, "after");
   await expect.poll(() => events).toEqual(["before", "after"]);
   await expect.poll(() => requests).toEqual(row.requests);
