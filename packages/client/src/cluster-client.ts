@@ -127,14 +127,19 @@ export class ClusterClient implements ClientApi {
 
   producer(options: TransactionalProducerOptions): TransactionalProducer;
   producer(options?: ProducerOptions): Producer;
-  producer(given: ProducerOptions & { isTraced?: false } = {}): Producer | TransactionalProducer {
+  producer(
+    given: ProducerOptions & { isTraced?: false; keepsInput?: true } = {},
+  ): Producer | TransactionalProducer {
     this.#throwIfClosed();
-    const { isTraced = true, ...others } = given ?? {};
+    const { isTraced = true, keepsInput = false, ...others } = given ?? {};
     // The checks must see the caller's own value, which may not be an object.
     const options = isTraced ? given : others;
     if (isTransactional(options)) {
       const tracing = { tracesSends: isTraced, tracesTransactions: isTraced };
-      return this.#transactionalProducer(transactionalSettings(options), tracing);
+      return this.#transactionalProducer(
+        { ...transactionalSettings(options), keepsInput },
+        tracing,
+      );
     }
     return this.#plainProducer(producerSettings(options), { tracesSends: isTraced });
   }
@@ -266,6 +271,8 @@ export class ClusterClient implements ClientApi {
       ...tracing,
       settings,
       pool: this.#producers,
+      loopInputs: () =>
+        settings.keepsInput ? [] : [...this.#consumers].flatMap(({ loopInputs }) => loopInputs),
     });
   }
 

@@ -1,12 +1,15 @@
+import { invalid } from "../options.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import type { Work } from "./ownership.ts";
 import type { Membership } from "./membership.ts";
+import { isCalledByStream } from "./stream-readers.ts";
 
 type SpanOf<Item> = (item: Item) => Pick<Work, "offset" | "nextOffset">;
 
 /**
  * Wraps an iterator of records or batches for a group member's `for await` loop. An item counts as
  * finished when the next one is requested. The loop ends only after the member has left the group.
+ * A stream requests items before its sink has written them, so it must not drive automatic commits.
  */
 export function groupLoop<Item extends TopicPartition>(
   membership: Membership,
@@ -14,19 +17,32 @@ export function groupLoop<Item extends TopicPartition>(
   spanOf: SpanOf<Item>,
 ): AsyncIterableIterator<Item> {
   const generator = deliver(membership, items, spanOf);
-  return {
-    next: () => generator.next(),
-    // The generator's own `return` would queue behind a `next` that is waiting for records.
-    async return() {
-      await membership.leave();
-      const result = await generator.return(undefined);
-      membership.throwIfFailed();
-      return result;
-    },
-    [Symbol.asyncIterator]() {
-      return this;
+  let isRefused = false;
+  // The generator's own `return` would queue behind a `next` that is waiting for records.
+  const end = async () => {
+    await membership.leave();
+    const result = await generator.return(undefined);
+    membership.throwIfFailed();
+    return result;
+  };
+  const refuse = async (): Promise<never> => {
+    await end();
+    throw invalid(
+      "A consumer with automatic commits cannot be piped into a stream, because it would commit " +
+        "records that the sink has not written yet. Use consumer.runBatches(topic, ({ records }) " +
+        "=> write(records)), or await each write in a for await loop. If the sink commits the " +
+        "offsets itself, set autoCommitMs: false.",
+    );
+  };
+  const loop: AsyncIterableIterator<Item> = {
+    next: () => (isRefused ? refuse() : generator.next()),
+    return: end,
+    [Symbol.asyncIterator]: function iterate() {
+      isRefused ||= membership.reliesOnAutoCommit && isCalledByStream(iterate);
+      return loop;
     },
   };
+  return loop;
 }
 
 async function* deliver<Item extends TopicPartition>(
@@ -53,6 +69,7 @@ async function* deliver<Item extends TopicPartition>(
         continue;
       }
       const work = ownership.open(span);
+      ownership.input.onDelivered(span.offset, span.nextOffset);
       activeWork.begin(work);
       try {
         yield next.value;

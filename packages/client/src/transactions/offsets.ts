@@ -11,6 +11,7 @@ import type { Response } from "../connection/request.ts";
 import { ConnectionError, errorOf, isUnknownTopic, SordiniError, TimeoutError } from "../errors.ts";
 import { checkArray, checkWellFormed, formatValue, invalid } from "../options.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
+import type { InputGuard, LoopInput } from "./aborted-input.ts";
 import { partitionsLost, throwIfReleased } from "./failures.ts";
 import type { TransactionManager } from "./manager.ts";
 
@@ -20,8 +21,9 @@ export interface GroupOffsets {
   readonly member: MemberIdentity | undefined;
   /** The `group.instance.id` of a static member (KIP-345). */
   readonly instanceId?: string | null | undefined;
-  /** The member's ownerships of the partitions. */
+  /** The member's ownerships of the partitions, in the order of `offsets`. */
   readonly ownerships: readonly {
+    readonly input: LoopInput;
     readonly isReleased: boolean;
     readonly earlierOwnershipsEndedMs: Millis;
   }[];
@@ -51,6 +53,7 @@ export interface OffsetSenderOptions extends LeadersContext {
   readonly producer: ProducerIdentity;
   /** When the transaction's first write began. */
   readonly firstWriteMs: Millis;
+  readonly inputGuard: InputGuard;
 }
 
 const topicIdsSince = 6;
@@ -87,11 +90,14 @@ export class OffsetSender {
    * already writing may then hold their output twice, although its offsets are valid.
    */
   #sendOwned(offsets: GroupOffsets): Promise<void> {
-    const { firstWriteMs } = this.#options;
+    const { firstWriteMs, inputGuard } = this.#options;
     const isRegained = offsets.ownerships.some(
       (ownership) => firstWriteMs <= ownership.earlierOwnershipsEndedMs,
     );
     if (isRegained) throw partitionsLost();
+    inputGuard.addOffsets(
+      offsets.ownerships.map(({ input }, index) => [input, offsets.offsets[index]?.offset ?? -1]),
+    );
     return this.send(offsets);
   }
 

@@ -12,6 +12,7 @@ import type { CloseOptions, SendOptions } from "../types/producer.ts";
 import type { TransactionalProducer } from "../types/transaction.ts";
 import { WaitReporter } from "../wait-reporter.ts";
 import { rejected, withinDeadline } from "../waiting.ts";
+import { AbortedInput, type LoopInput } from "./aborted-input.ts";
 import { invalidState } from "./failures.ts";
 import { TransactionManager } from "./manager.ts";
 import type { TransactionalSettings } from "./settings.ts";
@@ -23,6 +24,8 @@ export interface TransactionalProducerContext
   readonly settings: TransactionalSettings;
   readonly pool: ProducerPool;
   readonly tracesTransactions: boolean;
+  /** Returns the inputs of the loops that this producer's transactions may belong to. */
+  readonly loopInputs: () => readonly LoopInput[];
 }
 
 /**
@@ -36,6 +39,7 @@ export class TransactionalRecordProducer implements TransactionalProducer, Poole
   readonly #accumulator: Accumulator;
   readonly #records: RecordProducer;
   readonly #manager: TransactionManager;
+  readonly #abortedInput: AbortedInput;
   /** The open transaction, or else the most recent one. */
   #latest: ProducerTransaction | null = null;
   #isBeginning = false;
@@ -48,6 +52,7 @@ export class TransactionalRecordProducer implements TransactionalProducer, Poole
     this.transactionalId = transactionalId;
     this.#context = context;
     this.#runtime = runtime;
+    this.#abortedInput = new AbortedInput(context.loopInputs);
     this.#manager = new TransactionManager({
       ...context,
       runtime,
@@ -111,6 +116,7 @@ export class TransactionalRecordProducer implements TransactionalProducer, Poole
         isTraced: this.#context.tracesTransactions,
         manager,
         leaders,
+        inputGuard: this.#abortedInput.begin(),
       });
       return this.#latest;
     } finally {

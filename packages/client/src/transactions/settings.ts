@@ -20,6 +20,8 @@ export interface TransactionalSettings extends ProducerSettings, Required<Transa
    * (KIP-447), so a producer that cannot tell a timeout from a successor may start again.
    */
   readonly isFencedByGroup?: boolean;
+  /** Whether the caller repeats an aborted transaction's work, so that its loop needs no seek. */
+  readonly keepsInput?: boolean;
 }
 
 /** Whether these options of a producer or of `run` ask for transactions. */

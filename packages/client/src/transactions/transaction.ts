@@ -15,6 +15,7 @@ import type { OnDelivery, RecordFor, RecordMetadata, SendOptions } from "../type
 import type { Topic } from "../types/topic.ts";
 import type { Transaction } from "../types/transaction.ts";
 import { rejected } from "../waiting.ts";
+import type { InputGuard } from "./aborted-input.ts";
 import { abortedError, invalidState } from "./failures.ts";
 import type { Ending, TransactionManager } from "./manager.ts";
 import { type GroupOffsets, OffsetSender } from "./offsets.ts";
@@ -28,6 +29,7 @@ export interface ProducerTransactionContext {
   readonly manager: TransactionManager;
   readonly leaders: LeadersContext;
   readonly isTraced: boolean;
+  readonly inputGuard: InputGuard;
 }
 
 /** Implements `Transaction`. It counts its writes, and commits only if all of them succeeded. */
@@ -39,6 +41,7 @@ export class ProducerTransaction implements Transaction {
   readonly #failing = new AbortController();
   #offsets: OffsetSender | null = null;
   #hasWritten = false;
+  #isAbortCalled = false;
   /** When the first write began, or Infinity if none has. */
   #firstWriteMs: Millis = Infinity;
   #pendingWrites = 0;
@@ -122,13 +125,18 @@ export class ProducerTransaction implements Transaction {
     const isRetry = this.#isOver;
     this.#ended ??= this.#end();
     await this.#ended;
-    if (isRetry && this.#failure === null) await this.#settle();
+    if (isRetry && this.#failure === null) {
+      const wasUnknown = this.#outcomeError() !== null;
+      await this.#settle();
+      if (wasUnknown && this.#outcomeError() === null) this.#context.inputGuard.onCommitted();
+    }
     const error = this.#outcomeError();
     this.#reporter.onOutcome(error);
     if (error !== null) throw error;
   }
 
   async abort(): Promise<void> {
+    this.#isAbortCalled = true;
     await this[Symbol.asyncDispose]();
     if (this.#outcomeError() instanceof TransactionAbortedError) return;
     throw invalidState("Cannot abort the transaction: it is committed, or its commit may succeed");
@@ -155,7 +163,7 @@ export class ProducerTransaction implements Transaction {
   }
 
   async #end(): Promise<void> {
-    const { records, manager, producer } = this.#context;
+    const { records, manager, producer, inputGuard } = this.#context;
     // Lingering would only delay the commit. The count below also covers the offsets.
     if (this.#failure === null && this.#pendingWrites > 0) void records.drain();
     await this.#changes.until(() => this.#failure !== null || this.#pendingWrites === 0);
@@ -166,7 +174,12 @@ export class ProducerTransaction implements Transaction {
       manager.release();
     }
     this.#isOver = true;
-    this.#reporter.onOutcome(this.#outcomeError());
+    const error = this.#outcomeError();
+    // A loop may leave the scope of an empty transaction because its record needs no output.
+    const wasUsed = this.#firstWriteMs !== Infinity || this.#isAbortCalled;
+    if (error === null) inputGuard.onCommitted();
+    else if (wasUsed) inputGuard.onAborted();
+    this.#reporter.onOutcome(error);
   }
 
   async #settle(): Promise<void> {
@@ -243,9 +256,9 @@ export class ProducerTransaction implements Transaction {
   }
 
   get #offsetSender(): OffsetSender {
-    const { leaders, manager, transactionalId, producer } = this.#context;
+    const { leaders, manager, transactionalId, producer, inputGuard } = this.#context;
     const { signal } = this.#failing;
-    const transaction = { transactionalId, producer, firstWriteMs: this.#firstWriteMs };
+    const transaction = { transactionalId, producer, inputGuard, firstWriteMs: this.#firstWriteMs };
     this.#offsets ??= new OffsetSender({ ...leaders, ...transaction, manager, signal });
     return this.#offsets;
   }

@@ -68,8 +68,13 @@ export interface ClientOptions {
 export interface ClientApi extends AsyncDisposable {
   /** @internal Lets Streams warn through the logger of this client, or else on stderr. */
   warnUser?(fields: Record<string, unknown>, message: string): void;
-  /** @internal Lets Streams publish no tracing events for its sends and transactions. */
-  producer(options: TransactionalProducerOptions & { isTraced: false }): TransactionalProducer;
+  /**
+   * @internal Lets Streams publish no tracing events for its sends and transactions, and continue
+   * its loop after an abort, because it keeps that transaction's work for the next one.
+   */
+  producer(
+    options: TransactionalProducerOptions & { isTraced: false; keepsInput?: true },
+  ): TransactionalProducer;
   /** @internal Lets Streams publish no tracing events for its sends. */
   producer(options: ProducerOptions & { isTraced: false }): Producer;
   /** Creates a producer that sends in transactions. Throws `INVALID_CONFIG` for a bad option. */

@@ -254,9 +254,9 @@ export interface Consumer extends AsyncDisposable {
   /**
    * Yields records one at a time, in order within each partition. Throws as `Consumer` describes.
    *
-   * In a group, requesting the next record marks the previous one as finished. **`Readable.from`
-   * reads ahead, so a failing sink skips records.** Write to a sink with
-   * `consumer.runBatches(topic, ({ records }) => insertAll(records))` instead.
+   * In a group, requesting the next record marks the previous one as finished. A stream reads ahead
+   * of its sink, so with automatic commits, `pipeline` and `Readable.from` fail with
+   * `INVALID_CONFIG`. Use `consumer.runBatches(topic, ({ records }) => insertAll(records))`.
    *
    * @example for await (const record of consumer.subscribe("orders")) console.log(record.offset);
    */

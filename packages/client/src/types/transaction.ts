@@ -82,13 +82,15 @@ export interface Transaction extends AsyncDisposable {
 
   /**
    * Commits a group's offsets if and only if the transaction commits. Prefer `consumer.run` with a
-   * `transactionalId`, which also rewinds the consumer after an abort. In a loop of your own, end
-   * the loop after an abort, or seek back yourself. Rejects like `send`.
+   * `transactionalId`, which also rewinds the consumer after an abort. Rejects like `send`.
+   *
+   * After an abort in a loop of your own, retry the same records, or call `consumer.seek` to repeat
+   * or skip them. If the loop moves on instead, this call fails rather than commit past them.
    *
    * @param group The consumer that read the records, which must have `autoCommitMs: false`. The
    * transaction then fails if that consumer no longer owns a partition in `offsets` (KIP-447), or
    * has given it up and regained it since the transaction's first write. A group id can be passed
-   * instead, without that protection.
+   * instead, without these protections.
    * @param offsets The next offset of every partition whose records the transaction has processed,
    * even if the consumer no longer owns it. A partition that is left out is not checked.
    */

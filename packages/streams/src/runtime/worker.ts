@@ -283,6 +283,7 @@ export class Worker {
       newProducer: (suffix) =>
         client.producer({
           isTraced: false,
+          keepsInput: true,
           ...producer,
           transactionalId: transactionalId + suffix,
         }),

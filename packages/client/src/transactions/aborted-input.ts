@@ -1,0 +1,156 @@
+import { SordiniError } from "../errors.ts";
+import type { TopicPartition } from "../types/topic.ts";
+
+/** Counts the items that loops have received, to order them against the events of transactions. */
+let deliveries = 0;
+
+/** The part of a member's ownership that `LoopInput` reads. */
+interface Owner extends TopicPartition {
+  /** Increases with each seek or offset reset. */
+  readonly round: number;
+  readonly isReleased: boolean;
+  /** Above zero while the loop's body is processing an item of the partition. */
+  readonly openCount: number;
+}
+
+/** The records of one partition that a loop has received, and that no commit covers yet. */
+export class LoopInput {
+  readonly owner: Owner;
+  /** The first of these offsets, and the offset after the last. */
+  from = 0;
+  to = 0;
+  /** The owner's round at the latest delivery. */
+  round = -1;
+  /** The value of `deliveries` after the latest delivery. */
+  deliveredAt = 0;
+
+  constructor(owner: Owner) {
+    this.owner = owner;
+  }
+
+  onDelivered(offset: number, nextOffset: number): void {
+    if (this.round !== this.owner.round) this.from = offset;
+    this.round = this.owner.round;
+    this.to = nextOffset;
+    this.deliveredAt = ++deliveries;
+  }
+
+  onCommitted(offset: number): void {
+    this.from = Math.max(this.from, offset);
+  }
+}
+
+interface Abort {
+  /** The value of `deliveries` at the abort. */
+  readonly at: number;
+  /** How far the loops had read at the abort. */
+  readonly ends: ReadonlyMap<LoopInput, number>;
+}
+
+/** Records whose output an abort may have discarded. */
+interface Gap extends Pick<LoopInput, "from" | "to" | "round"> {
+  readonly abort: Abort;
+  /**
+   * Whether the loop had one of them while the transaction was open. Earlier records were either
+   * collected for the transaction or filtered out, which the SDK cannot tell apart.
+   */
+  readonly isCertain: boolean;
+}
+
+/**
+ * Keeps a producer's transactions from committing offsets past the input of an aborted one. A
+ * transaction may abort before it names its consumer, so an abort concerns all loops of the client.
+ */
+export class AbortedInput {
+  readonly #inputs: () => readonly LoopInput[];
+  readonly #gaps = new Map<LoopInput, Gap>();
+
+  constructor(inputs: () => readonly LoopInput[]) {
+    this.#inputs = inputs;
+  }
+
+  /** Returns the guard of a transaction that begins now. */
+  begin(): InputGuard {
+    const beganAt = deliveries;
+    const sent = new Map<LoopInput, number>();
+    return {
+      addOffsets: (offsets) => {
+        for (const [input, offset] of offsets) sent.set(input, offset);
+        if (this.#gaps.size > 0) this.#throwIfSkipping(sent);
+      },
+      onCommitted: () => this.#onCommitted(sent),
+      onAborted: () => this.#onAborted(beganAt),
+    };
+  }
+
+  #onAborted(beganAt: number): void {
+    this.#dropResolved();
+    const inputs = this.#inputs().filter(({ from, to }) => from < to);
+    const abort = { at: deliveries, ends: new Map(inputs.map((input) => [input, input.to])) };
+    for (const input of inputs) {
+      const { owner, from, to, round, deliveredAt } = input;
+      const isCertain = deliveredAt >= beganAt || owner.openCount > 0;
+      if (this.#gaps.has(input) || (!isCertain && round !== owner.round)) continue;
+      this.#gaps.set(input, { abort, from, to, round, isCertain });
+    }
+  }
+
+  /** A transaction that commits aborted input is a retry, which resolves that whole abort. */
+  #onCommitted(sent: ReadonlyMap<LoopInput, number>): void {
+    const retried = new Set(this.#passedBy(sent).map(({ gap }) => gap.abort));
+    for (const [input, { abort }] of this.#gaps) if (retried.has(abort)) this.#gaps.delete(input);
+    for (const [input, offset] of sent) input.onCommitted(offset);
+  }
+
+  /** A retry has only input from before the abort. With later input, the loop has moved on. */
+  #throwIfSkipping(sent: ReadonlyMap<LoopInput, number>): void {
+    this.#dropResolved();
+    for (const { owner, gap } of this.#passedBy(sent)) {
+      const { at, ends } = gap.abort;
+      const hasMovedOn = [...sent].some(
+        ([input, offset]) => input.deliveredAt > at && offset > (ends.get(input) ?? input.from),
+      );
+      if (hasMovedOn) throw skippedError(owner, gap);
+    }
+  }
+
+  #passedBy(sent: ReadonlyMap<LoopInput, number>) {
+    return [...this.#gaps].flatMap(([input, gap]) =>
+      (sent.get(input) ?? -1) > gap.from ? [{ owner: input.owner, gap }] : [],
+    );
+  }
+
+  /**
+   * Drops the gaps that a seek or a commit has resolved, or that a new owner reads again. A program
+   * that has resolved one gap knows of the abort, so its uncertain gaps are filtered records.
+   */
+  #dropResolved(): void {
+    const handled = new Set<Abort>();
+    for (const [input, { abort, from, round }] of this.#gaps) {
+      const isResolved = input.owner.round !== round || input.from > from;
+      if (isResolved) handled.add(abort);
+      if (isResolved || input.owner.isReleased) this.#gaps.delete(input);
+    }
+    for (const [input, { abort, isCertain }] of this.#gaps) {
+      if (!isCertain && handled.has(abort)) this.#gaps.delete(input);
+    }
+  }
+}
+
+/** The view that one transaction has of `AbortedInput`. */
+export interface InputGuard {
+  /** Throws `INVALID_REQUEST` if the offsets added so far would skip aborted input. */
+  addOffsets(offsets: Iterable<readonly [LoopInput, number]>): void;
+  onCommitted(): void;
+  /** Also called for an unknown outcome, which a later `onCommitted` can correct. */
+  onAborted(): void;
+}
+
+function skippedError({ topic, partition }: TopicPartition, { from, to }: Gap): SordiniError {
+  const message =
+    "These offsets would skip the input of an aborted transaction, because the loop has moved on " +
+    `without a seek. To read offsets ${from} to ${to - 1} again, call consumer.seek({ topic: ` +
+    `"${topic}", partition: ${partition}, to: ${from} }) after the abort. To skip them on ` +
+    `purpose, seek to ${to} instead.`;
+  return new SordiniError("INVALID_REQUEST", message, { topic, partition });
+}
