@@ -239,6 +239,7 @@ test("creating an existing topic fails unless --if-not-exists is given", async (
   const lines = await outputOf("topic create orders --if-not-exists");
   expect(lines).toEqual(["topic orders already exists"]);
   await refused("topic create wide --replication-factor 9 --if-not-exists", "9");
+  await refused("topic create orders --if-not-exists -c cleanup.policy=compact", 'not "compact"');
 });
 
 test("cluster connections lists clients and other nodes", async () => {

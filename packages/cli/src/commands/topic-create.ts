@@ -41,7 +41,7 @@ export function topicCreate(context: Context): Command {
       "Set a topic setting, such as retention.ms=7d; repeatable",
       collected(setting),
     )
-    .option("--if-not-exists", "Skip a topic that already exists, instead of failing")
+    .option("--if-not-exists", "Skip an existing topic, unless --config has another cleanup.policy")
     .option("--dry-run", "Validate the request without creating anything")
     .action(async (names: readonly string[], options: Options, command: Command) => {
       const {

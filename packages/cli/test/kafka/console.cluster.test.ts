@@ -141,3 +141,11 @@ test("autoCreateTopics creates a topic only if the broker allows it", async () =
   const names = (await admin.listTopics()).map(({ name }) => name);
   expect(names.filter((name) => /allowed|refused/.test(name))).toEqual(["allowed"]);
 });
+
+test("--if-not-exists succeeds as in Kafka, but warns of another cleanup.policy", async () => {
+  const create = "topics --create --topic letters --config cleanup.policy=compact";
+  const { exitCode, stdout } = await kafka(`${create} --if-not-exists`);
+  expect(exitCode).toBe(0);
+  expect(stdout).toContain('WARNING: Topic "letters" already exists with cleanup.policy "delete"');
+  expect((await kafka(create)).exitCode).toBe(1);
+});

@@ -4,7 +4,7 @@ import { groupStates, groupTypes } from "@sordini/model";
 import { inChunks } from "../cluster/chunks.ts";
 import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
-import { errorOf, SordiniError } from "../errors.ts";
+import { errorOf, SordiniError, unlessDenied } from "../errors.ts";
 import { concurrentGroupsMax } from "../limits.ts";
 import * as is from "../option-schemas.ts";
 import { checkArray, checkOptionNames, checkTypes, formatValue } from "../options.ts";
@@ -222,18 +222,42 @@ export function toAssignment(
 /**
  * Deletes a group. A coordinator that loses its leadership during the write responds with
  * COORDINATOR_NOT_AVAILABLE, but the next one may still commit that write and not find the group.
+ * That counts as a success only for a group that existed before, or a wrong name would succeed too.
  */
 export async function deleteGroup(context: LeadersContext, groupId: string): Promise<void> {
+  const existed = (await unlessDenied(groupExists(context, groupId))) === true;
   let mayBeDeleted = false;
   await withCoordinator(context, { groupId }, async (address, timeoutMs) => {
     const request = { api: apis.deleteGroups, body: { groupsNames: [groupId] }, timeoutMs };
     const [result] = (await context.brokers.connections.request(address, request)).results;
     if (!result?.errorCode) return;
     const error = errorOfGroup(result.errorCode, groupId, result.errorMessage);
-    if (mayBeDeleted && error.code === "GROUP_ID_NOT_FOUND") return;
+    if (existed && mayBeDeleted && error.code === "GROUP_ID_NOT_FOUND") return;
     mayBeDeleted ||= error.code === "COORDINATOR_NOT_AVAILABLE";
     throw error;
   });
+}
+
+/** Returns whether the coordinator has a consumer, classic or share group with this id. */
+function groupExists(context: LeadersContext, groupId: string): Promise<boolean> {
+  return withCoordinator(context, { groupId }, async (coordinator, timeoutMs) => {
+    for (const describe of [describeConsumerGroup, describeClassicGroup, describeShareGroup]) {
+      if ((await describe(context, { groupId, coordinator, timeoutMs })) !== null) return true;
+    }
+    return false;
+  });
+}
+
+async function describeShareGroup(
+  { brokers }: LeadersContext,
+  { groupId, coordinator, timeoutMs }: GroupQuery,
+): Promise<object | null> {
+  const api = apis.shareGroupDescribe;
+  if ((await brokers.capabilities()).versionOf(api) === null) return null;
+  const body = { groupIds: [groupId], includeAuthorizedOperations: false };
+  const [group] = (await brokers.connections.request(coordinator, { api, body, timeoutMs })).groups;
+  if (group === undefined || absences.has(errorName(group.errorCode))) return null;
+  return throwIfError(group);
 }
 
 /** Calls `send` for each group with bounded concurrency. Rejects as `valuesOf` does. */

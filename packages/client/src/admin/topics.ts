@@ -8,6 +8,7 @@ import * as is from "../option-schemas.ts";
 import { checkArray, checkNames, checkOptions } from "../options.ts";
 import type { CreatedTopic, NewTopic, TopicDescription, TopicListing } from "../types/admin.ts";
 import type { ChangeOptions, CreateTopicsOptions } from "../types/change-options.ts";
+import { findPolicyConflicts } from "./cleanup-policy.ts";
 import { fetchMetadata, type TopicMetadata } from "./cluster-metadata.ts";
 import {
   type ItemResponse,
@@ -58,7 +59,10 @@ export async function createTopics(
     .filter(isSkipped)
     .map(({ name }) => ({ name, error: null, value: null }));
   if (!validateOnly) await waitForLeaders(context, [...created, ...skipped]);
-  return valuesOf(created, (topic) => {
+  const skippedNames = new Set(skipped.map(nameOf));
+  const existing = newTopics.filter(({ name }) => skippedNames.has(name));
+  const conflicts = await findPolicyConflicts(context, existing);
+  return valuesOf([...created, ...conflicts], (topic) => {
     // Kafka omits the numbers if the caller may not describe the topic's configs.
     const known = topic.numPartitions < 0 ? context.metadata.topic(topic.name) : undefined;
     return {

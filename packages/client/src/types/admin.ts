@@ -462,7 +462,10 @@ export interface Admin
     group: string,
     topics: readonly (string | TopicPartition)[],
   ): Promise<TopicPartition[]>;
-  /** Deletes groups and their offsets. Rejects with `NON_EMPTY_GROUP` if a group has members. */
+  /**
+   * Deletes groups and their offsets. Rejects with `NON_EMPTY_GROUP` if a group has members, and
+   * with `GROUP_ID_NOT_FOUND` if it does not exist.
+   */
   deleteGroups(groups: readonly string[]): Promise<void>;
 
   /**

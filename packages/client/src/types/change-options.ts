@@ -7,8 +7,9 @@ export interface ChangeOptions {
 /** Options for `createTopics`. */
 export interface CreateTopicsOptions extends ChangeOptions {
   /**
-   * Skips the topics that already exist, whatever their partitions and configs are, and leaves them
-   * out of the result. Default: false.
+   * Skips the topics that already exist, and leaves them out of the result. They keep their
+   * partitions and configs. A topic still fails with `TOPIC_ALREADY_EXISTS` if `config` has a
+   * `cleanup.policy`, and the caller can see that the topic has another. Default: false.
    */
   readonly ifNotExists?: boolean;
 }

@@ -315,10 +315,11 @@ describe("the cluster", () => {
 });
 
 describe("a deletion whose retry does not find the group", () => {
-  async function deleteAfter(error: ErrorName) {
+  async function deleteAfter(error: ErrorName, groupState = "Empty") {
     await using w = await setUp(30_000);
     const errors = [error];
     for (const { listener } of w.cluster.brokers) {
+      listener.serve(apis.describeGroups, () => ({ groups: [{ groupId: "g", groupState }] }));
       listener.serve(apis.deleteGroups, () => ({
         results: [{ groupId: "g", errorCode: errorCode(errors.pop() ?? "GROUP_ID_NOT_FOUND") }],
       }));
@@ -328,6 +329,11 @@ describe("a deletion whose retry does not find the group", () => {
 
   test("succeeds if the first coordinator may have deleted it", async () => {
     await expect(deleteAfter("COORDINATOR_NOT_AVAILABLE")).resolves.toBeUndefined();
+  });
+
+  test("fails if the group never existed", async () => {
+    const deletion = deleteAfter("COORDINATOR_NOT_AVAILABLE", "Dead");
+    await expect(deletion).rejects.toMatchObject({ code: "GROUP_ID_NOT_FOUND" });
   });
 
   test.each(["NOT_COORDINATOR", "COORDINATOR_LOAD_IN_PROGRESS"] as const)(

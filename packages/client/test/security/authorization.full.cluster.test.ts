@@ -153,6 +153,13 @@ test.each<[Denial, (admin: ReturnType<Client["admin"]>, name: string) => Promise
   expectDenied(await failureOf(call(client.admin(), name)), denial);
 });
 
+test("ifNotExists needs no permission to read the configs of an existing topic", async () => {
+  const { name, client, deny } = await newUser();
+  await deny(["describeConfigs", "topic"]);
+  const topic = { name, config: { "cleanup.policy": "compact" } };
+  expect(await client.admin().createTopics([topic], { ifNotExists: true })).toEqual([]);
+});
+
 test("a producer that may write to no topic is denied a producer id", async () => {
   const { name } = await newUser();
   const { clientOptions } = await cluster.security.createUser("reader", { consume: [name] });

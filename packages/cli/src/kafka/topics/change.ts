@@ -1,4 +1,4 @@
-import type { Admin, NewTopic, ReplicaAssignment } from "@sordini/client";
+import { type Admin, type NewTopic, type ReplicaAssignment, SordiniError } from "@sordini/client";
 import { UserError } from "../../errors.ts";
 import { required } from "../flags.ts";
 import type { TopicsOptions } from "./flags.ts";
@@ -9,8 +9,15 @@ const replicationFactorMax = 32_767;
 /** Runs `--create`, and returns the lines to print. */
 export async function createTopic(admin: Admin, options: TopicsOptions): Promise<string[]> {
   const ifNotExists = options["if-not-exists"];
-  const created = await admin.createTopics([newTopicOf(options)], { ifNotExists });
-  return created.map(({ name }) => `Created topic ${name}.`);
+  try {
+    const created = await admin.createTopics([newTopicOf(options)], { ifNotExists });
+    return created.map(({ name }) => `Created topic ${name}.`);
+  } catch (error) {
+    // Kafka's tool succeeds even if the topic has another cleanup.policy, and scripts rely on that.
+    const exists = error instanceof SordiniError && error.code === "TOPIC_ALREADY_EXISTS";
+    if (ifNotExists && exists) return [`WARNING: ${error.message}`];
+    throw error;
+  }
 }
 
 /** Runs `--alter`, which prints nothing. */
