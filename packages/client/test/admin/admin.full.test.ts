@@ -318,8 +318,10 @@ describe("a deletion whose retry does not find the group", () => {
   async function deleteAfter(error: ErrorName, groupState = "Empty") {
     await using w = await setUp(30_000);
     const errors = [error];
+    const rest = { errorCode: 0, protocolType: "", protocolData: "", members: [] };
+    const group = { groupId: "g", groupState, ...rest };
     for (const { listener } of w.cluster.brokers) {
-      listener.serve(apis.describeGroups, () => ({ groups: [{ groupId: "g", groupState }] }));
+      listener.serve(apis.describeGroups, () => ({ groups: [group] }));
       listener.serve(apis.deleteGroups, () => ({
         results: [{ groupId: "g", errorCode: errorCode(errors.pop() ?? "GROUP_ID_NOT_FOUND") }],
       }));

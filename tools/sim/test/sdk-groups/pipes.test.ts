@@ -1,10 +1,13 @@
-import { compose, Duplex, PassThrough, Readable, Writable } from "node:stream";
+import stream, { Duplex, PassThrough, Readable, Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { expect, test } from "vitest";
 import { type Order, orders, withCluster } from "./fixture.ts";
 
 type Records = AsyncIterable<Order>;
 type Handle = (record: Order) => void;
+
+// Node's types lack this function.
+const compose = Reflect.get(stream, "compose") as (...streams: unknown[]) => Duplex;
 
 const newSink = () => new Writable({ objectMode: true, write: (_item, _encoding, done) => done() });
 
@@ -35,7 +38,7 @@ const readingAhead: Record<string, (records: Records) => Promise<unknown>> = {
   "a source function": (records) => pipeline(() => records, newSink()),
   "a generator stage": (records) => pipeline(records, passOn, newSink()),
   "two generator stages": (records) => pipeline(records, passOn, passOn, newSink()),
-  "a web sink": (records) => pipeline(records, new WritableStream()),
+  "a web sink": (records) => pipeline(records, new WritableStream() as unknown as Writable),
   "Readable.from": (records) => pipeline(Readable.from(records), newSink()),
   "Readable.from a generator": (records) => pipeline(Readable.from(passOn(records)), newSink()),
   "Duplex.from": (records) => pipeline(Duplex.from(records), newSink()),
@@ -74,7 +77,8 @@ test(
     await fixture.send(3);
     const { consumer } = fixture.service({ stopAtEnd: true });
     for (const [name, pipe] of Object.entries(readingAhead)) {
-      await expect(pipe(consumer.subscribe(orders)), name).rejects.toThrow("runBatches");
+      const outcome = await pipe(consumer.subscribe(orders)).catch(String);
+      expect([name, outcome]).toEqual([name, expect.stringContaining("runBatches")]);
     }
     await expect(pipeline(consumer.batches(orders), newSink())).rejects.toThrow("runBatches");
     await consumer.run(orders, ({ value }) => fixture.seen.push(value));
@@ -89,7 +93,7 @@ test(
     for (const [index, [name, read]] of Object.entries(correct).entries()) {
       await fixture.send(1);
       await read(consumer.subscribe(orders), ({ value }) => fixture.seen.push(value));
-      expect(fixture.seen.splice(0), name).toEqual([`${index}`]);
+      expect([name, ...fixture.seen.splice(0)]).toEqual([name, `${index}`]);
     }
   }),
 );
