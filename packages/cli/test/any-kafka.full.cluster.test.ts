@@ -103,7 +103,7 @@ test("redrive returns the dead letter of an exactly-once run only once", async (
   const contentOf = (topic: string) => outputOf(`consume ${topic} --from start --exit-at-end`);
   await expect.poll(() => contentOf("cli-output")).toBe("good\n");
   await expect.poll(() => contentOf("cli-failed")).toBe("bad\n");
-  await outputOf("topic redrive cli-failed --allow cli-input");
+  await outputOf("topic redrive cli-failed --allow cli-input --yes");
   await outputOf("topic redrive cli-failed --allow cli-input");
   await expect.poll(() => contentOf("cli-input")).toBe("bad\ngood\nbad\n");
 });

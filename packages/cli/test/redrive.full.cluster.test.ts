@@ -65,16 +65,50 @@ test("sends the SDK's dead letters back once, however often it runs", async () =
   await consumer.run("mail", fail, { deadLetter: "mail-failed" });
 
   const preview = await run("topic redrive mail-failed --dry-run");
-  expect(preview.stdout).toBe("would send 1 dead letter to mail\n");
+  expect(preview.stdout).toBe("would send 1 dead letter to mail for group mailer\n");
+  expect((await run("topic redrive mail-failed --dry-run --all-groups")).stdout).toBe(
+    "would send 1 dead letter to mail for all groups\n",
+  );
+  const refused = await run("topic redrive mail-failed --allow mail");
+  expect(refused.exitCode).toBe(1);
+  expect(refused.stderr).toMatch(/"mailer" has no members.*--all-groups.*--yes/s);
   expect(await read("mail")).toEqual(["2 bad trace"]);
-  expect((await run("topic redrive mail-failed --allow mail")).stdout).toBe(
-    "sent 1 dead letter to mail\n",
+  expect((await run("topic redrive mail-failed --allow mail --yes")).stdout).toBe(
+    "sent 1 dead letter to mail for group mailer\n",
   );
   expect((await run("topic redrive mail-failed --allow mail")).stdout).toContain(
     "no new dead letters",
   );
   expect((await run("topic redrive mail-failed --dry-run")).stdout).toContain("no new dead");
-  expect(await read("mail")).toEqual(["2 bad trace", "2 bad trace"]);
+  expect(await read("mail")).toEqual([
+    "2 bad sordini.dead-letter.redriven-for trace",
+    "2 bad trace",
+  ]);
+  const consumed = await run("consume mail --group other --from earliest --exit-at-end");
+  expect(consumed.stdout).toBe("bad\nbad\n");
+});
+
+test("asks nothing while a group or a queue has members", async () => {
+  await create("events", "events-failed");
+  await client.producer().send("events", { value: "bad" });
+  const failed = new Set<string>();
+  const seen: string[] = [];
+  const handlerOf = (name: string) => () => {
+    if (failed.has(name)) return void seen.push(name);
+    failed.add(name);
+    throw new NonRetriableError("no");
+  };
+  await using consumer = client.consumer({ group: "reader", from: "earliest" });
+  await using queue = client.queue("events", { group: "worker" });
+  const options = { deadLetter: "events-failed", onError() {} };
+  void consumer.run("events", handlerOf("reader"), options);
+  void queue.run(handlerOf("worker"), options);
+  await expect.poll(() => read("events-failed"), { timeout: 20_000 }).toHaveLength(2);
+  expect((await run("topic redrive events-failed --allow events")).stdout).toBe(
+    "sent 1 dead letter to events for group reader\n" +
+      "sent 1 dead letter to events for group worker\n",
+  );
+  await expect.poll(() => seen.toSorted()).toEqual(["reader", "worker"]);
 });
 
 test("understands Kafka Connect and Spring, and skips records without an origin", async () => {
@@ -92,7 +126,7 @@ test("understands Kafka Connect and Spring, and skips records without an origin"
     { "__connect.errors.topic": "__consumer_offsets" },
   ]);
   expect((await run("topic redrive orders-dlq --allow orders")).stdout).toBe(
-    "sent 2 dead letters to orders\n" +
+    "sent 2 dead letters to orders for all groups\n" +
       "skipped 4 records whose headers name no origin, or an internal topic\n",
   );
   expect(await read("orders")).toEqual(["1 v0 own", "2 v1"]);

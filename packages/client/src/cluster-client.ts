@@ -34,6 +34,7 @@ import { TopicMarks } from "./queue/topic-marks.ts";
 import { ScheduledRecords } from "./queue/scheduled.ts";
 import { checkQueue } from "./queue/settings.ts";
 import { type CodecContext, decodeRecord, encodeRecord } from "./record-codec.ts";
+import { copyReaderOf } from "./consumer/redriven-copies.ts";
 import { RecordConsumer } from "./record-consumer.ts";
 import { createSchemaRegistry } from "./registry/schema-registry.ts";
 import { Deadline } from "./runtime/deadline.ts";
@@ -157,7 +158,7 @@ export class ClusterClient implements ClientApi {
         autoCreateTopics: settings.autoCreateTopics,
         readsCommitted: settings.isolation === "read_committed",
       },
-      settings,
+      settings: { ...settings, copyReader: copyReaderOf(options) },
       group: groupSettings(options),
       newProducer: (producerOptions) => this.producer(producerOptions),
       newTransactionalProducer: (producer) =>

@@ -15,6 +15,8 @@ export { restoreTargetOf } from "./admin/restore-target.ts";
 export * from "./admin/mirror-calls.ts";
 export { fatalErrors } from "./fatal-errors.ts";
 export { destinationOf, originalOf } from "./redrive/origin.ts";
+export { Copies } from "./redrive/copies.ts";
+export { countsByRecipient, findIdleGroups } from "./redrive/recipients.ts";
 export { onlyJob, parseJobHandle } from "./job-names.ts";
 export { deadJobOf } from "./redrive/dead-jobs.ts";
 export { unlessDenied } from "./errors.ts";

@@ -16,6 +16,7 @@ import {
 } from "./limits.ts";
 import { adviceOnOption, suggestOption } from "./option-hints.ts";
 import * as is from "./option-schemas.ts";
+import type { CopyReader } from "@sordini/model";
 import type { ClientOptions } from "./types/client.ts";
 import type { TopicDefinition } from "./types/topic.ts";
 import type { OutOfRangePolicy, PartitionPosition, ConsumerOptions } from "./types/consumer.ts";
@@ -109,7 +110,10 @@ function acksNumber(acks: Acks): number {
   );
 }
 
-export type ConsumerSettings = Required<Omit<ConsumerOptions, keyof GroupOptions>>;
+export type ConsumerSettings = Required<Omit<ConsumerOptions, keyof GroupOptions>> & {
+  /** Set if the consumer passes over the redriven copies that are for other groups. */
+  readonly copyReader?: CopyReader | null;
+};
 
 export const groupOptionNames: readonly (keyof GroupOptions)[] = [
   "group",

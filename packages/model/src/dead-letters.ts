@@ -8,7 +8,8 @@ export const deadLetterPrefix = "sordini.dead-letter.";
 /** A dead letter that is too large for its topic is written without this header. */
 export const deadLetterStackHeader = `${deadLetterPrefix}stack`;
 
-const headerLengthMax = 1_000;
+/** The length to which a header other than the stack is shortened. */
+export const deadLetterHeaderLengthMax = 1_000;
 
 /** Returns one header for each field. A value keeps 1,000 characters, and a stack 4,000. */
 export function deadLetterHeaders(
@@ -17,6 +18,8 @@ export function deadLetterHeaders(
   return Object.entries(fields).map(([field, text]) => [
     deadLetterPrefix + field,
     // The slice may split a surrogate pair, which the producer would refuse.
-    text.slice(0, field === "stack" ? errorLengthsMax.stack : headerLengthMax).toWellFormed(),
+    text
+      .slice(0, field === "stack" ? errorLengthsMax.stack : deadLetterHeaderLengthMax)
+      .toWellFormed(),
   ]);
 }

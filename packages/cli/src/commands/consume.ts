@@ -11,6 +11,7 @@ import {
 } from "../arguments/parsers.ts";
 import { clusterCommand, connect } from "../command.ts";
 import { findRange, type Range, type RangeOptions, rangeStart } from "../records/consume-range.ts";
+import { readsEveryCopy } from "@sordini/model";
 import type { Context } from "../context.ts";
 import { counted, inBytes } from "../output/amounts.ts";
 import { ByteSink } from "../output/byte-sink.ts";
@@ -94,6 +95,7 @@ export function consume(context: Context): Command {
       await using client = await connect(context, command, { timeoutMs: options.timeout, report });
       const range = await findRange(client.admin(), topics, options);
       await using consumer = client.consumer({
+        ...readsEveryCopy,
         group: options.group,
         from: range.from,
         isolation: options.isolation,

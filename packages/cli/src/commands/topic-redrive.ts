@@ -1,15 +1,20 @@
 import type { Command } from "commander";
-import { planRedrive, redrive, type RedriveSummary } from "@sordini/client";
+import { type ClientApi, planRedrive, redrive, type RedriveSummary } from "@sordini/client";
+import { countsByRecipient, findIdleGroups } from "@sordini/client/internal";
 import { collected } from "../arguments/parsers.ts";
 import { adminCommand, withClient } from "../command.ts";
+import { confirm } from "../confirm.ts";
 import type { Context } from "../context.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
+import { printable } from "../output/printable.ts";
 import { interruptible } from "../waiting/signals.ts";
 
 interface Options {
   readonly to?: string;
   readonly allow?: readonly string[];
+  readonly allGroups?: boolean;
+  readonly yes?: boolean;
   readonly dryRun?: boolean;
 }
 
@@ -19,6 +24,8 @@ export function topicRedrive(context: Context): Command {
     summary:
       "Copy dead letters back to the topics that their headers name.\n" +
       "Headers can be forged, so name the destinations with --allow or --to.\n" +
+      "A copy is for the group that has failed it, and the SDK's other groups pass over it.\n" +
+      "A compacted topic is refused unless --to names it.\n" +
       "The group TOPIC.sordini-redrive stores the progress in the same transactions, so running\n" +
       "it again, even after an interruption, sends only what has not been sent.",
     examples: [
@@ -28,41 +35,73 @@ export function topicRedrive(context: Context): Command {
     ],
   })
     .argument("<topic>")
-    .option("--to <topic>", "Send every record to this topic, whatever its headers say")
+    .option(
+      "--to <topic>",
+      "Send every record to this topic for all groups, whatever its headers say",
+    )
     .option(
       "--allow <topic>",
       "Allow this destination, and stop at a dead letter for any other; repeatable",
       collected((name) => name),
     )
+    .option("--all-groups", "Let every group get the copies, not only the one that has failed")
+    .option("--yes", "Send the copies for a group that has no members without a confirmation")
     .option("--dry-run", "Count what would be sent without sending it")
     .action(async (topic: string, options: Options, command: Command) => {
-      const { to, allow: allowedTopics, dryRun = false } = options;
+      const { to, allow: allowedTopics, allGroups, dryRun = false } = options;
       if (!dryRun && to === undefined && allowedTopics === undefined) {
         command.error(
           "error: name the destinations with --allow TOPIC or --to TOPIC, because the headers of " +
             `dead letters can be forged. To list them: sordini topic redrive ${topic} --dry-run`,
         );
       }
-      const summary = await withClient(context, { command }, (client, expired) =>
-        interruptible(context, (interrupted) => {
-          const signal = AbortSignal.any([interrupted, expired]);
-          return dryRun
-            ? planRedrive(client, { topic, to, signal })
-            : redrive(client, { topic, to, allowedTopics, signal });
-        }),
+      const source = { topic, to, allGroups };
+      const run = <Result>(call: (client: ClientApi, signal: AbortSignal) => Promise<Result>) =>
+        withClient(context, { command }, (client, expired) =>
+          interruptible(context, (stop) => call(client, AbortSignal.any([stop, expired]))),
+        );
+      // The plan also finds a compacted destination before anything is sent.
+      if (dryRun || to === undefined) {
+        const { plan, idle } = await run(async (client, signal) => {
+          const planned = await planRedrive(client, { ...source, signal });
+          const groups = planned.groups.map(({ group }) => group);
+          return { plan: planned, idle: await findIdleGroups(client.admin(), groups) };
+        });
+        for (const group of idle) context.stderr.write(`${printable(describeIdle(group))}\n`);
+        if (dryRun) return printSummary(context, plan, { dryRun });
+        if (idle.length > 0) await confirm(context, "send the copies anyway", options);
+      }
+      const summary = await run((client, signal) =>
+        redrive(client, { ...source, allowedTopics, signal }),
       );
-      await write(context.stdout, `${describeSummary(summary, { dryRun }).join("\n")}\n`);
+      await printSummary(context, summary, { dryRun });
     });
 }
 
+function describeIdle(group: string): string {
+  return (
+    `The group "${group}" has no members that you can see, and other groups pass over its ` +
+    "copies. If it has been renamed, use --all-groups."
+  );
+}
+
+function printSummary(
+  { stdout }: Context,
+  summary: RedriveSummary,
+  options: { readonly dryRun: boolean },
+): Promise<void> {
+  return write(stdout, `${describeSummary(summary, options).map(printable).join("\n")}\n`);
+}
+
 function describeSummary(
-  { group, destinations, skipped }: RedriveSummary,
+  { group, destinations, groups, skipped }: RedriveSummary,
   { dryRun }: { readonly dryRun: boolean },
 ): string[] {
   const [send, skip] = dryRun ? ["would send", "would skip"] : ["sent", "skipped"];
-  const lines = destinations.map(
-    ({ topic, count }) => `${send} ${counted(count, "dead letter")} to ${topic}`,
-  );
+  const lines = countsByRecipient({ destinations, groups }).map(({ topic, count, group: name }) => {
+    const recipient = name === null ? "all groups" : `group ${name}`;
+    return `${send} ${counted(count, "dead letter")} to ${topic} for ${recipient}`;
+  });
   if (skipped > 0) {
     const records = counted(skipped, "record");
     lines.push(`${skip} ${records} whose headers name no origin, or an internal topic`);

@@ -1,9 +1,9 @@
 // Connects a mirror command to its clusters and to the terminal.
 
-import { createInterface } from "node:readline";
 import type { Command } from "commander";
 import { BoundedMap } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
+import { confirm } from "../confirm.ts";
 import { type Connection, resolveConnection, resolveSource } from "../connection/resolve.ts";
 import type { Context } from "../context.ts";
 import { Exit, exitCodes, oneLine, UserError } from "../errors.ts";
@@ -122,15 +122,8 @@ export class Invocation implements AsyncDisposable {
   }
 
   /** Throws a UserError unless the user agrees to `action`, such as "promote 2 topics". */
-  async confirm(action: string, { yes }: PlanOptions): Promise<void> {
-    if (yes === true) return;
-    const { stdin, stderr } = this.context;
-    if (stdin.isTTY !== true) throw new UserError(`Read the plan, and add --yes to ${action}.`);
-    stderr.write(`Type "yes" to ${action}: `);
-    const reader = createInterface({ input: stdin, terminal: false });
-    const line = await reader[Symbol.asyncIterator]().next();
-    reader.close();
-    if (String(line.value).trim() !== "yes") throw new UserError("The plan was not carried out.");
+  confirm(action: string, options: PlanOptions): Promise<void> {
+    return confirm(this.context, action, options);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -60,6 +60,11 @@ export class AssignedPartition implements TopicPartition {
   epochs = EpochHistory.empty;
   /** The epoch of a stored offset that came without `epochs`, or -1. Its start is unknown. */
   epochWithoutHistory = -1;
+  /**
+   * The group may have missed the records below this offset, because it started later or compaction
+   * has removed some. It then gets their redriven copies, whichever group those are for.
+   */
+  readFrom = 0;
   /** The offset at which reading stops with `stopAtEnd`, and otherwise Infinity. */
   endOffset: number;
   /** Increases with each seek or leader change. Lookups with an older id are stale. */
@@ -168,6 +173,7 @@ export class AssignedPartition implements TopicPartition {
     if (leaderEpoch !== undefined) this.leaderEpoch = leaderEpoch;
     else if (offset > this.nextOffset) this.leaderEpoch = -1;
     this.epochs = offset > this.nextOffset ? EpochHistory.empty : this.epochs.truncateTo(offset);
+    this.readFrom = Math.min(this.readFrom, offset);
     this.position = offset;
     this.nextOffset = offset;
     this.isAtStart = false;

@@ -1,5 +1,6 @@
 import { copyIfSmallView, MalformedError, type Millis } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
+import type { CopyReader } from "@sordini/model";
 import {
   type BatchHeader,
   batchOverheadBytes,
@@ -23,9 +24,10 @@ export interface ChunkOptions {
   readonly bytes: Uint8Array;
   readonly result: Pick<
     FetchedPartition,
-    "highWatermark" | "lastStableOffset" | "abortedTransactions"
+    "highWatermark" | "lastStableOffset" | "logStartOffset" | "abortedTransactions"
   >;
   readonly partitionCount: number | undefined;
+  readonly copyReader: CopyReader | null;
   readonly maxDecompressedBytes: number;
   readonly fetchedAtMs: Millis;
 }
@@ -82,8 +84,9 @@ export class Chunk {
       const isAborted = this.#aborted?.check(header) ?? false;
       const firstOffset = Math.max(header.baseOffset, partition.nextOffset);
       if (header.nextOffset <= partition.nextOffset) continue;
-      if (progress && hasGap(header, partition.nextOffset)) {
-        progress.onCompacted(partition, this.#options.result.highWatermark);
+      if (hasGap(header, partition.nextOffset)) {
+        partition.readFrom = header.nextOffset;
+        progress?.onCompacted(partition, this.#options.result.highWatermark);
       }
       partition.noteEpoch(header.leaderEpoch);
       partition.nextOffset = header.nextOffset;
@@ -125,12 +128,16 @@ export class Chunk {
     const { bytes, partition, result, maxDecompressedBytes } = this.#options;
     const { position, header, firstOffset } = located;
     const topicPartition = { topic: partition.topic, partition: partition.partition };
+    const { copyReader } = this.#options;
+    const firstRead = copyReader?.firstOffsets?.get(partition.topic)?.[partition.partition] ?? 0;
     const source = {
       topicPartition,
       definition: partition.definition,
       header,
       partitionCount: this.#options.partitionCount,
       firstOffset,
+      copyReader,
+      originalsFrom: Math.max(result.logStartOffset, partition.readFrom, firstRead),
       highWatermark: result.highWatermark,
       lastStableOffset: result.lastStableOffset,
     };

@@ -189,9 +189,11 @@ export class Fetcher {
             result: {
               highWatermark: result.highWatermark,
               lastStableOffset: result.lastStableOffset,
+              logStartOffset: result.logStartOffset,
               abortedTransactions: result.abortedTransactions,
             },
             partitionCount: this.#topicOf(partition)?.partitions.length,
+            copyReader: settings.copyReader ?? null,
             maxDecompressedBytes,
             fetchedAtMs: this.#nowMs,
           });

@@ -9,6 +9,9 @@ import type { RecordIterator } from "./record.ts";
 
 type AnyRecord = ConsumedRecord<unknown, unknown>;
 
+/** Called when the position has passed the end of a batch that has no records to deliver there. */
+type OnSkipped = (partition: AssignedPartition) => void;
+
 interface Current {
   readonly records: RecordIterator;
   readonly partition: AssignedPartition;
@@ -30,12 +33,14 @@ export class RecordIteration implements AsyncIterableIterator<AnyRecord> {
   /** The pending `next` call. Concurrent calls queue behind it to preserve order. */
   #waiting: Promise<unknown> | null = null;
   readonly #runtime: Runtime;
+  readonly #onSkipped: OnSkipped | undefined;
   #sliceStartMs: Millis = 0;
   /** The records that were delivered in this slice, and the count at which it is next checked. */
   #count = 0;
   #checkAtCount = 1;
 
-  constructor(batches: BatchIteration, runtime: Runtime) {
+  constructor(batches: BatchIteration, runtime: Runtime, onSkipped?: OnSkipped) {
+    this.#onSkipped = onSkipped;
     this.#batches = batches;
     this.#runtime = runtime;
     batches.listen({
@@ -119,7 +124,9 @@ export class RecordIteration implements AsyncIterableIterator<AnyRecord> {
         partition.position = record.offset + 1;
         return record;
       }
+      const hasSkipped = partition.position < current.nextOffset;
       partition.position = current.nextOffset;
+      if (hasSkipped) this.#onSkipped?.(partition);
     }
     this.#current = null;
     this.#batches.setBusy(partition, false);

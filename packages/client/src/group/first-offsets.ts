@@ -48,7 +48,12 @@ export async function commitFirstOffsets(
 /** Returns false if the member has lost its membership in the meantime. */
 function tryCommit(context: LeadersContext, first: FirstOffsets): Promise<boolean> {
   const { group: groupId, instanceId = null } = first.group;
-  const all = first.offsets.map((each) => ({ ...each, leaderEpoch: -1, metadata: "" }));
+  const all = first.offsets.map((each) => ({
+    ...each,
+    readFrom: each.offset,
+    leaderEpoch: -1,
+    metadata: "",
+  }));
   return withCoordinator(context, { groupId }, async (address, timeoutMs) => {
     for (const partitions of splitIntoRequests(all)) {
       const stored = await fetchCommitted(context, { groupId, partitions, requireStable: true });

@@ -1,5 +1,5 @@
 import { type Clock, escapedBytesOf } from "@sordini/base";
-import { jobHeaders } from "@sordini/model";
+import { jobHeaders, redriveMarkHeader } from "@sordini/model";
 import type { RecordContent, RecordHeader } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
 import { waitingSendOverheadBytes } from "../limits.ts";
@@ -12,6 +12,9 @@ import type { Topic } from "../types/topic.ts";
 
 export type AnyRecord = OutgoingRecord<unknown, unknown>;
 type AnySerde = Serde<never, unknown>;
+
+/** A redrive sets this field of its copies. No other record may have a redrive's mark. */
+export const keepsMarkKey = Symbol("sordini.keepsMark");
 
 /** Serializes a record's key, value and headers. Throws SerializationError. */
 export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
@@ -139,13 +142,19 @@ function toHeaders(headers: unknown, topic: string): readonly RecordHeader[] {
   });
 }
 
-/** Removes the headers that identify the job from which a record was made. */
+/** Removes the headers that describe only the record or job from which this one was made. */
 function withoutInherited(
   headers: readonly RecordHeader[],
   record: AnyRecord,
 ): readonly RecordHeader[] {
   const isFromJob = (consumedOriginOf(record) ?? consumedOriginOf(record.headers ?? {}))?.isJob;
-  return isFromJob ? headers.filter(({ key }) => !jobHeaders.has(key)) : headers;
+  const own = isFromJob ? headers.filter(({ key }) => !jobHeaders.has(key)) : headers;
+  if (!own.some(isMark) || keepsMarkKey in record) return own;
+  return own.filter((header) => !isMark(header));
+}
+
+function isMark({ key }: RecordHeader): boolean {
+  return key === redriveMarkHeader;
 }
 
 function toHeader(key: string, value: unknown, topic: string): RecordHeader {

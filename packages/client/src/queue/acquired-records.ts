@@ -9,6 +9,7 @@ import {
   recordBytesOf,
   RecordView,
 } from "@sordini/records";
+import { listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { BatchDecoders, needsDecoders } from "../consumer/batch-decoders.ts";
 import {
   FetchedRecord,
@@ -16,7 +17,9 @@ import {
   type RecordSource,
   toCorruptError,
 } from "../consumer/record.ts";
+import { originalOfForeignCopy } from "../consumer/redriven-copies.ts";
 import { decompressOffLoop, isForOffLoop } from "../off-loop.ts";
+import type { TopicPartition } from "../types/topic.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import type { QueueContext } from "./context.ts";
 import { FetchedJob } from "./job.ts";
@@ -26,8 +29,8 @@ type Context = QueueContext & { readonly signal: AbortSignal };
 
 /**
  * Returns the records of `locks`, which belong to one partition and are in offset order. An offset
- * has no record if it is a transaction marker or was compacted. Waits for the schema registry if
- * necessary. Rejects with CORRUPT_MESSAGE for a corrupt batch.
+ * has no record if it is a transaction marker, was compacted, or is a copy for another group. Waits
+ * for the schema registry if necessary. Rejects with CORRUPT_MESSAGE for a corrupt batch.
  */
 export async function readAcquired(
   context: Context,
@@ -39,6 +42,7 @@ export async function readAcquired(
   const shared = { topicPartition, partitionCount, definition: context.topic, isJob: true };
   const records: FetchedJob[] = [];
   let index = 0;
+  let logStart: number | undefined;
   const firstAcquiredFrom = (offset: number): number => {
     while (index < locks.length && (locks[index] as Lock).offset < offset) index++;
     return locks[index]?.offset ?? Infinity;
@@ -53,7 +57,13 @@ export async function readAcquired(
       const reader = recordReaderOf(plain instanceof Promise ? await plain : plain);
       for (let left = header.recordCount; left > 0 && index < locks.length; left--) {
         const view = new RecordView(reader, header);
-        if (firstAcquiredFrom(view.offset) === view.offset) views.push(view);
+        if (firstAcquiredFrom(view.offset) !== view.offset) continue;
+        const original = originalOfForeignCopy(view, topicPartition, context);
+        if (original !== null) {
+          logStart ??= await findLogStart(context, topicPartition);
+          if (original >= logStart) continue;
+        }
+        views.push(view);
       }
     } catch (error) {
       throw toCorruptError(source, error);
@@ -62,6 +72,17 @@ export async function readAcquired(
     for (const view of views) records.push(new FetchedJob(view, source));
   }
   return records;
+}
+
+/** A share fetch does not report it. Returns Infinity if it is unknown, so that a copy runs. */
+async function findLogStart(context: Context, topicPartition: TopicPartition): Promise<number> {
+  const query = { ...topicPartition, timestampMs: offsetKinds.earliest };
+  const [found] = await listOffsets(context, [query], (_, err) => {
+    const fields = { group: context.group, ...topicPartition, err };
+    context.runtime.log?.warn(fields, "Could not check a copy for another group, so it will run");
+    return null;
+  });
+  return found?.offset ?? Infinity;
 }
 
 function decompress(bytes: Uint8Array, batch: LocatedBatch): Uint8Array | Promise<Uint8Array> {

@@ -1,5 +1,10 @@
 import { utf8Decode, utf8Encode } from "@sordini/base";
-import { deadLetterPrefix, jobIdHeader } from "@sordini/model";
+import {
+  deadLetterHeaderLengthMax,
+  deadLetterPrefix,
+  jobIdHeader,
+  type Recipient,
+} from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { RedriveSource } from "../types/redrive.ts";
@@ -16,6 +21,12 @@ interface Convention {
   readonly topicHeader: string;
   readonly partitionHeader: string;
   readonly readPartition: (bytes: Uint8Array) => number | undefined;
+  /** Where it records the group that has failed, and the offset at which. */
+  readonly failure?: {
+    readonly groupHeader: string;
+    readonly offsetHeader: string;
+    readonly readOffset: (bytes: Uint8Array) => number | undefined;
+  };
   /** The prefixes of all headers that describe the failure. */
   readonly prefixes: readonly string[];
 }
@@ -25,6 +36,11 @@ const conventions: readonly Convention[] = [
     topicHeader: `${deadLetterPrefix}topic`,
     partitionHeader: `${deadLetterPrefix}partition`,
     readPartition: readDecimal,
+    failure: {
+      groupHeader: `${deadLetterPrefix}group`,
+      offsetHeader: `${deadLetterPrefix}offset`,
+      readOffset: readLongDecimal,
+    },
     prefixes: [deadLetterPrefix],
   },
   // The dead letters that Kafka's brokers write for share groups (KIP-1191).
@@ -32,6 +48,11 @@ const conventions: readonly Convention[] = [
     topicHeader: "__dlq.errors.topic",
     partitionHeader: "__dlq.errors.partition",
     readPartition: readDecimal,
+    failure: {
+      groupHeader: "__dlq.errors.group",
+      offsetHeader: "__dlq.errors.offset",
+      readOffset: readLongDecimal,
+    },
     prefixes: ["__dlq.errors."],
   },
   // Kafka Connect, with errors.deadletterqueue.context.headers.enable (KIP-298).
@@ -46,6 +67,11 @@ const conventions: readonly Convention[] = [
     topicHeader: "kafka_dlt-original-topic",
     partitionHeader: "kafka_dlt-original-partition",
     readPartition: readInt32,
+    failure: {
+      groupHeader: "kafka_dlt-original-consumer-group",
+      offsetHeader: "kafka_dlt-original-offset",
+      readOffset: readInt64,
+    },
     prefixes: ["kafka_dlt-"],
   },
   // Spring's retry topics.
@@ -60,6 +86,7 @@ const conventions: readonly Convention[] = [
 const failurePrefixes = conventions.flatMap(({ prefixes }) => prefixes);
 
 type Letter = Pick<ConsumedRecord, "topic" | "rawKey" | "rawValue" | "headers">;
+export type StoredLetter = Letter & Pick<ConsumedRecord, "partition" | "offset">;
 
 /** Returns where a dead letter is sent back to, or null if it cannot be sent. */
 export function destinationOf(letter: Letter, { to }: Pick<RedriveSource, "to">): Origin | null {
@@ -74,10 +101,7 @@ export function destinationOf(letter: Letter, { to }: Pick<RedriveSource, "to">)
 }
 
 /** Returns the record that a dead letter is sent as, by default to its original topic. */
-export function originalOf(
-  letter: Letter & Pick<ConsumedRecord, "partition" | "offset">,
-  to?: string,
-) {
+export function originalOf(letter: StoredLetter, to?: string) {
   const headers = originalHeaders(letter);
   const job = letter.headers.has(jobIdHeader) ? null : deadJobOf(letter);
   // A job keeps an id such as `0:17` only in its own topic, because another has its own `0:17`.
@@ -99,14 +123,36 @@ export function originalOf(
  * delete any schema. Spring appends headers at each failure, so the first ones count.
  */
 export function originOf(letter: Pick<ConsumedRecord, "topic" | "headers">): Origin | null {
-  for (const { topicHeader, partitionHeader, readPartition } of conventions) {
-    const [topicBytes] = letter.headers.getAll(topicHeader);
+  const found = findConvention(letter);
+  if (found === null) return null;
+  const { topic, partitionHeader, readPartition } = found;
+  const [partitionBytes] = letter.headers.getAll(partitionHeader);
+  return { topic, partition: partitionBytes ? readPartition(partitionBytes) : undefined };
+}
+
+/** Returns the group that has failed a record, and the record's offset, if its letter says both. */
+export function recipientOf(letter: Letter): (Recipient & { readonly offset: number }) | null {
+  const failure = findConvention(letter)?.failure;
+  if (failure === undefined) return null;
+  const [groupBytes] = letter.headers.getAll(failure.groupHeader);
+  const [offsetBytes] = letter.headers.getAll(failure.offsetHeader);
+  const [incarnation] = letter.headers.getAll(`${deadLetterPrefix}incarnation`);
+  if (!groupBytes?.length || !offsetBytes) return null;
+  const group = utf8Decode(groupBytes);
+  const offset = failure.readOffset(offsetBytes);
+  // A name that may have been shortened would match no group, not even its own.
+  if (offset === undefined || group.length >= deadLetterHeaderLengthMax) return null;
+  return { group, offset, incarnation: incarnation ? utf8Decode(incarnation) : undefined };
+}
+
+function findConvention(letter: Pick<ConsumedRecord, "topic" | "headers">) {
+  for (const convention of conventions) {
+    const [topicBytes] = letter.headers.getAll(convention.topicHeader);
     if (!topicBytes) continue;
     const topic = utf8Decode(topicBytes);
-    if (topic === letter.topic || isInternalTopic(topic) || !/^[\w.-]{1,249}$/.test(topic))
-      continue;
-    const [partitionBytes] = letter.headers.getAll(partitionHeader);
-    return { topic, partition: partitionBytes ? readPartition(partitionBytes) : undefined };
+    const isValid = /^[\w.-]{1,249}$/.test(topic);
+    if (isValid && topic !== letter.topic && !isInternalTopic(topic))
+      return { ...convention, topic };
   }
   return null;
 }
@@ -124,8 +170,17 @@ export function originalHeaders({ headers }: Pick<ConsumedRecord, "headers">) {
 export function streamsTimestampOf({ headers }: Pick<ConsumedRecord, "headers">) {
   const [bytes] = headers.getAll(`${deadLetterPrefix}timestamp`);
   if (!bytes || !headers.has(`${deadLetterPrefix}node`)) return undefined;
+  return readLongDecimal(bytes);
+}
+
+function readLongDecimal(bytes: Uint8Array): number | undefined {
   const text = utf8Decode(bytes);
   return /^\d{1,15}$/.test(text) ? Number(text) : undefined;
+}
+
+function readInt64(bytes: Uint8Array): number | undefined {
+  if (bytes.length !== 8) return undefined;
+  return Number(new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(0));
 }
 
 function readDecimal(bytes: Uint8Array): number | undefined {

@@ -1,5 +1,5 @@
 import { chunkBytesMax } from "@sordini/base";
-import { redriveGroupOf } from "@sordini/model";
+import { copyReaderOption, redriveGroupOf } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import { SordiniError } from "../errors.ts";
 import { invalid } from "../options.ts";
@@ -7,8 +7,9 @@ import type { ClientApi } from "../types/client.ts";
 import type { ConsumedRecord, ConsumerOptions } from "../types/consumer.ts";
 import type { TransactionalHandler } from "../types/group.ts";
 import type { RedriveOptions, RedriveSource, RedriveSummary } from "../types/redrive.ts";
+import { Copies } from "./copies.ts";
 import { HandledLetters } from "./dead-jobs.ts";
-import { destinationOf, type Origin, originalOf } from "./origin.ts";
+import { destinationOf, type Origin } from "./origin.ts";
 
 /** Bounds a summary, because the headers of dead letters can name any number of topics. */
 const destinationsMax = 1_000;
@@ -16,7 +17,7 @@ const destinationsMax = 1_000;
 /**
  * Counts the dead letters that `redrive` would send now, and changes nothing. It needs Read on the
  * dead-letter topic and Describe on the group `TOPIC.sordini-redrive`. It rejects like an `Admin`
- * call, and with `POLICY_VIOLATION` if the dead letters name too many topics.
+ * call, and with `POLICY_VIOLATION` if the dead letters name too many topics or a compacted one.
  */
 export async function planRedrive(
   client: ClientApi,
@@ -26,6 +27,7 @@ export async function planRedrive(
   const tally = new Tally(options);
   const admin = client.admin();
   const handled = new HandledLetters(admin);
+  const copies = new Copies(admin, options);
   const [starts, committed] = await Promise.all([
     admin.listOffsets([topic], "earliest"),
     admin.listGroupOffsets(tally.group),
@@ -41,7 +43,9 @@ export async function planRedrive(
     if (until?.aborted === true) return tally.summary({ isComplete: false });
     await options.onRecord?.(letter);
     if (await handled.has(letter)) continue;
-    tally.add(letter, destinationOf(letter, options));
+    const destination = destinationOf(letter, options);
+    const copy = destination && (await copyOf(copies, letter, destination));
+    tally.add(letter, destination && { topic: destination.topic, group: copy?.group ?? null });
   }
   return tally.summary({ isComplete: true });
 }
@@ -53,6 +57,10 @@ export async function planRedrive(
  * and Spring. It stops at the end that the topic had at its start, and deletes nothing. It
  * leaves out the jobs of a queue that have been retried or removed one by one.
  *
+ * A copy is for the group that has failed its record. The SDK's other groups, queues and Streams
+ * apps pass over it if they have had the original. Every group gets it with `allGroups` or `to`, if
+ * the letter names no group, or if the original is no longer in the topic.
+ *
  * The copies are committed in transactions together with the offsets of the group
  * `TOPIC.sordini-redrive`. A later call therefore sends only what no earlier call has sent, even if
  * that was interrupted, and it fences a call that is still running. Delete the group to send all
@@ -60,11 +68,12 @@ export async function planRedrive(
  *
  * Any producer to the dead-letter topic can forge headers, so the call is refused unless
  * `allowedTopics` or `to` names the destinations. It rejects with `INVALID_CONFIG` if they are
- * missing or internal, with `POLICY_VIOLATION` for a dead letter of any other topic, and otherwise
- * like a transactional `Consumer.run`.
+ * missing or internal, with `POLICY_VIOLATION` for a dead letter of any other topic, or of a
+ * compacted topic without `to`, and otherwise like a transactional `Consumer.run`.
  *
  * It needs Read on the topic and the group, and Write on the destinations and on the transactional
- * id, which equals the group id.
+ * id, which equals the group id. Without Read on a destination, its copies are for all groups.
+ * Without DescribeConfigs on it, the call cannot tell that it is compacted.
  *
  * @example await redrive(client, { topic: "emails-failed", allowedTopics: ["emails"] });
  */
@@ -73,16 +82,7 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
   const allowedTopics = allowedTopicsOf(options);
   const tally = new Tally(options);
   const { group } = tally;
-  const partitionCounts = new Map<string, number>();
-  const partitionOf = async ({ topic: name, partition }: Origin): Promise<number | undefined> => {
-    if (partition === undefined) return undefined;
-    if (!partitionCounts.has(name)) {
-      const [described] = await client.admin().describeTopics([name]);
-      partitionCounts.set(name, described?.partitions.length ?? 0);
-    }
-    // The topic may have been recreated with fewer partitions. The key then selects one.
-    return partition < (partitionCounts.get(name) ?? 0) ? partition : undefined;
-  };
+  const copies = new Copies(client.admin(), options);
   const handled = new HandledLetters(client.admin());
   const onAssigned = () => handled.refresh();
   await using consumer = client.consumer({ ...consumerOptions(options), group, onAssigned });
@@ -96,11 +96,11 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
     await options.onRecord?.(letter);
     if (await handled.has(letter)) return;
     const destination = destinationOf(letter, options);
-    tally.add(letter, destination);
-    if (destination === null) return;
+    if (destination === null) return tally.add(letter, null);
     if (!allowedTopics.includes(destination.topic)) throw notAllowed(letter, destination);
-    const partition = await partitionOf(destination);
-    tx.send(destination.topic, { ...originalOf(letter, destination.topic), partition });
+    const { record, group: recipient } = await copyOf(copies, letter, destination);
+    tally.add(letter, { topic: destination.topic, group: recipient });
+    tx.send(destination.topic, record);
   };
   // A dead letter may fit its topic's size limit only when it is compressed.
   await consumer.run(topic, send, {
@@ -129,8 +129,10 @@ function refuseInternal(topic: string): void {
   throw invalid(`Cannot redrive to the internal topic "${topic}". Name an application's topic.`);
 }
 
-function consumerOptions({ maxDecompressedBytes }: RedriveSource): ConsumerOptions {
+function consumerOptions({ topic, maxDecompressedBytes }: RedriveSource): ConsumerOptions {
+  const internal = { [copyReaderOption]: { group: redriveGroupOf(topic) } };
   return {
+    ...internal,
     from: "earliest",
     outOfRange: "earliest",
     stopAtEnd: true,
@@ -139,20 +141,41 @@ function consumerOptions({ maxDecompressedBytes }: RedriveSource): ConsumerOptio
   };
 }
 
-function notAllowed({ topic, partition, offset }: ConsumedRecord, to: Origin): SordiniError {
+async function copyOf(copies: Copies, letter: ConsumedRecord, destination: Origin) {
+  if (!(await copies.isRefused(destination))) return copies.make(letter, destination);
+  const problem =
+    `belongs to the compacted topic "${destination.topic}", where a copy would replace the newer ` +
+    "value of its key, or bring back a deleted key. Send the letters to another topic with --to " +
+    "(to in the SDK), or name this topic there if you accept that.";
+  throw refusal(letter, problem);
+}
+
+function notAllowed(letter: ConsumedRecord, to: Origin): SordiniError {
+  const problem = `belongs to topic "${to.topic}", which was not allowed.`;
+  return refusal(letter, `${problem} Allow that topic if you expect it.`);
+}
+
+function refusal({ topic, partition, offset }: ConsumedRecord, problem: string): SordiniError {
   const group = redriveGroupOf(topic);
-  const letter = `The dead letter at offset ${offset} of ${topic}-${partition}`;
   const message =
-    `${letter} belongs to topic "${to.topic}", which was not allowed. ` +
-    `Allow that topic if you expect it. To skip the letter, check that the group ${group} has ` +
-    `reached it, and run: sordini group reset ${group} --topic ${topic}:${partition} --shift-by 1`;
+    `The dead letter at offset ${offset} of ${topic}-${partition} ${problem} ` +
+    `To skip the letter, check that the group ${group} has reached it, and run: ` +
+    `sordini group reset ${group} --topic ${topic}:${partition} --shift-by 1`;
   return new SordiniError("POLICY_VIOLATION", message, { topic, partition });
+}
+
+/** The topic of a copy, and its group, or null if it is for all groups. */
+interface Target {
+  readonly topic: string;
+  readonly group: string | null;
 }
 
 /** Counts dead letters by destination. */
 class Tally {
   readonly group: string;
   readonly #counts = new Map<string, number>();
+  /** Keyed by topic and group. */
+  readonly #groups = new Map<string, { group: string; topic: string; count: number }>();
   /** The last counted offset of each partition. An aborted transaction repeats its records. */
   readonly #lastOffsets = new Map<number, number>();
   #skipped = 0;
@@ -163,13 +186,18 @@ class Tally {
     this.group = redriveGroupOf(topic);
   }
 
-  add({ topic, partition, offset }: ConsumedRecord, destination: Origin | null): void {
+  add({ topic, partition, offset }: ConsumedRecord, destination: Target | null): void {
     if (offset <= (this.#lastOffsets.get(partition) ?? -1)) return;
     this.#lastOffsets.set(partition, offset);
     if (destination === null) this.#skipped++;
     else this.#counts.set(destination.topic, (this.#counts.get(destination.topic) ?? 0) + 1);
-    if (this.#counts.size <= destinationsMax) return;
-    const message = `The dead letters in "${topic}" name more than ${destinationsMax} topics`;
+    if (destination?.group) {
+      const key = `${destination.topic} ${destination.group}`;
+      const count = (this.#groups.get(key)?.count ?? 0) + 1;
+      this.#groups.set(key, { group: destination.group, topic: destination.topic, count });
+    }
+    if (Math.max(this.#counts.size, this.#groups.size) <= destinationsMax) return;
+    const message = `The dead letters in "${topic}" name over ${destinationsMax} topics or groups`;
     throw new SordiniError("POLICY_VIOLATION", message, { topic });
   }
 
@@ -177,6 +205,7 @@ class Tally {
     const destinations = [...this.#counts.keys()]
       .sort()
       .map((topic) => ({ topic, count: this.#counts.get(topic) ?? 0 }));
-    return { group: this.group, destinations, skipped: this.#skipped, isComplete };
+    const groups = [...this.#groups].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, each]) => each);
+    return { group: this.group, destinations, groups, skipped: this.#skipped, isComplete };
   }
 }

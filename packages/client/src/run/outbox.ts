@@ -1,7 +1,7 @@
 import type { Clock } from "@sordini/base";
 import { heldRecordOverheadBytes } from "../limits.ts";
 import { checkIterable } from "../options.ts";
-import { contentOf, copyOf, nameOf, timestampOf } from "../producer/content.ts";
+import { contentOf, copyOf, keepsMarkKey, nameOf, timestampOf } from "../producer/content.ts";
 import { SendTrace } from "../producer/send-trace.ts";
 import { copyOfOrigin, originKey, partitionOriginOf, type RecordOrigin } from "../record-origin.ts";
 import { sendChannel } from "../runtime/channels.ts";
@@ -74,6 +74,7 @@ export class Outbox implements HandlerTransaction {
       record: {
         partition: record.partition,
         [originKey]: copyOfOrigin(partitionOriginOf(record)),
+        ...(keepsMarkKey in record && { [keepsMarkKey]: true }),
         timestampMs,
         key,
         value,

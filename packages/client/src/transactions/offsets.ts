@@ -36,6 +36,7 @@ export interface GroupOffsets {
     readonly leaderEpoch: number;
     readonly epochs?: readonly EpochStart[];
     readonly initialPartitions?: number | undefined;
+    readonly readFrom?: number | undefined;
   }[];
 }
 

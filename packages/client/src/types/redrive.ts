@@ -4,8 +4,13 @@ import type { ConsumedRecord } from "./consumer.ts";
 export interface RedriveSource {
   /** The dead-letter topic. */
   readonly topic: string;
-  /** Sends every dead letter to this topic. Default: the topic that its headers name. */
+  /**
+   * Sends every dead letter to this topic, for all of its groups, even if it is compacted. Default:
+   * the topic that its headers name.
+   */
   readonly to?: string | undefined;
+  /** Lets every group get the copies. By default, each is for the group that has failed it. */
+  readonly allGroups?: boolean | undefined;
   /** The maximum size of a batch after decompression. Default: 128 MiB. */
   readonly maxDecompressedBytes?: number | undefined;
   /**
@@ -38,6 +43,12 @@ export interface RedriveSummary {
   readonly group: string;
   /** The number of dead letters for each topic, sorted by topic. */
   readonly destinations: readonly { readonly topic: string; readonly count: number }[];
+  /** How many of those are only for the group that has failed them. The rest are for all groups. */
+  readonly groups: readonly {
+    readonly group: string;
+    readonly topic: string;
+    readonly count: number;
+  }[];
   /** The number of records that are skipped because they name no origin, or an internal topic. */
   readonly skipped: number;
   /** @internal False if `until` ended the call, so that more dead letters may be left. */

@@ -162,16 +162,22 @@ describeConsole("single jobs and dead letters", { brokers: 1, secure: true }, (f
     await consumer.run(orders, () => Promise.reject(refusal()), { deadLetter });
     const page = await fixture.open("/ui/topics/failed/messages?record=0-0&dialog=resend");
     await page.getByText("This sends the record back").waitFor();
+    await page.getByText("It is for the group packer").waitFor();
     await screenshot(page, "letter-of-consumer");
+    expect(await button(page, "Resend").isDisabled()).toBe(true);
+    await page.getByLabel("Send anyway").check();
     await button(page, "Resend").click();
     await page.getByText("Stored at offset 1 of orders-0.").waitFor();
     await page.getByText("ada@example.com").click();
     await button(page, "Edit and resend").click();
     await page.getByRole("dialog").getByRole("button", { name: "Produce" }).click();
     await page.getByText("Stored at offset 2 of orders-0.").waitFor();
-    await using reader = fixture.client.consumer(options);
-    for await (const { value, headers } of reader.subscribe(orders)) {
+    await using reader = fixture.client.consumer({ ...options, group: "ledger" });
+    const offsets = [];
+    for await (const { value, headers, offset } of reader.subscribe(orders)) {
       expect([value, headers.size]).toEqual([mailTo("ada").value, 1]);
+      offsets.push(offset);
     }
+    expect(offsets).toEqual([0, 2]);
   });
 });

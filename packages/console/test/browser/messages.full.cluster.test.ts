@@ -242,7 +242,7 @@ describeConsole("the Messages page", { settings }, (fixture) => {
     await button(page, "Redrive all").click();
     await page.getByText("Sent 2 dead letters").waitFor();
     await send("mail-failed", [letter]);
-    expect(await shell(command)).toBe("sent 1 dead letter to mail\n");
+    expect(await shell(command)).toBe("sent 1 dead letter to mail for all groups\n");
     await expect.poll(() => read("mail")).toHaveLength(3);
   });
 

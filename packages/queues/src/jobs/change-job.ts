@@ -7,12 +7,15 @@ import {
   utf8Encode,
 } from "@sordini/base";
 import {
+  checksumOf,
+  encodeRedriveMark,
   type JobChange,
   type JobEntry,
   jobIdentityOf,
   jobIdHeader,
   type LetterPosition,
   parseJobId,
+  redriveMarkHeader,
 } from "@sordini/model";
 import { BatchBuilder, iterateRecords, readBatchHeader, recordBytesOf } from "@sordini/records";
 import { sendIntended } from "../append-once.ts";
@@ -88,10 +91,12 @@ async function changeDead(
   if (isRetry) {
     const original = await readRecord(scope, job.offset);
     if (isFailure<ReadEntries>(original)) return original;
-    if (!hasIntent && canRevive(scope, { job, original: original.jobs[0] })) {
+    const hasOriginal = isOriginal(job, original.jobs[0]);
+    if (!hasIntent && hasOriginal && canRevive(scope, job)) {
       jobs.revive(job.offset);
     } else {
-      const refused = await appendCopy(scope, letter, job);
+      if (!hasIntent && isCompacted(scope)) return replaced;
+      const refused = await appendCopy(scope, letter, { job, hasOriginal });
       if (refused !== null) return refused;
     }
   }
@@ -111,25 +116,36 @@ function intentOf(scope: PartitionScope, { topic, partition, offset }: LetterPos
   );
 }
 
-/**
- * Returns whether a dead job can run again at its own offset, where no other group gets it again.
- * The record must still be there, and must not be about to be deleted.
- */
-function canRevive(
-  scope: PartitionScope,
-  { job, original }: { readonly job: JobEntry; readonly original: JobEntry | undefined },
-): boolean {
-  const { host, leader, window } = scope;
-  const { offset = null, timestampMs = null } = original ?? {};
-  if (offset === null || timestampMs === null) return false;
-  if (offset < firstKept(scope) || offset >= window.next) return false;
+/** After an unclean election, another record can have a dead job's offset. */
+function isOriginal(job: JobEntry, stored: JobEntry | undefined): boolean {
+  if (stored === undefined) return false;
   if (job.isOmitted) return true;
-  // After an unclean election, another record can have the offset.
-  if (job.timestampMs !== timestampMs || job.sizeBytes !== original?.sizeBytes) return false;
-  const { retentionMs, retentionBytes, cleanupPolicy } = leader.config;
-  if (cleanupPolicy.includes("compact")) return false;
-  if (retentionMs >= 0 && host.clock.wallMs() - timestampMs > 0.9 * retentionMs) return false;
+  return job.timestampMs === stored.timestampMs && job.sizeBytes === stored.sizeBytes;
+}
+
+/**
+ * Returns whether a dead job whose record is in the log can run again at its own offset, where no
+ * other group gets it again. The record must not be about to be deleted.
+ */
+function canRevive(scope: PartitionScope, { offset, timestampMs, isOmitted }: JobEntry): boolean {
+  const { host, leader, window } = scope;
+  if (offset === null || offset < firstKept(scope) || offset >= window.next) return false;
+  // Neither of these jobs can have a copy.
+  if (isOmitted || isCompacted(scope)) return true;
+  const { retentionMs, retentionBytes } = leader.config;
+  const ageMs = host.clock.wallMs() - (timestampMs ?? 0);
+  if (retentionMs >= 0 && ageMs > 0.9 * retentionMs) return false;
   return retentionBytes < 0 || offset - leader.logStart > 0.1 * (leader.logEnd - leader.logStart);
+}
+
+function isCompacted({ leader }: PartitionScope): boolean {
+  return leader.config.cleanupPolicy.includes("compact");
+}
+
+interface CopiedJob {
+  readonly job: JobEntry;
+  /** Whether its record is still in the log, so that other groups can pass over the copy. */
+  readonly hasOriginal: boolean;
 }
 
 /** Returns the offset at which the log will start once the deletions in flight have ended. */
@@ -144,16 +160,16 @@ function firstKept({ host, leader }: PartitionScope): Offset {
 async function appendCopy(
   scope: PartitionScope,
   letter: LetterPosition,
-  job: JobEntry,
+  copied: CopiedJob,
 ): Promise<Failure | null> {
   const { host, leader, window } = scope;
-  if (job.isOmitted) return noContent;
+  if (copied.job.isOmitted) return noContent;
   const { topicId, partition } = leader.ref;
   const intent = intentOf(scope, letter);
   const producer = intent ?? (await host.producerIds.init(null));
   if ("error" in producer) return producer;
   const { producerId } = producer;
-  const batch = await buildCopy(scope, job, producerId);
+  const batch = await buildCopy(scope, copied, producerId);
   if (isFailure<Uint8Array>(batch)) return batch;
   const fromOffset = intent?.fromOffset ?? leader.highWatermark;
   if (!window.jobs.addCopyIntent({ letter, topicId, producerId, fromOffset }))
@@ -164,11 +180,14 @@ async function appendCopy(
 }
 
 /** Builds the copy, and checks it against the topic's limits, which `appendOnce` does not. */
-async function buildCopy({ host, leader }: PartitionScope, job: JobEntry, producerId: number) {
+async function buildCopy(scope: PartitionScope, copied: CopiedJob, producerId: number) {
+  const { host, leader, groupId: group } = scope;
+  const { job, hasOriginal } = copied;
+  const topic = host.view.topicName(leader.ref.topicId) ?? "";
   const header = readBatchHeader(job.batch, 0);
   const builder = new BatchBuilder({ bytesMax: Infinity });
   for (const record of iterateRecords(recordBytesOf(job.batch, { position: 0, header }), header)) {
-    if (record.key === null && leader.config.cleanupPolicy.includes("compact")) return noKey;
+    if (record.key === null && isCompacted(scope)) return noKey;
     const headers = record
       .readHeaders()
       .map(({ key, value }) => ({ key: escapedBytesOf(key) ?? key, value }));
@@ -177,9 +196,13 @@ async function buildCopy({ host, leader }: PartitionScope, job: JobEntry, produc
       const value = utf8Encode(`${leader.ref.partition}:${job.offset}`);
       headers.push({ key: jobIdHeader, value });
     }
+    if (hasOriginal && job.offset !== null) {
+      const original = { topic, partition: leader.ref.partition, offset: job.offset };
+      const value = encodeRedriveMark({ group, ...original, checksum: checksumOf(record) });
+      headers.unshift({ key: redriveMarkHeader, value });
+    }
     builder.append({ key: record.key, value: record.value, headers }, host.clock.wallMs());
   }
-  const topic = host.view.topicName(leader.ref.topicId) ?? "";
   const batchBytesMax = host.view.topicSetting(topic, "max.message.bytes");
   const producer = { id: producerId, epoch: 0, baseSequence: 0 };
   const built = builder.build({ crc32c: host.crc32c, producer });
@@ -187,6 +210,11 @@ async function buildCopy({ host, leader }: PartitionScope, job: JobEntry, produc
 }
 
 const noKey = failure("INVALID_RECORD", "Cannot retry a job without a key in a compacted topic");
+const replaced = failure(
+  "INVALID_RECORD_STATE",
+  "Cannot retry the job: its record has left the compacted topic, and a copy could replace a " +
+    "newer value of its key. Remove the job, and add it again if it is still needed.",
+);
 const noContent = failure(
   "INVALID_RECORD_STATE",
   "Cannot retry the job: its record has been deleted, and no dead letter has a copy. Remove it.",

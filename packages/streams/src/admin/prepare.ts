@@ -7,6 +7,7 @@
 //    record before that.
 // 5. Publish the description for tools.
 
+import { hash } from "node:crypto";
 import { type Clock, counted } from "@sordini/base";
 import {
   type ClientApi,
@@ -73,6 +74,8 @@ export interface PreparedApp {
 }
 
 export interface StartableApp extends PreparedApp {
+  /** Changes with each reset of the whole app, but not with a restore. It is not secret. */
+  readonly incarnation: string;
   /** Where the tasks start in the user's topics if they have no committed offset. */
   readonly sourceStarts: readonly SourceStart[];
   readonly started: AppMetadata["started"];
@@ -125,8 +128,18 @@ export async function prepareApp(
       parts: describeParts(plan, livesOf(manifest)),
       retired: retiredPartsOf(manifest),
     });
+    const incarnation = hash("sha256", `incarnation ${secret}`).slice(0, 16);
     const lives = livesOf(manifest);
-    return { partitionCounts, secret, topicIds, sourceStarts, started, revision, lives };
+    return {
+      partitionCounts,
+      secret,
+      incarnation,
+      topicIds,
+      sourceStarts,
+      started,
+      revision,
+      lives,
+    };
   }
   throw new StreamsError(
     "TOPOLOGY_CHANGED",

@@ -18,6 +18,7 @@ import type { RefusedRecord } from "./failures.ts";
 export interface CheckpointWriterOptions {
   readonly deadLetterTopic: string | null;
   readonly lateTopic: LateTarget;
+  readonly incarnation?: string | undefined;
   readonly limits: WriteLimits;
   /** Whether to find out which record the brokers have refused. */
   readonly tracesRecords: boolean;
@@ -110,7 +111,8 @@ export class CheckpointWriter {
       // A task has dead letters only if the app has a topic for them.
       const topic = this.#options.deadLetterTopic as string;
       const limit = this.#options.limits.of(topic);
-      const record = deadLetterRecordOf(letter, { group: this.#context.app, partition, limit });
+      const app = { group: this.#context.app, incarnation: this.#options.incarnation };
+      const record = deadLetterRecordOf(letter, { ...app, partition, limit });
       yield { topic, record, origin: originIdOf(letter.origin), partition, isDeadLetter: true };
     }
     yield* this.#lateWrites(checkpoint.lateRecords, partition);

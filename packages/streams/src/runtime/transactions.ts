@@ -31,6 +31,7 @@ export interface TransactionsOptions {
   readonly lateTopic: LateTopic;
   /** Called after a commit, with the reason for each late record that it has left out. */
   readonly onLateErrors: (errors: readonly unknown[]) => void;
+  readonly incarnation?: string | undefined;
   readonly limitWatcher: LimitWatcher;
   readonly agreement: KeyAgreement;
   /** Called for a task that must start again, so that the cause of a refused record fails. */
@@ -106,6 +107,7 @@ export class Transactions {
       const writer = new CheckpointWriter(this.#context, {
         deadLetterTopic,
         lateTopic,
+        incarnation: this.#options.incarnation,
         limits,
         tracesRecords,
       });

@@ -1,5 +1,6 @@
 import type { Admin, ClientApi, Consumer } from "@sordini/client";
 import { within } from "@sordini/base";
+import { type CopyReader, copyReaderOption } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import { metadataTopicOf } from "../admin/metadata-topic.ts";
 import type { SourceStart } from "../admin/start-offsets.ts";
@@ -46,6 +47,7 @@ export interface WorkerOptions extends Pick<StartOptions, Settings>, ReplaySuppo
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
   readonly topicIds: ReadonlyMap<string, string>;
   readonly sourceStarts: readonly SourceStart[];
+  readonly incarnation?: string | undefined;
   readonly started: ReadonlySet<string>;
   readonly revision: number;
   readonly state: TaskStores;
@@ -293,6 +295,7 @@ export class Worker {
       deadLetterTopic: this.#deadLetterTopic,
       lateTopic: new LateTopic(this.#context, this.#options),
       onLateErrors: (errors) => lostRecords.report(errors),
+      incarnation: this.#options.incarnation,
       limitWatcher: this.#limitWatcher,
       agreement: this.#agreement,
       onRefused: (refused) => this.tasks.restart((task) => task === refused),
@@ -302,8 +305,12 @@ export class Worker {
   }
 
   #newConsumer(): Consumer {
-    const { client, state } = this.#options;
+    const { client, state, incarnation, sourceStarts } = this.#options;
+    const firstOffsets = new Map(sourceStarts.map(({ topic, offsets }) => [topic, offsets]));
+    const reader: CopyReader = { group: this.#context.app, incarnation, firstOffsets };
+    const internal = { [copyReaderOption]: reader };
     return client.consumer({
+      ...internal,
       group: this.#context.app,
       assignor: "copartitioned",
       preferredPartitions: () => state.warmPartitions(),

@@ -17,6 +17,8 @@ export interface DeadLetterRecord {
 export interface DeadLetterTarget {
   /** The app's name. */
   readonly group: string;
+  /** Tells the app from what it was before a reset. */
+  readonly incarnation?: string | undefined;
   /** The partition of the task in which the record has failed. */
   readonly partition: number;
   /** The limit of the dead-letter topic. */
@@ -29,10 +31,10 @@ export interface DeadLetterTarget {
  * first, and then has only that key, its trace and the reason.
  */
 export function deadLetterRecordOf(letter: DeadLetter, target: DeadLetterTarget): DeadLetterRecord {
-  const { group, partition, limit } = target;
+  const { partition, limit } = target;
   const origin = originIdOf(letter.origin);
   const fits = (record: DeadLetterRecord) => limit.check(record, origin, partition) === null;
-  const { own, added, ...content } = partsOf(letter, group);
+  const { own, added, ...content } = partsOf(letter, target);
   const withoutStack = added.filter(([name]) => name !== deadLetterStackHeader);
   const key =
     origin.kind === "record"
@@ -59,7 +61,7 @@ export function deadLetterRecordOf(letter: DeadLetter, target: DeadLetterTarget)
 }
 
 /** A store entry has no source topic, so its headers name the store instead. */
-function partsOf(letter: DeadLetter, group: string) {
+function partsOf(letter: DeadLetter, { group, incarnation }: DeadLetterTarget) {
   const { origin, node: failed, error, isReplayed } = letter;
   const node = failed.label;
   if (origin.kind === "entry") {
@@ -76,7 +78,8 @@ function partsOf(letter: DeadLetter, group: string) {
     const isHidden = isReplayed && name === `${deadLetterPrefix}topic`;
     return [isHidden ? `${deadLetterPrefix}replayed-topic` : name, text] as const;
   });
-  return { key, value, own, added: [...added, ...deadLetterHeaders({ node })] };
+  const ofApp = deadLetterHeaders(incarnation === undefined ? { node } : { incarnation, node });
+  return { key, value, own, added: [...added, ...ofApp] };
 }
 
 function isTraceParent([name]: readonly [string, unknown]): boolean {

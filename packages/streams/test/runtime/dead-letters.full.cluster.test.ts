@@ -3,7 +3,7 @@ import { crc32 } from "node:zlib";
 import { Client, json, partitionOfKey, redrive, type Serde, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { topology } from "../../src/index.ts";
+import { resetApp, topology } from "../../src/index.ts";
 import { createTopics, read, readAtLeast, runningTasks, stateDirectory, until } from "./support.ts";
 
 let cluster: TestCluster;
@@ -101,6 +101,41 @@ test("a redrive keeps the event time of a record", async () => {
   isFixed = true;
   await redrive(client, { topic: failed.name, allowedTopics: [input.name] });
   expect(await readAtLeast(client, output, 1)).toMatchObject([{ value: `${timestampMs}` }]);
+});
+
+test("only the app that has failed gets a copy, and not after it has been reset", async () => {
+  const [input, failed] = [text("paid"), text("paid-dead")];
+  await createTopics(client, 1, [input, failed, text("mail-out"), text("books-out")]);
+  let isFixed = false;
+  const start = (name: string) => {
+    const app = topology(name, ({ stream }) => {
+      stream(input)
+        .map((value) => {
+          if (name === "mail" && !isFixed && value !== "end") throw new Error("It has a bug");
+          return value;
+        })
+        .to(text(`${name}-out`));
+    });
+    return app.start(client, { stateDir: stateDirectory(), deadLetter: failed });
+  };
+  const outputOf = async (name: string, count: number) => {
+    const records = await readAtLeast(client, text(`${name}-out`), count);
+    return records.map(({ value, headers }) => `${value}${headers.size === 0 ? "" : "+headers"}`);
+  };
+  await client.producer().send(input, { key: "k", value: "bad" });
+  await using _books = await start("books");
+  await using first = await start("mail");
+  await readAtLeast(client, failed, 1);
+  isFixed = true;
+  await redrive(client, { topic: failed.name, allowedTopics: [input.name] });
+  await client.producer().send(input, { key: "k", value: "end" });
+  expect(await outputOf("mail", 2)).toEqual(["bad", "end"]);
+  expect(await outputOf("books", 2)).toEqual(["bad", "end"]);
+
+  await first.close();
+  await resetApp(client, "mail");
+  await using _second = await start("mail");
+  expect(await outputOf("mail", 4)).toEqual(["bad", "end", "bad", "end"]);
 });
 
 test("instances agree on a partitioner, and find each other's keys", async () => {

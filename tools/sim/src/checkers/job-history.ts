@@ -90,6 +90,26 @@ export class JobHistory {
     }
   }
 
+  /**
+   * Checks that another group has got every stored job, and no copy of a job whose original it has
+   * got. `kept` is what retention had not deleted by the end of the read.
+   */
+  checkOtherGroup(read: {
+    readonly received: readonly { value: string }[];
+    readonly kept: readonly { value: string; isCopy: boolean }[];
+    readonly stored: readonly string[];
+  }): void {
+    const received = new Set(read.received.map(({ value }) => value));
+    const missed = read.stored.find((value) => !received.has(value));
+    if (missed !== undefined) {
+      throw new InvariantViolation("I131", `another group has passed over every copy of ${missed}`);
+    }
+    for (const [value, records] of Map.groupBy(read.kept, (each) => each.value)) {
+      if (records.length === 1 || records.every(({ isCopy }) => isCopy)) continue;
+      throw new InvariantViolation("I131", `another group has got ${value} and its copy`);
+    }
+  }
+
   /** Called when no job is unfinished, and none is listed as dead. */
   onDrained(left: { readonly deadCount: number; readonly redriveCount: number }): void {
     if (this.#open.size > 0) {

@@ -202,7 +202,7 @@ test("jobs that are only in the object store are listed, removed and retried", (
     },
   ));
 
-test("a compacted topic lists the jobs that are left, and retries one from its letter", () => {
+test("a compacted topic lists the jobs that are left, and retries only those", () => {
   const config = {
     "cleanup.policy": "compact",
     "segment.ms": "200",
@@ -217,9 +217,31 @@ test("a compacted topic lists the jobs that are left, and retries one from its l
     expect(await queue.remove(old!)).toBe(false);
     expect(await work()).toEqual(["bad-1#1", "good#1"]);
     await queue.retry((await queue.list("dead")).jobs[0]!);
-    expect(await work({ isFixed: true })).toEqual(["bad-1#1"]);
+    expect(await work()).toEqual(["bad-1#1"]);
+    await queue.add({ key: "a", value: "newer" });
+    await process.sleep(1_000);
+    await queue.add({ key: "b", value: "last" });
+    await process.sleep(2_000);
+    const [dead] = (await queue.list("dead")).jobs;
+    await expect(queue.retry(dead!)).rejects.toThrow("has left the compacted topic");
+    expect(await work({ isFixed: true })).toEqual(["last#1", "newer#1"]);
   });
 });
+
+test("another queue passes over the copy of a job that is about to expire", () =>
+  withQueue({ topic: { config: { "retention.ms": "60000" } } }, async (fixture) => {
+    const { process, sdk, queue, work, until } = fixture;
+    await queue.add({ value: "bad-1", timestampMs: Math.floor(process.wallMs()) - 55_000 });
+    await work();
+    await queue.retry((await queue.list("dead")).jobs[0]!);
+    expect(await work({ isFixed: true })).toEqual(["bad-1#1"]);
+    await queue.add({ value: "last" });
+    const offsets: number[] = [];
+    await using other = sdk.queue("jobs", { group: "other" });
+    void other.run(({ offset }) => void offsets.push(offset), { concurrency: 1 });
+    await until(async () => (await other.counts()).ready === 0 && offsets.length >= 2);
+    expect(offsets).toEqual([0, 2]);
+  }));
 
 test("the query with an empty group id, which a redrive of 1.0.0-rc.2 sends, is no error", () =>
   withQueue({}, async ({ admin, queue, add, work }) => {

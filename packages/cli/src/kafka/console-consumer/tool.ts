@@ -1,3 +1,4 @@
+import { readsEveryCopy } from "@sordini/model";
 import type { Context } from "../../context.ts";
 import { timerMsMax } from "../../waiting/deadline.ts";
 import { interruptible } from "../../waiting/signals.ts";
@@ -44,7 +45,11 @@ async function run({ options, occurrences }: CommandLine<typeof flags>, context:
   await using client = await connect(context, withoutTimeout, "console-consumer");
   const { "max-messages": countMax = -1, "timeout-ms": timeoutMs = -1 } = options;
   const printer = new Printer(context, {
-    consumer: client.consumer({ ...consumerOptions, topicTimeoutMs: timerMsMax }),
+    consumer: client.consumer({
+      ...consumerOptions,
+      ...readsEveryCopy,
+      topicTimeoutMs: timerMsMax,
+    }),
     commits: consumerOptions.group !== undefined && consumerOptions.autoCommitMs !== false,
     format,
     countMax: countMax === -1 ? Number.POSITIVE_INFINITY : countMax,

@@ -1,10 +1,11 @@
 import { planRedrive, redrive } from "@sordini/client";
+import { countsByRecipient, findIdleGroups } from "@sordini/client/internal";
 import * as v from "valibot";
 import { type CallContext, change, query, type SharedResource, stream } from "../endpoint.ts";
 import { wholeNumber } from "../inputs.ts";
 import { type MessagesContext, readPage, readRecord } from "../messages/browse.ts";
 import { redriveLimits, sendRecord } from "../messages/changes.ts";
-import { parseDeadLetter } from "../messages/dead-letters.ts";
+import { copyToResend, findRecipient, parseDeadLetter } from "../messages/dead-letters.ts";
 import { createMessagesWorker, Inspection, type MessagesWorker } from "../messages/inspection.ts";
 import {
   exportRowsMax,
@@ -57,7 +58,8 @@ const start = v.variant("at", [
 
 const address = { topic, partition: wholeNumber, offset: wholeNumber, isolation };
 const destination = { topic, partition: v.optional(wholeNumber) };
-const redriveSource = { topic, to: v.optional(topic) };
+const recipients = { allGroups: v.optional(v.boolean()) };
+const redriveSource = { topic, to: v.optional(topic), ...recipients };
 
 const noDecoding = { key: "hex", value: "hex" } as const;
 const exactBytes = { decoders: noDecoding, rendering: "raw" } as const;
@@ -119,9 +121,11 @@ export const messagesEndpoints = {
   /** Returns the job that a dead letter stands for, and the copy that could be sent back. */
   "messages.deadLetter": query(v.object(address), async (source, call) => {
     const record = await readRecord(contextOf(call), { ...source, ...exactBytes });
-    const { job, destination: origin, original } = parseDeadLetter(record, source);
+    const parsed = parseDeadLetter(record, source);
+    const { job, destination: origin, original } = parsed;
     const copy = origin && {
       ...origin,
+      ...(await findRecipient(call.admin, parsed)),
       hasKey: original.key !== null,
       headerNames: original.headers.map(([name]) => name),
       jsonLine: await inspectionOf(call).toJsonLine(original),
@@ -130,21 +134,32 @@ export const messagesEndpoints = {
   }),
 
   "messages.resend": change(
-    v.object({ ...destination, source: v.object(address), isDeadLetter: v.optional(v.boolean()) }),
-    async ({ source, topic: name, partition, isDeadLetter }, call) => {
+    v.object({
+      ...destination,
+      ...recipients,
+      source: v.object(address),
+      isDeadLetter: v.optional(v.boolean()),
+    }),
+    async ({ source, isDeadLetter, ...target }, call) => {
       const context = contextOf(call);
       const record = await readRecord(context, { ...source, ...exactBytes });
-      const copy = isDeadLetter ? parseDeadLetter(record, source).original : record;
-      return sendRecord(context, name, { ...copy, partition });
+      const copy = isDeadLetter
+        ? await copyToResend(call.admin, parseDeadLetter(record, source), target)
+        : record;
+      return sendRecord(context, target.topic, { ...copy, partition: target.partition });
     },
   ),
 
   "messages.planRedrive": query(v.object(redriveSource), (input, call) =>
-    call
-      .use(redrives)
-      .run(call, () =>
-        planRedrive(call.client, { ...input, ...redriveLimits(call.signal, redrivePreviewMs) }),
-      ),
+    call.use(redrives).run(call, async () => {
+      const limits = redriveLimits(call.signal, redrivePreviewMs);
+      const plan = await planRedrive(call.client, { ...input, ...limits });
+      const idleGroups = await findIdleGroups(
+        call.admin,
+        plan.groups.map(({ group }) => group),
+      );
+      return { ...plan, recipients: countsByRecipient(plan), idleGroups };
+    }),
   ),
 
   "messages.redrive": change(

@@ -10,6 +10,7 @@ import {
 } from "@sordini/client";
 import { parseJobHandle } from "@sordini/client/internal";
 import { partitionsOf, type PartitionState, topicByName } from "@sordini/metadata";
+import { copyReaderOption, jobIdHeader } from "@sordini/model";
 import { JobHistory, type SeenJob } from "../../checkers/job-history.ts";
 import { jobPartitions, jobsTopic } from "../../checkers/share/history.ts";
 import type { SimProcess } from "../../world/sim-process.ts";
@@ -205,7 +206,24 @@ export class JobOperatorLoad {
     if (unfinished !== 0 || deadCount === null) return false;
     this.#history.onDrained({ deadCount, redriveCount: destinations[0]?.count ?? 0 });
     this.#history.checkCopies(await this.#read(jobsTopic), await this.#read(deadLetter));
+    await this.#checkOtherGroup();
     return true;
+  }
+
+  /** Reads the topic as a group that has failed nothing. */
+  async #checkOtherGroup(): Promise<void> {
+    const reader = { [copyReaderOption]: { group: "bystander" } };
+    await using consumer = this.#sdk.consumer({ ...reader, from: "earliest", stopAtEnd: true });
+    const received = [];
+    for await (const { value, partition, offset, headers } of consumer.subscribe(jobsTopic)) {
+      received.push({ value: textOf(value), partition, offset, isCopy: headers.has(jobIdHeader) });
+    }
+    const stored = await this.#read(jobsTopic);
+    const starts = await this.#sdk.admin().listOffsets([jobsTopic], "earliest");
+    const kept = received.filter(({ partition, offset }) =>
+      starts.some((start) => start.partition === partition && offset >= (start.offset ?? 0)),
+    );
+    this.#history.checkOtherGroup({ received, kept, stored });
   }
 
   async #read(topic: string): Promise<string[]> {

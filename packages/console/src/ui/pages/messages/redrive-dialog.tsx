@@ -4,6 +4,7 @@ import { useDebounced, useQuery } from "../../client/hooks.ts";
 import { ChangeDialog, Notice, QueryView, TextField } from "../../components/index.ts";
 import { cli } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
+import { useRecipients } from "./recipients.tsx";
 import { openDialog, type View } from "./url-state.ts";
 
 type Summary = Output<"messages.redrive">;
@@ -15,16 +16,22 @@ export function RedriveDialog({ view }: { view: View }) {
   const [typed, setTyped] = useState("");
   const settled = useDebounced(typed);
   const to = settled || undefined;
-  const plan = useQuery("messages.planRedrive", { topic, to }, { refreshMs: null });
+  const { allGroups, isConfirmed, fieldsFor } = useRecipients();
+  const plan = useQuery("messages.planRedrive", { topic, to, allGroups }, { refreshMs: null });
+  const idleGroups = plan.data?.idleGroups ?? [];
   const allowedTopics = plan.data?.destinations.map((each) => each.topic) ?? [];
-  const isReady = typed === settled && allowedTopics.length > 0;
+  const isReady = typed === settled && allowedTopics.length > 0 && isConfirmed(idleGroups);
   return (
     <ChangeDialog
       title="Redrive all dead letters"
       action="Redrive all"
       endpoint="messages.redrive"
-      input={isReady ? { topic, to, allowedTopics } : null}
-      command={cli("topic redrive", [topic], { to, allow: to === undefined && allowedTopics })}
+      input={isReady ? { topic, to, allowedTopics, allGroups } : null}
+      command={cli("topic redrive", [topic], {
+        to,
+        allow: to === undefined && allowedTopics,
+        "all-groups": allGroups,
+      })}
       success={describeResult}
       onClose={() => openDialog(null)}
     >
@@ -36,7 +43,8 @@ export function RedriveDialog({ view }: { view: View }) {
       )}
       <p>
         This copies all dead letters in this topic back to their original topics, without the
-        headers that describe the failure. Every group that reads those topics receives them again.
+        headers that describe the failure. The SDK's consumers pass over a copy that is for another
+        group. Other clients receive every copy.
       </p>
       <TextField
         label="Send to"
@@ -45,22 +53,32 @@ export function RedriveDialog({ view }: { view: View }) {
         onChange={setTyped}
         mono
       />
+      {to === undefined && fieldsFor(idleGroups)}
       <QueryView query={plan}>{(summary) => <Preview plan={summary} />}</QueryView>
     </ChangeDialog>
   );
 }
 
-function Preview({ plan }: { plan: Summary }) {
-  const { destinations, skipped, isComplete, group } = plan;
+function Preview({ plan }: { plan: Output<"messages.planRedrive"> }) {
+  const { recipients, skipped, isComplete, group } = plan;
   const atLeast = isComplete ? "" : "At least ";
   return (
     <>
       <Notice>
-        {destinations.length === 0 && "There are no new dead letters to send."}
-        {destinations.map(({ topic, count }) => (
-          <p key={topic}>
+        {recipients.length === 0 && "There are no new dead letters to send."}
+        {recipients.map(({ topic, count, group: name }) => (
+          <p key={`${topic} ${name}`}>
             {atLeast}
-            <strong>{formatCount(count, "dead letter")}</strong> will go to <code>{topic}</code>.
+            <strong>{formatCount(count, "dead letter")}</strong> will go to <code>{topic}</code>,
+            for{" "}
+            {name === null ? (
+              "all groups"
+            ) : (
+              <>
+                the group <code>{name}</code>
+              </>
+            )}
+            .
           </p>
         ))}
       </Notice>
