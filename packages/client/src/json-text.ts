@@ -43,7 +43,8 @@ export function findNonJson(
   return null;
 }
 
-const depthMax = 2_000;
+/** A deeper value is taken for a circular one. */
+export const depthMax = 2_000;
 
 /** Returns whether JSON gives back an equal value, with the same prototypes and the same keys. */
 export function isPlainJson(value: unknown, depth = 0): boolean {
@@ -58,6 +59,36 @@ export function isPlainJson(value: unknown, depth = 0): boolean {
   if (Object.getPrototypeOf(value) !== Object.prototype) return false;
   for (const key in value) if (!isPlainJson((value as Properties)[key], depth + 1)) return false;
   return true;
+}
+
+/**
+ * Returns whether two values have the same content. It is faster than `findDifference` in both
+ * directions, and returns false for distinct objects other than plain ones, arrays and Dates.
+ */
+export function hasSameContent(value: unknown, other: unknown, depth = 0): boolean {
+  if (value === other) return true;
+  if (typeof value !== "object" || typeof other !== "object") return false;
+  if (value === null || other === null || depth > depthMax) return false;
+  if (Array.isArray(value)) {
+    if (!Array.isArray(other) || value.length !== other.length) return false;
+    for (let index = 0; index < value.length; index++) {
+      if (!hasSameContent(value[index], other[index], depth + 1)) return false;
+    }
+    return true;
+  }
+  const prototype = Object.getPrototypeOf(value);
+  if (prototype !== Object.getPrototypeOf(other)) return false;
+  if (value instanceof Date) return value.getTime() === (other as Date).getTime();
+  if (prototype !== Object.prototype) return false;
+  let surplus = 0;
+  for (const key in value) {
+    const part = (other as Properties)[key];
+    if (part === undefined && !(key in other)) return false;
+    if (!hasSameContent((value as Properties)[key], part, depth + 1)) return false;
+    surplus--;
+  }
+  for (const _ in other) surplus++;
+  return surplus === 0;
 }
 
 /**
@@ -131,6 +162,14 @@ export function isRecord(value: unknown): value is Properties {
 /** Returns whether JSON.stringify would replace the value, as it replaces a Date with a string. */
 export function hasToJson(value: unknown): boolean {
   return typeof (value as Properties | null | undefined)?.toJSON === "function";
+}
+
+/** Returns what a reader parses for an object with `toJSON`. */
+export function storedFormOf(value: unknown): unknown {
+  const text: string | undefined = stringifyWithBigints(value);
+  if (text === undefined) return undefined;
+  const parsed = parseJson(text);
+  return hasLargeNumber(parsed) ? parseWithBigints(text) : parsed;
 }
 
 /** Throws SerializationError for a change, and says how to avoid it. */

@@ -6,6 +6,7 @@ import {
   findDifference,
   findNonJson,
   hasLargeNumber,
+  hasSameContent,
   hasToJson,
   isPlainJson,
   parseJson,
@@ -16,6 +17,8 @@ import {
 } from "./json-text.ts";
 import { loneSurrogateProblem } from "./options.ts";
 import { type SchemaRunner, withDefaults } from "./serdes/defaults.ts";
+import { isArkType } from "./serdes/structure.ts";
+import { refuseChangedKey, undeclaredFieldsOf, withoutFields } from "./serdes/undeclared.ts";
 import type { ParsedJson, Serde } from "./types/serde.ts";
 import type { SchemaIssue, SchemaResult, StandardSchema } from "./types/standard-schema.ts";
 import { deleteUnknownKeys } from "./unknown-keys.ts";
@@ -58,17 +61,34 @@ export function json<T = unknown>(): Serde<T, ParsedJson<T>>;
  * Returns a serde for JSON that is validated by a synchronous Standard Schema, such as one from
  * zod, Valibot or ArkType. Values are validated when sent, and validated and transformed when
  * received. You send the schema's input type and receive its output type. A Date or bigint needs a
- * schema that revives it, such as `z.coerce.date()`. A `z.strictObject` refuses unknown properties
- * when sending, and drops them when receiving. Defaults are filled in when sending, and stored.
+ * schema that revives it, such as `z.coerce.date()`. Defaults are filled in when sending, and
+ * stored. With those three libraries, a value's undeclared fields are not stored. Sending throws if
+ * a key has one, or if one differs from a missing field only in case, `_` or `-`. A
+ * `z.strictObject` refuses all undeclared fields when sending, and drops them when receiving.
  */
 export function json<S extends StandardSchema>(schema: S): Serde<InputOf<S>, OutputOf<S>>;
 export function json(schema?: StandardSchema): Serde<unknown> {
   if (schema === undefined) return { serialize: toJson, deserialize: fromJson };
-  return {
-    serialize: (value) => toValidatedJson(schema, value),
+  return schemaJson(schema, (value) => value);
+}
+
+/** Returns the serde of `json(schema)`, which passes each key or value through `prepare` first. */
+export function schemaJson(
+  schema: StandardSchema,
+  prepare: (value: unknown) => unknown,
+): Serde<unknown> {
+  const serde: Serde<unknown> = {
+    serialize: (value) => toValidatedJson(schema, prepare(value), "omit"),
     deserialize: (value) => outputOf(read(schema, jsonTextOf(value))),
   };
+  const serializeKey = (key: unknown, undeclared: Undeclared) =>
+    toValidatedJson(schema, prepare(key), undeclared);
+  // If the property were enumerable, the method in `{ ...serde, serialize }` would be ignored.
+  return Object.defineProperty(serde, "serializeKey", { value: serializeKey });
 }
+
+/** What happens to the fields that a schema does not declare. */
+type Undeclared = "omit" | "refuse" | "keep";
 
 type TypesOf<S extends StandardSchema> = NonNullable<S["~standard"]["types"]>;
 type InputOf<S extends StandardSchema> = TypesOf<S>["input"];
@@ -121,22 +141,31 @@ export function readJson(bytes: Uint8Array, check?: (value: unknown) => void): u
   return exact;
 }
 
-function toValidatedJson(schema: StandardSchema, value: unknown): string {
-  const sent = outputOf(validate(schema, value));
-  if (findDifference(sent, value) === null) return encode(schema, value, sent);
-  return encode(schema, withDefaults(schema, value, runner), sent);
+function toValidatedJson(schema: StandardSchema, value: unknown, undeclared: Undeclared): string {
+  const output = outputOf(validate(schema, value));
+  // Usually the output shows that the schema has removed nothing and added nothing.
+  if (hasSameContent(value, output) && !isArkType(schema)) return encode(schema, value, output);
+  const fieldsIn = (input: unknown) =>
+    undeclared === "keep" ? [] : undeclaredFieldsOf(schema, { input, output });
+  // A default would hide that a field is misspelled, so the search comes first.
+  let fields = fieldsIn(value);
+  const isComplete = findDifference(output, value) === null;
+  const input = isComplete ? value : withDefaults(schema, value, runner);
+  // The copy of an instance has the results of its getters too.
+  if (input !== value && !isPlainJson(value)) fields = fieldsIn(input);
+  if (fields.length === 0) return encode(schema, input, output);
+  const declared = withoutFields(schema, { input, output }, fields);
+  if (undeclared === "refuse") refuseChangedKey(declared.removed);
+  if (declared.isOutputSame) return encode(schema, declared.value, output);
+  const sent = outputOf(validate(schema, declared.value), roundTripProblem);
+  return encode(schema, declared.value, sent);
 }
 
-// These functions try values that the application never sent, for which a transform may throw.
-// That only means that the schema does not accept the value.
+const roundTripProblem = "the value would not match its schema after a JSON round trip";
+
+// This tries values that the application never sent, for which a transform may throw. That only
+// means that the schema does not accept the value.
 const runner: SchemaRunner = {
-  outputFor(schema, value) {
-    try {
-      return { value: outputOf(validate(schema, value)) };
-    } catch {
-      return null;
-    }
-  },
   isReadAs(schema, { input, output }) {
     try {
       const received = outputOf(read(schema, encode(schema, input, output)));
@@ -160,8 +189,7 @@ function encode(schema: StandardSchema, value: unknown, sent: unknown): string {
   const text = typesToRevive.includes("bigint")
     ? stringifyWithBigints(value)
     : JSON.stringify(value);
-  const problem = "the value would not match its schema after a JSON round trip";
-  const received = outputOf(read(schema, text), problem);
+  const received = outputOf(read(schema, text), roundTripProblem);
   if (typesToRevive.length > 0) refuseChange(findChangedType(sent, received));
   return text;
 }

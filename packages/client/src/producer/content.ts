@@ -102,7 +102,10 @@ function toBytes(serde: AnySerde | undefined, value: unknown, part: Part): Bytes
 // The cast is safe because the topic definition's types already constrain the value.
 function serialize(serde: AnySerde, value: unknown, { topic, side }: Part): unknown {
   try {
-    return (serde.payload ?? serde).serialize(value as never);
+    const payload = serde.payload ?? serde;
+    if (side === "key" && payload.serializeKey)
+      return payload.serializeKey(value as never, "refuse");
+    return payload.serialize(value as never);
   } catch (error) {
     const isSerde = typeof serde?.serialize === "function";
     const reason = isSerde ? (error as Error).message : notASerde(side, serde);

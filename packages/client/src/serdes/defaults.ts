@@ -4,15 +4,13 @@ import { quoted } from "@sordini/base";
 import { SerializationError } from "../errors.ts";
 import { findDifference, hasToJson, isRecord } from "../json-text.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
-import { branchOf, isZod, merged } from "./zod.ts";
+import { type Child, type Default, isArkType, outputFor, structureOf } from "./structure.ts";
+import { merged } from "./zod.ts";
 
 type Path = readonly (string | number)[];
-type Child = StandardSchema | null | undefined;
 
 /** The operations of the JSON serde. */
 export interface SchemaRunner {
-  /** Returns the schema's output for a value, or null if the value is invalid. */
-  outputFor(schema: StandardSchema, value: unknown): { readonly value: unknown } | null;
   /** Returns whether `input` can be stored as JSON, and is then read as `output`. */
   isReadAs(schema: StandardSchema, pair: { input: unknown; output: unknown }): boolean;
 }
@@ -26,8 +24,11 @@ export function withDefaults(
   value: unknown,
   runner: SchemaRunner,
 ): unknown {
-  const input = withDeclaredDefaults(schema, value, { runner, path: [] });
-  const run = (each: unknown) => runner.outputFor(schema, each)?.value;
+  // ArkType's structure has no defaults, so only `withRequestedProperties` finds them.
+  const input = isArkType(schema)
+    ? value
+    : withDeclaredDefaults(schema, value, { runner, path: [] });
+  const run = (each: unknown) => outputFor(schema, each)?.value;
   let output = run(input);
   if (findDifference(output, input) === null) return input;
   const completed = withRequestedProperties({ input, output }, run);
@@ -57,26 +58,6 @@ function unstorable(path: Path): SerializationError {
   );
 }
 
-/** How a schema treats one value. Standard Schema does not reveal this, but Zod and Valibot do. */
-interface Structure {
-  /** The schemas that receive the same value. */
-  readonly inner?: readonly Child[] | undefined;
-  /** The option of a union that receives the value. */
-  readonly branch?: Child;
-  readonly properties?: Readonly<Record<string, StandardSchema>> | undefined;
-  readonly items?: readonly StandardSchema[] | undefined;
-  /** The schema of all other properties or items. */
-  readonly rest?: Child;
-  readonly default?: Default;
-}
-
-interface Default {
-  readonly inner: StandardSchema;
-  readonly generate: () => unknown;
-  /** Whether the value bypasses `inner`, as that of Zod 4's `.default()` does. */
-  readonly isOutput: boolean;
-}
-
 interface Walk {
   readonly runner: SchemaRunner;
   readonly path: Path;
@@ -84,23 +65,27 @@ interface Walk {
 
 /** Fills in the defaults where they are declared, so that no later transform can hide them. */
 function withDeclaredDefaults(schema: Child, value: unknown, walk: Walk): unknown {
-  if (!schema || (typeof value !== "object" && value !== undefined)) return value;
-  const structure = structureOf(schema, value, walk.runner);
-  const { inner = [], branch, properties = {}, items, rest } = structure;
-  if (structure.default !== undefined) {
+  if (!schema || !mayGainDefault(value)) return value;
+  const structure = structureOf(schema);
+  const { properties = {}, items, rest } = structure;
+  if (structure.default?.replaces(value)) {
     const stored = storedDefault(schema, structure.default, walk);
     return stored === undefined ? value : stored;
   }
+  const branch = structure.branch?.(value);
   if (branch) {
     const filled = withDeclaredDefaults(branch, value, walk);
     if (filled !== value) checkSameBranch({ union: schema, branch }, filled, walk);
     return filled;
   }
-  if (inner.some(Boolean)) {
+  const inner = structure.inner?.(value) ?? [];
+  if (inner.length > 0) {
     return inner.map((each) => withDeclaredDefaults(each, value, walk)).reduce(merged);
   }
   const fill = (child: Child, part: unknown, step: string | number) =>
-    withDeclaredDefaults(child, part, { ...walk, path: [...walk.path, step] });
+    mayGainDefault(part)
+      ? withDeclaredDefaults(child, part, { runner: walk.runner, path: [...walk.path, step] })
+      : part;
   if (Array.isArray(value)) {
     const length = Math.max(value.length, items?.length ?? 0);
     const all = Array.from({ length }, (_, at) => fill(items?.[at] ?? rest, value[at], at));
@@ -116,6 +101,10 @@ function withDeclaredDefaults(schema: Child, value: unknown, walk: Walk): unknow
   return Object.fromEntries(entries.filter(([, part]) => part !== undefined));
 }
 
+function mayGainDefault(value: unknown): boolean {
+  return typeof value === "object" || value === undefined;
+}
+
 /**
  * Given `{ id } | { id = "new", name }`, a stored id would make readers drop the name. Leaving it
  * out is not safe either, because a default that reads the clock looks like a constant.
@@ -125,8 +114,8 @@ function checkSameBranch(
   input: unknown,
   { runner, path }: Walk,
 ): void {
-  if (structureOf(union, input, runner).branch === branch) return;
-  const intended = runner.outputFor(branch, input);
+  if (structureOf(union).branch?.(input) === branch) return;
+  const intended = outputFor(branch, input);
   if (intended !== null && runner.isReadAs(union, { input, output: intended.value })) return;
   throw new SerializationError(
     `the defaults of the union${locationOf(path)} cannot be stored, because readers would then ` +
@@ -142,7 +131,7 @@ function storedDefault(schema: StandardSchema, { inner, generate, isOutput }: De
   const { runner, path } = walk;
   const generated = generate();
   const input = isOutput ? generated : withDeclaredDefaults(inner, generated, walk);
-  const output = isOutput ? generated : runner.outputFor(inner, input)?.value;
+  const output = isOutput ? generated : outputFor(inner, input)?.value;
   if (runner.isReadAs(inner, { input, output })) return input;
   if (!firstDefaults.has(schema)) firstDefaults.set(schema, generate());
   const first = firstDefaults.get(schema);
@@ -150,90 +139,6 @@ function storedDefault(schema: StandardSchema, { inner, generate, isOutput }: De
   const isConstant = hasToJson(first) ? first === generated : !findDifference(first, generated);
   if (isConstant) return undefined;
   throw unstorable(path);
-}
-
-function structureOf(schema: StandardSchema, value: unknown, runner: SchemaRunner): Structure {
-  if (schema["~standard"].vendor === "valibot") return valibotStructure(schema, value, runner);
-  if (!isZod(schema)) {
-    const isZod3 = schema["~standard"].vendor === "zod" && "_def" in schema;
-    return isZod3 ? zod3Structure(schema._def as Zod3Definition, value, runner) : {};
-  }
-  const { def, innerType: lazyTarget } = schema._zod;
-  if ("defaultValue" in def && def.innerType && value === undefined) {
-    const isOutput = def.type === "default";
-    return { default: { inner: def.innerType, generate: () => def.defaultValue, isOutput } };
-  }
-  if (def.type === "union") return { branch: branchOf(def, value) };
-  if (def.type === "intersection") return { inner: [def.left, def.right] };
-  return {
-    inner: [def.innerType ?? def.in ?? lazyTarget],
-    properties: def.shape,
-    items: def.items,
-    rest: def.element ?? def.rest ?? def.catchall ?? def.valueType,
-  };
-}
-
-type Zod3Child = "innerType" | "schema" | "in" | "type" | "left" | "right" | "rest" | "valueType";
-
-interface Zod3Definition extends Partial<Record<Zod3Child, Child>> {
-  readonly typeName: string;
-  readonly effect?: { readonly type: string };
-  readonly items?: Structure["items"];
-  readonly options?: readonly StandardSchema[];
-  readonly defaultValue?: () => unknown;
-  readonly shape?: () => Structure["properties"];
-  readonly getter?: () => StandardSchema;
-}
-
-function zod3Structure(def: Zod3Definition, value: unknown, runner: SchemaRunner): Structure {
-  const { typeName, innerType, defaultValue, options } = def;
-  if (value === undefined && defaultValue && innerType) {
-    return { default: { inner: innerType, generate: defaultValue, isOutput: false } };
-  }
-  if (value === undefined && typeName === "ZodOptional") return {};
-  if (def.effect?.type === "preprocess") return {};
-  if (typeName === "ZodArray") return { rest: def.type };
-  if (typeName === "ZodIntersection") return { inner: [def.left, def.right] };
-  return {
-    branch: options?.find((option) => runner.outputFor(option, value) !== null),
-    inner: [innerType ?? def.schema ?? def.in ?? def.type ?? def.getter?.()],
-    properties: def.shape?.(),
-    items: def.items,
-    rest: def.rest ?? def.valueType,
-  };
-}
-
-/** The public properties of Valibot's schemas. A pipe has those of its first schema. */
-interface ValibotSchema
-  extends StandardSchema,
-    Partial<Record<"wrapped" | "item" | "rest" | "value", StandardSchema>> {
-  readonly type?: string;
-  readonly default?: unknown;
-  readonly entries?: Structure["properties"];
-  readonly items?: Structure["items"];
-  readonly options?: readonly StandardSchema[];
-  readonly getter?: (value: unknown) => StandardSchema;
-}
-
-function valibotStructure(schema: ValibotSchema, value: unknown, runner: SchemaRunner): Structure {
-  const { type, wrapped, options, default: given } = schema;
-  const takesNull = type === "nullable" || type === "nullish";
-  const isAbsent = value === null ? takesNull : value === undefined && type !== "nullable";
-  if (wrapped !== undefined && isAbsent) {
-    if (given === undefined) return {};
-    const generate = () => (typeof given === "function" ? given() : given);
-    return { default: { inner: wrapped, generate, isOutput: false } };
-  }
-  if (type === "intersect") return { inner: options };
-  if (type === "union" || type === "variant") {
-    return { branch: options?.find((option) => runner.outputFor(option, value) !== null) };
-  }
-  return {
-    inner: [wrapped ?? schema.getter?.(value)],
-    properties: schema.entries,
-    items: schema.items,
-    rest: schema.item ?? schema.rest ?? schema.value,
-  };
 }
 
 /**

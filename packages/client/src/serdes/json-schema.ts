@@ -1,14 +1,18 @@
 // The entry "@sordini/client/json-schema".
 import { SchemaError } from "@sordini/schemas/format";
 import { jsonFormat, jsonValidator } from "@sordini/schemas/json";
-import { isRecord } from "../json-text.ts";
+import { hasSameContent, isRecord } from "../json-text.ts";
 import { invalid } from "../options.ts";
-import { json, readJson, string } from "../serializers.ts";
+import { json, readJson, schemaJson, string } from "../serializers.ts";
 import type { ParsedJson, Serde } from "../types/serde.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
+import { refuseMisspelled, undeclaredFinder } from "./find-undeclared.ts";
+import { jsonSchemaStructure } from "./json-schema-structure.ts";
 import { localSchema, parseLocal } from "./local-schema.ts";
 import { checkRegistryOptions, type ReferencedSchema, type RegistryOptions } from "./options.ts";
 import { type RegisteredFormat, registeredSerde } from "./registered.ts";
+import { outputFor } from "./structure.ts";
+import { findUndeclared, undeclaredFieldsOf } from "./undeclared.ts";
 import { declaredPart, describeZod, isZod } from "./zod.ts";
 
 export type { ReferencedSchema, RegistryOptions };
@@ -51,7 +55,8 @@ export function jsonSchema<S extends StandardJsonSchema>(
 /**
  * Returns a serde for JSON in Confluent's wire format, which validates sent and received values
  * with a JSON Schema. Large integers are bigints, as with `json()`, and are validated as the
- * nearest number. Throws INVALID_CONFIG if the schema is invalid.
+ * nearest number. Undeclared properties are stored, but one that differs from a missing property
+ * only in case, `_` or `-` is refused. Throws INVALID_CONFIG if the schema is invalid.
  */
 export function jsonSchema<Value = unknown>(
   schema: JsonSchema,
@@ -67,7 +72,10 @@ export function jsonSchema(
   const local = localSchema("JSON", described, options.references);
   const serde = isStandard
     ? standardJson(schema)
-    : validatedJson(parseLocal(local, (own) => jsonValidator(own, "default")));
+    : validatedJson(
+        parseLocal(local, (own) => jsonValidator(own, "default")),
+        local.schema,
+      );
   const format: RegisteredFormat<unknown> = {
     compare: (pair) => jsonFormat.compare(pair),
     findReadFailures(pair) {
@@ -93,7 +101,8 @@ export function jsonSchema(
 function readComplete(serde: Serde<unknown>, payload: Uint8Array): unknown {
   const value = serde.deserialize(payload);
   const written: unknown = JSON.parse(string.deserialize(payload));
-  if (contains(JSON.parse(serde.serialize(value) as string), written)) return value;
+  const text = serde.serializeKey?.(value, "keep") ?? serde.serialize(value);
+  if (contains(JSON.parse(text as string), written)) return value;
   throw new SchemaError(
     "The JSON schema lacks or changes a property, so different values could become equal. " +
       "Declare every property as it is written.",
@@ -121,9 +130,16 @@ function ignoresUnknownProperties(schema: StandardJsonSchema): boolean {
 }
 
 function standardJson(schema: StandardSchema): Serde<unknown> {
-  const serde = json(schema);
-  if (!isZod(schema)) return serde;
-  return { ...serde, serialize: (value) => serde.serialize(declaredPart(schema, value)) };
+  if (!isZod(schema)) return json(schema);
+  return schemaJson(schema, (input) => {
+    const declared = declaredPart(schema, input);
+    if (hasSameContent(input, declared)) return declared;
+    // Only the output tells a misspelled field from one that a transform adds.
+    if (findUndeclared(schema, input).some(({ intended }) => intended !== undefined)) {
+      undeclaredFieldsOf(schema, { input, output: outputFor(schema, input)?.value });
+    }
+    return declared;
+  });
 }
 
 /** A value is stored before its transforms, so the stored JSON matches the schema's input. */
@@ -165,13 +181,20 @@ function mapValues(object: object, convert: (value: unknown, key: string) => unk
   return Object.fromEntries(Object.entries(object).map(([key, each]) => [key, convert(each, key)]));
 }
 
-/** Validates the JSON that is stored, because it lacks the properties that are `undefined`. */
-function validatedJson(validate: (value: unknown) => void): Serde<unknown> {
+/**
+ * Validates the JSON that is stored, because it lacks the properties that are `undefined`. Its
+ * undeclared properties stay, because JSON Schema allows them and readers get them.
+ */
+function validatedJson(validate: (value: unknown) => void, schemaText: string): Serde<unknown> {
   const serde = json();
+  const root: object = Object(JSON.parse(schemaText));
+  const findIn = undeclaredFinder(root, (schema) => jsonSchemaStructure(schema, root));
   return {
     serialize(value) {
       const text = serde.serialize(value) as string;
-      validate(JSON.parse(text));
+      const stored: unknown = JSON.parse(text);
+      validate(stored);
+      refuseMisspelled(findIn(stored));
       return text;
     },
     deserialize: (bytes) => readJson(bytes, validate),

@@ -11,6 +11,7 @@ import {
 } from "@bufbuild/protobuf";
 import { FeatureSet_FieldPresence } from "@bufbuild/protobuf/wkt";
 import { SchemaError } from "@sordini/schemas/format";
+import { plainSpelling } from "@sordini/schemas/spelling";
 import { findNonJson, isRecord, refuseChange } from "../json-text.ts";
 import { formatValue } from "../options.ts";
 
@@ -26,12 +27,14 @@ type Properties = Readonly<Record<string, unknown>>;
 export function toMessage(message: DescMessage, value: unknown, holder?: DescField): Message {
   checkType(message, value, holder);
   const result: Message & Record<string, unknown> = create(message);
+  let isComplete = true;
   for (const field of message.fields) {
-    if (value[(field.oneof ?? field).localName] === undefined) refuseMisnamed(field, value);
+    if (value[(field.oneof ?? field).localName] === undefined) isComplete = false;
     else if (field.oneof === undefined && isGiven(field, value)) {
       result[field.localName] = toField(field, value[field.localName]);
     }
   }
+  if (!isComplete) refuseMisspelled(message, value);
   for (const oneof of message.oneofs) {
     result[oneof.localName] = toOneof(oneof, value[oneof.localName] ?? {});
   }
@@ -78,11 +81,44 @@ function isReplaced(message: DescMessage, number: number, value: Properties): bo
   return isGiven(field, value);
 }
 
-function refuseMisnamed({ name, localName, oneof, parent }: DescField, value: Properties): void {
-  const isSet = (key: string) => Object.hasOwn(value, key) && value[key] !== undefined;
-  if (!isSet(name) && !isSet(localName)) return;
-  const expected = oneof ? `${oneof.localName}: { case: "${localName}", value }` : localName;
-  throw new SchemaError(`The field "${name}" of ${parent.typeName} must be set as ${expected}`);
+function isMissing(member: DescField | DescOneof, value: Properties): boolean {
+  const { localName } = member.kind === "field" ? (member.oneof ?? member) : member;
+  return value[localName] === undefined;
+}
+
+interface Names {
+  /** The properties that a message's object can have. */
+  readonly declared: ReadonlySet<string>;
+  readonly bySpelling: ReadonlyMap<string, readonly (DescField | DescOneof)[]>;
+}
+
+const namesByMessage = new WeakMap<DescMessage, Names>();
+
+function namesOf(message: DescMessage): Names {
+  let names = namesByMessage.get(message);
+  if (names === undefined) {
+    const spellingOf = ({ name }: DescField | DescOneof) => plainSpelling(name);
+    names = {
+      declared: new Set(message.members.map(({ localName }) => localName)),
+      bySpelling: Map.groupBy([...message.fields, ...message.oneofs], spellingOf),
+    };
+    namesByMessage.set(message, names);
+  }
+  return names;
+}
+
+/** Throws for an undeclared property that has another spelling of a missing field's name. */
+function refuseMisspelled(message: DescMessage, value: Properties): void {
+  const { declared, bySpelling } = namesOf(message);
+  for (const key in value) {
+    if (declared.has(key) || value[key] === undefined) continue;
+    const member = bySpelling.get(plainSpelling(key))?.find((each) => isMissing(each, value));
+    if (member === undefined) continue;
+    const { localName } = member;
+    const oneof = member.kind === "field" ? member.oneof : undefined;
+    const expected = oneof ? `${oneof.localName}: { case: "${localName}", value }` : localName;
+    throw new SchemaError(`The field "${key}" of ${message.typeName} must be set as ${expected}`);
+  }
 }
 
 function toOneof(oneof: DescOneof, content: unknown): Properties {

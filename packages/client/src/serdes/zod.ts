@@ -14,7 +14,8 @@ export interface ZodSchema extends StandardSchema {
   };
 }
 
-type Child = "catchall" | "element" | "rest" | "valueType" | "left" | "right" | "in" | "innerType";
+type Member = "catchall" | "element" | "rest" | "valueType";
+type Child = Member | "left" | "right" | "in" | "out" | "innerType";
 
 interface Definition extends Readonly<Partial<Record<Child, ZodSchema | null>>> {
   readonly type: string;
@@ -81,8 +82,8 @@ function reopenIntersections(root: Keywords): void {
 }
 
 /**
- * Returns a copy of `value` without the properties that a z.object would strip. Zod's own output
- * cannot be stored, because consumers would transform it again. Invalid parts are left unchanged.
+ * Returns a copy of `value` that fits the registered schema: with only the declared properties, in
+ * the schema's order, on which the bytes of keys depend. Invalid parts are left unchanged.
  */
 export function declaredPart(schema: ZodSchema | null | undefined, value: unknown): unknown {
   // Of the primitive values, only a number can change: into a Date.

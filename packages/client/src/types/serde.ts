@@ -22,6 +22,11 @@ export interface Serde<Sent, Received = Sent> {
   readonly preparation?: SerdePreparation<Received> | undefined;
   /** @internal The serde for the bytes after the schema id. Default: this serde. */
   readonly payload?: Serde<Sent, Received> | undefined;
+  /**
+   * @internal Encodes a key, whose bytes must not change by leaving out its undeclared fields. A
+   * writer refuses those, and code that compares stored keys keeps them. Default: `serialize`.
+   */
+  serializeKey?(key: Sent, undeclared: "refuse" | "keep"): Uint8Array | string;
 }
 
 /** A value after a JSON round trip, which turns a Date into a string, for example. */

@@ -95,6 +95,24 @@ export class AvroWriter {
     this.fixed(bytes);
   }
 
+  string(text: string): void {
+    const start = this.length;
+    // Most strings are short and ASCII, and copying those is faster than calling the encoder.
+    if (text.length < 64) {
+      this.long(text.length);
+      this.#reserve(text.length);
+      let bits = 0;
+      for (let index = 0; index < text.length; index++) {
+        const code = text.charCodeAt(index);
+        bits |= code;
+        this.#buffer[this.length++] = code;
+      }
+      if (bits < 0x80) return;
+    }
+    this.length = start;
+    this.bytes(Buffer.from(text));
+  }
+
   finish(): Uint8Array {
     return new Uint8Array(this.#buffer.subarray(0, this.length));
   }

@@ -2,6 +2,7 @@ import { types } from "node:util";
 import { bounded, quoted } from "@sordini/base";
 import { describePath, joinPath } from "../field-path.ts";
 import { SchemaError } from "../format.ts";
+import { plainSpelling, type Spellings, spellingsOf } from "../spelling.ts";
 import { AvroWriter } from "./binary.ts";
 import { encodeDefault } from "./encode.ts";
 import {
@@ -25,17 +26,23 @@ import {
  * Converts a JavaScript value to Avro's binary encoding. A long is a bigint or a safe integer,
  * bytes are a Uint8Array, and a logical type is its underlying type. A union's value is not
  * wrapped, but a record may name its branch in `$typeName`. Missing fields get their defaults, and
- * unknown ones are ignored. A date or timestamp-millis may be a Date, and a decimal may be a string
- * such as "19.99", which is never rounded. Throws SchemaError.
+ * unknown ones are ignored, unless they misspell a missing one. A date or timestamp-millis may be a
+ * Date, and a decimal may be a string such as "19.99", which is never rounded. Throws SchemaError.
  */
 export function avroFromValue(type: AvroType, value: unknown): Uint8Array {
-  const writer = new AvroWriter();
+  const writer = new ValueWriter();
   const mismatch = write(type, value, writer);
+  if (mismatch === null && writer.misspelling !== null) throw new SchemaError(writer.misspelling);
   if (mismatch === null) return writer.finish();
   const { path, reason } = mismatch;
   throw new SchemaError(
     `The value does not match its Avro schema at ${describePath(path)}: ${reason}`,
   );
+}
+
+class ValueWriter extends AvroWriter {
+  /** Describes a misspelled field. As a mismatch, it would make a union choose another branch. */
+  misspelling: string | null = null;
 }
 
 interface Mismatch {
@@ -45,11 +52,12 @@ interface Mismatch {
 
 type Fields = Readonly<Record<string, unknown>>;
 
+const spellingsByRecord = new WeakMap<RecordType, Spellings>();
 const floatBytes = Buffer.alloc(8);
 const defaults = new WeakMap<Field, Uint8Array | null>();
 
 /** Returns null, or the reason why the value does not fit. `fits` justifies the casts. */
-function write(type: AvroType, value: unknown, writer: AvroWriter): Mismatch | null {
+function write(type: AvroType, value: unknown, writer: ValueWriter): Mismatch | null {
   if (!fits(type, value)) {
     return { path: "", reason: `expected ${describeType(type)}, but got ${describeValue(value)}` };
   }
@@ -78,7 +86,7 @@ function write(type: AvroType, value: unknown, writer: AvroWriter): Mismatch | n
       writer.fixed(floatBytes.subarray(0, floatBytes.writeDoubleLE(value as number)));
       break;
     case "string":
-      writer.bytes(Buffer.from(value as string));
+      writer.string(value as string);
       break;
     case "bytes":
       writer.bytes(bytesOf(type, value) as Uint8Array);
@@ -153,13 +161,29 @@ function unitsOfDate(type: AvroType, value: unknown): number | null {
     : null;
 }
 
-function writeRecord({ fields }: RecordType, value: Fields, writer: AvroWriter): Mismatch | null {
-  for (const field of fields.values()) {
+function writeRecord(type: RecordType, value: Fields, writer: ValueWriter): Mismatch | null {
+  let isComplete = true;
+  for (const field of type.fields.values()) {
     const given = fieldOf(value, field.name);
+    if (given === undefined) isComplete = false;
     const fallback = given === undefined ? defaultOf(field) : null;
     if (fallback !== null) writer.fixed(fallback);
     const mismatch = fallback === null ? write(field.type, given, writer) : null;
     if (mismatch !== null) return inside(field.name, mismatch);
+  }
+  if (!isComplete) writer.misspelling ??= findMisspelling(type, value);
+  return null;
+}
+
+function findMisspelling(type: RecordType, value: Fields): string | null {
+  for (const key in value) {
+    if (type.fields.has(key) || value[key] === undefined) continue;
+    const spellings = spellingsByRecord.get(type) ?? spellingsOf(type.fields.keys());
+    spellingsByRecord.set(type, spellings);
+    const similar = spellings.get(plainSpelling(key));
+    const intended = similar?.find((name) => fieldOf(value, name) === undefined);
+    if (intended === undefined) continue;
+    return `The field ${quoted(key)} of ${type.name} must be set as ${intended}`;
   }
   return null;
 }
@@ -179,13 +203,13 @@ function defaultOf(field: Field): Uint8Array | null {
 function writeBlock(
   type: AvroType,
   entries: readonly [number | string, unknown][],
-  writer: AvroWriter,
+  writer: ValueWriter,
 ): Mismatch | null {
   if (entries.length > 0) writer.long(entries.length);
   for (const [key, value] of entries) {
     if (typeof key === "string") {
       if (!key.isWellFormed()) return { path: "", reason: `a key is ${describeValue(key)}` };
-      writer.bytes(Buffer.from(key));
+      writer.string(key);
     }
     const mismatch = write(type, value, writer);
     if (mismatch !== null) return inside(typeof key === "string" ? key : `[${key}]`, mismatch);
@@ -195,17 +219,18 @@ function writeBlock(
 }
 
 /** Uses the branch that the value names, or else the first of those that change it the least. */
-function writeUnion({ branches }: UnionType, value: unknown, writer: AvroWriter): Mismatch | null {
+function writeUnion({ branches }: UnionType, value: unknown, writer: ValueWriter): Mismatch | null {
   const fitting = branches.filter((branch) => fits(branch, value));
   const named = fitting.find(
     (branch) => branch.kind === "record" && branch.name === (value as Fields)[typeNameKey],
   );
   const candidates = named === undefined ? fitting : [named];
   candidates.sort((a, b) => changeOf(a, value) - changeOf(b, value));
-  const start = writer.length;
+  const { length: start, misspelling } = writer;
   let first: Mismatch | null = null;
   for (const [index, branch] of candidates.entries()) {
     writer.length = start;
+    writer.misspelling = misspelling;
     writer.long(branches.indexOf(branch));
     const mismatch = write(branch, value, writer);
     if (mismatch === null) {
@@ -223,7 +248,7 @@ function checkUnambiguous(chosen: RecordType, value: unknown, others: readonly A
     (other) =>
       other.kind === "record" &&
       changeOf(other, value) === changeOf(chosen, value) &&
-      write(other, value, new AvroWriter()) === null,
+      write(other, value, new ValueWriter()) === null,
   );
   if (rival === undefined) return;
   throw new SchemaError(

@@ -8,7 +8,7 @@ import {
   type Topic,
 } from "@sordini/client";
 import type { Header } from "../contracts/plan.ts";
-import { checkedText, payloadOf } from "../operators/codecs.ts";
+import { checkedText, payloadOf, serializeKey } from "../operators/codecs.ts";
 import { localIdOf } from "../operators/local-schemas.ts";
 import { copyOf, serdeOf } from "../task/stored-records.ts";
 import { topicNameOf } from "../topics.ts";
@@ -68,6 +68,7 @@ function checkRecord(record: OutgoingRecord<unknown, unknown>, partitionCount: n
 function encode(topic: Topic, side: RecordSide, value: unknown): Bytes | null {
   if (value === null) return null;
   const serde = serdeOf(topic, side);
+  if (side === "key" && serde !== undefined) return copyOf(serializeKey(serde, value, "refuse"));
   const bytes = serde === undefined ? value : payloadOf(serde).serialize(value);
   if (typeof bytes === "string") return copyOf(checkedText(bytes));
   if (bytes instanceof Uint8Array) return copyOf(bytes);

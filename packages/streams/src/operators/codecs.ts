@@ -70,10 +70,20 @@ export function payloadOf(serde: AnySerde): AnySerde {
   return serde.payload ?? serde;
 }
 
-/** Serializes a key or value. Without a serde, it must already be bytes or a string. */
+/** Serializes a value. Without a serde, it must already be bytes or a string. */
 export function serializeWith(serde: AnySerde | undefined, value: unknown): Bytes {
   if (value === undefined) throw undefinedError();
-  const bytes = serde === undefined ? value : payloadOf(serde).serialize(value);
+  return checkedBytes(serde === undefined ? value : payloadOf(serde).serialize(value));
+}
+
+/** Serializes a key. `undeclared` says what `json(schema)` does with undeclared fields. */
+export function serializeKey(serde: AnySerde, key: unknown, undeclared: "refuse" | "keep"): Bytes {
+  const payload = payloadOf(serde);
+  if (payload.serializeKey === undefined || key === undefined) return serializeWith(serde, key);
+  return checkedBytes(payload.serializeKey(key, undeclared));
+}
+
+function checkedBytes(bytes: unknown): Bytes {
   if (typeof bytes === "string") return checkedText(bytes);
   if (bytes instanceof Uint8Array) return bytes;
   throw new TypeError(

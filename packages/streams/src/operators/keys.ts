@@ -3,7 +3,7 @@
 import { escapedBytesOf, utf8DecodeEscaped } from "@sordini/base";
 import { type Bytes, type Serde, string } from "@sordini/client";
 import type { Keyed } from "../contracts/operator.ts";
-import { type AnySerde, bufferOf, checkedText, payloadOf, serializeWith } from "./codecs.ts";
+import { type AnySerde, bufferOf, checkedText, payloadOf, serializeKey } from "./codecs.ts";
 
 /** Converts keys to the text of stores. */
 export interface KeyCodec {
@@ -53,7 +53,7 @@ export function isText(serde: AnySerde): boolean {
 
 export function keyCodecOf(serde: AnySerde): KeyCodec {
   if (isText(serde)) return textKeys;
-  const serialize = ({ key, keyBytes }: Keyed) => keyBytes ?? serializeWith(serde, key);
+  const serialize = ({ key, keyBytes }: Keyed) => keyBytes ?? serializeKey(serde, key, "refuse");
   const layout = serde.preparation?.payloadLayout;
   return {
     description: layout === undefined ? "keys from a serde" : `keys as ${layout}`,

@@ -5,7 +5,7 @@ import type { Keyed } from "../contracts/operator.ts";
 import type { InputRecord, KeyGroup, SourceNode } from "../contracts/plan.ts";
 import type { KeyCheck } from "../contracts/task.ts";
 import { listed, StreamsError } from "../errors.ts";
-import { bufferOf, copied, haveSameBytes, serializeWith } from "../operators/codecs.ts";
+import { bufferOf, copied, haveSameBytes, serializeKey } from "../operators/codecs.ts";
 import { isPlainObject } from "../operators/property-order.ts";
 import { KeyConventions } from "./key-conventions.ts";
 
@@ -80,12 +80,12 @@ export class KeyChecker implements KeyCheck {
     const value = hashOf(shapeOf(key));
     if (this.conventions.ruleOf(subject) === String(value)) return;
     if (!this.conventions.has(subject) && this.conventions.size >= conventionsMax) return;
-    const sortedBytes = copied(serializeWith(serde, sorted));
+    const sortedBytes = copied(serializeKey(serde, sorted, "keep"));
     const pin = { subject, key: hashOf(sortedBytes), value, rules: [String(value)] };
     if (this.conventions.propose(pin)) return;
     // The order has no effect in a format such as Protobuf.
     const reversed = reordered(sorted, (names) => names.reverse());
-    if (haveSameBytes(sortedBytes, serializeWith(serde, reversed))) return;
+    if (haveSameBytes(sortedBytes, serializeKey(serde, reversed, "keep"))) return;
     throw new TypeError(
       `The key ${quoted(bufferOf(keyBytes).toString())} has its properties in another order than ` +
         `earlier keys, so it could miss an equal key in ${listed(keyGroup.topics)}. Call keyBy ` +

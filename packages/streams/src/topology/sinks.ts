@@ -11,6 +11,7 @@ import {
   encodeMessage,
   haveSameBytes,
   payloadOf,
+  serializeKey,
   serializeWith,
 } from "../operators/codecs.ts";
 import { asBytes, HeaderList, receivedHeaders } from "../operators/headers.ts";
@@ -59,18 +60,22 @@ export function addSink(
 function keyWriter({ keySources }: Outlet, serde: AnySerde): (keyed: Keyed) => Bytes {
   const isSameSerde = keySources.every((source) => source.serde === serde);
   return ({ key, keyBytes }) => {
-    if (keyBytes === null) return serializeWith(serde, key);
-    if (isSameSerde) return keyBytes;
-    const own = copied(serializeWith(serde, key));
-    if (haveSameBytes(own, keyBytes)) return own;
-    try {
-      const reread = serializeWith(serde, payloadOf(serde).deserialize(bufferOf(keyBytes)));
-      return haveSameBytes(reread, own) ? keyBytes : own;
-    } catch {
-      // The sink's serde cannot read the source's format, so the key is converted.
-      return own;
-    }
+    const isKept = keyBytes !== null && (isSameSerde || isEncodingOf(serde, key, keyBytes));
+    return isKept ? keyBytes : serializeKey(serde, key, "refuse");
   };
+}
+
+/** Returns whether `serde` reads the bytes as a key that it writes like `key`. */
+function isEncodingOf(serde: AnySerde, key: unknown, keyBytes: Bytes): boolean {
+  const own = copied(serializeKey(serde, key, "keep"));
+  if (haveSameBytes(own, keyBytes)) return true;
+  try {
+    const reread = payloadOf(serde).deserialize(bufferOf(keyBytes));
+    return haveSameBytes(serializeKey(serde, reread, "keep"), own);
+  } catch {
+    // The sink's serde cannot read the source's format, so the key is converted.
+    return false;
+  }
 }
 
 /** Adds the repartition of a `keyBy`. */

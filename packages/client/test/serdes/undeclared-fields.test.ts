@@ -1,0 +1,436 @@
+import { type } from "arktype";
+import * as fc from "fast-check";
+import * as v from "valibot";
+import { describe, expect, test } from "vitest";
+import { z } from "zod";
+import { z as z3 } from "zod/v3";
+import { json, type Serde, type StandardSchema } from "../../src/index.ts";
+import { toTypedMessage } from "../../src/integrations/nest/typed-topics.ts";
+import { contentOf } from "../../src/producer/content.ts";
+import { avro } from "../../src/serdes/avro.ts";
+import { jsonSchema } from "../../src/serdes/json-schema.ts";
+import { protobuf } from "../../src/serdes/protobuf.ts";
+
+type AnySerde = Serde<never, unknown>;
+
+const stored = (serde: AnySerde, value: unknown) =>
+  contentOf({ name: "t", value: serde }, { value }).value;
+const storedKey = (serde: AnySerde, key: unknown) =>
+  contentOf({ name: "t", key: serde }, { key, value: null }).key;
+const read = (serde: AnySerde, value: unknown) =>
+  (serde.payload ?? serde).deserialize(Buffer.from(stored(serde, value)!));
+
+const User = z.object({ id: z.string() });
+const User3 = z3.object({ id: z3.string() });
+const ValibotUser = v.object({ id: v.string() });
+const ArkUser = type({ id: "string" });
+const user = { id: "1" };
+const row = { hash: "secret", id: "1" };
+
+const Tree: z.ZodType = z.object({ id: z.string(), next: z.lazy(() => Tree).optional() });
+const ValibotTree: v.GenericSchema = v.object({
+  id: v.string(),
+  next: v.optional(v.lazy(() => ValibotTree)),
+});
+const ArkTree = type.module({ tree: { id: "string", "next?": "tree" } }).tree;
+const same = (value: unknown) => value;
+
+/** Each case has a function that builds a value around a user, and schemas for that value. */
+const cases: [string, (user: object) => unknown, StandardSchema[]][] = [
+  ["an object", same, [User, User3, ValibotUser, ArkUser]],
+  [
+    "an array",
+    (each) => [each, null],
+    [
+      z.array(User.nullable()),
+      z3.array(User3.nullable()),
+      v.array(v.nullable(ValibotUser)),
+      ArkUser.or("null").array(),
+    ],
+  ],
+  [
+    "a tuple",
+    (each) => [1, each, each],
+    [
+      z.tuple([z.number(), User], User),
+      v.tupleWithRest([v.number(), ValibotUser], ValibotUser),
+      type(["number", ArkUser, "...", ArkUser.array()]),
+      type(["number", "...", ArkUser.array(), ArkUser]),
+    ],
+  ],
+  [
+    "a record",
+    (each) => ({ a: each }),
+    [
+      z.record(z.string(), User),
+      z3.record(User3),
+      z.object({}).catchall(User),
+      v.record(v.string(), ValibotUser),
+      type({ "[string]": ArkUser }),
+    ],
+  ],
+  [
+    "a union",
+    same,
+    [
+      z.object({ hash: z.number() }).or(User),
+      z3.object({ hash: z3.number() }).or(User3),
+      v.union([v.object({ hash: v.number() }), ValibotUser]),
+      ArkUser.or({ hash: "number" }),
+    ],
+  ],
+  [
+    "a discriminated union",
+    (each) => ({ ...each, is: "a" }),
+    [
+      z.discriminatedUnion("is", [User.extend({ is: z.literal("a") })]),
+      v.variant("is", [v.object({ id: v.string(), is: v.literal("a") })]),
+    ],
+  ],
+  [
+    "an intersection",
+    (each) => ({ by: { n: 1, ...each } }),
+    [
+      z.object({ by: User }).and(z.object({ by: z.object({ n: z.number() }) })),
+      v.object({ by: v.intersect([ValibotUser, v.object({ n: v.number() })]) }),
+      type({ by: ArkUser.and({ n: "number" }) }),
+    ],
+  ],
+  [
+    "a recursive schema",
+    (each) => ({ next: { next: each, ...each }, ...each }),
+    [Tree, ValibotTree, ArkTree],
+  ],
+  [
+    "a transform that renames",
+    same,
+    [
+      User.transform(({ id }) => ({ name: id })),
+      User3.transform(({ id }) => id),
+      v.pipe(
+        ValibotUser,
+        v.transform(({ id }) => ({ name: id })),
+      ),
+      ArkUser.pipe(({ id }) => ({ name: id })),
+      ArkUser.pipe((each) => ({ each })),
+    ],
+  ],
+  [
+    "a pipe",
+    (each) => ({ ...each, n: 1 }),
+    [
+      User.extend({ n: z.number() }).pipe(z.any()),
+      z.unknown().pipe(User.extend({ n: z.number() })),
+      type({ id: "string.trim" }).to({ "n?": "number" }),
+    ],
+  ],
+  [
+    "a preprocessed object",
+    same,
+    [
+      z.preprocess(same, User),
+      z3.preprocess(same, User3),
+      v.pipe(v.unknown(), v.transform(same), ValibotUser),
+    ],
+  ],
+  [
+    "a loose object",
+    (each) => ({ other: row, by: each }),
+    [
+      z.looseObject({ by: User }),
+      z3.object({ by: User3 }).passthrough(),
+      v.looseObject({ by: ValibotUser }),
+      type({ by: ArkUser, "[string]": "unknown" }),
+    ],
+  ],
+  [
+    "a field of any type",
+    (each) => ({ ...each, data: row }),
+    [
+      User.extend({ data: z.unknown() }),
+      v.object({ id: v.string(), data: v.any() }),
+      ArkUser.and({ data: "object" }),
+    ],
+  ],
+];
+
+describe.each(cases)("%s", (_name, around, schemas) => {
+  test.each(schemas.map((schema) => [json(schema)]))(
+    "stores only what is declared (%#)",
+    (serde) => {
+      const value = around({ ...row });
+      expect(stored(serde, value)).toBe(JSON.stringify(around(user)));
+      expect(value).toEqual(around(row));
+      expect(storedKey(serde, around(user))).toBe(JSON.stringify(around(user)));
+      expect(() => storedKey(serde, value)).toThrow(/does not declare the field ".*hash"/);
+    },
+  );
+});
+
+test("declared fields keep their order and bytes, whatever else a value has", () => {
+  const schemas = [
+    z.object({
+      a: z.string(),
+      b: z.array(z.object({ x: z.number(), y: z.unknown().optional() })),
+      c: z.string().transform(Number).optional(),
+    }),
+    v.object({
+      a: v.string(),
+      b: v.array(v.object({ x: v.number(), y: v.optional(v.unknown()) })),
+      c: v.optional(v.pipe(v.string(), v.transform(Number))),
+    }),
+    type({
+      a: "string",
+      b: type({ x: "number", "y?": "unknown" }).array(),
+      "c?": type("string").pipe((text) => Number(text)),
+    }),
+  ];
+  const shuffled = (fields: fc.Arbitrary<object>) =>
+    fields.chain((each) => {
+      const entries = Object.entries(each);
+      return fc.shuffledSubarray(entries, { minLength: entries.length }).map(Object.fromEntries);
+    });
+  const extra = fc.anything();
+  const y = fc.oneof(fc.string(), fc.dictionary(fc.constantFrom("p", "q"), fc.integer()));
+  const item = shuffled(fc.record({ x: fc.integer(), y, extra }, { requiredKeys: ["x"] }));
+  const fields = { a: fc.string(), b: fc.array(item), c: fc.string(), extra };
+  fc.assert(
+    fc.property(shuffled(fc.record(fields, { requiredKeys: ["a", "b"] })), (value) => {
+      const text = JSON.stringify(value, (key, part) => (key === "extra" ? undefined : part));
+      for (const serde of schemas.map((schema) => json(schema))) {
+        expect(stored(serde, value)).toBe(text);
+        expect(stored(serde, JSON.parse(text))).toBe(text);
+        expect(storedKey(serde, JSON.parse(text))).toBe(text);
+      }
+    }),
+  );
+});
+
+test.each<[StandardSchema]>([
+  [User.extend({ n: z.number().default(Math.random) })],
+  [v.object({ id: v.string(), n: v.optional(v.number(), Math.random) })],
+  [ArkUser.and({ n: ["number", "=", () => Math.random()] })],
+])("a generated default is stored in place of the undeclared fields (%#)", (schema) => {
+  expect(JSON.parse(stored(json(schema), row) as string)).toEqual({
+    id: "1",
+    n: expect.any(Number),
+  });
+});
+
+test("a field that a function of the schema consumes is stored", () => {
+  const Order = z.object({ discountCents: z.number().default(0) });
+  const copy = (each: unknown) => ({ ...Object(each), discountCents: Object(each).discount_cents });
+  const move = ({ discount_cents, ...rest }: Record<string, unknown>) => ({
+    ...rest,
+    discountCents: discount_cents,
+  });
+  for (const schema of [
+    z.preprocess(copy, Order),
+    z.preprocess(move, Order),
+    type({ "id?": "string" }).pipe(copy),
+  ]) {
+    const value = { discount_cents: 500, hash: "secret" };
+    expect(stored(json(schema), value)).toMatch(/^{"discount_cents":500(,"discountCents":500)?}$/);
+    expect(read(json(schema), value)).toMatchObject({ discountCents: 500 });
+  }
+});
+
+test("a received value can be forwarded with the fields that its transform added", () => {
+  const schema = z
+    .object({ user_id: z.string().optional(), at: z.coerce.date() })
+    .transform((each) => ({ ...each, userId: each.user_id ?? "anonymous" }));
+  for (const serde of [json(schema), jsonSchema(schema)]) {
+    const received = read(serde, { at: new Date(0) });
+    expect(read(serde, received)).toEqual(received);
+  }
+});
+
+test("every option of an ArkType union that accepts a value declares its fields", () => {
+  expect(stored(json(ArkUser.or({ n: "number" })), { n: 1, ...row })).toBe('{"n":1,"id":"1"}');
+});
+
+test("a Valibot tuple does not store the items that it ignores", () => {
+  expect(stored(json(v.tuple([v.string()])), ["1", "secret", "secret"])).toBe('["1"]');
+});
+
+test.each<[StandardSchema]>([[User], [ValibotUser], [ArkUser]])(
+  "instances and the results of toJSON lose their undeclared fields (%#)",
+  (schema) => {
+    class Entity {
+      id = "1";
+      hash = "secret";
+      connection = new Map([["self", this]]);
+    }
+    const model = Object.assign(new Entity(), { toJSON: () => row });
+    for (const value of [
+      new Entity(),
+      model,
+      { ...user, toJSON: () => row },
+      JSON.parse('{"__proto__":1,"id":"1"}'),
+    ]) {
+      expect(stored(json(schema), value)).toBe('{"id":"1"}');
+    }
+  },
+);
+
+test("a declared getter is stored in place of the field behind it", () => {
+  class Entity {
+    _by = row;
+    get by() {
+      return this._by;
+    }
+  }
+  expect(stored(json(z.object({ by: User })), new Entity())).toBe('{"by":{"id":"1"}}');
+  const withDefault = z.object({ by: User, n: z.number().default(1) });
+  expect(stored(json(withDefault), new Entity())).toBe('{"by":{"id":"1"},"n":1}');
+});
+
+test("a function that renames every field does not hide the undeclared ones", () => {
+  const lowerCase = (each: object) =>
+    Object.fromEntries(Object.entries(each).map(([name, part]) => [name.toLowerCase(), part]));
+  expect(stored(json(z.preprocess(lowerCase, User)), { HASH: "secret", ID: "1" })).not.toMatch(
+    /secret/,
+  );
+  expect(read(json(z.preprocess(lowerCase, User)), { HASH: "secret", ID: "1" })).toEqual(user);
+});
+
+test("a toJSON that omits a required field, and an asynchronous schema, are refused", () => {
+  const model = { ...row, toJSON: () => ({ hash: "secret" }) };
+  expect(() => stored(json(User), model)).toThrow("after a JSON round trip");
+  expect(() => stored(json(User.refine(async () => true)), row)).toThrow("asynchronously");
+});
+
+const fields = [
+  { name: "id", type: "string" },
+  { name: "discountCents", type: "int", default: 0 },
+];
+const Order = User.extend({ discountCents: z.number().default(0) });
+const ArkOrder = ArkUser.and({ "discountCents?": "number" });
+const properties = { id: { type: "string" }, discountCents: { type: "integer" } };
+const list = { type: "array", items: ["null", { type: "record", name: "Order", fields }] };
+
+describe.each<[string, AnySerde]>([
+  ["Zod", json(z.object({ orders: z.array(Order) }))],
+  [
+    "Valibot",
+    json(
+      v.object({
+        orders: v.array(v.object({ id: v.string(), discountCents: v.optional(v.number()) })),
+      }),
+    ),
+  ],
+  ["ArkType", json(type({ orders: ArkOrder.array() }))],
+  ["jsonSchema with Zod", jsonSchema(z.object({ orders: z.array(Order) }))],
+  ["jsonSchema with ArkType", jsonSchema(type({ orders: ArkOrder.array() }))],
+  [
+    "a plain JSON Schema",
+    jsonSchema({
+      properties: { orders: { items: { allOf: [{ $ref: "#/definitions/order" }] } } },
+      definitions: { order: { properties } },
+    }),
+  ],
+  [
+    "Avro",
+    avro<object>({ type: "record", name: "Cart", fields: [{ name: "orders", type: list }] }),
+  ],
+  [
+    "Protobuf",
+    protobuf(
+      `syntax = "proto3"; message Cart { repeated Order orders = 1; }
+       message Order { string id = 1; int32 discount_cents = 2; }`,
+    ),
+  ],
+])("%s", (_name, serde) => {
+  test.each(["discount_cents", "DiscountCents", "discount-cents", "DISCOUNT_CENTS"])(
+    "refuses %s in place of discountCents",
+    (name) => {
+      expect(() => stored(serde, { orders: [{ id: "1", [name]: 500 }] })).toThrow(
+        new RegExp(`${name}".* must be set as discountCents`),
+      );
+    },
+  );
+
+  test("takes another spelling beside the field or without a value, and other fields", () => {
+    const orders = [
+      { ...row, discount_cents: 1, discountCents: 5 },
+      { ...row, discount_cents: undefined },
+    ];
+    expect(read(serde, { orders })).toMatchObject({ orders: [{ discountCents: 5 }, user] });
+  });
+});
+
+test("a spelling that another part of the schema declares is not refused", () => {
+  const value = { id: "1", discount_cents: 5 };
+  const Legacy = z.object({ discount_cents: z.number() });
+  const legacy = {
+    type: "record",
+    name: "Legacy",
+    fields: [
+      { name: "discount_cents", type: "int" },
+      { name: "n", type: "int" },
+    ],
+  };
+  const modern = {
+    type: "record",
+    name: "Order",
+    fields: [...fields, { name: "n", type: "string" }],
+  };
+  for (const serde of [
+    json(Order.and(Legacy)),
+    jsonSchema(Order.and(Legacy)),
+    json(Order.loose()),
+    jsonSchema({ properties, additionalProperties: true }),
+    avro<object>([modern, legacy]),
+  ]) {
+    expect(read(serde, { ...value, n: 1 })).toMatchObject({ discount_cents: 5 });
+  }
+});
+
+test("jsonSchema keeps the bytes of a key, or refuses it", () => {
+  const key = { hash: "secret", discountCents: 1, id: "1" };
+  expect(storedKey(jsonSchema(Order), key)).toBe('{"id":"1","discountCents":1}');
+  expect(storedKey(jsonSchema({ properties }), key)).toBe(JSON.stringify(key));
+  expect(() => storedKey(jsonSchema(ArkOrder), key)).toThrow("does not declare");
+  expect(stored(jsonSchema(ArkOrder), key)).toBe('{"discountCents":1,"id":"1"}');
+});
+
+describe("a Nest payload with the fields of a message", () => {
+  const Reading = z.object({ value: z.number().nullable(), timestamp: z.number() });
+  const reading = { value: 0, timestamp: 7 };
+  const proto = protobuf('syntax = "proto3"; message R { double value = 1; int32 timestamp = 2; }');
+  const priced = protobuf(
+    'syntax = "proto3"; message P { M value = 1; } message M { int32 cents = 1; }',
+  );
+  const Setting = z.object({ key: z.string(), value: z.string().nullable() });
+
+  test.each<[AnySerde, object]>([
+    [json(Reading), reading],
+    [json(Reading), { value: null, timestamp: 7 }],
+    [json(Reading.loose()), reading],
+    [json(Reading.partial()), reading],
+    [json(Reading.transform(({ value }) => ({ celsius: value }))), reading],
+    [json(Setting), { key: "a", value: "b" }],
+    [proto, reading],
+    [priced, { value: { cents: 5 } }],
+  ])("is the value if its schema accepts it (%#)", (value, payload) => {
+    const message = toTypedMessage({ name: "t", value }, payload);
+    expect(message.value).toBe(payload);
+    expect(message.timestamp).toBeUndefined();
+  });
+
+  test.each<[AnySerde, unknown]>([
+    [json(Reading), reading],
+    [json(Setting), null],
+    [json(), reading],
+    [json(z.object({ key: z.string(), value: z.unknown() })), { key: "b", value: 1 }],
+    [json(User.partial()), user],
+    [json(User.partial()), { id: 1 }],
+    [json(User.partial().loose()), { id: 1 }],
+    [proto, reading],
+    [proto, {}],
+    [priced, { value: { cents: 5 } }],
+  ])("is the message otherwise, also with an invalid value or a tombstone (%#)", (serde, value) => {
+    const message = toTypedMessage({ name: "t", value: serde }, { key: "a", value });
+    expect(message).toMatchObject({ key: "a", value });
+  });
+});

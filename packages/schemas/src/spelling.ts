@@ -1,0 +1,24 @@
+// A serde leaves out the fields that its schema does not declare, because a program may send a wide
+// database row. But `discount_cents` in place of `discountCents` is a mistake that would lose data.
+
+/** The names of an object's declared fields, by the spelling that `plainSpelling` returns. */
+export type Spellings = ReadonlyMap<string, readonly string[]>;
+
+export function spellingsOf(names: Iterable<string>): Spellings {
+  return Map.groupBy(names, plainSpelling);
+}
+
+/** The rows of a table repeat their names, and a lookup is much faster than a conversion. */
+const plainSpellings = new Map<string, string>();
+const plainSpellingsMax = 1_000;
+const cachedLengthMax = 100;
+
+/** Returns a name in lower case, without `_` and `-`. */
+export function plainSpelling(name: string): string {
+  const cached = plainSpellings.get(name);
+  if (cached !== undefined) return cached;
+  const plain = name.replaceAll(/[_-]/g, "").toLowerCase();
+  if (plainSpellings.size === plainSpellingsMax) plainSpellings.clear();
+  if (name.length <= cachedLengthMax) plainSpellings.set(name, plain);
+  return plain;
+}

@@ -1,0 +1,58 @@
+import { json, string } from "@sordini/client";
+import { type } from "arktype";
+import * as v from "valibot";
+import { expect, test } from "vitest";
+import { testDriver, topology } from "../../src/index.ts";
+
+const User = v.object({ id: v.string() });
+const user = { id: "1" };
+const row = { hash: "secret", id: "1" };
+const rows = { name: "rows", key: string, value: json<typeof row>() } as const;
+const typed = { name: "typed", key: json(User), value: json(User) } as const;
+const asText = (name: string) => ({ name, key: string, value: string }) as const;
+
+test("a sink, a repartition topic and the driver store only declared fields", async () => {
+  const app = topology("app", ({ stream }) => {
+    stream(rows).to({ ...typed, key: string });
+    stream(rows)
+      .keyBy("by-id", ({ id }) => id, {
+        serde: { ...json<typeof row>(), serialize: (value) => typed.value.serialize(value) },
+      })
+      .to({ ...rows, name: "moved" });
+  });
+  const driver = testDriver(app);
+  await driver.send(rows, { key: "a", value: row });
+  await driver.send({ ...rows, value: typed.value }, { key: "b", value: row });
+  for (const name of ["typed", "moved"]) {
+    expect(driver.read(asText(name)).map(({ value }) => value)).toEqual([
+      '{"id":"1"}',
+      '{"id":"1"}',
+    ]);
+  }
+});
+
+test("a new key with an undeclared field is refused", async () => {
+  const app = topology("app", ({ stream, table }) => {
+    stream(rows)
+      .keyBy("by-row", (value) => value, { keySerde: typed.key })
+      .count("n");
+    return { users: table(typed) };
+  });
+  const driver = testDriver(app);
+  await expect(driver.send(typed, { key: row, value: user })).rejects.toThrow("does not declare");
+  await expect(driver.tables.users.get(row)).rejects.toThrow("does not declare");
+  await expect(driver.send(rows, { key: "a", value: row })).rejects.toThrow("does not declare");
+});
+
+test("a stored key keeps its undeclared fields in a join and in a sink", async () => {
+  const key = () => json(type({ id: "string" }));
+  const app = topology("app", ({ stream, table }) => {
+    stream({ name: "in", key: key() })
+      .join(table({ name: "table", key: key() }), (value) => value)
+      .to({ name: "out", key: key() });
+  });
+  const driver = testDriver(app);
+  for (const name of ["table", "in"])
+    await driver.send(name, { key: JSON.stringify(row), value: "v" });
+  expect(driver.read("out")).toMatchObject([{ key: JSON.stringify(row) }]);
+});
