@@ -1,8 +1,10 @@
 import { crc32 } from "node:zlib";
 import { json, partitionOfKey, string } from "@sordini/client";
 import { expect, test } from "vitest";
+import type { SourceNode } from "../src/contracts/plan.ts";
 import { type SourceOptions, session, testDriver, topology, tumbling } from "../src/index.ts";
 import { KeyChecker } from "../src/task/key-checker.ts";
+import { planOf } from "../src/topology/plans.ts";
 import { collect } from "./runtime/support.ts";
 
 const text = (name: string) => ({ name, key: string, value: string }) as const;
@@ -99,16 +101,34 @@ test("a join that is added later refuses stored rows with another partitioner", 
   expect(advised.read(output)).toHaveLength(keys.length);
 });
 
-test("a count reports a key that does not match the partitioner of its first keys", () => {
-  const reported: string[] = [];
-  const checker = new KeyChecker((topic) => reported.push(topic));
-  const group = { topics: ["clicks"], hasRepartition: false } as never;
-  for (let index = 0; index <= 200; index++) {
-    const rawKey = Buffer.from(`user${index}`);
-    const partition = (partitionOfKey(rawKey, 3) + Number(index % 200 === 0)) % 3;
-    checker.checkPartition(group, { topic: "clicks", rawKey, partition } as never, 3);
-  }
-  expect(reported).toEqual(["clicks"]);
+test.each([
+  ["the default partitioner", false],
+  ["another partitioner", true],
+])("a count refuses a later key that %s has placed first", async (_, isStrayFirst) => {
+  const driver = testDriver(counter(), { partitions: 3, deadLetter: "failed" });
+  const many = Array.from({ length: 150 }, (_, index) => ({ key: `user${index}`, value: "" }));
+  const usual = misplaced.map(({ key, value }) => ({ key, value }));
+  const [first, second] = isStrayFirst ? [misplaced, usual] : [usual, misplaced];
+  for (const records of [many, first, second, first]) await driver.sendMany(clicks, records);
+  expect(driver.deadLetters).toHaveLength(misplaced.length);
+  for (const { key } of misplaced) expect(await driver.tables.counts.get(key)).toBe(2);
+});
+
+test("the pins of a custom partitioner are bounded, and a warning says when they run out", () => {
+  const reported = new Set<string>();
+  const checker = new KeyChecker({ onUnchecked: (topic) => reported.add(topic) });
+  const source = planOf(counter()).subtopologies[0]?.sources[0] as SourceNode;
+  const check = (index: number, partition = index % 3) => {
+    const key = `user${index}`;
+    const record = { topic: "clicks", rawKey: Buffer.from(key), partition } as never;
+    checker.checkPartition(source, { record, keyed: { key, keyBytes: null }, partitionCount: 3 });
+    checker.placements.onCommit();
+  };
+  for (let index = 0; index < 1_000; index++) check(index);
+  expect([...reported]).toEqual([]);
+  for (let index = 1_000; index < 10_000; index++) check(index);
+  expect([...reported]).toEqual(["clicks"]);
+  expect(checker.conventions.pending).toHaveLength(4_096);
 });
 
 test("a count does not enforce the partitioner of its first keys", async () => {

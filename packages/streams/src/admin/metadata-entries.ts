@@ -58,7 +58,13 @@ const formatVersion = 2;
 const envelopeSchema = v.object({ format: v.literal(streamsEntryFormat), version: positive });
 const integer = v.pipe(v.number(), v.safeInteger());
 const rules = v.pipe(v.array(text), v.nonEmpty());
-const pinSchema = v.object({ subject: integer, key: integer, value: integer, rules });
+const pinSchema = v.object({
+  subject: integer,
+  key: integer,
+  value: integer,
+  rules,
+  overridesRule: v.optional(v.boolean()),
+});
 const entrySchema: v.GenericSchema<MetadataEntry> = v.variant("kind", [
   v.object({ kind: v.literal("header"), app: text, secret: text }),
   v.object({ kind: v.literal("reserve"), topics: v.array(text) }),

@@ -119,8 +119,8 @@ export interface SourceNode extends NodeBase {
   readonly layout?: string;
   /** The `maxFutureMs` option of the source. */
   readonly maxFutureMs?: number | undefined;
-  /** `comparingSerde` is set if a join or a query finds the keys by the bytes of that serde. */
-  readonly keys: { readonly comparingSerde: Serde<unknown> | null };
+  /** `serde` reads the keys. A join or a query finds them by the bytes of `comparingSerde`. */
+  readonly keys: { readonly serde: Serde<unknown>; readonly comparingSerde: Serde<unknown> | null };
   /** Whether a repartition must be read in event-time order, whichever operators follow it. */
   readonly needsOrder?: boolean;
   /** Decodes a record and finds its event time. Returns null to skip it, and throws if invalid. */
@@ -134,6 +134,8 @@ export interface KeyGroup {
   readonly hasRepartition: boolean;
   /** The `partitioner` option of any of the sources. */
   readonly partitioner: SourcePartitioner | undefined;
+  /** The stores in which the keys meet. */
+  readonly stores: readonly StoreDefinition[];
 }
 
 export interface OperatorNode extends NodeBase {

@@ -4,7 +4,6 @@ import type { ChainFields, WriterState } from "./chains.ts";
 import type { Keyed } from "./operator.ts";
 import type {
   InputRecord,
-  KeyGroup,
   OutputRecord,
   PlanNode,
   SinkNode,
@@ -165,9 +164,16 @@ export type CountsByNode = ReadonlyMap<string, NodeCounts>;
 
 export interface KeyCheck {
   /** Throws WRONG_PARTITION if other records with this key could be in another partition. */
-  checkPartition(group: KeyGroup, record: InputRecord, partitionCount: number): void;
+  checkPartition(source: SourceNode, placed: PlacedKey): void;
   /** Throws if an equal key could have other bytes, because of the order of its properties. */
   checkPropertyOrder(source: SourceNode, keyed: Keyed): void;
+}
+
+/** A record that has reached an operator with state. */
+export interface PlacedKey {
+  readonly record: InputRecord;
+  readonly keyed: Keyed;
+  readonly partitionCount: number;
 }
 
 /**
@@ -183,6 +189,8 @@ export interface KeyPin {
   readonly value: number;
   /** The rules that yield the value, such as the names of partitioners. There is at least one. */
   readonly rules: readonly string[];
+  /** Set if the pin applies even after a rule has been chosen, whether or not it matches that. */
+  readonly overridesRule?: boolean | undefined;
 }
 
 export interface WriteLimits {

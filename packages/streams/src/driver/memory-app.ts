@@ -51,7 +51,7 @@ export class MemoryApp implements StateAccess {
   readonly #name: string;
   readonly #state: MemoryState;
   #limits!: WriteLimits;
-  readonly #keyCheck = new KeyChecker();
+  readonly #keyCheck = new KeyChecker({ remembersAll: true });
   readonly #tasks: MemoryTask[] = [];
   /** The tasks that hold each store, by partition. */
   readonly #tasksByStore = new Map<string, readonly MemoryTask[]>();

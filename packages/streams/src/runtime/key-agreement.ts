@@ -1,7 +1,12 @@
+import { abortable } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
-import { readMetadata, sendEntry } from "../admin/metadata-topic.ts";
+import { metadataTopicOf, readMetadata, sendEntry } from "../admin/metadata-topic.ts";
+import type { Subtopology } from "../contracts/plan.ts";
+import type { Checkpoint, KeyPin } from "../contracts/task.ts";
 import { KeyChecker } from "../task/key-checker.ts";
 import type { InstanceContext } from "./context.ts";
+import { listEnds } from "./current-partitions.ts";
+import { StoredKeys } from "./stored-keys.ts";
 
 export interface AgreementOptions {
   readonly client: ClientApi;
@@ -9,6 +14,11 @@ export interface AgreementOptions {
   readonly hasState: boolean;
   /** Called if tasks have accepted records that contradict those of another instance. */
   readonly onConflict: () => void;
+}
+
+interface PendingCheckpoint {
+  readonly task: { readonly subtopology: Subtopology };
+  readonly checkpoint: Pick<Checkpoint, "changes">;
 }
 
 /** Keeps an entry far below the default size limit of a record. */
@@ -19,31 +29,42 @@ const pinsPerEntryMax = 1_000;
  * new `KeyPin` to the metadata topic before it commits the record in which it saw that key.
  */
 export class KeyAgreement {
-  readonly checker = new KeyChecker((topic) => this.#warnOfPartitioners(topic));
+  readonly checker = new KeyChecker({ onUnchecked: (topic) => this.#warnOfPartitioners(topic) });
   readonly #warnedTopics = new Set<string>();
   readonly #context: InstanceContext;
   readonly #options: AgreementOptions;
+  /** The end offset that the metadata topic had before it was last read. */
+  #loadedEnd: number | null = null;
+  /** Only an app with strays needs it. */
+  #storedKeys: StoredKeys | undefined;
 
   constructor(context: InstanceContext, options: AgreementOptions) {
     this.#context = context;
     this.#options = options;
   }
 
-  /** Adopts what the instances have recorded. */
+  /** Adopts what the instances have recorded, unless the metadata topic is unchanged. */
   async load(): Promise<void> {
     const { app, signal } = this.#context;
     const { client, hasState, onConflict } = this.#options;
     if (!hasState) return;
+    const listing = listEnds(client.admin(), [{ topic: metadataTopicOf(app), partition: 0 }]);
+    const [end] = await abortable(listing, signal);
+    if (end?.offset === this.#loadedEnd) return;
     const metadata = await readMetadata(client, app, signal);
-    if (metadata !== null && !this.checker.conventions.adopt(metadata.keyPins)) onConflict();
+    if (metadata !== null && !this.checker.adopt(metadata.keyPins)) onConflict();
+    this.#loadedEnd = end?.offset ?? null;
   }
 
-  /** Resolves once the records that tasks have accepted so far may be committed. */
-  async confirm(): Promise<void> {
+  /** Resolves once the checkpoints may be committed, unless `onConflict` has closed their tasks. */
+  async confirm(checkpoints: readonly PendingCheckpoint[]): Promise<void> {
     const { app, signal } = this.#context;
     const { conventions } = this.checker;
+    // Another instance may have pinned a key that this one has accepted by the usual partitioner.
+    if (conventions.size > 0 && checkpoints.some(changesKeysOfOneTopic)) await this.load();
     while (conventions.pending.length > 0 && !signal.aborted) {
-      const pins = conventions.pending.slice(0, pinsPerEntryMax);
+      const pins = await this.#checkStrays(conventions.pending.slice(0, pinsPerEntryMax));
+      if (signal.aborted) return;
       // A repeated entry is harmless, so the producer does not need a producer id.
       const producer = this.#options.client.producer({ isTraced: false, idempotent: false });
       const close = () => void producer.close({ timeoutMs: 0 });
@@ -58,14 +79,36 @@ export class KeyAgreement {
     }
   }
 
+  /** Pins each stray that has state in another partition to that one, so that its record fails. */
+  async #checkStrays(pins: readonly KeyPin[]): Promise<readonly KeyPin[]> {
+    const strays = pins.map((pin) => this.checker.placements.strays.get(pin));
+    if (strays.every((stray) => stray === undefined)) return pins;
+    this.#storedKeys ??= new StoredKeys(this.#options.client, this.#context.signal);
+    const found = await this.#storedKeys.locate(strays.filter((stray) => stray !== undefined));
+    return pins.map((pin, index) => {
+      const stray = strays[index];
+      return stray && found.has(stray) ? stray.pinTo(found.get(stray) as number) : pin;
+    });
+  }
+
   #warnOfPartitioners(topic: string): void {
     if (this.#warnedTopics.has(topic)) return;
     this.#warnedTopics.add(topic);
     const { app, logger, warnWithoutLogger } = this.#context;
     const advice =
+      "Too many keys do not match one default partitioner, so further ones are not checked. " +
       "A key in two partitions gets two results, unless you call keyBy first. " +
       "If all producers use one custom partitioner, nothing is wrong.";
     logger?.warn({ app, topic, advice }, "The producers of a topic may use different partitioners");
     warnWithoutLogger?.(`The producers of "${topic}" may use different partitioners. ${advice}`);
   }
+}
+
+function changesKeysOfOneTopic({ task, checkpoint }: PendingCheckpoint): boolean {
+  return task.subtopology.sources.some(
+    ({ keyGroup, isRepartition }) =>
+      !isRepartition &&
+      keyGroup?.topics.length === 1 &&
+      keyGroup.stores.some(({ name }) => checkpoint.changes.has(name)),
+  );
 }

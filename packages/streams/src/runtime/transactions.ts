@@ -101,6 +101,7 @@ export class Transactions {
     const { limits } = this.#options.limitWatcher;
     // Finding the refused record costs a callback for each record, so only a retry does it.
     let tracesRecords = false;
+    agreement.checker.placements.onCommit();
     for (let attempt = 1; ; attempt++) {
       const pending = checkpoints.filter(({ task }) => task.isOwned);
       if (pending.length === 0 || signal.aborted) return [];
@@ -112,7 +113,7 @@ export class Transactions {
         tracesRecords,
       });
       try {
-        await agreement.confirm();
+        await agreement.confirm(pending);
         const partitionCounts = await this.#countSourcePartitions(pending);
         const committed = await this.#attempt(pending, writer, partitionCounts);
         if (committed !== null) return committed;

@@ -85,18 +85,18 @@ function usesState(node: PlanNode): boolean {
 function partitionCheckOf(
   nodes: readonly PlanNode[],
   { keyCheck, partitionCount, executor }: GraphOptions,
-): (() => void) | null {
+): Receiver | null {
   const sources = nodes.filter((node) => node.kind === "source").filter((s) => !s.isRepartition);
   if (keyCheck === undefined || partitionCount === 1 || sources.length === 0) return null;
   const byTopic = new Map(sources.map((source) => [source.topicName, source]));
   let verified: InputRecord | null = null;
-  return () => {
+  return (keyed) => {
     const { origin } = executor.job;
     if (origin.kind !== "record" || origin.record === verified) return;
     const source = byTopic.get(origin.record.topic);
     if (source?.keyGroup === undefined) return;
     try {
-      keyCheck.checkPartition(source.keyGroup, origin.record, partitionCount);
+      keyCheck.checkPartition(source, { record: origin.record, keyed, partitionCount });
     } catch (error) {
       executor.fail(source, error);
     }

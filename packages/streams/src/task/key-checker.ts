@@ -1,46 +1,43 @@
-import { crc32 } from "node:zlib";
 import { quoted } from "@sordini/base";
-import { type Bytes, partitionOfKey } from "@sordini/client";
 import type { Keyed } from "../contracts/operator.ts";
 import type { InputRecord, KeyGroup, SourceNode } from "../contracts/plan.ts";
-import type { KeyCheck } from "../contracts/task.ts";
+import type { KeyCheck, KeyPin, PlacedKey } from "../contracts/task.ts";
 import { listed, StreamsError } from "../errors.ts";
 import { bufferOf, copied, haveSameBytes, serializeKey } from "../operators/codecs.ts";
 import { isPlainObject } from "../operators/property-order.ts";
+import { hashOf } from "./hashes.ts";
 import { KeyConventions } from "./key-conventions.ts";
+import { KeyPlacements, type PlacementOptions } from "./key-placements.ts";
+import { partitionerNames, partitioners, unknownPartitioner } from "./partitioners.ts";
 
-/** The default partitioners of Java's client and the SDK, of librdkafka, and of Sarama. */
-const partitioners: Readonly<Record<string, (key: Uint8Array, count: number) => number>> = {
-  murmur2: partitionOfKey,
-  "CRC-32": (key, count) => crc32(key) % count,
-  "FNV-1a": (key, count) => Math.abs(fnv1a(key)) % count,
-};
-const partitionerNames = Object.keys(partitioners);
-const unknownPartitioner = "unknown";
 /** Bounds the metadata of an app whose keys are maps, with ever new property names. */
 const conventionsMax = 256;
-
-interface Placement {
-  readonly key: Uint8Array;
-  readonly partitionCount: number;
-  /** Whether the partitioner of this name chooses the record's partition. */
-  readonly explains: (name: string) => boolean;
-}
 
 /** Verifies that equal keys meet in the state. All tasks of an instance share this object. */
 export class KeyChecker implements KeyCheck {
   readonly conventions = new KeyConventions();
+  readonly placements: KeyPlacements;
   readonly #subjects = new Map<KeyGroup, number>();
   /** The subjects that have passed `#checkStoredKeys`. */
   readonly #joined = new Set<number>();
-  readonly #onMixedPartitioners: (topic: string) => void;
 
-  /** The callback gets a topic whose keys match no single default partitioner. */
-  constructor(onMixedPartitioners: (topic: string) => void = () => {}) {
-    this.#onMixedPartitioners = onMixedPartitioners;
+  constructor(options: PlacementOptions) {
+    this.placements = new KeyPlacements(this.conventions, options);
   }
 
-  checkPartition(group: KeyGroup, record: InputRecord, partitionCount: number): void {
+  /**
+   * Continues from the recorded pins of all instances. Returns false if these contradict a key that
+   * this instance may have accepted. Its uncommitted work must then be discarded.
+   */
+  adopt(recorded: readonly KeyPin[]): boolean {
+    const isCompatible = this.conventions.adopt(recorded) && this.placements.isConsistent;
+    if (!isCompatible) this.placements.discard();
+    return isCompatible;
+  }
+
+  checkPartition(source: SourceNode, placed: PlacedKey): void {
+    const group = source.keyGroup as KeyGroup;
+    const { record, partitionCount } = placed;
     const { rawKey: key, partition } = record;
     if (key === null) return;
     if (group.partitioner !== undefined) {
@@ -49,10 +46,12 @@ export class KeyChecker implements KeyCheck {
       throw wrongPartition(group, record, `the partitioner option chooses partition ${expected}`);
     }
     if (partitionCount === 1) return;
-    const explains = (name: string) => partitioners[name]?.(key, partitionCount) === partition;
     if (group.topics.length === 1) {
-      return this.#checkOneTopic(group, record, { key, partitionCount, explains });
+      // These pins have their own subject, because they do not bind the topic to a partitioner.
+      if (this.placements.accepts(this.#subjectOf(group) + partitionCount, source, placed)) return;
+      throw wrongPartition(group, record, "another record has its key in another partition");
     }
+    const explains = (name: string) => partitioners[name]?.(key, partitionCount) === partition;
     // The keys that were pinned before a topic gained partitions no longer apply.
     const subject = this.#subjectOf(group) - partitionCount;
     if (!this.#joined.has(subject))
@@ -93,26 +92,6 @@ export class KeyChecker implements KeyCheck {
     );
   }
 
-  /** Any partitioner will do for one topic, so only a key in two partitions is refused. */
-  #checkOneTopic(
-    group: KeyGroup,
-    record: InputRecord,
-    { key, partitionCount, explains }: Placement,
-  ): void {
-    // These pins have their own subject, because they do not bind the topic to a partitioner.
-    const subject = this.#subjectOf(group) + partitionCount;
-    const rule = this.conventions.ruleOf(subject);
-    if (rule !== null && explains(rule)) return;
-    const known = partitionerNames.filter(explains);
-    const rules = known.length > 0 ? known : [unknownPartitioner];
-    const pin = { subject, key: hashOf(key), value: record.partition, rules };
-    if (this.conventions.propose(pin)) return;
-    if (this.conventions.pinsOf(subject).has(pin.key)) {
-      throw wrongPartition(group, record, "an earlier record had its key in another partition");
-    }
-    this.#onMixedPartitioners(record.topic);
-  }
-
   /** A new join must also fit the rows that a table stored while its topic was read alone. */
   #checkStoredKeys(
     group: KeyGroup,
@@ -121,6 +100,8 @@ export class KeyChecker implements KeyCheck {
   ): void {
     for (const topic of group.topics) {
       for (const pin of this.conventions.pinsOf(hashOf(topic) + partitionCount).values()) {
+        // A few later strays must not make the join refuse every record.
+        if (pin.overridesRule) continue;
         const fits = group.hasRepartition
           ? pin.rules.includes("murmur2")
           : !pin.rules.includes(unknownPartitioner) &&
@@ -171,17 +152,4 @@ function shapeOf(value: unknown): string {
   if (!isPlainObject(value)) return "";
   const properties = Object.keys(value).map((name) => JSON.stringify(name) + shapeOf(value[name]));
   return `{${properties.join()}}`;
-}
-
-/** Returns a hash of 53 bits, which keeps pins small and keys out of the metadata topic. */
-export function hashOf(content: Bytes): number {
-  const bytes = typeof content === "string" ? bufferOf(content) : content;
-  return crc32(bytes) * 2 ** 21 + (fnv1a(bytes) >>> 11);
-}
-
-/** Returns the 32-bit FNV-1a hash as a signed integer. */
-function fnv1a(bytes: Uint8Array): number {
-  let hash = 0x811c_9dc5 | 0;
-  for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x0100_0193);
-  return hash;
 }

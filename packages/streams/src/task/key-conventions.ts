@@ -9,7 +9,9 @@ import type { KeyPin } from "../contracts/task.ts";
 /** A rule is chosen once it explains this many more keys than any other rule. */
 const leadMin = 16;
 /** With this many keys, the best rule is chosen whatever its lead is. */
-const pinsMax = 128;
+const votesMax = 128;
+/** Bounds the pins of a subject, including those that override its rule. */
+const pinsMax = 4_096;
 
 /** The conventions of an app, which follow from the pins of its instances in their order. */
 export class KeyConventions {
@@ -28,7 +30,12 @@ export class KeyConventions {
   /** Returns the rule that applies to all keys of a subject, or null if a key needs a pin. */
   ruleOf(subject: number): string | null {
     const convention = this.#bySubject.get(subject);
-    return convention?.exceptions.length === 0 ? convention.rule : null;
+    return convention?.exceptions.length === 0 && !convention.isOverridden ? convention.rule : null;
+  }
+
+  /** Returns the rule that has been chosen for a subject, even if it has exceptions. */
+  usualRuleOf(subject: number): string | null {
+    return this.#bySubject.get(subject)?.rule ?? null;
   }
 
   /** Returns the pins of a subject, by the hashes of their keys. */
@@ -73,24 +80,31 @@ export class KeyConventions {
 /** Allows exactly one value for each key, which never changes. */
 class Convention {
   rule: string | null = null;
-  /** The pinned keys that the rule does not explain. */
+  /** The keys that were pinned before the rule was chosen, and that it does not explain. */
   exceptions: readonly KeyPin[] = [];
+  /** Whether it does not explain a key that was pinned later. */
+  isOverridden = false;
   readonly pins = new Map<number, KeyPin>();
   readonly #votes = new Map<string, number>();
 
   /** Returns null if nothing has been decided for the key. */
-  allows({ key, value, rules }: KeyPin): boolean | null {
+  allows({ key, value, rules, overridesRule }: KeyPin): boolean | null {
     const pinned = this.pins.get(key);
     if (pinned !== undefined) return pinned.value === value;
-    return this.rule === null ? null : rules.includes(this.rule);
+    if (this.rule === null || (overridesRule && this.pins.size < pinsMax)) return null;
+    return rules.includes(this.rule);
   }
 
   pin(pin: KeyPin): void {
     this.pins.set(pin.key, pin);
+    if (this.rule !== null) {
+      this.isOverridden ||= !pin.rules.includes(this.rule);
+      return;
+    }
     for (const rule of pin.rules) this.#votes.set(rule, (this.#votes.get(rule) ?? 0) + 1);
     const [best, second] = [...this.#votes].sort((a, b) => b[1] - a[1]);
     const [rule, votes] = best as [string, number];
-    if (votes - (second?.[1] ?? 0) < leadMin && this.pins.size < pinsMax) return;
+    if (votes - (second?.[1] ?? 0) < leadMin && this.pins.size < votesMax) return;
     this.rule = rule;
     this.exceptions = [...this.pins.values()].filter(({ rules }) => !rules.includes(rule));
   }

@@ -56,12 +56,13 @@ function markPartitioning({ nodes, stores }: Graph): void {
     Object.assign(stores.get(store) as StoreDefinition, { isPartitionedByProducers: true });
   }
   for (const sources of new Set(groups.values())) {
-    const keyGroup = keyGroupOf([...sources]);
+    const isFed = ({ name }: StoreDefinition) => upstream.get(name)?.some((s) => sources.has(s));
+    const keyGroup = keyGroupOf([...sources], [...stores.values()].filter(isFed));
     for (const source of sources) Object.assign(source, { keyGroup });
   }
 }
 
-function keyGroupOf(sources: readonly SourceNode[]): KeyGroup {
+function keyGroupOf(sources: readonly SourceNode[], stores: KeyGroup["stores"]): KeyGroup {
   const topics = sources.map(({ topicName }) => topicName).sort();
   const hasRepartition = sources.some(({ isRepartition }) => isRepartition);
   const [partitioner, other] = new Set(sources.flatMap((source) => source.partitioner ?? []));
@@ -77,7 +78,7 @@ function keyGroupOf(sources: readonly SourceNode[]): KeyGroup {
         "whereas keyBy uses murmur2. Call keyBy on each of them.",
     );
   }
-  return { topics, hasRepartition, partitioner };
+  return { topics, hasRepartition, partitioner, stores };
 }
 
 function storeOf(node: PlanNode): string | null {

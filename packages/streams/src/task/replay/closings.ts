@@ -18,7 +18,7 @@ import type { Checkpoint } from "../../contracts/task.ts";
 import { closingRuleOf } from "../../contracts/time.ts";
 import { listed } from "../../errors.ts";
 import { reachable } from "../../reachable.ts";
-import { hashOf } from "../key-checker.ts";
+import { hashOf } from "../hashes.ts";
 import { isSame, type Positions } from "./positions.ts";
 
 /** The mark of a store that has closed nothing. */

@@ -1,7 +1,7 @@
 import type { Part } from "../../contracts/parts.ts";
 import type { PlanNode, Subtopology } from "../../contracts/plan.ts";
 import { reachable } from "../../reachable.ts";
-import { hashOf } from "../key-checker.ts";
+import { hashOf } from "../hashes.ts";
 
 /** Lists the parts of a subtopology. All sinks that write the same topic are one part. */
 export function partsOf(subtopology: Subtopology): Part[] {
