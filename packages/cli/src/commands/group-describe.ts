@@ -66,6 +66,7 @@ function describe(described: GroupLag, stdout: Terminal): string {
     `${oneLine(`group ${group}: ${summary.join(", ")}`)}\n`,
     ...(members.length === 0 ? [] : [formatTable(memberColumns(described), members, stdout)]),
     ...(partitions.length === 0 ? [] : [formatTable(lagColumns, partitions, stdout)]),
+    ...explainDeleted(partitions),
     ...explainBlocked(partitions),
   ].join("\n");
 }
@@ -73,6 +74,27 @@ function describe(described: GroupLag, stdout: Terminal): string {
 /** Whether a member has had a record to handle for a minute, and has committed nothing. */
 function isStalled({ memberId, lagMs, commitAgeMs }: GroupPartitionLag): boolean {
   return memberId !== null && Math.min(lagMs ?? 0, commitAgeMs ?? 0) >= stalledFromMs;
+}
+
+/** Returns the first offset that is left to read. The lag excludes deleted records. */
+function firstRemaining({ offset, endOffset, lag }: GroupPartitionLag): number | null {
+  return endOffset !== null && lag !== null ? endOffset - lag : offset;
+}
+
+/** Names the records between a committed offset and the start of the log. */
+function explainDeleted(partitions: readonly GroupPartitionLag[]): string[] {
+  const lines = partitions.flatMap((each) => {
+    const { topic, partition, offset } = each;
+    const start = firstRemaining(each);
+    if (offset === null || start === null || start <= offset) return [];
+    return (
+      `${topic}-${partition}: the records from offset ${offset} to ${start - 1} are gone. ` +
+      "They were deleted before the group had committed them.\n"
+    );
+  });
+  if (lines.length <= explainedPartitionsMax) return lines;
+  const others = counted(lines.length - explainedPartitionsMax, "more partition");
+  return [...lines.slice(0, explainedPartitionsMax), `Records are also gone from ${others}.\n`];
 }
 
 /** Explains the blocked partitions with the oldest records, and counts the others. */
@@ -88,16 +110,14 @@ function explainBlocked(partitions: readonly GroupPartitionLag[]): string[] {
 
 /** Says why a committed offset does not move, with the command that shows its record. */
 function explain(lag: GroupPartitionLag): string {
-  const { topic, partition, offset, frontier, waitingKeys = 0, endOffset } = lag;
+  const { topic, partition, frontier, waitingKeys = 0 } = lag;
   const state =
     waitingKeys === 0
       ? "is stalled"
       : `has ${counted(waitingKeys, "waiting key")}, and others have reached offset ${frontier}`;
-  // The lag excludes deleted records, so this offset exists even after retention.
-  const from = endOffset !== null && lag.lag !== null ? endOffset - lag.lag : offset;
   return (
     `${topic}-${partition} ${state}. To see its oldest unfinished record:\n` +
-    `  sordini consume ${topic} -p ${partition} --from ${from} -n 1 -o jsonl\n`
+    `  sordini consume ${topic} -p ${partition} --from ${firstRemaining(lag)} -n 1 -o jsonl\n`
   );
 }
 
