@@ -69,8 +69,6 @@ test("a reset's preview says in one line how many records may repeat", async () 
 test("describe says which unfinished records are gone", async () => {
   expect((await run("group describe g")).stdout).not.toContain("deleted");
   const { stdout } = await run("group describe g", { lag: 945 }, 7);
-  expect(stdout).toContain(
-    "hooks-2: the records from offset 7 to 54 are gone. They were deleted before the group had committed them.",
-  );
+  expect(stdout).toContain("hooks-2: the records from offset 7 to 54 are gone.");
   expect(stdout).toContain("Records are also gone from 2 more partitions.");
 });

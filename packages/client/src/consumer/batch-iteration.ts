@@ -1,13 +1,11 @@
 import { Notifier } from "../notifier.ts";
 import type { Connections } from "../cluster/connections.ts";
-import type { FetchedPartition } from "../cluster/fetch-responses.ts";
 import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { SordiniError } from "../errors.ts";
-import { isFatal } from "../fatal-errors.ts";
 import * as is from "../option-schemas.ts";
-import { checkTypes, type ConsumerSettings, outOfRangePolicyOf } from "../options.ts";
+import { checkTypes, type ConsumerSettings } from "../options.ts";
 import type { Preparations } from "../preparation/preparations.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -19,6 +17,8 @@ import type { AssignedPartition, PauseReason } from "./assigned-partition.ts";
 import { BatchDecoders, needsDecoders } from "./batch-decoders.ts";
 import { ChunkBuffer } from "./chunk-buffer.ts";
 import { Fetcher } from "./fetcher.ts";
+import { moveWarnings } from "./move-warnings.ts";
+import { PositionResets } from "./position-resets.ts";
 import { ProgressReporter } from "./progress-reporter.ts";
 import type { FetchedBatch } from "./record.ts";
 import { type ResolvedOffset, resolveOffset } from "./start.ts";
@@ -51,6 +51,8 @@ export interface IterationContext {
   readonly metadata: Metadata;
   readonly preparations: Preparations;
   readonly settings: ConsumerSettings;
+  /** The consumer's group, which warnings name. */
+  readonly groupId?: string;
   readonly offsets: LeadersContext;
   readonly provider: PartitionProvider;
   readonly signal: AbortSignal | undefined;
@@ -416,7 +418,17 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   #newFetcher(): Fetcher {
-    const { settings, connections, metadata } = this.#context;
+    const { settings, connections, metadata, provider, groupId } = this.#context;
+    const resets = new PositionResets({
+      iteration: this,
+      settings,
+      log: this.#runtime.log,
+      warn: moveWarnings(this.#runtime, groupId),
+      firstUnfinished: (partition) => provider.firstUnfinished?.(partition) ?? partition.position,
+      onReset: (partition) => provider.onReset?.(partition),
+      refetch: (partition) => this.#fetch(partition),
+      onRewound: (partition) => this.#progress?.onMoved(partition),
+    });
     return new Fetcher({
       runtime: this.#runtime,
       connections,
@@ -434,67 +446,11 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
         onUnassigned: (partition) => {
           if (this.#chunks.discard(partition)) this.#progress?.onMoved(partition);
         },
-        onOutOfRange: (partition, error) => void this.#reset(partition, error),
-        onDiverged: (partition, result) => this.#rewind(partition, result),
+        onOutOfRange: (partition, error) => void resets.onOutOfRange(partition, error),
+        onDiverged: (partition, result) => resets.onDiverged(partition, result),
         onFailed: (error) => this.fail(error),
         onMetadata: () => this.#context.provider.onMetadata?.(this),
       },
     });
-  }
-
-  /** Continues where the leader's log and the consumed records last agree (KIP-320). */
-  #rewind(assigned: AssignedPartition, result: FetchedPartition): void {
-    const { divergingEpoch, highWatermark, logStartOffset } = result;
-    const { epoch, endOffset: end } = divergingEpoch;
-    const { topic, partition, position } = assigned;
-    const { endOffset, isUpperBound } = assigned.noteDivergence({ epoch, end }, logStartOffset);
-    if (this.#context.settings.stopAtEnd) {
-      assigned.endOffset = Math.min(assigned.endOffset, Math.max(endOffset, highWatermark));
-    }
-    // An epoch in which nothing was written ends at the position, and its loss is harmless.
-    if (isUpperBound && endOffset !== position) {
-      this.#runtime.log?.warn(
-        { topic, partition, position },
-        "The log lacks the epoch of a stored offset; earlier records may have been replaced",
-      );
-    }
-    if (endOffset >= position) return this.#fetchFrom(assigned, position);
-    if (isUpperBound) {
-      const message = `Records of ${topic}-${partition} before offset ${position} were replaced`;
-      const error = new SordiniError("OFFSET_OUT_OF_RANGE", message, assigned);
-      return void this.#reset(assigned, error, endOffset);
-    }
-    this.#runtime.log?.warn(
-      { topic, partition, position, offset: endOffset },
-      "Consumed records were truncated from the log; continuing at the first replaced offset",
-    );
-    // The move discards delivered records that are unfinished, including those that still exist.
-    const unfinished = this.#context.provider.firstUnfinished?.(assigned) ?? endOffset;
-    this.moveTo(assigned, Math.min(endOffset, unfinished));
-    this.#progress?.onMoved(assigned);
-    this.#context.provider.onReset?.(assigned);
-  }
-
-  /** Applies `outOfRange`. After a truncation, "latest" means `truncatedAt`, to skip no more. */
-  async #reset(partition: AssignedPartition, error: SordiniError, truncatedAt?: number) {
-    const { version, topic, partition: index, isAtStart } = partition;
-    try {
-      const option = isAtStart ? "earliest" : this.#context.settings.outOfRange;
-      const outOfRange = outOfRangePolicyOf(option, partition);
-      if (outOfRange === "error") throw error;
-      const from = outOfRange === "latest" ? (truncatedAt ?? outOfRange) : outOfRange;
-      const topicPartition = { topic, partition: index, from };
-      const { offset, leaderEpoch } = await this.offsetOf(topicPartition);
-      // A seek during the lookup takes precedence.
-      if (partition.version !== version || this.#isEnded) return;
-      this.moveTo(partition, offset, leaderEpoch);
-      this.#context.provider.onReset?.(partition);
-    } catch (failure) {
-      // Ignore the failure if a seek or a recreated topic made the lookup obsolete.
-      if (partition.version !== version) return;
-      // After a lookup has timed out, the next fetch is out of range again and starts another.
-      if (isFatal(failure)) this.fail(failure);
-      else this.#fetch(partition);
-    }
   }
 }

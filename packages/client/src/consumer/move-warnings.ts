@@ -2,6 +2,10 @@ import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
 
 const messages = {
+  deleted: "Records were deleted before the consumer had finished them",
+  beyondEnd: "The consumer's offset is beyond the end of the log",
+  truncated: "Consumed records were truncated from the log",
+  recreated: "The consumer's topic was deleted and recreated",
   unproven:
     "Finished records are handled again, because the consumer lost its partition before it could " +
     "commit. If a handler blocks the event loop beyond the session timeout, use a worker thread",
@@ -21,6 +25,7 @@ export type WarnOfMove = (topicPartition: TopicPartition, move: Move) => void;
 /** Returns a function that logs each move, or prints it on stderr if there is no logger. */
 export function moveWarnings({ log, printWarning }: Runtime, group?: string): WarnOfMove {
   return ({ topic, partition }, { cause, position, offset }) => {
+    if (offset === position) return;
     const message = messages[cause];
     if (log !== undefined) return log.warn({ group, topic, partition, position, offset }, message);
     const reader = group === undefined ? "the consumer" : `group "${group}"`;

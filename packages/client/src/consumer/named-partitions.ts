@@ -6,12 +6,14 @@ import type { PartitionSource, Source } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { AssignedPartition } from "./assigned-partition.ts";
 import type { BatchIteration, PartitionProvider } from "./batch-iteration.ts";
+import type { WarnOfMove } from "./move-warnings.ts";
 import { definitionOf, findStarts, isPartitionSource, partitionsOf, topicNameOf } from "./start.ts";
 
 export interface NamedPartitionsContext {
   readonly metadata: Metadata;
   readonly settings: ConsumerSettings;
   readonly sources: readonly Source[];
+  readonly warnOfMove: WarnOfMove;
 }
 
 /** Supplies the partitions of a consumer without a group, and follows changes to their topics. */
@@ -32,7 +34,7 @@ export class NamedPartitions implements PartitionProvider {
   }
 
   async start(iteration: BatchIteration): Promise<void> {
-    const { sources, settings } = this.#context;
+    const { sources, settings, warnOfMove } = this.#context;
     const { stopAtEnd, outOfRange } = settings;
     try {
       await iteration.withRequestContext(async (context) => {
@@ -40,6 +42,7 @@ export class NamedPartitions implements PartitionProvider {
         await findStarts(context, wanted, {
           stopAtEnd,
           outOfRange,
+          warnOfMove,
           onFound: (partitions, left) => {
             this.#hasBegun = true;
             this.#pending = left;
@@ -78,7 +81,7 @@ export class NamedPartitions implements PartitionProvider {
     partition: AssignedPartition,
     { name, topicId, partitions }: TopicInfo,
   ): void {
-    const { settings, sources } = this.#context;
+    const { settings, sources, warnOfMove } = this.#context;
     const topicPartition = { topic: name, partition: partition.partition };
     if (settings.stopAtEnd) {
       const message = `Topic "${name}" was deleted and recreated before it was read to the end`;
@@ -86,6 +89,7 @@ export class NamedPartitions implements PartitionProvider {
       return;
     }
     if (partitions[partition.partition] !== undefined) {
+      warnOfMove(partition, { cause: "recreated", position: partition.position, offset: 0 });
       partition.switchToRecreated(topicId);
       iteration.moveTo(partition, 0);
       partition.isAtStart = true;

@@ -19,6 +19,7 @@ import {
 import type { PartitionSource, Source, StartPosition } from "../types/consumer.ts";
 import type { Topic, TopicDefinition, TopicPartition } from "../types/topic.ts";
 import { AssignedPartition } from "./assigned-partition.ts";
+import type { WarnOfMove } from "./move-warnings.ts";
 
 /** A partition to read, with its start position. */
 export interface PartitionStart extends TopicPartition {
@@ -45,6 +46,7 @@ export async function partitionsOf(
 }
 
 export interface StartOptions extends Pick<ConsumerSettings, "stopAtEnd" | "outOfRange"> {
+  readonly warnOfMove: WarnOfMove;
   /** Called with the partitions whose start offsets were found, and with those still pending. */
   readonly onFound: (partitions: AssignedPartition[], left: readonly PartitionStart[]) => void;
 }
@@ -59,7 +61,7 @@ export interface StartOptions extends Pick<ConsumerSettings, "stopAtEnd" | "outO
 export async function findStarts(
   context: LeadersContext,
   wanted: readonly PartitionStart[],
-  { stopAtEnd, outOfRange, onFound }: StartOptions,
+  { stopAtEnd, onFound, ...resetOptions }: StartOptions,
 ): Promise<void> {
   const { clock } = context.runtime;
   const togetherUntilMs = clock.monotonicMs() + startTogetherMs;
@@ -93,7 +95,7 @@ export async function findStarts(
       }
       const limit = search.limit && found.get(search.limit);
       if (limit && start.offset > limit.offset && limit.leaderEpoch >= assigned.leaderEpoch)
-        resetBeyondEnd(assigned, outOfRange);
+        resetBeyondEnd(assigned, resetOptions);
       return assigned;
     });
     const left = open.map(({ topicPartition }) => topicPartition);
@@ -111,7 +113,10 @@ export async function findStarts(
  * Applies `outOfRange` to a start offset beyond the `stopAtEnd` offset. Such an offset is never
  * fetched, so no broker would report it.
  */
-function resetBeyondEnd(assigned: AssignedPartition, option: StartOptions["outOfRange"]): void {
+function resetBeyondEnd(
+  assigned: AssignedPartition,
+  { outOfRange: option, warnOfMove }: Pick<StartOptions, "outOfRange" | "warnOfMove">,
+): void {
   const outOfRange = outOfRangePolicyOf(option, assigned);
   const { topic, partition, position, endOffset } = assigned;
   if (outOfRange === "error") {
@@ -119,6 +124,7 @@ function resetBeyondEnd(assigned: AssignedPartition, option: StartOptions["outOf
     throw new SordiniError("OFFSET_OUT_OF_RANGE", message, assigned);
   }
   assigned.moveTo(outOfRange === "earliest" ? 0 : endOffset);
+  warnOfMove(assigned, { cause: "beyondEnd", position, offset: assigned.position });
 }
 
 /**

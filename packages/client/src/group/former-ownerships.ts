@@ -3,19 +3,29 @@ import type { WarnOfMove } from "../consumer/move-warnings.ts";
 import type { Absence } from "./absence.ts";
 import type { Ownership } from "./ownership.ts";
 
+/** An ownership whose finished work may be kept. Without an absence, there can be no proof. */
+export interface LostWork {
+  readonly ownership: Ownership;
+  readonly absence: Absence | null;
+}
+
+/** With a pattern, a member can see any number of topics come and go. */
+const partitionsMax = 100_000;
+
 /** Remembers how far a member had come in the partitions that it no longer owns. */
 export class FormerOwnerships {
   readonly #warn: WarnOfMove;
-  /** The ownerships whose finished work may be kept, keyed by `partitionName`. */
-  readonly #lost = new Map<string, { ownership: Ownership; absence: Absence | null }>();
+  /** Keyed by `partitionName`, with the oldest entry first. */
+  readonly #ended = new Map<string, { topicId: string; offset: number; lost: LostWork | null }>();
 
   constructor(warn: WarnOfMove) {
     this.#warn = warn;
   }
 
-  /** Without an absence, nothing can prove that the partition has had no other owner. */
-  onLost(ownership: Ownership, absence: Absence | null): void {
-    this.#lost.set(partitionName(ownership), { ownership, absence });
+  onEnded(ownership: Ownership, lost: LostWork | null): void {
+    const { topicId, offset } = ownership;
+    this.#ended.set(partitionName(ownership), { topicId, offset, lost });
+    if (this.#ended.size > partitionsMax) this.#ended.delete(this.#ended.keys().next().value ?? "");
   }
 
   /**
@@ -24,11 +34,16 @@ export class FormerOwnerships {
    */
   onTaken(ownership: Ownership, epoch: number | undefined): void {
     const name = partitionName(ownership);
-    const lost = this.#lost.get(name);
-    this.#lost.delete(name);
-    if (lost === undefined || !ownership.canContinue(lost.ownership)) return;
-    if (lost.absence?.hadNoOwnerUntil(epoch)) return ownership.keepWorkOf(lost.ownership);
+    const former = this.#ended.get(name);
+    if (former === undefined) return;
+    this.#ended.delete(name);
+    const { topicId, offset: position, lost } = former;
     const { offset } = ownership;
-    this.#warn(ownership, { cause: "unproven", position: lost.ownership.offset, offset });
+    if (topicId !== ownership.topicId) {
+      return this.#warn(ownership, { cause: "recreated", position, offset });
+    }
+    if (lost === null || !ownership.canContinue(lost.ownership)) return;
+    if (lost.absence?.hadNoOwnerUntil(epoch)) ownership.keepWorkOf(lost.ownership);
+    else this.#warn(ownership, { cause: "unproven", position, offset });
   }
 }

@@ -8,7 +8,7 @@ import type { TopicPartition } from "../types/topic.ts";
 import { type Ownership, type GroupPartition } from "./ownership.ts";
 import type { CommitEntry, Commits } from "./commit-queue.ts";
 import type { Absence } from "./absence.ts";
-import { FormerOwnerships } from "./former-ownerships.ts";
+import { FormerOwnerships, type LostWork } from "./former-ownerships.ts";
 import type { HookName, Hooks } from "./hooks.ts";
 import type { ActiveWork } from "./active-work.ts";
 import type { Assignment } from "./protocol.ts";
@@ -118,9 +118,8 @@ export class Ownerships {
     this.#targets = new Map();
     this.#isSettled = false;
     for (const ownership of this.held) {
-      if (keepsWork) this.#former.onLost(ownership, absence);
       this.#lost.push(ownership);
-      this.#drop(ownership, reason);
+      this.#drop(ownership, reason, keepsWork ? { ownership, absence } : null);
     }
     commits.failAll(reason);
     activeWork.onLost();
@@ -279,7 +278,8 @@ export class Ownerships {
     }
   }
 
-  #drop(ownership: Ownership, reason: unknown): void {
+  #drop(ownership: Ownership, reason: unknown, lost: LostWork | null = null): void {
+    this.#former.onEnded(ownership, lost);
     this.#held.delete(partitionName(ownership));
     this.#options.iteration.remove(ownership.assigned);
     ownership.revoked.abort();

@@ -157,10 +157,10 @@ export interface ConsumerOptions extends GroupOptions {
   /**
    * What to do if the offset is outside the log. Default: "error" without a group. In a group the
    * default is "earliest", because an error would fail every member in turn. Pass a function to
-   * decide for each partition.
+   * decide for each partition. Every move is logged as a warning, or else printed on stderr.
    *
    * It does not apply if an unclean election has truncated records that the consumer has read. The
-   * consumer then logs a warning and continues at the first offset that was replaced (KIP-320).
+   * consumer then warns and continues at the first offset that was replaced (KIP-320).
    * It does apply if that offset is unknown, which can happen after a commit with `metadata` and
    * with `startAt`. "latest" then continues at the first offset that is known to be replaced.
    */

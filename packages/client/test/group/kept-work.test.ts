@@ -27,7 +27,8 @@ function takeBack(
 ): unknown[] {
   const warnings: unknown[] = [];
   const former = new FormerOwnerships((_, move) => warnings.push(move));
-  former.onLost(lost, Object.assign(new Absence(5), { wasGroupEmpty }));
+  const absence = Object.assign(new Absence(5), { wasGroupEmpty });
+  former.onEnded(lost, { ownership: lost, absence });
   former.onTaken(ownership, epoch);
   return warnings;
 }

@@ -33,9 +33,11 @@ test.each<object>([{}, { transactionalId: "reader" }])(
   (runOptions) =>
     withCluster(1, async (f) => {
       const { cluster, state, write, elect } = await prepare(f);
+      const warnings: object[] = [];
+      const logger = { debug() {}, info() {}, warn: (fields: object) => warnings.push(fields) };
       const read = async () => {
         const values: unknown[] = [];
-        await using consumer = f.service({ stopAtEnd: true }).consumer;
+        await using consumer = f.service({ stopAtEnd: true, logger }).consumer;
         await consumer.run(topic, ({ value }) => void values.push(value), runOptions);
         return values;
       };
@@ -51,6 +53,7 @@ test.each<object>([{}, { transactionalId: "reader" }])(
       }
       await elect(1);
       expect(await read()).toEqual(["a", "b", "c"]);
+      expect(warnings).toContainEqual(expect.objectContaining({ position: 3, offset: 1 }));
     })(),
 );
 
