@@ -114,6 +114,48 @@ describe("the result of a time function, in a backlog", () => {
   });
 });
 
+describe("a time in the past that is far ahead of the records after it", () => {
+  const mondayMs = 100 * dayMs;
+  const fridayMs = mondayMs + 4 * dayMs;
+  const monday = (...times: number[]) => times.map((timeMs) => mondayMs + timeMs);
+
+  test.each([
+    { title: "one record", times: [...monday(1), fridayMs, ...monday(2, 3)] },
+    { title: "the first record", times: [fridayMs, ...monday(1, 2, 3)] },
+    {
+      title: "several records",
+      times: [...monday(1), fridayMs, fridayMs, fridayMs, ...monday(2, 3, 4, 5)],
+    },
+  ])("makes no backlog late: $title", async ({ times }) => {
+    // The seeds vary the sizes of the fetches, and the commits and crashes between the records.
+    for (let seed = 0; seed < 6; seed++) {
+      const driver = testDriver(topology("pages", countViews), { seed });
+      driver.pause();
+      await driver.sendMany(
+        views,
+        times.map((timeMs) => view(timeMs)),
+      );
+      await driver.resume();
+      await driver.send(views, view(mondayMs + 6));
+      expect(driver.counts).toMatchObject({ late: 0, processed: 2 * (times.length + 1) });
+    }
+  });
+
+  test("is hidden from the apps that read the results", async () => {
+    const harness = new TaskHarness(countViews);
+    harness.append("views", rowsAt(mondayMs, fridayMs, ...monday(1, 2)));
+    await harness.run();
+    expect((await harness.commit()).notes.get("views")?.seen).toBe(mondayMs + 2);
+  });
+
+  test.each([
+    { title: "at the end of the input", times: [mondayMs, fridayMs] },
+    { title: "before a straggler", times: [mondayMs, fridayMs, mondayMs, fridayMs - 1] },
+  ])("differs from the first record after a pause: $title", async ({ times }) => {
+    expect(await watermarkAfter(new TaskHarness(countViews), rowsAt(...times))).toBe(fridayMs);
+  });
+});
+
 describe("I136: a refused time", () => {
   const late = text("late");
   const validTime = (timeMs: number) => timeMs !== dayMs;

@@ -71,7 +71,7 @@ export interface TaskOptions {
  * its stores. The runtime and the test driver feed it records, and commit its checkpoints.
  */
 export interface Task {
-  /** Queues the next records of a source topic. Only the first queued record is decoded. */
+  /** Queues the next records of a source topic. They are decoded when they are needed. */
   append(topic: string, batch: InputBatch): void;
   /**
    * Sets whether all of the topic's current records have been appended. While that is false, an

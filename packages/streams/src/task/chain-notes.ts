@@ -52,8 +52,8 @@ export class ChainNotes {
       .map(([topic, nodes]) => [sinkFieldOf(topic), nodes]);
   }
 
-  onFinished({ origin, timeMs, isRefused }: Job): void {
-    if (timeMs < 0 || isRefused || origin.kind !== "record") return;
+  onFinished({ origin, timeMs, isRefused, isOutlier }: Job): void {
+    if (timeMs < 0 || isRefused || isOutlier || origin.kind !== "record") return;
     const own = this.#sources.get(origin.record.topic) as SourceNotes;
     if (timeMs > this.#presentMs) this.#presentMs = this.#wallMs() + clockSkewMsMax;
     const { record } = origin;

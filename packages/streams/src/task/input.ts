@@ -22,7 +22,7 @@ export interface Head {
   readonly failure: { readonly error: unknown } | null;
 }
 
-/** The queued records of one source partition. Only the first of them is decoded. */
+/** The queued records of one source partition. They are decoded only when they are needed. */
 export class Input {
   readonly source: SourceNode;
   isAtEnd = false;
@@ -37,6 +37,8 @@ export class Input {
   /** The rest of the first batch. */
   #records: Iterator<InputRecord> | null = null;
   #head: Head | null = null;
+  /** The records after the head that `lookAhead` has decoded. */
+  readonly #following: Head[] = [];
   #queuedBytes = 0;
   #position: number;
 
@@ -57,7 +59,7 @@ export class Input {
 
   /** The processing of every record below this offset has begun. */
   get position(): number {
-    return this.#head?.record.offset ?? this.#position;
+    return (this.#head ?? this.#following[0])?.record.offset ?? this.#position;
   }
 
   append(batch: InputBatch): void {
@@ -69,8 +71,21 @@ export class Input {
 
   /** Returns the head, or null if the queue is empty. */
   peek(): Head | null {
-    this.#head ??= this.#readNext();
+    this.#head ??= this.#following.shift() ?? this.#readNext();
     return this.#head;
+  }
+
+  /**
+   * Returns up to `count` records after the head, which `peek` has returned. Returns null if some
+   * of them have yet to be fetched.
+   */
+  lookAhead(count: number): readonly Head[] | null {
+    while (this.#following.length < count) {
+      const next = this.#readNext();
+      if (next === null) return this.isAtEnd ? this.#following : null;
+      this.#following.push(next);
+    }
+    return this.#following;
   }
 
   /** Removes and returns the head that `peek` has returned. */

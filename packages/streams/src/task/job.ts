@@ -40,6 +40,8 @@ export class Job {
   timeMs = -1;
   /** Whether the record's time is refused, so that windows, joins and timers treat it as late. */
   isRefused = false;
+  /** Whether the record's time is so far ahead of the next records that it moves no watermark. */
+  isOutlier = false;
 
   constructor(origin: Origin, role: JobRole = "process") {
     this.role = role;

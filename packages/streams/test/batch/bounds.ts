@@ -24,6 +24,7 @@ export const edges = [
   "conventionsMax",
   "depthMax",
   "historyLengthMax",
+  "jumpMsMin",
   "marksMax",
   "noteLengthMax",
   "refusalAgeMax",

@@ -62,6 +62,19 @@ function idleWatermarks(idlePartitionMs: number) {
 }
 
 const cases: Record<Edge, () => Promise<void> | void> = {
+  async jumpMsMin() {
+    const windows = hopping({ sizeMs: 1, advanceMs: 1, graceMs: 0 });
+    const app = topology("app", ({ stream }) => void stream(input).window(windows).count("n"));
+    const lateAfter = async (jumpMs: number) => {
+      const driver = testDriver(app);
+      const recordAt = (timestampMs: number) => ({ key: "k", value: "v", timestampMs });
+      driver.pause();
+      await driver.sendMany(input, [5, 5 + jumpMs, 5].map(recordAt));
+      await driver.resume();
+      return driver.counts.late;
+    };
+    expect([await lateAfter(3_600_000), await lateAfter(3_600_001)]).toEqual([1, 0]);
+  },
   async windowsPerRecordMax() {
     const driver = testDriver(topology("app", windowsOf(10_000)));
     await driver.send(input, { key: "k", value: "v", timestampMs: 20_000 });

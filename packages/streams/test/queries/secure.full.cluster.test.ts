@@ -6,14 +6,7 @@ import { resetApp, topology } from "../../src/index.ts";
 import { startQueryService } from "../../src/queries/service.ts";
 import { planOf } from "../../src/topology/plans.ts";
 import { minuteCount } from "../runtime/minute-count.ts";
-import {
-  createTopics,
- 
-  runningTasks,
-  stateDirectory,
-  tenWords,
-  until,
-} from "../runtime/support.ts";
+import { createTopics, runningTasks, stateDirectory, tenWords, until } from "../runtime/support.ts";
 
 type Permission = Omit<NewAcl, "principal">;
 

@@ -15,12 +15,16 @@ import { runHead } from "../stage.ts";
 import type { ReaderOptions, TimedReader } from "./reader.ts";
 
 const samplesMax = 50;
+/** A time that is this far beyond its partition's is compared with the records after it. */
+const jumpMsMin = 3_600_000;
+const comparedRecords = 8;
 
 /**
  * What a record's time does (docs/design/streams.md#time). It moves the watermark, or it is ahead
- * of the wall clock or of its timestamp and does not, or it is refused.
+ * of the wall clock or of its timestamp and does not yet, or it is refused. An outlier is far ahead
+ * of the records after it, and never moves the watermark.
  */
-type TimeKind = "counted" | "ahead" | "refused";
+type TimeKind = "counted" | "ahead" | "outlier" | "refused";
 
 export interface SourceReaderOptions extends ReaderOptions {
   readonly committed: SourceTime;
@@ -112,7 +116,15 @@ export class SourceReader implements TimedReader {
     const sentMs = isBounded ? sentBeforeMs(head.record.timestampMs, this.#timeMs) : Infinity;
     this.#nextKind = this.#classify(head.message, sentMs);
     if (this.#nextKind === "counted") {
-      this.#count(head.message.meta.timeMs);
+      const { timeMs } = head.message.meta;
+      const isOutlier = timeMs - this.#timeMs > jumpMsMin && this.#isOutlier(timeMs);
+      if (isOutlier === null) return null;
+      if (isOutlier) {
+        this.#nextKind = "outlier";
+        this.unconfirmedMs = timeMs;
+      } else {
+        this.#count(timeMs);
+      }
     } else if (this.#firstAheadMs <= Math.min(sentMs, this.#wallMs + clockSkewMsMax)) {
       // If the app's clock is a minute behind, all records are ahead, and count a minute later.
       this.#count(this.#firstAheadMs);
@@ -125,6 +137,7 @@ export class SourceReader implements TimedReader {
     const { record, message } = head;
     const job = new Job({ kind: "record", record });
     job.isRefused = this.#nextKind === "refused";
+    job.isOutlier = this.#nextKind === "outlier";
     if (message !== null && this.#nextKind === "ahead") {
       this.#firstAheadMs = Math.min(this.#firstAheadMs, message.meta.timeMs);
       this.#aheadMs = Math.max(this.#aheadMs, message.meta.timeMs);
@@ -163,6 +176,18 @@ export class SourceReader implements TimedReader {
     if (aheadByMs <= boundMs) return "ahead";
     this.#checkClock(timeMs, boundMs);
     return "refused";
+  }
+
+  /** Whether most of the next records are much older. Returns null until they have been fetched. */
+  #isOutlier(timeMs: number): boolean | null {
+    // The order of these records says nothing, and their times close no window.
+    if (this.isFollowing || !this.input.isReadInTimeOrder) return false;
+    const following = this.input.lookAhead(comparedRecords);
+    if (following === null) return null;
+    const times = following.flatMap(({ message }) =>
+      message === null || message.isRefused ? [] : [message.meta.timeMs],
+    );
+    return 2 * times.filter((each) => timeMs - each > jumpMsMin).length > times.length;
   }
 
   /** Stops an instance whose clock is far behind, before it refuses all records. */
