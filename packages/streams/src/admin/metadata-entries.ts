@@ -52,6 +52,8 @@ export interface AppMetadata {
   readonly started: ReadonlySet<string>;
   /** The pins in log order, including those that contradict an earlier one and are ignored. */
   readonly keyPins: readonly KeyPin[];
+  /** The offset after the last record that was replayed. */
+  readonly nextOffset: number;
 }
 
 const formatVersion = 2;
@@ -118,6 +120,7 @@ export function initialMetadata({ app, secret }: Pick<AppMetadata, "app" | "secr
     sourceStarts: [],
     started: new Set(),
     keyPins: [],
+    nextOffset: 1,
   };
 }
 

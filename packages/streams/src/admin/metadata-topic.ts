@@ -120,8 +120,10 @@ async function replay(
 ): Promise<AppMetadata | "empty" | "foreign"> {
   await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
   let metadata: AppMetadata | undefined;
+  let nextOffset = 0;
   const source = { topic: metadataTopicOf(app), partition: 0 };
-  for await (const { value } of consumer.subscribe(source, { signal })) {
+  for await (const { offset, value } of consumer.subscribe(source, { signal })) {
+    nextOffset = offset + 1;
     const entry = value === null ? null : decodeEntry(app, utf8.decode(value));
     if (metadata === undefined) {
       if (entry?.kind !== "header") return "foreign";
@@ -131,7 +133,7 @@ async function replay(
       metadata = applyEntry(metadata, entry);
     }
   }
-  return metadata ?? "empty";
+  return metadata === undefined ? "empty" : { ...metadata, nextOffset };
 }
 
 function foreignTopicError(app: string): StreamsError {

@@ -33,8 +33,8 @@ export class KeyAgreement {
   readonly #warnedTopics = new Set<string>();
   readonly #context: InstanceContext;
   readonly #options: AgreementOptions;
-  /** The end offset that the metadata topic had before it was last read. */
-  #loadedEnd: number | null = null;
+  /** The offset up to which the metadata topic has been adopted. */
+  #loadedOffset = 0;
   /** Only an app with strays needs it. */
   #storedKeys: StoredKeys | undefined;
 
@@ -43,25 +43,23 @@ export class KeyAgreement {
     this.#options = options;
   }
 
-  /** Adopts what the instances have recorded, unless the metadata topic is unchanged. */
+  /** Adopts what the instances have recorded. */
   async load(): Promise<void> {
     const { app, signal } = this.#context;
     const { client, hasState, onConflict } = this.#options;
     if (!hasState) return;
-    const listing = listEnds(client.admin(), [{ topic: metadataTopicOf(app), partition: 0 }]);
-    const [end] = await abortable(listing, signal);
-    if (end?.offset === this.#loadedEnd) return;
     const metadata = await readMetadata(client, app, signal);
-    if (metadata !== null && !this.checker.adopt(metadata.keyPins)) onConflict();
-    this.#loadedEnd = end?.offset ?? null;
+    if (metadata === null) return;
+    this.#loadedOffset = metadata.nextOffset;
+    if (!this.checker.adopt(metadata.keyPins)) onConflict();
   }
 
   /** Resolves once the checkpoints may be committed, unless `onConflict` has closed their tasks. */
   async confirm(checkpoints: readonly PendingCheckpoint[]): Promise<void> {
     const { app, signal } = this.#context;
     const { conventions } = this.checker;
-    // Another instance may have pinned a key that this one has accepted by the usual partitioner.
-    if (conventions.size > 0 && checkpoints.some(changesKeysOfOneTopic)) await this.load();
+    const reliesOnRule = conventions.size > 0 && checkpoints.some(changesKeysOfOneTopic);
+    if (reliesOnRule && conventions.pending.length === 0) await this.#loadIfChanged();
     while (conventions.pending.length > 0 && !signal.aborted) {
       const pins = await this.#checkStrays(conventions.pending.slice(0, pinsPerEntryMax));
       if (signal.aborted) return;
@@ -77,6 +75,14 @@ export class KeyAgreement {
       }
       await this.load();
     }
+  }
+
+  /** Another instance may have pinned a key that this one has accepted by the usual partitioner. */
+  async #loadIfChanged(): Promise<void> {
+    const { app, signal } = this.#context;
+    const partitions = [{ topic: metadataTopicOf(app), partition: 0 }];
+    const [end] = await abortable(listEnds(this.#options.client.admin(), partitions), signal);
+    if (end?.offset !== this.#loadedOffset) await this.load();
   }
 
   /** Pins each stray that has state in another partition to that one, so that its record fails. */

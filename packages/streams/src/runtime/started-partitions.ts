@@ -53,11 +53,10 @@ export class StartedPartitions {
 
   /**
    * Resolves to the committed offsets, which are null for partitions that have never had one.
-   * Rejects with MISSING_OFFSETS if a partition has lost its committed offset, and with
-   * TOPOLOGY_CHANGED if another version has replaced this one before it joined the group.
+   * Rejects with MISSING_OFFSETS if a partition has lost its committed offset.
    */
   async committed(partitions: readonly TopicPartition[]): Promise<ConsumerOffset[]> {
-    if (!this.#hasRefreshed || !this.includes(partitions)) await this.#refresh();
+    if (!this.includes(partitions)) await this.#refresh();
     // The offsets are read second, because they are written first.
     this.#requested.push(...partitions);
     const byName = await this.#fetchRequested();
@@ -65,6 +64,11 @@ export class StartedPartitions {
     const uncommitted = committed.filter(({ offset }) => offset === null);
     if (uncommitted.some((each) => this.includes([each]))) throw await this.#explainLoss();
     return committed;
+  }
+
+  /** Rejects with TOPOLOGY_CHANGED if the app started over before the instance joined its group. */
+  async checkRevision(): Promise<void> {
+    if (!this.#hasRefreshed) await this.#refresh();
   }
 
   /** Records partitions whose offsets have been committed. */

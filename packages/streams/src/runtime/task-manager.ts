@@ -215,6 +215,7 @@ export class TaskManager {
       const [acquired] = await Promise.all([
         Promise.all(subtopology.stores.map(acquire)),
         this.#retry(signal, () => this.#checkSources(assignment, signal)),
+        this.#retry(signal, () => this.#options.started.checkRevision()),
       ]);
       if (!isObsolete()) await this.#run(assignment, new Map(acquired));
     } catch (error) {

@@ -108,11 +108,10 @@ test(
 );
 
 test(
-  "adding partitions warns that a window behind a keyBy can drop their first records",
+  "adding partitions before a keyBy and its window needs no warning",
   withCluster(1, async (f) => {
     await start(f, "a", counter(1_000).options);
-    const warnings = [expect.stringMatching(/"idle" is running.*as late/)];
-    expect(await checkAddedPartitions(f.sdk, orders.name)).toEqual({ risks: [], warnings });
+    expect(await checkAddedPartitions(f.sdk, orders.name)).toEqual({ risks: [], warnings: [] });
   }),
 );
 
