@@ -3,6 +3,11 @@ import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readPage, readRecord, type Start, type View } from "../../src/api/messages/browse.ts";
 import { redriveLimits } from "../../src/api/messages/changes.ts";
+import {
+  copyToResend,
+  findRecipient,
+  parseDeadLetter,
+} from "../../src/api/messages/dead-letters.ts";
 import { createMessagesWorker } from "../../src/api/messages/inspection.ts";
 import type { Message, PageUpdate, TailUpdate } from "../../src/api/messages/model.ts";
 import { tail } from "../../src/api/messages/tail.ts";
@@ -156,6 +161,35 @@ test("a redrive refuses a dead letter with very many headers", async () => {
       refusal,
     );
   }
+});
+
+test("Resend marks a copy only in its own partition, and refuses a compacted topic", async () => {
+  const admin = client.admin();
+  const config = { "cleanup.policy": "compact" };
+  await admin.createTopics([
+    { name: "paid", partitions: 2 },
+    { name: "table", config },
+  ]);
+  const record = { key: Buffer.from("k"), value: Buffer.from("v") };
+  await client.producer().send("paid", { ...record, partition: 0 });
+  const letterOf = (topic: string) => {
+    const headers = Object.entries({ topic, partition: "0", offset: "0", group: "mailer" }).map(
+      ([name, text]) => [`sordini.dead-letter.${name}`, Buffer.from(text)] as const,
+    );
+    return parseDeadLetter({ ...record, headers }, { topic: "failed", partition: 0, offset: 0 });
+  };
+  const letter = letterOf("paid");
+  const recipient = { group: "mailer", idleGroups: ["mailer"], isCompacted: false };
+  expect(await findRecipient(admin, letter)).toEqual(recipient);
+  const headerCountOf = async (changes: object) =>
+    (await copyToResend(admin, letter, { topic: "paid", partition: 0, ...changes })).headers.length;
+  expect(await headerCountOf({})).toBe(1);
+  for (const changes of [{ allGroups: true }, { partition: 1 }, { topic: "table" }]) {
+    expect(await headerCountOf(changes)).toBe(0);
+  }
+  await expect(copyToResend(admin, letterOf("table"), { topic: "table" })).rejects.toMatchObject({
+    failure: { message: expect.stringContaining("is compacted") },
+  });
 });
 
 test("redrives that are interrupted, concurrent and repeated copy each letter once", async () => {
