@@ -91,7 +91,8 @@ describe.concurrent("prepareApp", () => {
     expect([...(results[0]?.partitionCounts.values() ?? [])]).toEqual([2, 2]);
     const described = await describeApp(client, plan);
     const sourceStarts = [{ topic: "lines", topicId: expect.any(String), offsets: [] }];
-    const expected = { ...described, sourceStarts, revision: 1, started: new Set() };
+    const incarnation = results[0]?.incarnation;
+    const expected = { ...described, sourceStarts, incarnation, revision: 1, started: new Set() };
     for (const result of results) expect(result).toEqual(expected);
     const names = await topicsOf("race");
     expect(names).toEqual([
