@@ -78,16 +78,17 @@ test("only the group that failed gets a copy, and the others commit past it", as
   const seen: unknown[] = [];
   await open("run").run(topic, ({ value }) => void seen.push(value));
   await open("keys").run(topic, ({ value }) => void seen.push(value), { orderBy: "key" });
+  await open("once").run(topic, ({ value }) => void seen.push(value), { transactionalId: name });
   await open("many").runBatches(topic, ({ records }) => {
     seen.push(...records.map(({ value }) => value));
   });
   for await (const batch of open("batches").batches(topic)) {
     for (const { value } of batch) seen.push(value);
   }
-  expect(seen).toEqual(Array.from({ length: 4 }, () => ["ok", "bad"]).flat());
-  for (const group of ["ledger", "run", "keys", "many", "batches"]) {
-    const [committed] = await client.admin().listGroupOffsets(`${name}.${group}`);
-    expect([group, committed?.offset]).toEqual([group, await endOf("read_committed")]);
+  expect(seen).toEqual(Array.from({ length: 5 }, () => ["ok", "bad"]).flat());
+  for (const group of ["ledger", "run", "keys", "once", "many", "batches"]) {
+    const committed = () => client.admin().listGroupOffsets(`${name}.${group}`);
+    await expect.poll(committed).toMatchObject([{ offset: await endOf("read_committed") }]);
   }
 });
 
