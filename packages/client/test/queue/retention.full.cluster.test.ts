@@ -1,7 +1,6 @@
 import { startCluster } from "@sordini/testing";
 import { expect, test } from "vitest";
 import { Client } from "../../src/index.ts";
-import { deadLetterTopicOf } from "./support.ts";
 
 test("a worker finishes a backlog that is older than retention.ms", async () => {
   const settings = {
@@ -67,7 +66,7 @@ test("dead letters get the default replicas, even if the queue's topic has fewer
   const emails = client.queue("emails");
   const running = emails.run(() => undefined);
   const replicas = async () =>
-    (await admin.describeTopics([deadLetterTopicOf(emails.group)]))[0]?.partitions[0]?.replicas;
+    (await admin.describeTopics([`${emails.group}.dlq`]))[0]?.partitions[0]?.replicas;
   await expect.poll(replicas, { timeout: 20_000 }).toHaveLength(3);
   await emails.close();
   await running;
