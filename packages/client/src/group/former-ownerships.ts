@@ -31,6 +31,8 @@ export class FormerOwnerships {
   /**
    * Lets a partition that was assigned in `epoch` continue after its finished work, if it has had
    * no other owner. One that repeated a key's old record may have died before the newer ones.
+   * Without proof, only the first record stays finished, since no owner can have repeated an older
+   * one. That lets members progress even if one record always costs them their partition.
    */
   onTaken(ownership: Ownership, epoch: number | undefined): void {
     const name = partitionName(ownership);
@@ -43,7 +45,8 @@ export class FormerOwnerships {
       return this.#warn(ownership, { cause: "recreated", position, offset });
     }
     if (lost === null || !ownership.canContinue(lost.ownership)) return;
-    if (lost.absence?.hadNoOwnerUntil(epoch)) ownership.keepWorkOf(lost.ownership);
-    else this.#warn(ownership, { cause: "unproven", position, offset });
+    const kept = lost.absence?.hadNoOwnerUntil(epoch) ? position : offset + 1;
+    ownership.keepWorkOf(lost.ownership, kept);
+    this.#warn(ownership, { cause: "unproven", position, offset: kept });
   }
 }

@@ -38,10 +38,10 @@ test.each([
   ["another member has come and gone", { epoch: 9 }],
   ["another member has joined first", { epoch: 8 }],
   ["the group was recreated", { epoch: 1 }],
-])("finished work repeats, with a warning, if %s", (_, absence) => {
+])("finished work repeats from its second record, with a warning, if %s", (_, absence) => {
   const ownership = ownershipAt();
-  expect(takeBack(ownership, absence)).toEqual([{ cause: "unproven", position: 15, offset: 10 }]);
-  expect(ownership.assigned.position).toBe(10);
+  expect(takeBack(ownership, absence)).toEqual([{ cause: "unproven", position: 15, offset: 11 }]);
+  expect(ownership.assigned).toMatchObject({ position: 11, leaderEpoch: 3 });
 });
 
 test("an ownership resumes at the first unfinished record, with the epochs that were read", () => {

@@ -158,7 +158,27 @@ describe.each(["consumer", "classic"] as const)("a %s member that returns", (gro
       await fixture.untilEachHas(1, first);
       await fixture.send(1, () => "k");
       await fixture.until(() => fixture.seen.includes("2"));
-      expect(fixture.seen.join("")).toBe("010012");
+      expect(fixture.seen.join("")).toBe("01012");
     })(),
+  );
+
+  test(
+    "progresses beside another one if a record always blocks both beyond the session timeout",
+    withCluster(
+      1,
+      async (fixture) => {
+        const services = [fixture.service(options), fixture.service(options)];
+        await fixture.send(4, () => "k");
+        for (const service of services) {
+          void service.consumer.run(orders, async ({ value }) => {
+            fixture.seen.push(value);
+            if (value === "2") await block(fixture, service, 1.5 * sessionMs);
+          });
+        }
+        await fixture.until(() => fixture.seen.includes("3") || fixture.seen.length > 30);
+        expect(fixture.seen.slice(-2)).toEqual(["2", "3"]);
+      },
+      600_000,
+    ),
   );
 });
