@@ -8,6 +8,27 @@ export function spellingsOf(names: Iterable<string>): Spellings {
   return Map.groupBy(names, plainSpelling);
 }
 
+let isRefusing = true;
+
+/** Returns false while `allowingMisspellings` runs. */
+export function refusesMisspellings(): boolean {
+  return isRefusing;
+}
+
+/**
+ * Runs a synchronous encoder so that it treats a misspelled field like any undeclared one. That
+ * suits a value that was stored before its field was renamed, which its user cannot correct.
+ */
+export function allowingMisspellings<Result>(encode: () => Result): Result {
+  const wasRefusing = isRefusing;
+  isRefusing = false;
+  try {
+    return encode();
+  } finally {
+    isRefusing = wasRefusing;
+  }
+}
+
 /** The rows of a table repeat their names, and a lookup is much faster than a conversion. */
 const plainSpellings = new Map<string, string>();
 const plainSpellingsMax = 1_000;

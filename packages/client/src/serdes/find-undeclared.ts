@@ -1,6 +1,11 @@
 // Compares a value with the structure of its schema, to find the fields that are not declared.
 import { quoted } from "@sordini/base";
-import { plainSpelling, type Spellings, spellingsOf } from "@sordini/schemas/spelling";
+import {
+  plainSpelling,
+  refusesMisspellings,
+  type Spellings,
+  spellingsOf,
+} from "@sordini/schemas/spelling";
 import { SerializationError } from "../errors.ts";
 import { depthMax, hasToJson, isRecord, storedFormOf } from "../json-text.ts";
 import type { Child, Structure } from "./structure.ts";
@@ -60,6 +65,7 @@ export function undeclaredFinder<Node extends object>(
 
 /** Throws SerializationError if one of the fields seems to be a misspelled declared one. */
 export function refuseMisspelled(fields: readonly UndeclaredField[]): void {
+  if (!refusesMisspellings()) return;
   for (const { path, intended } of fields) {
     if (intended === undefined) continue;
     throw new SerializationError(`the field ${quoted(path.join("."))} must be set as ${intended}`);

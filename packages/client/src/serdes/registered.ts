@@ -2,6 +2,7 @@
 // and writes Confluent's wire format.
 import type { ResolvedSchema, Schema, SchemaVersion } from "@sordini/model/schemas";
 import { SchemaError } from "@sordini/schemas/format";
+import { allowingMisspellings } from "@sordini/schemas/spelling";
 import { readRecordFrame, resolveSchema, schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
 import { SerializationError, SordiniError } from "../errors.ts";
 import type {
@@ -48,8 +49,12 @@ export function registeredSerde<Sent, Received>(
     deserialize: () => refuseCall("decode"),
     preparation: registeredPreparation(format, options),
   };
-  // If the property were enumerable, the method in `{ ...serde, serialize }` would be ignored.
-  return Object.defineProperty(serde, "payload", { value: payload });
+  const serializeStored = (value: Sent) => allowingMisspellings(() => payload.serialize(value));
+  // If these were enumerable, the method in `{ ...serde, serialize }` would be ignored.
+  return Object.defineProperties(serde, {
+    payload: { value: payload },
+    serializeStored: { value: serializeStored },
+  });
 }
 
 function refuseCall(method: "encode" | "decode"): never {

@@ -27,6 +27,11 @@ export interface Serde<Sent, Received = Sent> {
    * writer refuses those, and code that compares stored keys keeps them. Default: `serialize`.
    */
   serializeKey?(key: Sent, undeclared: "refuse" | "keep"): Uint8Array | string;
+  /**
+   * @internal Like `payload.serialize`, for a value that was stored under an earlier schema. It
+   * does not refuse a field whose spelling has changed since.
+   */
+  serializeStored?(value: Sent): Uint8Array | string;
 }
 
 /** A value after a JSON round trip, which turns a Date into a string, for example. */

@@ -2,7 +2,7 @@ import { types } from "node:util";
 import { bounded, quoted } from "@sordini/base";
 import { describePath, joinPath } from "../field-path.ts";
 import { SchemaError } from "../format.ts";
-import { plainSpelling, type Spellings, spellingsOf } from "../spelling.ts";
+import { plainSpelling, refusesMisspellings, type Spellings, spellingsOf } from "../spelling.ts";
 import { AvroWriter } from "./binary.ts";
 import { encodeDefault } from "./encode.ts";
 import {
@@ -171,7 +171,7 @@ function writeRecord(type: RecordType, value: Fields, writer: ValueWriter): Mism
     const mismatch = fallback === null ? write(field.type, given, writer) : null;
     if (mismatch !== null) return inside(field.name, mismatch);
   }
-  if (!isComplete) writer.misspelling ??= findMisspelling(type, value);
+  if (!isComplete && refusesMisspellings()) writer.misspelling ??= findMisspelling(type, value);
   return null;
 }
 

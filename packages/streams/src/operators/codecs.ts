@@ -61,7 +61,10 @@ function schemaValues(serde: AnySerde): Codec {
           "Pass a serde that does not use the schema registry.",
       );
     },
-    decode: (text) => deserialize(serializeWith(serde, jsonValues.decode(text))),
+    decode(text) {
+      const fields = jsonValues.decode(text);
+      return deserialize(serde.serializeStored?.(fields) ?? serializeWith(serde, fields));
+    },
   };
 }
 

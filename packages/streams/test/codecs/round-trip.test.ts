@@ -2,9 +2,11 @@ import { deepStrictEqual } from "node:assert";
 import { runInNewContext } from "node:vm";
 import { bytes, json, string } from "@sordini/client";
 import { avro } from "@sordini/client/avro";
+import { jsonSchema } from "@sordini/client/json-schema";
 import { protobuf } from "@sordini/client/protobuf";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { z } from "zod";
 import {
   type AnySerde,
   bufferOf,
@@ -152,4 +154,18 @@ test("a decimal that 1.0.0-rc.2 has stored as bytes is read as a string", () => 
     "keys as Avro bytes",
     "0407cf",
   ]);
+});
+
+test.each<[string, (name: string) => unknown]>([
+  [
+    "Avro",
+    (name) => avro({ type: "record", name: "U", fields: [{ name, type: "int", default: 0 }] }),
+  ],
+  ["Protobuf", (name) => protobuf(`syntax = "proto3"; message U { int32 ${name} = 1; }`)],
+  ["JSON Schema", (name) => jsonSchema(z.object({ [name]: z.number().default(0) }))],
+])("%s reads a stored entry after a field's spelling has changed", (_name, serdeWith) => {
+  const entry = valueCodecOf(serdeWith("userID") as AnySerde).encode({ userID: 7 });
+  const codec = valueCodecOf(serdeWith("userId") as AnySerde);
+  expect(codec.decode(entry)).toMatchObject({ userId: 0 });
+  expect(() => codec.encode({ userID: 7 })).toThrow("must be set as userId");
 });
