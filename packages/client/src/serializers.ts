@@ -157,8 +157,11 @@ function toValidatedJson(schema: StandardSchema, value: unknown, undeclared: Und
   const declared = withoutFields(schema, { input, output }, fields);
   if (undeclared === "refuse") refuseChangedKey(declared.removed);
   if (declared.isOutputSame) return encode(schema, declared.value, output);
-  const sent = outputOf(validate(schema, declared.value), roundTripProblem);
-  return encode(schema, declared.value, sent);
+  const result = validate(schema, declared.value);
+  if (result.issues === undefined) return encode(schema, declared.value, result.value);
+  // The schema may accept a default only as JSON, such as a Date that it parses from a string.
+  const received = outputOf(read(schema, stringifyWithBigints(declared.value)), roundTripProblem);
+  return encode(schema, declared.value, isArkType(schema) ? received : output);
 }
 
 const roundTripProblem = "the value would not match its schema after a JSON round trip";

@@ -82,8 +82,8 @@ function resolved(lazy: Lazy): Shape {
 }
 
 function toShape<Node>(structure: Structure<Node>, shapeOf: (schema: Node) => Shape): Shape {
-  const { branch, preprocessed, properties, items, rest, restFor, isOpen = false } = structure;
-  const inner = branch ? (value: unknown) => [branch(value)] : structure.inner;
+  const { preprocessed, properties, items, rest, restFor, isOpen = false } = structure;
+  const inner = structure.accepting ?? structure.inner;
   const listed = new Map<string | number, Lazy>();
   for (const [step, schema] of [...Object.entries(properties ?? {}), ...(items ?? []).entries()]) {
     listed.set(step, lazyShape(schema, shapeOf));

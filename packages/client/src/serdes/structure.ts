@@ -11,6 +11,11 @@ export interface Structure<Node = StandardSchema> {
   readonly inner?: ((value: unknown) => readonly Child<Node>[]) | undefined;
   /** Returns the option of a union that receives the value. */
   readonly branch?: ((value: unknown) => Child<Node>) | undefined;
+  /**
+   * Returns all options of a union that accept the value. Each of them declares its fields, so that
+   * the order of `{ id } | { id, name }` does not keep the name from being stored.
+   */
+  readonly accepting?: ((value: unknown) => readonly Child<Node>[]) | undefined;
   /** A schema that receives what a function makes of the value. That function may throw. */
   readonly preprocessed?: { readonly by: (value: unknown) => unknown; readonly next: Node };
   readonly properties?: Readonly<Record<string, Node>> | undefined;
@@ -77,8 +82,11 @@ function always(...schemas: Child[]): Structure["inner"] {
   return schemas.some(Boolean) ? () => schemas : undefined;
 }
 
-function firstAccepting(options: readonly StandardSchema[]): Structure["branch"] {
-  return (value) => options.find((option) => outputFor(option, value) !== null);
+function unionOf(options: readonly StandardSchema[]): Structure {
+  return {
+    branch: (value) => options.find((option) => outputFor(option, value) !== null),
+    accepting: (value) => options.filter((option) => outputFor(option, value) !== null),
+  };
 }
 
 function preprocessedBy(first: StandardSchema, next: StandardSchema): Structure {
@@ -88,7 +96,11 @@ function preprocessedBy(first: StandardSchema, next: StandardSchema): Structure 
 function zodStructure({ _zod }: ZodSchema): Structure {
   const { def } = _zod;
   const { innerType } = def;
-  if (def.type === "union") return { branch: (value) => branchOf(def, value) };
+  if (def.type === "union") {
+    const branch = (value: unknown) => branchOf(def, value);
+    if (def.discriminator !== undefined) return { branch, accepting: (value) => [branch(value)] };
+    return { ...unionOf(def.options ?? []), branch };
+  }
   if (def.type === "intersection") return { inner: always(def.left, def.right) };
   if (def.in && def.out && takesAnything(def.in)) return preprocessedBy(def.in, def.out);
   if ("defaultValue" in def && innerType) {
@@ -147,7 +159,7 @@ function zod3Structure(def: Zod3Definition): Structure {
   }
   if (typeName === "ZodArray") return { rest: def.type };
   if (typeName === "ZodIntersection") return { inner: always(def.left, def.right) };
-  if (options !== undefined) return { branch: firstAccepting(options) };
+  if (options !== undefined) return unionOf(options);
   const catchall = typeNameOf(def.catchall) === "ZodNever" ? undefined : def.catchall;
   return {
     inner: always(innerType ?? def.schema ?? def.in ?? def.type ?? def.getter?.()),
@@ -177,7 +189,7 @@ function valibotStructure(schema: ValibotSchema): Structure {
   const { type, wrapped, options = [], getter } = schema;
   if (wrapped !== undefined) return valibotWrapper(schema, wrapped);
   if (type === "intersect") return { inner: always(...options) };
-  if (type === "union" || type === "variant") return { branch: firstAccepting(options) };
+  if (type === "union" || type === "variant") return unionOf(options);
   if (type === "any" || type === "unknown") return valibotPreprocess(schema.pipe ?? []);
   if (getter !== undefined) return { inner: (value) => [getter(value)] };
   return {

@@ -249,6 +249,29 @@ test("every option of an ArkType union that accepts a value declares its fields"
   expect(stored(json(ArkUser.or({ n: "number" })), { n: 1, ...row })).toBe('{"n":1,"id":"1"}');
 });
 
+test.each<[StandardSchema]>([
+  [User.or(User.extend({ n: z.number() }))],
+  [User3.or(User3.extend({ n: z3.number() }))],
+  [v.union([ValibotUser, v.object({ id: v.string(), n: v.number() })])],
+])("a field that only a later option of a union declares is stored (%#)", (schema) => {
+  expect(stored(json(schema), { n: 1, ...row })).toBe('{"n":1,"id":"1"}');
+  expect(storedKey(json(schema), { n: 1, id: "1" })).toBe('{"n":1,"id":"1"}');
+});
+
+test("a union may declare two spellings of a field", () => {
+  const schema = z.object({ userId: z.string().optional() }).or(z.object({ user_id: z.string() }));
+  expect(stored(json(schema), { user_id: "1" })).toBe('{"user_id":"1"}');
+});
+
+const parsedDate = z.string().transform((text) => new Date(text));
+
+test.each<[StandardSchema]>([
+  [User.extend({ at: parsedDate.default(() => new Date(0)) })],
+  [ArkUser.and({ at: "string.date.parse = '1970-01-01'" })],
+])("a wide row gets a default that its schema accepts only as JSON (%#)", (schema) => {
+  expect(stored(json(schema), row)).toBe(stored(json(schema), user));
+});
+
 test("a Valibot tuple does not store the items that it ignores", () => {
   expect(stored(json(v.tuple([v.string()])), ["1", "secret", "secret"])).toBe('["1"]');
 });
