@@ -1,3 +1,4 @@
+import { FetchedBatch } from "../consumer/record.ts";
 import { invalid } from "../options.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import type { Work } from "./ownership.ts";
@@ -70,11 +71,13 @@ async function* deliver<Item extends TopicPartition>(
       }
       const work = ownership.open(span);
       ownership.input.onDelivered(span.offset, span.nextOffset);
+      if (next.value instanceof FetchedBatch) ownership.input.batch = next.value;
       activeWork.begin(work);
       try {
         yield next.value;
         ownership.finish(work);
       } finally {
+        ownership.input.batch = null;
         activeWork.end(work);
       }
     }

@@ -13,6 +13,11 @@ interface Owner extends TopicPartition {
   readonly openCount: number;
 }
 
+/** An iterator over a batch. Its position is the offset after its latest record. */
+interface Cursor {
+  readonly position: number;
+}
+
 /** The records of one partition that a loop has received, and that no commit covers yet. */
 export class LoopInput {
   readonly owner: Owner;
@@ -23,6 +28,8 @@ export class LoopInput {
   round = -1;
   /** The value of `deliveries` after the latest delivery. */
   deliveredAt = 0;
+  /** The batch that the loop's body is processing. */
+  batch: { readonly cursor: Cursor | null } | null = null;
 
   constructor(owner: Owner) {
     this.owner = owner;
@@ -55,6 +62,8 @@ interface Gap extends Pick<LoopInput, "from" | "to" | "round"> {
    * collected for the transaction or filtered out, which the SDK cannot tell apart.
    */
   readonly isCertain: boolean;
+  /** The iterator that was reading a batch at the abort, and its position then. */
+  readonly inBatch: { readonly cursor: Cursor; readonly position: number } | null;
 }
 
 /**
@@ -91,7 +100,9 @@ export class AbortedInput {
       const { owner, from, to, round, deliveredAt } = input;
       const isCertain = deliveredAt >= beganAt || owner.openCount > 0;
       if (this.#gaps.has(input) || (!isCertain && round !== owner.round)) continue;
-      this.#gaps.set(input, { abort, from, to, round, isCertain });
+      const cursor = input.batch?.cursor ?? null;
+      const inBatch = cursor && { cursor, position: cursor.position };
+      this.#gaps.set(input, { abort, from, to, round, isCertain, inBatch });
     }
   }
 
@@ -105,19 +116,26 @@ export class AbortedInput {
   /** A retry has only input from before the abort. With later input, the loop has moved on. */
   #throwIfSkipping(sent: ReadonlyMap<LoopInput, number>): void {
     this.#dropResolved();
-    for (const { owner, gap } of this.#passedBy(sent)) {
+    for (const { owner, gap, sentOffset } of this.#passedBy(sent)) {
       const { at, ends } = gap.abort;
       const hasMovedOn = [...sent].some(
         ([input, offset]) => input.deliveredAt > at && offset > (ends.get(input) ?? input.from),
       );
       if (hasMovedOn) throw skippedError(owner, gap);
+      // A retry of a whole batch reads it with a new iterator, so this one stays where it was.
+      const { from, inBatch } = gap;
+      if (inBatch === null || inBatch.position <= from) continue;
+      if (Math.min(inBatch.cursor.position, sentOffset) > inBatch.position) {
+        throw skippedError(owner, { from, to: inBatch.position });
+      }
     }
   }
 
   #passedBy(sent: ReadonlyMap<LoopInput, number>) {
-    return [...this.#gaps].flatMap(([input, gap]) =>
-      (sent.get(input) ?? -1) > gap.from ? [{ owner: input.owner, gap }] : [],
-    );
+    return [...this.#gaps].flatMap(([input, gap]) => {
+      const sentOffset = sent.get(input) ?? -1;
+      return sentOffset > gap.from ? [{ owner: input.owner, gap, sentOffset }] : [];
+    });
   }
 
   /**
@@ -146,11 +164,14 @@ export interface InputGuard {
   onAborted(): void;
 }
 
-function skippedError({ topic, partition }: TopicPartition, { from, to }: Gap): SordiniError {
+function skippedError(
+  { topic, partition }: TopicPartition,
+  { from, to }: Pick<Gap, "from" | "to">,
+): SordiniError {
   const message =
     "These offsets would skip the input of an aborted transaction, because the loop has moved on " +
     `without a seek. To read offsets ${from} to ${to - 1} again, call consumer.seek({ topic: ` +
     `"${topic}", partition: ${partition}, to: ${from} }) after the abort. To skip them on ` +
-    `purpose, seek to ${to} instead.`;
+    `purpose, seek to ${to} instead. After a seek, read no more of the current batch.`;
   return new SordiniError("INVALID_REQUEST", message, { topic, partition });
 }

@@ -5,13 +5,12 @@ import { type GroupFixture, type Order, orders, ordersPartition, withCluster } f
 
 const refusal = "would skip the input of an aborted transaction";
 
-/** A loop over `orders` whose steps the test takes one at a time. */
-async function startLoop(fixture: GroupFixture) {
+/** A consumer and a producer, with transactions that the test commits or aborts. */
+async function startCopier(fixture: GroupFixture) {
   await fixture.create("copies");
   const sdk = createSdk(fixture.small.cluster, fixture.small.cluster.newClient());
   const consumer = sdk.consumer({ group: "billing", autoCommitMs: false });
   const producer = sdk.producer({ transactionalId: "copier" });
-  const records = consumer.subscribe(orders);
   const begin = async (): Promise<Transaction> => {
     const tx = await producer.transaction();
     await tx.send("copies", { value: "copy" });
@@ -21,13 +20,6 @@ async function startLoop(fixture: GroupFixture) {
     consumer,
     producer,
     begin,
-    /** Sends a record to the next partition in turn, and lets the loop move on to it. */
-    async next(): Promise<Order> {
-      await fixture.send(1);
-      return (await records.next()).value as Order;
-    },
-    /** Lets the loop move on to a record that was sent before. */
-    again: async () => (await records.next()).value as Order,
     abort: async () => (await begin()).abort(),
     /** Commits a transaction, with one call of `sendOffsets` for each record. */
     async commit(...inputs: readonly Order[]): Promise<void> {
@@ -36,6 +28,30 @@ async function startLoop(fixture: GroupFixture) {
       await tx.commit();
     },
   };
+}
+
+/** A loop over `orders` whose steps the test takes one at a time. */
+async function startLoop(fixture: GroupFixture) {
+  const copier = await startCopier(fixture);
+  const records = copier.consumer.subscribe(orders);
+  return {
+    ...copier,
+    /** Sends a record to the next partition in turn, and lets the loop move on to it. */
+    async next(): Promise<Order> {
+      await fixture.send(1);
+      return (await records.next()).value as Order;
+    },
+    /** Lets the loop move on to a record that was sent before. */
+    again: async () => (await records.next()).value as Order,
+  };
+}
+
+/** A loop over batches that has received one with three records. */
+async function startBatchLoop(fixture: GroupFixture) {
+  const copier = await startCopier(fixture);
+  await fixture.send(3);
+  const { value } = await copier.consumer.batches(orders).next();
+  return { ...copier, batch: value as Iterable<Order> };
 }
 
 function after({ topic, partition, offset }: Order): OffsetToCommit {
@@ -153,5 +169,34 @@ test(
     await loop.commit(first);
     await loop.commit(...collected);
     expect(await fixture.committed()).toEqual([2, 2]);
+  }),
+);
+
+test(
+  "a loop over a batch may not move on to the next record after an abort",
+  withCluster(1, async (fixture) => {
+    const loop = await startBatchLoop(fixture);
+    let last: Order | undefined;
+    for (const record of loop.batch) {
+      if (record.offset === 0) await loop.commit(record);
+      else if (record.offset === 1) await loop.abort();
+      else last = record;
+    }
+    await expect(loop.commit(last!)).rejects.toThrow(/to: 1 }\).* skip .* to 2 /);
+    expect(await fixture.committed()).toEqual([1]);
+  }),
+);
+
+test(
+  "a loop over a batch may retry a record, or the whole batch",
+  withCluster(1, async (fixture) => {
+    const loop = await startBatchLoop(fixture);
+    for (const record of loop.batch) {
+      await loop.abort();
+      if (record.offset === 1) break;
+      await loop.commit(record);
+    }
+    await loop.commit(...loop.batch);
+    expect(await fixture.committed()).toEqual([3]);
   }),
 );
