@@ -76,8 +76,9 @@ export interface Task {
   /**
    * Sets whether all of the topic's current records have been appended. While that is false, an
    * empty queue blocks the other topics, because its next record may be the oldest (KIP-695).
+   * The records from `lastStableOffset` on cannot be fetched until an open transaction has ended.
    */
-  setAtEnd(topic: string, isAtEnd: boolean): void;
+  setAtEnd(topic: string, isAtEnd: boolean, lastStableOffset?: number): void;
   /** Returns the size of the topic's queued batches. */
   queuedBytes(topic: string): number;
   /**

@@ -152,7 +152,8 @@ export class ActiveTask {
     this.#task.append(batch.topic, batch);
   }
 
-  onProgress({ topic, position, isAtEnd, compactedEnd }: PartitionProgress): void {
+  onProgress(progress: PartitionProgress): void {
+    const { topic, position, isAtEnd, lastStableOffset, compactedEnd } = progress;
     const input = this.#inputAt(topic, position);
     if (position > input.nextOffset || compactedEnd !== undefined) {
       input.nextOffset = position;
@@ -164,7 +165,7 @@ export class ActiveTask {
         [Symbol.iterator]: noRecords,
       });
     }
-    this.#task.setAtEnd(topic, isAtEnd);
+    this.#task.setAtEnd(topic, isAtEnd, lastStableOffset);
   }
 
   /** Stops fetching a topic until half of its queue is processed. The other inputs continue. */

@@ -26,6 +26,8 @@ export interface Head {
 export class Input {
   readonly source: SourceNode;
   isAtEnd = false;
+  /** As the leader has last reported it, or -1. */
+  lastStableOffset = -1;
   /** False for a table that is loaded by its offsets, whatever the times of its records. */
   isReadInTimeOrder = true;
   /** The offset after the last batch that was appended. */
@@ -77,12 +79,13 @@ export class Input {
 
   /**
    * Returns up to `count` records after the head, which `peek` has returned. Returns null if some
-   * of them have yet to be fetched.
+   * of them have yet to be fetched. It waits for no open transaction, which may last minutes.
    */
   lookAhead(count: number): readonly Head[] | null {
+    const hasAllReadable = this.isAtEnd || this.receivedOffset === this.lastStableOffset;
     while (this.#following.length < count) {
       const next = this.#readNext();
-      if (next === null) return this.isAtEnd ? this.#following : null;
+      if (next === null) return hasAllReadable ? this.#following : null;
       this.#following.push(next);
     }
     return this.#following;

@@ -104,8 +104,10 @@ class StagedTask implements Task {
     required(this.#inputs, topic).append(batch);
   }
 
-  setAtEnd(topic: string, isAtEnd: boolean): void {
-    required(this.#inputs, topic).isAtEnd = isAtEnd;
+  setAtEnd(topic: string, isAtEnd: boolean, lastStableOffset = -1): void {
+    const input = required(this.#inputs, topic);
+    input.isAtEnd = isAtEnd;
+    input.lastStableOffset = lastStableOffset;
   }
 
   queuedBytes(topic: string): number {

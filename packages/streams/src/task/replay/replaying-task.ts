@@ -114,8 +114,8 @@ export class ReplayingTask implements Omit<Task, "checkpoint"> {
     if (!this.#seeks.has(topic)) this.#task.append(topic, batch);
   }
 
-  setAtEnd(topic: string, isAtEnd: boolean): void {
-    if (!this.#seeks.has(topic)) this.#task.setAtEnd(topic, isAtEnd);
+  setAtEnd(topic: string, isAtEnd: boolean, lastStableOffset?: number): void {
+    if (!this.#seeks.has(topic)) this.#task.setAtEnd(topic, isAtEnd, lastStableOffset);
   }
 
   queuedBytes(topic: string): number {
