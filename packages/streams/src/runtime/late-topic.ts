@@ -1,5 +1,5 @@
 import { abortable, within } from "@sordini/base";
-import { type ClientApi, SordiniError } from "@sordini/client";
+import { type Admin, type ClientApi, type ConfigEntry, SordiniError } from "@sordini/client";
 import { lateTopicOf, statusTopicOf } from "@sordini/model/internal-topics";
 import { createTopics, describeSettings, ignoreMissingTopic } from "../admin/cluster.ts";
 import { settingsOf } from "../admin/topic-settings.ts";
@@ -100,7 +100,7 @@ export class LateTopic implements LateTarget {
     this.#checkedAtMs = clock.monotonicMs();
   }
 
-  /** Creates the topic if it is missing, reads its limits, and waits until it has a leader. */
+  /** Creates the topic if it is missing, reads its limits, and checks that it accepts writes. */
   async #check(): Promise<void> {
     const { client, replicationFactor } = this.#options;
     const { name } = this;
@@ -116,5 +116,23 @@ export class LateTopic implements LateTarget {
     const entries = described?.[0]?.entries ?? (await describeSettings(client, name));
     this.#limit.configure(Object.fromEntries(entries.map(({ key, value }) => [key, value])));
     this.#limit.expire();
+    if (!(await lacksReplicas(admin, name, entries))) return;
+    // If the whole cluster lacks replicas, the commit waits anyway, and should keep its records.
+    const status = statusTopicOf(this.#context.app);
+    if (await lacksReplicas(admin, status, await describeSettings(client, status))) return;
+    throw new Error(`Topic "${name}" has fewer in-sync replicas than min.insync.replicas`);
   }
+}
+
+/** Whether a write would wait for minutes, because a partition has too few in-sync replicas. */
+async function lacksReplicas(
+  admin: Admin,
+  name: string,
+  settings: readonly ConfigEntry[],
+): Promise<boolean> {
+  const inSyncMin = Number(settings.find(({ key }) => key === "min.insync.replicas")?.value ?? 1);
+  const topics = await admin.describeTopics([name]);
+  return topics
+    .flatMap(({ partitions }) => partitions)
+    .some(({ isr, replicas }) => isr.length < Math.min(inSyncMin, replicas.length));
 }

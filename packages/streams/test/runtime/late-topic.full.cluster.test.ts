@@ -65,3 +65,30 @@ test("a late record that is too large costs no other record", async () => {
   expect(await app.kept()).toEqual(["first", "second"]);
   expect(app.losses()).toMatchObject([{ count: 1, err: { code: "MESSAGE_TOO_LARGE" } }]);
 });
+
+test("a late topic with too few in-sync replicas does not hold up the results", async () => {
+  await using three = await startCluster({ brokers: 3 });
+  await using own = new Client({ bootstrap: three.bootstrap });
+  const { app, sales, late, saleAt } = minuteCount("strict");
+  const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
+  const replicated = { partitions: 1, replicationFactor: 3 };
+  await own.admin().createTopics([
+    { ...replicated, name: sales.name },
+    { ...replicated, name: late.name, config: { "min.insync.replicas": "3" } },
+  ]);
+  const options = { stateDir: stateDirectory(), replicationFactor: 3, logger };
+  await using running = await app.start(own, options);
+  await own.producer().send(sales, saleAt(5, "punctual"));
+  await until(() => running.counts.processed === 1);
+  await three.nodes[2]?.kill();
+  await until(async () => {
+    const [topic] = await own.admin().describeTopics([late.name]);
+    return topic?.partitions[0]?.isr.length === 2;
+  });
+  await own.producer().send(sales, saleAt(1, "delayed"));
+  await until(() => running.counts.processed === 2);
+  expect(logger.warn).toHaveBeenCalledWith(
+    expect.objectContaining({ topic: late.name, count: 1 }),
+    "A streams app cannot keep late records",
+  );
+});
