@@ -5,7 +5,12 @@ import type { Work } from "./ownership.ts";
 import type { Membership } from "./membership.ts";
 import { isCalledByStream } from "./stream-readers.ts";
 
-type SpanOf<Item> = (item: Item) => Pick<Work, "offset" | "nextOffset">;
+interface Span extends Pick<Work, "offset" | "nextOffset"> {
+  /** Whether the item counts as finished without being delivered. */
+  readonly isPassedOver?: boolean;
+}
+
+type SpanOf<Item> = (item: Item) => Span;
 
 /**
  * Wraps an iterator of records or batches for a group member's `for await` loop. An item counts as
@@ -70,6 +75,10 @@ async function* deliver<Item extends TopicPartition>(
         continue;
       }
       const work = ownership.open(span);
+      if (span.isPassedOver === true) {
+        ownership.finish(work);
+        continue;
+      }
       ownership.input.onDelivered(span.offset, span.nextOffset);
       if (next.value instanceof FetchedBatch) ownership.input.batch = next.value;
       activeWork.begin(work);

@@ -83,6 +83,7 @@ test("only the group that failed gets a copy, and the others commit past it", as
     seen.push(...records.map(({ value }) => value));
   });
   for await (const batch of open("batches").batches(topic)) {
+    expect([...batch]).not.toEqual([]);
     for (const { value } of batch) seen.push(value);
   }
   expect(seen).toEqual(Array.from({ length: 5 }, () => ["ok", "bad"]).flat());
