@@ -456,4 +456,11 @@ describe("a Nest payload with the fields of a message", () => {
     const message = toTypedMessage({ name: "t", value: serde }, { key: "a", value });
     expect(message).toMatchObject({ key: "a", value });
   });
+
+  test.each<[AnySerde, object]>([
+    [json(z.object({ key: z.string(), n: z.number().optional() })), { key: "a", value: { n: "" } }],
+    [json(z.object({ value: z.number() })), { key: "a", value: 5 }],
+  ])("is not a value that would lose its key or value (%#)", (value, data) => {
+    expect(toTypedMessage({ name: "t", value }, data)).toMatchObject(data);
+  });
 });

@@ -54,10 +54,21 @@ function isValueOf(given: Serde<never, unknown> | undefined, data: Sides): boole
   }
   const kept = fieldsAfterRoundTrip(serde, data);
   if (kept === null) return false;
+  // A message with an invalid value must fail, even if the schema accepts the rest of it.
+  const sides = ["key", "value"] as const;
+  if (sides.some((side) => !kept.includes(side) && isLeftOut(serde, data, side))) return false;
   if (fieldsAfterRoundTrip(serde, {}) === null) return inner === null;
   // A loose schema keeps any field, so it does not show that these fields are declared.
   const isLoose = fieldsAfterRoundTrip(serde, { [probeField]: 0 })?.includes(probeField) === true;
   return !isLoose && Object.keys(data).every((field) => kept.includes(field));
+}
+
+/** Returns whether a valid payload has a field on which its bytes do not depend. */
+function isLeftOut(serde: Serde<never, unknown>, data: Sides, side: keyof Sides): boolean {
+  const { [side]: given, ...others } = data;
+  if (given === undefined || fieldsAfterRoundTrip(serde, others) === null) return false;
+  const bytesOf = (value: Sides) => Buffer.from(serde.serialize(value as never));
+  return bytesOf(data).equals(bytesOf(others));
 }
 
 const probeField = "sordini.probe";
