@@ -1,4 +1,5 @@
 import { EventEmitter } from "node:events";
+import { readsEveryCopy } from "@sordini/model";
 import { describe, expect, test } from "vitest";
 import { Recorder, runIn } from "../support/console.ts";
 import { FakeClient, type FakeParts } from "../support/fake-client.ts";
@@ -23,6 +24,7 @@ describe("sordini consume", () => {
     const { stdout, stderr, exitCode, consumerOptions, sources } = await consume([]);
     expect([stdout, stderr, exitCode]).toEqual(["a\nb\nc\n", "", 0]);
     expect(consumerOptions).toEqual({
+      ...readsEveryCopy,
       from: "earliest",
       isolation: "read_committed",
       stopAtEnd: false,
@@ -52,6 +54,7 @@ describe("sordini consume", () => {
     const { consumerOptions, sources } = await consume(options);
     const timestampMs = Date.parse("2026-11-01T11:00:00Z");
     expect(consumerOptions).toEqual({
+      ...readsEveryCopy,
       from: { timestampMs },
       isolation: "read_committed",
       stopAtEnd: true,

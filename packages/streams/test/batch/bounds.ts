@@ -40,4 +40,5 @@ export const otherBounds = {
     "topicNameLengthMax",
   ],
   "It limits only a query's search for misplaced keys.": ["seenKeysMax"],
+  "It only ends the choice of a rule, and the other keys stay pinned.": ["votesMax"],
 };
