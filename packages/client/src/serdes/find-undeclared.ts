@@ -8,9 +8,10 @@ import {
 } from "@sordini/schemas/spelling";
 import { SerializationError } from "../errors.ts";
 import { depthMax, hasToJson, isRecord, storedFormOf } from "../json-text.ts";
+import { copyWith, type Path } from "./edited-copy.ts";
 import type { Child, Structure } from "./structure.ts";
+import { unusedFields } from "./unused-fields.ts";
 
-export type Path = readonly (string | number)[];
 type Properties = Readonly<Record<string | number, unknown>>;
 
 export interface UndeclaredField {
@@ -189,7 +190,10 @@ function intendedName(
   return undefined;
 }
 
-/** Finds the undeclared fields of a function's result, and then the input's fields of that name. */
+/**
+ * Finds the undeclared fields of a function's result, and then the input's fields of that name.
+ * The input's other fields are undeclared if the declared part of the result does not need them.
+ */
 function visitPreprocessed(
   { by, next }: NonNullable<Shape["preprocessed"]>,
   value: unknown,
@@ -205,6 +209,15 @@ function visitPreprocessed(
   for (const { path, intended } of searchIn(resolved(next), result)) {
     const own = pathInInput(value, path);
     if (own !== null) search.found.push({ path: [...search.path, ...own], intended });
+  }
+  if (result === undefined || result === value) return;
+  const declaredPartOf = (input: unknown): unknown => {
+    const whole = by(input);
+    const paths = searchIn(resolved(next), whole).map(({ path }) => path);
+    return paths.length === 0 ? whole : copyWith(whole, { paths, by: null });
+  };
+  for (const path of unusedFields({ value, result }, declaredPartOf)) {
+    search.found.push({ path: [...search.path, ...path], intended: undefined });
   }
 }
 

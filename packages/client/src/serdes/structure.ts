@@ -258,7 +258,15 @@ function arkStructure(node: ArkNode): Structure {
     const declaring = later.filter(
       (stage) => stage.kind !== undefined && Object.keys(structureOf(stage)).length > 0,
     );
-    return first?.kind === undefined ? {} : { inner: always(first, ...declaring) };
+    if (first?.kind === undefined) return {};
+    const [next] = declaring;
+    const changes = next === undefined ? [] : later.slice(0, later.indexOf(next));
+    if (next && changes.length > 0 && Object.keys(structureOf(first)).length === 0) {
+      const steps = changes as unknown as readonly ((value: unknown) => unknown)[];
+      const by = (value: unknown) => steps.reduce((each, step) => step(each), value);
+      return { preprocessed: { by, next } };
+    }
+    return { inner: always(first, ...declaring) };
   }
   return structure === undefined ? {} : arkMembers(structure.inner);
 }

@@ -2,10 +2,10 @@
 // remove the undeclared fields from that input itself, and must not change what readers get.
 import { quoted } from "@sordini/base";
 import { SerializationError } from "../errors.ts";
-import { findDifference, hasSameContent, hasToJson, storedFormOf } from "../json-text.ts";
+import { findDifference, hasSameContent } from "../json-text.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
+import { copyWith, type Path } from "./edited-copy.ts";
 import {
-  type Path,
   refuseMisspelled,
   type UndeclaredField,
   type UndeclaredFinder,
@@ -69,7 +69,10 @@ export function withoutFields(
   { input, output }: Validated,
   fields: readonly UndeclaredField[],
 ): Declared {
-  const without = (removed: readonly UndeclaredField[]) => copyWithout(input, fields, removed);
+  const without = (removed: readonly UndeclaredField[]) => {
+    const copied = removed === fields ? [] : fields.map(({ path }) => path);
+    return copyWith(input, { paths: removed.map(({ path }) => path), by: null, copied });
+  };
   const declared = without(fields);
   if (hasOutput(schema, { input: declared, output })) {
     return { value: declared, removed: fields, isOutputSame: !isArkType(schema) };
@@ -116,50 +119,4 @@ function hasOutput(schema: StandardSchema, { input, output }: Validated): boolea
 
 function partAt(value: unknown, path: Path): unknown {
   return path.reduce((parent, step) => (parent as Properties | null)?.[step], value);
-}
-
-/** What happens to the members of an object: null removes one. Any others stay as they are. */
-type Edits = Map<string | number, Edits | null>;
-
-/** Copies the objects that contain any of `fields` as JSON sees them, without `removed`. */
-function copyWithout(
-  value: unknown,
-  fields: readonly UndeclaredField[],
-  removed: readonly UndeclaredField[],
-): unknown {
-  const root: Edits = new Map();
-  const parentOf = (path: Path): Edits => {
-    let parent = root;
-    for (const step of path.slice(0, -1)) {
-      const child: Edits = parent.get(step) ?? new Map();
-      parent.set(step, child);
-      parent = child;
-    }
-    return parent;
-  };
-  if (removed !== fields) for (const { path } of fields) parentOf(path);
-  for (const { path } of removed) parentOf(path).set(path.at(-1) as string | number, null);
-  return edited(value, root);
-}
-
-function edited(value: unknown, edits: Edits | undefined): unknown {
-  if (edits === undefined) return value;
-  const source = hasToJson(value) ? storedFormOf(value) : value;
-  if (Array.isArray(source)) {
-    // An undeclared item follows the last one of a tuple, so no other item moves.
-    return source.flatMap((item, index) => {
-      const inner = edits.get(index);
-      return inner === null ? [] : [edited(item, inner)];
-    });
-  }
-  let copy: Properties = {};
-  for (const name of Object.keys(source as object)) {
-    const inner = edits.get(name);
-    if (inner === null) continue;
-    const member = edited((source as Properties)[name], inner);
-    // An assignment to this name would change the prototype.
-    if (name === "__proto__") copy = { ...copy, [name]: member };
-    else copy[name] = member;
-  }
-  return copy;
 }
