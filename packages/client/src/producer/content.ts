@@ -51,6 +51,7 @@ const recordFields = ["key", "value", "headers", "timestampMs", "partition"];
 function checkOtherField(record: object, field: string, topic: string): void {
   const isIdentity = ["topic", "offset", "id", "tickMs"].includes(field);
   if (isIdentity && "topic" in record && "offset" in record) return;
+  if (isIdentity && consumedOriginOf(record) !== undefined) return;
   if (!Object.hasOwn(record, field)) return;
   const suggestion = suggestOption(field, recordFields);
   const hint = suggestion === undefined ? "" : ` (did you mean ${suggestion}?)`;

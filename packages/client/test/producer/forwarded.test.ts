@@ -56,6 +56,8 @@ test.each(Object.entries(ways))(
     expect(await send("same", withHeaders)).toBe(partitionOfKey(newKey, 4));
     expect(await send("larger", record)).toBe(partitionOfKey("k", 64));
     expect(await send("smaller", record)).toBe(0);
+    const { offset: _offset, ...rest } = record;
+    expect(await send("same", { ...rest, key: newKey })).toBe(partitionOfKey(newKey, 4));
 
     expect(await send("same", record)).toBe(own);
     expect(await send("source", { ...record, key: "k", value: "other" })).toBe(own);
