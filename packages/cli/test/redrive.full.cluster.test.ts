@@ -127,7 +127,7 @@ test("understands Kafka Connect and Spring, and skips records without an origin"
   ]);
   expect((await run("topic redrive orders-dlq --allow orders")).stdout).toBe(
     "sent 2 dead letters to orders for all groups\n" +
-      "skipped 4 records whose headers name no origin, or an internal topic\n",
+      "skipped 4 records whose headers name no origin, or an internal or skipped topic\n",
   );
   expect(await read("orders")).toEqual(["1 v0 own", "2 v1"]);
 });
@@ -154,9 +154,48 @@ test("the advice on a forged letter skips only that letter", async () => {
     origins.map((name) => ({ "sordini.dead-letter.topic": name })),
   );
   const { stderr } = await run("topic redrive mixed --allow bills");
-  await run(/run: sordini (.* 1)/.exec(stderr)?.[1] ?? "");
-  await run("topic redrive mixed --allow bills");
+  await run(`topic redrive mixed --allow bills ${/--skip \S+/.exec(stderr)?.[0]}`);
   expect((await read("bills")).map((line) => line.slice(2)).sort()).toEqual(["v0", "v2"]);
+});
+
+test("the advice on a compacted topic skips only its letters, in a first redrive", async () => {
+  await create("notes", "both");
+  const config = { "cleanup.policy": "compact" };
+  await client.admin().createTopics([{ name: "users", partitions: 1, config }]);
+  await send(
+    "both",
+    ["notes", "users", "notes", "users"].map((name) => ({ "sordini.dead-letter.topic": name })),
+  );
+  const line = "topic redrive both --allow notes --allow users";
+  const { stderr } = await run(line);
+  const { stdout } = await run(`${line} ${/--skip \S+/.exec(stderr)?.[0]}`);
+  expect(stdout).toMatch(/sent 2 dead letters to notes .*\nskipped 2 records/);
+  expect((await read("notes")).map((each) => each.slice(2)).sort()).toEqual(["v0", "v2"]);
+  expect(await read("users")).toEqual([]);
+});
+
+test("the advice for a renamed group sends it the letters of this redrive only", async () => {
+  await create("pay", "pay-failed");
+  const options = { from: "earliest", stopAtEnd: true } as const;
+  const fail = () => Promise.reject(new NonRetriableError("no"));
+  const redriveAfterFailure = async (value: string) => {
+    await client.producer().send("pay", { value, partition: 0 });
+    await using consumer = client.consumer({ ...options, group: "v1" });
+    await consumer.run("pay", fail, { deadLetter: "pay-failed", onError() {} });
+    await run("group reset v2 --create --topic pay --to latest");
+    return await run("topic redrive pay-failed --allow pay --yes");
+  };
+  await redriveAfterFailure("old");
+  await run("group reset v1 --to latest");
+  const { stderr } = await redriveAfterFailure("new");
+  for (const [, line = ""] of stderr.matchAll(/^ +sordini (.*)$/gm)) {
+    expect((await run(line)).exitCode).toBe(0);
+  }
+  await read("pay");
+  const seen: string[] = [];
+  await using renamed = client.consumer({ ...options, group: "v2" });
+  await renamed.run("pay", ({ value }) => void seen.push(Buffer.from(value ?? []).toString()));
+  expect(seen).toEqual(["new"]);
 });
 
 test("continues after an early end and after an abort, without a duplicate", async () => {

@@ -1,5 +1,11 @@
 import type { Command } from "commander";
-import { type ClientApi, planRedrive, redrive, type RedriveSummary } from "@sordini/client";
+import {
+  type ClientApi,
+  type ConsumedRecord,
+  planRedrive,
+  redrive,
+  type RedriveSummary,
+} from "@sordini/client";
 import { countsByRecipient, findIdleGroups } from "@sordini/client/internal";
 import { collected } from "../arguments/parsers.ts";
 import { adminCommand, withClient } from "../command.ts";
@@ -13,6 +19,7 @@ import { interruptible } from "../waiting/signals.ts";
 interface Options {
   readonly to?: string;
   readonly allow?: readonly string[];
+  readonly skip?: readonly string[];
   readonly allGroups?: boolean;
   readonly yes?: boolean;
   readonly dryRun?: boolean;
@@ -44,45 +51,89 @@ export function topicRedrive(context: Context): Command {
       "Allow this destination, and stop at a dead letter for any other; repeatable",
       collected((name) => name),
     )
+    .option(
+      "--skip <topic>",
+      "Pass over the dead letters of this topic for good; repeatable",
+      collected((name) => name),
+    )
     .option("--all-groups", "Let every group get the copies, not only the one that has failed")
     .option("--yes", "Send the copies for a group that has no members without a confirmation")
     .option("--dry-run", "Count what would be sent without sending it")
-    .action(async (topic: string, options: Options, command: Command) => {
-      const { to, allow: allowedTopics, allGroups, dryRun = false } = options;
-      if (!dryRun && to === undefined && allowedTopics === undefined) {
-        command.error(
-          "error: name the destinations with --allow TOPIC or --to TOPIC, because the headers of " +
-            `dead letters can be forged. To list them: sordini topic redrive ${topic} --dry-run`,
-        );
-      }
-      const source = { topic, to, allGroups };
-      const run = <Result>(call: (client: ClientApi, signal: AbortSignal) => Promise<Result>) =>
-        withClient(context, { command }, (client, expired) =>
-          interruptible(context, (stop) => call(client, AbortSignal.any([stop, expired]))),
-        );
-      // The plan also finds a compacted destination before anything is sent.
-      if (dryRun || to === undefined) {
-        const { plan, idle } = await run(async (client, signal) => {
-          const planned = await planRedrive(client, { ...source, signal });
-          const groups = planned.groups.map(({ group }) => group);
-          return { plan: planned, idle: await findIdleGroups(client.admin(), groups) };
-        });
-        for (const group of idle) context.stderr.write(`${printable(describeIdle(group))}\n`);
-        if (dryRun) return printSummary(context, plan, { dryRun });
-        if (idle.length > 0) await confirm(context, "send the copies anyway", options);
-      }
-      const summary = await run((client, signal) =>
-        redrive(client, { ...source, allowedTopics, signal }),
-      );
-      await printSummary(context, summary, { dryRun });
+    .action((topic: string, _options: Options, command: Command) =>
+      sendBack(context, command, topic),
+    );
+}
+
+async function sendBack(context: Context, command: Command, topic: string): Promise<void> {
+  const options = command.opts<Options>();
+  const { to, allow: allowedTopics, allGroups, dryRun = false } = options;
+  if (!dryRun && to === undefined && allowedTopics === undefined) {
+    command.error(
+      "error: name the destinations with --allow TOPIC or --to TOPIC, because the headers of " +
+        `dead letters can be forged. To list them: sordini topic redrive ${topic} --dry-run`,
+    );
+  }
+  const source = { topic, to, allGroups, skippedTopics: options.skip };
+  let hasIdleGroup = false;
+  const run = <Result>(call: (client: ClientApi, signal: AbortSignal) => Promise<Result>) =>
+    withClient(context, { command }, (client, expired) =>
+      interruptible(context, (stop) => call(client, AbortSignal.any([stop, expired]))),
+    );
+  // The plan also finds a compacted destination before anything is sent.
+  if (dryRun || to === undefined) {
+    const { plan, idle } = await run(async (client, signal) => {
+      const planned = await planRedrive(client, { ...source, signal });
+      const groups = planned.groups.map(({ group }) => group);
+      return { plan: planned, idle: await findIdleGroups(client.admin(), groups) };
     });
+    hasIdleGroup = idle.length > 0;
+    // With --yes, the copies will have been sent before the user can follow any advice.
+    const isFinal = options.yes === true && !dryRun;
+    const advice = isFinal ? "" : " If it has been renamed, use --all-groups.";
+    for (const group of idle) {
+      context.stderr.write(`${printable(describeIdle(group))}${advice}\n`);
+    }
+    if (dryRun) return printSummary(context, plan, { dryRun });
+    if (idle.length > 0) await confirm(context, "send the copies anyway", options);
+  }
+  const starts = new Map<number, number>();
+  const onRecord = ({ partition, offset }: ConsumedRecord) => {
+    if (!starts.has(partition)) starts.set(partition, offset);
+  };
+  const summary = await run((client, signal) =>
+    redrive(client, { ...source, allowedTopics, onRecord, signal }),
+  );
+  await printSummary(context, summary, { dryRun });
+  if (!hasIdleGroup) return;
+  const lines = describeRepeat({ topic, group: summary.group, starts }, options);
+  context.stderr.write(`${lines.map(printable).join("\n")}\n`);
 }
 
 function describeIdle(group: string): string {
   return (
     `The group "${group}" has no members that you can see, and other groups pass over its ` +
-    "copies. If it has been renamed, use --all-groups."
+    "copies."
   );
+}
+
+/** `starts` has the offset of the first dead letter that was read from each partition. */
+function describeRepeat(
+  { topic, group, starts }: { topic: string; group: string; starts: ReadonlyMap<number, number> },
+  { allow = [], skip = [] }: Options,
+): string[] {
+  const resets = [...starts].map(
+    ([partition, offset]) =>
+      `  sordini group reset ${group} --topic ${topic}:${partition} --to ${offset}`,
+  );
+  const flags = [
+    ...allow.map((name) => `--allow ${name}`),
+    ...skip.map((name) => `--skip ${name}`),
+  ];
+  return [
+    "If a group has been renamed, send these letters again, for all groups:",
+    ...resets,
+    `  sordini topic redrive ${topic} ${flags.join(" ")} --all-groups`,
+  ];
 }
 
 function printSummary(
@@ -104,7 +155,7 @@ function describeSummary(
   });
   if (skipped > 0) {
     const records = counted(skipped, "record");
-    lines.push(`${skip} ${records} whose headers name no origin, or an internal topic`);
+    lines.push(`${skip} ${records} whose headers name no origin, or an internal or skipped topic`);
   }
   if (lines.length > 0) return lines;
   return [`no new dead letters; to send earlier ones again: sordini group delete ${group}`];

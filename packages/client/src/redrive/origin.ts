@@ -89,13 +89,17 @@ type Letter = Pick<ConsumedRecord, "topic" | "rawKey" | "rawValue" | "headers">;
 export type StoredLetter = Letter & Pick<ConsumedRecord, "partition" | "offset">;
 
 /** Returns where a dead letter is sent back to, or null if it cannot be sent. */
-export function destinationOf(letter: Letter, { to }: Pick<RedriveSource, "to">): Origin | null {
+export function destinationOf(
+  letter: Letter,
+  { to, skippedTopics }: Pick<RedriveSource, "to" | "skippedTopics">,
+): Origin | null {
   // A dead letter that only refers to its record, without a copy of it, cannot be sent back.
   if (letter.headers.has(`${deadLetterPrefix}omitted`)) return null;
   const isEmpty = letter.rawKey === null && letter.rawValue === null;
   const isFromBroker = letter.headers.has("__dlq.errors.topic");
   if (isEmpty && isFromBroker && !letter.headers.has(`${deadLetterPrefix}topic`)) return null;
   const origin = originOf(letter);
+  if (origin !== null && skippedTopics?.includes(origin.topic)) return null;
   if (to === undefined || origin?.topic === to) return origin;
   return { topic: to, partition: undefined };
 }

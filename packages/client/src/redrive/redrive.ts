@@ -2,7 +2,7 @@ import { chunkBytesMax } from "@sordini/base";
 import { copyReaderOption, redriveGroupOf } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import { SordiniError } from "../errors.ts";
-import { invalid } from "../options.ts";
+import { checkArray, invalid } from "../options.ts";
 import type { ClientApi } from "../types/client.ts";
 import type { ConsumedRecord, ConsumerOptions } from "../types/consumer.ts";
 import type { TransactionalHandler } from "../types/group.ts";
@@ -145,22 +145,24 @@ async function copyOf(copies: Copies, letter: ConsumedRecord, destination: Origi
   if (!(await copies.isRefused(destination))) return copies.make(letter, destination);
   const problem =
     `belongs to the compacted topic "${destination.topic}", where a copy would replace the newer ` +
-    "value of its key, or bring back a deleted key. Send the letters to another topic with --to " +
-    "(to in the SDK), or name this topic there if you accept that.";
-  throw refusal(letter, problem);
+    "value of its key, or bring back a deleted key. With --to (to in the SDK), all letters go to " +
+    "one topic of your choice, which may be this one if you accept that.";
+  throw refusal(letter, destination, problem);
 }
 
 function notAllowed(letter: ConsumedRecord, to: Origin): SordiniError {
   const problem = `belongs to topic "${to.topic}", which was not allowed.`;
-  return refusal(letter, `${problem} Allow that topic if you expect it.`);
+  return refusal(letter, to, `${problem} Allow that topic if you expect it.`);
 }
 
-function refusal({ topic, partition, offset }: ConsumedRecord, problem: string): SordiniError {
-  const group = redriveGroupOf(topic);
+function refusal(
+  { topic, partition, offset }: ConsumedRecord,
+  to: Origin,
+  problem: string,
+): SordiniError {
   const message =
     `The dead letter at offset ${offset} of ${topic}-${partition} ${problem} ` +
-    `To skip the letter, check that the group ${group} has reached it, and run: ` +
-    `sordini group reset ${group} --topic ${topic}:${partition} --shift-by 1`;
+    `To skip that topic's letters for good, add --skip ${to.topic} (skippedTopics in the SDK).`;
   return new SordiniError("POLICY_VIOLATION", message, { topic, partition });
 }
 
@@ -180,7 +182,8 @@ class Tally {
   readonly #lastOffsets = new Map<number, number>();
   #skipped = 0;
 
-  constructor({ topic, to }: RedriveSource) {
+  constructor({ topic, to, skippedTopics }: RedriveSource) {
+    if (skippedTopics !== undefined) checkArray(skippedTopics, "topics to skip");
     if (to === topic) throw invalid(`Cannot redrive the topic "${topic}" to itself`);
     if (to !== undefined) refuseInternal(to);
     this.group = redriveGroupOf(topic);

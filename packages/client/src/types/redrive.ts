@@ -11,6 +11,8 @@ export interface RedriveSource {
   readonly to?: string | undefined;
   /** Lets every group get the copies. By default, each is for the group that has failed it. */
   readonly allGroups?: boolean | undefined;
+  /** Skips the dead letters whose headers name one of these topics. No later call sends them. */
+  readonly skippedTopics?: readonly string[] | undefined;
   /** The maximum size of a batch after decompression. Default: 128 MiB. */
   readonly maxDecompressedBytes?: number | undefined;
   /**
@@ -49,7 +51,7 @@ export interface RedriveSummary {
     readonly topic: string;
     readonly count: number;
   }[];
-  /** The number of records that are skipped because they name no origin, or an internal topic. */
+  /** The number of records that name no origin, an internal topic or one of `skippedTopics`. */
   readonly skipped: number;
   /** @internal False if `until` ended the call, so that more dead letters may be left. */
   readonly isComplete: boolean;
