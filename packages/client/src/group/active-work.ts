@@ -1,18 +1,21 @@
 import type { Clock, Millis } from "@sordini/base";
 import { Notifier } from "../notifier.ts";
 import type { Activity, Work } from "./ownership.ts";
+import type { LateWork } from "./work-warnings.ts";
 
 /** Tracks the records and batches that the application is currently processing. */
 export class ActiveWork {
   readonly #clock: Clock;
+  readonly #lateWork: LateWork | undefined;
   /** The list has no order, because its last entry replaces one that ends. */
   readonly #active: Activity[] = [];
   readonly #changes = new Notifier();
   /** When an ownership was last released, or work on a released ownership last ended. */
   lastReleaseMs: Millis;
 
-  constructor(clock: Clock, previous: ActiveWork | null) {
+  constructor(clock: Clock, previous: ActiveWork | null, lateWork?: LateWork) {
     this.#clock = clock;
+    this.#lateWork = lateWork;
     this.lastReleaseMs = previous?.lastReleaseMs ?? Number.NEGATIVE_INFINITY;
   }
 
@@ -45,6 +48,7 @@ export class ActiveWork {
       last.index = work.active.index;
       if (last !== work.active) this.#active[last.index] = last;
       work.active = null;
+      this.#lateWork?.onEnded(work);
     }
     if (work.ownership.isReleased) this.onReleased();
     this.#changes.notify();
@@ -67,6 +71,7 @@ export class ActiveWork {
   }
 
   onLost(): void {
+    this.#lateWork?.onLost();
     this.#changes.notify();
   }
 }

@@ -76,6 +76,7 @@ export class OffsetSender {
     checkArray(offsets, "offsets to send");
     if (isOffsetSource(group)) return this.#sendOwned(group[groupOffsetsOf](offsets));
     const checked = offsets.map(checkOffsetToCommit);
+    this.#options.inputGuard.addGroupOffsets(group, checked);
     return this.#inOrder(async () => {
       const resolved = await Promise.all(checked.map((offset) => this.#withTopicId(offset)));
       await this.#send({ groupId: group, member: undefined, ownerships: [], offsets: resolved });

@@ -117,8 +117,9 @@ export interface HandlerContext {
   /** The attempt number, starting at 1. */
   readonly attempt: number;
   /**
-   * Aborted if the partition or a job's lock is lost, or if a job times out. Another member may
-   * then be processing the same record.
+   * Aborted when the SDK learns that the partition or a job's lock is lost, or if a job times out.
+   * A process that was frozen learns that late, so another member may have processed this record
+   * and later ones even while the signal is not aborted.
    */
   readonly signal: AbortSignal;
 }

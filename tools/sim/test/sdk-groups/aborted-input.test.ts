@@ -200,3 +200,16 @@ test(
     expect(await fixture.committed()).toEqual([3]);
   }),
 );
+
+test(
+  "offsets that name the loop's group by its id are checked too",
+  withCluster(1, async (fixture) => {
+    const loop = await startLoop(fixture);
+    await loop.next();
+    await loop.abort();
+    const offsets = [after(await loop.next())];
+    await using tx = await loop.begin();
+    await tx.sendOffsets("other", offsets);
+    await expect(tx.sendOffsets("billing", offsets)).rejects.toThrow(refusal);
+  }),
+);
