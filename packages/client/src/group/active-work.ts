@@ -1,7 +1,7 @@
 import type { Clock, Millis } from "@sordini/base";
 import { Notifier } from "../notifier.ts";
 import type { Activity, Work } from "./ownership.ts";
-import type { LateWork } from "./work-warnings.ts";
+import type { LateWork } from "./late-work.ts";
 
 /** Tracks the records and batches that the application is currently processing. */
 export class ActiveWork {

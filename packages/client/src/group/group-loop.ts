@@ -79,7 +79,7 @@ async function* deliver<Item extends TopicPartition>(
         ownership.finish(work);
         continue;
       }
-      ownership.input.loop = membership.loop;
+      ownership.input.groupId = membership.groupId;
       ownership.input.onDelivered(span.offset, span.nextOffset);
       if (next.value instanceof FetchedBatch) ownership.input.batch = next.value;
       activeWork.begin(work);

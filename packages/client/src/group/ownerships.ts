@@ -4,7 +4,6 @@ import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts"
 import type { BatchIteration } from "../consumer/batch-iteration.ts";
 import type { WarnOfMove } from "../consumer/move-warnings.ts";
 import { SordiniError } from "../errors.ts";
-import { holdOf } from "../transactions/held-commits.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Ownership, type GroupPartition } from "./ownership.ts";
 import type { CommitEntry, Commits } from "./commit-queue.ts";
@@ -15,7 +14,6 @@ import type { ActiveWork } from "./active-work.ts";
 import type { Assignment } from "./protocol.ts";
 import type { GroupSettings } from "./settings.ts";
 import type { Starts } from "./starts.ts";
-import type { WarnOfWork } from "./work-warnings.ts";
 
 export interface OwnershipsOptions {
   readonly group: GroupSettings;
@@ -32,7 +30,6 @@ export interface OwnershipsOptions {
   /** True if finished work is final. With transactions or manual commits, only a commit is. */
   readonly keepsWork: boolean;
   readonly warnOfMove: WarnOfMove;
-  readonly warnOfWork: WarnOfWork;
   readonly onChanged: () => void;
   /** Called after the member has released partitions, so that it can notify the coordinator. */
   readonly onReleased: () => void;
@@ -122,8 +119,7 @@ export class Ownerships {
     this.#isSettled = false;
     for (const ownership of this.held) {
       this.#lost.push(ownership);
-      const isFinal = keepsWork && holdOf(ownership.input) === null;
-      this.#drop(ownership, reason, isFinal ? { ownership, absence } : null);
+      this.#drop(ownership, reason, keepsWork ? { ownership, absence } : null);
     }
     commits.failAll(reason);
     activeWork.onLost();
@@ -153,16 +149,8 @@ export class Ownerships {
     const { group } = this.#options;
     const due =
       group.autoCommitMs === false ? [] : ownerships.filter(({ isAccepted }) => isAccepted);
-    for (const ownership of due) this.#warnIfHeld(ownership);
-    const entries = due.map((ownership) => ({ ownership, isAutomatic: true }));
+    const entries = due.map((ownership) => ({ ownership }));
     return this.#commit(entries, ownerships);
-  }
-
-  #warnIfHeld(ownership: Ownership): void {
-    const hold = holdOf(ownership.input);
-    if (hold === null || hold.isReported || ownership.offset < hold.end) return;
-    hold.isReported = true;
-    this.#options.warnOfWork("aborted", ownership, hold.offset);
   }
 
   async #commit(entries: readonly CommitEntry[], ownerships: readonly Ownership[]): Promise<void> {

@@ -1,7 +1,6 @@
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { HeldAbort, type Hold, type Loop } from "./held-commits.ts";
 
 /** Counts the items that loops have received, to order them against the events of transactions. */
 let deliveries = 0;
@@ -32,25 +31,15 @@ export class LoopInput {
   deliveredAt = 0;
   /** The batch that the loop's body is processing. */
   batch: { readonly cursor: Cursor | null } | null = null;
-  /** Null until the first delivery. */
-  loop: Loop | null = null;
-  /** The first offset of the latest delivery. */
-  itemOffset = 0;
-  /** The offset after the records that the loop had when a committed transaction began. */
-  writtenTo = 0;
-  /** Read it with `holdOf`. */
-  hold: Hold | null = null;
+  /** The loop's group, from the first delivery on. */
+  groupId: string | null = null;
 
   constructor(owner: Owner) {
     this.owner = owner;
   }
 
   onDelivered(offset: number, nextOffset: number): void {
-    if (this.round !== this.owner.round) {
-      this.from = offset;
-      this.writtenTo = offset;
-    }
-    this.itemOffset = offset;
+    if (this.round !== this.owner.round) this.from = offset;
     this.round = this.owner.round;
     this.to = nextOffset;
     this.deliveredAt = ++deliveries;
@@ -58,11 +47,6 @@ export class LoopInput {
 
   onCommitted(offset: number): void {
     this.from = Math.max(this.from, offset);
-  }
-
-  /** An offset that the application commits itself may pass aborted input. */
-  onChosen(offset: number): void {
-    if (this.hold !== null && offset > this.hold.offset) this.hold = null;
   }
 }
 
@@ -94,8 +78,6 @@ interface Gap extends Pick<LoopInput, "from" | "to" | "round"> {
 export class AbortedInput {
   readonly #inputs: () => readonly LoopInput[];
   readonly #gaps = new Map<LoopInput, Gap>();
-  /** The aborts that hold back automatic commits, and that the next transaction may retry. */
-  #held: HeldAbort[] = [];
 
   constructor(inputs: () => readonly LoopInput[]) {
     this.#inputs = inputs;
@@ -112,14 +94,8 @@ export class AbortedInput {
     return {
       addOffsets,
       addGroupOffsets: (groupId, offsets) => addOffsets(this.#inputsOf(groupId, offsets)),
-      onCommitted: () => {
-        this.#onCommitted(sent);
-        this.#releaseCommits(beganAt, sent);
-      },
-      onAborted: () => {
-        this.#onAborted(beganAt);
-        this.#holdCommits(beganAt, sent);
-      },
+      onCommitted: () => this.#onCommitted(sent),
+      onAborted: () => this.#onAborted(beganAt),
     };
   }
 
@@ -127,33 +103,8 @@ export class AbortedInput {
     const byPartition = new Map(offsets.map((each) => [partitionName(each), each.offset]));
     return this.#inputs().flatMap((input) => {
       const offset = byPartition.get(partitionName(input.owner));
-      if (input.loop?.groupId !== groupId || offset === undefined) return [];
-      input.loop.isNamed = true;
-      return [[input, offset]];
+      return input.groupId === groupId && offset !== undefined ? [[input, offset]] : [];
     });
-  }
-
-  /**
-   * A transaction counts as a loop's if it lies within one item, or if `sendOffsets` has named the
-   * loop. Otherwise an abort in any other part of the program would stop the commits.
-   */
-  #holdCommits(beganAt: number, sent: ReadonlyMap<LoopInput, number>): void {
-    this.#held = this.#held.filter(({ isRetriable }) => isRetriable);
-    for (const [loop, inputs] of Map.groupBy(this.#inputs(), (input) => input.loop)) {
-      if (!loop?.commitsAutomatically) continue;
-      if (sent.size > 0 && !inputs.some((input) => sent.has(input))) continue;
-      const isWithinItem = inputs.some(
-        ({ owner, deliveredAt }) => owner.openCount > 0 && deliveredAt <= beganAt,
-      );
-      if (isWithinItem || loop.isNamed) this.#held.push(new HeldAbort(inputs, beganAt));
-    }
-  }
-
-  #releaseCommits(beganAt: number, sent: ReadonlyMap<LoopInput, number>): void {
-    for (const abort of this.#held.splice(0)) if (abort.isRetriable) abort.onRetried();
-    for (const [input, offset] of sent) input.onChosen(offset);
-    for (const input of this.#inputs())
-      if (input.deliveredAt <= beganAt) input.writtenTo = input.to;
   }
 
   #onAborted(beganAt: number): void {

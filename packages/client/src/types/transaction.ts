@@ -90,7 +90,7 @@ export interface Transaction extends AsyncDisposable {
    * @param group The consumer that read the records, which must have `autoCommitMs: false`. The
    * transaction then fails if that consumer no longer owns a partition in `offsets` (KIP-447), or
    * has given it up and regained it since the transaction's first write. A group id can be passed
-   * instead, without these protections.
+   * instead, without that protection.
    * @param offsets The next offset of every partition whose records the transaction has processed,
    * even if the consumer no longer owns it. A partition that is left out is not checked.
    */

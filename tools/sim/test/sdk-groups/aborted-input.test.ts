@@ -213,3 +213,19 @@ test(
     await expect(tx.sendOffsets("billing", offsets)).rejects.toThrow(refusal);
   }),
 );
+
+test(
+  "a loop with automatic commits moves on after it has aborted a record's output on purpose",
+  withCluster(1, async (fixture) => {
+    await fixture.create("copies");
+    await fixture.send(3);
+    const producer = fixture.sdk.producer({ transactionalId: "copier" });
+    const consumer = fixture.sdk.consumer({ group: "billing", stopAtEnd: true });
+    for await (const { offset } of consumer.subscribe(orders)) {
+      const tx = await producer.transaction();
+      await tx.send("copies", { value: "copy" });
+      await (offset === 1 ? tx.abort() : tx.commit());
+    }
+    expect(await fixture.committed()).toEqual([3]);
+  }),
+);
