@@ -68,6 +68,36 @@ test.each([0, 1, 2])("a count refuses a key in a second partition (first: %i)", 
   }
 });
 
+test("a key may move once its state has been deleted", async () => {
+  const app = topology("app", ({ table }) => ({ users: table(users) }));
+  const driver = testDriver(app, { partitions: 2, deadLetter: "failed" });
+  const send = (value: string | null, partition: number) =>
+    driver.send(users, { key: "ada", value, partition });
+  for (const partition of [0, 1, 0]) {
+    await send("kept", partition);
+    await send("refused", 1 - partition);
+    expect(await driver.tables.users.get("ada")).toBe("kept");
+    await send(null, partition);
+  }
+  expect(driver.deadLetters).toHaveLength(3);
+});
+
+test.each([users, clicks])("the advice for a join works if $name is misplaced", async (topic) => {
+  const driver = testDriver(joiner, { partitions: 3, deadLetter: "failed" });
+  const plain = keys.map((key) => ({ key, value: key }));
+  for (const each of [users, clicks]) await driver.sendMany(each, each === topic ? byCrc : plain);
+  expect(driver.deadLetters[0]?.message).toContain('table("users", { repartition: true, name })');
+  const advised = topology("app", ({ stream, table }) => {
+    stream(clicks)
+      .keyBy("by-key", (_, key) => key as string)
+      .join(table(users, { repartition: true, name: "rows" }), (_click, user) => user)
+      .to(output);
+  });
+  const next = testDriver(advised, { partitions: 3 });
+  for (const each of [users, clicks]) await next.sendMany(each, each === topic ? byCrc : plain);
+  expect(next.read(output)).toHaveLength(keys.length);
+});
+
 test("a join needs the option for a custom partitioner, which is then verified", async () => {
   const version = (options: Options) =>
     topology("app", ({ stream, table }) => {

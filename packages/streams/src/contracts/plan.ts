@@ -109,6 +109,8 @@ export interface SourceNode extends NodeBase {
   /** The topic as it is passed to the consumer, with its serdes. */
   readonly topic: Topic;
   readonly isRepartition: boolean;
+  /** Whether `table(topic)` reads these records. */
+  readonly isTable?: boolean;
   /** Set if the records reach a store or a join. */
   readonly keyGroup?: KeyGroup;
   /** Whether event times come from the `time` option instead of the timestamps. */
@@ -132,6 +134,8 @@ export interface KeyGroup {
   /** The names of the topics, sorted. */
   readonly topics: readonly string[];
   readonly hasRepartition: boolean;
+  /** Those of the topics that are read as tables, without a repartition. */
+  readonly tables: readonly string[];
   /** The `partitioner` option of any of the sources. */
   readonly partitioner: SourcePartitioner | undefined;
   /** The stores in which the keys meet. */

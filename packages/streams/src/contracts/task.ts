@@ -168,6 +168,8 @@ export interface KeyCheck {
   checkPartition(source: SourceNode, placed: PlacedKey): void;
   /** Throws if an equal key could have other bytes, because of the order of its properties. */
   checkPropertyOrder(source: SourceNode, keyed: Keyed): void;
+  /** Gets the topic of a table that drops a record, because it has no key. */
+  readonly onKeylessRow?: ((topic: string) => void) | undefined;
 }
 
 /** A record that has reached an operator with state. */

@@ -59,6 +59,8 @@ export class CheckpointWriter {
   hasLateRecords = false;
   /** How many of them the brokers have not acknowledged. */
   pendingLateRecords = 0;
+  /** Whether the brokers have acknowledged a commit copy, and thus accept writes. */
+  isStatusStored = false;
   /** For each late record that was left out, the reason. */
   readonly lateErrors: unknown[] = [];
   readonly #context: Pick<InstanceContext, "app" | "timers">;

@@ -2,6 +2,7 @@ import type {
   ClientApi,
   ConsumerOffset,
   GroupOffset,
+  OnDelivery,
   Transaction,
   TopicPartition,
 } from "@sordini/client";
@@ -45,11 +46,15 @@ export class CommitCopies {
   }
 
   /** Adds the copies to the transaction that commits the offsets. */
-  async write(tx: Transaction, offsets: readonly ConsumerOffset[]): Promise<void> {
+  async write(
+    tx: Transaction,
+    offsets: readonly ConsumerOffset[],
+    onDelivery?: OnDelivery,
+  ): Promise<void> {
     const topic = statusTopicOf(this.#context.app);
     for (const each of offsets) {
       const record = commitCopyOf({ key: commitKeyOf(each), value: each.metadata });
-      while (!tx.enqueue(topic, record)) await tx.ready(topic);
+      while (!tx.enqueue(topic, record, onDelivery)) await tx.ready(topic);
     }
   }
 

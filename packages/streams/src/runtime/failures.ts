@@ -1,7 +1,7 @@
 // These functions convert the errors that stop an instance into ones that say what to do.
 
 import { quoted } from "@sordini/base";
-import { SordiniError, type Topic, TransactionAbortedError } from "@sordini/client";
+import { isFatal, SordiniError, type Topic, TransactionAbortedError } from "@sordini/client";
 import type { OriginId } from "../contracts/task.ts";
 import { RecordFailedError, StreamsError } from "../errors.ts";
 import { isMissingTopic, topicNameOf } from "../topics.ts";
@@ -132,4 +132,9 @@ export function lostRecordsError(cause: SordiniError, offset: number): SordiniEr
       "Run `sordini streams reset` to compute the results again.",
     { topic, partition, cause },
   );
+}
+
+/** Whether another transaction with the same content would fail too. */
+export function isPermanent(error: unknown): boolean {
+  return isFatal(error) || isMissingTopic(error);
 }

@@ -1,12 +1,15 @@
-import { abortable } from "@sordini/base";
+import { abortable, within } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import { metadataTopicOf, readMetadata, sendEntry } from "../admin/metadata-topic.ts";
 import type { Subtopology } from "../contracts/plan.ts";
-import type { Checkpoint, KeyPin } from "../contracts/task.ts";
+import type { KeyPin } from "../contracts/task.ts";
 import { KeyChecker } from "../task/key-checker.ts";
+import { pinsMax } from "../task/key-conventions.ts";
+import { idOf } from "../task/key-placements.ts";
 import type { InstanceContext } from "./context.ts";
 import { listEnds } from "./current-partitions.ts";
-import { StoredKeys } from "./stored-keys.ts";
+import { keyClaimMs, keySearchWaitMs } from "./limits.ts";
+import { StoredKeys, type TaskChanges } from "./stored-keys.ts";
 
 export interface AgreementOptions {
   readonly client: ClientApi;
@@ -16,10 +19,29 @@ export interface AgreementOptions {
   readonly onConflict: () => void;
 }
 
-interface PendingCheckpoint {
-  readonly task: { readonly subtopology: Subtopology };
-  readonly checkpoint: Pick<Checkpoint, "changes">;
+interface PendingCheckpoint extends TaskChanges {
+  readonly task: { readonly partition: number; readonly subtopology: Subtopology };
 }
+
+const warnings = {
+  unchecked: {
+    message: "The producers of a topic may use different partitioners",
+    advice:
+      "Too many keys do not match one default partitioner, so further ones are not checked. " +
+      "A key in two partitions gets two results, unless you call keyBy first. " +
+      "If all producers use one custom partitioner, nothing is wrong.",
+  },
+  split: {
+    message: "A key of a topic may have state in two partitions",
+    advice:
+      "Its records were committed during a long search, and further ones will fail. " +
+      "Call keyBy first, or pass { repartition: true } to a table, and give the stores new names.",
+  },
+  keyless: {
+    message: "A table has dropped a record without a key",
+    advice: "To keep such records, read the topic as a stream, and call keyBy and toTable.",
+  },
+} as const;
 
 /** Keeps an entry far below the default size limit of a record. */
 const pinsPerEntryMax = 1_000;
@@ -29,14 +51,26 @@ const pinsPerEntryMax = 1_000;
  * new `KeyPin` to the metadata topic before it commits the record in which it saw that key.
  */
 export class KeyAgreement {
-  readonly checker = new KeyChecker({ onUnchecked: (topic) => this.#warnOfPartitioners(topic) });
-  readonly #warnedTopics = new Set<string>();
+  readonly checker = new KeyChecker({
+    onUnchecked: (topic) => this.#warnOnce("unchecked", topic),
+    isOld: (pin) => (this.#oldAtMs.get(idOf(pin)) ?? Infinity) <= this.#context.clock.monotonicMs(),
+    onKeylessRow: (topic) => this.#warnOnce("keyless", topic),
+  });
+  /** When each recorded pin becomes old. Those of the first load already are. */
+  readonly #oldAtMs = new Map<number, number>();
+  readonly #warned = new Set<string>();
   readonly #context: InstanceContext;
   readonly #options: AgreementOptions;
   /** The offset up to which the metadata topic has been adopted. */
   #loadedOffset = 0;
-  /** Only an app with strays needs it. */
+  /** Only an app with suspects needs it. */
   #storedKeys: StoredKeys | undefined;
+  /** The last checkpoints, and the pins that were pending when they were taken. */
+  #checkpoints: readonly PendingCheckpoint[] = [];
+  #pins = new Set<KeyPin>();
+  #search: "none" | "awaited" | "background" = "none";
+  /** Whether a conflict has restarted the tasks since the last commit. */
+  #hasRestarted = false;
 
   constructor(context: InstanceContext, options: AgreementOptions) {
     this.#context = context;
@@ -45,23 +79,52 @@ export class KeyAgreement {
 
   /** Adopts what the instances have recorded. */
   async load(): Promise<void> {
-    const { app, signal } = this.#context;
+    const { app, clock, signal } = this.#context;
     const { client, hasState, onConflict } = this.#options;
     if (!hasState) return;
     const metadata = await readMetadata(client, app, signal);
     if (metadata === null) return;
+    const oldAtMs = this.#loadedOffset === 0 ? -Infinity : clock.monotonicMs() + keyClaimMs;
+    for (const id of metadata.keyPins.map(idOf)) {
+      if (!this.#oldAtMs.has(id)) this.#oldAtMs.set(id, oldAtMs);
+    }
     this.#loadedOffset = metadata.nextOffset;
-    if (!this.checker.adopt(metadata.keyPins)) onConflict();
+    if (this.checker.adopt(metadata.keyPins)) return;
+    this.#hasRestarted = true;
+    onConflict();
+  }
+
+  /** Must be called as soon as the tasks' checkpoints have been taken. */
+  onTaken(checkpoints: readonly PendingCheckpoint[]): void {
+    const { placements, conventions } = this.checker;
+    placements.onCommit();
+    this.#checkpoints = checkpoints;
+    this.#pins = new Set(conventions.pending);
+  }
+
+  onCommitted(checkpoints: readonly PendingCheckpoint[]): void {
+    if (checkpoints.every(({ task }) => task.subtopology.stores.length === 0)) return;
+    // State that is deleted before its first commit never appears in the changelog.
+    if (!this.#hasRestarted && checkpoints.length === this.#checkpoints.length) {
+      for (const pin of this.#pins) this.#oldAtMs.set(idOf(pin), -Infinity);
+    }
+    this.#hasRestarted = false;
+    this.checker.placements.forgetFindings(2 * pinsMax);
+    if (this.#search === "none") this.#checkpoints = [];
   }
 
   /** Resolves once the checkpoints may be committed, unless `onConflict` has closed their tasks. */
   async confirm(checkpoints: readonly PendingCheckpoint[]): Promise<void> {
     const { app, signal } = this.#context;
-    const { conventions } = this.checker;
+    const { conventions, placements } = this.checker;
+    const unrecorded = () => conventions.pending.filter((pin) => this.#pins.has(pin));
     const reliesOnRule = conventions.size > 0 && checkpoints.some(changesKeysOfOneTopic);
-    if (reliesOnRule && conventions.pending.length === 0) await this.#loadIfChanged();
-    while (conventions.pending.length > 0 && !signal.aborted) {
-      const pins = await this.#checkStrays(conventions.pending.slice(0, pinsPerEntryMax));
+    if (reliesOnRule && unrecorded().length === 0) await this.#loadIfChanged();
+    if (placements.suspects.size > 0 && this.#search === "none") await this.#searchBriefly();
+    while (unrecorded().length > 0) {
+      const pins = unrecorded()
+        .slice(0, pinsPerEntryMax)
+        .map((pin) => placements.corrected(pin));
       if (signal.aborted) return;
       // A repeated entry is harmless, so the producer does not need a producer id.
       const producer = this.#options.client.producer({ isTraced: false, idempotent: false });
@@ -85,28 +148,51 @@ export class KeyAgreement {
     if (end?.offset !== this.#loadedOffset) await this.load();
   }
 
-  /** Pins each stray that has state in another partition to that one, so that its record fails. */
-  async #checkStrays(pins: readonly KeyPin[]): Promise<readonly KeyPin[]> {
-    const strays = pins.map((pin) => this.checker.placements.strays.get(pin));
-    if (strays.every((stray) => stray === undefined)) return pins;
-    this.#storedKeys ??= new StoredKeys(this.#options.client, this.#context.signal);
-    const found = await this.#storedKeys.locate(strays.filter((stray) => stray !== undefined));
-    return pins.map((pin, index) => {
-      const stray = strays[index];
-      return stray && found.has(stray) ? stray.pinTo(found.get(stray) as number) : pin;
+  /** Large changelogs take minutes to read, so the search may outlast this commit. */
+  async #searchBriefly(): Promise<void> {
+    const { app, logger, signal } = this.#context;
+    this.#search = "awaited";
+    const search = this.#settleSuspects();
+    if (await within(this.#context, search, keySearchWaitMs)) return;
+    if (this.#search === "awaited") this.#search = "background";
+    search.catch((err: unknown) => {
+      if (!signal.aborted) logger?.warn({ app, err }, "The next commit repeats a search for keys");
     });
   }
 
-  #warnOfPartitioners(topic: string): void {
-    if (this.#warnedTopics.has(topic)) return;
-    this.#warnedTopics.add(topic);
+  async #settleSuspects(): Promise<void> {
+    const { placements } = this.checker;
+    this.#storedKeys ??= new StoredKeys(this.#options.client, this.#context.signal);
+    try {
+      // The state that has caused a refusal may have been discarded by the restart itself, and
+      // withdrawing that refusal could restart the tasks forever.
+      for (const [name, { isRefused }] of placements.suspects) {
+        if (isRefused && this.#hasRestarted) placements.suspects.delete(name);
+      }
+      while (placements.suspects.size > 0) {
+        const suspects = [...placements.suspects.values()];
+        const found = await this.#storedKeys.locate(suspects, () => this.#checkpoints);
+        const wrong = placements.settle(suspects, found);
+        if (this.#search === "background") {
+          for (const { topic, isRefused } of wrong) if (!isRefused) this.#warnOnce("split", topic);
+        } else if (wrong.length > 0) {
+          this.#hasRestarted = true;
+          placements.discard();
+          this.#options.onConflict();
+        }
+      }
+    } finally {
+      this.#search = "none";
+    }
+  }
+
+  #warnOnce(kind: keyof typeof warnings, topic: string): void {
+    if (this.#warned.has(`${kind} ${topic}`)) return;
+    this.#warned.add(`${kind} ${topic}`);
     const { app, logger, warnWithoutLogger } = this.#context;
-    const advice =
-      "Too many keys do not match one default partitioner, so further ones are not checked. " +
-      "A key in two partitions gets two results, unless you call keyBy first. " +
-      "If all producers use one custom partitioner, nothing is wrong.";
-    logger?.warn({ app, topic, advice }, "The producers of a topic may use different partitioners");
-    warnWithoutLogger?.(`The producers of "${topic}" may use different partitioners. ${advice}`);
+    const { message, advice } = warnings[kind];
+    logger?.warn({ app, topic, advice }, message);
+    warnWithoutLogger?.(`${message} (topic "${topic}"). ${advice}`);
   }
 }
 

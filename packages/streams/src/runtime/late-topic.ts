@@ -7,7 +7,7 @@ import type { LateRecord } from "../contracts/task.ts";
 import { TopicLimit } from "../task/topic-limits.ts";
 import type { CheckpointWriter, LateTarget } from "./checkpoint-writer.ts";
 import type { InstanceContext } from "./context.ts";
-import { isRecordError } from "./failures.ts";
+import { isPermanent, isRecordError } from "./failures.ts";
 import { lateTopicPauseMs, lateTopicWaitMs, limitCheckIntervalMs } from "./limits.ts";
 
 export interface LateTopicOptions {
@@ -63,8 +63,9 @@ export class LateTopic implements LateTarget {
   /** Returns true if the topic may have failed a transaction, so that a retry can succeed. */
   onFailed(
     error: unknown,
-    { refused, pendingLateRecords }: Pick<CheckpointWriter, "refused" | "pendingLateRecords">,
+    writer: Pick<CheckpointWriter, "refused" | "pendingLateRecords" | "isStatusStored">,
   ): boolean {
+    const { refused, pendingLateRecords, isStatusStored } = writer;
     const { clock } = this.#context;
     const isNamed = error instanceof SordiniError && error.topic === this.name;
     // With too few in-sync replicas, the transaction times out, and that error names no topic.
@@ -72,10 +73,12 @@ export class LateTopic implements LateTarget {
     if (!isNamed && !(isSlow && pendingLateRecords > 0)) return false;
     const isOneRecord = refused?.topic === this.name && isRecordError(error);
     if (isOneRecord && this.#limit.learn({ ...refused, error }, clock.wallMs())) return true;
+    this.#checkedAtMs = -Infinity;
+    // An outage of the whole cluster fails the status topic too, and must not cost late records.
+    if (!isStatusStored && !(isNamed && isPermanent(error))) return true;
     // The first retry creates a topic that was deleted, and finds a record that was refused.
     if (this.#hasFailed) this.pause(error);
     this.#hasFailed = true;
-    this.#checkedAtMs = -Infinity;
     return true;
   }
 

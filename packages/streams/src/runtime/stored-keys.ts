@@ -2,11 +2,17 @@
 // runs on an instance that this one cannot reach.
 
 import type { ClientApi } from "@sordini/client";
-import { parseScheduledKey, scheduledKeys } from "../contracts/operator.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
-import { bufferOf, parseStateKey, stateKeys } from "../operators/codecs.ts";
+import type { Checkpoint } from "../contracts/task.ts";
+import { bufferOf } from "../operators/codecs.ts";
 import { hashOf } from "../task/hashes.ts";
-import type { Stray } from "../task/key-placements.ts";
+import { pinsMax } from "../task/key-conventions.ts";
+import { recordKeyOf, type Suspect } from "../task/key-placements.ts";
+
+export interface TaskChanges {
+  readonly task: { readonly partition: number };
+  readonly checkpoint: Pick<Checkpoint, "changes">;
+}
 
 /** The size of the Bloom filter. With a million keys, one lookup in 1,600 reads a partition. */
 const filterBits = 2 ** 25;
@@ -14,7 +20,6 @@ const bitsPerKey = 3;
 
 interface Entry {
   readonly partition: number;
-  readonly offset: number;
   readonly storeKey: string;
   /** The key of the records that the entry belongs to. */
   readonly encodedKey: string;
@@ -31,35 +36,70 @@ export class StoredKeys {
   readonly #filter = new Uint8Array(filterBits / 8);
   /** For each changelog, the offsets up to which the filter has the keys of its partitions. */
   readonly #offsets = new Map<string, number[]>();
+  /** The live entries of the keys that a search has needed, so that one read of each is enough. */
+  readonly #watched = new Map<string, Set<string>>();
 
   constructor(client: ClientApi, signal: AbortSignal) {
     this.#client = client;
     this.#signal = signal;
   }
 
-  /** Resolves to another partition with state, for each of the strays that has one. */
-  async locate(strays: readonly Stray[]): Promise<Map<Stray, number>> {
-    const found = new Map<Stray, number>();
-    for (const store of new Set(strays.flatMap(({ stores }) => stores))) {
+  /**
+   * Resolves to another partition with state, for each of the suspects that has one. `latest`
+   * returns the instance's last checkpoints, which the changelogs may not show yet.
+   */
+  async locate(
+    suspects: readonly Suspect[],
+    latest: () => readonly TaskChanges[],
+  ): Promise<Map<Suspect, number>> {
+    if (this.#watched.size > 2 * pinsMax) this.#watched.clear();
+    const found = new Map<Suspect, number>();
+    const claimed = new Set(suspects.filter(({ claimedBy }) => claimedBy !== undefined));
+    for (const store of new Set(suspects.flatMap(({ stores }) => stores))) {
       // The buffer of a join has no entries by key.
       if (store.format === undefined) continue;
-      const offsets = await this.#catchUp(store);
-      for (const partition of offsets.keys()) {
-        const candidates = strays.filter(
-          (stray) =>
-            !found.has(stray) &&
-            stray.partition !== partition &&
-            stray.stores.includes(store) &&
-            bitsOf(partition, stray.encodedKey).every((bit) => this.#hasBit(bit)),
-        );
-        const keys = new Set(candidates.map(({ encodedKey }) => encodedKey));
-        const stored = await this.#findStored(store, partition, keys);
-        for (const stray of candidates) {
-          if (stored.has(stray.encodedKey)) found.set(stray, partition);
-        }
+      const own = suspects.filter(({ stores }) => stores.includes(store));
+      const partitions = await this.#watch(store, own);
+      const changes = changesByName(store, latest());
+      for (const suspect of own) {
+        const other = partitions.find((partition) => {
+          const name = nameOf(store, partition, suspect.encodedKey);
+          const live = new Set(this.#watched.get(name));
+          for (const change of changes.get(name) ?? []) apply(live, change);
+          return partition !== suspect.partition && live.size > 0;
+        });
+        if (other !== undefined) found.set(suspect, other);
+        if (suspect.claimedBy === undefined) continue;
+        const name = nameOf(store, suspect.claimedBy, suspect.encodedKey);
+        if (this.#watched.has(name) || changes.has(name)) claimed.delete(suspect);
       }
     }
+    for (const each of claimed) found.set(each, found.get(each) ?? (each.claimedBy as number));
     return found;
+  }
+
+  /** Watches the suspects in each partition that may have them. Resolves to all partitions. */
+  async #watch(store: StoreDefinition, suspects: readonly Suspect[]): Promise<number[]> {
+    const partitions = [...(await this.#catchUp(store)).keys()];
+    const added = new Map<string, Set<string>>();
+    const sources = new Map<number, { partition: number; from: number }>();
+    for (const partition of partitions) {
+      for (const { encodedKey } of suspects.filter((each) => each.partition !== partition)) {
+        const name = nameOf(store, partition, encodedKey);
+        if (this.#watched.has(name)) continue;
+        if (!bitsOf(partition, encodedKey).every((bit) => this.#hasBit(bit))) continue;
+        added.set(name, new Set());
+        sources.set(partition, { partition, from: 0 });
+      }
+    }
+    if (added.size === 0) return partitions;
+    for await (const entry of this.#read(store, [...sources.values()])) {
+      apply(added.get(nameOf(store, entry.partition, entry.encodedKey)), entry);
+    }
+    for (const [name, live] of added) this.#watched.set(name, live);
+    // A key may have been deleted during a long read.
+    await this.#catchUp(store);
+    return partitions;
   }
 
   #hasBit(bit: number): boolean {
@@ -75,7 +115,9 @@ export class StoredKeys {
       this.#offsets.set(topic, offsets);
     }
     const sources = offsets.map((from, partition) => ({ partition, from }));
-    for await (const { partition, offset, encodedKey } of this.#read(store, sources)) {
+    for await (const entry of this.#read(store, sources)) {
+      const { partition, offset, encodedKey } = entry;
+      apply(this.#watched.get(nameOf(store, partition, encodedKey)), entry);
       for (const bit of bitsOf(partition, encodedKey)) {
         this.#filter[bit >>> 3] = (this.#filter[bit >>> 3] as number) | (1 << (bit & 7));
       }
@@ -84,22 +126,11 @@ export class StoredKeys {
     return offsets;
   }
 
-  /** Resolves to those keys of which a partition has an entry that has not been deleted. */
-  async #findStored(store: StoreDefinition, partition: number, keys: ReadonlySet<string>) {
-    if (keys.size === 0) return keys;
-    const live = new Map<string, string>();
-    for await (const entry of this.#read(store, [{ partition, from: 0 }])) {
-      if (entry.isDeleted) live.delete(entry.storeKey);
-      else if (keys.has(entry.encodedKey)) live.set(entry.storeKey, entry.encodedKey);
-    }
-    return new Set(live.values());
-  }
-
   /** An open or aborted transaction also shows that a task has seen a key, so it counts too. */
   async *#read(
     store: StoreDefinition,
     partitions: readonly { readonly partition: number; readonly from: number }[],
-  ): AsyncGenerator<Entry> {
+  ): AsyncGenerator<Entry & { readonly offset: number }> {
     await using consumer = this.#client.consumer({
       stopAtEnd: true,
       outOfRange: "earliest",
@@ -116,12 +147,24 @@ export class StoredKeys {
   }
 }
 
-/** Returns null for an entry that does not hold the state of a key. */
-function recordKeyOf({ format }: StoreDefinition, storeKey: string): string | null {
-  if (format?.entries === "windows") {
-    return storeKey.startsWith(scheduledKeys.from) ? parseScheduledKey(storeKey).id : null;
-  }
-  return storeKey.startsWith(stateKeys.from) ? parseStateKey(storeKey) : null;
+function nameOf({ name }: StoreDefinition, partition: number, encodedKey: string): string {
+  return `${name} ${partition} ${encodedKey}`;
+}
+
+function apply(live: Set<string> | undefined, { storeKey, isDeleted }: Entry): void {
+  if (isDeleted) live?.delete(storeKey);
+  else live?.add(storeKey);
+}
+
+function changesByName(store: StoreDefinition, checkpoints: readonly TaskChanges[]) {
+  const entries = checkpoints.flatMap(({ task: { partition }, checkpoint }) =>
+    [...(checkpoint.changes.get(store.name) ?? [])].flatMap(([storeKey, value]): Entry[] => {
+      const encodedKey = recordKeyOf(store, storeKey);
+      if (encodedKey === null) return [];
+      return [{ partition, storeKey, encodedKey, isDeleted: value === null }];
+    }),
+  );
+  return Map.groupBy(entries, ({ partition, encodedKey }) => nameOf(store, partition, encodedKey));
 }
 
 /** Derives a key's bits in the filter from two parts of one hash. */

@@ -2,7 +2,6 @@ import { abortable } from "@sordini/base";
 import {
   type Admin,
   type Consumer,
-  isFatal,
   ProducerFencedError,
   type Transaction,
   type TransactionalProducer,
@@ -10,13 +9,13 @@ import {
 } from "@sordini/client";
 import type { ChangelogEnd } from "../contracts/store.ts";
 import type { PositionedCheckpoint } from "../task/replay/replaying-task.ts";
-import { isMissingTopic, topicNameOf } from "../topics.ts";
+import { topicNameOf } from "../topics.ts";
 import type { ActiveTask } from "./active-task.ts";
 import { CheckpointWriter } from "./checkpoint-writer.ts";
 import type { CommitCopies } from "./commit-copies.ts";
 import { backOff, type InstanceContext } from "./context.ts";
 import { countPartitions } from "./current-partitions.ts";
-import { causeOf, isRecordError, refusedError } from "./failures.ts";
+import { causeOf, isPermanent, isRecordError, refusedError } from "./failures.ts";
 import type { KeyAgreement } from "./key-agreement.ts";
 import type { LateTopic } from "./late-topic.ts";
 import type { LimitWatcher } from "./limit-watcher.ts";
@@ -101,7 +100,7 @@ export class Transactions {
     const { limits } = this.#options.limitWatcher;
     // Finding the refused record costs a callback for each record, so only a retry does it.
     let tracesRecords = false;
-    agreement.checker.placements.onCommit();
+    agreement.onTaken(checkpoints);
     for (let attempt = 1; ; attempt++) {
       const pending = checkpoints.filter(({ task }) => task.isOwned);
       if (pending.length === 0 || signal.aborted) return [];
@@ -206,7 +205,7 @@ export class Transactions {
     writer: CheckpointWriter,
     partitionCounts: PartitionCounts,
   ): Promise<CommittedCheckpoint[] | null> {
-    const { consumer, copies, address, lateTopic, onLateErrors } = this.#options;
+    const { consumer, copies, address, lateTopic, onLateErrors, agreement } = this.#options;
     const hasLate = ({ checkpoint }: PendingCheckpoint) => checkpoint.lateRecords.length > 0;
     if (pending.some(hasLate)) await lateTopic.open();
     const isOwned = (): boolean => pending.every(({ task }) => task.isOwned);
@@ -222,7 +221,9 @@ export class Transactions {
     const copied = pending.filter(
       ({ task, checkpoint }) => copies.hasState || task.hasNewPositions(checkpoint),
     );
-    await copies.write(tx, copied.flatMap(commitsOf));
+    await copies.write(tx, copied.flatMap(commitsOf), (error) => {
+      writer.isStatusStored ||= error === null;
+    });
     const committed: CommittedCheckpoint[] = [];
     for (const each of pending) {
       const changelogEnds = await writer.write(tx, { ...each, partitionCounts });
@@ -230,6 +231,7 @@ export class Transactions {
     }
     if (!isOwned()) return null;
     await this.#commitUntilKnown(tx);
+    agreement.onCommitted(pending);
     if (writer.hasLateRecords) lateTopic.onWritten();
     onLateErrors(writer.lateErrors);
     return committed;
@@ -246,9 +248,4 @@ export class Transactions {
       await backOff(this.#context, attempt);
     }
   }
-}
-
-/** Whether another transaction with the same content would fail too. */
-function isPermanent(error: unknown): boolean {
-  return isFatal(error) || isMissingTopic(error);
 }

@@ -50,7 +50,7 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
     const receivers = fanOut(downstream.get(node) as Receiver[]);
     const emit = counted(receivers, counterOf(index, "out"), executor);
     if (node.kind === "source") {
-      sources.set(node, withKeyCheck(node, emit, options));
+      sources.set(node, withKeyCheck(node, withKeylessReport(node, emit, options), options));
       continue;
     }
     if (isLateSink(node)) continue;
@@ -109,6 +109,15 @@ function withKeyCheck(source: SourceNode, emit: Receiver, options: GraphOptions)
   if (keyCheck === undefined || source.keys.comparingSerde === null) return emit;
   const process = (message: Message) => keyCheck.checkPropertyOrder(source, message);
   return fanOut([guardInput({ process }, { node: source, position: 0 }, executor), emit]);
+}
+
+function withKeylessReport(source: SourceNode, emit: Receiver, options: GraphOptions): Receiver {
+  const report = options.keyCheck?.onKeylessRow;
+  if (report === undefined || !source.isTable) return emit;
+  return (message) => {
+    if (message.key === null) report(source.topicName);
+    emit(message);
+  };
 }
 
 function isLateSink(node: PlanNode): node is SinkNode & { readonly lateInput: number } {

@@ -17,11 +17,13 @@ const conventionsMax = 256;
 export class KeyChecker implements KeyCheck {
   readonly conventions = new KeyConventions();
   readonly placements: KeyPlacements;
+  readonly onKeylessRow: KeyCheck["onKeylessRow"];
   readonly #subjects = new Map<KeyGroup, number>();
   /** The subjects that have passed `#checkStoredKeys`. */
   readonly #joined = new Set<number>();
 
-  constructor(options: PlacementOptions) {
+  constructor(options: PlacementOptions & Pick<KeyCheck, "onKeylessRow">) {
+    this.onKeylessRow = options.onKeylessRow;
     this.placements = new KeyPlacements(this.conventions, options);
   }
 
@@ -31,8 +33,11 @@ export class KeyChecker implements KeyCheck {
    */
   adopt(recorded: readonly KeyPin[]): boolean {
     const isCompatible = this.conventions.adopt(recorded) && this.placements.isConsistent;
-    if (!isCompatible) this.placements.discard();
-    return isCompatible;
+    if (isCompatible) return true;
+    this.placements.discard();
+    // A finding may rest on a pin that has just been dropped, and that no other instance knows.
+    this.placements.forgetFindings();
+    return false;
   }
 
   checkPartition(source: SourceNode, placed: PlacedKey): void {
@@ -49,7 +54,7 @@ export class KeyChecker implements KeyCheck {
     if (group.topics.length === 1) {
       // These pins have their own subject, because they do not bind the topic to a partitioner.
       if (this.placements.accepts(this.#subjectOf(group) + partitionCount, source, placed)) return;
-      throw wrongPartition(group, record, "another record has its key in another partition");
+      throw wrongPartition(group, record, "its key has state in another partition");
     }
     const explains = (name: string) => partitioners[name]?.(key, partitionCount) === partition;
     // The keys that were pinned before a topic gained partitions no longer apply.
@@ -121,14 +126,20 @@ export class KeyChecker implements KeyCheck {
   }
 }
 
-function wrongPartition({ topics }: KeyGroup, record: InputRecord, reason: string): StreamsError {
+function wrongPartition(group: KeyGroup, record: InputRecord, reason: string): StreamsError {
+  const { topics, tables } = group;
   const { topic, partition, offset } = record;
+  // The failed record need not be the misplaced one, so the advice covers all topics.
+  const fixes = tables.map((name) => `use table("${name}", { repartition: true, name })`);
+  if (tables.length < topics.length) {
+    fixes.push("call keyBy on each stream before its first stateful operator");
+  }
   return new StreamsError(
     "WRONG_PARTITION",
     `The record at offset ${offset} of ${topic}-${partition} could miss the other records with ` +
       `its key in ${listed(topics)}, because ${reason}. If producers partition differently ` +
       "(librdkafka uses CRC-32, whereas Java, the SDK and keyBy use murmur2), or a partition " +
-      "count has changed, call keyBy before the first stateful operator. If all producers use " +
+      `count has changed, ${fixes.join(", and ")}, in one deployment. If all producers use ` +
       "one custom partitioner, pass it as the partitioner option of the source. In both cases, " +
       "give the stores new names. If the app has already committed input, it may also need new " +
       "sink topics or a reset, which plan() tells you.",

@@ -11,7 +11,7 @@ const leadMin = 16;
 /** With this many keys, the best rule is chosen whatever its lead is. */
 const votesMax = 128;
 /** Bounds the pins of a subject, including those that override its rule. */
-const pinsMax = 4_096;
+export const pinsMax = 4_096;
 
 /** The conventions of an app, which follow from the pins of its instances in their order. */
 export class KeyConventions {

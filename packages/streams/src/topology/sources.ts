@@ -195,7 +195,7 @@ export class SourceBuilder {
     const tableSources = new Set<PlanNode>();
     for (const source of this.#sources.values()) {
       const node = source.repartitionKeys();
-      if (source.tables.size > 0) tableSources.add(node);
+      if (source.tables.size > 0) tableSources.add(Object.assign(node, { isTable: true }));
       if (source.readsTombstones) continue;
       for (const filter of source.tombstoneFilters) this.#graph.bypass(filter);
     }

@@ -78,7 +78,8 @@ function keyGroupOf(sources: readonly SourceNode[], stores: KeyGroup["stores"]):
         "whereas keyBy uses murmur2. Call keyBy on each of them.",
     );
   }
-  return { topics, hasRepartition, partitioner, stores };
+  const tables = sources.filter((s) => s.isTable && !s.isRepartition).map((s) => s.topicName);
+  return { topics, tables, hasRepartition, partitioner, stores };
 }
 
 function storeOf(node: PlanNode): string | null {

@@ -35,6 +35,7 @@ function lateTopicWith(offline: ReadonlySet<string>) {
   const { signal } = new AbortController();
   const admin = {
     describeConfigs: async () => [{ entries: [] }],
+    describeTopics: async () => [],
     async listOffsets([name]: [string]) {
       if (offline.has(name)) throw new Error(`${name} is offline`);
     },
@@ -64,12 +65,14 @@ test("a late topic is left out for a while if it is offline, unless the cluster 
 test("a late topic is left out once two transactions have timed out waiting for it", async () => {
   const { time, topic, refusal } = lateTopicWith(new Set());
   const error = new Error("The transaction has ended");
-  const failAfter = async (ms: number, pendingLateRecords: number) => {
+  const failAfter = async (ms: number, pendingLateRecords: number, isStatusStored = true) => {
     expect(await refusal()).toBeNull();
     time.nowMs += ms;
-    return topic.onFailed(error, { refused: null, pendingLateRecords });
+    return topic.onFailed(error, { refused: null, pendingLateRecords, isStatusStored });
   };
   expect([await failAfter(1, 1), await failAfter(60_000, 0)]).toEqual([false, false]);
+  // The status topic has not stored its records either, so the whole cluster may be down.
+  for (let index = 0; index < 3; index++) await failAfter(60_000, 1, false);
   expect([await failAfter(60_000, 1), await failAfter(60_000, 1)]).toEqual([true, true]);
   expect(await refusal()).toBe(error);
 });

@@ -2,8 +2,9 @@
 
 import { Client, partitionOfKey, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { topology, tumbling } from "../../src/index.ts";
+import { StoredKeys } from "../../src/runtime/stored-keys.ts";
 import { createTopics, read, runningTasks, stateDirectory, until } from "./support.ts";
 
 let cluster: TestCluster;
@@ -84,6 +85,93 @@ test.each(["committed", "uncommitted"])("a key whose window is %s stops the app"
     ...stray(["ada"]),
   ]);
   await expect(app.stopped).rejects.toMatchObject({ code: "WRONG_PARTITION" });
+});
+
+test("a backlog from two partitioners splits no key", async () => {
+  const [input, failed] = [named("mixed"), named("mixed-failed")];
+  await createTopics(client, 2, [input, failed]);
+  await using producer = client.producer();
+  const keys = keysOf("user", 1_000);
+  await producer.sendMany(input, [...stray(keys), ...usual(keys), ...usual(keys)]);
+  const name = "backlog";
+  const counter = topology(name, ({ stream }) => void stream(input).count("n"));
+  await using _app = await counter.start(client, {
+    stateDir: stateDirectory(),
+    deadLetter: failed,
+  });
+  await until(async () => sumOf(await client.admin().listGroupOffsets(name)) === 3_000);
+  const entries = await read(client, named(`${name}-n-changelog`));
+  const partitionsOf = (key: string) =>
+    new Set(entries.filter((entry) => entry.key?.endsWith(key)).map((entry) => entry.partition));
+  expect(keys.filter((key) => partitionsOf(key).size !== 1)).toEqual([]);
+});
+
+test("a key may move whenever its state has been deleted", async () => {
+  const [users, failed] = [named("users"), named("failed-users")];
+  await createTopics(client, 2, [users, failed]);
+  await using app = await topology("moves", ({ table }) => ({ users: table(users) })).start(
+    client,
+    { stateDir: stateDirectory(), deadLetter: failed },
+  );
+  await using producer = client.producer();
+  let sent = 0;
+  const send = async (value: string | null, partition: number) => {
+    await producer.send(users, { key: "ada", value, partition });
+    sent++;
+    await until(async () => sumOf(await client.admin().listGroupOffsets("moves")) === sent);
+  };
+  for (const partition of [0, 1, 0]) {
+    await send("kept", partition);
+    await send("refused", 1 - partition);
+    await expect.poll(() => app.tables.users.get("ada")).toBe("kept");
+    await send(null, partition);
+  }
+  expect((await read(client, failed)).map(({ value }) => value)).toEqual(Array(3).fill("refused"));
+});
+
+test("commits continue during a long search, whose result then fails the key", async () => {
+  const visits = named("visits");
+  await createTopics(client, 2, [visits]);
+  const logger = { debug() {}, info() {}, warn: vi.fn() };
+  await using app = await topology("slow", ({ stream }) => void stream(visits).count("n")).start(
+    client,
+    { stateDir: stateDirectory(), logger },
+  );
+  await using producer = client.producer();
+  const send = async (records: ReturnType<typeof usual>) => {
+    const expected = app.counts.processed + records.length;
+    await producer.sendMany(visits, records);
+    await until(() => app.counts.processed === expected);
+  };
+  await send(usual(keysOf("user", 200)));
+  await send(usual(["ada"]));
+  const gate = Promise.withResolvers<void>();
+  const spy = vi.spyOn(StoredKeys.prototype, "locate");
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementationOnce(async function (this: StoredKeys, ...args) {
+    await gate.promise;
+    return this.locate(...args);
+  });
+  await send(stray(["ada"]));
+  await send(stray(["other"]));
+  gate.resolve();
+  await until(() => JSON.stringify(logger.warn.mock.calls).includes("state in two partitions"));
+  await producer.sendMany(visits, stray(["ada"]));
+  await expect(app.stopped).rejects.toMatchObject({ code: "WRONG_PARTITION" });
+});
+
+test("a table warns once of records without a key, and a join does not", async () => {
+  const [orders, prices] = [named("orders"), named("prices")];
+  await createTopics(client, 1, [orders, prices]);
+  const logger = { debug() {}, info() {}, warn: vi.fn() };
+  await using app = await topology("keyless", ({ stream, table }) => {
+    stream(orders).join(table(prices), String);
+  }).start(client, { stateDir: stateDirectory(), logger });
+  await using producer = client.producer();
+  for (const topic of [orders, prices, prices]) await producer.send(topic, { value: "lamp" });
+  await until(() => app.counts.nullKey === 3);
+  const warnings = logger.warn.mock.calls.filter(([, text]) => text.includes("without a key"));
+  expect(warnings).toMatchObject([[{ topic: "prices" }, expect.any(String)]]);
 });
 
 function sumOf(offsets: readonly { readonly offset: number | null }[]): number {
