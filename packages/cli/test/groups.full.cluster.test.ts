@@ -114,6 +114,9 @@ test("classic members start at the reset offsets, and their lag is shown", async
     "TOPIC PARTITION COMMITTED END LAG TIME-LAG COMMIT-AGE MEMBER",
     "orders 0 0 10 8 Ns Ns ID", // two are deleted
     "orders 1 9 10 1 Ns Ns ID",
+    "",
+    "orders-0: the records from offset 0 to 1 are gone. " +
+      "They were deleted before the group had committed them.",
   ]);
   expect(await outputOf("group list --state stable")).toContain(
     "billing Stable classic consumer 1 9 Ns Ns",
