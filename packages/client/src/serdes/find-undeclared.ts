@@ -136,6 +136,22 @@ function visit(shapes: readonly Shape[], given: unknown, search: Search): void {
     visitPreprocessed(parts[0].preprocessed, value, search);
   } else if (parts.length > 0 && parts.every(({ hasMembers }) => hasMembers)) {
     visitMembers(parts, value as Properties, search);
+  } else if (parts.some(({ preprocessed }) => preprocessed !== undefined)) {
+    visitSeparately(parts, value, search);
+  }
+}
+
+/** Each part's function may read other fields, so a field is undeclared only if all parts agree. */
+function visitSeparately(parts: readonly Shape[], value: unknown, search: Search): void {
+  const results = parts.map((part) => {
+    const own: Search = { path: search.path, found: [] };
+    visit([part], value, own);
+    return new Map(own.found.map((field) => [JSON.stringify(field.path), field]));
+  });
+  for (const field of new Map(results.flatMap((result) => [...result])).values()) {
+    const prefixes = field.path.map((_, index) => JSON.stringify(field.path.slice(0, index + 1)));
+    const isUndeclared = results.every((result) => prefixes.some((prefix) => result.has(prefix)));
+    if (isUndeclared) search.found.push(field);
   }
 }
 

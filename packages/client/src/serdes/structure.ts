@@ -102,7 +102,7 @@ function zodStructure({ _zod }: ZodSchema): Structure {
     return { ...unionOf(def.options ?? []), branch };
   }
   if (def.type === "intersection") return { inner: always(def.left, def.right) };
-  if (def.in && def.out && takesAnything(def.in)) return preprocessedBy(def.in, def.out);
+  if (def.in && def.out && isPreprocessing(def.in, def.out)) return preprocessedBy(def.in, def.out);
   if ("defaultValue" in def && innerType) {
     const generate = () => def.defaultValue;
     const isOutput = def.type === "default";
@@ -120,9 +120,21 @@ function zodStructure({ _zod }: ZodSchema): Structure {
   };
 }
 
+/** A record or a loose object asks for every field, unless a later stage lists some. */
+function isPreprocessing(first: ZodSchema, next: ZodSchema): boolean {
+  return takesAnything(first) || (takesAnyField(first) && !takesAnyField(next));
+}
+
 function takesAnything({ _zod: { def } }: ZodSchema): boolean {
   if (def.in && def.out) return takesAnything(def.in) && takesAnything(def.out);
   return ["transform", "any", "unknown"].includes(def.type);
+}
+
+function takesAnyField({ _zod: { def } }: ZodSchema): boolean {
+  if (def.in && def.out) return takesAnyField(def.in) && takesAnyField(def.out);
+  if (def.type === "record" && def.valueType) return takesAnyField(def.valueType);
+  if (def.catchall) return Object.keys(def.shape ?? {}).length === 0 && takesAnyField(def.catchall);
+  return ["transform", "any", "unknown", "custom"].includes(def.type);
 }
 
 type Zod3Wrapped = "innerType" | "schema" | "in" | "type";
@@ -154,9 +166,7 @@ function zod3Structure(def: Zod3Definition): Structure {
   if (effect?.type === "preprocess" && def.schema) {
     return { preprocessed: { by: effect.transform, next: def.schema } };
   }
-  if (def.in && def.out && ["ZodAny", "ZodUnknown"].includes(typeNameOf(def.in))) {
-    return preprocessedBy(def.in, def.out);
-  }
+  if (def.in && def.out && takesAnyFieldInZod3(def.in)) return preprocessedBy(def.in, def.out);
   if (typeName === "ZodArray") return { rest: def.type };
   if (typeName === "ZodIntersection") return { inner: always(def.left, def.right) };
   if (options !== undefined) return unionOf(options);
@@ -170,6 +180,13 @@ function zod3Structure(def: Zod3Definition): Structure {
   };
 }
 
+function takesAnyFieldInZod3(child: Child): boolean {
+  const { typeName, schema, valueType }: Zod3Definition = Object(child)._def;
+  if (typeName === "ZodEffects") return takesAnyFieldInZod3(schema);
+  if (typeName === "ZodRecord") return takesAnyFieldInZod3(valueType);
+  return typeName === "ZodAny" || typeName === "ZodUnknown";
+}
+
 /** The public properties of Valibot's schemas. A pipe has those of its first schema. */
 interface ValibotSchema
   extends StandardSchema,
@@ -177,6 +194,7 @@ interface ValibotSchema
   readonly kind?: string;
   readonly type?: string;
   readonly default?: unknown;
+  readonly key?: unknown;
   readonly entries?: Structure["properties"];
   readonly items?: Structure["items"];
   readonly options?: readonly StandardSchema[];
@@ -190,7 +208,7 @@ function valibotStructure(schema: ValibotSchema): Structure {
   if (wrapped !== undefined) return valibotWrapper(schema, wrapped);
   if (type === "intersect") return { inner: always(...options) };
   if (type === "union" || type === "variant") return unionOf(options);
-  if (type === "any" || type === "unknown") return valibotPreprocess(schema.pipe ?? []);
+  if (takesAnyFieldInValibot(schema)) return valibotPreprocess(schema.pipe ?? []);
   if (getter !== undefined) return { inner: (value) => [getter(value)] };
   return {
     properties: schema.entries,
@@ -198,6 +216,13 @@ function valibotStructure(schema: ValibotSchema): Structure {
     rest: schema.item ?? schema.rest ?? schema.value,
     isOpen: type === "loose_object" || type === "loose_tuple",
   };
+}
+
+function takesAnyFieldInValibot({ type, key, value }: ValibotSchema): boolean {
+  if (type !== "record") return type === "any" || type === "unknown" || type === "custom";
+  // A pipe may change the names or the values.
+  if (value === undefined || "pipe" in value || "pipe" in Object(key)) return false;
+  return takesAnyFieldInValibot(value);
 }
 
 function valibotWrapper({ type, default: given }: ValibotSchema, inner: StandardSchema): Structure {

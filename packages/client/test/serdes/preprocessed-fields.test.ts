@@ -15,6 +15,7 @@ const storedKey = (schema: StandardSchema, key: unknown) =>
   contentOf({ name: "t", key: json(schema) }, { key, value: null }).key;
 
 const User = z.object({ id: z.string() });
+const User3 = z3.object({ id: z3.string() });
 const hash = "secret";
 const pick: Change = (row) => ({ id: row.user_id });
 
@@ -36,8 +37,10 @@ const cases: [string, Change, Row, Row][] = [
 
 describe.each<[string, (change: (value: unknown) => object) => StandardSchema]>([
   ["Zod", (change) => z.preprocess(change, User)],
-  ["Zod 3", (change) => z3.preprocess(change, z3.object({ id: z3.string() }))],
+  ["Zod 3", (change) => z3.preprocess(change, User3)],
   ["Valibot", (change) => v.pipe(v.any(), v.transform(change), v.object({ id: v.string() }))],
+  ["Zod's custom", (change) => z.custom().transform(change).pipe(User)],
+  ["Zod 3's pipe", (change) => z3.any().transform(change).pipe(User3)],
   ["ArkType", (change) => type("object").pipe(change, type({ id: "string" }))],
 ])("%s", (_library, schemaOf) => {
   test.for(cases)("stores only what a function that %s needs", ([, change, value, needed]) => {
@@ -60,4 +63,39 @@ test("a nested function loses the unused fields of each instance, even circular 
   expect(stored(schema, [new Entity(), { user_id: "2", hash }])).toBe(
     '[{"user_id":"1"},{"user_id":"2"}]',
   );
+});
+
+test("a union stores what its function or another accepting option needs", () => {
+  const upgrade = (row: Row) => ({ ...row, id: row.id ?? row.user_id });
+  const Named = User.extend({ by: z.object({ name: z.string() }) });
+  const schema = z.union([z.preprocess(upgrade, User), Named]);
+  expect(stored(schema, { id: "1", hash, by: { name: "ada", hash } })).toBe(
+    '{"id":"1","by":{"name":"ada"}}',
+  );
+  expect(stored(z.union([z.preprocess(pick, z.any()), User]), { id: "1", user_id: "2" })).toBe(
+    '{"id":"1","user_id":"2"}',
+  );
+});
+
+const lowerCase = (row: Row): Row =>
+  Object.fromEntries(Object.entries(row).map(([name, value]) => [name.toLowerCase(), value]));
+
+test.for<[string, StandardSchema]>([
+  ["Zod's record", z.record(z.string(), z.unknown()).transform(lowerCase).pipe(User)],
+  ["Zod's loose object", z.looseObject({}).transform(lowerCase).pipe(User)],
+  ["Zod 3's record", z3.record(z3.unknown()).transform(lowerCase).pipe(User3)],
+  [
+    "Valibot's record",
+    v.pipe(v.record(v.string(), v.any()), v.transform(lowerCase), v.object({ id: v.any() })),
+  ],
+])("the schema after %s decides what is stored", ([, schema]) => {
+  expect(stored(schema, { id: "1", hash })).toBe('{"id":"1"}');
+  const renamed = stored(schema, { ID: "1", HASH: hash });
+  expect(renamed).not.toContain(hash);
+  expect(json(schema).deserialize(Buffer.from(renamed))).toEqual({ id: "1" });
+});
+
+test("a loose object that is only transformed stores every field", () => {
+  const schema = z.looseObject({}).transform(pick);
+  expect(stored(schema, { user_id: "1", name: "ada" })).toContain('"name":"ada"');
 });
