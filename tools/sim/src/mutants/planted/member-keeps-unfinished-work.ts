@@ -8,9 +8,9 @@ export default {
   focus: groupFocus(["reset"], { groups: 2, recordsPerBatchMax: 10, segmentBytes: 1 << 20 }),
   edits: [
     {
-      file: "packages/client/src/group/ownership.ts",
-      fragment: "const { offset } = lost;",
-      replacement: "const offset = lost.assigned.position;",
+      file: "packages/client/src/group/former-ownerships.ts",
+      fragment: "? position : offset + 1;",
+      replacement: "? lost.ownership.assigned.position : offset + 1;",
     },
   ],
 } satisfies Mutant;
