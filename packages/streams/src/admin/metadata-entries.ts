@@ -66,6 +66,7 @@ const pinSchema = v.object({
   value: integer,
   rules,
   overridesRule: v.optional(v.boolean()),
+  isCorrection: v.optional(v.boolean()),
 });
 const entrySchema: v.GenericSchema<MetadataEntry> = v.variant("kind", [
   v.object({ kind: v.literal("header"), app: text, secret: text }),

@@ -122,12 +122,15 @@ async function replay(
   let metadata: AppMetadata | undefined;
   let nextOffset = 0;
   const source = { topic: metadataTopicOf(app), partition: 0 };
-  for await (const { offset, value } of consumer.subscribe(source, { signal })) {
+  for await (const { offset, value, timestampMs } of consumer.subscribe(source, { signal })) {
     nextOffset = offset + 1;
     const entry = value === null ? null : decodeEntry(app, utf8.decode(value));
     if (metadata === undefined) {
       if (entry?.kind !== "header") return "foreign";
       metadata = initialMetadata(entry);
+    } else if (entry?.kind === "keys") {
+      const pins = entry.pins.map((pin) => ({ ...pin, recordedAtMs: timestampMs }));
+      metadata = applyEntry(metadata, { ...entry, pins });
     } else if (entry !== null) {
       // A record that was produced to the topic by mistake cannot be removed, so it is skipped.
       metadata = applyEntry(metadata, entry);

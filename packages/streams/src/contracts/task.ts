@@ -194,6 +194,10 @@ export interface KeyPin {
   readonly rules: readonly string[];
   /** Set if the pin applies even after a rule has been chosen, whether or not it matches that. */
   readonly overridesRule?: boolean | undefined;
+  /** Set if the pin replaces an earlier one, whose record was never committed. */
+  readonly isCorrection?: boolean | undefined;
+  /** The timestamp of the metadata record from which the pin was read. */
+  readonly recordedAtMs?: number | undefined;
 }
 
 export interface WriteLimits {

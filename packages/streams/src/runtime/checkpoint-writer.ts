@@ -46,6 +46,7 @@ interface Write extends RefusedRecord {
   readonly record: CheckedRecord;
   readonly isDeadLetter?: true;
   readonly onStored?: ((end: ChangelogEnd) => void) | undefined;
+  readonly onFailed?: (() => void) | undefined;
 }
 
 /** Adds the records of checkpoints to one transaction, without a promise for each record. */
@@ -61,6 +62,8 @@ export class CheckpointWriter {
   pendingLateRecords = 0;
   /** Whether the brokers have acknowledged a commit copy, and thus accept writes. */
   isStatusStored = false;
+  /** Each resolves once the records of one changelog partition are stored, or have failed. */
+  readonly changelogWrites: Promise<void>[] = [];
   /** For each late record that was left out, the reason. */
   readonly lateErrors: unknown[] = [];
   readonly #context: Pick<InstanceContext, "app" | "timers">;
@@ -97,9 +100,14 @@ export class CheckpointWriter {
   ): Generator<Write> {
     for (const store of subtopology.stores) {
       const changes = checkpoint.changes.get(store.name);
-      const onLastStored = (end: ChangelogEnd) => changelogEnds.set(store.name, end);
-      if (changes === undefined) continue;
-      yield* changelogWrites(changes, { store, partition, onLastStored });
+      if (changes === undefined || changes.size === 0) continue;
+      const { promise, resolve } = Promise.withResolvers<void>();
+      this.changelogWrites.push(promise);
+      const onStored = (end: ChangelogEnd) => {
+        changelogEnds.set(store.name, end);
+        resolve();
+      };
+      yield* changelogWrites(changes, { store, partition, last: { onStored, onFailed: resolve } });
     }
     for (const { sink, record, origin } of checkpoint.outputs) {
       yield { topic: sink.topic, record, origin, partition };
@@ -139,8 +147,9 @@ export class CheckpointWriter {
   #callbackOf(write: Write, source: TaskCheckpoint): OnDelivery | undefined {
     if (write.onStored === undefined && !this.#options.tracesRecords) return undefined;
     return (error, { offset }, leaderEpoch) => {
-      if (error === null) write.onStored?.({ nextOffset: offset + 1, leaderEpoch });
-      else this.refused ??= { ...write, task: source.task };
+      if (error === null) return write.onStored?.({ nextOffset: offset + 1, leaderEpoch });
+      this.refused ??= { ...write, task: source.task };
+      write.onFailed?.();
     };
   }
 }
@@ -148,18 +157,19 @@ export class CheckpointWriter {
 interface Changelog {
   readonly store: StoreDefinition;
   readonly partition: number;
-  readonly onLastStored: (end: ChangelogEnd) => void;
+  /** The callbacks of the last record. */
+  readonly last: Pick<Write, "onStored" | "onFailed">;
 }
 
 function* changelogWrites(
   changes: StoreChanges,
-  { store, partition, onLastStored }: Changelog,
+  { store, partition, last }: Changelog,
 ): Generator<Write> {
   let remaining = changes.size;
   for (const [key, value] of changes) {
     const origin: OriginId = { kind: "entry", store: store.name, key };
-    const onStored = --remaining === 0 ? onLastStored : undefined;
     const record = { key, value, partition };
-    yield { topic: store.changelogTopic, record, origin, partition, onStored };
+    const write = { topic: store.changelogTopic, record, origin, partition };
+    yield --remaining === 0 ? { ...write, ...last } : write;
   }
 }

@@ -5,7 +5,7 @@ import type { Subtopology } from "../contracts/plan.ts";
 import type { KeyPin } from "../contracts/task.ts";
 import { KeyChecker } from "../task/key-checker.ts";
 import { pinsMax } from "../task/key-conventions.ts";
-import { idOf } from "../task/key-placements.ts";
+import { idOf, type Suspect } from "../task/key-placements.ts";
 import type { InstanceContext } from "./context.ts";
 import { listEnds } from "./current-partitions.ts";
 import { keyClaimMs, keySearchWaitMs } from "./limits.ts";
@@ -17,6 +17,8 @@ export interface AgreementOptions {
   readonly hasState: boolean;
   /** Called if tasks have accepted records that contradict those of another instance. */
   readonly onConflict: () => void;
+  /** Whether a rebalance or the end of the instance is waiting for a commit. */
+  readonly isRevoking: () => boolean;
 }
 
 interface PendingCheckpoint extends TaskChanges {
@@ -30,12 +32,6 @@ const warnings = {
       "Too many keys do not match one default partitioner, so further ones are not checked. " +
       "A key in two partitions gets two results, unless you call keyBy first. " +
       "If all producers use one custom partitioner, nothing is wrong.",
-  },
-  split: {
-    message: "A key of a topic may have state in two partitions",
-    advice:
-      "Its records were committed during a long search, and further ones will fail. " +
-      "Call keyBy first, or pass { repartition: true } to a table, and give the stores new names.",
   },
   keyless: {
     message: "A table has dropped a record without a key",
@@ -56,7 +52,7 @@ export class KeyAgreement {
     isOld: (pin) => (this.#oldAtMs.get(idOf(pin)) ?? Infinity) <= this.#context.clock.monotonicMs(),
     onKeylessRow: (topic) => this.#warnOnce("keyless", topic),
   });
-  /** When each recorded pin becomes old. Those of the first load already are. */
+  /** When each recorded pin becomes old. */
   readonly #oldAtMs = new Map<number, number>();
   readonly #warned = new Set<string>();
   readonly #context: InstanceContext;
@@ -68,7 +64,13 @@ export class KeyAgreement {
   /** The last checkpoints, and the pins that were pending when they were taken. */
   #checkpoints: readonly PendingCheckpoint[] = [];
   #pins = new Set<KeyPin>();
-  #search: "none" | "awaited" | "background" = "none";
+  /** Resolves when the last search has ended, even if no commit waits for it any longer. */
+  #lastSearch: Promise<unknown> = Promise.resolve();
+  /** The new strays. Each needs a second search once its pin is recorded. */
+  #strays: Suspect[] = [];
+  /** Whether any instance has recorded a stray. */
+  #hasStrays = false;
+  #corrections = 0;
   /** Whether a conflict has restarted the tasks since the last commit. */
   #hasRestarted = false;
 
@@ -80,18 +82,22 @@ export class KeyAgreement {
   /** Adopts what the instances have recorded. */
   async load(): Promise<void> {
     const { app, clock, signal } = this.#context;
-    const { client, hasState, onConflict } = this.#options;
+    const { client, hasState } = this.#options;
     if (!hasState) return;
     const metadata = await readMetadata(client, app, signal);
     if (metadata === null) return;
-    const oldAtMs = this.#loadedOffset === 0 ? -Infinity : clock.monotonicMs() + keyClaimMs;
-    for (const id of metadata.keyPins.map(idOf)) {
-      if (!this.#oldAtMs.has(id)) this.#oldAtMs.set(id, oldAtMs);
+    for (const pin of metadata.keyPins) {
+      if (this.#oldAtMs.has(idOf(pin))) continue;
+      const recordedAtMs = this.#loadedOffset === 0 ? pin.recordedAtMs : undefined;
+      const ageMs = Math.max(0, clock.wallMs() - (recordedAtMs ?? Infinity));
+      this.#oldAtMs.set(idOf(pin), clock.monotonicMs() + keyClaimMs - ageMs);
     }
+    this.#hasStrays = metadata.keyPins.some(({ overridesRule }) => overridesRule);
     this.#loadedOffset = metadata.nextOffset;
-    if (this.checker.adopt(metadata.keyPins)) return;
-    this.#hasRestarted = true;
-    onConflict();
+    // The tasks may have accepted records by the pin that a correction replaces.
+    const corrections = metadata.keyPins.filter(({ isCorrection }) => isCorrection).length;
+    if (!this.checker.adopt(metadata.keyPins) || corrections > this.#corrections) this.#restart();
+    this.#corrections = corrections;
   }
 
   /** Must be called as soon as the tasks' checkpoints have been taken. */
@@ -110,34 +116,47 @@ export class KeyAgreement {
     }
     this.#hasRestarted = false;
     this.checker.placements.forgetFindings(2 * pinsMax);
-    if (this.#search === "none") this.#checkpoints = [];
+    this.#checkpoints = [];
   }
 
   /** Resolves once the checkpoints may be committed, unless `onConflict` has closed their tasks. */
   async confirm(checkpoints: readonly PendingCheckpoint[]): Promise<void> {
-    const { app, signal } = this.#context;
     const { conventions, placements } = this.checker;
+    if (!(await this.#settleSuspects())) return;
     const unrecorded = () => conventions.pending.filter((pin) => this.#pins.has(pin));
     const reliesOnRule = conventions.size > 0 && checkpoints.some(changesKeysOfOneTopic);
     if (reliesOnRule && unrecorded().length === 0) await this.#loadIfChanged();
-    if (placements.suspects.size > 0 && this.#search === "none") await this.#searchBriefly();
-    while (unrecorded().length > 0) {
-      const pins = unrecorded()
-        .slice(0, pinsPerEntryMax)
-        .map((pin) => placements.corrected(pin));
-      if (signal.aborted) return;
-      // A repeated entry is harmless, so the producer does not need a producer id.
-      const producer = this.#options.client.producer({ isTraced: false, idempotent: false });
-      const close = () => void producer.close({ timeoutMs: 0 });
-      signal.addEventListener("abort", close);
-      try {
-        await sendEntry(producer, app, { kind: "keys", pins });
-      } finally {
-        signal.removeEventListener("abort", close);
-        close();
-      }
-      await this.load();
+    while (unrecorded().length > 0 && !this.#context.signal.aborted) {
+      const pins = unrecorded().slice(0, pinsPerEntryMax);
+      await this.#record(pins.map((pin) => placements.corrected(pin)));
     }
+    await this.#confirmStrays();
+  }
+
+  /**
+   * Must be called between the writes of a transaction and its commit. Either this finds the pin of
+   * another instance's stray, or that instance's second search finds these writes.
+   */
+  async confirmWrites(checkpoints: readonly PendingCheckpoint[], writes: Promise<unknown>[]) {
+    if (!this.#hasStrays || !checkpoints.some(changesKeysOfOneTopic)) return;
+    await abortable(Promise.all(writes), this.#context.signal);
+    await this.#loadIfChanged();
+  }
+
+  async #record(pins: readonly KeyPin[]): Promise<void> {
+    const { app, signal } = this.#context;
+    if (signal.aborted) return;
+    // A repeated entry is harmless, so the producer does not need a producer id.
+    const producer = this.#options.client.producer({ isTraced: false, idempotent: false });
+    const close = () => void producer.close({ timeoutMs: 0 });
+    signal.addEventListener("abort", close);
+    try {
+      await sendEntry(producer, app, { kind: "keys", pins });
+    } finally {
+      signal.removeEventListener("abort", close);
+      close();
+    }
+    await this.load();
   }
 
   /** Another instance may have pinned a key that this one has accepted by the usual partitioner. */
@@ -148,42 +167,56 @@ export class KeyAgreement {
     if (end?.offset !== this.#loadedOffset) await this.load();
   }
 
-  /** Large changelogs take minutes to read, so the search may outlast this commit. */
-  async #searchBriefly(): Promise<void> {
-    const { app, logger, signal } = this.#context;
-    this.#search = "awaited";
-    const search = this.#settleSuspects();
-    if (await within(this.#context, search, keySearchWaitMs)) return;
-    if (this.#search === "awaited") this.#search = "background";
-    search.catch((err: unknown) => {
-      if (!signal.aborted) logger?.warn({ app, err }, "The next commit repeats a search for keys");
-    });
+  /** Resolves to false if it has restarted the tasks instead of waiting for the search. */
+  async #settleSuspects(): Promise<boolean> {
+    const { placements } = this.checker;
+    // The state that has caused a refusal may have been discarded by the restart itself, and
+    // withdrawing that refusal could restart the tasks forever.
+    for (const [name, { isRefused }] of placements.suspects) {
+      if (isRefused && this.#hasRestarted) placements.suspects.delete(name);
+    }
+    const suspects = [...placements.suspects.values()];
+    if (suspects.length === 0) return true;
+    const found = await this.#search(suspects, this.#checkpoints);
+    if (found === null) return false;
+    this.#strays = this.#strays.concat(suspects.filter((each) => !each.isMove && !found.has(each)));
+    if (placements.settle(suspects, found).length > 0) this.#restart();
+    return true;
   }
 
-  async #settleSuspects(): Promise<void> {
-    const { placements } = this.checker;
-    this.#storedKeys ??= new StoredKeys(this.#options.client, this.#context.signal);
-    try {
-      // The state that has caused a refusal may have been discarded by the restart itself, and
-      // withdrawing that refusal could restart the tasks forever.
-      for (const [name, { isRefused }] of placements.suspects) {
-        if (isRefused && this.#hasRestarted) placements.suspects.delete(name);
-      }
-      while (placements.suspects.size > 0) {
-        const suspects = [...placements.suspects.values()];
-        const found = await this.#storedKeys.locate(suspects, () => this.#checkpoints);
-        const wrong = placements.settle(suspects, found);
-        if (this.#search === "background") {
-          for (const { topic, isRefused } of wrong) if (!isRefused) this.#warnOnce("split", topic);
-        } else if (wrong.length > 0) {
-          this.#hasRestarted = true;
-          placements.discard();
-          this.#options.onConflict();
-        }
-      }
-    } finally {
-      this.#search = "none";
+  /** Another instance may have committed a stray's key between the first search and the pin. */
+  async #confirmStrays(): Promise<void> {
+    const strays = this.#strays.filter(({ pinTo, partition }) => {
+      const { subject, key } = pinTo(partition);
+      return this.checker.conventions.pinsOf(subject).get(key)?.value === partition;
+    });
+    const found = strays.length === 0 ? new Map<Suspect, number>() : await this.#search(strays, []);
+    if (found === null) return;
+    const pins = [...found].map(([{ pinTo }, other]) => ({ ...pinTo(other), isCorrection: true }));
+    while (pins.length > 0) await this.#record(pins.splice(0, pinsPerEntryMax));
+    this.#strays = [];
+  }
+
+  /**
+   * Large changelogs take minutes to read, and the group evicts a member that delays a rebalance
+   * for too long. So this may discard the uncommitted work instead, and then resolves to null.
+   */
+  async #search(suspects: readonly Suspect[], checkpoints: readonly TaskChanges[]) {
+    const keys = (this.#storedKeys ??= new StoredKeys(this.#options.client, this.#context.signal));
+    const search = this.#lastSearch.then(() => keys.locate(suspects, checkpoints));
+    this.#lastSearch = search.catch(() => {});
+    while (!(await within(this.#context, search, keySearchWaitMs))) {
+      if (!this.#options.isRevoking()) continue;
+      this.#restart();
+      return null;
     }
+    return search;
+  }
+
+  #restart(): void {
+    this.#hasRestarted = true;
+    this.checker.placements.discard();
+    this.#options.onConflict();
   }
 
   #warnOnce(kind: keyof typeof warnings, topic: string): void {

@@ -48,7 +48,7 @@ export const repartitionHistoryMsMax = 7 * 24 * 3_600_000;
 export const lateWarningIntervalMs = 60_000;
 /** How long a new pin binds a key whose state the changelogs have not shown yet. */
 export const keyClaimMs = 10 * 60_000;
-/** How long a commit waits for a search for keys in the changelogs, which then continues. */
+/** The longest time by which a search for keys delays a rebalance or the end of an instance. */
 export const keySearchWaitMs = 5_000;
 /** How long a commit waits for the app's own late topic to be created, or to have a leader. */
 export const lateTopicWaitMs = 5_000;

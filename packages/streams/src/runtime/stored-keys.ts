@@ -46,11 +46,11 @@ export class StoredKeys {
 
   /**
    * Resolves to another partition with state, for each of the suspects that has one. `latest`
-   * returns the instance's last checkpoints, which the changelogs may not show yet.
+   * holds the instance's last checkpoints, which the changelogs may not show yet.
    */
   async locate(
     suspects: readonly Suspect[],
-    latest: () => readonly TaskChanges[],
+    latest: readonly TaskChanges[],
   ): Promise<Map<Suspect, number>> {
     if (this.#watched.size > 2 * pinsMax) this.#watched.clear();
     const found = new Map<Suspect, number>();
@@ -60,7 +60,7 @@ export class StoredKeys {
       if (store.format === undefined) continue;
       const own = suspects.filter(({ stores }) => stores.includes(store));
       const partitions = await this.#watch(store, own);
-      const changes = changesByName(store, latest());
+      const changes = changesByName(store, latest);
       for (const suspect of own) {
         const other = partitions.find((partition) => {
           const name = nameOf(store, partition, suspect.encodedKey);

@@ -229,6 +229,7 @@ export class Transactions {
       const changelogEnds = await writer.write(tx, { ...each, partitionCounts });
       committed.push({ ...each, changelogEnds });
     }
+    await agreement.confirmWrites(pending, writer.changelogWrites);
     if (!isOwned()) return null;
     await this.#commitUntilKnown(tx);
     agreement.onCommitted(pending);

@@ -265,6 +265,7 @@ export class Worker {
       client: this.#options.client,
       hasState,
       onConflict: () => this.tasks.restart((task) => task.subtopology.stores.length > 0),
+      isRevoking: () => this.tasks.isRevoking,
     });
   }
 

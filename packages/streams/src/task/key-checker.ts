@@ -34,7 +34,7 @@ export class KeyChecker implements KeyCheck {
   adopt(recorded: readonly KeyPin[]): boolean {
     const isCompatible = this.conventions.adopt(recorded) && this.placements.isConsistent;
     if (isCompatible) return true;
-    this.placements.discard();
+    this.placements.discard({ keepsStrays: this.conventions.pending.length > 0 });
     // A finding may rest on a pin that has just been dropped, and that no other instance knows.
     this.placements.forgetFindings();
     return false;

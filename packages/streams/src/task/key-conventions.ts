@@ -77,7 +77,7 @@ export class KeyConventions {
   }
 }
 
-/** Allows exactly one value for each key, which never changes. */
+/** Allows exactly one value for each key, which only a correction changes. */
 class Convention {
   rule: string | null = null;
   /** The keys that were pinned before the rule was chosen, and that it does not explain. */
@@ -88,8 +88,9 @@ class Convention {
   readonly #votes = new Map<string, number>();
 
   /** Returns null if nothing has been decided for the key. */
-  allows({ key, value, rules, overridesRule }: KeyPin): boolean | null {
+  allows({ key, value, rules, overridesRule, isCorrection }: KeyPin): boolean | null {
     const pinned = this.pins.get(key);
+    if (pinned !== undefined && isCorrection) return null;
     if (pinned !== undefined) return pinned.value === value;
     if (this.rule === null || (overridesRule && this.pins.size < pinsMax)) return null;
     return rules.includes(this.rule);

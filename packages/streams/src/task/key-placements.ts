@@ -50,6 +50,8 @@ export class KeyPlacements {
   /** The suspects of the checkpoints that have been taken, until they are settled. */
   readonly suspects = new Map<string, Suspect>();
   readonly #nextSuspects = new Map<string, Suspect>();
+  /** The partitions in which known keys have been accepted during the current search. */
+  readonly #accepted = new Map<number, number>();
   readonly #findings = new Map<number, Finding>();
   readonly #conventions: KeyConventions;
   readonly #options: PlacementOptions;
@@ -85,7 +87,9 @@ export class KeyPlacements {
       last.get(id);
     if (earlier !== undefined) {
       if (last.has(id)) next.set(id, last.get(id) as KeyPin);
-      return earlier.value === partition || this.#acceptsMove(earlier, source, placed);
+      if (earlier.value !== partition) return this.#acceptsMove(earlier, source, placed);
+      if (this.suspects.size > 0) this.#accepted.set(id, partition);
+      return true;
     }
     const rules = partitionersOf(key, { partition, partitionCount });
     const pin = { subject, key: hash, value: partition, rules };
@@ -101,6 +105,7 @@ export class KeyPlacements {
     this.#recent = [new Map(), this.#recent[0]];
     for (const [name, suspect] of this.#nextSuspects) this.suspects.set(name, suspect);
     this.#nextSuspects.clear();
+    this.#accepted.clear();
   }
 
   /**
@@ -110,9 +115,10 @@ export class KeyPlacements {
   settle(searched: readonly Suspect[], found: ReadonlyMap<Suspect, number>): Suspect[] {
     const decided = new Set<number>();
     return searched.filter((suspect) => {
-      const hasState = found.has(suspect);
-      const pin = suspect.pinTo(found.get(suspect) ?? suspect.partition);
-      const id = idOf(pin);
+      const id = idOf(suspect.pinTo(suspect.partition));
+      const accepted = this.#accepted.get(id) ?? suspect.partition;
+      const pin = suspect.pinTo(found.get(suspect) ?? accepted);
+      const hasState = pin.value !== suspect.partition;
       this.suspects.delete(nameOf(suspect));
       // Two suspects with one key may each have found the other's state.
       if (decided.has(id)) return false;
@@ -148,8 +154,12 @@ export class KeyPlacements {
     );
   }
 
-  /** Forgets the keys of work that is being discarded. */
-  discard(): void {
+  /** Forgets the keys of work that is being discarded. A stray is needed while its pin is. */
+  discard({ keepsStrays = true } = {}): void {
+    for (const suspects of [this.suspects, this.#nextSuspects]) {
+      for (const [name, { isMove }] of suspects) if (isMove || !keepsStrays) suspects.delete(name);
+    }
+    this.#accepted.clear();
     this.#trusted.clear();
     for (const pins of this.#recent) pins.clear();
   }

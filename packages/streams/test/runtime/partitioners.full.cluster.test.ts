@@ -4,7 +4,9 @@ import { Client, partitionOfKey, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { topology, tumbling } from "../../src/index.ts";
+import { CheckpointWriter } from "../../src/runtime/checkpoint-writer.ts";
 import { StoredKeys } from "../../src/runtime/stored-keys.ts";
+import { KeyPlacements } from "../../src/task/key-placements.ts";
 import { createTopics, read, runningTasks, stateDirectory, until } from "./support.ts";
 
 let cluster: TestCluster;
@@ -129,35 +131,62 @@ test("a key may move whenever its state has been deleted", async () => {
   expect((await read(client, failed)).map(({ value }) => value)).toEqual(Array(3).fill("refused"));
 });
 
-test("commits continue during a long search, whose result then fails the key", async () => {
-  const visits = named("visits");
-  await createTopics(client, 2, [visits]);
-  const logger = { debug() {}, info() {}, warn: vi.fn() };
-  await using app = await topology("slow", ({ stream }) => void stream(visits).count("n")).start(
-    client,
-    { stateDir: stateDirectory(), logger },
-  );
-  await using producer = client.producer();
-  const send = async (records: ReturnType<typeof usual>) => {
-    const expected = app.counts.processed + records.length;
-    await producer.sendMany(visits, records);
-    await until(() => app.counts.processed === expected);
-  };
-  await send(usual(keysOf("user", 200)));
-  await send(usual(["ada"]));
-  const gate = Promise.withResolvers<void>();
-  const spy = vi.spyOn(StoredKeys.prototype, "locate");
-  onTestFinished(() => spy.mockRestore());
-  spy.mockImplementationOnce(async function (this: StoredKeys, ...args) {
-    await gate.promise;
-    return this.locate(...args);
-  });
+test("a long search delays the commit, but not a rebalance", async () => {
+  const { apps, start, send, commit, outcome } = await startTable("slow", 1);
+  await commit(usual(["ada"]));
+  const search = holdSearch();
   await send(stray(["ada"]));
-  await send(stray(["other"]));
-  gate.resolve();
-  await until(() => JSON.stringify(logger.warn.mock.calls).includes("state in two partitions"));
-  await producer.sendMany(visits, stray(["ada"]));
-  await expect(app.stopped).rejects.toMatchObject({ code: "WRONG_PARTITION" });
+  await search.reached;
+  await start();
+  await until(() => apps.every((app) => runningTasks(app) === 1));
+  search.release();
+  expect(await outcome()).toEqual({ stored: ["usual"], failed: ["stray"] });
+});
+
+test("a stray fails if another instance commits its key just after the search", async () => {
+  const { send, committed, outcome } = await startTable("overtaken", 2);
+  const search = holdSearch();
+  await send(stray(["ada"]));
+  await search.reached;
+  const before = await committed();
+  await send(usual(["ada"]));
+  await until(async () => (await committed()) > before);
+  search.release();
+  expect(await outcome()).toEqual({ stored: ["usual"], failed: ["stray"] });
+});
+
+test("a key fails if another instance pins it just before it is written", async () => {
+  const { apps, send, commit, outcome } = await startTable("pinned", 2);
+  await commit(stray(["first"]));
+  await commit(usual(keysOf("user", 10)));
+  const writing = newGate();
+  const spy = vi.spyOn(CheckpointWriter.prototype, "write");
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementationOnce(async function (this: CheckpointWriter, ...args) {
+    await writing.pass();
+    return this.write(...args);
+  });
+  await send(usual(["ada"]));
+  await writing.reached;
+  await send(stray(["ada"]));
+  await until(() => apps.reduce((sum, { counts }) => sum + counts.processed, 0) === 212);
+  writing.release();
+  expect(await outcome()).toEqual({ stored: ["stray"], failed: ["usual"] });
+});
+
+test("a deleted key cannot move while it returns to its old partition", async () => {
+  const { send, commit, outcome } = await startTable("returning", 1);
+  await commit(stray(["ada"]));
+  await commit(stray(["ada"]).map((record) => ({ ...record, value: null })));
+  const search = holdSearch();
+  await send(usual(["ada"]));
+  await search.reached;
+  const accepts = vi.spyOn(KeyPlacements.prototype, "accepts");
+  onTestFinished(() => accepts.mockRestore());
+  await send(stray(["ada"]));
+  await until(() => accepts.mock.calls.length > 0);
+  search.release();
+  expect(await outcome()).toEqual({ stored: ["stray"], failed: ["usual"] });
 });
 
 test("a table warns once of records without a key, and a join does not", async () => {
@@ -173,6 +202,68 @@ test("a table warns once of records without a key, and a join does not", async (
   const warnings = logger.warn.mock.calls.filter(([, text]) => text.includes("without a key"));
   expect(warnings).toMatchObject([[{ topic: "prices" }, expect.any(String)]]);
 });
+
+/** Starts instances of an app with one table, whose usual partitioner is then known. */
+async function startTable(name: string, instances: number) {
+  const [input, failed] = [named(`${name}-input`), named(`${name}-failed`)];
+  await createTopics(client, 2, [input, failed]);
+  const app = topology(name, ({ table }) => void table(input, { name: "rows" }));
+  const apps: Awaited<ReturnType<typeof app.start>>[] = [];
+  const start = async () => {
+    const started = await app.start(client, { stateDir: stateDirectory(), deadLetter: failed });
+    onTestFinished(() => started.close());
+    apps.push(started);
+  };
+  const committed = async () => sumOf(await client.admin().listGroupOffsets(name));
+  let sent = 0;
+  const send = async (records: { key: string; value: string | null }[]) => {
+    await using producer = client.producer();
+    await producer.sendMany(input, records);
+    sent += records.length;
+  };
+  const commit = async (records: Parameters<typeof send>[0]) => {
+    await send(records);
+    await until(async () => (await committed()) === sent);
+  };
+  /** Resolves to the values of the key "ada" in all partitions, and to the dead letters. */
+  const outcome = async () => {
+    await until(async () => (await committed()) === sent);
+    const entries = await read(client, named(`${name}-rows-changelog`));
+    const own = entries.filter(({ key }) => key?.endsWith("ada"));
+    const last = new Map(own.map(({ partition, value }) => [partition, value]));
+    return {
+      stored: [...last.values()].flatMap((value) => value?.match(/usual|stray/) ?? []),
+      failed: (await read(client, failed)).map(({ value }) => value),
+    };
+  };
+  while (apps.length < instances) await start();
+  await until(() => apps.every((each) => runningTasks(each) === 2 / instances));
+  await commit(usual(keysOf("user", 200)));
+  return { apps, start, send, commit, committed, outcome };
+}
+
+function newGate() {
+  const [reached, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  onTestFinished(() => released.resolve());
+  const pass = () => {
+    reached.resolve();
+    return released.promise;
+  };
+  return { pass, reached: reached.promise, release: released.resolve };
+}
+
+/** Holds back the result of the next search. */
+function holdSearch() {
+  const gate = newGate();
+  const spy = vi.spyOn(StoredKeys.prototype, "locate");
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementationOnce(async function (this: StoredKeys, ...args) {
+    const found = await this.locate(...args);
+    await gate.pass();
+    return found;
+  });
+  return gate;
+}
 
 function sumOf(offsets: readonly { readonly offset: number | null }[]): number {
   return offsets.reduce((sum, { offset }) => sum + (offset ?? 0), 0);
