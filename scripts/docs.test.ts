@@ -176,7 +176,10 @@ test("docs/reference/streams-errors.md lists every error code and warning of Str
   const codes = read("packages/streams/src/errors.ts").match(/(?<=^ +\| ")\w+/gm) ?? [];
   expect(rowsOf("Errors")).toEqual(codes.toSorted());
   const warnings = globSync("packages/streams/src/**/*.ts", { cwd: root }).flatMap((path) =>
-    Array.from(read(path).matchAll(/\.warn\([^;]*?\},\s*"([^"]+)"/g), ([, message]) => message),
+    Array.from(
+      read(path).matchAll(/(?:\.warn\([^;]*?\},| warning:)\s*"([^"]+)"/g),
+      ([, message]) => message,
+    ),
   );
   expect(new Set(rowsOf("Warnings"))).toEqual(new Set(warnings));
 });

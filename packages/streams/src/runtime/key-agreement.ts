@@ -27,14 +27,14 @@ interface PendingCheckpoint extends TaskChanges {
 
 const warnings = {
   unchecked: {
-    message: "The producers of a topic may use different partitioners",
+    warning: "The producers of a topic may use different partitioners",
     advice:
       "Too many keys do not match one default partitioner, so further ones are not checked. " +
       "A key in two partitions gets two results, unless you call keyBy first. " +
       "If all producers use one custom partitioner, nothing is wrong.",
   },
   keyless: {
-    message: "A table has dropped a record without a key",
+    warning: "A table has dropped a record without a key",
     advice: "To keep such records, read the topic as a stream, and call keyBy and toTable.",
   },
 } as const;
@@ -223,9 +223,9 @@ export class KeyAgreement {
     if (this.#warned.has(`${kind} ${topic}`)) return;
     this.#warned.add(`${kind} ${topic}`);
     const { app, logger, warnWithoutLogger } = this.#context;
-    const { message, advice } = warnings[kind];
-    logger?.warn({ app, topic, advice }, message);
-    warnWithoutLogger?.(`${message} (topic "${topic}"). ${advice}`);
+    const { warning, advice } = warnings[kind];
+    logger?.warn({ app, topic, advice }, warning);
+    warnWithoutLogger?.(`${warning} (topic "${topic}"). ${advice}`);
   }
 }
 
