@@ -18,9 +18,15 @@ export interface RecordOrigin {
   readonly isJob?: boolean | undefined;
 }
 
+/** A consumed record has its headers under the key, and those have the origin. */
+interface HasOrigin {
+  readonly [originKey]?: RecordOrigin;
+}
+
 /** Returns the origin of a consumed record, of a spread of one, or of its headers. */
 export function consumedOriginOf(value: object): RecordOrigin | undefined {
-  return (value as { readonly [originKey]?: RecordOrigin })[originKey];
+  const held = (value as HasOrigin)[originKey];
+  return (held as HasOrigin | undefined)?.[originKey] ?? held;
 }
 
 /** Returns a record's origin if its `partition` is only the one from which it was consumed. */
