@@ -146,9 +146,11 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     imports: ["base", "model", "platform", "schemas", "records", "compression", "security", "wire"],
   },
   registry: { purity: "edge", imports: ["base", "model", "client", "schemas"] },
+  search: { purity: "edge", imports: ["base", "model"] },
+  export: { purity: "edge", imports: ["base", "model", "platform", "client", "schemas"] },
   console: {
     purity: "edge",
-    imports: ["base", "model", "records", "compression", "client", "schemas", "streams"],
+    imports: ["base", "model", "records", "compression", "client", "schemas", "streams", "search"],
   },
   streams: { purity: "edge", imports: ["base", "model", "platform", "client"] },
   testing: { purity: "edge", imports: ["platform", "server", "client", "security"] },
@@ -169,6 +171,8 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "security",
       "streams",
       "wire",
+      "search",
+      "export",
     ],
   },
   sim: {

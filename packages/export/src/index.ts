@@ -1,0 +1,1 @@
+export type { FileEncoder, FileFormat } from "./format.ts";
