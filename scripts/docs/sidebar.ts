@@ -48,6 +48,13 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Windows, joins and timers": "streams/windows-and-joins",
       "Invoices that close on time": "streams/invoices",
       "Running an app": "streams/running",
+      "Replay a range of time": "streams/replay",
+    },
+    Files: {
+      "Load files": "files/load",
+      "Find records": "files/find",
+      "Export a topic": "files/export",
+      "Columns of an export": "files/columns",
     },
     Schemas: {
       "The schema registry": "schemas/index",
@@ -140,6 +147,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Object storage": "design/object-storage",
       "Backup and restore": "design/backup",
       Mirroring: "design/mirroring",
+      Exports: "design/export",
     },
     Evidence: {
       "How we test": "how-we-test",
@@ -181,6 +189,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       Cluster: "limits/cluster",
       "Object storage": "limits/object-storage",
       Mirrors: "limits/mirrors",
+      Files: "limits/files",
       Security: "limits/security",
     },
     Compatibility: {
