@@ -1,0 +1,118 @@
+// Every text file that a user wrote, and stdin, is decoded here, so that all follow the same rule.
+
+import { closeSync, createReadStream, openSync, readSync } from "node:fs";
+import { getBOMEncoding, TextDecoder } from "@exodus/bytes/encoding-lite.js";
+
+/** The limit for a text that is read whole. `decodeTextStream` has no limit. */
+export const textBytesMax = 64 * 2 ** 20;
+
+const markBytesMax = 3;
+
+/** The input is not text, or is too large. The message names it and says what to do. */
+export class TextError extends Error {
+  override readonly name = "TextError";
+}
+
+/**
+ * Decodes UTF-8, or UTF-16 with a byte order mark, and drops the mark. Throws a TextError for other
+ * bytes. `name` is the file's path or "stdin", for the message.
+ */
+export function decodeText(bytes: Uint8Array, name: string): string {
+  return decoderFor(bytes, name)(bytes, { stream: false });
+}
+
+/** Decodes like `decodeText`, chunk by chunk. It yields no empty string and splits no character. */
+export async function* decodeTextStream(
+  chunks: AsyncIterable<Uint8Array>,
+  name: string,
+): AsyncIterable<string> {
+  let start: Uint8Array = new Uint8Array();
+  let decode: Decode | undefined;
+  for await (let chunk of chunks) {
+    if (decode === undefined) {
+      // A pipe may deliver the mark in several chunks.
+      start = Buffer.concat([start, chunk]);
+      if (start.length < markBytesMax) continue;
+      decode = decoderFor(start, name);
+      chunk = start;
+    }
+    const text = decode(chunk, { stream: true });
+    if (text !== "") yield text;
+  }
+  const rest = decode?.(new Uint8Array(), { stream: false }) ?? decodeText(start, name);
+  if (rest !== "") yield rest;
+}
+
+/** Reads a stream to its end and decodes it. It stops with a TextError after `textBytesMax`. */
+export async function readText(chunks: AsyncIterable<Uint8Array>, name: string): Promise<string> {
+  const collected = new LimitedBytes(name);
+  for await (const chunk of chunks) collected.add(chunk);
+  return decodeText(collected.bytes(), name);
+}
+
+/** Reads a file like `readText`. The path may also be a pipe or a device, which has no size. */
+export function readTextFile(path: string): Promise<string> {
+  return readText(createReadStream(path), path);
+}
+
+/** Does the same as `readTextFile`, and blocks. */
+export function readTextFileSync(path: string): string {
+  return decodeText(readLimitedSync(path), path);
+}
+
+/** Reads the bytes of a text file. It stops with a TextError after `textBytesMax`. */
+export function readLimitedSync(path: string): Buffer {
+  const collected = new LimitedBytes(path);
+  const buffer = Buffer.alloc(64 * 1024);
+  const descriptor = openSync(path, "r");
+  try {
+    for (;;) {
+      const length = readSync(descriptor, buffer);
+      if (length === 0) return collected.bytes();
+      collected.add(Buffer.from(buffer.subarray(0, length)));
+    }
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+type Decode = (bytes: Uint8Array, options: { readonly stream: boolean }) => string;
+
+function decoderFor(start: Uint8Array, name: string): Decode {
+  const decoder = new TextDecoder(getBOMEncoding(start) ?? "utf-8", { fatal: true });
+  return (bytes, options) => {
+    try {
+      const text = decoder.decode(bytes, options);
+      // Binary files and UTF-16 without a mark can be valid UTF-8, but no text has this character.
+      if (!text.includes("\0")) return text;
+    } catch (error) {
+      if (!(error instanceof TypeError)) throw error;
+    }
+    throw new TextError(`${name} is not UTF-8 text. Save it as UTF-8.`);
+  };
+}
+
+class LimitedBytes {
+  readonly #name: string;
+  readonly #chunks: Uint8Array[] = [];
+  #length = 0;
+
+  constructor(name: string) {
+    this.#name = name;
+  }
+
+  add(chunk: Uint8Array): void {
+    this.#length += chunk.length;
+    if (this.#length > textBytesMax) {
+      const limit = `${textBytesMax / 2 ** 20} MiB`;
+      throw new TextError(
+        `${this.#name} is too large: the limit is ${limit}. Is it the right file?`,
+      );
+    }
+    this.#chunks.push(chunk);
+  }
+
+  bytes(): Buffer {
+    return Buffer.concat(this.#chunks);
+  }
+}
