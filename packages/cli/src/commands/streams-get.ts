@@ -2,13 +2,13 @@ import { isUtf8 } from "node:buffer";
 import { type Command, Option } from "commander";
 import type { ClientApi } from "@sordini/client";
 import type { ChangelogRecord, ChangelogSearch, StoredValue } from "@sordini/streams/tools";
+import { codecOf } from "@sordini/schemas/record-codecs";
 import { adminCommand, withClient } from "../command.ts";
 import type { Context } from "../context.ts";
 import { messageOf, UserError } from "../errors.ts";
 import { type OutputFormat, outputOption, printListing, printWarnings } from "../output/listing.ts";
 import { timeCell } from "../output/streams.ts";
 import type { Column } from "../output/table.ts";
-import { codecOf } from "../serdes/codec.ts";
 import { RecordDecoder } from "../serdes/decode.ts";
 import { withStreamsTools } from "../groups/streams-apps.ts";
 

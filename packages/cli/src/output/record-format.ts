@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from "commander";
-import type { ConsumedRecord, SchemaId } from "@sordini/client";
+import type { ConsumedRecord } from "@sordini/client";
+import { type Decoded, jsonLineOf } from "@sordini/schemas/record-codecs";
 import { unescaped } from "../arguments/escapes.ts";
 import type { ByteSink } from "./byte-sink.ts";
 
@@ -7,11 +8,7 @@ import type { ByteSink } from "./byte-sink.ts";
 // as raw bytes, so a file survives a round trip through `produce` and `consume`. Those that were
 // decoded with a schema are written as JSON instead.
 
-/** A key or value that was decoded with a schema from the registry. */
-export interface Decoded {
-  readonly schemaId: SchemaId;
-  readonly json: string;
-}
+export type { Decoded };
 
 export interface DecodedRecord extends Omit<ConsumedRecord, "rawKey" | "rawValue"> {
   readonly decodedKey?: Decoded | undefined;
@@ -61,22 +58,9 @@ export function compileFormat(format: string): RecordWriter {
 /** Writes only the value. This is the default for pipes and files. */
 export const valueLine = compileFormat("%v\\n");
 
-/**
- * Writes the format that `produce -i jsonl` reads. Bytes that are not UTF-8 become base64. A
- * decoded key or value is added next to the stored bytes, so that a copy or a backup stays exact.
- */
-export const jsonLine: RecordWriter = (record, sink) => {
-  const added =
-    decodedFields("key", record.decodedKey) + decodedFields("value", record.decodedValue);
-  const stored = JSON.stringify(record);
-  sink.text(added === "" ? `${stored}\n` : `${stored.slice(0, -1)}${added}}\n`);
-};
-
-/** The JSON text is inserted as it is, because parsing it would round 64-bit integers. */
-function decodedFields(side: string, decoded: Decoded | undefined): string {
-  if (decoded === undefined) return "";
-  return `,"${side}SchemaId":${JSON.stringify(decoded.schemaId)},"${side}Decoded":${decoded.json}`;
-}
+/** Writes the format that `produce -i jsonl` reads. */
+export const jsonLine: RecordWriter = (record, sink) =>
+  sink.text(jsonLineOf(record, record.decodedKey, record.decodedValue));
 
 /** Returns a writer for the format that `produce -k` reads. */
 export function keyedLine(separator: string): RecordWriter {

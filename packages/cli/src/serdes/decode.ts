@@ -1,11 +1,10 @@
 import type { ClientApi, ConsumedRecord, RecordSide, SchemaId } from "@sordini/client";
 import type { SchemaCodec } from "@sordini/schemas/format";
-import { readRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
+import { frameOf, RecordCodecs } from "@sordini/schemas/record-codecs";
 import type { Context } from "../context.ts";
 import { isRetriable, messageOf, oneLine, UserError } from "../errors.ts";
 import { printable } from "../output/printable.ts";
 import type { Decoded, DecodedRecord } from "../output/record-format.ts";
-import { codecOf } from "./codec.ts";
 
 /** The values of `consume --decode`. With key, value or both, a failure to decode is an error. */
 export const decodeModes = ["auto", "never", "key", "value", "both"] as const;
@@ -31,20 +30,19 @@ type WithDecoded<R> = R & Pick<DecodedRecord, "decodedKey" | "decodedValue">;
 interface Framed {
   readonly id: SchemaId;
   readonly payload: Uint8Array;
+  /** A string is the reason why the schema cannot be used. It is undefined until it is fetched. */
+  readonly codec: SchemaCodec | string | undefined;
 }
-
-const codecsMax = 1_000;
-const warningsMax = 10;
 
 /** Converts keys and values in the registry's wire format to JSON. */
 export class RecordDecoder {
   readonly #options: DecoderOptions;
-  /** A string is the reason why the schema cannot be used. */
-  readonly #codecs = new Map<SchemaId, SchemaCodec | string>();
-  readonly #warned = new Set<SchemaId>();
+  readonly #codecs: RecordCodecs;
 
   constructor(options: DecoderOptions) {
+    const { client, signal } = options;
     this.#options = options;
+    this.#codecs = new RecordCodecs({ registry: () => client.schemaRegistry(), signal, explain });
   }
 
   /**
@@ -52,38 +50,25 @@ export class RecordDecoder {
    * left as it is, with a warning, unless the mode requires it. Then this throws UserError.
    */
   decode<R extends Encoded>(record: R): WithDecoded<R> | Promise<WithDecoded<R>> {
-    const key = frameOf(record, "key");
-    const value = frameOf(record, "value");
+    const key = this.#frameOf(record, "key");
+    const value = this.#frameOf(record, "value");
     if (key === null && value === null && this.#options.mode === "auto") return record;
-    const frames = [key, value].filter((frame) => frame !== null);
-    const convert = (): WithDecoded<R> =>
+    const convert = (frames: readonly [Framed | null, Framed | null]): WithDecoded<R> =>
       Object.assign(record, {
-        decodedKey: this.#convert(record, "key", key),
-        decodedValue: this.#convert(record, "value", value),
+        decodedKey: this.#convert(record, "key", frames[0]),
+        decodedValue: this.#convert(record, "value", frames[1]),
       });
-    if (frames.every(({ id }) => this.#codecs.has(id))) return convert();
-    if (this.#codecs.size >= codecsMax) this.#codecs.clear();
-    return Promise.all(frames.map(({ id }) => this.#load(id))).then(convert);
+    if (isLoaded(key) && isLoaded(value)) return convert([key, value]);
+    return Promise.all([this.#load(key), this.#load(value)]).then(convert);
   }
 
-  async #load(id: SchemaId): Promise<void> {
-    if (this.#codecs.has(id)) return;
-    const { client, signal } = this.#options;
-    const registry = client.schemaRegistry();
-    try {
-      const schema = await registry.getSchema(typeof id === "number" ? id : { guid: id }, {
-        signal,
-      });
-      this.#codecs.set(id, await codecOf(schema, registry, signal));
-    } catch (error) {
-      signal.throwIfAborted();
-      // An outage says nothing about the record, so it must not be printed as if it were bad.
-      if (isRetriable(error)) {
-        const advice = "use --decode never to print the bytes";
-        throw new UserError(`cannot fetch schema ${id} (${advice}): ${messageOf(error)}`);
-      }
-      this.#codecs.set(id, messageOf(error));
-    }
+  #frameOf(record: Encoded, side: RecordSide): Framed | null {
+    const frame = frameOf(record, side);
+    return frame && { id: frame.id, payload: frame.payload, codec: this.#codecs.get(frame.id) };
+  }
+
+  async #load(frame: Framed | null): Promise<Framed | null> {
+    return frame && { ...frame, codec: await this.#codecs.load(frame.id) };
   }
 
   #convert(record: Encoded, side: RecordSide, frame: Framed | null): Decoded | undefined {
@@ -94,7 +79,7 @@ export class RecordDecoder {
       throw new UserError(`${describe(record, side)} has no schema id`);
     }
     const { id, payload } = frame;
-    const codec = this.#codecs.get(id) as SchemaCodec | string;
+    const codec = frame.codec as SchemaCodec | string;
     try {
       if (typeof codec === "string") throw new UserError(codec);
       return { schemaId: id, json: codec.toJson(payload) };
@@ -102,29 +87,23 @@ export class RecordDecoder {
       const reason = printable(oneLine(messageOf(error)));
       const problem = `cannot decode ${describe(record, side)} with schema ${id}: ${reason}`;
       if (isRequired) throw new UserError(problem);
-      this.#warn(id, problem);
+      const more = this.#codecs.claimWarning(id);
+      const { stderr } = this.#options;
+      if (more !== null) stderr.write(`warning: ${problem} (printing the bytes${more})\n`);
       return undefined;
     }
   }
-
-  /** Warns once for each schema id. Binary data can look like thousands of different ids. */
-  #warn(id: SchemaId, problem: string): void {
-    if (this.#warned.has(id) || this.#warned.size === warningsMax) return;
-    this.#warned.add(id);
-    const more = this.#warned.size === warningsMax ? ", and no more warnings" : "";
-    this.#options.stderr.write(`warning: ${problem} (printing the bytes${more})\n`);
-  }
 }
 
-function frameOf(record: Encoded, side: RecordSide): Framed | null {
-  const bytes = record[side];
-  if (bytes === null) return null;
-  const { headers } = record;
-  const header = headers.size > 0 ? headers.getAll(schemaIdHeaders[side]).at(-1) : undefined;
-  const frame = readRecordFrame(bytes, header);
-  // Ids start at 1, whereas a small 64-bit integer starts with five zero bytes.
-  if (frame === null || frame.id === 0) return null;
-  return { id: typeof frame.id === "number" ? frame.id : frame.id.guid, payload: frame.payload };
+function isLoaded(frame: Framed | null): boolean {
+  return frame === null || frame.codec !== undefined;
+}
+
+function explain(error: unknown, id: SchemaId): string {
+  if (!isRetriable(error)) return messageOf(error);
+  // An outage says nothing about the record, so it must not be printed as if it were bad.
+  const advice = "use --decode never to print the bytes";
+  throw new UserError(`cannot fetch schema ${id} (${advice}): ${messageOf(error)}`);
 }
 
 function describe({ topic, partition, offset, what }: Encoded, side: RecordSide): string {

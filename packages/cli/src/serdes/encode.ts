@@ -1,9 +1,9 @@
 import { type Command, InvalidArgumentError } from "commander";
 import type { Bytes, ClientApi, RecordSide, SordiniError } from "@sordini/client";
 import { readRecordFrame, schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
+import { codecOf } from "@sordini/schemas/record-codecs";
 import { messageOf, UserError } from "../errors.ts";
 import type { Header, LineFormat, LineParser } from "../records/line-formats.ts";
-import { codecOf } from "./codec.ts";
 
 /** Selects a schema by its id, or as a version of the topic's subject, or no schema. */
 type SchemaChoice = "none" | { readonly id: number } | { readonly version: number | "latest" };

@@ -1,0 +1,14 @@
+import type { FileFormat } from "../format.ts";
+import { jsonLinesFormat } from "./json-lines.ts";
+import { type FormatOptions, TopicCodecs } from "./topic-codecs.ts";
+
+export type { FormatOptions };
+
+/** Returns the format with this name. Its library is loaded on first use. */
+export async function loadFormat(
+  name: "jsonl" | "parquet",
+  options: FormatOptions,
+): Promise<FileFormat> {
+  if (name === "parquet") throw new Error("This build cannot write Parquet. Use --format jsonl.");
+  return jsonLinesFormat(new TopicCodecs(options));
+}

@@ -1,0 +1,56 @@
+import {
+  type ClientApi,
+  type ConsumedRecord,
+  type RecordSide,
+  type SchemaId,
+  SordiniError,
+} from "@sordini/client";
+import { SchemaError } from "@sordini/schemas/format";
+import { RecordCodecs } from "@sordini/schemas/record-codecs";
+
+export interface FormatOptions {
+  readonly client: Pick<ClientApi, "schemaRegistry">;
+  readonly topic: string;
+  readonly signal: AbortSignal;
+  /** Reports records that are exported undecoded. The message may contain a record's text. */
+  readonly warn: (message: string) => void;
+}
+
+/** The registry's responses that say that it does not have what was requested. */
+const absences: ReadonlySet<string> = new Set([
+  "SCHEMA_NOT_FOUND",
+  "SUBJECT_NOT_FOUND",
+  "SCHEMA_VERSION_NOT_FOUND",
+]);
+
+/** The codecs of one exported topic. An outage or a denial is an error, not a bad record. */
+export class TopicCodecs extends RecordCodecs {
+  readonly #warn: FormatOptions["warn"];
+
+  constructor({ client, signal, warn }: FormatOptions) {
+    super({ registry: () => client.schemaRegistry(), signal, explain });
+    this.#warn = warn;
+  }
+
+  /** Warns of the first record that a schema cannot decode. */
+  report(
+    record: ConsumedRecord,
+    failure: { side: RecordSide; id: SchemaId; reason: string },
+  ): void {
+    const { side, id, reason } = failure;
+    const more = this.claimWarning(id);
+    if (more === null) return;
+    const what = `the ${side} of ${record.topic}-${record.partition} at offset ${record.offset}`;
+    this.#warn(`cannot decode ${what} with schema ${id}: ${reason} (exporting the bytes${more})`);
+  }
+}
+
+/** Returns the message of an error that a retry cannot change, and throws any other error. */
+export function explain(error: unknown): string {
+  if (error instanceof SchemaError) return error.message;
+  if (!(error instanceof SordiniError)) throw error;
+  // On Kafka without a registry, binary keys that look like schema ids must not stop the export.
+  const hasNoRegistry = error.message.includes("needs a Sordini cluster");
+  if (absences.has(error.code) || hasNoRegistry) return error.message;
+  throw error;
+}

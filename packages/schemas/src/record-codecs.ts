@@ -1,0 +1,136 @@
+// Finds the schemas that records name, for the programs that show or copy records of any topic.
+import type { Schema } from "@sordini/model/schemas";
+import type { SchemaCodec } from "./format.ts";
+import { type Frame, readRecordFrame, resolveSchema, schemaIdHeaders } from "./wire.ts";
+
+/** A schema's id, or its GUID. */
+type SchemaId = number | string;
+
+interface Cancellable {
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The part of the SDK's `SchemaRegistry` that reads schemas. */
+export interface SchemaSource {
+  getSchema(id: number | { readonly guid: string }, options: Cancellable): Promise<Schema>;
+  getVersion(
+    subject: string,
+    version: number,
+    options: Cancellable & { readonly deleted: boolean },
+  ): Promise<Schema>;
+}
+
+export interface EncodedRecord {
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly headers: { readonly size: number; getAll(name: string): (Uint8Array | null)[] };
+}
+
+/** A key or value that was decoded with a schema from the registry. */
+export interface Decoded {
+  readonly schemaId: SchemaId;
+  readonly json: string;
+}
+
+export interface RecordCodecsOptions {
+  readonly registry: () => SchemaSource;
+  readonly signal: AbortSignal;
+  /** Returns why a schema cannot be used, or throws if the error says nothing about the schema. */
+  readonly explain: (error: unknown, id: SchemaId) => string;
+}
+
+const codecsMax = 1_000;
+const warningsMax = 10;
+
+/** A cache of the codecs of schema ids. A string is the reason why a schema cannot be used. */
+export class RecordCodecs {
+  readonly #options: RecordCodecsOptions;
+  readonly #codecs = new Map<SchemaId, SchemaCodec | string>();
+  readonly #warned = new Set<SchemaId>();
+
+  constructor(options: RecordCodecsOptions) {
+    this.#options = options;
+  }
+
+  /** Returns undefined if the schema must be fetched with `load`. */
+  get(id: SchemaId): SchemaCodec | string | undefined {
+    return this.#codecs.get(id);
+  }
+
+  /** Fetches a schema unless it is cached. Rejects if `explain` throws. */
+  async load(id: SchemaId): Promise<SchemaCodec | string> {
+    const codec = this.#codecs.get(id) ?? (await this.#fetch(id));
+    if (this.#codecs.size >= codecsMax) this.#codecs.clear();
+    this.#codecs.set(id, codec);
+    return codec;
+  }
+
+  /** Forgets the schemas that could not be used, because they may have been imported since. */
+  forgetFailures(): void {
+    for (const [id, codec] of this.#codecs) if (typeof codec === "string") this.#codecs.delete(id);
+  }
+
+  /**
+   * Returns null if a failure with this id needs no warning, and otherwise the end of the warning.
+   * Each id gets one warning, up to a limit, since binary data can look like thousands of ids.
+   */
+  claimWarning(id: SchemaId): string | null {
+    if (this.#warned.has(id) || this.#warned.size === warningsMax) return null;
+    this.#warned.add(id);
+    return this.#warned.size === warningsMax ? ", and no more warnings" : "";
+  }
+
+  async #fetch(id: SchemaId): Promise<SchemaCodec | string> {
+    const { signal, explain } = this.#options;
+    const registry = this.#options.registry();
+    try {
+      const key = typeof id === "number" ? id : { guid: id };
+      return await codecOf(await registry.getSchema(key, { signal }), registry, signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      return explain(error, id);
+    }
+  }
+}
+
+/** Fetches the schema's references, and loads the code for its format. */
+export async function codecOf(
+  schema: Schema,
+  registry: SchemaSource,
+  signal?: AbortSignal,
+): Promise<SchemaCodec> {
+  const resolved = await resolveSchema(schema, (subject, version) =>
+    registry.getVersion(subject, version, { deleted: true, signal }),
+  );
+  const { loadFormat } = await import("./load-format.ts");
+  return (await loadFormat(schema.schemaType)).codec(resolved);
+}
+
+/** Returns the schema id and the payload of a key or value, or null if it names no schema. */
+export function frameOf(record: EncodedRecord, side: "key" | "value"): Frame<SchemaId> | null {
+  const bytes = record[side];
+  if (bytes === null) return null;
+  const { headers } = record;
+  const header = headers.size > 0 ? headers.getAll(schemaIdHeaders[side]).at(-1) : undefined;
+  const frame = readRecordFrame(bytes, header);
+  // Ids start at 1, whereas a small 64-bit integer starts with five zero bytes.
+  if (frame === null || frame.id === 0) return null;
+  return { id: typeof frame.id === "number" ? frame.id : frame.id.guid, payload: frame.payload };
+}
+
+/**
+ * Returns a consumed record as a line in the format that `produce -i jsonl` reads. Bytes that are
+ * not UTF-8 become base64. A decoded key or value is added next to the stored bytes, so that a copy
+ * or a backup stays exact.
+ */
+export function jsonLineOf(record: object, key?: Decoded, value?: Decoded): string {
+  const added = decodedFields("key", key) + decodedFields("value", value);
+  const stored = JSON.stringify(record);
+  return added === "" ? `${stored}\n` : `${stored.slice(0, -1)}${added}}\n`;
+}
+
+/** The JSON text is inserted as it is, because parsing it would round 64-bit integers. */
+function decodedFields(side: string, decoded: Decoded | undefined): string {
+  if (decoded === undefined) return "";
+  return `,"${side}SchemaId":${JSON.stringify(decoded.schemaId)},"${side}Decoded":${decoded.json}`;
+}
