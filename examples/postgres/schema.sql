@@ -36,17 +36,6 @@ CREATE TABLE balances (
   payments bigint NOT NULL
 );
 
-CREATE TABLE consumer_offsets (
-  group_id text,
-  topic text,
-  partition integer,
-  next_offset bigint NOT NULL,
-  -- These identify the log that the offset refers to. NULL accepts any log.
-  topic_id text,
-  leader_epoch integer,
-  PRIMARY KEY (group_id, topic, partition)
-);
-
 -- The outbox rows that have been applied.
 CREATE TABLE inbox (
   outbox_uuid text PRIMARY KEY,

@@ -118,10 +118,11 @@ export const sdkSubjects: Readonly<Record<string, Subject>> = {
   },
   integrations: {
     title: "Integrations",
-    summary: "The SDK works with your logger, with OpenTelemetry and with NestJS.",
+    summary: "The SDK works with your logger, OpenTelemetry, PostgreSQL and NestJS.",
     sections: {
       "Logging and tracing": ["types/diagnostics.ts"],
       "@sordini/client/opentelemetry": ["integrations/opentelemetry.ts"],
+      "@sordini/client/postgres": ["integrations/postgres.ts"],
       "@sordini/client/nestjs": ["integrations/nestjs.ts"],
     },
   },

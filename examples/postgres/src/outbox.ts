@@ -1,7 +1,7 @@
 import { context, propagation } from "@opentelemetry/api";
 import type { Client, TransactionalProducer } from "@sordini/client";
+import { transaction } from "@sordini/client/postgres";
 import type { Pool, PoolClient } from "pg";
-import { transaction } from "./database.ts";
 
 /** A topic's name and a result of `client.encode`. */
 export interface OutboxRecord extends Awaited<ReturnType<Client["encode"]>> {

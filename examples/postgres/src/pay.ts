@@ -1,8 +1,9 @@
 // Stores a payment and its record in one transaction.
 
 import { Client } from "@sordini/client";
+import { transaction } from "@sordini/client/postgres";
 import { payments } from "./balances.ts";
-import { createPool, transaction } from "./database.ts";
+import { createPool } from "./database.ts";
 import { addToOutbox } from "./outbox.ts";
 
 const [account, amount] = process.argv.slice(2);

@@ -5,11 +5,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { Client } from "@sordini/client";
+import { transaction } from "@sordini/client/postgres";
 import { type Cluster, startCluster } from "@sordini/testing";
 import type { Pool } from "pg";
 import { expect, onTestFailed, onTestFinished } from "vitest";
 import { payments } from "../src/balances.ts";
-import { createPool, transaction } from "../src/database.ts";
+import { createPool } from "../src/database.ts";
 import { addToOutbox } from "../src/outbox.ts";
 import type { PostgresServer } from "./postgres-server.ts";
 
@@ -173,7 +174,7 @@ export class Fixture {
       new Map((await this.pool.query<[unknown, unknown]>({ text, rowMode: "array" })).rows);
     const published = await this.published();
     await eventually(() =>
-      rowsOf("SELECT partition, next_offset::int FROM consumer_offsets"),
+      rowsOf("SELECT partition, next_offset::int FROM consumer_offsets WHERE next_offset > 0"),
     ).toEqual(new Map(published.map(({ partition, offset }) => [partition, offset + 1])));
     const balances = new Map<string, [number, number]>();
     for (const { key, value } of this.expected) {

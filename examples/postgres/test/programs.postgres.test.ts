@@ -5,10 +5,9 @@ import { fileURLToPath } from "node:url";
 import { NodeTracerProvider } from "@opentelemetry/sdk-trace-node";
 import type { Bytes } from "@sordini/client";
 import { SordiniInstrumentation } from "@sordini/client/opentelemetry";
+import { transaction } from "@sordini/client/postgres";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { addToBalances, payments } from "../src/balances.ts";
-import { transaction } from "../src/database.ts";
-import { StoredOffsets } from "../src/offsets.ts";
+import { payments } from "../src/balances.ts";
 import { addToOutbox, publishOutbox } from "../src/outbox.ts";
 import { Fixture } from "./fixture.ts";
 import { PostgresServer, programs } from "./postgres-server.ts";
@@ -70,7 +69,7 @@ describe.runIf(programs)("the relay", () => {
         return relay;
       });
       // The sink gets the two copies in different batches in one case, and in one in the other.
-      if (fault === "pause") await fixture.spawn("sink").printed("is stored");
+      if (fault === "pause") await fixture.spawn("sink").printed("Storing");
       const second = fixture.spawn("relay");
       expect(await fixture.expectPublished()).toEqual({ duplicates: 500 });
       await second.stop();
@@ -109,7 +108,9 @@ describe.runIf(programs)("the relay", () => {
     await fixture.expectPublished();
     await fixture.cluster.node(1).kill();
     await fixture.pay(100);
-    await relay.printed("idle-in-transaction timeout");
+    const locks = () => fixture.count("FROM pg_stat_activity WHERE query LIKE 'SELECT id, uuid%'");
+    await expect.poll(locks).toBe(1);
+    await expect.poll(locks).toBe(0);
     await fixture.cluster.node(1).start();
     expect(await fixture.expectPublished()).toEqual({ duplicates: 0 });
     await relay.stop();
@@ -135,27 +136,6 @@ describe.runIf(programs)("a sink that is replaced", () => {
     await fixture.send(100);
     await fixture.expectBalances();
     await first.stop();
-  });
-
-  test("cannot store its old batch during or after that of the new owner", async () => {
-    const fixture = await Fixture.start(server);
-    const ten = Array.from({ length: 10 }, () => ({ ...fixture.next(), partition: 0 }));
-    await fixture.client.producer().sendMany(payments, ten);
-    const all = await fixture.published();
-    const store = (nextOffset: number) => {
-      const batch = { topic: "payments", partition: 0, records: all.slice(0, nextOffset) };
-      const offsets = new StoredOffsets(fixture.pool, "balances");
-      return offsets.store({ ...batch, nextOffset, topicId: "a", leaderEpoch: 0 }, addToBalances);
-    };
-    await store(2);
-    const both = await fixture.whileLocked("balances", async () => {
-      const pending = [store(6), store(10)];
-      await fixture.untilBlocked(2);
-      return pending;
-    });
-    await Promise.all(both);
-    expect(await store(6)).toBe(10);
-    await fixture.expectBalances();
   });
 });
 
@@ -245,21 +225,6 @@ describe.runIf(programs)("a replaced log", () => {
     );
     fixture.spawn("sink");
     await fixture.expectBalances();
-  });
-
-  test("is told from a repeated batch and a clean election by its leader epochs", async () => {
-    const offsets = new StoredOffsets((await Fixture.start(server)).pool, "balances");
-    const source = { topic: "payments", topicId: "a", partition: 0 };
-    const store = (offset: number, leaderEpoch: number, topicId = "a") => {
-      const batch = { topicId, leaderEpoch, records: [{ offset }], nextOffset: offset + 1 };
-      return offsets.store({ ...source, ...batch }, async () => {});
-    };
-    expect([await store(9, 2), await store(9, 2), await store(8, 1)]).toEqual([10, 10, 10]);
-    await expect(store(9, 3)).rejects.toThrow("was replaced");
-    await expect(store(9, 1)).rejects.toThrow("was replaced");
-    await expect(store(10, 2, "b")).rejects.toThrow("was replaced");
-    await store(10, 3);
-    expect(await offsets.load(source)).toEqual({ offset: 11, leaderEpoch: 3 });
   });
 });
 
@@ -353,11 +318,11 @@ describe.runIf(programs)("both programs", () => {
     };
     const faults = async () => {
       let [relay, sink] = [fixture.spawn("relay"), fixture.spawn("sink")];
-      await sink.printed("is stored");
+      await sink.printed("Storing");
       for (let round = 0; round < 6; round++) {
         const old = { relay, sink };
         [relay, sink] = [fixture.spawn("relay"), fixture.spawn("sink")];
-        await Promise.all([old.relay.printed("Published"), sink.printed("is stored")]);
+        await Promise.all([old.relay.printed("Published"), sink.printed("Storing")]);
         await Promise.all([old.relay.kill(), round % 3 === 2 ? old.sink.stop() : old.sink.kill()]);
       }
     };

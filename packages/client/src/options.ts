@@ -294,6 +294,12 @@ export function checkNumbers(
   }
 }
 
+/** Throws unless `handler` is a function. `example` shows a correct call. */
+export function checkHandler(handler: unknown, example: string): void {
+  if (typeof handler === "function") return;
+  throw invalid(`The handler must be a function, got ${formatValue(handler)}. Example: ${example}`);
+}
+
 /** Throws unless `value` is an array. A bare string would be iterated letter by letter. */
 export function checkArray(value: unknown, subject: string): void {
   if (!Array.isArray(value)) throw notAList(value, subject);

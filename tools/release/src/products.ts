@@ -50,7 +50,7 @@ export const sordini: Product = {
 };
 
 const serdes = ["avro", "json-schema", "protobuf"];
-const integrations = ["nestjs", "opentelemetry"];
+const integrations = ["nestjs", "opentelemetry", "postgres"];
 
 /** The SDK. */
 export const client: Product = {

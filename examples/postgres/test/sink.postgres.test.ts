@@ -1,0 +1,219 @@
+// These tests call `@sordini/client/postgres` directly, with a real PostgreSQL and a real broker.
+
+import { Client, NonRetriableError, string } from "@sordini/client";
+import { postgresSink, type PostgresSinkOptions, transaction } from "@sordini/client/postgres";
+import { startCluster } from "@sordini/testing";
+import { Client as PgClient, Pool, type PoolClient } from "pg";
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
+import { PostgresServer, programs } from "./postgres-server.ts";
+
+let server: PostgresServer;
+let client: Client;
+let pool: Pool;
+/** Each test has its own topic with two partitions, and a group of the same name. */
+let name = "";
+
+describe.runIf(programs)("postgresSink", () => {
+  beforeAll(async () => {
+    server = new PostgresServer();
+    await server.start();
+    const cluster = await startCluster({ brokers: 1 });
+    client = new Client(cluster.clientOptions);
+    pool = new Pool({ connectionString: server.url });
+    return async () => {
+      await Promise.all([client.close(), pool.end()]);
+      await Promise.all([cluster.close(), server.close()]);
+    };
+  });
+
+  beforeEach(async () => {
+    name += "t";
+    await client.admin().createTopics([{ name, partitions: 2 }]);
+    await pool.query("DROP SCHEMA public CASCADE; CREATE SCHEMA public; CREATE TABLE t (v text)");
+  });
+
+  test("creates its table when many sinks start together", async () => {
+    await send("a");
+    await Promise.all([1, 2, 3, 4, 5, 6].map((index) => drain({ group: `${name}-${index}` })));
+    expect(await stored()).toBe("aaaaaa");
+  });
+
+  test("needs no CREATE privilege once the table exists, and says so before", async () => {
+    await pool.query("CREATE ROLE app LOGIN; GRANT USAGE ON SCHEMA public TO app");
+    const limited = new Pool({ connectionString: server.url.replace("postgres@", "app@") });
+    onTestFinished(() => limited.end());
+    await expect(drain({ pool: limited })).rejects.toThrow(/consumer_offsets: permission denied/);
+    // This is the table of the example in 1.0.0-rc.4, which had no row for an unread partition.
+    await pool.query(`CREATE TABLE consumer_offsets (group_id text, topic text, partition integer,
+      next_offset bigint NOT NULL, topic_id text, leader_epoch integer,
+      PRIMARY KEY (group_id, topic, partition));
+      INSERT INTO consumer_offsets VALUES ('${name}', '${name}', 0, 1);
+      GRANT SELECT, INSERT, UPDATE ON t, consumer_offsets TO app`);
+    await send("ab");
+    await send("c", 1);
+    await drain({ pool: limited });
+    expect(await stored()).toBe("bc");
+  });
+
+  test.for([
+    ["SELECT 1 / 0", "its error was caught"],
+    ["ROLLBACK", "ended the sink's transaction"],
+  ] as const)("keeps the batch if the handler runs %s and returns", async ([text, message]) => {
+    await send("ab");
+    const ran = newSink().run(topic(), async (batch, context) => {
+      await insert(batch, context);
+      await context.db.query(text).catch(() => {});
+    });
+    await expect(ran).rejects.toThrow(message);
+    await drain();
+    expect(await stored()).toBe("ab");
+  });
+
+  test("has a transaction that rejects if its COMMIT rolls back", async () => {
+    const swallowing = transaction(pool, (db) => db.query("SELECT 1 / 0").catch(() => {}));
+    await expect(swallowing).rejects.toThrow("its error was caught");
+  });
+
+  test("retries after losing its connections, and limits how long it can hold a lock", async () => {
+    await send("ab");
+    const errors: unknown[] = [];
+    await newSink({ maxProcessingMs: 7_000 }).run(
+      topic(),
+      async (batch, { db, attempt }) => {
+        await insert(batch, { db });
+        const limit = await db.query("SHOW idle_in_transaction_session_timeout");
+        expect(Object.values(limit.rows[0])).toEqual(["7s"]);
+        if (attempt > 1) return;
+        const ended = new Promise((resolve) => db.once("end", resolve));
+        await pool.query(`SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+          WHERE pid <> pg_backend_pid() AND backend_type = 'client backend'`);
+        await ended;
+      },
+      { retry: { attempts: 5, backoffMs: 0 }, onError: (error) => errors.push(error) },
+    );
+    expect(String(errors[0])).toContain("administrator command");
+    expect(await stored()).toBe("ab");
+  });
+
+  test("starts at the log's start if that is above 0", async () => {
+    await send("abc");
+    await client.admin().deleteRecords([{ topic: name, partition: 0, beforeOffset: 2 }]);
+    await drain({ outOfRange: "error" });
+    expect(await stored()).toBe("c");
+  });
+
+  test("applies from only at its first start, and reads an added partition whole", async () => {
+    await send("a");
+    await drain({ from: "latest" });
+    await client.admin().createPartitions([{ name, count: 3 }]);
+    await Promise.all([send("b"), send("c", 1), send("d", 2)]);
+    await drain({ from: "latest" });
+    expect(await stored()).toBe("bcd");
+  });
+
+  test("starts at a time", async () => {
+    const records = [1, 2].map((day) => ({ value: `${day}`, timestampMs: day, partition: 0 }));
+    await client.producer().sendMany(name, [...records, { ...records[0]!, partition: 1 }]);
+    await drain({ from: new Date(2) });
+    expect(await stored()).toBe("2");
+  });
+
+  test.for([
+    ["committed", "b"],
+    ["earliest", "ab"],
+  ] as const)("asks where to start if only the group has offsets: %s", async ([from, expected]) => {
+    await send("a");
+    await client.consumer({ group: name, stopAtEnd: true }).run(name, () => {});
+    await send("b");
+    await expect(drain()).rejects.toThrow('pass from: "committed"');
+    await drain({ from });
+    await drain();
+    expect(await stored()).toBe(expected);
+  });
+
+  test("reads everything again if the database loses even its rows", async () => {
+    await using sink = newSink({ stopAtEnd: false });
+    const ran = sink.run(topic(), insert);
+    await send("ab");
+    await expect.poll(stored).toBe("ab");
+    await pool.query("TRUNCATE t, consumer_offsets");
+    await send("c");
+    await expect.poll(stored).toBe("abc");
+    await sink.close();
+    await ran;
+  });
+
+  test("stores only what another owner has not, and waits for that owner's commit", async () => {
+    await drain();
+    await send("abc");
+    const { ran } = await transaction(pool, async (db) => {
+      await db.query("UPDATE consumer_offsets SET next_offset = 2 WHERE partition = 0");
+      const blocked = drain();
+      const waiting = "SELECT FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
+      await expect.poll(async () => (await pool.query(waiting)).rowCount).toBe(1);
+      return { ran: blocked };
+    });
+    await ran;
+    expect(await stored()).toBe("c");
+  });
+
+  // The sink reads only "b", which has offset 1 and leader epoch 0.
+  test.for([
+    ["next_offset = 3, leader_epoch = 1", ""],
+    ["next_offset = 2, leader_epoch = 0", ""],
+    ["next_offset = 1, leader_epoch = -1", "b"],
+    ["next_offset = 2, leader_epoch = -1", "was replaced"],
+    ["next_offset = 2, leader_epoch = 1", "was replaced"],
+    ["next_offset = 1, topic_id = 'another'", "was replaced"],
+  ] as const)("tells a replaced log from a repeat or an election: %s", async ([row, expected]) => {
+    await send("ab");
+    await send("x", 1);
+    const onAssigned = () => pool.query(`UPDATE consumer_offsets SET ${row} WHERE partition = 0`);
+    const outcome = await drain({ from: 1, onAssigned }).then(stored, (error) =>
+      error instanceof NonRetriableError ? /was replaced/.exec(error.message)?.[0] : error,
+    );
+    expect(outcome).toBe(expected);
+  });
+
+  test("refuses options with which it could not keep its promise", async () => {
+    const refuse = (options: object) => () => newSink(options);
+    expect(refuse({ pool: new PgClient() })).toThrow("pool must be a Pool");
+    expect(refuse({ group: undefined })).toThrow("group must be a string");
+    expect(refuse({ startAt: () => 0 })).toThrow("Remove startAt");
+    expect(refuse({ from: "yesterday" })).toThrow("Invalid position");
+    const options = { deadLetter: "dead", concurrency: 1 };
+    await expect(newSink().run(topic(), insert, options)).rejects.toThrow("deadLetter");
+  });
+});
+
+type Options = Partial<PostgresSinkOptions<PoolClient>>;
+
+function topic() {
+  return { name, value: string };
+}
+
+function newSink(options: Options = {}) {
+  return postgresSink(client, { pool, group: name, stopAtEnd: true, ...options });
+}
+
+function drain(options: Options = {}): Promise<void> {
+  return newSink(options).run(topic(), insert);
+}
+
+function insert(
+  { records }: { records: readonly { value: string | null }[] },
+  { db }: { db: PoolClient },
+) {
+  return db.query("INSERT INTO t SELECT unnest($1::text[])", [records.map(({ value }) => value)]);
+}
+
+/** Sends one record for each letter. */
+async function send(letters: string, partition = 0): Promise<void> {
+  const records = letters.split("").map((value) => ({ value, partition }));
+  await client.producer().sendMany(name, records);
+}
+
+async function stored(): Promise<string> {
+  const { rows } = await pool.query<{ v: string }>("SELECT v FROM t ORDER BY v");
+  return rows.map(({ v }) => v).join("");
+}

@@ -1,0 +1,3 @@
+export { postgresSink } from "./postgres/sink.ts";
+export { transaction } from "./postgres/transaction.ts";
+export type * from "./postgres/types.ts";

@@ -1,0 +1,81 @@
+import { timestampOf } from "../../cluster/offsets.ts";
+import { checkOffset } from "../../consumer/start.ts";
+import { maxProcessingMsDefault } from "../../limits.ts";
+import { checkHandler, formatValue, invalid } from "../../options.ts";
+import type { ClientApi } from "../../types/client.ts";
+import { findStarts } from "./starts.ts";
+import { StoredOffsets } from "./stored-offsets.ts";
+import type { PostgresConnection, PostgresSink, PostgresSinkOptions } from "./types.ts";
+
+/**
+ * Creates a consumer that writes each record to PostgreSQL exactly once. It keeps its offsets in
+ * the table `consumer_offsets`, which it creates if needed, and advances them in the transaction of
+ * your writes. Throws like `client.consumer` for an invalid option.
+ *
+ * @example
+ * await using sink = postgresSink(client, { pool, group: "archive" });
+ * await sink.run("orders", async ({ records }, { db }) => {
+ *   for (const { value } of records) await db.query("INSERT INTO orders VALUES ($1)", [value]);
+ * });
+ */
+export function postgresSink<Db extends PostgresConnection>(
+  client: ClientApi,
+  options: PostgresSinkOptions<Db>,
+): PostgresSink<Db> {
+  checkSinkOptions(options);
+  const { pool, from: _, ...consumerOptions } = options;
+  const offsets = new StoredOffsets({
+    pool,
+    group: options.group,
+    idleTimeoutMs: Math.min(options.maxProcessingMs ?? maxProcessingMsDefault, 2 ** 31 - 1),
+    findStarts: (query) => findStarts(client, options, query),
+  });
+  const consumer = client.consumer({ ...consumerOptions, startAt: (each) => offsets.load(each) });
+  const run: PostgresSink<Db>["run"] = async (topics, handler, runOptions) => {
+    checkHandler(handler, 'run("orders", ({ records }, { db }) => { ... })');
+    // The pool replaces an idle connection that is lost, but without a listener the process ends.
+    const onIdleError = (err: Error): void =>
+      client.warnUser?.({ err }, `Lost an idle connection to PostgreSQL: ${err.message}`);
+    pool.on("error", onIdleError);
+    try {
+      await consumer.runBatches(
+        topics,
+        async (batch, context) => {
+          const { topic, partition } = batch;
+          const to = await offsets.store(batch, context.signal, (db, records) =>
+            handler({ ...batch, records }, { ...context, db }),
+          );
+          if (to !== null) await consumer.seek({ topic, partition, to });
+        },
+        runOptions,
+      );
+    } finally {
+      pool.off("error", onIdleError);
+    }
+  };
+  return {
+    run,
+    close: (closeOptions) => consumer.close(closeOptions),
+    probe: () => consumer.probe(),
+    lag: () => consumer.lag(),
+    pause: (partitions) => consumer.pause(partitions),
+    resume: (partitions) => consumer.resume(partitions),
+    [Symbol.asyncDispose]: () => consumer.close(),
+  };
+}
+
+function checkSinkOptions(options: PostgresSinkOptions): void {
+  const example = 'postgresSink(client, { pool: new Pool(), group: "archive" })';
+  // A `Client` of `pg` has `connect` too, but only one connection.
+  if (typeof options?.pool?.connect !== "function" || "escapeLiteral" in options.pool) {
+    throw invalid(`pool must be a Pool of the pg package. Example: ${example}`);
+  }
+  if (typeof options.group !== "string") {
+    throw invalid(`group must be a string, got ${formatValue(options.group)}. Example: ${example}`);
+  }
+  if ("startAt" in options) {
+    throw invalid("A PostgreSQL sink starts at the offsets in consumer_offsets. Remove startAt.");
+  }
+  const { from = "earliest" } = options;
+  if (from !== "committed" && timestampOf(from) === undefined) checkOffset(from as number);
+}

@@ -1,0 +1,69 @@
+import type {
+  Consumer,
+  ConsumerOptions,
+  RecordsOf,
+  Sources,
+  StartPosition,
+} from "../../types/consumer.ts";
+import type { BatchRunOptions, HandlerContext, PartitionRecords } from "../../types/group.ts";
+import type { Topic } from "../../types/topic.ts";
+
+/** The part of a `PoolClient` of the `pg` package that the SDK uses. */
+export interface PostgresConnection {
+  query(text: string, values?: unknown[]): Promise<{ command: string; rows: unknown[] }>;
+  release(destroy?: boolean): void;
+  on(event: "error", listener: (error: Error) => void): unknown;
+  off(event: "error", listener: (error: Error) => void): unknown;
+}
+
+/** The part of a `Pool` of the `pg` package that the SDK uses. */
+export interface PostgresPool<Db extends PostgresConnection = PostgresConnection>
+  extends Pick<PostgresConnection, "on" | "off"> {
+  connect(): Promise<Db>;
+  /** This is never called. TypeScript infers `Db` only if both overloads of `pg` are listed. */
+  connect(callback: never): void;
+}
+
+/** Options for `postgresSink`. */
+export interface PostgresSinkOptions<Db extends PostgresConnection = PostgresConnection>
+  extends Omit<ConsumerOptions, "group" | "from" | "startAt"> {
+  /** Your pool. The sink uses one connection for each running handler, and never ends the pool. */
+  readonly pool: PostgresPool<Db>;
+  /** Sinks with the same group share the partitions, and their rows in `consumer_offsets`. */
+  readonly group: string;
+  /**
+   * Where to start in a topic for which the database has no offsets. "committed" continues where
+   * an ordinary consumer of the group has stopped. By default, the sink starts at "earliest", but
+   * refuses to if the group has already read the topic.
+   */
+  readonly from?: StartPosition | "committed";
+}
+
+/** The second argument of a sink's handler. */
+export interface PostgresHandlerContext<Db> extends HandlerContext {
+  /**
+   * A connection in the transaction that also stores the batch's offset. Await every query, and
+   * do not commit, roll back or release it. To continue after an SQL error, use a savepoint.
+   */
+  readonly db: Db;
+}
+
+/** A group member that keeps its offsets in PostgreSQL. Its other methods are a `Consumer`'s. */
+export interface PostgresSink<Db>
+  extends AsyncDisposable,
+    Pick<Consumer, "close" | "probe" | "lag" | "pause" | "resume"> {
+  /**
+   * Like `consumer.runBatches`, but what `handler` writes through `db` is stored exactly once.
+   *
+   * Rejects with `NonRetriableError` if the stored offsets refer to a log that has been replaced,
+   * if it needs `from`, or if the database refuses the login or access to `consumer_offsets`.
+   */
+  run<const S extends Topic | RegExp>(
+    topics: Sources<S>,
+    handler: (
+      batch: PartitionRecords<RecordsOf<S>>,
+      context: PostgresHandlerContext<Db>,
+    ) => unknown,
+    options?: BatchRunOptions,
+  ): Promise<void>;
+}
