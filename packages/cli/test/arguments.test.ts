@@ -4,6 +4,7 @@ import {
   bootstrapAddresses,
   collected,
   setting,
+  pastTime,
   startPosition,
   wholeNumber,
 } from "../src/arguments/parsers.ts";
@@ -64,6 +65,11 @@ describe("start positions", () => {
     ["@2026-11-01T12:00Z", { timestampMs: noon }],
     ["@2026-11-01T13:00:00.5+01:00", { timestampMs: noon + 500 }],
     ["@2026-11-01", { timestampMs: noon - 12 * 3_600_000 }],
+    ["@2026-11-01 12:00z", { timestampMs: noon }],
+    ["@2026-11-01t13:00+0100", { timestampMs: noon }],
+    ["@2026-11-01 4:00:00-08", { timestampMs: noon }],
+    ["@2026-11-01 17:30:00 +0530", { timestampMs: noon }],
+    ["@2026-11-01 12:00:00,5 UTC", { timestampMs: noon + 500 }],
     ["@-30s", { timestampMs: noon - 30_000 }],
     ["@-1h", { timestampMs: noon - 3_600_000 }],
     ["@-2d", { timestampMs: noon - 2 * 86_400_000 }],
@@ -71,8 +77,17 @@ describe("start positions", () => {
     expect(parse(text)).toEqual(expected);
   });
 
+  test.each(["2026-11-01T08:00", "2026-11-01 8:00"])("%s is refused for its zone", (text) => {
+    const advice = "A time of day needs a zone. Write 2026-11-01T08:00Z for UTC";
+    expect(() => parse(`@${text}`)).toThrow(advice);
+    expect(() => pastTime(() => noon)(text)).toThrow(advice);
+  });
+
   test.each([
     "",
+    "@2026-11-01T08:00 CET",
+    "@2026-11-01T08:00+25",
+    "@2026-11-01+01:00",
     "beginning",
     "-1",
     "1.5",
@@ -87,7 +102,9 @@ describe("start positions", () => {
     "@20261101",
     "@1700000000000000",
   ])("%j is rejected", (text) => {
-    expect(() => parse(text)).toThrow(/^Expected (start, end|a time after @|a valid date after @)/);
+    expect(() => parse(text)).toThrow(
+      /^Expected (start, end|a time after @|a valid date and time)/,
+    );
   });
 });
 

@@ -164,14 +164,16 @@ export function startPosition(now: () => number): (text: string) => StartPositio
 export function pastTime(now: () => number): (text: string) => number {
   return (text) => {
     if (/^\d+[smhd]$/.test(text)) return timeOf(`-${text}`, now);
-    if (isoTime.test(text) && Date.parse(text) >= 0) return timeOfDate(text);
+    if (isoTime.test(text)) return timeOfDate(text);
     throw new InvalidArgumentError(
       "Expected an age such as 30s, 15m, 2h or 1d, or a time such as 2026-11-01T08:00Z.",
     );
   };
 }
 
-const isoTime = /^\d{4}-\d\d-\d\d(T\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)?)?$/;
+/** Matches a date, a time of day and a zone in ISO 8601, or as `date`, Git and SQL print them. */
+const isoTime =
+  /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?) ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?)?$/i;
 
 function timeOf(text: string, now: () => number): number {
   if (/^-\d+[smhd]$/.test(text)) return Math.max(0, now() - parseMilliseconds(text.slice(1)));
@@ -186,9 +188,16 @@ function timeOf(text: string, now: () => number): number {
 }
 
 function timeOfDate(text: string): number {
-  const ms = Date.parse(text);
+  const [, day = "", time, zone] = isoTime.exec(text) ?? [];
+  const clock = (time ?? "00:00").replace(/^\d:/, "0$&").replace(",", ".");
+  const [, hours = "+00", minutes = "00"] = /^([+-]\d\d):?(\d\d)?$/.exec(zone ?? "") ?? [];
+  const ms = Date.parse(`${day}T${clock}${hours}:${minutes}`);
   // Date.parse silently turns 30 February into 2 March.
-  const day = text.slice(0, 10);
-  if (ms >= 0 && new Date(day).toISOString().startsWith(day)) return ms;
-  throw new InvalidArgumentError("Expected a valid date after @, in 1970 or later.");
+  const isValid = ms >= 0 && new Date(day).toISOString().startsWith(day);
+  if (!isValid) throw new InvalidArgumentError("Expected a valid date and time, in 1970 or later.");
+  if (time === undefined || zone !== undefined) return ms;
+  throw new InvalidArgumentError(
+    `A time of day needs a zone. Write ${day}T${clock}Z for UTC, or add your offset from UTC, ` +
+      `as in ${day}T${clock}+01:00.`,
+  );
 }

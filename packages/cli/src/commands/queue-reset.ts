@@ -7,6 +7,7 @@ import {
 } from "../arguments/parsers.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
+import { instantOf } from "../output/instant.ts";
 import { printEach } from "../output/items.ts";
 import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
 import { partitionColumns } from "../output/partition-columns.ts";
@@ -55,7 +56,8 @@ export function queueReset(context: Context): Command {
       const [topic = ""] = topics.map((each) => (typeof each === "string" ? each : each.topic));
       await withAdmin(context, command, async (admin) => {
         const queue = await findQueue(admin, { topic, group });
-        const heading = `${dryRun ? "would reset" : "reset"} ${formatQueueName(queue)}`;
+        const verb = dryRun ? "would reset" : "reset";
+        const heading = `${verb} ${formatQueueName(queue)}${instantOf("to", to)}`;
         // A mistyped name must not create a group.
         if (group !== undefined && !create) await admin.describeQueue(group);
         const reset = admin.resetQueue(queue.group, { to, topics }, { validateOnly: dryRun });

@@ -70,7 +70,7 @@ export function restore(context: Context): Command {
           const ports = { ...source, target, compression, clock: { wallMs: context.now } };
           const request = { ...choice, as, repeatAccess, acceptGaps };
           const plan = await planRestore(ports, request);
-          await write(context.stdout, describePlan(plan, dryRun ? "would restore" : "restoring"));
+          await write(context.stdout, describePlan(plan, options));
           if (dryRun && plan.hasAccess) await write(context.stdout, describeAccess(plan));
           printWarnings(context, plan.notes);
           if (dryRun !== true) await run(context, ports, plan);
@@ -132,7 +132,7 @@ function describeAccess({ backup: { users, acls } }: RestorePlan): string {
   return lines.map((line) => `  ${oneLine(line)}\n`).join("");
 }
 
-function describePlan({ backup, topics, hasAccess }: RestorePlan, verb: string): string {
+function describePlan({ backup, topics, hasAccess }: RestorePlan, { dryRun, at }: Options): string {
   const lines = topics.map(({ source, definition: { name, partitions }, existing }) => {
     const size = inBytes(source.partitions.reduce((sum, { bytes }) => sum + bytes, 0));
     const state = existing?.isPending ? ", resumed" : ", already restored";
@@ -142,6 +142,8 @@ function describePlan({ backup, topics, hasAccess }: RestorePlan, verb: string):
   const others = Object.entries({ group: groups, user: users, ACL: acls, quota: quotas });
   if (hasAccess) lines.push(others.map(([noun, all]) => counted(all.length, noun)).join(", "));
   const time = new Date(createdAtMs).toISOString();
-  const title = oneLine(`${verb} backup ${id} of cluster ${clusterId}, created at ${time}`);
+  const verb = dryRun ? "would restore" : "restoring";
+  const limit = at === undefined ? "" : `, the newest up to ${new Date(at).toISOString()}`;
+  const title = oneLine(`${verb} backup ${id} of cluster ${clusterId}, created at ${time}${limit}`);
   return `${[title, ...lines.map((each) => `  ${oneLine(each)}`)].join("\n")}\n`;
 }

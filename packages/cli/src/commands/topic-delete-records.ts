@@ -5,6 +5,7 @@ import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";
+import { instantOf } from "../output/instant.ts";
 import { printEach } from "../output/items.ts";
 
 interface Options {
@@ -16,6 +17,7 @@ interface Options {
 interface Deletion extends TopicPartition {
   readonly start: number;
   readonly beforeOffset: number;
+  readonly before: StartPosition;
 }
 
 /** `sordini topic delete-records NAME --before POSITION` */
@@ -71,7 +73,7 @@ async function planDeletions(
     const requested = typeof before === "number" ? before : (found[index]?.offset ?? end);
     if (requested > end)
       throw new UserError(`${topic}-${partition} ends at ${end}, before ${requested}`);
-    return { topic, partition, start: offset ?? 0, beforeOffset: requested };
+    return { topic, partition, start: offset ?? 0, beforeOffset: requested, before };
   });
 }
 
@@ -93,10 +95,11 @@ async function deleteAll(
 }
 
 function describeDeletion(
-  { topic, partition, start, beforeOffset }: Deletion,
+  { topic, partition, start, beforeOffset, before }: Deletion,
   verb: string,
 ): string {
   const name = `${topic}-${partition}`;
-  if (beforeOffset <= start) return `${name}: nothing to delete, it starts at ${start}`;
-  return `${name}: ${verb} offsets ${start} to ${beforeOffset - 1}`;
+  const instant = instantOf("before", before);
+  if (beforeOffset <= start) return `${name}: nothing to delete${instant}, it starts at ${start}`;
+  return `${name}: ${verb} offsets ${start} to ${beforeOffset - 1}${instant}`;
 }

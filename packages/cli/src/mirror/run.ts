@@ -41,6 +41,9 @@ export async function run(invocation: Invocation, options: RunOptions): Promise<
   if (invocation.logins.has("source") && !invocation.logins.has("target")) {
     clusters.warn("The source needs a login and Sordini does not, so anyone can read the copies.");
   }
+  if (options.since !== undefined) {
+    await invocation.print([`new mirrors start at ${new Date(options.since).toISOString()}`]);
+  }
   const mirror = new RunningMirror(invocation, clusters, options);
   await interruptible(invocation.context, (stop) => mirror.run(stop));
 }

@@ -63,6 +63,11 @@ describe("sordini topic delete-records", () => {
     expect(deletions.map(({ beforeOffset }) => beforeOffset)).toEqual([8, 3]);
   });
 
+  test("prints the instant that a date stands for", async () => {
+    const { stdout } = await run("--partition=0", "--before=@2026-01-04", "--dry-run");
+    expect(stdout).toBe("flights-0: would delete offsets 5 to 7 before 2026-01-04T00:00:00.000Z\n");
+  });
+
   test("deletes nothing with --dry-run", async () => {
     const { stdout, deletions } = await run("--partition=0", "--before=7", "--dry-run");
     expect(stdout).toBe("flights-0: would delete offsets 5 to 6\n");
