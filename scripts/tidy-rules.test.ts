@@ -445,6 +445,14 @@ test("the rules see the code of a TSX file, but not its text", () => {
   ]);
 });
 
+test("a user's file may not be read as UTF-8 without the decoder", () => {
+  const source = 'readFileSync(a, "utf8");\nreadFileSync(keyStore);';
+  const files = { "packages/server/src/a.ts": source, "packages/server/src/version.ts": source };
+  check(text.usersTextHasOneDecoder, { ...manifest("server"), ...files }, [
+    'packages/server/src/a.ts:1: readFileSync(a, "utf8": use @sordini/platform/text',
+  ]);
+});
+
 test("only the platform package may name a system or its special files", () => {
   const source = 'if (process.platform === a)\nopen("/dev/null");';
   const files = { "packages/cli/src/a.ts": source, "packages/platform/src/a.ts": source };

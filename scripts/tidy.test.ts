@@ -63,6 +63,7 @@ describe("text", () => {
   test("only the platform package depends on the operating system", () => {
     check(text.platformStaysConfined(repository));
   });
+  test("users' text has one decoder", () => check(text.usersTextHasOneDecoder(repository)));
   test("text never becomes markup", () => check(text.textNeverBecomesMarkup(repository)));
   test("no object literal is spread", () => check(text.literalsAreNotSpread(repository)));
   test("concurrent tests stay apart", () => check(text.concurrentTestsStayApart(repository)));

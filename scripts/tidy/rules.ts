@@ -405,6 +405,25 @@ export const platformWords: readonly BannedWord[] = [
   { pattern: /"(bun|deno)" in\b|\bversions\.(bun|deno)\b/, instead: "use @sordini/platform" },
 ];
 
+/** The packages that read the files which users write. */
+export const userFileReaders: readonly string[] = ["cli", "security", "server"];
+
+/** The modules of those packages that read only files which Sordini has written. */
+export const ownFileReaders: readonly string[] = [
+  "packages/server/src/config/bootstrap-file.ts",
+  "packages/server/src/ports/directory-lock.ts",
+  "packages/server/src/recovery/moves.ts",
+  "packages/server/src/version.ts",
+];
+
+/** These words are banned in their other modules, because they ignore the text's encoding. */
+export const rawTextWords: readonly BannedWord[] = [
+  {
+    pattern: /\breadFile(Sync)?\(.*"(utf-?8|latin1)"|node:stream\/consumers/,
+    instead: "use @sordini/platform/text",
+  },
+];
+
 /** These words are banned in the code of every file, including tests. */
 export const unfinishedCode: readonly BannedWord[] = [
   {

@@ -83,6 +83,15 @@ export function platformStaysConfined({ packages }: Repository): string[] {
     .flatMap(({ path, text }) => occurrences({ path, text, words: rules.platformWords }));
 }
 
+/** Checks that the files which users write are decoded by one function. */
+export function usersTextHasOneDecoder({ packages }: Repository): string[] {
+  return packages
+    .filter(({ id }) => rules.userFileReaders.includes(id))
+    .flatMap(({ files }) => files.filter(({ isTest }) => !isTest))
+    .filter(({ path }) => !rules.ownFileReaders.includes(path))
+    .flatMap(({ path, text }) => occurrences({ path, text, words: rules.rawTextWords }));
+}
+
 /** Checks that no shipped code parses text as HTML. */
 export function textNeverBecomesMarkup({ packages }: Repository): string[] {
   return packages

@@ -48,6 +48,55 @@ async function connectionOf(options: string, environment: Record<string, string>
   return (await sordini(`topic list ${options}`.trim(), environment)).connection;
 }
 
+describe("files as editors save them", () => {
+  const login = "--sasl-user alice --sasl-password-file ~/password";
+
+  test.for(["utf8", "utf16le"] as const)("may be %s with a byte order mark", async (encoding) => {
+    writeFileSync(join(home, "password"), "\uFEFFs3cret\r\n\r\n", encoding);
+    writeFileSync(join(home, "ca.crt"), `\uFEFF${ca.cert}`, encoding);
+    const connection = await connectionOf(`--tls-ca ~/ca.crt ${login}`);
+    expect(connection).toMatchObject({ tls: { ca: ca.cert }, sasl: alice });
+    const properties = "security.protocol=SSL\nssl.truststore.location=";
+    writeFileSync(join(home, "client"), properties + withForwardSlashes(join(home, "ca.crt")));
+    expect((await sordini("topic list --command-config ~/client")).exitCode).toBe(0);
+  });
+
+  test("a password in another encoding is refused with the file's name", async () => {
+    writeFileSync(join(home, "password"), "Zürich", "latin1");
+    expect((await sordini(`topic list ${login}`)).stderr).toBe(
+      `sordini: ${join(home, "password")} is not UTF-8 text. Save it as UTF-8.\n`,
+    );
+  });
+
+  test("a properties file may be ISO 8859-1, as for Java", async () => {
+    const jaas = 'sasl.jaas.config=Module required username="alice" password="Zürich";';
+    const text = `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n${jaas}`;
+    writeFileSync(join(home, "client"), text, "latin1");
+    expect((await connectionOf("--command-config ~/client"))?.sasl).toMatchObject({
+      password: "Zürich",
+    });
+  });
+
+  test("`acl suggest` reads a log in UTF-16, and skips the bytes of other programs", async () => {
+    const event = {
+      result: "wouldDeny",
+      principal: "User:zoë",
+      operation: "read",
+      resource: "topic:a",
+    };
+    writeFileSync(join(home, "utf16.log"), `\uFEFF${JSON.stringify(event)}\r\n`, "utf16le");
+    const noise = Buffer.from([0, 0xfc, 10]);
+    writeFileSync(
+      join(home, "mixed.log"),
+      Buffer.concat([noise, Buffer.from(JSON.stringify(event))]),
+    );
+    for (const name of ["utf16.log", "mixed.log"]) {
+      const { stdout } = await sordini(`acl suggest --audit-log ~/${name}`);
+      expect(stdout).toMatch(/^sordini acl .*zoë/);
+    }
+  });
+});
+
 describe("connection options", () => {
   test("work before and after the command's name", async () => {
     const line = "--tls-ca ~/ca.crt topic --sasl-user alice list --sasl-password-file ~/password";

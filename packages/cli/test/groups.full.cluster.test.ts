@@ -180,21 +180,24 @@ describe("a reset from the offsets 5 and 7", () => {
   const prepare = () =>
     outputOf("group reset g --create --from-file -", { stdin: ['orders,0,5\r\n"orders",1,7\n'] });
 
-  test.each([
+  test.for<[string, number[], string?]>([
     ["--to earliest", [2, 2]],
     ["--to latest", [10, 10]],
-    ["--to @2026-01-03T12:00Z", [4, 4]],
-    ["--to @2026-06-01", [10, 10]],
+    ["--to @2026-01-03T13:00+0100", [4, 4], " to 2026-01-03T12:00:00.000Z"],
+    ["--to @2026-06-01", [10, 10], " to 2026-06-01T00:00:00.000Z"],
     ["--to 3 --topic orders:1", [5, 3]],
     ["--shift-by -4", [2, 3]],
     ["--shift-by 4", [9, 10]],
-  ])("%s", async (options, [first = 0, second = 0]) => {
+  ])("%s", async ([options, [first = 0, second = 0], instant = ""]) => {
     await prepare();
     const [heading, ...table] = await outputOf(`group reset g ${options} --dry-run`);
-    expect(heading).toBe("would reset group g");
+    expect(heading).toBe(`would reset group g${instant}`);
     expect(table).toContain(`orders 1 7 ${second} ${10 - second}`);
     expect(await offsetsOf("g")).toEqual([5, 7]);
-    expect(await outputOf(`group reset g ${options}`)).toEqual(["reset group g", ...table]);
+    expect(await outputOf(`group reset g ${options}`)).toEqual([
+      `reset group g${instant}`,
+      ...table,
+    ]);
     expect(await offsetsOf("g")).toEqual([first, second]);
   });
 

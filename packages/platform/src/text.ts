@@ -13,18 +13,24 @@ export class TextError extends Error {
   override readonly name = "TextError";
 }
 
+export interface DecodeOptions {
+  /** Replaces invalid bytes, for input of which only ASCII parts are used, such as a PEM file. */
+  readonly isLossy?: boolean;
+}
+
 /**
  * Decodes UTF-8, or UTF-16 with a byte order mark, and drops the mark. Throws a TextError for other
  * bytes. `name` is the file's path or "stdin", for the message.
  */
-export function decodeText(bytes: Uint8Array, name: string): string {
-  return decoderFor(bytes, name)(bytes, { stream: false });
+export function decodeText(bytes: Uint8Array, name: string, options: DecodeOptions = {}): string {
+  return decoderFor(bytes, name, options)(bytes, { stream: false });
 }
 
 /** Decodes like `decodeText`, chunk by chunk. It yields no empty string and splits no character. */
 export async function* decodeTextStream(
   chunks: AsyncIterable<Uint8Array>,
   name: string,
+  options: DecodeOptions = {},
 ): AsyncIterable<string> {
   let start: Uint8Array = new Uint8Array();
   let decode: Decode | undefined;
@@ -33,13 +39,13 @@ export async function* decodeTextStream(
       // A pipe may deliver the mark in several chunks.
       start = Buffer.concat([start, chunk]);
       if (start.length < markBytesMax) continue;
-      decode = decoderFor(start, name);
+      decode = decoderFor(start, name, options);
       chunk = start;
     }
     const text = decode(chunk, { stream: true });
     if (text !== "") yield text;
   }
-  const rest = decode?.(new Uint8Array(), { stream: false }) ?? decodeText(start, name);
+  const rest = decode?.(new Uint8Array(), { stream: false }) ?? decodeText(start, name, options);
   if (rest !== "") yield rest;
 }
 
@@ -52,12 +58,21 @@ export async function readText(chunks: AsyncIterable<Uint8Array>, name: string):
 
 /** Reads a file like `readText`. The path may also be a pipe or a device, which has no size. */
 export function readTextFile(path: string): Promise<string> {
-  return readText(createReadStream(path), path);
+  return readText(createReadStream(path), path).catch((error: unknown) => {
+    throw withPath(error, path);
+  });
 }
 
 /** Does the same as `readTextFile`, and blocks. */
-export function readTextFileSync(path: string): string {
-  return decodeText(readLimitedSync(path), path);
+export function readTextFileSync(path: string, options: DecodeOptions = {}): string {
+  return decodeText(readLimitedSync(path), path, options);
+}
+
+/** Returns the password or token in a text, without the line breaks that editors and `echo` add. */
+export function secretIn(text: string): string {
+  // Spaces before the first of them may belong to a password, but a blank line does not.
+  const end = text.trimEnd().length;
+  return text.slice(0, end) + text.slice(end).replace(/[\r\n].*/s, "");
 }
 
 /** Reads the bytes of a text file. It stops with a TextError after `textBytesMax`. */
@@ -71,20 +86,27 @@ export function readLimitedSync(path: string): Buffer {
       if (length === 0) return collected.bytes();
       collected.add(Buffer.from(buffer.subarray(0, length)));
     }
+  } catch (error) {
+    throw withPath(error, path);
   } finally {
     closeSync(descriptor);
   }
 }
 
+/** Node's error for a failed read, such as that of a directory, does not name the file. */
+function withPath(error: unknown, path: string): Error {
+  return Object.assign(error as Error, { path });
+}
+
 type Decode = (bytes: Uint8Array, options: { readonly stream: boolean }) => string;
 
-function decoderFor(start: Uint8Array, name: string): Decode {
-  const decoder = new TextDecoder(getBOMEncoding(start) ?? "utf-8", { fatal: true });
+function decoderFor(start: Uint8Array, name: string, { isLossy = false }: DecodeOptions): Decode {
+  const decoder = new TextDecoder(getBOMEncoding(start) ?? "utf-8", { fatal: !isLossy });
   return (bytes, options) => {
     try {
       const text = decoder.decode(bytes, options);
       // Binary files and UTF-16 without a mark can be valid UTF-8, but no text has this character.
-      if (!text.includes("\0")) return text;
+      if (isLossy || !text.includes("\0")) return text;
     } catch (error) {
       if (!(error instanceof TypeError)) throw error;
     }

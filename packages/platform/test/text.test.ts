@@ -1,6 +1,15 @@
+import { existsSync } from "node:fs";
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
-import { decodeText, decodeTextStream, readText, textBytesMax } from "../src/text.ts";
+import {
+  decodeText,
+  decodeTextStream,
+  readText,
+  readTextFile,
+  readTextFileSync,
+  secretIn,
+  textBytesMax,
+} from "../src/text.ts";
 
 const text = "Zürich 🚕\r\n";
 const marked = `\uFEFF${text}`;
@@ -10,7 +19,9 @@ async function streamed(bytes: Buffer, size: number): Promise<string> {
   const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, index) =>
     bytes.subarray(index * size, (index + 1) * size),
   );
-  return (await Array.fromAsync(decodeTextStream(Readable.from(chunks), "a.csv"))).join("");
+  let decoded = "";
+  for await (const part of decodeTextStream(Readable.from(chunks), "a.csv")) decoded += part;
+  return decoded;
 }
 
 test.for([
@@ -39,6 +50,11 @@ test.for([
   for (const size of [1, 2, 100]) await expect(streamed(bytes, size)).rejects.toThrow(message);
 });
 
+test.runIf(existsSync("/dev/zero"))("a device without a size is read up to the limit", async () => {
+  expect(() => readTextFileSync("/dev/zero")).toThrow("/dev/zero is too large");
+  await expect(readTextFile("/dev/zero")).rejects.toThrow("/dev/zero is too large");
+});
+
 test("an endless stream is read only up to the limit", async () => {
   const chunk = Buffer.alloc(2 ** 20, "x");
   let readBytes = 0;
@@ -52,4 +68,13 @@ test("an endless stream is read only up to the limit", async () => {
     "stdin is too large: the limit is 64 MiB.",
   );
   expect(readBytes).toBe(textBytesMax + chunk.length);
+});
+
+test.for([
+  ["pw\r\n\n", "pw"],
+  ["pw\n  \n", "pw"],
+  [" pw \n", " pw "],
+  ["two\nlines\n", "two\nlines"],
+] as const)("the secret in %j is %j", ([file, secret]) => {
+  expect(secretIn(file)).toBe(secret);
 });

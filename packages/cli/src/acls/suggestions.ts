@@ -90,7 +90,7 @@ function parseLine(text: string): AuditLine {
  * for a topic named `*` must not lead to an ACL on all topics.
  */
 function isSafeToGrant(text: string): boolean {
-  return text.length <= loggedLengthMax && /^\w+:[^*\p{C}]+$/u.test(text);
+  return text.length <= loggedLengthMax && /^\w+:[^*\p{C}\uFFFD]+$/u.test(text);
 }
 
 function isTopicWrite({ resourceType, operations }: MissingAccess): boolean {

@@ -1,5 +1,6 @@
 import { createReadStream } from "node:fs";
 import type { Command } from "commander";
+import { decodeTextStream } from "@sordini/platform/text";
 import { Suggestions } from "../acls/suggestions.ts";
 import { collected } from "../arguments/parsers.ts";
 import { describedCommand } from "../command.ts";
@@ -27,9 +28,8 @@ export function aclSuggest(context: Context): Command {
       const suggestions = new Suggestions();
       const decoder = new TextDecoder();
       for (const file of auditLog) {
-        for await (const lines of lineGroups(
-          file === "-" ? context.stdin : createReadStream(file),
-        )) {
+        const chunks = file === "-" ? context.stdin : createReadStream(file);
+        for await (const lines of lineGroups(asUtf8(chunks, file))) {
           for (const line of lines) suggestions.add(decoder.decode(line));
         }
       }
@@ -37,4 +37,10 @@ export function aclSuggest(context: Context): Command {
       const nothing = "# The log has no wouldDeny event. Is sordini.acl.audit.only set to true?";
       await write(context.stdout, `${lines.length === 0 ? nothing : lines.join("\n")}\n`);
     });
+}
+
+/** Invalid bytes are tolerated, because the log may also contain the output of other programs. */
+async function* asUtf8(chunks: AsyncIterable<Uint8Array>, file: string): AsyncIterable<Uint8Array> {
+  for await (const text of decodeTextStream(chunks, file, { isLossy: true }))
+    yield Buffer.from(text);
 }

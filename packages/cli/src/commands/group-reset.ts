@@ -1,5 +1,3 @@
-import { readFile } from "node:fs/promises";
-import { text as readText } from "node:stream/consumers";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { nearestNames, quoted } from "@sordini/base";
 import type {
@@ -10,6 +8,7 @@ import type {
   SordiniError,
   StartPosition,
 } from "@sordini/client";
+import { readText, readTextFile } from "@sordini/platform/text";
 import {
   startPosition,
   type TopicsOrPartitions,
@@ -20,6 +19,7 @@ import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { parseOffsets } from "../groups/offsets-file.ts";
 import { counted } from "../output/amounts.ts";
+import { instantOf } from "../output/instant.ts";
 import { printEach } from "../output/items.ts";
 import { type OutputFormat, outputOption, printListing, printWarnings } from "../output/listing.ts";
 import { partitionColumns } from "../output/partition-columns.ts";
@@ -81,7 +81,7 @@ export function groupReset(context: Context): Command {
     .action(async (group: string, options: Options, command: Command) => {
       const { create = false, dryRun = false, output } = options;
       const reset = await resetOf(context, command);
-      const done = `${dryRun ? "would reset" : "reset"} group ${group}`;
+      const done = `${dryRun ? "would reset" : "reset"} group ${group}${instantOf("to", options.to)}`;
       await withAdmin(context, command, async (admin) => {
         const existing = await findGroup(admin, group);
         if (existing === null && !create) throw await groupNotFound(admin, group);
@@ -157,6 +157,6 @@ async function resetOf(context: Context, command: Command): Promise<GroupReset> 
   if (to !== undefined) return { to, topics };
   if (shiftBy !== undefined) return { to: { shiftBy }, topics };
   if (file === undefined) command.error("error: specify --to, --shift-by or --from-file");
-  const text = await (file === "-" ? readText(context.stdin) : readFile(file, "utf8"));
-  return { offsets: parseOffsets(text, { file: file === "-" ? "stdin" : file }) };
+  const text = await (file === "-" ? readText(context.stdin, "stdin") : readTextFile(file));
+  return { offsets: await parseOffsets(text, { file: file === "-" ? "stdin" : file }) };
 }

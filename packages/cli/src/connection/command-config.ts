@@ -1,9 +1,8 @@
-import { readFileSync } from "node:fs";
 import { InvalidArgumentError } from "commander";
 import type { TlsOptions } from "@sordini/security";
 import { JaasSyntaxError, parseJaasEntries } from "@sordini/security/jaas";
 import { readKeyMaterial, TlsConfigError, type SecuritySettings } from "@sordini/security/tls";
-import { parseProperties, PropertiesError } from "@sordini/server/properties";
+import { PropertiesError, readProperties } from "@sordini/server/properties";
 import { kafkaAddresses, oneOf } from "../arguments/parsers.ts";
 import { UserError } from "../errors.ts";
 import { mechanisms } from "./options.ts";
@@ -93,7 +92,7 @@ class ClientProperties implements SecuritySettings {
   constructor(file: string | undefined, overrides: ReadonlyMap<string, string>) {
     const source = "the command line";
     this.origin = file ?? source;
-    const stored = file === undefined ? [] : parseProperties(readFileSync(file, "utf8"), file);
+    const stored = file === undefined ? [] : readProperties(file);
     for (const property of stored) this.#properties.set(property.key, property);
     for (const [key, value] of overrides) this.#properties.set(key, { value, source });
   }

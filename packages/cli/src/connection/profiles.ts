@@ -1,5 +1,6 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { isAbsolute, join } from "node:path";
+import { readTextFileSync } from "@sordini/platform/text";
 import { writeFileAtomically } from "@sordini/security/atomic-file";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
@@ -59,7 +60,7 @@ export class ProfileStore {
   read(name: string): Profile {
     this.#checkExists(name);
     const file = this.fileOf(name);
-    const profile = parseProfile(readFileSync(file, "utf8"));
+    const profile = parseProfile(readTextFileSync(file));
     if (profile !== null) return profile;
     throw new UserError(`${file} is malformed. Replace it with \`sordini profile set ${name}\`.`);
   }
@@ -81,7 +82,7 @@ export class ProfileStore {
   }
 
   defaultName(): string | null {
-    const name = this.#ifPresent((directory) => readFileSync(join(directory, "default"), "utf8"));
+    const name = this.#ifPresent((directory) => readTextFileSync(join(directory, "default")));
     return name?.trim() || null;
   }
 

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readTextFileSync, secretIn } from "@sordini/platform/text";
 import type { Secret, TlsOptions } from "@sordini/security";
 import { listenerAddresses } from "../arguments/parsers.ts";
 import type { Context } from "../context.ts";
@@ -93,7 +93,7 @@ export function readPem(
   label: "CERTIFICATE" | "PRIVATE KEY",
   option: string,
 ): string {
-  const text = readFileSync(file, "utf8");
+  const text = readTextFileSync(file, { isLossy: true });
   if (text.includes(`${label}-----`)) return text;
   throw new UserError(
     `${file} contains no ${label.toLowerCase()} in PEM format. Name another file with ${option}, ` +
@@ -107,9 +107,9 @@ export function renewableToken(file: string): Secret {
   return () => readSecret(file);
 }
 
-/** Reads a password or token, without the line break that editors and `echo` append. */
+/** Reads a password or token, without the line breaks that editors and `echo` append. */
 export function readSecret(file: string): string {
-  const secret = readFileSync(file, "utf8").replace(/\r?\n$/, "");
+  const secret = secretIn(readTextFileSync(file));
   if (secret === "") throw new UserError(`${file} is empty; it must contain a password or token`);
   return secret;
 }

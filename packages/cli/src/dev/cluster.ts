@@ -1,7 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { parseProperties } from "@sordini/server/properties";
+import { readProperties, readPropertiesText } from "@sordini/server/properties";
 import { UserError } from "../errors.ts";
 
 /** The size of a cluster. Its first brokers are also its controllers. */
@@ -19,9 +19,7 @@ export function sizeIn(directory: string): ClusterSize {
 }
 
 function isOnlyBroker(configFile: string): boolean {
-  return (
-    existsSync(configFile) && /^process\.roles=broker$/m.test(readFileSync(configFile, "utf8"))
-  );
+  return existsSync(configFile) && /^process\.roles=broker$/m.test(readPropertiesText(configFile));
 }
 
 /** Returns whether the cluster in this directory was started with `--secure`. */
@@ -36,7 +34,7 @@ export function isSecureIn(directory: string): boolean {
 export function objectStoreIn(directory: string): boolean | string {
   const file = join(directory, "node-1", "server.properties");
   if (!existsSync(file)) return false;
-  const properties = parseProperties(readFileSync(file, "utf8"), file);
+  const properties = readProperties(file);
   const url = properties.find(({ key }) => key === "sordini.object.store.url")?.value;
   if (url === undefined) return false;
   // The cluster's own store moves with its directory.

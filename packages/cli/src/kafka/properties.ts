@@ -1,5 +1,4 @@
-import { readFileSync } from "node:fs";
-import { parseProperties, PropertiesError } from "@sordini/server/properties";
+import { PropertiesError, readProperties } from "@sordini/server/properties";
 import type { Context } from "../context.ts";
 import { UsageError } from "./flags.ts";
 import { printLines } from "./tool.ts";
@@ -70,7 +69,7 @@ export function keyValuePairs(words: readonly string[]): [key: string, value: st
 export function readPropertiesFile(file: string | undefined): [key: string, value: string][] {
   if (file === undefined) return [];
   try {
-    return parseProperties(readFileSync(file, "utf8"), file).map(({ key, value }) => [key, value]);
+    return readProperties(file).map(({ key, value }) => [key, value]);
   } catch (error) {
     throw error instanceof PropertiesError ? new UsageError(error.message) : error;
   }

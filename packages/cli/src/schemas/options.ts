@@ -1,9 +1,8 @@
-import { readFile } from "node:fs/promises";
 import { extname } from "node:path";
-import { text as readText } from "node:stream/consumers";
 import { type Command, InvalidArgumentError } from "commander";
 import { type SchemaReference, type SchemaType, schemaTypes } from "@sordini/model/schemas";
 import type { NewSchema } from "@sordini/client";
+import { readText, readTextFile } from "@sordini/platform/text";
 import { collected, oneOf, wholeNumber } from "../arguments/parsers.ts";
 import type { Context } from "../context.ts";
 
@@ -66,7 +65,7 @@ export async function readSchema(
   if (schemaType === undefined) {
     command.error("error: give --type, or a file that ends in .avsc, .json or .proto");
   }
-  const schema = await (isStdin ? readText(stdin) : readFile(file, "utf8"));
+  const schema = await (isStdin ? readText(stdin, "stdin") : readTextFile(file));
   return { schemaType, schema, references };
 }
 

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { text } from "node:stream/consumers";
+import { readText, secretIn } from "@sordini/platform/text";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { PasswordPrompt } from "./password-prompt.ts";
@@ -11,9 +11,9 @@ export function generatePassword(): string {
   return randomBytes(24).toString("hex");
 }
 
-/** Reads all of stdin, without the final line break. */
+/** Reads all of stdin, without the final line breaks. */
 export async function readPassword({ stdin }: Pick<Context, "stdin">): Promise<string> {
-  const password = (await text(stdin)).replace(/\r?\n$/, "");
+  const password = secretIn(await readText(stdin, "stdin"));
   if (password !== "" && !password.includes("\n")) return password;
   throw new UserError("--password-stdin expects one line with the password on stdin");
 }

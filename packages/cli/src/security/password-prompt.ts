@@ -1,6 +1,6 @@
 import { createInterface, type Interface } from "node:readline";
 import type { Context } from "../context.ts";
-import { Exit } from "../errors.ts";
+import { Exit, UserError } from "../errors.ts";
 
 /** Reads lines from the terminal without showing them. Disposing of it turns the echo on again. */
 export class PasswordPrompt implements Disposable {
@@ -21,7 +21,9 @@ export class PasswordPrompt implements Disposable {
     const line = await this.#lines.next();
     this.#stderr.write("\n");
     if (line.done === true) throw new Exit(130);
-    return line.value;
+    // Readline replaces the bytes of other encodings, which would change the password.
+    if (!line.value.includes("\uFFFD")) return line.value;
+    throw new UserError("the terminal did not send UTF-8. Set its encoding to UTF-8.");
   }
 
   [Symbol.dispose](): void {

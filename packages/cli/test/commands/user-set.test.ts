@@ -24,6 +24,7 @@ test("prompts twice, and does not show the password", async () => {
 test.each([
   [[], { text: "hunter2\rhunter3\r", isTTY: true }, "the passwords do not match"],
   [[], { text: "hunter2\u0003", isTTY: true }, "New password: "],
+  [[], { text: "Zo\uFFFD\rZo\uFFFD\r", isTTY: true }, "the terminal did not send UTF-8"],
   [[], { text: "hunter2\n" }, "Use --password-stdin or --generate"],
   [["--password-stdin"], { text: "\n" }, "expects one line"],
   [["--password-stdin", "--generate"], { text: "" }, "cannot be used with"],
@@ -36,7 +37,7 @@ test.each([
 });
 
 test("keeps spaces, and warns about characters outside ASCII", async () => {
-  const { setUser, output } = await userSet(["--password-stdin"], { text: " Zoë \r\n" });
+  const { setUser, output } = await userSet(["--password-stdin"], { text: "\uFEFF Zoë \r\n\r\n" });
   expect(setUser).toHaveBeenCalledWith({ name: "alice", password: " Zoë " });
   expect(output).toContain("warning: the password has characters outside ASCII");
 });

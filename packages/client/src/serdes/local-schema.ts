@@ -33,7 +33,8 @@ function withTexts(references: readonly ReferencedSchema<unknown>[]): Referenced
 }
 
 function textOf(schema: unknown): string {
-  if (typeof schema === "string") return schema;
+  // `readFileSync` keeps the byte order mark that some editors write.
+  if (typeof schema === "string") return schema.replace(/^\uFEFF/, "");
   if (typeof schema === "object" && schema !== null) return JSON.stringify(schema);
   throw invalid(`A schema must be an object or its text, got ${formatValue(schema)}`);
 }

@@ -166,3 +166,16 @@ describe("jsonSchema", () => {
     expect(() => jsonSchema(z.bigint())).toThrow("cannot be converted to JSON Schema");
   });
 });
+
+test("a schema's text may begin with a byte order mark, as `readFileSync` returns it", () => {
+  const address = { name: "shop.Address", schema: `\uFEFF${JSON.stringify(Address)}` };
+  const serdes: Serde<{ city: string }, unknown>[] = [
+    avro<{ city: string }>('\uFEFF"shop.Address"', { references: [address] }),
+    jsonSchema('\uFEFF{"type":"object"}'),
+    protobuf('\uFEFFsyntax = "proto3"; message Address { string city = 1; }'),
+  ];
+  for (const { payload } of serdes) {
+    const bytes = payload!.serialize({ city: "Zürich" });
+    expect(payload!.deserialize(Buffer.from(bytes))).toMatchObject({ city: "Zürich" });
+  }
+});

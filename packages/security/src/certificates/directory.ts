@@ -1,6 +1,7 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { readTextFileSync } from "@sordini/platform/text";
 import { writeFileAtomically } from "../atomic-file.ts";
 import {
   type CertificateAndKey,
@@ -85,7 +86,7 @@ export class CertificateDirectory {
     const isRenewed = existsSync(keyStoreFile);
     mkdirSync(join(this.path, subdirectory), { recursive: true });
     // While a CA is being replaced, the trust store also holds the other CA, which must stay.
-    const trusted = existsSync(trustStoreFile) ? readFileSync(trustStoreFile, "utf8") : "";
+    const trusted = existsSync(trustStoreFile) ? readPem(trustStoreFile) : "";
     if (!trusted.includes(this.ca.cert)) {
       writeFileAtomically(trustStoreFile, this.ca.cert, { isSecret: false });
     }
@@ -102,12 +103,16 @@ function readCa(files: CertificateAndKey): CertificateAndKey {
       `Cannot use the existing CA: ${missing} is missing. Restore it, or choose another directory.`,
     );
   }
-  const ca = { cert: readFileSync(files.cert, "utf8"), key: readFileSync(files.key, "utf8") };
+  const ca = { cert: readPem(files.cert), key: readPem(files.key) };
   const problem = checkCa(ca);
   if (problem === null) return ca;
   throw new UnusableCaError(
     `Cannot use the CA in ${files.cert} and ${files.key}: ${problem}. Choose another directory.`,
   );
+}
+
+function readPem(file: string): string {
+  return readTextFileSync(file, { isLossy: true });
 }
 
 /** Returns the reason why a CA cannot sign, or null if it can. */

@@ -1,6 +1,7 @@
 import { createReadStream } from "node:fs";
 import { type Clock, type LogSink, sleep, type Timers } from "@sordini/base";
 import { createLocalJWKSet, errors, type JSONWebKeySet, type JWTVerifyGetKey } from "jose";
+import { decodeText } from "@sordini/platform/text";
 import { keySetBytesMax, keySetReloadIntervalMsMin, keySetTimeoutMs } from "./limits.ts";
 import { type KeySetSettings, SaslConfigError } from "./settings.ts";
 
@@ -91,7 +92,7 @@ async function loadKeys(url: URL): Promise<JWTVerifyGetKey> {
     if (bytes > keySetBytesMax) throw new Error(`it is larger than ${keySetBytesMax} bytes`);
     chunks.push(chunk);
   }
-  const document = parseJson(Buffer.concat(chunks).toString()) as JSONWebKeySet;
+  const document = parseJson(decodeText(Buffer.concat(chunks), "it")) as JSONWebKeySet;
   const keys = createLocalJWKSet(document);
   const hasSigningKey = document.keys.some(
     ({ kty = "", use = "sig", d }) => /^(RSA|EC|OKP)$/.test(kty) && use === "sig" && !d,

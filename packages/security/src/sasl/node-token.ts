@@ -1,4 +1,5 @@
-import { readFile } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+import { readTextFile } from "@sordini/platform/text";
 import type { SecuritySettings } from "../settings.ts";
 import type { JaasEntry } from "./jaas.ts";
 import { keySetTimeoutMs } from "./limits.ts";
@@ -14,7 +15,7 @@ type TokenSource = () => string | Promise<string>;
 export function nodeTokenSource(settings: SecuritySettings, options: Options): TokenSource | null {
   const setting = (name: string) => settings.optional(`sasl.oauthbearer.${name}`);
   const url = URL.parse(setting("token.endpoint.url") ?? "");
-  if (url?.protocol === "file:") return async () => (await readFile(url, "utf8")).trim();
+  if (url?.protocol === "file:") return async () => (await readTextFile(fileURLToPath(url))).trim();
   const id = setting("client.credentials.client.id") ?? options.get("clientId");
   const secret = setting("client.credentials.client.secret") ?? options.get("clientSecret");
   if (url !== null && id !== undefined && secret !== undefined) {

@@ -1,6 +1,6 @@
-import { readFileSync } from "node:fs";
 import type { Millis } from "@sordini/base";
 import { type SaslMechanism, saslMechanisms, type ScramMechanism } from "@sordini/model";
+import { readTextFileSync, TextError } from "@sordini/platform/text";
 import type { SaslOptions } from "../client-options.ts";
 import { listOf, type SecuritySettings } from "../settings.ts";
 import { type JaasEntry, JaasSyntaxError, parseJaasEntries, parseJaasFile } from "./jaas.ts";
@@ -217,8 +217,9 @@ function fileEntries(settings: SecuritySettings, listener: string): JaasEntry[] 
   const source = `The JAAS file ${path}`;
   let text: string;
   try {
-    text = readFileSync(path, "utf8");
+    text = readTextFileSync(path);
   } catch (error) {
+    if (error instanceof TextError) throw new SaslConfigError(`The JAAS file ${error.message}`);
     const { code } = error as NodeJS.ErrnoException;
     const setting = settings.describe("sordini.sasl.jaas.file");
     throw new SaslConfigError(`${source} cannot be read (${code}): check ${setting}.`);

@@ -1,6 +1,7 @@
 import type { X509Certificate } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { decodeText } from "@sordini/platform/text";
 import type { SecuritySettings } from "../settings.ts";
 import { nonEmpty, TlsConfigError } from "./settings.ts";
 import { parseStore, type StoreSource } from "./store-formats.ts";
@@ -98,8 +99,10 @@ async function readStore(
 /** Reads a file, or a directory with the two files of a Kubernetes TLS Secret. */
 async function readKeystore(path: string): Promise<Buffer> {
   if (!(await stat(path)).isDirectory()) return readFile(path);
-  const files = ["tls.key", "tls.crt"].map((name) => readFile(join(path, name), "latin1"));
-  return Buffer.from((await Promise.all(files)).join("\n"), "latin1");
+  const files = ["tls.key", "tls.crt"].map(async (name) =>
+    decodeText(await readFile(join(path, name)), name, { isLossy: true }),
+  );
+  return Buffer.from((await Promise.all(files)).join("\n"));
 }
 
 async function parseKeystore(source: StoreSource, settings: SecuritySettings) {

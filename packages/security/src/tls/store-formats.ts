@@ -1,4 +1,5 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
+import { decodeText } from "@sordini/platform/text";
 import type { SecuritySettings } from "../settings.ts";
 import { nonEmpty, TlsConfigError } from "./settings.ts";
 
@@ -45,7 +46,7 @@ export async function parseStore(
 }
 
 function parsePem(source: StoreSource, settings: SecuritySettings): StoreContents {
-  const text = source.bytes.toString("latin1").replaceAll("\\n", "\n");
+  const text = decodeText(source.bytes, source.name, { isLossy: true }).replaceAll("\\n", "\n");
   const blocks = [...text.matchAll(pemBlock)].map(([, label = "", body = ""]) => ({ label, body }));
   if (blocks.length === 0) throw new Error(text === "" ? "it is empty" : "its format is unknown");
   // A file that is still being written must not pass as a store with fewer certificates.

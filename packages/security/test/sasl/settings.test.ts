@@ -9,7 +9,7 @@ import { plainModule, scramModule, settingsFrom } from "./support.ts";
 const directory = mkdtempSync(join(tmpdir(), "sordini-jaas-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-function jaasFile(text: string) {
+function jaasFile(text: string | Buffer) {
   const path = join(directory, "jaas.conf");
   writeFileSync(path, text);
   return { "sordini.sasl.jaas.file": path };
@@ -81,7 +81,12 @@ test("as in Kafka, a sasl.jaas.config without a prefix does not hide the file", 
   expect(read({ ...jaasFile(file), ...ofClient })).toEqual(read(jaasFile(file)));
 });
 
+test("a JAAS file may have a byte order mark", () => {
+  expect(read(jaasFile(Buffer.from(`\uFEFF${file}`, "utf16le")))).toEqual(read(jaasFile(file)));
+});
+
 test("an unusable JAAS file is named in the error", () => {
+  expect(() => read(jaasFile(Buffer.from("ü", "latin1")))).toThrow("jaas.conf is not UTF-8 text");
   expect(() => read({ "sordini.sasl.jaas.file": "/missing" })).toThrow(
     "The JAAS file /missing cannot be read (ENOENT): check sordini.sasl.jaas.file.",
   );

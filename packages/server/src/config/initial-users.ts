@@ -1,4 +1,4 @@
-import { readdir, readFile, stat } from "node:fs/promises";
+import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import {
   scramIterationsMax,
@@ -7,6 +7,7 @@ import {
   scramMechanisms,
 } from "@sordini/model";
 import { checkInitialCredential, type InitialCredential, newCredential } from "@sordini/metadata";
+import { readTextFile, secretIn, TextError } from "@sordini/platform/text";
 import * as scram from "@sordini/security/sasl-client";
 import { ConfigError } from "./given-settings.ts";
 import type { ServerConfig } from "./server-config.ts";
@@ -88,6 +89,7 @@ async function fileEntries(path: string): Promise<Entry[]> {
   try {
     entries = await ((await stat(path)).isDirectory() ? directoryEntries(path) : lineEntries(path));
   } catch (error) {
+    if (error instanceof TextError) throw new ConfigError(error.message);
     const { code } = error as NodeJS.ErrnoException;
     throw new ConfigError(`Cannot read ${path} (${code}): correct or remove ${fileKey}`);
   }
@@ -96,8 +98,8 @@ async function fileEntries(path: string): Promise<Entry[]> {
 }
 
 async function lineEntries(path: string): Promise<Entry[]> {
-  return (await readFile(path, "utf8"))
-    .split("\n")
+  return (await readTextFile(path))
+    .split(/\r\n|\n|\r/)
     .map((line, index) => ({ text: line.trim(), location: `Line ${index + 1} of ${path}` }))
     .filter(({ text }) => text !== "" && !text.startsWith("#"));
 }
@@ -108,7 +110,7 @@ async function directoryEntries(directory: string): Promise<Entry[]> {
   return Promise.all(
     users.map(async (user) => {
       const location = join(directory, user);
-      return { user, location, text: (await readFile(location, "utf8")).replace(/\r?\n$/, "") };
+      return { user, location, text: secretIn(await readTextFile(location)) };
     }),
   );
 }

@@ -1,4 +1,6 @@
+import { isUtf8 } from "node:buffer";
 import { trimValue } from "@sordini/configs";
+import { readLimitedSync } from "@sordini/platform/text";
 import { Properties } from "properties-file/parser";
 
 /** One `key=value`, from a properties file, the environment or the command line. */
@@ -14,6 +16,17 @@ export interface Property {
 
 export class PropertiesError extends Error {
   override readonly name = "PropertiesError";
+}
+
+/** Reads and parses a properties file. Throws PropertiesError, TextError or the system's error. */
+export function readProperties(file: string): Property[] {
+  return parseProperties(readPropertiesText(file), file);
+}
+
+/** Kafka reads ISO 8859-1, so that is the fallback for a file that is not valid UTF-8. */
+export function readPropertiesText(file: string): string {
+  const bytes = readLimitedSync(file);
+  return bytes.toString(isUtf8(bytes) ? "utf8" : "latin1");
 }
 
 /**

@@ -1,10 +1,11 @@
-import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { existsSync, realpathSync, statSync } from "node:fs";
 import { basename, isAbsolute, join, resolve, sep } from "node:path";
 import { parseList, trimValue } from "@sordini/configs";
+import { readTextFileSync, secretIn } from "@sordini/platform/text";
 import { javaSystemProperty } from "./environment.ts";
 import { ConfigError } from "./given-settings.ts";
 import type { Variables } from "./images/convention.ts";
-import { parseProperties, type Property } from "./properties.ts";
+import { type Property, readProperties } from "./properties.ts";
 
 // This module implements Kafka's config providers (KIP-297, KIP-421, KIP-632, KIP-887, KIP-993).
 // They apply only to static settings, so a client cannot make a node read a file (CVE-2024-31141).
@@ -76,8 +77,7 @@ function fileProvider(input: ProviderInput): Provider {
   return ({ path, key }) => {
     const file = allowedPath(path, input);
     if (file === null) return undefined;
-    const properties = parseProperties(readFileSync(file, "utf8"), path);
-    return properties.findLast((property) => property.key === key)?.value;
+    return readProperties(file).findLast((property) => property.key === key)?.value;
   };
 }
 
@@ -86,7 +86,8 @@ function directoryProvider(input: ProviderInput): Provider {
     const directory = allowedPath(path, input);
     if (directory === null || key !== basename(key)) return undefined;
     const file = join(directory, key);
-    return existsSync(file) && statSync(file).isFile() ? readFileSync(file, "utf8") : undefined;
+    if (!existsSync(file) || !statSync(file).isFile()) return undefined;
+    return secretIn(readTextFileSync(file));
   };
 }
 

@@ -1,5 +1,5 @@
-import { isUtf8 } from "node:buffer";
-import { existsSync, lstatSync, readFileSync } from "node:fs";
+import { existsSync, lstatSync } from "node:fs";
+import { readTextFileSync } from "@sordini/platform/text";
 import { bootstrapProperties, noticesOfBootstrap, readBootstrap } from "./bootstrap-file.ts";
 import { containerDefaults, isInContainer, noticesOfVolumes, thisContainer } from "./container.ts";
 import { checkDataDirectories } from "./data-directories.ts";
@@ -7,7 +7,7 @@ import { applyImageConventions } from "./images/apply.ts";
 import type { MountedFiles } from "./images/convention.ts";
 import { ConfigError, type LoadedConfig, loadConfig } from "./load.ts";
 import { type Machine, namesOfThisMachine, thisMachine } from "./machine.ts";
-import { parseProperties, type Property } from "./properties.ts";
+import { parseProperties, type Property, readPropertiesText } from "./properties.ts";
 import { resolveProviders } from "./providers.ts";
 
 /** The sources of a server's settings. Each one overrides those before it. */
@@ -70,7 +70,7 @@ function loadOn(machine: Machine, { properties: given, environment }: RawSetting
 
 const mountedFiles: MountedFiles = {
   exists: existsSync,
-  read: (path) => decodeText(readFileSync(path)),
+  read: (path, kind) => (kind === "properties" ? readPropertiesText(path) : readTextFileSync(path)),
 };
 
 /**
@@ -107,17 +107,12 @@ function loadWithBootstrap(properties: readonly Property[], machine: Machine): L
 
 function readText(file: string): string {
   try {
-    return mountedFiles.read(file);
+    return readPropertiesText(file);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const reason = code === "EISDIR" ? "it is a directory" : message;
     throw new ConfigError(`Cannot read the configuration file ${file}: ${reason}`);
   }
-}
-
-/** Kafka reads ISO 8859-1, so that is the fallback for a file that is not valid UTF-8. */
-function decodeText(bytes: Buffer): string {
-  return bytes.toString(isUtf8(bytes) ? "utf8" : "latin1");
 }
 
 function parseOverride(text: string): Property {

@@ -77,7 +77,7 @@ test.runIf(supports.symbolicLinks)(
     symlinkSync("..2026_01_01", join(directory, "..data"));
     await expect(readDirectory()).rejects.toThrow(`${directory} lists no user`);
 
-    writeFileSync(join(directory, "..data/admin"), ' a,b:"c \n');
+    writeFileSync(join(directory, "..data/admin"), '\uFEFF a,b:"c \r\n\r\n');
     symlinkSync("..data/admin", join(directory, "admin"));
     const credentials = await readDirectory();
     expect(credentials.map(({ user }) => user)).toEqual(["admin", "admin"]);
@@ -85,6 +85,8 @@ test.runIf(supports.symbolicLinks)(
 
     writeFileSync(join(directory, "bob"), "\n");
     await expect(readDirectory()).rejects.toThrow(`${directory}/bob is not valid`);
+    writeFileSync(join(directory, "bob"), "Zürich", "latin1");
+    await expect(readDirectory()).rejects.toThrow(`${directory}/bob is not UTF-8 text`);
   },
 );
 

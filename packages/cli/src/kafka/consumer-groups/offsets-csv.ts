@@ -26,19 +26,25 @@ function quoteIfNeeded(name: string): string {
   return needsQuotes ? `"${name.replaceAll('"', '""')}"` : name;
 }
 
-const csvLine = /^(?:("(?:[^"]|"")*"|[^,"]*),)?"?([\w.-]+)"?, *(\d+), *(-?\d+)$/;
+const csvLine = /^(?:("(?:[^"]|"")*"|[^,"]*),)?"?([\w.-]+)"?, *"?(\d+)"?, *"?(-?\d+)"?$/;
 
 /** Parses a file. Lines without a group belong to `onlyGroup`. Throws UsageError. */
 export function parseCsv(text: string, onlyGroup: string | undefined): GroupOffset[] {
-  return text.split("\n").flatMap((line, index) => {
-    if (line.trim() === "") return [];
+  let hasGroups: boolean | undefined;
+  return text.split(/\r\n|\n|\r/).flatMap((line, index) => {
+    if (/^[\s,]*$/.test(line)) return [];
     const [, field, topic, partition, offset] = csvLine.exec(line.trim()) ?? [];
     const group = field === undefined ? onlyGroup : unquote(field);
-    if (topic !== undefined && group !== undefined) {
+    // As in Kafka, the first line decides, so a later `orders,0,1,200` is not a group's line.
+    hasGroups ??= field !== undefined || onlyGroup === undefined;
+    if (topic !== undefined && group !== undefined && hasGroups === (field !== undefined)) {
       return [{ group, topic, partition: Number(partition), offset: Number(offset) }];
     }
-    const format = `${onlyGroup === undefined ? "GROUP," : ""}TOPIC,PARTITION,OFFSET`;
-    throw new UsageError(`Line ${index + 1} of the file for --from-file is not ${format}.`);
+    const format = `${hasGroups ? "GROUP," : ""}TOPIC,PARTITION,OFFSET`;
+    throw new UsageError(
+      `Line ${index + 1} of the file for --from-file is not ${format}. ` +
+        "Kafka's format has commas between the fields, plain digits, and no title or header.",
+    );
   });
 }
 

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readTextFileSync } from "@sordini/platform/text";
 import { UsageError } from "../flags.ts";
 import { parseDateTime, parseDuration } from "../java-time.ts";
 import { type GroupFlags, scenarios } from "./flags.ts";
@@ -18,7 +18,7 @@ export function scenarioOf(options: GroupFlags, nowMs: number): Scenario {
   const { "to-datetime": dateTime, "by-duration": duration } = options;
   if (file !== undefined) {
     const onlyGroup = options.group.length === 1 ? options.group[0] : undefined;
-    return { kind: "file", offsets: parseCsv(readFileSync(file, "utf8"), onlyGroup) };
+    return { kind: "file", offsets: parseCsv(readTextFileSync(file), onlyGroup) };
   }
   if (options.topic.length === 0 && !options["all-topics"]) {
     throw new UsageError("One of the reset scopes should be defined: --all-topics, --topic.");

@@ -82,7 +82,9 @@ class ConfigTexts {
   }
 
   of(path: string): string {
-    const text = this.#texts.get(path) ?? readMountedFile(this.#files, { path, description: path });
+    const text =
+      this.#texts.get(path) ??
+      readMountedFile(this.#files, { path, description: path }, "properties");
     this.#texts.set(path, text);
     return text;
   }

@@ -1,3 +1,4 @@
+import { secretIn, TextError } from "@sordini/platform/text";
 import { ConfigError } from "../given-settings.ts";
 import type { Property } from "../properties.ts";
 
@@ -7,9 +8,12 @@ export type Variables = Readonly<Record<string, string | undefined>>;
 /** The file system in which the conventions of the Kafka images look for mounted files. */
 export interface MountedFiles {
   exists(path: string): boolean;
-  /** Returns the text of a file. Throws an error with a `code`, such as ENOENT. */
-  read(path: string): string;
+  /** Returns the text of a file. Throws an error with a `code`, such as ENOENT, or TextError. */
+  read(path: string, kind: FileKind): string;
 }
+
+/** A properties file has its own rule for encodings. */
+type FileKind = "properties" | "secret";
 
 /** What a convention can see of the container. */
 export interface ConventionInput {
@@ -40,10 +44,12 @@ export function derived(source: string, setting: { key: string; value: string })
 export function readMountedFile(
   files: MountedFiles,
   { path, description }: { readonly path: string; readonly description: string },
+  kind: FileKind = "secret",
 ): string {
   try {
-    return files.read(path).replace(/[\r\n]+$/, "");
+    return secretIn(files.read(path, kind));
   } catch (error) {
+    if (error instanceof TextError) throw new ConfigError(error.message);
     const { code } = error as NodeJS.ErrnoException;
     throw new ConfigError(
       `Cannot read ${description} (${code}). Mount it, and check that this user may read it.`,

@@ -99,7 +99,7 @@ test.runIf(supports.symbolicLinks)(
 test("a mounted file in ISO 8859-1 is read as Kafka reads it", () => {
   const file = join(temporaryDirectory(), "server.properties");
   writeFileSync(file, "log.dirs=/données", "latin1");
-  expect(containerFiles.read(file)).toBe("log.dirs=/données");
+  expect(containerFiles.read(file, "properties")).toBe("log.dirs=/données");
 });
 
 test.each(["/docker-entrypoint-initdb.d", "/etc/confluent/docker/kafka.properties.template"])(
