@@ -32,6 +32,7 @@ import { configSet } from "./commands/config-set.ts";
 import { webConsole } from "./commands/console.ts";
 import { consume } from "./commands/consume.ts";
 import { dev } from "./commands/dev.ts";
+import { exportRecords } from "./commands/export.ts";
 import { groupDelete } from "./commands/group-delete.ts";
 import { groupDeleteOffsets } from "./commands/group-delete-offsets.ts";
 import { groupDescribe } from "./commands/group-describe.ts";
@@ -112,6 +113,7 @@ export function createProgram(context: Context): Command {
   program.addCommand(dev(context)).addCommand(server(context)).addCommand(health(context));
   program.commandsGroup("Records:");
   program.addCommand(produce(context)).addCommand(consume(context)).addCommand(offsets(context));
+  program.addCommand(exportRecords(context));
   program.commandsGroup("Administration:");
   for (const command of administration(context)) program.addCommand(command);
   for (const command of accessAndSettings(context)) program.addCommand(command);

@@ -1,9 +1,10 @@
 import { randomUUID } from "node:crypto";
 import fs from "node:fs/promises";
 import { join } from "node:path";
-import { retryWhileBusy, supports } from "@sordini/platform";
+import { retryWhileBusy } from "@sordini/platform";
 import { type ByteRange, type ObjectPage, ObjectStoreError } from "@sordini/object-storage";
 import type { Explanation, StoreDriver } from "./driver.ts";
+import { hasCode, syncDirectory, unless, writeAll } from "./files.ts";
 
 const pageLength = 1000;
 /** A page ends early on a slow file system, because other calls are waiting. */
@@ -146,12 +147,8 @@ export class FileDriver implements StoreDriver {
         for (const directory of parents) await unless(["ENOENT"], makeDirectory(directory));
       }
     }
-    if (!supports.directorySync) return;
     // The broker that created a parent may have crashed before it synced it.
-    for (const directory of [...parents.toReversed(), this.#root]) {
-      await using handle = await fs.open(directory, "r");
-      await handle.sync();
-    }
+    for (const directory of [...parents.toReversed(), this.#root]) await syncDirectory(directory);
   }
 
   /** Returns the directories between the root and an object, from the top down. */
@@ -175,11 +172,7 @@ export class FileDriver implements StoreDriver {
 
 async function writeDurably(path: string, parts: readonly Uint8Array[]): Promise<void> {
   await using file = await fs.open(path, "wx", modes.file);
-  const sizeBytes = parts.reduce((sum, part) => sum + part.length, 0);
-  const { bytesWritten } = await file.writev(parts.filter((part) => part.length > 0));
-  if (bytesWritten < sizeBytes) {
-    throw new Error(`only ${bytesWritten} of ${sizeBytes} bytes were written. Is the disk full?`);
-  }
+  await writeAll(file, parts);
   await file.sync();
 }
 
@@ -198,18 +191,4 @@ async function readRange(path: string, range: ByteRange | undefined): Promise<Ui
 
 async function makeDirectory(path: string): Promise<void> {
   await unless(["EEXIST"], fs.mkdir(path, modes.directory));
-}
-
-/** Resolves to null if the call fails with one of the codes. */
-async function unless<T>(codes: readonly string[], call: Promise<T>): Promise<T | null> {
-  try {
-    return await call;
-  } catch (error) {
-    if (hasCode(error, codes)) return null;
-    throw error;
-  }
-}
-
-function hasCode(error: unknown, codes: readonly string[]): boolean {
-  return codes.includes((error as NodeJS.ErrnoException).code ?? "");
 }

@@ -44,7 +44,8 @@ const adviceByError: Readonly<Record<string, string>> = {
 
 /** Stores objects with S3's API. The credentials come from the SDK's default chain. */
 export class S3Driver implements StoreDriver {
-  readonly #client: S3Client;
+  /** `sordini export` sends its other requests with this client. */
+  readonly client: S3Client;
   readonly #location: S3Location;
   readonly #usesTls: boolean;
 
@@ -53,7 +54,7 @@ export class S3Driver implements StoreDriver {
     this.#location = location;
     const { AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL } = process.env;
     this.#usesTls = !/^http:/i.test(endpoint ?? (AWS_ENDPOINT_URL_S3 || AWS_ENDPOINT_URL || ""));
-    this.#client = new S3Client({
+    this.client = new S3Client({
       // Most other vendors have no regions, but a signature needs one.
       ...(endpoint === null ? {} : { endpoint, region: process.env["AWS_REGION"] || "us-east-1" }),
       ...(region === null ? {} : { region }),
@@ -77,7 +78,7 @@ export class S3Driver implements StoreDriver {
     };
     const send = async (body: Uint8Array | Readable): Promise<void> => {
       const input = { ...this.#keyOf(name), ...checks, Body: body };
-      await this.#client.send(new PutObjectCommand(input), { abortSignal: signal });
+      await this.client.send(new PutObjectCommand(input), { abortSignal: signal });
     };
     if (sizeBytes <= signedBytesMax) return send(joinBytes(parts));
     for (const delayMs of streamRetryDelaysMs) {
@@ -96,7 +97,7 @@ export class S3Driver implements StoreDriver {
     const last = range && range.position + Math.max(1, range.length) - 1;
     const input = { ...this.#keyOf(name), Range: range && `bytes=${range.position}-${last}` };
     try {
-      const output = await this.#client.send(new GetObjectCommand(input), { abortSignal: signal });
+      const output = await this.client.send(new GetObjectCommand(input), { abortSignal: signal });
       const bytes = await readBody(output.Body as Readable, output.ContentLength);
       // A server may ignore the range, and send the whole object.
       const start = output.ContentRange === undefined ? (range?.position ?? 0) : 0;
@@ -115,7 +116,7 @@ export class S3Driver implements StoreDriver {
       const position = token === undefined ? first : { ContinuationToken: token };
       const input = { Bucket: bucket, Prefix: root + prefix, ...position };
       const command = new ListObjectsV2Command(input);
-      const output = await this.#client.send(command, { abortSignal: signal });
+      const output = await this.client.send(command, { abortSignal: signal });
       if (output.IsTruncated === undefined && output.Name === undefined) {
         throw new ObjectStoreError(
           "misconfigured",
@@ -134,7 +135,7 @@ export class S3Driver implements StoreDriver {
 
   async delete(name: string, signal: AbortSignal): Promise<void> {
     try {
-      await this.#client.send(new DeleteObjectCommand(this.#keyOf(name)), { abortSignal: signal });
+      await this.client.send(new DeleteObjectCommand(this.#keyOf(name)), { abortSignal: signal });
     } catch (error) {
       // Unlike S3, Google Cloud Storage reports a missing object.
       if ((error as Error).name !== "NoSuchKey") throw error;

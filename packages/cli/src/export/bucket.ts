@@ -1,0 +1,157 @@
+import * as s3 from "@aws-sdk/client-s3";
+import { abortable } from "@sordini/base";
+import { type Destination, ExportError, type StagedFile, type Upload } from "@sordini/export";
+import { callOptionsFor, ObjectStoreError } from "@sordini/object-storage";
+import type { S3Location } from "@sordini/server/object-store/location";
+import { S3Driver } from "@sordini/server/object-store/s3";
+
+/** All parts but the last have exactly this size, because Cloudflare R2 requires equal parts. */
+const partBytes = 8 * 1024 ** 2;
+
+interface BucketOptions {
+  readonly location: S3Location;
+  /** The two areas, relative to the location's prefix. */
+  readonly areas: Destination["paths"];
+  readonly signal: AbortSignal;
+}
+
+/** Exports to S3. A claim is a conditional put, and a file is a multipart upload. */
+export class BucketDestination implements Destination {
+  readonly paths: Destination["paths"];
+  readonly #options: BucketOptions;
+  readonly #driver: S3Driver;
+
+  constructor(options: BucketOptions) {
+    const { location, areas } = options;
+    const root = `s3://${location.bucket}/${location.prefix}`;
+    this.#options = options;
+    this.#driver = new S3Driver(location);
+    this.paths = { files: root + areas.files, documents: root + areas.documents };
+  }
+
+  async read(name: string): Promise<string | null> {
+    const key = `${this.#options.areas.documents}/${name}`;
+    const bytes = await this.#call({ unless: "NoSuchKey" }, ({ abortSignal }) =>
+      this.#driver.get(key, undefined, abortSignal),
+    );
+    return bytes && new TextDecoder().decode(bytes);
+  }
+
+  async write(name: string, text: string): Promise<void> {
+    const command = new s3.PutObjectCommand({ ...this.#keyOf("documents", name), Body: text });
+    await this.#call({}, (options) => this.#driver.client.send(command, options));
+  }
+
+  async create(name: string, text: string): Promise<boolean> {
+    const input = { ...this.#keyOf("documents", name), Body: text, IfNoneMatch: "*" };
+    const output = await this.#call({ unless: "PreconditionFailed" }, (options) =>
+      this.#driver.client.send(new s3.PutObjectCommand(input), options),
+    );
+    return output !== null;
+  }
+
+  async stage(name: string): Promise<Upload> {
+    const key = this.#keyOf("files", name);
+    const created = await this.#call({}, (options) =>
+      this.#driver.client.send(new s3.CreateMultipartUploadCommand(key), options),
+    );
+    const parts: string[] = [];
+    const file = { name, id: created?.UploadId ?? "", parts };
+    const part = Buffer.allocUnsafe(partBytes);
+    let filled = 0;
+    const flush = async (): Promise<void> => {
+      const input = { ...key, UploadId: file.id, PartNumber: parts.length + 1 };
+      const command = new s3.UploadPartCommand({ ...input, Body: part.subarray(0, filled) });
+      const output = await this.#call({ unless: "NoSuchUpload", sizeBytes: filled }, (options) =>
+        this.#driver.client.send(command, options),
+      );
+      if (output === null) {
+        const message = `The upload of ${this.paths.files}/${name} was aborted`;
+        throw new ExportError(message, { isTransient: true });
+      }
+      parts.push(output.ETag ?? "");
+      filled = 0;
+    };
+    const append = async (chunks: readonly Uint8Array[]): Promise<void> => {
+      for (let rest of chunks) {
+        while (rest.length > 0) {
+          if (filled === partBytes) await flush();
+          const slice = rest.subarray(0, partBytes - filled);
+          part.set(slice, filled);
+          filled += slice.length;
+          rest = rest.subarray(slice.length);
+        }
+      }
+    };
+    return { append, finish: () => flush().then(() => file), cancel: () => this.discard(file) };
+  }
+
+  async publish({ name, id, parts = [] }: StagedFile): Promise<boolean> {
+    const command = new s3.CompleteMultipartUploadCommand({
+      ...this.#keyOf("files", name),
+      UploadId: id,
+      MultipartUpload: { Parts: parts.map((ETag, index) => ({ ETag, PartNumber: index + 1 })) },
+    });
+    const call = { unless: "NoSuchUpload", sizeBytes: parts.length * partBytes };
+    const output = await this.#call(call, (options) => this.#driver.client.send(command, options));
+    return output !== null;
+  }
+
+  async discard({ name, id }: StagedFile): Promise<void> {
+    const input = { ...this.#keyOf("files", name), UploadId: id };
+    await this.#call({ unless: "NoSuchUpload" }, (options) =>
+      this.#driver.client.send(new s3.AbortMultipartUploadCommand(input), options),
+    );
+  }
+
+  async listStaged(name = ""): Promise<StagedFile[]> {
+    const { Bucket, Key: root } = this.#keyOf("files", "");
+    // One page is enough, because the next call finds the rest.
+    const command = new s3.ListMultipartUploadsCommand({ Bucket, Prefix: root + name });
+    const output = await this.#call({}, (options) => this.#driver.client.send(command, options));
+    return (output?.Uploads ?? []).map(({ Key = "", UploadId = "" }) => ({
+      name: Key.slice(root.length),
+      id: UploadId,
+    }));
+  }
+
+  async hasFile(name = ""): Promise<boolean> {
+    const prefix = `${this.#options.areas.files}/${name}`;
+    const page = await this.#call({}, ({ abortSignal }) =>
+      this.#driver.list(prefix, "", abortSignal),
+    );
+    return page !== null && page.objects.length > 0;
+  }
+
+  #keyOf(area: keyof Destination["paths"], name: string) {
+    const { location, areas } = this.#options;
+    return { Bucket: location.bucket, Key: `${location.prefix}${areas[area]}/${name}` };
+  }
+
+  /** Sends a request with a timeout. Resolves to null if it fails with the error `unless`. */
+  async #call<T>(
+    { unless, sizeBytes }: { readonly unless?: string; readonly sizeBytes?: number },
+    send: (options: { readonly abortSignal: AbortSignal }) => Promise<T>,
+  ): Promise<T | null> {
+    const { signal } = this.#options;
+    const timeout = AbortSignal.timeout(callOptionsFor(sizeBytes).timeoutMs);
+    const abortSignal = AbortSignal.any([signal, timeout]);
+    try {
+      return await abortable(send({ abortSignal }), abortSignal);
+    } catch (cause) {
+      signal.throwIfAborted();
+      const error = cause as Error;
+      if (error.name === unless) return null;
+      if (timeout.aborted) {
+        throw new ExportError(`${this.paths.files} does not respond`, { isTransient: true });
+      }
+      const { kind, message } =
+        error instanceof ObjectStoreError ? error : this.#driver.explain(error);
+      const isTransient = kind === "unavailable" && error.name !== "NotImplemented";
+      throw new ExportError(`Cannot export to ${this.paths.files}: ${message}`, {
+        cause,
+        isTransient,
+      });
+    }
+  }
+}

@@ -1,0 +1,73 @@
+import { abortable, sleep } from "@sordini/base";
+import type { ClientApi } from "@sordini/client";
+import { systemTimers } from "@sordini/platform/system";
+import { type CommittedEnd, findCommittedEnds } from "./committed-ends.ts";
+import { type Destination, ExportError } from "./destination.ts";
+import type { Manifest } from "./documents.ts";
+import { Exporter } from "./exporter.ts";
+import { loadFormat } from "./formats/index.ts";
+import { openManifest } from "./manifest.ts";
+import type { ExportedFile } from "./partition-export.ts";
+import { Retries } from "./retries.ts";
+
+/** How long an export that exits at the end retries an error. Any other export never gives up. */
+const patienceAtEndMs = 60_000;
+
+export interface ExportOptions {
+  readonly client: ClientApi;
+  readonly topic: string;
+  readonly destination: Destination;
+  readonly format: "jsonl" | "parquet";
+  /** The consumer group in which exporters share the partitions and commit their progress. */
+  readonly group: string;
+  /** The size at which a file ends. */
+  readonly fileBytes: number;
+  /** How long a record may wait for a file to fill. */
+  readonly maxDelayMs: number;
+  /** Whether to resolve once everything that was committed before the call is exported. */
+  readonly exitsAtEnd: boolean;
+  /** Whether to warn, instead of failing, if records were deleted before they were exported. */
+  readonly skipsDeleted: boolean;
+  /** Aborting it discards the open files, whose records the next export reads again. */
+  readonly signal: AbortSignal;
+  readonly onFile: (file: ExportedFile) => void;
+  readonly warn: (message: string) => void;
+}
+
+/**
+ * Writes each committed record of a topic to the destination exactly once, however many processes
+ * do so at the same time. Rejects with the signal's reason, an ExportError or an error of the SDK.
+ */
+export async function exportTopic(given: ExportOptions): Promise<void> {
+  const { client, format, exitsAtEnd } = given;
+  const stop = new AbortController();
+  const signal = AbortSignal.any([given.signal, stop.signal]);
+  const patienceMs = exitsAtEnd ? patienceAtEndMs : Number.POSITIVE_INFINITY;
+  const options = { ...given, admin: client.admin(), stop, signal, patienceMs };
+  const retries = new Retries(options);
+  let manifest: Manifest | null = null;
+  while (manifest === null) {
+    await sleep(systemTimers, retries.waitMs, signal);
+    manifest = await retries.attempt(() => abortable(openManifest(options.admin, given), signal));
+  }
+  const fileFormat = await loadFormat(format, options);
+  const committed = exitsAtEnd ? await abortable(findCommittedEnds(options), signal) : null;
+  const ends = committed && new Map(committed.map(({ partition, end }) => [partition, end]));
+  await using exporter = new Exporter({ ...options, manifest, fileFormat, ends });
+  await exporter.run().finally(() => stop.abort());
+  reportOpenTransactions(committed ?? [], given);
+}
+
+function reportOpenTransactions(ends: readonly CommittedEnd[], { topic, warn }: ExportOptions) {
+  const open = ends.filter(({ end, logEnd }) => end < logEnd);
+  if (open.length === 0) return;
+  const ranges = open.map(
+    ({ partition, end, logEnd }) => `${topic}-${partition} (offsets ${end} to ${logEnd - 1})`,
+  );
+  const message =
+    `An open transaction held back the end of ${ranges.slice(0, 5).join(", ")}` +
+    `${ranges.length > 5 ? ` and ${ranges.length - 5} more` : ""}. ` +
+    "Export again when it has ended; `sordini txn list` shows it.";
+  if (!open.some(({ mayHideCommitted }) => mayHideCommitted)) return warn(message);
+  throw new ExportError(`${message} Records that other producers wrote after it are waiting too.`);
+}

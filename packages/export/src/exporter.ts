@@ -1,0 +1,193 @@
+import { abortable, sleep } from "@sordini/base";
+import { systemTimers } from "@sordini/platform/system";
+import { ExportError } from "./destination.ts";
+import { positionOfFile } from "./documents.ts";
+import { GroupMember } from "./group-member.ts";
+import { recreatedError } from "./manifest.ts";
+import { type ExportedFile, PartitionExport, type PartitionOptions } from "./partition-export.ts";
+import { Retries } from "./retries.ts";
+
+/** How many files are written at a time. It bounds the memory. */
+const openFilesMax = 4;
+const pollMsMin = 20;
+const pollMsMax = 2_000;
+const sweepIntervalMs = 60_000;
+/** How long an export that is complete waits for partitions whose progress it can commit. */
+const assignmentWaitMs = 5_000;
+
+export interface ExporterOptions extends Omit<PartitionOptions, "signal"> {
+  readonly group: string;
+  readonly patienceMs: number;
+  /** By partition, where to stop. Without it, the export runs until it is stopped. */
+  readonly ends: ReadonlyMap<number, number> | null;
+  /** Aborted at the first fatal error, with that error. */
+  readonly stop: AbortController;
+  readonly signal: AbortSignal;
+  readonly onFile: (file: ExportedFile) => void;
+}
+
+interface Task {
+  readonly work: PartitionExport;
+  readonly retries: Retries;
+  hasSwept: boolean;
+}
+
+/** Decides which partitions are exported when. Those that are due get a file each, in rotation. */
+export class Exporter implements AsyncDisposable {
+  readonly #options: ExporterOptions;
+  readonly #member: GroupMember;
+  /** By partition. The one that was served last comes last. */
+  readonly #tasks = new Map<number, Task>();
+  readonly #running = new Map<number, Promise<unknown>>();
+  #changed = new AbortController();
+  #sweepAtMs = Number.POSITIVE_INFINITY;
+
+  constructor(options: ExporterOptions) {
+    this.#options = options;
+    this.#member = new GroupMember({
+      ...options,
+      onChanged: () => this.#changed.abort(),
+      onFailed: (error) => options.stop.abort(error),
+    });
+  }
+
+  /** Resolves once all partitions have reached their `ends`. Rejects with the signal's reason. */
+  async run(): Promise<void> {
+    const { signal, maxDelayMs } = this.#options;
+    const pollMs = Math.min(Math.max(maxDelayMs / 4, pollMsMin), pollMsMax);
+    const retries = new Retries(this.#options);
+    for (let pollAtMs = 0; !this.#isComplete; ) {
+      this.#changed = new AbortController();
+      if (this.#assign() || performance.now() >= pollAtMs) {
+        await retries.attempt(() => abortable(this.#poll(), signal));
+        pollAtMs = performance.now() + pollMs;
+      }
+      this.#startDue();
+      await this.#waitForChange(Math.max(0, pollAtMs - performance.now()));
+    }
+    this.#changed = new AbortController();
+    if (this.#member.owned.size === 0) await this.#waitForChange(assignmentWaitMs);
+    await this.#sweep();
+    await abortable(this.#commit(), signal);
+  }
+
+  /** Waits until the open files are discarded, which needs an aborted signal, and leaves. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all(this.#running.values());
+    await this.#member[Symbol.asyncDispose]();
+  }
+
+  async #waitForChange(timeoutMs: number): Promise<void> {
+    const { signal } = this.#options;
+    await abortable(sleep(systemTimers, timeoutMs, this.#changed.signal), signal).finally(() =>
+      this.#changed.abort(),
+    );
+  }
+
+  get #isComplete(): boolean {
+    if (this.#options.ends === null || this.#tasks.size === 0) return false;
+    return this.#running.size === 0 && ![...this.#tasks.values()].some(this.#hasWork);
+  }
+
+  readonly #hasWork = ({ work }: Task): boolean => {
+    const end = this.#options.ends?.get(work.chain.partition);
+    return !work.isChecked || (end === undefined ? work.isDue : work.chain.position < end);
+  };
+
+  /**
+   * Creates and removes tasks, and returns whether there are new ones. To reach the end, it also
+   * takes on the partitions of other members, which may be dead. The claims make that safe.
+   */
+  #assign(): boolean {
+    const wanted = this.#options.ends ?? this.#member.owned;
+    for (const partition of this.#tasks.keys()) {
+      if (!wanted.has(partition)) this.#tasks.delete(partition);
+    }
+    const added = [...wanted.keys()].filter((partition) => !this.#tasks.has(partition));
+    for (const partition of added) {
+      const work = new PartitionExport(partition, this.#options);
+      this.#tasks.set(partition, { work, retries: new Retries(this.#options), hasSwept: false });
+    }
+    return added.length > 0;
+  }
+
+  async #poll(): Promise<void> {
+    const { admin, topic, manifest, ends } = this.#options;
+    await this.#commit();
+    if (performance.now() >= this.#sweepAtMs) await this.#sweep();
+    if (ends !== null) return;
+    const [description] = await admin.describeTopics([topic]);
+    if (description?.topicId !== manifest.topicId) throw recreatedError(this.#options);
+    // A partition without a leader must not delay the others.
+    const online = description.partitions
+      .filter(({ partition, leader }) => leader !== null && this.#tasks.has(partition))
+      .map(({ partition }) => ({ topic, partition }));
+    if (online.length === 0) return;
+    const listed = await admin.listOffsets(online, "latest", { isolation: "read_committed" });
+    for (const { partition, offset } of listed) {
+      if (offset !== null) this.#tasks.get(partition)?.work.observe(offset);
+    }
+  }
+
+  #commit(): Promise<void> {
+    return this.#member.commit((partition) => {
+      const work = this.#tasks.get(partition)?.work;
+      return work?.isChecked ? work.chain.position : null;
+    });
+  }
+
+  #startDue(): void {
+    const due = [...this.#tasks].filter(
+      ([partition, task]) =>
+        !this.#running.has(partition) && task.retries.waitMs === 0 && this.#hasWork(task),
+    );
+    const own = due.filter(([partition]) => this.#member.owned.has(partition));
+    const next = own.length > 0 ? own : due;
+    for (const [partition, task] of next.slice(0, openFilesMax - this.#running.size)) {
+      this.#tasks.delete(partition);
+      this.#tasks.set(partition, task);
+      const running = task.retries
+        .attempt(() => this.#step(task))
+        .catch((error: unknown) => this.#options.stop.abort(error))
+        .finally(() => {
+          this.#running.delete(partition);
+          this.#changed.abort();
+        });
+      this.#running.set(partition, running);
+    }
+  }
+
+  async #step(task: Task): Promise<void> {
+    const { work } = task;
+    if (!work.isChecked) return work.check();
+    const file = await work.exportFile().catch((error: unknown) => {
+      work.isChecked = false;
+      throw error;
+    });
+    if (file === null) return;
+    this.#options.onFile(file);
+    this.#sweepAtMs = Math.min(this.#sweepAtMs, performance.now() + sweepIntervalMs);
+    // The previous owner may have died in this very file, and MinIO lists uploads only by name.
+    if (!task.hasSwept) await this.#sweep(file.name);
+    task.hasSwept = true;
+  }
+
+  /**
+   * Deletes the staged files that can never be published, because another file has their position.
+   * No age makes it safe to delete others: a frozen exporter could still claim them.
+   */
+  async #sweep(name?: string): Promise<void> {
+    const { destination, warn } = this.#options;
+    if (name === undefined) this.#sweepAtMs = Number.POSITIVE_INFINITY;
+    try {
+      for (const file of await destination.listStaged(name)) {
+        const position = positionOfFile(file.name);
+        const chain = position && this.#tasks.get(position.partition)?.work.chain;
+        if (chain && position.start < chain.position) await destination.discard(file);
+      }
+    } catch (error) {
+      if (!(error instanceof ExportError)) throw error;
+      warn(`Unfinished files may be left, which cost only space: ${error.message}`);
+    }
+  }
+}
