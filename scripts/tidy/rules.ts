@@ -279,7 +279,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
     ["types", "generated"],
   ],
   streams: [
-    ["runtime", "driver"],
+    ["runtime", "driver", "range"],
     ["chains"],
     ["admin", "hydration", "queries", "stores", "memory"],
     ["topology"],

@@ -7,6 +7,7 @@ export type * from "./types/app.ts";
 export type * from "./types/deployment.ts";
 export type * from "./types/driver.ts";
 export type * from "./types/queries.ts";
+export type * from "./types/run.ts";
 export type * from "./types/state.ts";
 export type * from "./types/stream.ts";
 export type * from "./types/topology.ts";

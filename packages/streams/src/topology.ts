@@ -9,8 +9,9 @@ import type { ReaderOf } from "./types/queries.ts";
 import type { Sources, Topology, TopologyDefinition, TopologyResult } from "./types/topology.ts";
 
 /**
- * Defines a stream processing application. `define` is called once, synchronously. It connects
- * sources, operators and sinks, and may return an object with the tables that can be queried.
+ * Defines a stream processing application. `define` is called synchronously, and again for each
+ * `run`. It connects sources, operators and sinks, and may return an object with the tables that
+ * can be queried.
  *
  * `name` is the id of the consumer group, and the prefix of the internal topics. Throws a
  * `StreamsError` with the code INVALID_TOPOLOGY. @beta
@@ -35,6 +36,10 @@ export function topology<Tables extends TopologyResult<Tables> = void>(
       const { startApp } = await import("./start.ts");
       // An app outlives this call, so its work must not join the caller's trace.
       return (await inTraceOf(noHeaders, () => startApp(plan, client, options))) as App<Tables>;
+    },
+    async run(client, options) {
+      const { runRange } = await import("./run.ts");
+      return inTraceOf(noHeaders, () => runRange({ live: plan, define }, client, options));
     },
     async view<Name extends keyof Tables & string>(
       client: ClientApi,

@@ -23,7 +23,8 @@ export async function checkUserTopics(
 ): Promise<ReadonlyMap<string, number>> {
   const nodes = plan.subtopologies
     .flatMap((subtopology) => subtopology.nodes)
-    .filter((node) => node.kind === "source" || node.kind === "sink");
+    .filter((node) => node.kind === "source" || node.kind === "sink")
+    .filter((node) => node.kind === "source" || !node.isDiscarded);
   const names = new Set(nodes.filter((node) => !node.isRepartition).map((node) => node.topicName));
   if (deadLetter !== undefined) {
     const name = topicNameOf(deadLetter);

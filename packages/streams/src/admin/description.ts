@@ -98,16 +98,20 @@ export type AppDescription = v.InferOutput<typeof schema>;
 export type DescribedNode = AppDescription["nodes"][number];
 
 export function descriptionOf(
-  { subtopologies }: Plan,
+  { subtopologies, isTemporary }: Plan,
   deadLetterTopic: string | null,
 ): AppDescription {
-  const identityOf = (node: PlanNode) => ("topicName" in node ? node.topicName : node);
+  // Other apps would wait for a run that names their source as its sink, even after it is killed.
+  const isHidden = (node: PlanNode) => isTemporary && node.kind === "sink" && !node.isRepartition;
+  const identityOf = (node: PlanNode) =>
+    "topicName" in node && !isHidden(node) ? node.topicName : node;
   const planned = subtopologies.flatMap(({ nodes }) => nodes);
   const groups = Map.groupBy(planned, identityOf);
   const identities = [...groups.keys()];
   const ids = new Map(subtopologies.flatMap(({ nodes }) => [...nodeIdsOf(nodes)]));
   const nodes = Array.from(groups.values(), (group) => ({
     ...describeNode(group[0] as PlanNode),
+    ...(group.some(isHidden) && { kind: "operator" as const }),
     ids: [...new Set(group.map((node) => ids.get(node) as string))],
     inputs: group.flatMap(({ inputs }) =>
       inputs.map((input) => identities.indexOf(identityOf(input))),

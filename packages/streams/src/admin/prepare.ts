@@ -194,6 +194,7 @@ async function checkSinkSchemas(client: ClientApi, plan: Plan): Promise<Deployme
 function sinksWithSchemas(plan: Plan): TopicDefinition[] {
   return plan.subtopologies
     .flatMap(({ nodes }) => nodes)
+    .filter((node) => node.kind !== "sink" || !node.isDiscarded)
     .flatMap((node) => (node.kind === "sink" && typeof node.topic !== "string" ? [node.topic] : []))
     .filter(({ key, value }) => key?.preparation !== undefined || value?.preparation !== undefined);
 }

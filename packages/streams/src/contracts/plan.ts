@@ -12,6 +12,8 @@ export interface Plan {
   /** The tables that can be queried, by their names in the object that the topology returns. */
   readonly tables: ReadonlyMap<string, QueryableTable>;
   readonly fixedOptions?: readonly FixedOption[];
+  /** Set for the app of `Topology.run`. */
+  readonly isTemporary?: boolean;
 }
 
 /** An option that no deployment may change, because rebuilding a store would not help. */
@@ -111,6 +113,8 @@ export interface SourceNode extends NodeBase {
   readonly isRepartition: boolean;
   /** Whether `table(topic)` reads these records. */
   readonly isTable?: boolean;
+  /** Set if a run also reads the records before its range, because they fill a table. */
+  readonly readsHistory?: boolean;
   /** Set if the records reach a store or a join. */
   readonly keyGroup?: KeyGroup;
   /** Whether event times come from the `time` option instead of the timestamps. */
@@ -172,6 +176,8 @@ export interface SinkNode extends NodeBase {
    */
   readonly topic: Topic;
   readonly isRepartition: boolean;
+  /** Set if a run only counts the records, and must not touch the topic. */
+  readonly isDiscarded?: boolean;
   /** Whether a commit writes only the last record of each key. */
   readonly keepsLastOnly: boolean;
   /**

@@ -11,6 +11,7 @@ import type {
   Subtopology,
   TableLoad,
 } from "./plan.ts";
+import type { Extent } from "./range.ts";
 import type { RegistryAccess } from "./schemas.ts";
 import type { CommittedStore, StoreChanges } from "./store.ts";
 import type { SourceTime, TimeAdvice, WatermarkRecord } from "./time.ts";
@@ -27,6 +28,8 @@ export interface TaskOptions {
   readonly times: ReadonlyMap<string, SourceTime>;
   /** In a replay, the watermarks never pass these, and rise to them when an input has ended. */
   readonly endTimes?: ReadonlyMap<string, SourceTime> | undefined;
+  /** In `Topology.run`, the records to process in each of the user's topics. */
+  readonly extents?: ReadonlyMap<string, Extent> | undefined;
   /** The notes that were committed with those offsets. Default: none. */
   readonly notes?: ReadonlyMap<string, ChainFields> | undefined;
   /** Says whether apps write a source topic. Default: none does. */

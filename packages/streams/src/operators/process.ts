@@ -7,6 +7,7 @@ import {
   type Store,
   scheduledKey,
 } from "../contracts/operator.ts";
+import type { Range } from "../contracts/range.ts";
 import type { Processor, ProcessorContext } from "../types/state.ts";
 import type { Meta } from "../types/stream.ts";
 import { checkedTime, checkSynchronous, requireKey } from "./checks.ts";
@@ -25,11 +26,11 @@ export type AnyProcessor = Processor<unknown, unknown, unknown, unknown>;
 export function runProcessor(
   { definition, keys, values }: KeyedStore,
   processor: AnyProcessor,
-  inputValues: Codec,
+  { inputValues, range }: { readonly inputValues: Codec; readonly range?: Range | undefined },
 ): OperatorFactory {
   return (context) => {
     const store = context.store(definition.name);
-    const scope = { context, store, values, hasOnTimer: processor.onTimer !== undefined };
+    const scope = { context, store, values, range, hasOnTimer: processor.onTimer !== undefined };
     const waiting = new WaitingRecords(store, keys, inputValues);
     const onRecord = (message: Message): void => {
       const { value, meta } = message;
@@ -67,6 +68,7 @@ interface Scope {
   readonly store: Store;
   readonly values: Codec;
   readonly hasOnTimer: boolean;
+  readonly range: Range | undefined;
 }
 
 interface Call {
@@ -108,7 +110,7 @@ class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposa
   }
 
   setTimer(atMs: number): void {
-    const { store, hasOnTimer } = this.#scope;
+    const { store, hasOnTimer, range } = this.#scope;
     const timerKey = this.#timerKey(atMs);
     if (!hasOnTimer) throw new TypeError("Cannot set a timer: the processor has no onTimer.");
     if (this.#call.isTimer && atMs <= this.timeMs) {
@@ -116,6 +118,12 @@ class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposa
         `The timer for ${this.timeMs} cannot set a timer for ${atMs}, ` +
           "because they could fire forever. Use a later time.",
       );
+    }
+    if (range !== undefined) {
+      // At the end of a run, every timer fires. A recurring one stops with the range, and one that
+      // is meant for next month has no result yet.
+      const limitOf = this.#call.isTimer ? Math.min : Math.max;
+      if (atMs > limitOf(range.untilMs, range.nowMs)) return;
     }
     store.put(timerKey, "timer");
   }

@@ -14,9 +14,15 @@ import {
   originAfter,
 } from "../contracts/commit-metadata.ts";
 import type { InputRecord, Subtopology } from "../contracts/plan.ts";
+import { endOfTimeMs, type Extent } from "../contracts/range.ts";
 import type { ChangelogEnd, LocalStore } from "../contracts/store.ts";
-import type { RunResult } from "../contracts/task.ts";
-import { fieldsOfTime, type TimeAdvice } from "../contracts/time.ts";
+import type { InputBatch, RunResult } from "../contracts/task.ts";
+import {
+  fieldsOfTime,
+  smallestWatermarkOf,
+  type TimeAdvice,
+  timeOfCommit,
+} from "../contracts/time.ts";
 import {
   openTask,
   type PositionedCheckpoint,
@@ -73,6 +79,8 @@ export class ActiveTask {
   /** The metadata of the checkpoint that is being committed. */
   readonly #pendingCommits = new Map<string, CommitMetadata>();
   #stepsPerRun = 1;
+  /** Whether the last run has left nothing to do, and no batch has arrived since. */
+  #isIdle = false;
 
   constructor(options: ActiveTaskOptions) {
     const { subtopology, partition, offsets } = options;
@@ -117,6 +125,15 @@ export class ActiveTask {
     return [...this.#inputs.values()].reduce((sum, { nextOffset }) => sum + nextOffset, 0);
   }
 
+  /** Whether a task with extents has committed all its work, and has closed all its windows. */
+  get hasEnded(): boolean {
+    if (!this.#isIdle || this.hasChanges) return false;
+    // Operators subtract their spans from the watermark that they pass on.
+    const isOver = (last: CommitMetadata) =>
+      (smallestWatermarkOf(timeOfCommit(last)) ?? Infinity) > endOfTimeMs / 2;
+    return [...this.lastCommits.values()].every(isOver);
+  }
+
   get isReplaying(): boolean {
     return this.#task.isReplaying;
   }
@@ -143,6 +160,9 @@ export class ActiveTask {
   }
 
   append(batch: ConsumedBatch<InputRecord>): void {
+    const extent = this.#options.extents?.get(batch.topic);
+    this.#isIdle = false;
+    if (extent !== undefined) return this.#appendWithin(extent, batch.topic, batch);
     const input = this.#inputAt(batch.topic, batch.firstOffset);
     input.nextOffset = batch.nextOffset;
     if (!this.isReplaying && batch.leaderEpoch !== input.lastEpoch?.epoch) {
@@ -154,16 +174,12 @@ export class ActiveTask {
 
   onProgress(progress: PartitionProgress): void {
     const { topic, position, isAtEnd, lastStableOffset, compactedEnd } = progress;
+    const extent = this.#options.extents?.get(topic);
+    if (extent !== undefined) return this.#appendWithin(extent, topic, emptyBatch(position));
     const input = this.#inputAt(topic, position);
     if (position > input.nextOffset || compactedEnd !== undefined) {
       input.nextOffset = position;
-      const noRecords = () => [][Symbol.iterator]();
-      this.#task.append(topic, {
-        nextOffset: position,
-        uncompressedBytes: 0,
-        compactedEnd,
-        [Symbol.iterator]: noRecords,
-      });
+      this.#task.append(topic, emptyBatch(position, compactedEnd));
     }
     this.#task.setAtEnd(topic, isAtEnd, lastStableOffset);
   }
@@ -179,18 +195,19 @@ export class ActiveTask {
   /** Processes as many records as recently fit into a time slice. Throws if a record fails. */
   run(): RunResult {
     if (this.#state !== "running") return "waiting";
-    const { clock, consumer } = this.#options;
+    const { clock } = this.#options;
     this.#seek();
     const startMs = clock.monotonicMs();
     const result = this.#task.run(this.#stepsPerRun);
     const endMs = clock.monotonicMs();
+    this.#isIdle = result === "idle";
     if (endMs - startMs > timeSliceMs) this.#stepsPerRun = Math.ceil(this.#stepsPerRun / 4);
     else if (result === "busy") this.#stepsPerRun = Math.min(this.#stepsPerRun * 2, stepsPerRunMax);
     for (const input of this.#inputs.values()) {
       const { topic, resumeAtBytes } = input;
       if (resumeAtBytes === null || this.queuedBytes(topic) > resumeAtBytes) continue;
       input.resumeAtBytes = null;
-      consumer.resume([input]);
+      this.#resume(input);
     }
     return result;
   }
@@ -302,8 +319,37 @@ export class ActiveTask {
       input.nextOffset = to;
       // A seek to an offset takes effect before it returns.
       consumer.seek({ topic, partition: this.partition, to }).catch(onError);
-      consumer.resume([input]);
+      this.#resume(input);
     }
+  }
+
+  /** Fetches a partition again, unless it has reached the end of its extent. */
+  #resume(input: Input): void {
+    const { consumer, extents } = this.#options;
+    if (input.nextOffset < (extents?.get(input.topic)?.endOffset ?? Infinity)) {
+      consumer.resume([input]);
+    } else {
+      this.#task.setAtEnd(input.topic, true);
+    }
+  }
+
+  /** Appends the records of a batch that are in an extent, and stops fetching at its end. */
+  #appendWithin(extent: Extent, topic: string, batch: InputBatch): void {
+    const input = this.#inputs.get(topic) as Input;
+    const { endOffset } = extent;
+    const nextOffset = Math.min(batch.nextOffset, endOffset);
+    if (nextOffset <= input.nextOffset) return;
+    input.nextOffset = nextOffset;
+    this.#task.append(topic, {
+      nextOffset,
+      uncompressedBytes: batch.uncompressedBytes,
+      *[Symbol.iterator]() {
+        for (const each of batch) if (each.offset < endOffset && extent.includes(each)) yield each;
+      },
+    });
+    if (nextOffset < endOffset) return;
+    this.#options.consumer.pause([input]);
+    this.#task.setAtEnd(topic, true);
   }
 
   /**
@@ -325,6 +371,11 @@ export class ActiveTask {
       { topic, partition },
     );
   }
+}
+
+function emptyBatch(nextOffset: number, compactedEnd?: number): InputBatch {
+  const noRecords = () => [][Symbol.iterator]();
+  return { nextOffset, uncompressedBytes: 0, compactedEnd, [Symbol.iterator]: noRecords };
 }
 
 export function ownsAll(consumer: Consumer, partitions: Iterable<TopicPartition>): boolean {

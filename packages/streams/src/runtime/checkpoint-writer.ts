@@ -110,7 +110,7 @@ export class CheckpointWriter {
       yield* changelogWrites(changes, { store, partition, last: { onStored, onFailed: resolve } });
     }
     for (const { sink, record, origin } of checkpoint.outputs) {
-      yield { topic: sink.topic, record, origin, partition };
+      if (!sink.isDiscarded) yield { topic: sink.topic, record, origin, partition };
     }
     const counts = subtopology.sources.map(({ topicName }) => partitionCounts.get(topicName) ?? 0);
     for (const { topic, record: sent } of checkpoint.watermarks) {

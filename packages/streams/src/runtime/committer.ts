@@ -44,6 +44,10 @@ export class Committer {
     return this.#bytes >= uncommittedBytesMax;
   }
 
+  get isCommitting(): boolean {
+    return this.#running !== null;
+  }
+
   onRun(task: ActiveTask): void {
     if (!task.hasChanges) return;
     if (this.#changed.size === 0) this.#changedSinceMs = this.#context.clock.monotonicMs();

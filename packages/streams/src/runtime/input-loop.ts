@@ -23,6 +23,8 @@ export interface InputLoopOptions {
   readonly tasks: TaskManager;
   readonly scheduler: Scheduler;
   readonly writers: WriterWatcher;
+  /** Whether the instance must fail if any input is deleted, as that of `Topology.run` must. */
+  readonly needsAllInput: boolean;
 }
 
 /** How long an instance stays ready while it leaves its group in order to join again. */
@@ -75,6 +77,7 @@ export class InputLoop {
   /** A user's topic may lose records to retention. A repartition topic must never lose any. */
   onOutOfRange(missing: PartitionPosition): OutOfRangePolicy {
     const { app, logger } = this.#context;
+    if (this.#options.needsAllInput) return "error";
     const task = this.#options.tasks.find(missing);
     if (task?.isReplaying) {
       task.onMissing(missing.topic);

@@ -15,6 +15,7 @@ import {
   stateWaitMs,
 } from "./limits.ts";
 import { checkCloseOptions } from "./options.ts";
+import type { RangeRun } from "./range-end.ts";
 import { StateReporter } from "./state-reporter.ts";
 import { Worker } from "./worker.ts";
 
@@ -31,6 +32,7 @@ export interface InstanceOptions extends Omit<StartOptions, "stateDir" | "cacheB
   /** Replaces `repartitionHistoryMsMax`, which no simulated run would reach. */
   readonly repartitionHistoryMs?: number | undefined;
   readonly warnWithoutLogger?: InstanceContext["warnWithoutLogger"];
+  readonly range?: RangeRun | undefined;
 }
 
 export interface QuerySource extends PreparedApp {
@@ -151,7 +153,9 @@ class Instance implements App<unknown> {
     this.tables = Object.fromEntries(readers);
     if (signal.aborted) return;
     const { instanceId } = options.stores;
-    const onAssigned = () => void this.#reporter.reportRunning();
+    // A run never says that it is running, or health would report a killed one for ever.
+    const reportRunning = async () => (options.range ? undefined : this.#reporter.reportRunning());
+    const onAssigned = () => void reportRunning();
     this.#worker = new Worker(this.#context, {
       ...options,
       ...prepared,
@@ -163,8 +167,8 @@ class Instance implements App<unknown> {
     });
     await this.#worker.start();
     if (signal.aborted) return;
-    await within({ timers: options.timers }, this.#reporter.reportRunning(), stateWaitMs);
-    repeat(this.#context, stateIntervalMs, () => this.#reporter.reportRunning());
+    await within({ timers: options.timers }, reportRunning(), stateWaitMs);
+    repeat(this.#context, stateIntervalMs, reportRunning);
   }
 
   async #startQueries(source: QuerySource): Promise<QueryService> {

@@ -29,7 +29,9 @@ export class LimitWatcher {
     const { subtopologies, deadLetterTopic } = options;
     const nodes = subtopologies.flatMap((each) => each.nodes);
     const stores = subtopologies.flatMap((each) => each.stores);
-    const outputs = nodes.flatMap((node) => (node.kind === "sink" ? [node.topicName] : []));
+    const outputs = nodes.flatMap((node) =>
+      node.kind === "sink" && !node.isDiscarded ? [node.topicName] : [],
+    );
     if (deadLetterTopic !== null) outputs.push(deadLetterTopic);
     // A store entry must fit without compression. Many records contribute to it, so a refusal
     // would not show which of them has made it too large.

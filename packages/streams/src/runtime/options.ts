@@ -6,6 +6,7 @@ import { formatValue } from "../operators/checks.ts";
 import { parseAdvertised } from "../queries/address.ts";
 import { optionAdvice } from "../topology/validation.ts";
 import type { StartOptions, ViewOptions } from "../types/app.ts";
+import type { RunOptions } from "../types/run.ts";
 
 // The message of each schema completes the sentence "The option must be ...".
 
@@ -21,16 +22,20 @@ const sharedFields = {
   ),
 };
 
+const deadLetter = whole(v.union([text, v.object({ name: text })]), "a topic name or { name }");
+const signal = v.instance(AbortSignal, "an AbortSignal");
+const replicationFactor = integer(1, 32_767);
+
 const startSchema = object<keyof StartOptions>({
   ...sharedFields,
   from: oneOf(["earliest", "latest"]),
   commitIntervalMs: integer(1),
   waitForApps: whole(v.union([v.boolean(), v.array(text)]), "true, false or a list of app names"),
   standby: v.boolean("one of true, false"),
-  replicationFactor: integer(1, 32_767),
+  replicationFactor,
   idlePartitionMs: integer(0),
   idleMs: integer(0),
-  deadLetter: whole(v.union([text, v.object({ name: text })]), "a topic name or { name }"),
+  deadLetter,
   queries: object({
     host: text,
     port: integer(0, 65_535),
@@ -50,7 +55,27 @@ const startSchema = object<keyof StartOptions>({
 
 const viewSchema = object<keyof ViewOptions>({
   ...sharedFields,
-  signal: v.instance(AbortSignal, "an AbortSignal"),
+  signal,
+});
+
+const instant = v.custom((value) => {
+  const timeMs = value instanceof Date ? value.getTime() : value;
+  return v.is(integer(0, Date.UTC(10_000)), timeMs);
+}, "a valid Date or whole milliseconds since 1970, from the years 1970 to 9999");
+
+const runSchema = object<keyof RunOptions>({
+  from: instant,
+  until: instant,
+  sinks: v.custom(
+    (value) => isObject(value) && !(Symbol.iterator in value) && v.is(v.record(text, text), value),
+    'an object that maps the names of sinks to those of topics, such as { totals: "fixed" }',
+  ),
+  allowDeleted: v.boolean("one of true, false"),
+  stateDir: text,
+  logger: sharedFields.logger,
+  deadLetter,
+  replicationFactor,
+  signal,
 });
 
 const planSchema = object({ from: oneOf(["earliest", "latest"]) });
@@ -77,6 +102,21 @@ export function checkViewArguments(client: unknown, options: ViewOptions): void 
   if (!isObject(options))
     throw invalidOption(`The options must be an object, got ${formatValue(options)}`);
   checkFields(options, viewSchema);
+}
+
+export function checkRunArguments(client: unknown, options: RunOptions): void {
+  const example = 'Example: run(client, { from, until, sinks: { totals: "totals-fixed" } })';
+  if (!isObject(client) || typeof client.consumer !== "function") {
+    throw invalidOption(`run takes a Client first. ${example}`);
+  }
+  if (isObject(options)) checkFields(options, runSchema);
+  const missing = (["from", "until", "sinks"] as const).find(
+    (name) => options?.[name] === undefined,
+  );
+  if (missing !== undefined) throw invalidOption(`${missing} is required. ${example}`);
+  if (Number(options.from) <= Number(options.until)) return;
+  const [from, until] = [options.from, options.until].map((time) => new Date(time).toISOString());
+  throw invalidOption(`from must not be after until, got from ${from} and until ${until}.`);
 }
 
 export function checkPlanArguments(client: unknown, options: object): void {

@@ -1,8 +1,9 @@
 import { retry, sleep } from "@sordini/base";
-import { type Admin, SordiniError, type TopicPartition } from "@sordini/client";
+import { type Admin, type ListedOffset, SordiniError, type TopicPartition } from "@sordini/client";
 import { behindMsMin } from "../chains/follower.ts";
 import { sinkFieldOf } from "../contracts/chains.ts";
 import { decodeCommitMetadata } from "../contracts/commit-metadata.ts";
+import type { Extents } from "../contracts/range.ts";
 import type { TaskOptions } from "../contracts/task.ts";
 import { type InstanceContext, throwIfFatal } from "./context.ts";
 import { listEnds } from "./current-partitions.ts";
@@ -12,6 +13,7 @@ import type { WriterWatcher } from "./writer-watcher.ts";
 interface Parts {
   readonly admin: Admin;
   readonly writers: WriterWatcher;
+  readonly extents?: Extents | undefined;
 }
 
 interface AwaitedInput {
@@ -19,12 +21,13 @@ interface AwaitedInput {
   /** If it is set, a commit counts only if its results for this topic have been written. */
   readonly sink?: string;
   readonly keepWaiting?: () => boolean;
+  readonly extents?: Extents | undefined;
 }
 
 /** Implements `TaskOptions.readEnds` for the tasks of one partition number. */
 export function endsReaderOf(
   context: InstanceContext,
-  { admin, writers }: Parts,
+  { admin, writers, extents }: Parts,
   partition: number,
 ): TaskOptions["readEnds"] {
   const own = (topics: readonly string[]) => topics.map((topic) => ({ topic, partition }));
@@ -39,8 +42,8 @@ export function endsReaderOf(
       for (const table of own([...load.table, ...load.upstream])) {
         await awaitWriters({ ...context, signal }, { admin, writers }, table);
       }
-      await awaitProcessed({ ...context, signal }, admin, { topics: load.upstream });
-      const tables = await listEnds(admin, own(load.table));
+      await awaitProcessed({ ...context, signal }, admin, { topics: load.upstream, extents });
+      const tables = withinExtents(await listEnds(admin, own(load.table)), extents);
       return new Map([...streams, ...tables].map(({ topic, offset }) => [topic, offset as number]));
     });
 }
@@ -101,9 +104,9 @@ async function awaitWriters(
 async function awaitProcessed(
   { app, clock, timers, signal }: InstanceContext,
   admin: Admin,
-  { topics, sink, keepWaiting = () => true }: AwaitedInput,
+  { topics, sink, extents, keepWaiting = () => true }: AwaitedInput,
 ): Promise<void> {
-  let ends = await listEnds(admin, topics);
+  let ends = withinExtents(await listEnds(admin, topics), extents);
   let listedAtMs = clock.monotonicMs();
   while (ends.length > 0 && !signal.aborted && keepWaiting()) {
     if (clock.monotonicMs() - listedAtMs >= topicCheckIntervalMs) {
@@ -123,6 +126,14 @@ async function awaitProcessed(
     ends = ends.filter((end) => (committed.get(idOf(end)) ?? 0) < (end.offset as number));
     if (ends.length > 0) await sleep(timers, timePollMs.min, signal);
   }
+}
+
+/** For `Topology.run`, a user's partition ends where its extent does. */
+function withinExtents(ends: ListedOffset[], extents: Extents | undefined): ListedOffset[] {
+  return ends.map((end) => {
+    const all = extents?.get(end.topic);
+    return all === undefined ? end : { ...end, offset: all[end.partition]?.endOffset ?? 0 };
+  });
 }
 
 function idOf({ topic, partition }: TopicPartition): string {

@@ -3,6 +3,7 @@ import type { Admin, Consumer, SchemaRegistry, TopicPartition } from "@sordini/c
 import type { CommitMetadata } from "../contracts/commit-metadata.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
+import { type Extents, extentsOfTask } from "../contracts/range.ts";
 import type { CommittedStore, LocalStore, StorePartition } from "../contracts/store.ts";
 import type { KeyCheck, WriteLimits } from "../contracts/task.ts";
 import { timeOfCommit } from "../contracts/time.ts";
@@ -26,6 +27,7 @@ export interface TaskManagerOptions {
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
   /** The recorded start offsets, by topic and partition. Other partitions are read in full. */
   readonly startOffsets: ReadonlyMap<string, readonly number[]>;
+  readonly extents: Extents | undefined;
   readonly lives: PartLives | undefined;
   readonly brokerMs: (() => number) | undefined;
   readonly replays: ReplaySupport;
@@ -258,7 +260,7 @@ export class TaskManager {
 
   /** Checks that the topics and offsets still match the state, and applies the start offsets. */
   async #checkSources(assignment: Assignment, signal: AbortSignal): Promise<void> {
-    const { topics, started, copies, startOffsets } = this.#options;
+    const { topics, started, copies, startOffsets, extents } = this.#options;
     await topics.check();
     const committed = await started.committed(partitionsOf(assignment));
     // After a restart in place, the group may not show this instance's last commit yet.
@@ -273,7 +275,8 @@ export class TaskManager {
     if (signal.aborted) return;
     for (const [topic, metadata] of verified) lastCommits.set(topic, metadata);
     for (const { topic, partition } of committed.filter(({ offset }) => offset === null)) {
-      const offset = startOffsets.get(topic)?.[partition];
+      const offset =
+        extents?.get(topic)?.[partition]?.startOffset ?? startOffsets.get(topic)?.[partition];
       if (offset !== undefined) assignment.offsets.set(topic, offset);
     }
   }
@@ -292,6 +295,7 @@ export class TaskManager {
       lastCommits: new Map(assignment.lastCommits),
       topicIdOf: (topic) => this.#options.topics.idOf(topic),
       hasDeadLetterTopic,
+      extents: this.#options.extents && extentsOfTask(this.#options.extents, partition),
       times: new Map(
         Array.from(assignment.lastCommits, ([topic, last]) => [topic, timeOfCommit(last)]),
       ),

@@ -18,6 +18,7 @@ import { LateTopic } from "./late-topic.ts";
 import { LimitWatcher } from "./limit-watcher.ts";
 import { commitIntervalMsDefault, fetchBytes, idleCommitIntervalMs } from "./limits.ts";
 import { KeyAgreement } from "./key-agreement.ts";
+import { type RangeRun, untilRangeEnds } from "./range-end.ts";
 import { RepartitionTrimmer } from "./repartition-trimmer.ts";
 import { Scheduler } from "./scheduler.ts";
 import { StartedPartitions } from "./started-partitions.ts";
@@ -56,6 +57,7 @@ export interface WorkerOptions extends Pick<StartOptions, Settings>, ReplaySuppo
   /** The address at which the instance serves queries. */
   readonly address: string;
   readonly onAssigned: () => void;
+  readonly range?: RangeRun | undefined;
 }
 
 /**
@@ -126,6 +128,7 @@ export class Worker {
       consumer,
       admin: this.#admin,
       lives: options.lives,
+      extents: options.range?.extents,
       brokerMs: options.brokerMs,
       replays: options,
       registry: client.schemaRegistry(),
@@ -146,6 +149,7 @@ export class Worker {
       tasks: this.tasks,
       scheduler,
       writers,
+      needsAllInput: options.range !== undefined,
     });
     context.signal.addEventListener("abort", () => {
       this.tasks.drain();
@@ -163,10 +167,12 @@ export class Worker {
 
   /** Resolves once the member has joined its group, or the instance has failed. */
   async start(): Promise<void> {
-    const { idleMs, idlePartitionMs, partitionCounts, lives } = this.#options;
+    const { idleMs, idlePartitionMs, partitionCounts, lives, range } = this.#options;
     const subtopologies = [...partitionCounts.keys()];
     // The start does not wait for this, because a partition of a table may be unavailable.
-    warnOfLostHistories(this.#context, this.#admin, subtopologies).catch(this.#context.fail);
+    if (range === undefined) {
+      warnOfLostHistories(this.#context, this.#admin, subtopologies).catch(this.#context.fail);
+    }
     await Promise.all([
       this.#transactions.fencePredecessor(),
       startStep(this.#context, () => this.#topics.start()),
@@ -178,7 +184,11 @@ export class Worker {
     trimmer.start(() => this.tasks.running);
     if (this.#copies.hasState) repeat(this.#context, idleCommitIntervalMs, () => this.#commitAll());
     const advisor = TimeAdvisor.of(subtopologies);
-    if (advisor !== null) {
+    if (range !== undefined) {
+      const { tasks } = this;
+      const parts = { admin: this.#admin, tasks, committer: this.#committer, partitionCounts };
+      untilRangeEnds(this.#context, parts).then(range.onEnd, this.#context.fail);
+    } else if (advisor !== null) {
       watchTime(this.#context, {
         advisor,
         admin: this.#admin,
@@ -254,7 +264,8 @@ export class Worker {
       onTaken: () => this.#scheduler.resume(),
       onCommitted: (task, { outputs }) => {
         this.#limitWatcher.expiredResults.report(outputs);
-        lateRecords.report(this.counts.late);
+        if (this.#options.range) this.#options.range.onCommitted(outputs);
+        else lateRecords.report(this.counts.late);
         if (task.hasDiverged) this.#input.rejoin();
       },
     });

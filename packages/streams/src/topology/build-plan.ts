@@ -1,6 +1,7 @@
 import type { Topic } from "@sordini/client";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import type { Plan, QueryableTable } from "../contracts/plan.ts";
+import type { Range } from "../contracts/range.ts";
 import { formatValue } from "../operators/checks.ts";
 import { checkStages } from "../task/stages.ts";
 import type { Sources } from "../types/topology.ts";
@@ -9,6 +10,7 @@ import { requireOneEncoding } from "./key-sources.ts";
 import { planTableLoads, takeLatestJoins } from "./latest-joins.ts";
 import { addInputsToLayouts, fixedOptionsOf } from "./option-changes.ts";
 import { orderTableJoins } from "./ordered-joins.ts";
+import { confineHistory } from "./range-filters.ts";
 import { type AnySourceOptions, SourceBuilder } from "./sources.ts";
 import { splitIntoSubtopologies } from "./subtopologies.ts";
 import { TableBuilder } from "./table.ts";
@@ -25,12 +27,12 @@ import { WindowedTableBuilder } from "./windowed.ts";
 export function buildPlan(
   name: string,
   define: (sources: Sources) => unknown,
-  { usesStreamTime = false } = {},
+  { usesStreamTime = false, range }: { usesStreamTime?: boolean; range?: Range } = {},
 ): Plan {
   checkName(name, "a topology");
   checkInternalTopicLength(statusTopicOf(name));
   checkFunction(define, "The second argument of topology");
-  const graph = new Graph(name);
+  const graph = new Graph(name, range);
   const builder = new SourceBuilder(graph);
   const sources = {
     stream: (topic: Topic, options?: AnySourceOptions) => builder.stream(topic, options),
@@ -38,6 +40,7 @@ export function buildPlan(
   };
   const result = define(sources as unknown as Sources);
   const tableSources = builder.finish();
+  if (range !== undefined) confineHistory(graph, range);
   const latestJoins = usesStreamTime ? [] : takeLatestJoins(graph);
   if (!usesStreamTime) orderTableJoins(graph);
   const parts = planTableLoads(graph, splitIntoSubtopologies(graph, tableSources), latestJoins);
@@ -50,7 +53,8 @@ export function buildPlan(
   const tables = queryableTablesOf(graph, result);
   checkTopics(graph);
   for (const subtopology of subtopologies) checkStages(subtopology);
-  return { name, subtopologies, tables, fixedOptions: fixedOptionsOf(graph, subtopologies) };
+  const fixedOptions = fixedOptionsOf(graph, subtopologies);
+  return { name, subtopologies, tables, fixedOptions, ...(range && { isTemporary: true }) };
 }
 
 function queryableTablesOf(graph: Graph, result: unknown): Map<string, QueryableTable> {

@@ -1,5 +1,6 @@
 import { lateTopicOf } from "@sordini/model/internal-topics";
 import type { OperatorNode, PlanNode, StoreDefinition, StoreEntries } from "../contracts/plan.ts";
+import type { Range } from "../contracts/range.ts";
 import type { TimeUse } from "../contracts/time.ts";
 import { type Codec, jsonValues } from "../operators/codecs.ts";
 import { type KeyCodec, textKeys } from "../operators/keys.ts";
@@ -53,19 +54,24 @@ export interface TableJoinNode {
 /** Collects the nodes and the internal topics of a topology while its function runs. */
 export class Graph {
   readonly name: string;
+  /** Set if the topology is built for `Topology.run`. */
+  readonly range: Range | undefined;
   /** The nodes in the order of their creation, so each comes after its inputs. */
   readonly nodes: PlanNode[] = [];
   readonly stores = new Map<string, StoreDefinition>();
   readonly originals = new OriginalValues();
   readonly tableJoins: TableJoinNode[] = [];
+  /** The nodes of `table` and `toTable`. */
+  readonly latestTables: OperatorNode[] = [];
   /** The codec of the values of each repartition topic, by its source. */
   readonly repartitionCodecs = new Map<PlanNode, Codec>();
   /** Maps the normalized name of each internal topic to the name of its store or `keyBy`. */
   readonly #internalTopics = new Map<string, string>();
   #isSealed = false;
 
-  constructor(name: string) {
+  constructor(name: string, range?: Range) {
     this.name = name;
+    this.range = range;
   }
 
   add<Node extends PlanNode>(node: Node): Node {

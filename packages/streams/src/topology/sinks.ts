@@ -1,6 +1,7 @@
 import { type Bytes, type Topic } from "@sordini/client";
 import type { Keyed } from "../contracts/operator.ts";
 import type { SinkNode, SourceNode } from "../contracts/plan.ts";
+import { maxFutureMsDefault } from "../contracts/time.ts";
 import { checkedTime } from "../operators/checks.ts";
 import {
   type AnySerde,
@@ -31,7 +32,11 @@ export function addSink(
   topic: Topic,
   { keepsLastOnly }: Pick<SinkNode, "keepsLastOnly">,
 ): void {
-  const { name, key: keySerde, value: valueSerde } = checkedTopic(topic, "to");
+  const { name: liveName, key: keySerde, value: valueSerde } = checkedTopic(topic, "to");
+  const { range } = input.graph;
+  const name = range?.sinks.get(liveName) ?? liveName;
+  // A run fires timers that are not due yet, and brokers refuse timestamps far in the future.
+  const latestMs = range === undefined ? Infinity : range.nowMs + maxFutureMsDefault / 2;
   const writeKey = keyWriter(input, keySerde ?? losslessText);
   for (const source of input.keySources) source.reachesSink = true;
   input.graph.add<SinkNode>({
@@ -41,6 +46,7 @@ export function addSink(
     topicName: name,
     topic: { name, key: passThrough(keySerde), value: passThrough(valueSerde) },
     isRepartition: false,
+    isDiscarded: range !== undefined && !range.sinks.has(liveName),
     keepsLastOnly,
     write(message) {
       const key = message.key === null ? null : copied(writeKey(message));
@@ -51,7 +57,7 @@ export function addSink(
         key: keySerde?.preparation === undefined ? key : null,
         value: valueSerde?.preparation === undefined ? value : null,
       });
-      return { key, value, headers, timestampMs: message.meta.timeMs };
+      return { key, value, headers, timestampMs: Math.min(message.meta.timeMs, latestMs) };
     },
   });
 }

@@ -2,6 +2,7 @@ import type { ClientApi, ConsumedRecord, ReceivedKey, ReceivedValue, Topic } fro
 import type { App, StartOptions, View, ViewOptions } from "./app.ts";
 import type { DeploymentPlan, PlanOptions } from "./deployment.ts";
 import type { ReaderOf } from "./queries.ts";
+import type { RunOptions, RunResult } from "./run.ts";
 import type { Stream, Table, WindowedTable } from "./stream.ts";
 
 /**
@@ -121,6 +122,15 @@ export interface Topology<Tables> extends TopologyDefinition<Tables> {
    * `PARTITION_COUNT_MISMATCH`, `TOPOLOGY_CHANGED` or `STATE_DIRECTORY_LOCKED`. @beta
    */
   start(client: ClientApi, options: StartOptions): Promise<App<Tables>>;
+  /**
+   * Processes the records whose event time is in a range, as a temporary app beside the live one.
+   * It writes only to the topics in `sinks` and `deadLetter`, closes all windows at the end, and
+   * deletes its topics and state. It calls the function that defines the topology once more.
+   *
+   * Rejects as `start` does, with `RECORD_FAILED`, or with `RANGE_DELETED` if retention may have
+   * deleted a part of the range. The results that were committed before a failure remain. @beta
+   */
+  run(client: ClientApi, options: RunOptions): Promise<RunResult>;
   /**
    * Resolves to a local copy of one table once the copy has caught up. It joins no group, and needs
    * only Read on the table's changelogs, and access to the registered schemas of its rows. Rejects

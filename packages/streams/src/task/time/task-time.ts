@@ -16,6 +16,7 @@ import type { DueEntries } from "../due-entries.ts";
 import type { Job } from "../job.ts";
 import { FollowingReader } from "./following-reader.ts";
 import { formatWatermark, type SortKey, withSortKey } from "./format.ts";
+import { RangeReader } from "./range-reader.ts";
 import type { ReaderOptions, TimedReader } from "./reader.ts";
 import { RepartitionReader, UpstreamWatermarks } from "./repartition-reader.ts";
 import { SortingReader } from "./sorting-reader.ts";
@@ -124,7 +125,7 @@ export class TaskTime {
    * table before the records of a new `keyBy` arrive.
    */
   readonly expectsBacklog = (): boolean => {
-    if (this.#options.endTimes !== undefined) return true;
+    if (this.#options.endTimes !== undefined || this.#options.extents !== undefined) return true;
     const isFed = (topic: string) => this.#options.writerStateOf?.(topic) === "apps";
     return this.#plan.joins.some(
       ({ stream, table, upstream }) =>
@@ -262,6 +263,14 @@ export class TaskTime {
     const { subtopology, partition, times, wallMs, brokerMs, notes, writerStateOf } = this.#options;
     const { groups, repartitions, joins } = this.#plan;
     const { topicName, isRepartition } = options.input.source;
+    const feeds = (side: "stream" | "table") => joins.some((j) => j[side].includes(topicName));
+    const isTable = feeds("table") && !feeds("stream");
+    const extent = this.#options.extents?.get(topicName);
+    if (extent !== undefined) {
+      // A sorted record can be far ahead of its sort time, and needs the table up to its own time.
+      const sorts = this.#topics.some((topic) => repartitions.get(topic)?.isSorted);
+      return new RangeReader({ ...options, extent, isReadFirst: isTable && sorts });
+    }
     if (!isRepartition) {
       const isAligned =
         groups.get(topicName)?.spansPartitions ||
@@ -270,12 +279,11 @@ export class TaskTime {
       const committed = times.get(topicName) ?? noTime;
       const scopes = this.#scopesOf(topicName);
       const source = { ...options, committed, scopes, recordsAheadMax, wallMs, brokerMs };
-      const feeds = (side: "stream" | "table") => joins.some((j) => j[side].includes(topicName));
       return new FollowingReader(source, {
         writerState: () => writerStateOf?.(topicName) ?? "none",
         wasFollowing: notes?.get(topicName)?.follows === 1,
         isReplay: this.#options.endTimes !== undefined,
-        isTable: feeds("table") && !feeds("stream"),
+        isTable,
       });
     }
     const timed = repartitions.get(topicName);

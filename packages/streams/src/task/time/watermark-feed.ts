@@ -10,6 +10,7 @@ import {
 import type { Input } from "../input.ts";
 import { type Job, timeJob } from "../job.ts";
 import type { Feed } from "../stage.ts";
+import type { RangeReader } from "./range-reader.ts";
 import type { TimedReader } from "./reader.ts";
 import { RepartitionReader } from "./repartition-reader.ts";
 import { SortingReader } from "./sorting-reader.ts";
@@ -161,7 +162,7 @@ export class WatermarkFeed implements Feed {
     const reader = this.#readers[index] as TimedReader;
     let untilMs = Infinity;
     for (const position of this.#tables[index] as readonly number[]) {
-      const table = this.#readers[position] as SourceReader;
+      const table = this.#readers[position] as SourceReader | RangeReader;
       if (this.#nextMs[position] !== Infinity) continue;
       untilMs = Math.min(untilMs, table.completeUntilMs(hasWaitedFor(reader, table)));
     }

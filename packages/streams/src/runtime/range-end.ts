@@ -1,0 +1,51 @@
+import { sleep } from "@sordini/base";
+import type { Admin } from "@sordini/client";
+import type { Subtopology } from "../contracts/plan.ts";
+import type { Extents } from "../contracts/range.ts";
+import type { Output } from "../contracts/task.ts";
+import type { Committer } from "./committer.ts";
+import { type InstanceContext, throwIfFatal } from "./context.ts";
+import { listEnds } from "./current-partitions.ts";
+import { timePollMs } from "./limits.ts";
+import type { TaskManager } from "./task-manager.ts";
+
+/** Makes an instance the only one of a temporary app, which processes a range. */
+export interface RangeRun {
+  readonly extents: Extents;
+  readonly onCommitted: (outputs: readonly Output[]) => void;
+  /** Called once all results have been committed. */
+  readonly onEnd: () => void;
+}
+
+interface Parts {
+  readonly admin: Admin;
+  readonly tasks: TaskManager;
+  readonly committer: Committer;
+  readonly partitionCounts: ReadonlyMap<Subtopology, number>;
+}
+
+/**
+ * Resolves once nothing is left to do: every task has committed all its work, and has read all that
+ * those commits have written to the repartition topics. Rejects if the instance stops first.
+ */
+export async function untilRangeEnds(context: InstanceContext, parts: Parts): Promise<void> {
+  const { admin, tasks, committer, partitionCounts } = parts;
+  const taskCount = [...partitionCounts.values()].reduce((sum, count) => sum + count, 0);
+  const repartitions = [...partitionCounts.keys()]
+    .flatMap(({ sources }) => sources)
+    .flatMap(({ topicName, isRepartition }) => (isRepartition ? [topicName] : []));
+  const isSettled = () =>
+    !committer.isCommitting && tasks.running.filter((task) => task.hasEnded).length >= taskCount;
+  for (;;) {
+    await sleep(context.timers, timePollMs.min, context.signal);
+    context.signal.throwIfAborted();
+    if (!isSettled()) continue;
+    // Each commit replaces the object with the counts.
+    const { counts } = committer;
+    const ends = await listEnds(admin, repartitions).catch((error) => throwIfFatal(context, error));
+    const isRead = ends?.every(
+      (end) => (tasks.find(end)?.committedOffsets.get(end.topic) ?? -1) >= (end.offset as number),
+    );
+    if (isRead && isSettled() && committer.counts === counts) return;
+  }
+}

@@ -1,0 +1,167 @@
+// A run over disordered input must give what the test driver gives for the range in time order.
+
+import { Client, json, string } from "@sordini/client";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import fc from "fast-check";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import {
+  hopping,
+  type Processor,
+  session,
+  type Sources,
+  testDriver,
+  topology,
+  tumbling,
+} from "../../src/index.ts";
+import { createTopics, read } from "./support.ts";
+
+let cluster: TestCluster;
+let client: Client;
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1 });
+  client = new Client({ bootstrap: cluster.bootstrap });
+});
+
+afterAll(async () => {
+  await client?.close({ timeoutMs: 0 });
+  await cluster?.close();
+});
+
+function topicsOf(prefix: string) {
+  const named = (name: string) => ({
+    name: `${prefix}-${name}`,
+    key: string,
+    value: json<number>(),
+  });
+  const out = { name: `${prefix}-out`, key: string, value: json<unknown>() };
+  return { a: named("a"), b: named("b"), rows: named("rows"), out };
+}
+
+type Topics = ReturnType<typeof topicsOf>;
+
+/** The value of each record is its event time. */
+const byValue = { time: (value: number | null) => value as number };
+const windows = tumbling({ sizeMs: 100, graceMs: 0 });
+const group = (value: number) => `g${value % 3}`;
+
+/** Emits a key's values in their order, once the key has been quiet. */
+const bursts: Processor<string, unknown, unknown[], unknown[]> = {
+  onRecord(value, context) {
+    if (context.get() === undefined) context.setTimer(context.timeMs + 70);
+    context.set([...(context.get() ?? []), value]);
+  },
+  onTimer(context) {
+    context.emit(context.get() ?? []);
+    context.delete();
+  },
+};
+
+/** In the shapes whose names begin with "latest", a join sees the rows as of the range's end. */
+const shapes: Record<string, (sources: Sources, topics: Topics) => void> = {
+  windows({ stream }, { a, b, out }) {
+    stream(a)
+      .merge(stream(b, byValue))
+      .window(hopping({ sizeMs: 40, advanceMs: 20, graceMs: 5 }))
+      .count("first")
+      .closed()
+      .keyBy("by-count", group)
+      .window(windows)
+      .count("second")
+      .closed()
+      .map((count, _key, { startMs }) => [startMs, count])
+      .to(out);
+  },
+  sessions({ stream }, { a, out }) {
+    stream(a, byValue)
+      .keyBy("by-group", group)
+      .window(session({ gapMs: 15, graceMs: 0 }))
+      .count("sessions")
+      .closed()
+      .map((count, _key, { startMs, endMs }) => [startMs, endMs, count])
+      .to(out);
+  },
+  pairs({ stream }, { a, b, out }) {
+    stream(a)
+      .leftJoin(stream(b), (left, right) => [left, right], { name: "j", withinMs: 9, graceMs: 0 })
+      .to(out);
+  },
+  timers({ stream }, { a, out }) {
+    stream(a).keyBy("by-group", group).process("bursts", bursts).to(out);
+  },
+  versions({ stream, table }, { a, rows, out }) {
+    stream(a)
+      .leftJoin(table(rows), (value, row) => [value, row], { version: "as-of" })
+      .to(out);
+  },
+  "sorted-versions"({ stream, table }, { a, rows, out }) {
+    stream(a)
+      .keyBy("by-key", (value) => `k${value % 5}`)
+      .leftJoin(table(rows), (value, row) => [value, row], { version: "as-of" })
+      .process("bursts", bursts)
+      .to(out);
+  },
+  "derived-versions"({ stream }, { a, rows, out }) {
+    const derived = stream(rows)
+      .keyBy("rows-by-key", (_row, key) => key as string)
+      .toTable("derived");
+    stream(a)
+      .leftJoin(derived, (value, row) => [value, row])
+      .to(out);
+  },
+  latest({ stream, table }, { a, rows, out }) {
+    stream(a)
+      .leftJoin(table(rows, { repartition: true }), (value, row) => [value, row])
+      .to(out);
+  },
+};
+
+const timesMax = 1_000;
+const scenario = fc.record({
+  // The array is in the order of arrival.
+  times: fc.uniqueArray(fc.nat(timesMax), { minLength: 150, maxLength: 400 }),
+  sortedCount: fc.nat(400),
+  partitions: fc.integer({ min: 1, max: 3 }),
+  from: fc.integer({ min: 100, max: 400 }),
+  until: fc.integer({ min: 600, max: 900 }),
+});
+const runs = Number(process.env.RANGE_RUNS ?? 1);
+const cases = Object.keys(shapes).flatMap((shape, seed) =>
+  fc.sample(scenario, { seed, numRuns: runs, unbiased: true }).map((each, index) => {
+    return { shape, name: `${shape}-${index}`, ...each };
+  }),
+);
+
+test.for(cases)("$name", async ({ shape, name, times, sortedCount, partitions, from, until }) => {
+  const topics = topicsOf(name);
+  const { a, b, rows, out } = topics;
+  const app = topology(name, (sources) => shapes[shape]?.(sources, topics));
+  const ascending = (some: number[]) => some.toSorted((x, y) => x - y);
+  const topicOf = (time: number) => [a, a, b, rows][time % 4] as Topics["a"];
+  const recordOf = (time: number) => ({ key: `k${time % 5}`, value: time, timestampMs: time });
+  const isRow = (time: number) => topicOf(time) === rows;
+  const [rowTimes, others] = [ascending(times.filter(isRow)), times.filter((t) => !isRow(t))];
+  const arrivals = [...ascending(others.slice(0, sortedCount)), ...others.slice(sortedCount)];
+  await createTopics(client, partitions, [a, b, rows, out]);
+  await using producer = client.producer();
+  await Promise.all([...arrivals, ...rowTimes].map((t) => producer.send(topicOf(t), recordOf(t))));
+
+  const result = await app.run(client, { from, until, sinks: { [out.name]: out.name } });
+
+  const driver = testDriver(app);
+  const seen = ascending(times).filter((t) => t < until && (t >= from || isRow(t)));
+  if (shape.startsWith("latest")) seen.sort((x, y) => Number(isRow(y)) - Number(isRow(x)));
+  const isRead = (time: number) => app.describe().includes(`"${topicOf(time).name}"`);
+  for (const time of seen.filter(isRead)) await driver.send(topicOf(time), recordOf(time));
+  await driver.advanceTime(10_000);
+  const linesOf = (records: readonly { key: unknown; value: unknown }[]) =>
+    records.map(({ key, value }) => JSON.stringify([key, value])).sort();
+  const expected = linesOf(driver.read(out));
+  expect(expected.length).toBeGreaterThan(2);
+  expect(linesOf(await read(client, out))).toEqual(expected);
+  expect(result).toMatchObject({
+    read: seen.filter((time) => isRead(time) && time >= from).length,
+    written: { [out.name]: expected.length },
+    late: 0,
+  });
+});
