@@ -1,1 +1,2 @@
-export {};
+export { toCsvCell } from "./csv.ts";
+export { type Conditions, Matcher } from "./matcher.ts";

@@ -94,16 +94,7 @@ export interface Renderings {
 
 export type Rendering = keyof Renderings;
 
-/** Selects records. A record must meet every condition that is present. */
-export interface Conditions {
-  /** Text in the key, the value or a header, in any case. */
-  readonly search?: string | undefined;
-  /** A CEL expression. */
-  readonly filter?: string | undefined;
-  readonly key?: Uint8Array | undefined;
-  /** How many leading bytes of a record's key are not compared with `key`. Default: 0. */
-  readonly keyStart?: number;
-}
+export type { Conditions } from "@sordini/search";
 
 /** "forward" reads towards higher offsets. */
 export type Direction = "forward" | "backward";

@@ -8,6 +8,7 @@ import {
   recordBytesOf,
   type RecordView,
 } from "@sordini/records";
+import { Matcher } from "@sordini/search";
 import {
   batchDecompressedBytesMax,
   reversedRecordsMax,
@@ -24,7 +25,6 @@ import type {
   UnreadableBatch,
 } from "../model.ts";
 import type { Codecs } from "./codecs.ts";
-import { Matcher } from "./matcher.ts";
 import { InspectedRecord } from "./record.ts";
 import { headerOverheadBytes, render, renderedBytes } from "./render.ts";
 

@@ -1,4 +1,5 @@
 import { isUtf8 } from "node:buffer";
+import { toCsvCell } from "@sordini/search";
 import type {
   Message,
   RawRecord,
@@ -158,11 +159,4 @@ function toCsvLine(record: InspectedRecord): string {
   }));
   const cells = [record.field("key")?.text, record.field("value")?.text, JSON.stringify(headers)];
   return [partition, view.offset, time, ...cells.map(toCsvCell)].join(",");
-}
-
-/** Quotes text (RFC 4180). An apostrophe keeps a spreadsheet from running it as a formula. */
-function toCsvCell(text: string | undefined): string {
-  if (text === undefined) return "";
-  const isFormula = /^(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/.test(text);
-  return `"${isFormula ? "'" : ""}${text.replaceAll('"', '""')}"`;
 }

@@ -1,7 +1,17 @@
 import { describeTooLarge, isTooLargeToParse, utf8Decode } from "@sordini/base";
-import type { Conditions, Side } from "../model.ts";
 import { compileFilter, type Filter, type FilterVariables, parseExactly } from "./filter.ts";
-import type { InspectedRecord } from "./record.ts";
+import type { InspectedRecord, Side } from "./record.ts";
+
+/** Selects records. A record must meet every condition that is present. */
+export interface Conditions {
+  /** Text in the key, the value or a header, in any case. */
+  readonly search?: string | undefined;
+  /** A CEL expression. */
+  readonly filter?: string | undefined;
+  readonly key?: Uint8Array | undefined;
+  /** How many leading bytes of a record's key are not compared with `key`. Default: 0. */
+  readonly keyStart?: number;
+}
 
 /** Tests records against the user's conditions, starting with the cheapest. */
 export class Matcher {
