@@ -146,7 +146,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     imports: ["base", "model", "platform", "schemas", "records", "compression", "security", "wire"],
   },
   registry: { purity: "edge", imports: ["base", "model", "client", "schemas"] },
-  search: { purity: "edge", imports: ["base", "model"] },
+  search: { purity: "edge", imports: ["base", "model", "schemas"] },
   export: { purity: "edge", imports: ["base", "model", "platform", "client", "schemas"] },
   console: {
     purity: "edge",

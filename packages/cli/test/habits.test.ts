@@ -50,7 +50,6 @@ test.each([
   ["topic alter t retention.ms=7d", "write --config before each setting"],
   ["produce t --fixed-key a -k :", "cannot be used with option '-k, --key-separator <text>'"],
   ["produce t --key van-1", "use --fixed-key"],
-  ["consume t --key van-1", "does not filter"],
   ["produce t --fixed-key a -i jsonl", "--fixed-key is for text input"],
 ])("%s fails with advice", async (line, advice) => {
   const stderr = expect.stringContaining(advice);

@@ -1,18 +1,7 @@
 import { type ASTNode, Environment } from "@marcbachmann/cel-js";
 import { RE2JS } from "re2js";
-
-/** The variables of a filter. A getter is called only if the expression uses its variable. */
-export interface FilterVariables {
-  readonly key: unknown;
-  readonly value: unknown;
-  readonly headers: ReadonlyMap<string, string | null>;
-  readonly partition: bigint;
-  readonly offset: bigint;
-  readonly timestampMs: bigint;
-}
-
-/** Returns whether a record matches, or else why the expression failed for it. */
-export type Filter = (variables: FilterVariables) => boolean | string;
+import type { SearchedRecord } from "./record.ts";
+import { Variables } from "./variables.ts";
 
 // The library's `matches` uses JavaScript's backtracking engine and cannot be redefined, so each
 // call of it is redirected to this function, which takes linear time.
@@ -32,37 +21,116 @@ const environment = new Environment({
     compilePattern(pattern).matcher(text).find(),
   );
 
+// CEL keeps integers and doubles apart, but JSON does not: a price may be 10 or 10.5.
+const arithmetic: Readonly<Record<string, (a: number, b: number) => number>> = {
+  "+": (a, b) => a + b,
+  "-": (a, b) => a - b,
+  "*": (a, b) => a * b,
+  "/": (a, b) => a / b,
+  "%": (a, b) => a % b,
+};
+for (const [operator, apply] of Object.entries(arithmetic)) {
+  const mixed = (a: bigint | number, b: bigint | number): number => apply(Number(a), Number(b));
+  environment.registerOperator(`int ${operator} double: double`, mixed);
+  environment.registerOperator(`double ${operator} int: double`, mixed);
+}
+// `dyn<int>` is a whole number from a record. It is neither rounded down nor does it overflow.
+environment
+  .registerOperator("double % double: double", (a: number, b: number) => a % b)
+  .registerOperator("dyn<int> / int: dyn", (a: bigint, b: bigint) =>
+    b !== 0n && a % b === 0n ? a / b : Number(a) / Number(b),
+  )
+  .registerOperator("dyn<int> * int: dyn", (a: bigint, b: bigint) =>
+    BigInt.asIntN(64, a * b) === a * b ? a * b : Number(a * b),
+  );
+
+/** A variable and the names of the fields below it, such as `["value", "pickup", "city"]`. */
+type Path = readonly ["key" | "value" | "headers", ...string[]];
+
 /**
- * Compiles an expression in the Common Expression Language, which is interpreted and can reach
- * nothing but its variables. Throws an error for the user if it is invalid.
+ * An expression in the Common Expression Language, which is interpreted and can reach nothing but
+ * its variables. It keeps count of its results.
  */
-export function compileFilter(expression: string): Filter {
-  const evaluate = parse(expression);
-  return (variables) => {
+export class Filter {
+  readonly #evaluate: (variables: Variables) => unknown;
+  readonly #limitsSize: boolean;
+  #unseen: readonly Path[];
+  testedCount = 0;
+  matchedCount = 0;
+  failedCount = 0;
+  /** Why and where the expression failed first. */
+  firstError: string | null = null;
+
+  /**
+   * Throws an error for the user if the expression is invalid. With `limitsSize`, it fails for
+   * content that is too large to parse in a server, and does not look for `unseenField`.
+   */
+  constructor(expression: string, { limitsSize }: { readonly limitsSize: boolean }) {
+    const parsed = parse(expression);
+    this.#evaluate = parsed;
+    this.#limitsSize = limitsSize;
+    const paths = [...nodesOf(parsed.ast)].map(pathOf).filter((path) => path !== null);
+    this.#unseen = limitsSize ? [] : paths;
+  }
+
+  /** A field that the expression names and that none of the tested records has had, or null. */
+  get unseenField(): string | null {
+    return this.testedCount === 0 ? null : (this.#unseen.at(-1)?.join(".") ?? null);
+  }
+
+  /** Returns whether a record matches. A record for which the expression fails does not. */
+  matches(record: SearchedRecord): boolean {
+    const result = this.evaluate(record);
+    this.testedCount++;
+    if (result === true) this.matchedCount++;
+    if (typeof result === "boolean") return result;
+    this.failedCount++;
+    this.firstError ??= `${result} (partition ${record.partition}, offset ${record.offset})`;
+    return false;
+  }
+
+  /** Returns whether a record matches, or else why the expression failed. It counts nothing. */
+  evaluate(record: SearchedRecord): boolean | string {
+    const variables = new Variables(record, this.#limitsSize);
     try {
-      const result: unknown = evaluate(variables);
+      if (this.#unseen.length > 0) {
+        this.#unseen = this.#unseen.filter((path) => !hasField(variables, path));
+      }
+      const result = this.#evaluate(variables);
       return typeof result === "boolean" ? result : "Its result is neither true nor false";
     } catch (error) {
       return summaryOf(error);
     }
-  };
+  }
 }
 
-/** Parses JSON for a filter. Integers become bigints, which are exact and are CEL's `int`. */
-export function parseExactly(json: string): unknown {
-  return JSON.parse(json, (_key, value: unknown, context?: { readonly source?: string }) => {
-    const source = context?.source ?? "";
-    if (typeof value === "number" && /^-?\d{1,40}$/.test(source)) return BigInt(source);
-    // The library finds an object's type in its `constructor`, which is also a valid JSON key.
-    const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
-    return isObject ? new Map(Object.entries(value)) : value;
-  });
+function hasField(variables: Variables, [variable, ...names]: Path): boolean {
+  let found: unknown = variables[variable];
+  for (const name of names) found = found instanceof Map ? found.get(name) : undefined;
+  return found !== undefined;
+}
+
+/** Returns the path that a node such as `value.pickup["city"]` selects, and otherwise null. */
+function pathOf(node: ASTNode): Path | null {
+  if (node.op !== "." && node.op !== ".?" && node.op !== "[]" && node.op !== "[?]") return null;
+  const [parent, field] = node.args;
+  const name = typeof field === "string" ? field : field.op === "value" && field.args;
+  if (typeof name !== "string") return null;
+  if (parent.op !== "id") {
+    const path = pathOf(parent);
+    return path && [...path, name];
+  }
+  const { args: variable } = parent;
+  const hasFields = variable === "key" || variable === "value" || variable === "headers";
+  return hasFields ? [variable, name] : null;
 }
 
 function parse(expression: string): ReturnType<Environment["parse"]> {
   try {
     const parsed = environment.parse(expression);
-    redirectMatches(parsed.ast);
+    for (const node of nodesOf(parsed.ast)) {
+      if (node.op === "rcall" && node.args[0] === "matches") node.args[0] = linearMatches;
+    }
     const { type, error } = parsed.check();
     if (error !== undefined) throw error;
     if (type === "bool" || type === "dyn") return parsed;
@@ -74,15 +142,13 @@ function parse(expression: string): ReturnType<Environment["parse"]> {
   }
 }
 
-function redirectMatches(operand: unknown): void {
+function* nodesOf(operand: unknown): Generator<ASTNode> {
   if (Array.isArray(operand)) {
-    for (const each of operand) redirectMatches(each);
-    return;
+    for (const each of operand) yield* nodesOf(each);
+  } else if (typeof operand === "object" && operand !== null && "op" in operand) {
+    yield operand as ASTNode;
+    yield* nodesOf((operand as ASTNode).args);
   }
-  if (typeof operand !== "object" || operand === null || !("op" in operand)) return;
-  const node = operand as ASTNode;
-  if (node.op === "rcall" && node.args[0] === "matches") node.args[0] = linearMatches;
-  redirectMatches(node.args);
 }
 
 const patterns = new Map<string, RE2JS>();

@@ -1,6 +1,7 @@
-import { describeTooLarge, isTooLargeToParse, utf8Decode } from "@sordini/base";
-import { compileFilter, type Filter, type FilterVariables, parseExactly } from "./filter.ts";
-import type { InspectedRecord, Side } from "./record.ts";
+import { isTooLargeToParse, utf8Decode } from "@sordini/base";
+import { Filter } from "./filter.ts";
+import { keyMatcher } from "./key.ts";
+import { partOf, type SearchedRecord } from "./record.ts";
 
 /** Selects records. A record must meet every condition that is present. */
 export interface Conditions {
@@ -11,83 +12,65 @@ export interface Conditions {
   readonly key?: Uint8Array | undefined;
   /** How many leading bytes of a record's key are not compared with `key`. Default: 0. */
   readonly keyStart?: number;
+  /** The text from which `key` was encoded. A key that is shown as this text matches too. */
+  readonly keyText?: string | undefined;
 }
 
-/** Tests records against the user's conditions, starting with the cheapest. */
+/** Tests records against all conditions, starting with the cheapest. It is safe in a server. */
 export class Matcher {
-  readonly #key: Uint8Array | undefined;
-  readonly #keyStart: number;
-  readonly #search: string | undefined;
-  readonly #filter: Filter | undefined;
-  /** The first error of the filter. */
-  filterError: string | null = null;
+  readonly #tests: ((record: SearchedRecord) => boolean)[] = [];
+  readonly #filter: Filter | null;
 
   /** Throws if the filter is invalid. */
-  constructor({ key, keyStart = 0, search, filter }: Conditions) {
-    this.#key = key;
-    this.#keyStart = keyStart;
-    this.#search = search ? search.toLowerCase() : undefined;
-    this.#filter = filter ? compileFilter(filter) : undefined;
+  constructor({ key, keyStart = 0, keyText, search, filter: expression }: Conditions) {
+    if (key !== undefined) {
+      const isShown = keyText === undefined ? null : keyMatcher(keyText);
+      this.#tests.push((record) => {
+        if (record.key === null) return false;
+        if (Buffer.compare(record.key.subarray(keyStart), key) === 0) return true;
+        return isShown !== null && !isTooLargeToParse(record.key.length) && isShown(record);
+      });
+    }
+    if (search) {
+      const lowerCase = search.toLowerCase();
+      this.#tests.push((record) => contains(record, lowerCase));
+    }
+    this.#filter = expression ? new Filter(expression, { limitsSize: true }) : null;
   }
 
-  matches(record: InspectedRecord): boolean {
-    if (this.#key !== undefined && !hasKey(record, this.#key, this.#keyStart)) return false;
-    if (this.#search !== undefined && !contains(record, this.#search)) return false;
-    const result = this.#filter?.(variablesOf(record)) ?? true;
-    if (typeof result === "boolean") return result;
-    this.filterError ??= `${result} (partition ${record.partition}, offset ${record.view.offset})`;
-    return false;
+  /** The first error of the filter. */
+  get filterError(): string | null {
+    return this.#filter?.firstError ?? null;
+  }
+
+  matches(record: SearchedRecord): boolean {
+    return this.#tests.every((test) => test(record)) && (this.#filter?.matches(record) ?? true);
   }
 }
 
-function hasKey({ view: { key } }: InspectedRecord, wanted: Uint8Array, start: number): boolean {
-  return key !== null && Buffer.compare(key.subarray(start), wanted) === 0;
-}
-
-function contains(record: InspectedRecord, lowerCase: string): boolean {
-  for (const text of textsOf(record)) if (text.toLowerCase().includes(lowerCase)) return true;
-  return false;
-}
-
-function* textsOf(record: InspectedRecord): Generator<string> {
+function contains(record: SearchedRecord, lowerCase: string): boolean {
+  const isIn = (text: string): boolean =>
+    text.toLowerCase().includes(lowerCase) ||
+    (text.includes("\\") && unescaped(text).toLowerCase().includes(lowerCase));
   for (const side of ["key", "value"] as const) {
-    const bytes = record.view[side];
+    const bytes = record[side];
     if (bytes === null) continue;
-    const field = isTooLargeToParse(bytes.length) ? null : record.field(side);
-    if (field !== null) yield field.text;
+    const part = isTooLargeToParse(bytes.length) ? null : partOf(record, side);
+    if (part !== null && isIn(part.text)) return true;
+    // Bytes are shown with spaces between them.
+    if (part?.format === "binary" && part.text.includes(lowerCase.replaceAll(/\b \b/g, ""))) {
+      return true;
+    }
     // Binary formats usually store their strings as UTF-8.
-    if (field === null || field.format === "hex") yield utf8Decode(bytes);
+    if ((part === null || part.format === "binary") && isIn(utf8Decode(bytes))) return true;
   }
-  for (const { key, value } of record.headers) {
-    yield key;
-    if (value !== null) yield utf8Decode(value);
-  }
+  return record.headers.some(
+    ({ key, value }) => isIn(key) || (value !== null && isIn(utf8Decode(value))),
+  );
 }
 
-function variablesOf(record: InspectedRecord): FilterVariables {
-  const decoded: Partial<Record<Side, unknown>> = {};
-  return {
-    get key() {
-      return (decoded.key ??= filterValueOf(record, "key"));
-    },
-    get value() {
-      return (decoded.value ??= filterValueOf(record, "value"));
-    },
-    get headers() {
-      return new Map(record.headers.map(({ key, value }) => [key, value && utf8Decode(value)]));
-    },
-    partition: BigInt(record.partition),
-    offset: BigInt(record.view.offset),
-    timestampMs: BigInt(record.view.timestamp),
-  };
-}
-
-function filterValueOf(record: InspectedRecord, side: Side): unknown {
-  if (isTooLargeToParse(record.view[side]?.length ?? 0)) {
-    throw new Error(describeTooLarge(`The ${side}`));
-  }
-  const field = record.field(side);
-  if (field === null) return null;
-  if (field.format === "hex") return new Uint8Array(record.view[side] as Uint8Array);
-  return field.format === "text" ? field.text : parseExactly(field.text);
+/** Resolves JSON's escapes, with which Python writes "ü", Go writes "&" and PHP writes "/". */
+function unescaped(text: string): string {
+  const escapes = /(?:\\(?:u[\da-fA-F]{4}|["\\/bfnrt])){1,1000}/g;
+  return text.replaceAll(escapes, (escaped) => JSON.parse(`"${escaped}"`) as string);
 }

@@ -1,5 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { ConsumedBatch, Consumer, StartPosition } from "@sordini/client";
+import type { ClientApi, StartPosition } from "@sordini/client";
+import { readsEveryCopy } from "@sordini/model";
+import type { Filter } from "@sordini/search";
 import {
   collected,
   duration,
@@ -10,12 +12,13 @@ import {
   wholeNumber,
 } from "../arguments/parsers.ts";
 import { clusterCommand, connect } from "../command.ts";
-import { findRange, type Range, type RangeOptions, rangeStart } from "../records/consume-range.ts";
-import { readsEveryCopy } from "@sordini/model";
 import type { Context } from "../context.ts";
-import { counted, inBytes } from "../output/amounts.ts";
-import { ByteSink } from "../output/byte-sink.ts";
-import { ProgressLine } from "../output/progress-line.ts";
+import { messageOf } from "../errors.ts";
+import { csvOutput } from "../find/csv-output.ts";
+import { findLast } from "../find/last-records.ts";
+import { type Output, printRecords } from "../find/print-records.ts";
+import { findRange, lastCountOf, type RangeOptions, rangeStart, timeOf } from "../find/range.ts";
+import { Selection } from "../find/selection.ts";
 import {
   compileFormat,
   jsonLine,
@@ -38,13 +41,19 @@ interface Options extends RangeOptions {
   readonly keySeparator?: string;
   readonly format?: RecordWriter;
   readonly decode: (typeof decodeModes)[number];
-  readonly output: "text" | "jsonl";
+  readonly output: (typeof outputs)[number];
+  readonly key?: string;
+  readonly filter?: string;
 }
+
+const outputs = ["text", "jsonl", "csv"] as const;
 
 const examples = [
   "sordini consume flights --from start --exit-at-end",
   "sordini consume flights -g delays",
   "sordini consume flights --from -5 -k :",
+  "sordini consume flights --key UA12 --exit-at-end",
+  "sordini consume flights --filter 'value.delay > 60' --exit-at-end -o csv > late.csv",
   "sordini consume flights trains --from @-2h --until @-1h -f '%t %p %o %k %v\\n'",
   "sordini consume flights --from end -o jsonl | jq .value",
   "sordini consume flights -p 0 --from 1000 -n 10",
@@ -55,8 +64,13 @@ export function consume(context: Context): Command {
   const summary = "Print the records of one or more topics, and wait for new ones.";
   const command = clusterCommand("consume", { summary, examples });
   const fromHelp =
-    "Where to start: start, end, an offset, -N for the last N offsets of each partition, " +
+    "Where to start: start, end, an offset, -N for the last N records of each partition, " +
     "or @TIME (ISO 8601, Unix seconds or milliseconds, or relative such as -1h)";
+  const untilHelp =
+    "Print only the records before this offset or @TIME, and exit after those that exist now";
+  const filterHelp =
+    "Print only the records for which this CEL expression is true; " +
+    "it can use key, value, headers, partition, offset and timestampMs";
   return command
     .argument("<topics...>")
     .addOption(
@@ -67,9 +81,11 @@ export function consume(context: Context): Command {
     .addOption(groupOption())
     .addOption(isolationOption())
     .option("--rack <id>", "Read from replicas in this rack, if the brokers allow it")
-    .option("--until <position>", "Stop before this offset or @TIME", pastPosition(context))
+    .option("--until <position>", untilHelp, startPosition(context.now))
+    .option("--key <key>", "Print only the records with this key, from any partition")
+    .option("--filter <expression>", filterHelp)
     .option("-p, --partition <number>", "Read only this partition; repeatable", partitions)
-    .option("-n, --count <number>", "Exit after this many records", wholeNumber(1))
+    .option("-n, --count <number>", "Exit after printing this many records", wholeNumber(1))
     .option("--exit-at-end", "Exit after the records that existed when the command started")
     .option("--timeout <time>", "Fail if a partition is unreadable for this long", duration)
     .option(
@@ -81,42 +97,98 @@ export function consume(context: Context): Command {
     .addOption(outputOrOffsetOption(context, command))
     .addOption(decodeOption())
     .action(async (topics: readonly string[], options: Options) => {
-      const write = writerOf(context, command);
-      if (
-        options.group !== undefined &&
-        typeof options.from === "object" &&
-        "last" in options.from
-      ) {
-        command.error("error: --from -N cannot be used with --group");
-      }
+      checkRange(context, command);
+      const output = await outputOf(context, command, topics);
+      const filter = await filterOf(command);
       const givenUp = new AbortController();
       const timeoutMs = options.timeout ?? Number.POSITIVE_INFINITY;
       const report = waitingUntil(context, { timeoutMs, givenUp });
       await using client = await connect(context, command, { timeoutMs: options.timeout, report });
-      const range = await findRange(client.admin(), topics, options);
-      await using consumer = client.consumer({
-        ...readsEveryCopy,
-        group: options.group,
-        from: range.from,
-        isolation: options.isolation,
-        ...(options.rack !== undefined && { rack: options.rack }),
-        stopAtEnd: options.exitAtEnd === true || options.until !== undefined,
-      });
       await interruptible(context, (interrupted) => {
-        const stop = AbortSignal.any([interrupted, givenUp.signal]);
-        const { decode: mode } = options;
-        const decoding = { client, stderr: context.stderr, signal: stop };
-        const decoder = mode === "never" ? null : new RecordDecoder({ ...decoding, mode });
-        return printRecords(context, { consumer, range, decoder, write, options, stop });
+        const signal = AbortSignal.any([interrupted, givenUp.signal]);
+        return read(context, { client, topics, options, output, filter, signal });
       });
     });
+}
+
+interface Reading {
+  readonly client: ClientApi;
+  readonly topics: readonly string[];
+  readonly options: Options;
+  readonly output: Output;
+  readonly filter: Filter | null;
+  readonly signal: AbortSignal;
+}
+
+async function read(context: Context, reading: Reading): Promise<void> {
+  const { client, topics, options, output, filter, signal } = reading;
+  const { group, isolation, rack, decode: mode, count: countMax = Infinity } = options;
+  const { stderr } = context;
+  const hasGroup = group !== undefined;
+  const stopAtEnd = stopsAtEnd(options);
+  const selection = new Selection({
+    // A group commits what it passes over, so there a time only says where to start.
+    fromMs: hasGroup ? undefined : timeOf(options.from),
+    untilMs: timeOf(options.until),
+    hasKey: options.key === undefined ? null : (await loadSearch()).keyMatcher(options.key),
+    filter,
+    onFailure: hasGroup ? "stop" : stopAtEnd ? "count" : "warn",
+    decoder: mode === "never" ? null : new RecordDecoder({ client, stderr, signal, mode }),
+    stderr,
+  });
+  const settings = { ...readsEveryCopy, isolation, ...(rack !== undefined && { rack }) };
+  const whole = await findRange(client.admin(), topics, options);
+  const count = lastCountOf(options.from);
+  try {
+    const search = { client, settings, selection, stopAtEnd, signal };
+    const range = count === undefined ? whole : await findLast(whole, count, search);
+    await using consumer = client.consumer({ ...settings, group, from: range.from, stopAtEnd });
+    await printRecords(context, { consumer, range, selection, output, countMax, hasGroup, signal });
+  } finally {
+    selection.reportFailures();
+  }
+  selection.checkFilter();
+}
+
+/** Loading the filter's libraries would slow down the start of every other command. */
+const loadSearch = () => import("@sordini/search");
+
+async function filterOf(command: Command): Promise<Filter | null> {
+  const { filter: expression } = command.opts<Options>();
+  if (expression === undefined) return null;
+  const search = await loadSearch();
+  try {
+    return new search.Filter(expression, { limitsSize: false });
+  } catch (error) {
+    return command.error(`error: ${messageOf(error)}`);
+  }
+}
+
+function stopsAtEnd({ exitAtEnd, until }: Options): boolean {
+  return exitAtEnd === true || until !== undefined;
+}
+
+function checkRange({ now, stderr }: Context, command: Command): void {
+  const { group, from, until } = command.opts<Options>();
+  if (group !== undefined && lastCountOf(from) !== undefined) {
+    command.error("error: --from -N cannot be used with --group");
+  }
+  const untilMs = timeOf(until);
+  if (untilMs === undefined) return;
+  const instant = new Date(untilMs).toISOString();
+  if (untilMs <= (timeOf(from) ?? -1)) {
+    command.error(`error: --from must be before --until, which excludes ${instant} and later`);
+  }
+  if (untilMs > now()) {
+    stderr.write(`note: ${instant} is in the future, so more records may arrive in this range\n`);
+  }
 }
 
 const partitions = collected(wholeNumber(0));
 
 function groupOption(): Option {
   const help =
-    "Join this consumer group and commit the printed records; " +
+    "Join this consumer group and commit the records that were printed or did not match; " +
     "--from then applies only to partitions without a committed offset";
   return new Option("-g, --group <id>", help).conflicts(["partition", "until"]);
 }
@@ -140,116 +212,47 @@ function isolationOption(): Option {
     .default("read_committed", "committed");
 }
 
-function pastPosition({ now }: Context) {
-  return (text: string): StartPosition => {
-    const position = startPosition(now)(text);
-    const isTime = typeof position === "object" && "timestampMs" in position;
-    if (!isTime || position.timestampMs <= now()) return position;
-    throw new InvalidArgumentError("Expected a time in the past.");
-  };
-}
-
 /** `-o` means the output format here but the offset in kcat and rpk, so `-o -5` also works. */
 function outputOrOffsetOption({ now }: Context, command: Command): Option {
-  const help = "Print text or jsonl (one object per line); a number means --from, as in kcat";
+  const help =
+    "Print text, jsonl (one object per line) or csv (a column for each field); " +
+    "a number means --from, as in kcat";
   const parse = (text: string, previous: string): string => {
-    if (text === "text" || text === "jsonl") return text;
+    if (outputs.some((output) => output === text)) return text;
     if (!/^-?\d+$/.test(text)) {
-      throw new InvalidArgumentError("Expected text or jsonl. Use --from for a start position.");
+      throw new InvalidArgumentError(
+        "Expected text, jsonl or csv. Use --from for a start position.",
+      );
     }
     command.setOptionValueWithSource("from", rangeStart(now)(text), "cli");
     return previous;
   };
   return new Option("-o, --output <format>", help)
     .default("text")
-    .argParser(suggesting(["text", "jsonl"], parse));
+    .argParser(suggesting(outputs, parse));
 }
 
-function writerOf({ stdout }: Context, command: Command): RecordWriter {
-  const { output, format, keySeparator: separator } = command.opts<Options>();
-  const choices = [
-    { flag: "-o jsonl", write: output === "jsonl" ? jsonLine : undefined },
-    { flag: "-f", write: format },
-    { flag: "-k", write: separator === undefined ? undefined : keyedLine(separator) },
-  ];
-  const [first, second] = choices.filter(({ write }) => write !== undefined);
+async function outputOf(
+  context: Context,
+  command: Command,
+  topics: readonly string[],
+): Promise<Output> {
+  const options = command.opts<Options>();
+  const { output, format, keySeparator: separator } = options;
+  const [first, second] = [
+    output !== "text" && `-o ${output}`,
+    format !== undefined && "-f",
+    separator !== undefined && "-k",
+  ].filter((flag) => flag !== false);
   if (second !== undefined) {
-    command.error(`error: option '${first?.flag}' cannot be used with option '${second.flag}'`);
+    command.error(`error: option '${first}' cannot be used with option '${second}'`);
   }
-  return first?.write ?? (stdout.isTTY === true ? terminalLine : valueLine);
-}
-
-interface Printing {
-  readonly consumer: Consumer;
-  readonly range: Range;
-  readonly decoder: RecordDecoder | null;
-  readonly write: RecordWriter;
-  readonly options: Options;
-  readonly stop: AbortSignal;
-}
-
-async function printRecords(
-  { stdout, stderr }: Context,
-  { consumer, range, decoder, write, options, stop }: Printing,
-): Promise<void> {
-  const sink = new ByteSink(stdout);
-  const countMax = options.count ?? Number.POSITIVE_INFINITY;
-  // If records go to the terminal, they already show the progress.
-  const progress = new ProgressLine(stderr, { quiet: stdout.isTTY === true });
-  let count = 0;
-  let sizeBytes = 0;
-  try {
-    for await (const batch of consumer.batches(range.sources, { signal: stop })) {
-      const limit = range.limitOf(batch);
-      const writing = { sink, decoder, write, limit, countMax: countMax - count };
-      const written = await writeBatch(batch, writing);
-      const topicPartition = { topic: batch.topic, partition: batch.partition };
-      count += written.count;
-      sizeBytes += batch.sizeBytes;
-      progress.update(() => `${counted(count, "record")}, ${inBytes(sizeBytes)}`);
-      if (count >= countMax) {
-        // Commit explicitly: the last batch may be partly printed, and `break` does not commit it.
-        const offset = written.nextOffset;
-        if (options.group !== undefined) await consumer.commit([{ ...topicPartition, offset }]);
-        break;
-      }
-      if (batch.nextOffset < limit) continue;
-      // Skip the rest of this partition. The iteration ends once all partitions are at their end.
-      await consumer.seek({ ...topicPartition, to: "latest" });
-    }
-  } finally {
-    progress.clear();
+  if (output === "csv") {
+    // A group would commit the records that are held back.
+    const mayHoldBack = stopsAtEnd(options) && options.group === undefined;
+    return csvOutput(context, { hasTopic: topics.length > 1, mayHoldBack });
   }
-}
-
-interface BatchWriting {
-  readonly sink: ByteSink;
-  readonly decoder: RecordDecoder | null;
-  readonly write: RecordWriter;
-  /** The offset at which to stop, exclusive. */
-  readonly limit: number;
-  readonly countMax: number;
-}
-
-/** Writes the batch's records, and resolves once stdout has accepted them. */
-async function writeBatch(
-  batch: ConsumedBatch,
-  { sink, decoder, write, limit, countMax }: BatchWriting,
-): Promise<{ readonly count: number; readonly nextOffset: number }> {
-  let count = 0;
-  let nextOffset = batch.firstOffset;
-  try {
-    for (const record of batch) {
-      if (record.offset >= limit) break;
-      const decoded = decoder?.decode(record) ?? record;
-      write(decoded instanceof Promise ? await decoded : decoded, sink);
-      count++;
-      nextOffset = record.offset + 1;
-      if (sink.isFull) await sink.flush();
-      if (count >= countMax) break;
-    }
-  } finally {
-    await sink.flush(); // The records before one that cannot be decoded are still printed.
-  }
-  return { count, nextOffset };
+  if (output === "jsonl") return { write: jsonLine };
+  if (separator !== undefined) return { write: keyedLine(separator) };
+  return { write: format ?? (context.stdout.isTTY === true ? terminalLine : valueLine) };
 }

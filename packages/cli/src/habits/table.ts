@@ -42,11 +42,6 @@ export const optionHints: readonly OptionHint[] = [
     command: "produce",
     advice: "use --fixed-key to give all records one key, or --key-separator to split each line",
   },
-  {
-    flag: "--key",
-    command: "consume",
-    advice: "use --key-separator to print the keys, and then grep, because consume does not filter",
-  },
   { flag: "--reset-offsets", command: "queue", advice: "use `sordini queue reset`" },
   { flag: "--reset-offsets", command: "group", advice: "use `sordini group reset`" },
   { flag: "--alter", command: "config", advice: "use `sordini config set` or `config delete`" },

@@ -98,8 +98,10 @@ describe("sordini consume", () => {
 
   test.each([
     [["--from", "beginning"], "Expected start, end, an offset, or @TIME"],
-    [["--until", "@2027-01-01"], "Expected a time in the past."],
-    [["-o", "beginning"], "Expected text or jsonl. Use --from"],
+    [["--from", "@2026-01-01", "--until", "@2026-01-01"], "--from must be before --until"],
+    [["-o", "beginning"], "Expected text, jsonl or csv. Use --from"],
+    [["-o", "csv", "-k", ":"], "option '-o csv' cannot be used with option '-k'"],
+    [["--filter", "value.a = 1"], "Compare with == or !="],
     [["-n", "0"], "Expected a whole number, 1 or more."],
     [["-p", "x"], "Expected a whole number, 0 or more."],
     [["-f", "%q"], "Unknown token %q. Valid tokens: %t topic"],
@@ -107,5 +109,60 @@ describe("sordini consume", () => {
     const { exitCode, stderr } = await consume(options);
     expect(exitCode).toBe(2);
     expect(stderr).toContain(message);
+  });
+});
+
+describe("finding records", () => {
+  const rides = [
+    [
+      { offset: 0, key: "a", value: '{"fare":50}' },
+      { offset: 1, key: "b", value: null },
+      { offset: 2, key: "b", value: '{"fare":10.5}' },
+    ],
+    [{ partition: 1, offset: 0, key: "a", value: '{"fare":40.5,"note":"\\u001b[2J"}' }],
+  ];
+  const find = (...options: string[]) => consume([...options, "--exit-at-end"], { batches: rides });
+
+  test("-n counts the records that meet all conditions", async () => {
+    const found = await find("--key", "a", "--filter", "value.fare < 45", "-n", "1", "-f", "%p");
+    expect(found).toMatchObject({ stdout: "1", stderr: "", exitCode: 0 });
+  });
+
+  test("counts the records for which the filter fails", async () => {
+    const { stdout, stderr, exitCode } = await find("--filter", "value.fare > 99");
+    expect([stdout, exitCode]).toEqual(["", 0]);
+    expect(stderr).toMatch(/failed for 1 of 4 records.*partition 0, offset 1/);
+  });
+
+  test.each([
+    ["value.fair > 40", "has the field value.fair"],
+    ["key == 'a' && value.fair > 40", "has the field value.fair"],
+    ["value.fare > '40'", "failed for 4 of 4 records"],
+  ])("the mistake in %s does not look like an empty result", async (filter, message) => {
+    const { stderr, exitCode } = await find("--filter", filter);
+    expect(stderr).toContain(message);
+    expect(exitCode).toBe(1);
+  });
+
+  test("CSV has the fields of all batches, unless it must print them as they come", async () => {
+    const [header] = (await find("-o", "csv")).stdout.split("\n");
+    expect(header).toMatch(/^\ufeffpartition,offset,timestamp,key,fare,note,value,/);
+    for (const flags of [[], ["-g", "us", "--exit-at-end"]]) {
+      const { stdout, stderr } = await consume(["-o", "csv", ...flags], { batches: rides });
+      expect(stdout).toContain('"a",40.5,"{""note"":');
+      expect(stderr).toContain('"note" is not in the header');
+    }
+  });
+
+  test("CSV has a header without records, and a topic column for several topics", async () => {
+    const { stdout } = await find("trains", "-o", "csv", "--key", "c");
+    expect(stdout).toMatch(/^\ufefftopic,partition,[^\n]*\n$/);
+  });
+
+  test("CSV on a terminal has neither a byte order mark nor control characters", async () => {
+    const stdout = Object.assign(new Recorder(), { isTTY: true });
+    const client = new FakeClient({ batches: rides });
+    await runIn({ client, stdout }, ["consume", "flights", "-o", "csv", "--exit-at-end"]);
+    expect(stdout.text).toMatch(/^partition,[^]*"\\u001b\[2J"/);
   });
 });

@@ -227,7 +227,9 @@ describeConsole("the Messages page", { settings }, (fixture) => {
 
     await button(page, "Export").click();
     await page.getByRole("radio", { name: "CSV" }).check();
-    expect(await readFile(await save(), "utf8")).toMatch(/^partition,.*\n0,0,.*,"'=1\+1","ff"/);
+    expect(await readFile(await save(), "utf8")).toMatch(
+      /^\ufeffpartition,.*\n0,0,.*,"'=1\+1",+"\\xff"/,
+    );
   });
 
   test("previews and redrives dead letters once", async () => {

@@ -73,14 +73,15 @@ test("pages through many partitions in both directions, from every kind of start
   expect(await client.admin().listGroups()).toEqual([]);
 });
 
-test("looks up a key in its partition only", async () => {
+test("looks up a key in every partition, however its JSON is written", async () => {
   await fill("keys", { partitions: 4, count: 40 });
   await using producer = client.producer();
-  const { partition } = await producer.send("keys", { key: "k7", value: "latest" });
-  const key = { encoding: "text", text: "k7" } as const;
-  const found = await page({ ...viewOf("keys"), key }, { at: "newest" });
-  expect(found).toMatchObject({ values: "latest 7", keyPartition: partition, status: "end" });
-  expect(found.totalOffsets).toBeLessThan(41);
+  for (const partition of [0, 1, 2, 3]) {
+    await producer.send("keys", { key: `{"id":${" ".repeat(partition)}7}`, value: "7", partition });
+  }
+  const key = { encoding: "text", text: '{"id":7}' } as const;
+  const found = await page({ ...viewOf("keys"), key }, { at: "newest" }, 50);
+  expect(found).toMatchObject({ values: "7 7 7 7", status: "end" });
 });
 
 test("hides aborted records and markers, and reports an open transaction", async () => {

@@ -122,15 +122,6 @@ test("a record that grows too large as text does not leave the worker", async ()
   await expect(rowsOf("raw", [{ value: null, headers }])).rejects.toThrow("300000 headers");
 });
 
-test.each(["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", " =1", "\r=1"])(
-  "CSV does not let a spreadsheet run %j",
-  async (text) => {
-    expect(await rowsOf("csv", [{ key: text, value: `",${text}` }])).toEqual([
-      `0,0,1970-01-01T00:00:00.000Z,"'${text}",""",${text}","[]"`,
-    ]);
-  },
-);
-
 test("content that is too large to parse is shown as such, and can still be searched", async () => {
   const value = `[${"{},".repeat(400_000)}"end"]`;
   const field = { format: "text", problem: expect.stringContaining("too large to parse") };

@@ -1,4 +1,4 @@
-import { type Admin, type ClientApi, partitionOfKey } from "@sordini/client";
+import type { Admin, ClientApi } from "@sordini/client";
 import { EndpointError } from "../failures.ts";
 import { Inspection, type MessagesWorker } from "./inspection.ts";
 import { progressIntervalMs } from "./limits.ts";
@@ -37,7 +37,7 @@ export interface View extends Selection {
   readonly decoders: Decoders;
   readonly search?: string | undefined;
   readonly filter?: string | undefined;
-  /** Only records with this key. Without `partitions`, only the key's partition is read. */
+  /** Only records with this key. */
   readonly key?: Content | undefined;
 }
 
@@ -67,7 +67,7 @@ export async function* readPage<Form extends Rendering>(
   const endsAtMs = performance.now() + timeLimitMs;
   const admin = client.admin();
   const inspection = new Inspection(worker, client);
-  const { selection, conditions, keyPartition } = await resolveView(admin, inspection, view);
+  const { selection, conditions } = await resolveView(inspection, view);
   const snapshot = await takeSnapshot(admin, selection);
   const direction = start.at === "newest" || start.at === "before" ? "backward" : "forward";
   const origin = await locate(admin, { selection, snapshot, start });
@@ -99,7 +99,6 @@ export async function* readPage<Form extends Rendering>(
       scannedOffsets: scan.scannedOffsets,
       totalOffsets: scan.totalOffsets,
       status,
-      keyPartition,
       unavailable: [...snapshot.unavailable, ...scan.unavailable],
       heldBackOffsets: snapshot.heldBackOffsets,
       filterError: scan.filterError,
@@ -141,27 +140,21 @@ export async function readRecord<Form extends Rendering>(
   );
 }
 
-/** Encodes the key of a lookup, and narrows the selection to its partition. */
+/**
+ * Encodes the key of a lookup. It may be in any partition, because producers choose partitions in
+ * different ways, and a topic can grow.
+ */
 export async function resolveView(
-  admin: Admin,
   inspection: Inspection,
   { topic, partitions, isolation, search, filter, key: content }: View,
-): Promise<{ selection: Selection; conditions: Conditions; keyPartition: number | null }> {
+): Promise<{ selection: Selection; conditions: Conditions }> {
   const selection = { topic, partitions, isolation };
-  if (content === undefined)
-    return { selection, conditions: { search, filter }, keyPartition: null };
-  const [{ record }, [described]] = await Promise.all([
-    inspection.encode({ key: content, value: { encoding: "none", text: "" }, headers: [] }),
-    admin.describeTopics([topic]),
-  ]);
-  const { key } = record;
+  if (content === undefined) return { selection, conditions: { search, filter } };
+  const draft = { key: content, value: { encoding: "none", text: "" }, headers: [] } as const;
+  const { key } = (await inspection.encode(draft)).record;
   if (key === null) throw new EndpointError("A lookup needs a key.");
-  const keyPartition = partitionOfKey(key, described?.partitions.length ?? 1);
-  return {
-    selection: { ...selection, partitions: partitions ?? [keyPartition] },
-    conditions: { search, filter, key },
-    keyPartition,
-  };
+  const keyText = ["text", "json", "schema"].includes(content.encoding) ? content.text : undefined;
+  return { selection, conditions: { search, filter, key, keyText } };
 }
 
 /** Returns where to start in each partition. A partition without a position is read completely. */

@@ -1,4 +1,5 @@
 // The types that the Messages page, its endpoints and their worker thread share.
+import type { CsvRow } from "@sordini/search/csv";
 
 /** How to read a key or value. "auto" tries the registry, JSON, text, an integer key, and hex. */
 export const decoderNames = ["auto", "schema", "json", "text", "hex", "integer"] as const;
@@ -89,7 +90,7 @@ export interface Renderings {
   readonly whole: Row;
   readonly raw: RawRecord;
   readonly jsonl: string;
-  readonly csv: string;
+  readonly csv: CsvRow;
 }
 
 export type Rendering = keyof Renderings;
@@ -126,8 +127,6 @@ export interface PageUpdate<R = Row> extends Notices {
   readonly totalOffsets: number;
   /** "timeLimit" means that the scan stopped early, and can be continued from its cursor. */
   readonly status: "scanning" | "full" | "end" | "timeLimit";
-  /** The partition that the default partitioner chooses for the key of a lookup. */
-  readonly keyPartition: number | null;
 }
 
 /** One event of a live tail. */

@@ -26,7 +26,7 @@ export async function* tail(
   const admin = client.admin();
   let inspection = new Inspection(worker, client);
   let inspectionAtMs = performance.now();
-  const { selection, conditions } = await resolveView(admin, inspection, view);
+  const { selection, conditions } = await resolveView(inspection, view);
   const hasConditions = Object.values(conditions).some(Boolean);
   let previousAtMs: number | null = null;
   for (let round = 0, previous = cursor; ; round++) {

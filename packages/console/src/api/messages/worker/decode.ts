@@ -1,6 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { describeTooLarge, isTooLargeToParse } from "@sordini/base";
 import { readRecordFrame } from "@sordini/schemas/wire";
+import { guessFormat } from "@sordini/search";
 import type { Decoder, Field, Side } from "../model.ts";
 import type { Codecs } from "./codecs.ts";
 
@@ -79,7 +80,8 @@ function decodeAs(bytes: Buffer, options: DecodeOptions): Decoded {
 }
 
 function asTooLarge(bytes: Buffer, options: GuessOptions): Decoded {
-  const shown = looksLikeText(bytes) ? asText(bytes, options) : asHex(bytes, options);
+  const isBinary = guessFormat(bytes, options.side) === "binary";
+  const shown = isBinary ? asHex(bytes, options) : asText(bytes, options);
   return { ...shown, problem: describeTooLarge("It") };
 }
 
@@ -98,19 +100,10 @@ function bySchema(bytes: Buffer, { codecs, schemaHeader }: DecodeOptions): Decod
 }
 
 function guess(bytes: Buffer, options: GuessOptions): Decoded {
-  if (looksLikeText(bytes)) {
-    const isStructured = /^\s*[[{]/.test(bytes.toString("latin1", 0, 64));
-    return (isStructured ? asJson(bytes) : null) ?? asText(bytes, options);
-  }
-  const isIntegerKey = options.side === "key" && (bytes.length === 4 || bytes.length === 8);
-  return (isIntegerKey ? asInteger(bytes) : null) ?? asHex(bytes, options);
-}
-
-/** Binary data can be valid UTF-8, but then it has many control characters. */
-function looksLikeText(bytes: Buffer): boolean {
-  const sample = bytes.subarray(0, 256);
-  const controls = sample.filter((byte) => byte < 0x09 || (byte > 0x0d && byte < 0x20)).length;
-  return bytes[0] !== 0 && controls * 8 <= sample.length && isUtf8(bytes);
+  const format = guessFormat(bytes, options.side);
+  if (format === "binary") return asHex(bytes, options);
+  if (format === "integer") return asInteger(bytes) ?? asHex(bytes, options);
+  return (format === "json" ? asJson(bytes) : null) ?? asText(bytes, options);
 }
 
 function asJson(bytes: Buffer): Decoded | null {

@@ -1,12 +1,11 @@
 import { isUtf8 } from "node:buffer";
-import { toCsvCell } from "@sordini/search";
+import { csvRowOf } from "@sordini/search";
 import type {
   Message,
   RawRecord,
   RecordContent,
   Rendering,
   Renderings,
-  Row,
   UnreadableBatch,
 } from "../model.ts";
 import type { Codecs } from "./codecs.ts";
@@ -72,13 +71,13 @@ function renderCompletely(
 ): Rendered {
   if (rendering === "raw") return { row: toRaw(record), sizeBytes: sizeOf(record) };
   if (rendering === "whole") return measured(toMessage(record, whole));
-  if (rendering === "csv") return measured(toCsvLine(record));
+  if (rendering === "csv") return measured(csvRowOf(record));
   const { offset, timestamp: timestampMs } = record.view;
   return measured(toJsonLine(toRaw(record), { partition: record.partition, offset, timestampMs }));
 }
 
 /** Measures a row as it is sent. Escapes and a schema's field names can multiply its size. */
-function measured(row: Row | string): Rendered {
+function measured(row: Renderings[Rendering]): Rendered {
   return { row, sizeBytes: Buffer.byteLength(JSON.stringify(row)) };
 }
 
@@ -147,16 +146,4 @@ function toRaw({ view, headers }: InspectedRecord): RawRecord {
     value: copy(view.value),
     headers: headers.map(({ key, value }) => [key, copy(value)]),
   };
-}
-
-/** Writes partition, offset, time, key, value and headers. A null is an empty, unquoted cell. */
-function toCsvLine(record: InspectedRecord): string {
-  const { partition, view } = record;
-  const time = new Date(view.timestamp).toJSON() ?? view.timestamp;
-  const headers = record.headers.map(({ key, value }) => ({
-    name: key,
-    value: value && decodeHeader(value, Infinity).text,
-  }));
-  const cells = [record.field("key")?.text, record.field("value")?.text, JSON.stringify(headers)];
-  return [partition, view.offset, time, ...cells.map(toCsvCell)].join(",");
 }

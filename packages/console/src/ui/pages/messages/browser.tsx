@@ -157,9 +157,9 @@ function Pager({ progress }: { progress: Progress | undefined }) {
 }
 
 function KeyLookup({ request, progress }: { request: PageInput; progress: Progress }) {
-  const { keyPartition, rows, status, unavailable } = progress;
-  if (keyPartition === null) return null;
+  const { rows, unavailable } = progress;
   const { view, start } = request;
+  if (view.key === undefined) return null;
   const [first] = rows;
   const isLatest =
     start.at === "newest" && !view.search && !view.filter && unavailable.length === 0;
@@ -172,20 +172,17 @@ function KeyLookup({ request, progress }: { request: PageInput; progress: Progre
         </Button>
       }
     >
-      The default partitioner sends the key{" "}
+      These are the records with the key{" "}
       <code>
-        <VisibleText text={view.key?.text ?? ""} />
-      </code>{" "}
-      to partition {keyPartition}.{" "}
+        <VisibleText text={view.key.text} />
+      </code>
+      .{" "}
       {isLatest && first && !("problem" in first) && (
         <strong>
-          Its latest record{first.value === null && ", a tombstone,"} is at offset {first.offset}.
+          Its latest record{first.value === null && ", a tombstone,"} is at offset {first.offset} of
+          partition {first.partition}.
         </strong>
       )}
-      {status === "end" &&
-        !first &&
-        view.partitions === undefined &&
-        "If its producer chooses partitions differently, enter the partitions to search."}
     </Notice>
   );
 }

@@ -1,3 +1,4 @@
+import { byteOrderMark, type CsvRow, CsvTable } from "@sordini/search/csv";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { type Input, readStream } from "../../client/calls.ts";
 import { type ApiError, toApiError } from "../../client/http.ts";
@@ -19,7 +20,6 @@ import { openDialog, optionsOf, type PageInput } from "./url-state.ts";
 type ExportInput = Input<"messages.export">;
 
 const formats = optionsOf<ExportInput["rendering"]>({ jsonl: "JSON lines", csv: "CSV" });
-const csvHeader = "partition,offset,timestamp,key,value,headers";
 /** The browser holds the whole file, so an export ends at this many characters. */
 const lengthMax = 256 << 20;
 
@@ -37,10 +37,10 @@ export function ExportDialog({ request }: { request: PageInput }) {
     setCount(0);
     try {
       const input = { ...request, limit: Number(limit), rendering };
-      const { lines, warning } = await collect(input, cancellation.signal, setCount);
-      download(name, rendering === "csv" ? [csvHeader, ...lines] : lines);
+      const { records, warning } = await collect(input, cancellation.signal, setCount);
+      download(name, rendering === "csv" ? csvLines(records as CsvRow[]) : (records as string[]));
       toast(
-        `Exported ${formatCount(lines.length, "record")}. ${warning}`,
+        `Exported ${formatCount(records.length, "record")}. ${warning}`,
         warning ? "warning" : "success",
       );
       openDialog(null);
@@ -95,8 +95,8 @@ export function ExportDialog({ request }: { request: PageInput }) {
 function FormatHelp({ rendering, topic, name }: Record<"rendering" | "topic" | "name", string>) {
   return rendering === "csv" ? (
     <p class="muted">
-      CSV has the decoded text. A cell that a spreadsheet would run as a formula gets an apostrophe
-      in front.
+      CSV has a column for each field. A cell that a spreadsheet would run as a formula gets an
+      apostrophe in front.
     </p>
   ) : (
     <div class="field">
@@ -109,27 +109,38 @@ function FormatHelp({ rendering, topic, name }: Record<"rendering" | "topic" | "
   );
 }
 
-/** Returns the lines in the order of their offsets, and a sentence if some are missing. */
+function csvLines(rows: readonly CsvRow[]): string[] {
+  const table = new CsvTable(rows);
+  return [byteOrderMark + table.header(), ...rows.map((row) => table.line(row))];
+}
+
+/** Returns the records in the order of their offsets, and a sentence if some are missing. */
 async function collect(
   input: ExportInput,
   signal: AbortSignal,
   onProgress: (count: number) => void,
 ) {
-  const lines: string[] = [];
+  const records: (string | CsvRow)[] = [];
   let length = 0;
   let warning = "";
   let isBackward = false;
   const updates = readStream("messages.export", input, { signal });
-  for await (const { rows, direction, unavailable } of updates) {
-    lines.push(...rows);
-    length += rows.reduce((sum, line) => sum + line.length, 0);
+  for await (const { rows, direction, unavailable, status, filterError } of updates) {
+    records.push(...rows);
+    length += JSON.stringify(rows).length;
     isBackward = direction === "backward";
-    onProgress(lines.length);
-    if (unavailable.length > 0)
-      warning = `${formatCount(unavailable.length, "partition")} could not be read.`;
-    if (length < lengthMax) continue;
-    warning = `The file ends early, at ${lengthMax >> 20} MiB. Use sordini consume for more.`;
-    break;
+    onProgress(records.length);
+    warning = [
+      unavailable.length > 0 &&
+        `${formatCount(unavailable.length, "partition")} could not be read.`,
+      filterError !== null && `The filter failed for some records: ${filterError}.`,
+      status === "full" && "The record limit was reached, so there may be more.",
+      length >= lengthMax &&
+        `The file ends at ${lengthMax >> 20} MiB. Use sordini consume for more.`,
+    ]
+      .filter(Boolean)
+      .join(" ");
+    if (length >= lengthMax) break;
   }
-  return { lines: isBackward ? lines.reverse() : lines, warning };
+  return { records: isBackward ? records.reverse() : records, warning };
 }

@@ -1,0 +1,55 @@
+import type { CsvRow, CsvTable } from "@sordini/search/csv";
+import type { Context } from "../context.ts";
+import type { ByteSink } from "../output/byte-sink.ts";
+import { printable } from "../output/printable.ts";
+import type { Output } from "./print-records.ts";
+import { Searched } from "./searched-record.ts";
+
+/** The most records that are held back to learn their fields, and their total size. */
+const sampleRecordsMax = 10_000;
+const sampleBytesMax = 16 << 20;
+
+/**
+ * Returns the output for `-o csv`. The columns are the fields of the first records, which are held
+ * back until the header is known. Without `mayHoldBack`, those are only the first batch.
+ */
+export async function csvOutput(
+  { stdout, stderr }: Context,
+  { hasTopic, mayHoldBack }: { readonly hasTopic: boolean; readonly mayHoldBack: boolean },
+): Promise<Output> {
+  const { csvRowOf } = await import("@sordini/search");
+  const csv = await import("@sordini/search/csv");
+  const isTerminal = stdout.isTTY === true;
+  const sample: CsvRow[] = [];
+  let sampleBytes = 0;
+  let table: CsvTable | null = null;
+  const print = (line: string, sink: ByteSink): void => {
+    sink.text(`${isTerminal ? printable(line) : line}\n`);
+  };
+  const printRow = (known: CsvTable, row: CsvRow, sink: ByteSink): void => {
+    const hasWarned = known.firstUnlistedField !== null;
+    print(known.line(row), sink);
+    if (hasWarned || known.firstUnlistedField === null) return;
+    const field = printable(JSON.stringify(known.firstUnlistedField));
+    stderr.write(`warning: ${field} is not in the header. Such fields are in the column value\n`);
+  };
+  const release = (sink: ByteSink): void => {
+    if (table !== null) return;
+    table = new csv.CsvTable(sample, { hasTopic });
+    // A pipe gets the mark too, because `docker exec` or `ssh` may lead it into a file.
+    print((isTerminal ? "" : csv.byteOrderMark) + table.header(), sink);
+    for (const row of sample.splice(0)) printRow(table, row, sink);
+  };
+  return {
+    write: (record, sink) => {
+      const row = csvRowOf(new Searched(record), record.topic);
+      if (table !== null) return printRow(table, row, sink);
+      sampleBytes += JSON.stringify(row).length;
+      if (sample.push(row) === sampleRecordsMax || sampleBytes >= sampleBytesMax) release(sink);
+    },
+    endBatch: (sink) => {
+      if (!mayHoldBack && sample.length > 0) release(sink);
+    },
+    end: release,
+  };
+}
