@@ -5,6 +5,7 @@ import type {
   ResolvedSchema,
   SchemaPair,
 } from "@sordini/model/schemas";
+import type { TypedCodec } from "./typed.ts";
 
 /**
  * What Sordini can do with one type of schema. The methods are synchronous and throw SchemaError.
@@ -32,6 +33,8 @@ export interface SchemaCodec {
    * accepts it, unless a JSON Schema has conditions that depend on each other, such as `not`.
    */
   sample(options: { readonly nowMs: number; readonly messageName?: string | undefined }): string;
+  /** Builds a reader of typed values, for the columns of a table. */
+  typed(): TypedCodec;
 }
 
 /** A schema is invalid, or data does not match its schema. The message is meant for users. */

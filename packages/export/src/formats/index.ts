@@ -9,6 +9,6 @@ export async function loadFormat(
   name: "jsonl" | "parquet",
   options: FormatOptions,
 ): Promise<FileFormat> {
-  if (name === "parquet") throw new Error("This build cannot write Parquet. Use --format jsonl.");
-  return jsonLinesFormat(new TopicCodecs(options));
+  if (name === "jsonl") return jsonLinesFormat(new TopicCodecs(options));
+  return (await import("./parquet.ts")).parquetFormat(options);
 }

@@ -1,6 +1,7 @@
 import type { ConsumedRecord, RecordSide } from "@sordini/client";
 import type { SchemaCodec } from "@sordini/schemas/format";
 import { type Decoded, frameOf, jsonLineOf } from "@sordini/schemas/record-codecs";
+import { checkSurrogates } from "@sordini/schemas/typed";
 import type { Frame } from "@sordini/schemas/wire";
 import type { FileEncoder, FileFormat } from "../format.ts";
 import type { TopicCodecs } from "./topic-codecs.ts";
@@ -62,7 +63,9 @@ class JsonLinesEncoder implements FileEncoder {
 function decode(frame: Frame<number | string>, codec: SchemaCodec | string): Decoded | string {
   if (typeof codec === "string") return codec;
   try {
-    return { schemaId: frame.id, json: codec.toJson(frame.payload) };
+    const json = codec.toJson(frame.payload);
+    checkSurrogates(json);
+    return { schemaId: frame.id, json };
   } catch (error) {
     return (error as Error).message;
   }

@@ -46,7 +46,7 @@ export class TopicCodecs extends RecordCodecs {
 }
 
 /** Returns the message of an error that a retry cannot change, and throws any other error. */
-export function explain(error: unknown): string {
+function explain(error: unknown): string {
   if (error instanceof SchemaError) return error.message;
   if (!(error instanceof SordiniError)) throw error;
   // On Kafka without a registry, binary keys that look like schema ids must not stop the export.

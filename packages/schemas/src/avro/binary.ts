@@ -19,6 +19,15 @@ export class AvroReader {
 
   /** Reads a zigzag varint. */
   long(): bigint {
+    // Seven bytes fit into a number, and arithmetic on bigints is slow.
+    for (let index = 0, small = 0, factor = 1; index < 7; index++, factor *= 0x80) {
+      const byte = this.#bytes[this.#position + index];
+      if (byte === undefined) break;
+      small += (byte & 0x7f) * factor;
+      if (byte >= 0x80) continue;
+      this.#position += index + 1;
+      return BigInt(small % 2 === 0 ? small / 2 : -(small + 1) / 2);
+    }
     let zigzag = 0n;
     for (let shift = 0n; shift < 64n; shift += 7n) {
       const byte = this.#bytes[this.#position++];

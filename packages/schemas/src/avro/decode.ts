@@ -23,7 +23,8 @@ export function avroToJson(type: AvroType, payload: Uint8Array): string {
   return text;
 }
 
-class Decoder {
+/** Converts values to JSON text as it reads them. */
+export class Decoder {
   readonly #reader: AvroReader;
   /**
    * A null or a field name takes no space in the payload, so a few bytes can describe an enormous

@@ -7,6 +7,7 @@ import { avroFromJson } from "./encode.ts";
 import { normalizeAvro } from "./normalize.ts";
 import { parseAvro } from "./parse.ts";
 import { sampleAvro } from "./sample.ts";
+import { typedAvro } from "./typed.ts";
 
 export const avroFormat: SchemaFormat = {
   parse(schema, { strictness = "default" } = {}) {
@@ -30,6 +31,7 @@ export const avroFormat: SchemaFormat = {
       toJson: (payload) => avroToJson(type, payload),
       fromJson: (text) => avroFromJson(type, text),
       sample: ({ nowMs }) => JSON.stringify(sampleAvro(type, nowMs), null, 2),
+      typed: () => typedAvro(type),
     };
   },
 };

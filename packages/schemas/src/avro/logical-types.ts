@@ -30,6 +30,7 @@ const date: TimeType = {
 };
 
 const timestampMillis = timestamp(3, "Z");
+const timestampMicros = timestamp(6, "Z");
 
 /** The keys are the underlying type and the logical type. */
 const timeTypes = new Map<string, TimeType>([
@@ -37,7 +38,7 @@ const timeTypes = new Map<string, TimeType>([
   ["int time-millis", timeOfDay(3)],
   ["long time-micros", timeOfDay(6)],
   ["long timestamp-millis", timestampMillis],
-  ["long timestamp-micros", timestamp(6, "Z")],
+  ["long timestamp-micros", timestampMicros],
   ["long timestamp-nanos", timestamp(9, "Z")],
   ["long local-timestamp-millis", timestamp(3, "")],
   ["long local-timestamp-micros", timestamp(6, "")],
@@ -48,6 +49,17 @@ export function timeTypeOf(type: AvroType): TimeType | null {
   if (type.kind !== "int" && type.kind !== "long") return null;
   const name = type.attributes.get("logicalType");
   return typeof name === "string" ? (timeTypes.get(`${type.kind} ${name}`) ?? null) : null;
+}
+
+/** Returns the days since 1970 of an ISO 8601 date, or null if the text is not one. */
+export function parseDate(text: string): number | null {
+  const days = date.parse(text);
+  return days === null ? null : Number(days);
+}
+
+/** Returns null unless the text is an ISO 8601 time with a zone, in whole microseconds. */
+export function parseTimestampMicros(text: string): bigint | null {
+  return timestampMicros.parse(text);
 }
 
 /**
@@ -125,11 +137,17 @@ export function decimalTypeOf(type: AvroType): DecimalType | null {
 
 /** Formats a big-endian two's complement number that has `scale` digits after the point. */
 export function formatDecimal(bytes: Buffer, { scale }: DecimalType): string {
-  const unscaled = BigInt.asIntN(bytes.length * 8, BigInt(`0x0${bytes.toString("hex")}`));
+  const unscaled = unscaledOf(bytes);
   const digits = `${unscaled < 0n ? -unscaled : unscaled}`.padStart(scale + 1, "0");
   const point = digits.length - scale;
   const fraction = scale === 0 ? "" : `.${digits.slice(point)}`;
   return `${unscaled < 0n ? "-" : ""}${digits.slice(0, point)}${fraction}`;
+}
+
+/** Reads a big-endian two's complement number. */
+export function unscaledOf(bytes: Buffer): bigint {
+  if (bytes.length > 0 && bytes.length <= 6) return BigInt(bytes.readIntBE(0, bytes.length));
+  return BigInt.asIntN(bytes.length * 8, BigInt(`0x0${bytes.toString("hex")}`));
 }
 
 /** Returns the number multiplied by 10^scale, or null if that would round it or is too large. */

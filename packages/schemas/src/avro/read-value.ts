@@ -57,7 +57,8 @@ class ConversionError extends SchemaError {
   }
 }
 
-class Input extends AvroReader {
+/** Reads and checks the values of one payload. */
+export class Input extends AvroReader {
   /** A null or an empty record takes no space, so a few bytes could describe an enormous value. */
   #valuesLeft = (1 << 20) + 10 * this.remaining;
 

@@ -1,5 +1,4 @@
 // JSON Schema in drafts 4, 6, 7, 2019-09 and 2020-12.
-import { isUtf8 } from "node:buffer";
 import { bounded } from "@sordini/base";
 import type { ResolvedSchema, Strictness } from "@sordini/model/schemas";
 import type { ErrorObject } from "ajv";
@@ -10,6 +9,7 @@ import { SchemaGraph } from "./graph.ts";
 import { sampleJson } from "./sample.ts";
 import { StructuralComparison } from "./structural/comparison.ts";
 import { rootShapeOf } from "./structural/shapes.ts";
+import { parsePayload, typedJson } from "./typed.ts";
 
 export const jsonFormat: SchemaFormat = {
   parse(schema, { strictness = "default" } = {}) {
@@ -33,12 +33,8 @@ export const jsonFormat: SchemaFormat = {
   codec(schema) {
     const validate = jsonValidator(schema);
     return {
-      toJson(payload) {
-        if (!isUtf8(payload)) {
-          throw new SchemaError("The data is not JSON, because it is not UTF-8");
-        }
-        return stringifyJson(parseJson(new TextDecoder().decode(payload), "The data"));
-      },
+      toJson: (payload) => stringifyJson(parsePayload(payload)),
+      typed: () => typedJson(schema),
       sample: ({ nowMs }) => JSON.stringify(sampleJson(schema, nowMs), null, 2),
       fromJson(text) {
         const compact = stringifyJson(parseJson(text, "The value"));

@@ -13,6 +13,7 @@ import type { CompiledSchema } from "./compile.ts";
 import { readIndexPath, writeIndexPath } from "./index-path.ts";
 import { parseMessage, printMessage } from "./json.ts";
 import { sampleMessage } from "./sample.ts";
+import { typedProtobuf } from "./typed.ts";
 
 /**
  * Converts by Protobuf's JSON mapping, in which 64-bit integers are strings. A field without
@@ -29,6 +30,7 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
         printMessage(message, fromBinary(message, body), registry),
       );
     },
+    typed: () => typedProtobuf(schema, registry),
     sample: ({ messageName, nowMs }) =>
       JSON.stringify(sampleMessage(selectMessage(file, messageName), nowMs), null, 2),
     fromJson(text, options) {

@@ -1,0 +1,119 @@
+import { zstdCompressSync } from "node:zlib";
+import type { ConsumedRecord } from "@sordini/client";
+import { ByteWriter, type ColumnSource, ParquetWriter, type SchemaElement } from "hyparquet-writer";
+import type { FileEncoder, FileFormat } from "../format.ts";
+import type { Column, ColumnType } from "./columns.ts";
+import { parquetSchemaOf } from "./parquet-schema.ts";
+import { RowMaker } from "./rows.ts";
+import type { FormatOptions } from "./topic-codecs.ts";
+
+/** A row group is written when its rows take about this much memory. */
+const rowGroupBytes = 8 << 20;
+
+/** Parquet with typed columns and zstd. `docs/files/columns.md` describes the rows. */
+export function parquetFormat(options: FormatOptions): FileFormat {
+  const maker = new RowMaker(options);
+  return {
+    extension: ".parquet",
+    async open() {
+      maker.codecs.forgetFailures();
+      return new ParquetEncoder(maker);
+    },
+  };
+}
+
+/** The first row group fixes a file's columns. */
+interface StartedFile {
+  readonly writer: ParquetWriter;
+  readonly columns: readonly Column[];
+  readonly schema: SchemaElement[];
+  readonly serial: number;
+}
+
+class ParquetEncoder implements FileEncoder {
+  readonly #maker: RowMaker;
+  readonly #output = new ByteWriter();
+  #file: StartedFile | null = null;
+  #rows: unknown[][] = [];
+  #rowsBytes = 0;
+
+  constructor(maker: RowMaker) {
+    this.#maker = maker;
+  }
+
+  async add(records: readonly ConsumedRecord[]): Promise<number> {
+    let count = 0;
+    for (const record of records) {
+      const made = this.#maker.rowOf(record);
+      const row = made instanceof Promise ? await made : made;
+      if (this.#file !== null && row.serial > this.#file.serial) break;
+      this.#rows.push(row.cells);
+      this.#rowsBytes += row.bytes;
+      if (this.#rowsBytes >= rowGroupBytes) this.#writeRowGroup();
+      count++;
+    }
+    return count;
+  }
+
+  take(): Uint8Array[] {
+    const output = this.#output;
+    if (output.index === 0) return [];
+    const bytes = output.getBytes();
+    // The writer goes on counting its position in the file, in `offset`.
+    const { buffer, view, index } = new ByteWriter();
+    Object.assign(output, { buffer, view, index });
+    return [bytes];
+  }
+
+  async finish(): Promise<Uint8Array[]> {
+    const { writer, schema } = this.#writeRowGroup();
+    writer.schema = schema;
+    await writer.finish();
+    return this.take();
+  }
+
+  #writeRowGroup(): StartedFile {
+    this.#file ??= this.#start();
+    const { writer, columns } = this.#file;
+    const rows = this.#rows;
+    const columnData = columns.map((column) => sourceOf(column, rows));
+    this.#rows = [];
+    this.#rowsBytes = 0;
+    // It returns a promise only if its output does.
+    void writer.write({ columnData, rowGroupSize: rows.length });
+    return this.#file;
+  }
+
+  #start(): StartedFile {
+    const { root } = this.#maker;
+    const columns = [...root.columns];
+    const schema = parquetSchemaOf(columns);
+    const writer = new ParquetWriter({
+      writer: this.#output,
+      // The library would serialize JSON text once more, so only the footer says that it is JSON.
+      schema: schema.map((element) =>
+        element.converted_type === "JSON" ? { ...element, converted_type: "UTF8" } : element,
+      ),
+      codec: "ZSTD",
+      compressors: { ZSTD: (bytes) => zstdCompressSync(bytes) },
+    });
+    return { writer, columns, schema, serial: root.counter.serial };
+  }
+}
+
+function sourceOf(column: Column, rows: readonly unknown[][]): ColumnSource {
+  const { name, index } = column;
+  return {
+    name,
+    data: rows.map((cells) => cells[index]),
+    // The library's dictionaries turn -0 into 0.
+    ...(contains(column, "double") && { encoding: "PLAIN" }),
+    // The bounds of JSON and of bytes help no query, and would keep whole values in memory.
+    statistics: !contains(column, "json") && !contains(column, "bytes"),
+  };
+}
+
+function contains({ shape, item, fields }: ColumnType, kind: string): boolean {
+  const children = item === null ? (fields?.columns ?? []) : [item];
+  return shape.kind === kind || children.some((child) => contains(child, kind));
+}

@@ -1,0 +1,101 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { DuckDBInstance } from "@duckdb/node-api";
+import { Client, type ConsumedRecord, type OutgoingRecord } from "@sordini/client";
+import { codecOf } from "@sordini/schemas/record-codecs";
+import { writeFrame } from "@sordini/schemas/wire";
+import { startCluster } from "@sordini/testing";
+import { type FormatOptions, loadFormat } from "../../src/formats/index.ts";
+
+export type Lake = Awaited<ReturnType<typeof startLake>>;
+
+/** Starts a broker, and DuckDB as an independent reader of the files in a temporary directory. */
+export async function startLake() {
+  const cluster = await startCluster({ brokers: 1 });
+  const client = new Client({ bootstrap: cluster.bootstrap });
+  const directory = mkdtempSync(path.join(tmpdir(), "sordini-formats-"));
+  const database = await DuckDBInstance.create(":memory:", { threads: "1" });
+  const connection = await database.connect();
+  await client.admin().createTopics([{ name: "scratch", partitions: 1 }]);
+  await client.schemaRegistry().setCompatibility(null, "NONE");
+  let fileCount = 0;
+  return {
+    client,
+    directory,
+    register: (subject: string, schema: object | string, type?: "JSON") =>
+      register(client, subject, { schema, type }),
+    store: (records: readonly OutgoingRecord[]) => store(client, records),
+
+    /** Exports as a new exporter would, and returns the number of records in each file. */
+    async write(
+      topic: string,
+      records: readonly ConsumedRecord[],
+      options: Partial<FormatOptions> & { format?: "jsonl" } = {},
+    ): Promise<number[]> {
+      const { signal } = new AbortController();
+      const defaults = { client, topic, signal, warn: () => undefined };
+      const format = await loadFormat(options.format ?? "parquet", { ...defaults, ...options });
+      mkdirSync(path.join(directory, topic), { recursive: true });
+      const counts: number[] = [];
+      for (let left = records; left.length > 0; left = left.slice(counts.at(-1))) {
+        const encoder = await format.open();
+        counts.push(await encoder.add(left));
+        const name = `${++fileCount}`.padStart(6, "0") + format.extension;
+        const bytes = Buffer.concat([...encoder.take(), ...(await encoder.finish())]);
+        writeFileSync(path.join(directory, topic, name), bytes);
+      }
+      return counts;
+    },
+
+    /** Runs SQL in which `~` stands for the directory. Long numbers and times become text. */
+    async query(sql: string) {
+      return (await connection.runAndReadAll(sql.replaceAll("~", directory))).getRowsJson();
+    },
+
+    async stop(): Promise<void> {
+      connection.closeSync();
+      database.closeSync();
+      await client.close();
+      await cluster.stop();
+      rmSync(directory, { recursive: true });
+    },
+  };
+}
+
+/** Text is Protobuf, and an object is Avro unless the type is JSON. */
+async function register(
+  client: Client,
+  subject: string,
+  { schema, type }: { schema: object | string; type: "JSON" | undefined },
+) {
+  const registry = client.schemaRegistry();
+  const version = await registry.register(
+    subject,
+    typeof schema === "string"
+      ? { schemaType: "PROTOBUF", schema }
+      : { schemaType: type ?? "AVRO", schema: JSON.stringify(schema) },
+  );
+  const codec = await codecOf(version, registry);
+  return {
+    id: version.id,
+    frame: (payload: string | ArrayLike<number>) =>
+      writeFrame(
+        version.id,
+        typeof payload === "string" ? Buffer.from(payload) : Uint8Array.from(payload),
+      ),
+    encode: (json: string, messageName?: string) =>
+      writeFrame(version.id, codec.fromJson(json, { messageName })),
+  };
+}
+
+/** Returns the records as a consumer reads them. */
+async function store(client: Client, records: readonly OutgoingRecord[]) {
+  await using producer = client.producer();
+  const [first] = await Promise.all(records.map((record) => producer.send("scratch", record)));
+  await using consumer = client.consumer({ stopAtEnd: true });
+  const stored: ConsumedRecord[] = [];
+  const source = { topic: "scratch", partition: 0, from: first?.offset ?? 0 };
+  for await (const batch of consumer.batches(source)) stored.push(...batch);
+  return stored;
+}
