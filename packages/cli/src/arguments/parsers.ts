@@ -171,9 +171,10 @@ export function pastTime(now: () => number): (text: string) => number {
   };
 }
 
+const timeOfDay = String.raw`\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?`;
+const timeZone = String.raw`Z|UTC|GMT|[+-]\d\d(?::?\d\d)?`;
 /** Matches a date, a time of day and a zone in ISO 8601, or as `date`, Git and SQL print them. */
-const isoTime =
-  /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?) ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?)?$/i;
+const isoTime = new RegExp(`^(\\d{4}-\\d\\d-\\d\\d)(?:[T ](${timeOfDay}) ?(${timeZone})?)?$`, "i");
 
 function timeOf(text: string, now: () => number): number {
   if (/^-\d+[smhd]$/.test(text)) return Math.max(0, now() - parseMilliseconds(text.slice(1)));

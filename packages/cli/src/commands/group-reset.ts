@@ -81,7 +81,8 @@ export function groupReset(context: Context): Command {
     .action(async (group: string, options: Options, command: Command) => {
       const { create = false, dryRun = false, output } = options;
       const reset = await resetOf(context, command);
-      const done = `${dryRun ? "would reset" : "reset"} group ${group}${instantOf("to", options.to)}`;
+      const verb = dryRun ? "would reset" : "reset";
+      const done = `${verb} group ${group}${instantOf("to", options.to)}`;
       await withAdmin(context, command, async (admin) => {
         const existing = await findGroup(admin, group);
         if (existing === null && !create) throw await groupNotFound(admin, group);

@@ -47,7 +47,8 @@ async function parseCsv(text: string): Promise<GivenOffset[]> {
     if (offset === "" || cells.slice(names.length).join("") !== "") {
       const example = "as in orders,0,1200 (the output of `group lag -o json` also works)";
       throw new SyntaxError(
-        `line ${line} is not TOPIC,PARTITION,OFFSET, ${example}. A title or other columns need a header with these three names.`,
+        `line ${line} is not TOPIC,PARTITION,OFFSET, ${example}. ` +
+          "A title or other columns need a header with these three names.",
       );
     }
     const invalid = [partition, offset].find((cell) => !/^\d+$/.test(cell));
