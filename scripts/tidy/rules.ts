@@ -410,6 +410,7 @@ export const userFileReaders: readonly string[] = ["cli", "security", "server"];
 
 /** The modules of those packages that read only files which Sordini has written. */
 export const ownFileReaders: readonly string[] = [
+  "packages/cli/src/export/directory.ts",
   "packages/server/src/config/bootstrap-file.ts",
   "packages/server/src/ports/directory-lock.ts",
   "packages/server/src/recovery/moves.ts",
