@@ -12,18 +12,19 @@ import {
 import { clusterCommand, connect } from "../command.ts";
 import type { Context } from "../context.ts";
 import { oneLine, UserError } from "../errors.ts";
-import { type Header, type LineFormat, lineParser } from "../records/line-formats.ts";
+import { inputFormatOf, type LoadOptions, withLoadOptions } from "../load/options.ts";
+import {
+  type Header,
+  type InputFormat,
+  inputFormats,
+  lineParser,
+} from "../records/line-formats.ts";
 import { counted, inBytes, inTime } from "../output/amounts.ts";
 import { type Outcome, produceLines } from "../records/produce-lines.ts";
-import {
-  checkEncodeOptions,
-  type EncodeOptions,
-  withEncodeOptions,
-  withEncoding,
-} from "../serdes/encode.ts";
+import { checkEncodeOptions, recordEncoding, withEncodeOptions } from "../serdes/encode.ts";
 import { interruptible } from "../waiting/signals.ts";
 
-interface Options extends LineFormat, EncodeOptions {
+interface Options extends LoadOptions {
   readonly acks: Acks;
   readonly compression: CompressionCodec;
   readonly linger?: number;
@@ -32,6 +33,8 @@ interface Options extends LineFormat, EncodeOptions {
 }
 
 const examples = [
+  "sordini produce rides rides.csv.gz --key-field rider --time-field requested_at",
+  "sordini produce orders orders.json --key-field customer.id",
   "echo 'SFO:{\"delay\":12}' | sordini produce flights -k : -H source=tower -v",
   "sordini produce flights --fixed-key SFO < delays.txt",
   "echo 'SFO:' | sordini produce flights -k : -Z",
@@ -41,14 +44,16 @@ const examples = [
   "seq 1000 | sordini produce numbers -p 0 --acks 1",
 ];
 
-/** `sordini produce TOPIC` */
+/** `sordini produce TOPIC [FILE...]` */
 export function produce(context: Context): Command {
   const summary =
-    "Send each line of stdin as a record.\n" +
+    "Load CSV or JSON files, or send each line of stdin as a record.\n" +
+    "Files are checked whole before anything is sent.\n" +
     "Exits with code 0 only if every record was acknowledged.";
-  return withEncodeOptions(withLineFormat(clusterCommand("produce", { summary, examples })))
+  const base = clusterCommand("produce", { summary, examples });
+  return withEncodeOptions(withLoadOptions(withLineFormat(base)))
     .argument("<topic>")
-    .allowExcessArguments()
+    .argument("[files...]", "Files to load, which may be gzipped (default: stdin)")
     .addOption(
       new Option("--acks <acks>", "Wait for all in-sync replicas (all), the leader (1) or none (0)")
         .argParser(suggesting(["all", "1", "0"], acknowledgements))
@@ -62,35 +67,46 @@ export function produce(context: Context): Command {
     .option("--linger <time>", "How long a batch waits for more records, such as 50ms", lingerTime)
     .option("--timeout <time>", "How long to wait for an acknowledgement (default: 2m)", duration)
     .option("-v, --verbose", "Print the partition and offset of each acknowledged record")
-    .action(async (topic: string, options: Options, command: Command) => {
-      if (command.args.length > 1) {
-        command.error(`error: records are read from stdin: echo hello | sordini produce ${topic}`);
-      }
-      checkLineFormat(command);
-      checkEncodeOptions(command);
-      const { acks, compression, linger, timeout } = options;
-      await using client = await connect(context, command, { timeoutMs: timeout });
-      await using producer = client.producer({
-        acks,
-        compression,
-        ...(linger === undefined ? {} : { lingerMs: linger }),
-        ...(timeout === undefined ? {} : { deliveryTimeoutMs: timeout }),
-      });
-      await interruptible(context, async (stop) => {
-        // Fail on an unknown topic before looking up its schemas or consuming any input.
-        await producer.ready(topic, { signal: stop });
-        const encoding = { client, topic, options, signal: stop };
-        const parse = await withEncoding(lineParser(options), encoding);
-        const outcome = await produceLines(context, {
-          producer,
-          topic,
-          parse,
-          verbose: options.verbose === true,
-          stop,
-        });
-        conclude(context, outcome, { acks, stop });
-      });
+    .action(function (this: Command) {
+      return run(context, this);
     });
+}
+
+async function run(context: Context, command: Command): Promise<void> {
+  const [topic, paths] = command.processedArgs as [string, string[]];
+  const isFormatChosen = command.getOptionValue("input") !== undefined;
+  const options = { ...command.opts<Options>(), input: inputFormatOf(command, topic, paths) };
+  checkFormatOptions(command, options);
+  checkEncodeOptions(command);
+  const isLoad = paths.length > 0 || options.input === "csv" || options.input === "json";
+  if (!isLoad && options.resume !== undefined)
+    command.error("error: --resume needs a file, -i csv or -i json");
+  const { acks, compression, linger, timeout } = options;
+  await using client = await connect(context, command, { timeoutMs: timeout });
+  await using producer = client.producer({
+    acks,
+    compression,
+    ...(linger === undefined ? {} : { lingerMs: linger }),
+    ...(timeout === undefined ? {} : { deliveryTimeoutMs: timeout }),
+  });
+  if (isLoad) {
+    const { load } = await import("../load/load.ts");
+    const request = { client, producer, topic, options, isFormatChosen, outcome: outcomeOf(acks) };
+    return await load(context, { ...request, paths: paths.length > 0 ? paths : ["-"] });
+  }
+  await interruptible(context, async (stop) => {
+    // Fail on an unknown topic before looking up its schemas or consuming any input.
+    await producer.ready(topic, { signal: stop });
+    const { encode } = await recordEncoding({ client, topic, options, signal: stop });
+    const parse = lineParser(options, { client, signal: stop, isFormatChosen });
+    const verbose = options.verbose === true;
+    const outcome = await produceLines(context, { producer, topic, parse, encode, verbose, stop });
+    conclude(context, outcome, { acks, stop });
+  });
+}
+
+function outcomeOf(acks: Acks): string {
+  return acks === 0 ? "sent, not acknowledged (acks=0)" : "acknowledged";
 }
 
 const codecs: readonly CompressionCodec[] = ["none", "gzip", "snappy", "lz4", "zstd"];
@@ -98,12 +114,13 @@ const codecs: readonly CompressionCodec[] = ["none", "gzip", "snappy", "lz4", "z
 function withLineFormat(command: Command): Command {
   const input = new Option(
     "-i, --input <format>",
-    "Read text, or the output of `consume -o jsonl`",
+    "Read lines, CSV rows, JSON documents, or the output of `consume -o jsonl` " +
+      "(default: by the file's extension; text for stdin)",
   );
   const keep = new Option("--keep-partition", "With -i jsonl, use each line's partition field");
   const fixedKey = new Option("--fixed-key <key>", "Give all records this key");
   return command
-    .addOption(input.choices(["text", "jsonl"]).default("text"))
+    .addOption(input.choices(inputFormats))
     .option(
       "-k, --key-separator <text>",
       "Split each line into key and value at this separator; \\t is a tab",
@@ -121,22 +138,30 @@ function withLineFormat(command: Command): Command {
     .option("--new-timestamp", "With -i jsonl, use the current time instead of each line's");
 }
 
-function checkLineFormat(command: Command): void {
-  const {
-    input,
-    keySeparator: separator,
-    fixedKey,
-    emptyAsNull,
-    keepPartition,
-  } = command.opts<LineFormat>();
-  if (input === "jsonl" && (separator !== undefined || emptyAsNull === true)) {
-    command.error("error: -k and -Z are for text input and cannot be used with -i jsonl");
+/** The options that only some formats have. */
+const formatsOfOptions: readonly (readonly [keyof Options, string, readonly InputFormat[]])[] = [
+  ["keyField", "--key-field", ["csv", "json"]],
+  ["timeField", "--time-field", ["csv", "json"]],
+  ["timeZone", "--time-zone", ["csv", "json"]],
+  ["dateOrder", "--date-order", ["csv", "json"]],
+  ["decimalMark", "--decimal-mark", ["csv"]],
+  ["keepPartition", "--keep-partition", ["jsonl"]],
+];
+
+function checkFormatOptions(command: Command, options: Options): void {
+  const { input, keySeparator: separator, fixedKey, emptyAsNull } = options;
+  if (input !== "text" && (separator !== undefined || emptyAsNull === true)) {
+    const advice = input === "jsonl" ? "" : " (--key-field names the key's column or field)";
+    command.error(
+      `error: -k and -Z are for text input and cannot be used with -i ${input}${advice}`,
+    );
   }
   if (input === "jsonl" && fixedKey !== undefined) {
     command.error("error: --fixed-key is for text input and cannot be used with -i jsonl");
   }
-  if (input === "text" && keepPartition === true) {
-    command.error("error: --keep-partition needs -i jsonl");
+  for (const [name, flag, formats] of formatsOfOptions) {
+    if (options[name] === undefined || formats.includes(input)) continue;
+    command.error(`error: ${flag} needs -i ${formats.join(" or -i ")}`);
   }
 }
 
@@ -163,11 +188,10 @@ function conclude(
   { acks, stop }: { readonly acks: Acks; readonly stop: AbortSignal },
 ): void {
   const { acknowledged, unacknowledged, sizeBytes, elapsedMs, failure, stoppedBy } = outcome;
-  const done = acks === 0 ? "sent, not acknowledged (acks=0)" : "acknowledged";
-  const amounts = `${counted(acknowledged, "record")} ${done}, ${inBytes(sizeBytes)}`;
+  const amounts = `${counted(acknowledged, "record")} ${outcomeOf(acks)}, ${inBytes(sizeBytes)}`;
   stderr.write(`${amounts}, ${inTime(elapsedMs)}\n`);
   if (stoppedBy !== null) {
-    const where = `stopped reading after line ${acknowledged + unacknowledged}`;
+    const where = `stopped reading after line ${outcome.lines}`;
     // A reason that equals `failure` is omitted, because the error below reports it.
     const reason = stoppedBy === failure ? "" : `: ${oneLine(stoppedBy)}`;
     stderr.write(`${where}, later lines were not sent${reason}\n`);

@@ -1,15 +1,29 @@
-import type { Bytes, OutgoingRecord } from "@sordini/client";
+import type { Bytes, ClientApi, OutgoingRecord } from "@sordini/client";
+import { type JsonObject, parseJson, stringifyJson } from "@sordini/schemas/exact-json";
+import { schemaIdHeaders } from "@sordini/schemas/wire";
 import { UserError } from "../errors.ts";
+import { DecodedFields } from "./decoded-fields.ts";
+import { isGzip } from "./lines.ts";
 
 // Parses the input lines of `sordini produce` into records.
 
-/** Throws a UserError whose message continues the prefix "line 7", as in "is not JSON". */
-export type LineParser = (line: Uint8Array) => OutgoingRecord;
+/**
+ * Returns null for a line without a record, and a promise only if the line needs a schema. Throws a
+ * UserError whose message continues the prefix "line 7", as in "is not JSON".
+ */
+export type LineParser = (
+  line: Uint8Array,
+  number: number,
+) => OutgoingRecord | Promise<OutgoingRecord> | null;
+
+export const inputFormats = ["text", "csv", "json", "jsonl"] as const;
+
+export type InputFormat = (typeof inputFormats)[number];
 
 export type Header = readonly [name: string, value: Bytes | null];
 
 export interface LineFormat {
-  readonly input: "text" | "jsonl";
+  readonly input: InputFormat;
   /** The key separator. Its first occurrence splits a line. Without it, the line is the value. */
   readonly keySeparator?: string;
   /** The key of every record. */
@@ -21,8 +35,47 @@ export interface LineFormat {
   readonly newTimestamp?: boolean;
 }
 
-export function lineParser(format: LineFormat): LineParser {
-  return format.input === "jsonl" ? (line) => jsonRecord(line, format) : textParser(format);
+interface ParserContext {
+  readonly client: ClientApi;
+  readonly signal: AbortSignal;
+  /** Whether `-i` chose the format. Otherwise, input that is clearly not lines is refused. */
+  readonly isFormatChosen: boolean;
+}
+
+const carriageReturn = 0x0d;
+
+/** Returns the parser for `-i text` or `-i jsonl`. */
+export function lineParser(format: LineFormat, context: ParserContext): LineParser {
+  const parse = format.input === "jsonl" ? jsonlParser(format, context) : textParser(format);
+  return (whole, number) => {
+    const line = number === 1 ? checkedFirstLine(whole, context) : whole;
+    return parse(line[line.length - 1] === carriageReturn ? line.subarray(0, -1) : line, number);
+  };
+}
+
+/** Matches the first line of an indented JSON document. */
+const documentStart = /^\s*(?:[[{][\s[{]*|(?:\[\s*)?\{\s*".*[[{,]\s*)$/;
+
+/** Removes a byte order mark. Throws if splitting the input into lines would make fragments. */
+function checkedFirstLine(whole: Uint8Array, { isFormatChosen }: ParserContext): Uint8Array {
+  const start = Buffer.from(whole.subarray(0, 3)).toString("hex");
+  const line = start === "efbbbf" ? whole.subarray(3) : whole;
+  if (isGzip(line)) {
+    throw new UserError(
+      "starts a gzip file. Name the file instead, add -i csv or -i json, or pipe it through gunzip.",
+    );
+  }
+  if (/^(?:fffe|feff)/.test(start)) {
+    throw new UserError(
+      "starts with the mark of UTF-16. Save the input as UTF-8, or add -i csv or -i json.",
+    );
+  }
+  if (!isFormatChosen && line.length < 1_000 && documentStart.test(Buffer.from(line).toString())) {
+    throw new UserError(
+      "starts an indented JSON document. Add -i json to send it as one record, or -i text to send each line.",
+    );
+  }
+  return line;
 }
 
 function textParser(format: LineFormat): LineParser {
@@ -48,7 +101,7 @@ function textParser(format: LineFormat): LineParser {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The fields that `consume -o jsonl` prints. `topic` and those after it are ignored. */
+/** The fields that `consume -o jsonl` prints. The position and schema ids are ignored. */
 const fieldNames = [
   "key",
   "keyBase64",
@@ -65,8 +118,55 @@ const fieldNames = [
   "valueDecoded",
 ];
 
-function jsonRecord(line: Uint8Array, format: LineFormat): OutgoingRecord {
-  const fields = parseObject(line);
+/** Returns whether parsed JSON has the form that `consume -o jsonl` prints. */
+export function isConsumedRecord(value: unknown): boolean {
+  if (!isObject(value)) return false;
+  const hasValue = typeof value["value"] === "string" || value["value"] === null;
+  if (!hasValue && !("valueBase64" in value) && !("valueDecoded" in value)) return false;
+  const names = Object.keys(value);
+  return names.length > 1 && names.every((name) => fieldNames.includes(name));
+}
+
+function jsonlParser(format: LineFormat, { client, signal }: ParserContext): LineParser {
+  const decodedFields = new DecodedFields(client, signal);
+  const withDecoded = async (line: Uint8Array, fields: Record<string, unknown>) => {
+    const exact = parseJson(utf8.decode(line), "The line") as JsonObject;
+    const bytesOf = (bytes: Bytes | null | undefined) =>
+      typeof bytes === "string" ? Buffer.from(bytes) : (bytes ?? null);
+    const given = headersIn(fields);
+    const getAll = (name: string) =>
+      given.filter((each) => each[0] === name).map((each) => bytesOf(each[1]));
+    for (const side of ["key", "value"] as const) {
+      const decoded = exact.get(`${side}Decoded`);
+      if (decoded === undefined) continue;
+      const bytes = bytesIn(fields, side);
+      if (bytes === undefined) {
+        // The topic's schema encodes it, and its id replaces one in a header.
+        fields[side] = stringifyJson(decoded);
+        fields["headers"] = (fields["headers"] as Fields[] | undefined)?.filter(
+          ({ name }) => name !== schemaIdHeaders[side],
+        );
+        continue;
+      }
+      const record = {
+        key: null,
+        value: null,
+        [side]: bytesOf(bytes),
+        headers: { size: given.length, getAll },
+      };
+      await decodedFields.check(record, side, decoded);
+    }
+    return jsonRecord(fields, format);
+  };
+  return (line) => {
+    if (line.every((byte) => byte === 0x20 || byte === 0x09)) return null;
+    const fields = parseObject(line);
+    const hasDecoded = "keyDecoded" in fields || "valueDecoded" in fields;
+    return hasDecoded ? withDecoded(line, { ...fields }) : jsonRecord(fields, format);
+  };
+}
+
+function jsonRecord(fields: Fields, format: LineFormat): OutgoingRecord {
   const unknown = Object.keys(fields).find((name) => !fieldNames.includes(name));
   if (unknown !== undefined) {
     throw new UserError(`has the field "${unknown}"; a record has ${fieldNames.join(", ")}`);

@@ -2,7 +2,7 @@ import { UserError } from "../errors.ts";
 import { inBytes } from "../output/amounts.ts";
 
 /** Bounds the memory that a single input line can use. */
-const lineBytesMax = 64 * 1024 * 1024;
+export const lineBytesMax = 64 * 1024 * 1024;
 
 const newline = 0x0a;
 
@@ -37,6 +37,11 @@ export async function* lineGroups(
     }
   }
   if (pieces.length > 0) yield [joined(pieces, new Uint8Array(0))];
+}
+
+/** Returns whether data starts with the header of a gzip file. */
+export function isGzip(start: Uint8Array): boolean {
+  return start[0] === 0x1f && start[1] === 0x8b && start[2] === 0x08;
 }
 
 function joined(pieces: readonly Uint8Array[], last: Uint8Array): Uint8Array {

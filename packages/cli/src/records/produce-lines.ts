@@ -7,11 +7,13 @@ import { lineGroups } from "./lines.ts";
 import { counted, inBytes } from "../output/amounts.ts";
 import { ByteSink } from "../output/byte-sink.ts";
 import { ProgressLine } from "../output/progress-line.ts";
+import type { Encoder } from "../serdes/encode.ts";
 
 export interface LineProduction {
   readonly producer: Producer;
   readonly topic: string;
   readonly parse: LineParser;
+  readonly encode: Encoder;
   /** Whether to print the partition and offset of each record. */
   readonly verbose: boolean;
   /** Aborting stops reading. Records already read get `stopGraceMs` to be delivered. */
@@ -19,6 +21,8 @@ export interface LineProduction {
 }
 
 export interface Outcome {
+  /** The number of lines that were read. */
+  readonly lines: number;
   readonly acknowledged: number;
   /** The number of lines that were read but are not known to be stored. */
   readonly unacknowledged: number;
@@ -43,7 +47,7 @@ export async function produceLines(context: Context, production: LineProduction)
 }
 
 /** Short, because Docker and systemd send SIGKILL soon after a single SIGTERM. */
-const stopGraceMs = 5_000;
+export const stopGraceMs = 5_000;
 
 interface WaitingRecord {
   /** The line number. */
@@ -58,6 +62,7 @@ class LineProducer {
   readonly #progress: ProgressLine;
   readonly #startMs = performance.now();
   #lines = 0;
+  #blankLines = 0;
   #acknowledged = 0;
   #sizeBytes = 0;
   #failure: string | null = null;
@@ -78,8 +83,9 @@ class LineProducer {
 
   get outcome(): Outcome {
     return {
+      lines: this.#lines,
       acknowledged: this.#acknowledged,
-      unacknowledged: this.#lines - this.#acknowledged,
+      unacknowledged: this.#lines - this.#blankLines - this.#acknowledged,
       sizeBytes: this.#sizeBytes,
       elapsedMs: performance.now() - this.#startMs,
       failure: this.#failure,
@@ -129,9 +135,26 @@ class LineProducer {
   /** Returns a promise only if the buffer is full, because a promise per record is expensive. */
   #send(line: Uint8Array): void | Promise<void> {
     const number = ++this.#lines;
-    const record = this.#recordOf(line, number);
-    if (record === null) return;
-    const sizeBytes = line.length;
+    const { parse, encode } = this.#production;
+    // A malformed line is fatal, because later lines are probably malformed too.
+    const refuse = (error: unknown) =>
+      this.#fail(`line ${number} ${messageOf(error)}`, { isFatal: true });
+    const enqueue = (record: RecordFor<string>) =>
+      this.#enqueue(encode(record), { number, sizeBytes: line.length });
+    try {
+      const parsed = parse(line, number);
+      if (parsed instanceof Promise) return parsed.then(enqueue).catch(refuse);
+      if (parsed !== null) return enqueue(parsed);
+      this.#blankLines++;
+    } catch (error) {
+      refuse(error);
+    }
+  }
+
+  #enqueue(
+    record: RecordFor<string>,
+    { number, sizeBytes }: { readonly number: number; readonly sizeBytes: number },
+  ): void | Promise<void> {
     const onDelivery: OnDelivery = (error, { partition, offset }) => {
       if (error !== null) {
         this.#failRecord(number, error);
@@ -179,18 +202,6 @@ class LineProducer {
       while (!producer.enqueue(topic, record, onDelivery));
     } catch (error) {
       this.#failRecord(number, error as SordiniError);
-    }
-  }
-
-  /**
-   * Returns null for a malformed line. That is fatal, as later lines are probably malformed too.
-   */
-  #recordOf(line: Uint8Array, number: number): RecordFor<string> | null {
-    try {
-      return this.#production.parse(line);
-    } catch (error) {
-      this.#fail(`line ${number} ${messageOf(error)}`, { isFatal: true });
-      return null;
     }
   }
 

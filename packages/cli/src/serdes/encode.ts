@@ -1,9 +1,10 @@
 import { type Command, InvalidArgumentError } from "commander";
-import type { Bytes, ClientApi, RecordSide, SordiniError } from "@sordini/client";
+import type { Bytes, ClientApi, OutgoingRecord, RecordSide, SordiniError } from "@sordini/client";
+import type { FieldType } from "@sordini/schemas/format";
 import { readRecordFrame, schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
 import { codecOf } from "@sordini/schemas/record-codecs";
 import { messageOf, UserError } from "../errors.ts";
-import type { Header, LineFormat, LineParser } from "../records/line-formats.ts";
+import type { Header, LineFormat } from "../records/line-formats.ts";
 
 /** Selects a schema by its id, or as a version of the topic's subject, or no schema. */
 type SchemaChoice = "none" | { readonly id: number } | { readonly version: number | "latest" };
@@ -55,25 +56,40 @@ function schemaChoice(text: string): SchemaChoice {
 interface Encoding {
   readonly client: ClientApi;
   readonly topic: string;
-  readonly options: EncodeOptions & LineFormat;
+  readonly options: EncodeOptions & LineFormat & { readonly keyField?: string };
   readonly signal: AbortSignal;
 }
 
-/** Fetches the schemas, and returns a parser that also encodes the JSON in each line. */
-export async function withEncoding(parse: LineParser, encoding: Encoding): Promise<LineParser> {
-  const key = await encoderOf("key", encoding);
-  const value = await encoderOf("value", encoding);
-  return (line) => value(key(parse(line)));
+/** Encodes the JSON in a record. Throws a UserError whose message continues "line 7". */
+export type Encoder = (record: OutgoingRecord) => OutgoingRecord;
+
+export interface RecordEncoding {
+  readonly encode: Encoder;
+  /** The types in the schemas, or null for a side without a schema. */
+  readonly types: Readonly<Record<RecordSide, FieldType | null>>;
 }
 
-type Encoder = (record: ReturnType<LineParser>) => ReturnType<LineParser>;
+/** Fetches the schemas of the keys and the values. */
+export async function recordEncoding(encoding: Encoding): Promise<RecordEncoding> {
+  const key = await encoderOf("key", encoding);
+  const value = await encoderOf("value", encoding);
+  return {
+    encode: (record) => value.encode(key.encode(record)),
+    types: { key: key.type, value: value.type },
+  };
+}
+
+interface SideEncoding {
+  readonly encode: Encoder;
+  readonly type: FieldType | null;
+}
 
 const utf8 = new TextDecoder("utf-8", { fatal: true });
 
-async function encoderOf(side: RecordSide, encoding: Encoding): Promise<Encoder> {
+async function encoderOf(side: RecordSide, encoding: Encoding): Promise<SideEncoding> {
   const { client, options } = encoding;
   const schema = await findSchema(side, encoding);
-  if (schema === null) return (record) => record;
+  if (schema === null) return { encode: (record) => record, type: null };
   const messageName = options[`${side}Message`];
   if (messageName !== undefined && schema.schemaType !== "PROTOBUF") {
     throw new UserError(
@@ -83,7 +99,7 @@ async function encoderOf(side: RecordSide, encoding: Encoding): Promise<Encoder>
   const codec = await codecOf(schema, client.schemaRegistry());
   const isDefault = options[`${side}Schema`] === undefined;
   const isIdHeader = ([name]: Header) => name === schemaIdHeaders[side];
-  return (record) => {
+  const encode: Encoder = (record) => {
     const json = record[side] ?? null;
     const given = record.headers as readonly Header[] | undefined;
     // A record that is copied from another topic has been encoded already.
@@ -101,6 +117,7 @@ async function encoderOf(side: RecordSide, encoding: Encoding): Promise<Encoder>
       throw new UserError(`has a ${side} that schema ${schema.id} refuses: ${reason}`);
     }
   };
+  return { encode, type: codec.fieldType({ messageName }) };
 }
 
 /** Without a choice, it uses the topic's schema, because other data would stop its consumers. */
@@ -112,8 +129,8 @@ async function findSchema(side: RecordSide, { client, topic, options, signal }: 
   const subject = `${topic}-${side}`;
   const lookUp = () => registry.getVersion(subject, choice?.version ?? "latest", { signal });
   if (choice !== undefined || options[`${side}Message`] !== undefined) return lookUp();
-  const hasKeys =
-    options.input === "jsonl" || (options.keySeparator ?? options.fixedKey) !== undefined;
+  const { input, keySeparator, fixedKey, keyField } = options;
+  const hasKeys = input === "jsonl" || (keySeparator ?? fixedKey ?? keyField) !== undefined;
   if (side === "key" && !hasKeys) return null;
   try {
     return await lookUp();

@@ -4,6 +4,7 @@ import type { SchemaFormat } from "../format.ts";
 import { compareAvro } from "./compare.ts";
 import { avroToJson } from "./decode.ts";
 import { avroFromJson } from "./encode.ts";
+import { avroFieldType } from "./field-type.ts";
 import { normalizeAvro } from "./normalize.ts";
 import { parseAvro } from "./parse.ts";
 import { sampleAvro } from "./sample.ts";
@@ -30,6 +31,7 @@ export const avroFormat: SchemaFormat = {
     return {
       toJson: (payload) => avroToJson(type, payload),
       fromJson: (text) => avroFromJson(type, text),
+      fieldType: () => avroFieldType(type),
       sample: ({ nowMs }) => JSON.stringify(sampleAvro(type, nowMs), null, 2),
       typed: () => typedAvro(type),
     };

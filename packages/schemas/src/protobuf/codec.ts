@@ -10,6 +10,7 @@ import { nestedTypes } from "@bufbuild/protobuf/reflect";
 import { type SchemaCodec, SchemaError } from "../format.ts";
 import { wellKnownFiles } from "./built-in.ts";
 import type { CompiledSchema } from "./compile.ts";
+import { messageFieldType } from "./field-type.ts";
 import { readIndexPath, writeIndexPath } from "./index-path.ts";
 import { parseMessage, printMessage } from "./json.ts";
 import { sampleMessage } from "./sample.ts";
@@ -31,6 +32,7 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
       );
     },
     typed: () => typedProtobuf(schema, registry),
+    fieldType: (options) => messageFieldType(selectMessage(file, options?.messageName)),
     sample: ({ messageName, nowMs }) =>
       JSON.stringify(sampleMessage(selectMessage(file, messageName), nowMs), null, 2),
     fromJson(text, options) {

@@ -1,0 +1,136 @@
+// Makes one JSON object of each row of CSV files.
+import { messageOf } from "../errors.ts";
+import { printable } from "../output/printable.ts";
+import { Column, type Conversion, conversionsOf } from "./columns.ts";
+import { type Row, rowGroups, type Table, tableOf } from "./csv.ts";
+import { type Input, shown } from "./input.ts";
+import {
+  findName,
+  keyOf,
+  listed,
+  type Source,
+  type SourceOptions,
+  type Visitor,
+} from "./source.ts";
+
+interface Layout {
+  readonly table: Table;
+  /** The column of each cell of a row, or null for a column without a name. */
+  readonly columns: readonly (Column | null)[];
+  readonly keyAt: number | null;
+  readonly timeAt: number | null;
+}
+
+/** Reads all files once, to choose types that fit every row of every file. */
+export async function csvSource(source: SourceOptions): Promise<Source> {
+  const columns = new Map<string, Column>();
+  const layouts = new Map<Input, Layout>();
+  const notes: string[] = [];
+  for (const input of source.inputs) {
+    const table = await tableOf(input);
+    if (table === null) continue;
+    if (table.title !== undefined) {
+      notes.push(
+        `${printable(input.name)}: the header is on line ${table.headerLine}, below the title ${shown(table.title)}`,
+      );
+    }
+    const layout = layoutOf(table, columns, source);
+    layouts.set(input, layout);
+    for await (const rows of rowGroups(table)) {
+      for (const row of rows) observe(row, layout);
+      source.onProgress(input);
+    }
+  }
+  const conversions = conversionsOf([...columns.values()], source.options);
+  const types = [...conversions].map(([{ name }, { label }]) => `${printable(name)} (${label})`);
+  if (types.length > 0) notes.push(`columns: ${types.join(", ")}`);
+  return {
+    notes,
+    async *read(input: Input, visit: Visitor) {
+      const layout = layouts.get(input);
+      if (layout === undefined) return;
+      const recordOf = rowReader(layout, conversions, source);
+      for await (const rows of rowGroups(layout.table)) {
+        for (const row of rows) visit(recordOf(row), row.line);
+        yield;
+      }
+    },
+  };
+}
+
+/** Files share the columns in `known`, so that a field has one name and one type in the topic. */
+function layoutOf(
+  table: Table,
+  known: Map<string, Column>,
+  { options, types }: SourceOptions,
+): Layout {
+  const { input, names, headerLine } = table;
+  const positionOf = (wanted: string | undefined): number | null => {
+    if (wanted === undefined) return null;
+    const name = findName(wanted, names);
+    if (name !== undefined) return names.indexOf(name);
+    throw input.errorAt(
+      headerLine,
+      `has no column ${shown(wanted)}. Its columns are ${listed(names)}.`,
+    );
+  };
+  const keyAt = positionOf(options.keyField);
+  const timeAt = positionOf(options.timeField);
+  const fields = types.value?.fields;
+  const fieldNames = [...(fields ?? known).keys()];
+  const columns = names.map((header, at) => {
+    if (header === "") return null;
+    const field = findName(header, fieldNames);
+    const name = field !== undefined && findName(field, names) === header ? field : header;
+    const column = known.get(name) ?? new Column(name, fields?.get(name), at === timeAt);
+    column.isCommaSeparated ||= table.delimiter === ",";
+    known.set(name, column);
+    return column;
+  });
+  return { table, columns, keyAt, timeAt };
+}
+
+function observe({ cells, line }: Row, { columns, table }: Layout): void {
+  for (let at = 0; at < columns.length; at++) {
+    const text = (cells[at] as string).trim();
+    if (text !== "") columns[at]?.observe({ input: table.input, line, text });
+  }
+}
+
+function rowReader(
+  layout: Layout,
+  byColumn: ReadonlyMap<Column, Conversion>,
+  source: SourceOptions,
+) {
+  const { table, columns, keyAt, timeAt } = layout;
+  const { header: headers, partition, fixedKey } = source.options;
+  const conversions = columns.map((column) => column && byColumn.get(column));
+  const prefixes = columns.map((column) => `${JSON.stringify(column?.name)}:`);
+  const keyType = source.types.key;
+  // A key keeps the spelling of its cell, unless its schema needs a number.
+  const isKeyText = keyType === null || keyType.kinds.includes("text");
+  return ({ cells, line }: Row) => {
+    let at = 0;
+    try {
+      let members = "";
+      let key: string | null | undefined = fixedKey;
+      let timestampMs: number | undefined;
+      for (; at < conversions.length; at++) {
+        const cell = cells[at] as string;
+        const json = conversions[at]?.toJson(cell);
+        if (json !== undefined) members += `${members === "" ? "" : ","}${prefixes[at]}${json}`;
+        if (at === timeAt) timestampMs = conversions[at]?.toTimestampMs(cell);
+        if (at !== keyAt) continue;
+        if (cell === "" || json === undefined) key = null;
+        else if (keyType === null) key = json.startsWith('"') ? cell : cell.trim();
+        else key = keyOf(isKeyText ? JSON.stringify(cell) : json, keyType);
+      }
+      return { key, value: `{${members}}`, headers, timestampMs, partition };
+    } catch (error) {
+      throw table.input.errorAt(
+        line,
+        `, column ${shown(table.names[at] ?? "")}: ${messageOf(error)}`,
+      );
+    }
+  };
+}

@@ -1,0 +1,30 @@
+// Makes one record of each line of files, by the same rules as for stdin.
+import type { OutgoingRecord } from "@sordini/client";
+import { messageOf } from "../errors.ts";
+import type { LineParser } from "../records/line-formats.ts";
+import { lineGroups } from "../records/lines.ts";
+import type { Input } from "./input.ts";
+import type { Source, Visitor } from "./source.ts";
+
+/** Returns the source for `-i text` and `-i jsonl`, which has nothing to decide. */
+export function lineSource(parse: LineParser): Source {
+  return {
+    notes: [],
+    async *read(input: Input, visit: Visitor) {
+      let number = 0;
+      for await (const lines of lineGroups(input.bytes())) {
+        for (const line of lines) {
+          let record: OutgoingRecord | null;
+          try {
+            const parsed = parse(line, ++number);
+            record = parsed instanceof Promise ? await parsed : parsed;
+          } catch (error) {
+            throw input.errorAt(number, messageOf(error));
+          }
+          if (record !== null) visit(record, number);
+        }
+        yield;
+      }
+    },
+  };
+}

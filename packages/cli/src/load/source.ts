@@ -1,0 +1,66 @@
+import type { OutgoingRecord } from "@sordini/client";
+import type { FieldType } from "@sordini/schemas/format";
+import { UserError } from "../errors.ts";
+import { type Input, shown } from "./input.ts";
+import type { LoadOptions } from "./options.ts";
+
+/** Takes a record that is not yet encoded with its schema, and the line on which it starts. */
+export type Visitor = (record: OutgoingRecord, line: number) => void;
+
+/** Reads the records of files in one format. */
+export interface Source {
+  /** What was decided about the files, as lines for the user. */
+  readonly notes: readonly string[];
+  /** Visits the records of a file. It yields after each group, so that the caller can wait. */
+  read(input: Input, visit: Visitor): AsyncIterable<void>;
+}
+
+export interface SourceOptions {
+  readonly inputs: readonly Input[];
+  readonly options: LoadOptions;
+  /** Whether `-i` chose the format. */
+  readonly isFormatChosen: boolean;
+  /** The types in the topic's schemas, or null for a side without a schema. */
+  readonly types: Readonly<Record<"key" | "value", FieldType | null>>;
+  readonly onProgress: (input: Input) => void;
+}
+
+/** Finds a name as it is spelled, or else the only one that differs in case and separators. */
+export function findName(wanted: string, names: readonly string[]): string | undefined {
+  if (names.includes(wanted)) return wanted;
+  const plain = (name: string) =>
+    name
+      .normalize()
+      .replaceAll(/[\s_-]/g, "")
+      .toLowerCase();
+  const similar = names.filter((name) => plain(name) === plain(wanted));
+  return similar.length === 1 ? similar[0] : undefined;
+}
+
+/** Lists names for a message. */
+export function listed(names: readonly string[]): string {
+  return names.slice(0, 30).map(shown).join(", ") + (names.length > 30 ? ", ..." : "");
+}
+
+/**
+ * Returns the key for a field's JSON. Without a key schema, that is its text, as a producer of
+ * strings sends it. With one, it is the JSON that the schema encodes.
+ */
+export function keyOf(json: string, type: FieldType | null): string | null {
+  if (json === "null") return null;
+  const isString = json.startsWith('"');
+  if (type === null) return isString ? (JSON.parse(json) as string) : json;
+  if (type.fields !== undefined && !/^"?\{/.test(json)) {
+    const [only, ...others] = type.fields;
+    if (only !== undefined && others.length === 0)
+      return `{${JSON.stringify(only[0])}:${keyOf(json, only[1])}}`;
+    throw new UserError(
+      `the key schema has several fields, so the key must be a JSON object with ${listed([...type.fields.keys()])}`,
+    );
+  }
+  if (type.kinds.includes("text")) return isString ? json : JSON.stringify(json);
+  if (!isString) return json;
+  const text = JSON.parse(json) as string;
+  const isLiteral = type.fields !== undefined || /^(?:-?(?:0|[1-9]\d*)|true|false)$/.test(text);
+  return isLiteral ? text : json;
+}

@@ -1,0 +1,222 @@
+import { appendFileSync } from "node:fs";
+import { Readable } from "node:stream";
+import { gzipSync } from "node:zlib";
+import type { OutgoingRecord } from "@sordini/client";
+import * as fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { csvSource } from "../src/load/csv-source.ts";
+import { Input } from "../src/load/input.ts";
+import { jsonSource } from "../src/load/json-source.ts";
+import type { LoadOptions } from "../src/load/options.ts";
+import { fileOf } from "./support/load.ts";
+
+type Options = Partial<LoadOptions> & { readonly name?: string };
+
+function open(path: string): Promise<Input> {
+  return Input.open(path, () => Readable.from([]), new AbortController().signal);
+}
+
+async function read(contents: readonly (string | Uint8Array)[], given: Options = {}) {
+  const { name = "a.csv" } = given;
+  const inputs = await Promise.all(contents.map((content) => open(fileOf(name, content))));
+  const options = { ...given, input: name.includes("csv") ? "csv" : "json" } as const;
+  const source = await (options.input === "csv" ? csvSource : jsonSource)({
+    inputs,
+    options,
+    isFormatChosen: false,
+    types: { key: null, value: null },
+    onProgress: () => {},
+  });
+  const records: OutgoingRecord[] = [];
+  for (const input of inputs) await Array.fromAsync(source.read(input, (each) => records.push(each)));
+  return { records, notes: source.notes };
+}
+
+async function values(content: string | Uint8Array, options?: Options): Promise<unknown[]> {
+  return (await read([content], options)).records.map(({ value }) => value);
+}
+
+/** Returns the JSON that each cell of a column becomes. */
+async function column(cells: readonly string[], options?: Options): Promise<string[]> {
+  const rows = await values(`a;b\n${cells.map((cell) => `${cell};x\n`).join("")}`, options);
+  return rows.map((row) => (row as string).slice('{"a":'.length, -',"b":"x"}'.length));
+}
+
+async function times(cells: readonly string[], options?: Options): Promise<string[]> {
+  const content = `at;b\n${cells.map((cell) => `${cell};x\n`).join("")}`;
+  const { records } = await read([content], { ...options, timeField: "at" });
+  return records.map(({ timestampMs }) => new Date(timestampMs as number).toISOString());
+}
+
+describe("CSV", () => {
+  const clean = "city,fare,day\nZürich,12.50,2027-01-04\nOslo,1234.00,2027-01-13\n";
+
+  test.each<[string, string | Uint8Array]>([
+    ["commas", clean],
+    ["gzip", gzipSync(clean)],
+    ["UTF-16", Buffer.from(`\ufeff${clean}`, "utf16le")],
+    ["tabs and CRLF", clean.replaceAll(",", "\t").replaceAll("\n", "\r\n")],
+    ["mixed line ends, and none at the end", clean.replace("\n", "\r\n").trim()],
+    ["carriage returns", clean.replaceAll("\n", "\r")],
+    ["a declared separator", `sep=|\n${clean.replaceAll(",", "|")}`],
+    ["titles and empty rows", `Rides,,\nof January\n\n${clean},,\n\n`],
+    ["trailing separators", clean.replaceAll("\n", ",\n")],
+    ["spaces after commas", clean.replaceAll(",", ", ")],
+    ["German habits", "Fahrten, Januar\ncity;fare;day\nZürich;12,50;04.01.2027\nOslo;1.234,00;13.01.2027"],
+    ["American habits", 'city,fare,day\nZürich,12.50,1/4/2027\nOslo,"1,234.00",1/13/2027'],
+    ["month names", 'city,fare,day\nZürich,12.50,4-Jan-2027\nOslo,1234.00,"January 13, 2027"'],
+  ])("with %s gives the clean file's records", async (_, content) => {
+    expect(await values(content)).toEqual([
+      '{"city":"Zürich","fare":12.50,"day":"2027-01-04"}',
+      '{"city":"Oslo","fare":1234.00,"day":"2027-01-13"}',
+    ]);
+  });
+
+  test.each(["01234", "1e5", "+4930123", "9007199254740993", "0.12345678901234567891", "10.100.200.123", "N/A"])(
+    "%s keeps its column as text",
+    async (cell) => expect(await column(["7", cell])).toEqual(['"7"', `"${cell}"`]),
+  );
+
+  test("numbers keep their digits, and empty cells are null", async () => {
+    const numbers = ["3.00", "-0.5", "1e-05", "9007199254740991", "0.30000000000000004"];
+    expect(await column([...numbers, ""])).toEqual([...numbers, "null"]);
+    expect(await column(["TRUE", "false", ""])).toEqual(["true", "false", "null"]);
+  });
+
+  test("1.234 is settled by its column, another column or the option", async () => {
+    await expect(column(["1.234"])).rejects.toThrow(/line 2, column "a": "1.234" can mean 1.234 or 1234/);
+    expect(await column(["1.234", "0,5"])).toEqual(["1234", "0.5"]);
+    expect(await column(["1.234"], { decimalMark: "." })).toEqual(["1.234"]);
+    expect(await values("a;b\n1.234;2,5\n")).toEqual(['{"a":1234,"b":2.5}']);
+    expect(await values("a,b\n1.234,2\n")).toEqual(['{"a":1.234,"b":2}']);
+    await expect(values('a,b\n"1,234",2\n')).rejects.toThrow("--decimal-mark");
+  });
+
+  test("all files of a load get the same types, which are printed", async () => {
+    const { records, notes } = await read(["zip,n\n12345,1\n", "N,ZIP\n2,01234\n"]);
+    expect(records.map(({ value }) => value)).toEqual(['{"zip":"12345","n":1}', '{"n":2,"zip":"01234"}']);
+    expect(notes).toEqual(['columns: zip (text, because line 2 has "01234"), n (number)']);
+  });
+
+  test("reads one column, an index without a name, and any name", async () => {
+    expect(await values("name\nanna\nbob\n")).toEqual(['{"name":"anna"}', '{"name":"bob"}']);
+    expect(await values(",__proto__\n0,x\n")).toEqual(['{"column1":0,"__proto__":"x"}']);
+    expect(await values("")).toEqual([]);
+  });
+
+  test("a key has the text of its cell, however the column's name is spelled", async () => {
+    const { records } = await read(["Rider ID,x\n007,1\n12,2\n,3\n"], { keyField: "rider_id" });
+    expect(records.map(({ key }) => key)).toEqual(["007", "12", null]);
+  });
+
+  test.each([
+    ['a,b\n"1\n2",x\n3\n', "line 4 has 1 cell, but the header on line 1 has 2"],
+    ["a,b\nx,y\n1,5,2\n", 'line 3 has 3 cells, but the header on line 1 has 2. Quote cells that contain ","'],
+    ["a,b\n1,2,3\n4,5,6\n", "line 2 has 3 cells"],
+    ['a,b\n1,2\n"x,3\n', "line 3 has a quote that is never closed"],
+    ['a,b\n1,2\n"x"y",3\n', "line 3 has a quote inside a quoted cell"],
+    ["a,a\n1,2\n", 'line 1, column 2: the header has "a" twice'],
+    ["a,,c\n1,2,3\n", "line 2, column 2: the header on line 1 has no name"],
+    ["anna,12\nbob,13\n", "The first row must name the columns"],
+    ["a,b\n1,2\na,b\n", "line 3 repeats the header"],
+  ])("%j is refused", (content, message) => expect(values(content)).rejects.toThrow(message));
+
+  test("quoted cells survive the boundaries of chunks", async () => {
+    const cell = fc.stringMatching(/^x[a",\né]{0,40}x$/);
+    const rows = fc.sample(fc.record({ a: cell, b: cell }), { numRuns: 6_000, seed: 1 });
+    const quote = (text: string) => `"${text.replaceAll('"', '""')}"`;
+    const content = `a,b\r\n${rows.map(({ a, b }) => `${quote(a)},${quote(b)}\r\n`).join("")}`;
+    expect(await values(content)).toEqual(rows.map((row) => JSON.stringify(row)));
+    await expect(values(`${content}x`)).rejects.toThrow(`line ${content.split("\n").length} has`);
+  });
+});
+
+describe("times", () => {
+  test.each([
+    "2027-01-13T15:30:00Z",
+    "2027-01-13 16:30:00+01",
+    "2027-01-13 15:30:00.000000 UTC",
+    "2027/01/13 10:30",
+    "1/13/27 10:30 AM",
+    "13.01.2027 10:30:00",
+    "Wed, 13 Jan 2027 15:30:00 GMT",
+    "January 13th, 2027 at 10:30 am",
+    "1799854200",
+    "1799854200000",
+    "1799854200000000",
+  ])("%s is understood", async (cell) => {
+    expect(await times([cell], { timeZone: "America/New_York" })).toEqual(["2027-01-13T15:30:00.000Z"]);
+  });
+
+  test("the whole column settles the order of day and month", async () => {
+    await expect(times(["01/02/2027"])).rejects.toThrow("--date-order");
+    expect(await times(["01/02/2027"], { dateOrder: "mdy" })).toEqual(["2027-01-02T00:00:00.000Z"]);
+    expect((await times(["01/02/2027", "13/02/2027"]))[0]).toBe("2027-02-01T00:00:00.000Z");
+    await expect(times(["13/02/2027", "02/13/2027"])).rejects.toThrow(/line 3.*order dmy/);
+  });
+
+  test("a time of day needs a zone in which it occurred exactly once", async () => {
+    const zone = { timeZone: "America/New_York" };
+    await expect(times(["2026-03-08 01:30"])).rejects.toThrow("Add --time-zone");
+    await expect(times(["2026-03-08 02:30"], zone)).rejects.toThrow("does not exist");
+    await expect(times(["2026-11-01 01:30"], zone)).rejects.toThrow("-04:00 or -05:00");
+    await expect(times(["2026-11-01"], { timeZone: "EST" })).rejects.toThrow("is not a zone");
+    expect(await times(["2026-03-08 01:30", "2026-03-08 03:30"], zone)).toEqual([
+      "2026-03-08T06:30:00.000Z",
+      "2026-03-08T07:30:00.000Z",
+    ]);
+    expect(await times(["2026-03-08 05:30"], { timeZone: "+05:30" })).toEqual(["2026-03-08T00:00:00.000Z"]);
+  });
+
+  test.each(["2027-02-30", "2027-01-04 25:00Z", "46391", "202701041030", "27-01-04", ""])(
+    "%j is refused",
+    (cell) => expect(times([cell])).rejects.toThrow(/line 2, column "at": .* is not a valid date/),
+  );
+});
+
+describe("JSON", () => {
+  const name = "a.json";
+  const documents = ['{"id":9007199254740993,"s":"] \\" ,"}', '{"id":1.50,"s":[{}]}'];
+
+  test.each([
+    ["lines", `${documents.join("\r\n")}\r\n\r\n`],
+    ["an array", `[${documents.join(",")}]`],
+    ["an indented array", `[\n${documents.join(",\n").replaceAll('"s":', '\n  "s": ')}\n]\n`],
+  ])("%s keeps exact values and keys", async (_, content) => {
+    const { records } = await read([content], { name, keyField: "ID" });
+    expect(records.map(({ value }) => value)).toEqual(documents);
+    expect(records.map(({ key }) => key)).toEqual(["9007199254740993", "1.50"]);
+  });
+
+  test("any documents survive the boundaries of chunks", async () => {
+    const all = fc.sample(fc.record({ a: fc.jsonValue() }), { numRuns: 3_000, seed: 1 });
+    const texts = all.map((each) => JSON.stringify(each));
+    expect(await values(JSON.stringify(all, null, 2), { name })).toEqual(texts);
+    expect(await values(texts.join("\n"), { name })).toEqual(texts);
+  });
+
+  test("reads plain values, nested fields, and arrays in JSON Lines", async () => {
+    expect(await values('[1, "a,]", null]', { name })).toEqual(["1", '"a,]"', "null"]);
+    expect(await values("[1]\n2", { name: "a.ndjson" })).toEqual(["[1]", "2"]);
+    const { records } = await read(['{"a":{"id":"x","at":1799854200}}'], { name, keyField: "a.id", timeField: "a.at" });
+    expect(records).toMatchObject([{ key: "x", timestampMs: 1_799_854_200_000 }]);
+  });
+
+  test.each([
+    ['{"a":1}\n{"a":x}\n', "line 2, column 6: this is not JSON: expected a value"],
+    ['{"a":1\n{"a":2}\n', "(the document starts on line 1)"],
+    ['[{"a":1},\n{"a":2}', 'line 2 ends before the "]"'],
+    ['[{"a":1},]', "line 1, column 10"],
+    ["[1]\n[2]", "name the file *.jsonl"],
+    ['{"key":"k","value":"v","offset":1}', "Add -i jsonl"],
+  ])("%j is refused", (content, message) => expect(values(content, { name })).rejects.toThrow(message));
+});
+
+test("a truncated gzip file, and a file that changes, are refused", async () => {
+  await expect(values(gzipSync("a,b\n1,2\n").subarray(0, -4))).rejects.toThrow("truncated");
+  const path = fileOf("a.csv", "a,b\n");
+  const input = await open(path);
+  await Array.fromAsync(input.bytes());
+  appendFileSync(path, "1,2\n");
+  await expect(input.bytes().next()).rejects.toThrow("changed while it was read");
+});
