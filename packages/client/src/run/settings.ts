@@ -1,4 +1,9 @@
-import { backoffMsDefault, commitIntervalMsDefault, maxRecordsDefault } from "../limits.ts";
+import {
+  backoffMsDefault,
+  commitIntervalMsDefault,
+  maxDelayMsDefault,
+  maxRecordsDefault,
+} from "../limits.ts";
 import * as is from "../option-schemas.ts";
 import {
   checkNumbers,
@@ -28,6 +33,10 @@ export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "
   readonly backoffMsFirst: number;
   readonly backoffMsMax: number;
 }
+
+export type BatchSettings = Required<
+  Pick<BatchRunOptions, "minRecords" | "maxRecords" | "maxDelayMs">
+>;
 
 /** Validates the options of `run` and applies defaults. Throws INVALID_CONFIG. */
 export function runSettings(
@@ -67,12 +76,25 @@ export function runSettings(
 /** Validates the options of `runBatches` and applies defaults. Throws INVALID_CONFIG. */
 export function batchRunSettings(
   options: BatchRunOptions,
-): RunSettings & { readonly maxRecords: number } {
-  const known = ["maxRecords", "concurrency", "retry", "onError", "signal"];
+): RunSettings & { readonly batches: BatchSettings } {
+  const sizes = ["minRecords", "maxRecords", "maxDelayMs"];
+  const known = [...sizes, "concurrency", "retry", "onError", "signal"];
   checkOptionNames(options, { subject: "runBatches", known });
-  const { maxRecords = maxRecordsDefault, ...shared } = options;
-  checkNumbers({ maxRecords }, { maxRecords: 1 });
-  return { ...runSettings(shared), maxRecords };
+  const {
+    minRecords = 1,
+    maxRecords = Math.max(minRecords, maxRecordsDefault),
+    maxDelayMs = maxDelayMsDefault,
+    ...shared
+  } = options;
+  const batches = { minRecords, maxRecords, maxDelayMs };
+  checkNumbers(batches, { minRecords: 1, maxRecords: 1, maxDelayMs: 0 });
+  if (minRecords > maxRecords) {
+    throw invalid(`minRecords must not exceed maxRecords, got ${minRecords} and ${maxRecords}`);
+  }
+  if (options.maxDelayMs !== undefined && options.minRecords === undefined) {
+    throw invalid("maxDelayMs requires minRecords, the number of records that a batch waits for");
+  }
+  return { ...runSettings(shared), batches };
 }
 
 /** Validates the options that `run` has with a `transactionalId`. Throws INVALID_CONFIG. */

@@ -308,9 +308,9 @@ export interface Consumer extends AsyncDisposable {
   /**
    * Like `run`, but calls `handler` with many records of one partition, for example to write them
    * in one database transaction. A batch has the records that are already fetched, however they
-   * were produced, and never waits for more. It is finished or retried as a whole, before the
-   * partition's next one starts. There are no dead letters, because an error names no record, so it
-   * rejects with the error of a batch's last attempt.
+   * were produced, and waits for more only with `minRecords`. It is finished or retried as a whole,
+   * before the partition's next one starts. There are no dead letters, because an error names no
+   * record, so it rejects with the error of a batch's last attempt.
    *
    * @example await consumer.runBatches("orders", ({ records }) => insertAll(records));
    */

@@ -166,10 +166,23 @@ export interface RunOptions {
 /** Options for `consumer.runBatches()`. `onError` gets the offset of the batch's first record. */
 export interface BatchRunOptions extends Omit<RunOptions, "orderBy" | "deadLetter"> {
   /**
-   * The maximum number of records in a batch. Default: 500. A batch also ends when it reaches the
-   * consumer's `fetchBytes` divided by `concurrency`.
+   * The maximum number of records in a batch. Default: 500, or `minRecords` if that is more. A
+   * batch also ends when it reaches the consumer's `fetchBytes` divided by `concurrency`.
    */
   readonly maxRecords?: number;
+  /**
+   * How many records a partition's batch waits for, for at most `maxDelayMs`. Default: 1.
+   *
+   * A batch is delivered earlier if the waiting batches together fill `fetchBytes`, after a change
+   * of the partition's leader, and at the end with `stopAtEnd`. After a rebalance or `close`, the
+   * partition's next owner gets the waiting records, which are not committed.
+   */
+  readonly minRecords?: number;
+  /**
+   * How long a batch's first record waits for `minRecords`. It does not count towards
+   * `maxProcessingMs`. Default: 1 s.
+   */
+  readonly maxDelayMs?: number;
 }
 
 /**
