@@ -22,6 +22,8 @@ await using client = new Client({
 
 /** New records reuse the offsets after the backup's end, so a sink must not skip those. */
 async function correctOffsets(): Promise<void> {
+  const table = await db.query("SELECT WHERE to_regclass('consumer_offsets') IS NOT NULL");
+  if (table.rowCount === 0) return; // No sink has used this database yet.
   for (const { topic, partition, offset } of await client.admin().listOffsets(topics, "latest")) {
     await db.query(
       `UPDATE consumer_offsets
