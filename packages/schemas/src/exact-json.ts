@@ -58,6 +58,8 @@ export function sortKeys(value: Json): Json {
 }
 
 const whiteSpace = /[ \t\n\r]*/y;
+/** A string without escapes and control characters. */
+const plainString = /"[ !#-[\]-\uffff]*"/y;
 const literal = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 
 class JsonParser {
@@ -116,6 +118,8 @@ class JsonParser {
   }
 
   #string(): string {
+    const plain = this.#match(plainString);
+    if (plain !== "") return plain.slice(1, -1);
     const text = this.#text;
     let end = this.#position + 1;
     while (end < text.length && text[end] !== '"') end += text[end] === "\\" ? 2 : 1;
@@ -135,14 +139,15 @@ class JsonParser {
   }
 
   #peek(): string | undefined {
-    this.#match(whiteSpace);
+    if (this.#text.charCodeAt(this.#position) <= 0x20) this.#match(whiteSpace);
     return this.#text[this.#position];
   }
 
   #match(pattern: RegExp): string {
     pattern.lastIndex = this.#position;
-    const text = pattern.exec(this.#text)?.[0] ?? "";
-    this.#position += text.length;
+    if (!pattern.test(this.#text)) return "";
+    const text = this.#text.slice(this.#position, pattern.lastIndex);
+    this.#position = pattern.lastIndex;
     return text;
   }
 
