@@ -232,6 +232,20 @@ describeConsole("the Messages page", { settings }, (fixture) => {
     );
   });
 
+  test("exports from the first page on, and says when it reaches its limit", async () => {
+    await create(
+      "paged",
+      Array.from({ length: 80 }, (_, index) => flight(index)),
+    );
+    const page = await fixture.open("/ui/topics/paged");
+    await button(page, "Older").first().click();
+    await expect.poll(() => keys(page)).toHaveLength(30);
+    await button(page, "Export").click();
+    await field(page, "Record limit").fill("70");
+    await page.keyboard.press("Enter");
+    await page.getByText("Exported 70 records. The record limit was reached").waitFor();
+  });
+
   test("previews and redrives dead letters once", async () => {
     await create("mail", []);
     const letter = { value: "hello", headers: { "sordini.dead-letter.topic": "mail" } };

@@ -15,7 +15,7 @@ import {
 import { cli, fromFile } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
 import { download } from "./download.ts";
-import { openDialog, optionsOf, type PageInput } from "./url-state.ts";
+import { openDialog, optionsOf, originStart, type PageInput } from "./url-state.ts";
 
 type ExportInput = Input<"messages.export">;
 
@@ -36,7 +36,7 @@ export function ExportDialog({ request }: { request: PageInput }) {
     setError(null);
     setCount(0);
     try {
-      const input = { ...request, limit: Number(limit), rendering };
+      const input = { ...request, start: originStart(), limit: Number(limit), rendering };
       const { records, warning } = await collect(input, cancellation.signal, setCount);
       download(name, rendering === "csv" ? csvLines(records as CsvRow[]) : (records as string[]));
       toast(
@@ -67,8 +67,8 @@ export function ExportDialog({ request }: { request: PageInput }) {
       onClose={() => openDialog(null)}
     >
       <p>
-        The export starts where this page starts, and has the same partitions, search and filter.
-        The file lists the oldest record first.
+        The export starts where the first page starts, and has the same partitions, search and
+        filter. The file lists the oldest record first.
       </p>
       <FieldRow>
         <SegmentedField

@@ -93,6 +93,11 @@ export function currentStart(): Start {
     const cursor = urlParameter(at);
     if (cursor !== null) return { at, cursor };
   }
+  return originStart();
+}
+
+/** Returns where the first page starts. */
+export function originStart(): Start {
   const at = currentOrigin();
   if (at === "offset") return { at, offset: numberOf("offset") ?? 0 };
   return at === "time" ? { at, timestampMs: numberOf("time") ?? 0 } : { at };
