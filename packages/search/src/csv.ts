@@ -87,7 +87,9 @@ export class CsvTable {
 }
 
 function cellOfJson(json: string): string {
-  if (json.startsWith('"')) return cellOf(JSON.parse(json) as string);
+  if (json.startsWith('"')) {
+    return cellOf(json.includes("\\") ? (JSON.parse(json) as string) : json.slice(1, -1));
+  }
   if (json.startsWith("{") || json.startsWith("[")) return cellOf(json);
   return json === "null" ? "" : json;
 }

@@ -92,6 +92,9 @@ export class Filter {
   /** Returns whether a record matches, or else why the expression failed. It counts nothing. */
   evaluate(record: SearchedRecord): boolean | string {
     const variables = new Variables(record, this.#limitsSize);
+    // A filter may fail for most records, and their stack traces would take most of its time.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
     try {
       if (this.#unseen.length > 0) {
         this.#unseen = this.#unseen.filter((path) => !hasField(variables, path));
@@ -100,6 +103,8 @@ export class Filter {
       return typeof result === "boolean" ? result : "Its result is neither true nor false";
     } catch (error) {
       return summaryOf(error);
+    } finally {
+      Error.stackTraceLimit = stackTraceLimit;
     }
   }
 }
@@ -137,9 +142,14 @@ function parse(expression: string): ReturnType<Environment["parse"]> {
     throw new Error(`Its result must be true or false, but has the type ${type}`);
   } catch (error) {
     const summary = summaryOf(error);
-    const advice = summary === "Unexpected character: =" ? " Compare with == or !=." : "";
-    throw new Error(`The filter is invalid. ${summary}.${advice}`, { cause: error });
+    throw new Error(`The filter is invalid. ${summary}.${adviceFor(summary)}`, { cause: error });
   }
+}
+
+function adviceFor(summary: string): string {
+  if (summary === "Unexpected character: =") return " Compare with == or !=.";
+  if (!summary.startsWith("Unknown variable")) return "";
+  return " Write a field as value.NAME, and text in quotes.";
 }
 
 function* nodesOf(operand: unknown): Generator<ASTNode> {

@@ -13,7 +13,6 @@ import {
 } from "../arguments/parsers.ts";
 import { clusterCommand, connect } from "../command.ts";
 import type { Context } from "../context.ts";
-import { messageOf } from "../errors.ts";
 import { csvOutput } from "../find/csv-output.ts";
 import { findLast } from "../find/last-records.ts";
 import { type Output, printRecords } from "../find/print-records.ts";
@@ -160,7 +159,7 @@ async function filterOf(command: Command): Promise<Filter | null> {
   try {
     return new search.Filter(expression, { limitsSize: false });
   } catch (error) {
-    return command.error(`error: ${messageOf(error)}`);
+    return command.error(`error: ${(error as Error).message}`);
   }
 }
 

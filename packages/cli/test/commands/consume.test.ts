@@ -101,7 +101,11 @@ describe("sordini consume", () => {
     [["--from", "@2026-01-01", "--until", "@2026-01-01"], "--from must be before --until"],
     [["-o", "beginning"], "Expected text, jsonl or csv. Use --from"],
     [["-o", "csv", "-k", ":"], "option '-o csv' cannot be used with option '-k'"],
-    [["--filter", "value.a = 1"], "Compare with == or !="],
+    [
+      ["--filter", "value.a = 1"],
+      "sordini: The filter is invalid. Unexpected character: =. Compare",
+    ],
+    [["--filter", "fare > 40"], "Write a field as value.NAME"],
     [["-n", "0"], "Expected a whole number, 1 or more."],
     [["-p", "x"], "Expected a whole number, 0 or more."],
     [["-f", "%q"], "Unknown token %q. Valid tokens: %t topic"],
