@@ -28,7 +28,8 @@ async function read(contents: readonly (string | Uint8Array)[], given: Options =
     onProgress: () => {},
   });
   const records: OutgoingRecord[] = [];
-  for (const input of inputs) await Array.fromAsync(source.read(input, (each) => records.push(each)));
+  for (const input of inputs)
+    await Array.fromAsync(source.read(input, (each) => records.push(each)));
   return { records, notes: source.notes };
 }
 
@@ -62,7 +63,10 @@ describe("CSV", () => {
     ["titles and empty rows", `Rides,,\nof January\n\n${clean},,\n\n`],
     ["trailing separators", clean.replaceAll("\n", ",\n")],
     ["spaces after commas", clean.replaceAll(",", ", ")],
-    ["German habits", "Fahrten, Januar\ncity;fare;day\nZürich;12,50;04.01.2027\nOslo;1.234,00;13.01.2027"],
+    [
+      "German habits",
+      "Fahrten, Januar\ncity;fare;day\nZürich;12,50;04.01.2027\nOslo;1.234,00;13.01.2027",
+    ],
     ["American habits", 'city,fare,day\nZürich,12.50,1/4/2027\nOslo,"1,234.00",1/13/2027'],
     ["month names", 'city,fare,day\nZürich,12.50,4-Jan-2027\nOslo,1234.00,"January 13, 2027"'],
   ])("with %s gives the clean file's records", async (_, content) => {
@@ -72,19 +76,29 @@ describe("CSV", () => {
     ]);
   });
 
-  test.each(["01234", "1e5", "+4930123", "9007199254740993", "0.12345678901234567891", "10.100.200.123", "N/A"])(
-    "%s keeps its column as text",
-    async (cell) => expect(await column(["7", cell])).toEqual(['"7"', `"${cell}"`]),
+  test.each([
+    "01234",
+    "1e5",
+    "+4930123",
+    "9007199254740993",
+    "0.12345678901234567891",
+    "10.100.200.123",
+    "N/A",
+  ])("%s keeps its column as text", async (cell) =>
+    expect(await column(["7", cell])).toEqual(['"7"', `"${cell}"`]),
   );
 
   test("numbers keep their digits, and empty cells are null", async () => {
     const numbers = ["3.00", "-0.5", "1e-05", "9007199254740991", "0.30000000000000004"];
     expect(await column([...numbers, ""])).toEqual([...numbers, "null"]);
-    expect(await column(["TRUE", "false", ""])).toEqual(["true", "false", "null"]);
+    expect(await column(["(3.00)", "3.00-", "\u22123", "１２．５"])).toEqual(["-3.00", "-3.00", "-3", "12.5"]);
+expect(await column(["TRUE", "false", ""])).toEqual(["true", "false", "null"]);
   });
 
   test("1.234 is settled by its column, another column or the option", async () => {
-    await expect(column(["1.234"])).rejects.toThrow(/line 2, column "a": "1.234" can mean 1.234 or 1234/);
+    await expect(column(["1.234"])).rejects.toThrow(
+      /line 2, column "a": "1.234" can mean 1.234 or 1234/,
+    );
     expect(await column(["1.234", "0,5"])).toEqual(["1234", "0.5"]);
     expect(await column(["1.234"], { decimalMark: "." })).toEqual(["1.234"]);
     expect(await values("a;b\n1.234;2,5\n")).toEqual(['{"a":1234,"b":2.5}']);
@@ -94,7 +108,10 @@ describe("CSV", () => {
 
   test("all files of a load get the same types, which are printed", async () => {
     const { records, notes } = await read(["zip,n\n12345,1\n", "N,ZIP\n2,01234\n"]);
-    expect(records.map(({ value }) => value)).toEqual(['{"zip":"12345","n":1}', '{"n":2,"zip":"01234"}']);
+    expect(records.map(({ value }) => value)).toEqual([
+      '{"zip":"12345","n":1}',
+      '{"n":2,"zip":"01234"}',
+    ]);
     expect(notes).toEqual(['columns: zip (text, because line 2 has "01234"), n (number)']);
   });
 
@@ -111,7 +128,10 @@ describe("CSV", () => {
 
   test.each([
     ['a,b\n"1\n2",x\n3\n', "line 4 has 1 cell, but the header on line 1 has 2"],
-    ["a,b\nx,y\n1,5,2\n", 'line 3 has 3 cells, but the header on line 1 has 2. Quote cells that contain ","'],
+    [
+      "a,b\nx,y\n1,5,2\n",
+      'line 3 has 3 cells, but the header on line 1 has 2. Quote cells that contain ","',
+    ],
     ["a,b\n1,2,3\n4,5,6\n", "line 2 has 3 cells"],
     ['a,b\n1,2\n"x,3\n', "line 3 has a quote that is never closed"],
     ['a,b\n1,2\n"x"y",3\n', "line 3 has a quote inside a quoted cell"],
@@ -145,7 +165,9 @@ describe("times", () => {
     "1799854200000",
     "1799854200000000",
   ])("%s is understood", async (cell) => {
-    expect(await times([cell], { timeZone: "America/New_York" })).toEqual(["2027-01-13T15:30:00.000Z"]);
+    expect(await times([cell], { timeZone: "America/New_York" })).toEqual([
+      "2027-01-13T15:30:00.000Z",
+    ]);
   });
 
   test("the whole column settles the order of day and month", async () => {
@@ -165,7 +187,9 @@ describe("times", () => {
       "2026-03-08T06:30:00.000Z",
       "2026-03-08T07:30:00.000Z",
     ]);
-    expect(await times(["2026-03-08 05:30"], { timeZone: "+05:30" })).toEqual(["2026-03-08T00:00:00.000Z"]);
+    expect(await times(["2026-03-08 05:30"], { timeZone: "+05:30" })).toEqual([
+      "2026-03-08T00:00:00.000Z",
+    ]);
   });
 
   test.each(["2027-02-30", "2027-01-04 25:00Z", "46391", "202701041030", "27-01-04", ""])(
@@ -197,8 +221,13 @@ describe("JSON", () => {
 
   test("reads plain values, nested fields, and arrays in JSON Lines", async () => {
     expect(await values('[1, "a,]", null]', { name })).toEqual(["1", '"a,]"', "null"]);
-    expect(await values("[1]\n2", { name: "a.ndjson" })).toEqual(["[1]", "2"]);
-    const { records } = await read(['{"a":{"id":"x","at":1799854200}}'], { name, keyField: "a.id", timeField: "a.at" });
+    expect(await values("[\n1,\n2]", { name: "a.jsonl" })).toEqual(["1", "2"]);
+expect(await values("[1]\n2", { name: "a.ndjson" })).toEqual(["[1]", "2"]);
+    const { records } = await read(['{"a":{"id":"x","at":1799854200}}'], {
+      name,
+      keyField: "a.id",
+      timeField: "a.at",
+    });
     expect(records).toMatchObject([{ key: "x", timestampMs: 1_799_854_200_000 }]);
   });
 
@@ -209,7 +238,9 @@ describe("JSON", () => {
     ['[{"a":1},]', "line 1, column 10"],
     ["[1]\n[2]", "name the file *.jsonl"],
     ['{"key":"k","value":"v","offset":1}', "Add -i jsonl"],
-  ])("%j is refused", (content, message) => expect(values(content, { name })).rejects.toThrow(message));
+  ])("%j is refused", (content, message) =>
+    expect(values(content, { name })).rejects.toThrow(message),
+  );
 });
 
 test("a truncated gzip file, and a file that changes, are refused", async () => {

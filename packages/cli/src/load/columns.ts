@@ -15,6 +15,8 @@ export interface Conversion {
   toTimestampMs(cell: string): number;
 }
 
+const needsNoEscapes = /^[ !#-[\]-~]*$/;
+
 const timeKinds: readonly FieldKind[] = ["date", "timestamp", "local timestamp"];
 
 /** What the cells of the columns with one name have in common, in all files. */
@@ -77,7 +79,7 @@ export function conversionsOf(
   const orders = dated.flatMap(({ dates }) => [...dates.orders]);
   return new Map(
     columns.map((column) => {
-      const mark = options.decimalMark ?? (numeric.includes(column) ? markOf(column, marks) : ".");
+      const mark = numeric.includes(column) ? markOf(column, marks, options.decimalMark) : ".";
       const order = options.dateOrder ?? (dated.includes(column) ? orderOf(column, orders) : "dmy");
       return [column, conversionOf(column, { mark, order, zone })];
     }),
@@ -87,8 +89,9 @@ export function conversionsOf(
 function markOf(
   { name, numbers, isCommaSeparated }: Column,
   others: readonly DecimalMark[],
+  chosen: DecimalMark | undefined,
 ): DecimalMark {
-  const [own] = numbers.marks;
+  const [own = chosen] = numbers.marks;
   if (own !== undefined || numbers.ambiguous === null) return own ?? ".";
   const { input, line, text } = numbers.ambiguous;
   const hints = new Set(
@@ -122,6 +125,7 @@ function conversionOf(column: Column, spelling: Spelling): Conversion {
   if (type.isNullable) empty = "null";
   else if (kind === "text") empty = '""';
   let label: string = kind === "symbol" ? "text" : kind;
+  if (type.kinds.length === 0 && kind === "date" && dates.hasClock) label = "date and time";
   if (kind === "number" && spelling.mark === ",") label += " with decimal comma";
   if (kind === "text" && type.kinds.length === 0 && numbers.hasNumbers && numbers.misfit !== null) {
     label += `, because line ${numbers.misfit.line} has ${shown(numbers.misfit.text)}`;
@@ -145,14 +149,18 @@ function converterOf(column: Column, { mark, order, zone }: Spelling): (text: st
   switch (kind) {
     case "text":
     case "symbol":
-      return (text) => JSON.stringify(text);
+      return (text) => (needsNoEscapes.test(text) ? `"${text}"` : JSON.stringify(text));
     case "number":
       return (text) => {
-        if (/^(?:NaN|-?Infinity)$/.test(text)) return `"${text}"`;
-        return numberJson(text, mark) ?? refuse(text, `a number, such as 1234${mark}5`);
+        const json = numberJson(text, mark);
+        if (json !== null) return json;
+        return /^(?:NaN|-?Infinity)$/.test(text)
+          ? `"${text}"`
+          : refuse(text, `a number, such as 1234${mark}5`);
       };
     case "boolean":
       return (text) => {
+        if (text === "true" || text === "false") return text;
         if (/^(?:true|t|yes|y|1)$/i.test(text)) return "true";
         return /^(?:false|f|no|n|0)$/i.test(text) ? "false" : refuse(text, "true or false");
       };

@@ -11,7 +11,7 @@ export interface Document extends Cell {
   readonly column: number;
 }
 
-/** Yields the documents, which `parseDocument` validates. In JSON Lines, an array is a document. */
+/** Yields the documents, which `parseDocument` validates.  An array stands for its items. */
 export async function* documentGroups(input: Input): AsyncGenerator<readonly Document[], void> {
   const splitter = new Splitter(input);
   for await (const text of decodeTextStream(input.bytes(), input.name)) yield splitter.add(text);
@@ -55,7 +55,7 @@ type Expected = "anything" | "item or ]" | "item" | ", or ]" | "nothing" | "docu
 
 class Splitter {
   readonly #input: Input;
-  #expected: Expected;
+  #expected: Expected = "anything";
   #line = 1;
   /** The position at which the current line starts, relative to the current chunk. */
   #lineStart = 0;
@@ -67,11 +67,15 @@ class Splitter {
 
   constructor(input: Input) {
     this.#input = input;
-    this.#expected = /\.(jsonl|ndjson)(\.gz)?$/i.test(input.name) ? "document" : "anything";
+    
   }
 
   add(chunk: string): Document[] {
     const documents: Document[] = [];
+// In JSON Lines, an array is one document, unless it continues on the next line.
+if (this.#expected === "anything" && /\.(?:jsonl|ndjson)(?:\.gz)?$/i.test(this.#input.name)) {
+if (!/^\s*\[(?:.*[[{,])?[ \t]*\r?\n/.test(chunk)) this.#expected = "document";
+}
     for (let at = 0; at < chunk.length; ) {
       if (this.#open === null && this.#skips(chunk[at] as string, at)) {
         at++;

@@ -41,6 +41,8 @@ export async function load(context: Context, request: LoadRequest): Promise<void
     await interruptible(context, (stop) => run.checkAndSend(stop));
   } catch (error) {
     run.report({ isComplete: false });
+    // Records after a failed one must not be sent, because they would overtake it.
+    await request.producer.close({ timeoutMs: 0 });
     throw error;
   }
   run.report({ isComplete: true });
@@ -77,9 +79,17 @@ class Load {
       this.#inputs.push(files.use(await Input.open(path, () => this.#context.stdin, stop)));
     }
     const reading = { source: await this.#sourceOf(types, stop), encode };
-    const ends = await this.#check(reading);
+    const ends: number[] = [];
+    for (const { partition, offset } of await client.admin().listOffsets([topic], "latest")) {
+      ends[partition] = offset ?? 0;
+    }
+    const { compression } = options;
+    const target = { topic, partitionCount: ends.length, compression, nowMs: this.#context.now };
+    const rules = await TopicRules.of(client, target);
+    await this.#check(reading, rules);
     const output = options.verbose === true ? new ByteSink(this.#context.stdout) : null;
-    const sender = new ChunkSender({ client, producer, topic, output, stop }, ends, options.resume);
+    const destination = { client, producer, topic, isCompacted: rules.isCompacted, output, stop };
+    const sender = new ChunkSender(destination, ends, options.resume);
     this.#sender = sender;
     // An interrupted load finishes its chunk if it can, so that nothing is left in doubt.
     const giveUp = () => void producer.close({ timeoutMs: 0 });
@@ -118,16 +128,10 @@ class Load {
     return lineSource(lineParser(options, { client, signal, isFormatChosen }));
   }
 
-  /** Encodes and checks every record, and resolves to the end offset of each partition. */
-  async #check({ source, encode }: Reading): Promise<number[]> {
-    const { client, topic, options } = this.#request;
-    const ends: number[] = [];
-    for (const { partition, offset } of await client.admin().listOffsets([topic], "latest")) {
-      ends[partition] = offset ?? 0;
-    }
-    const { compression, keyField, resume } = options;
-    const target = { topic, partitionCount: ends.length, compression, nowMs: this.#context.now };
-    const rules = await TopicRules.of(client, target);
+  /** Encodes and checks every record that is to be sent. */
+  async #check({ source, encode }: Reading, rules: TopicRules): Promise<void> {
+    const { client, options } = this.#request;
+    const { keyField, resume } = options;
     this.#print(source.notes);
     let count = 0;
     let keyless = 0;
@@ -154,7 +158,6 @@ class Load {
       );
     }
     this.#print(warnings.map((warning) => `warning: ${warning}`));
-    return ends;
   }
 
   #print(lines: readonly string[]): void {

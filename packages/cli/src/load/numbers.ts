@@ -4,6 +4,7 @@ import type { Cell } from "./input.ts";
 export type DecimalMark = "." | ",";
 
 const smallInteger = /^(?:0|-?[1-9]\d{0,14})$/;
+const plainDecimal = /^-?(?:0|[1-9]\d{0,6})\.(?:\d\d?|\d{4,8})$/;
 const jsonNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/;
 
 const spellings: Readonly<Record<DecimalMark, RegExp>> = {
@@ -25,12 +26,17 @@ export class NumberSurvey {
   hasNumbers = false;
 
   observe(cell: Cell): void {
-    const { text } = cell;
-    if (smallInteger.test(text)) {
+    if (smallInteger.test(cell.text)) {
       this.hasNumbers = true;
       return;
     }
-    const hasPoint = spellings["."].test(text);
+    if (plainDecimal.test(cell.text)) {
+      this.marks.add(".");
+      this.hasNumbers = true;
+      return;
+    }
+    const text = withPlainSigns(cell.text);
+const hasPoint = spellings["."].test(text);
     const hasComma = spellings[","].test(text);
     if (hasPoint !== hasComma) this.marks.add(hasPoint ? "." : ",");
     else if (hasPoint && /[.,]/.test(text)) this.ambiguous ??= cell;
@@ -42,10 +48,19 @@ export class NumberSurvey {
 /** Returns the number in JSON's spelling, or null if the text is not a number. */
 export function numberJson(text: string, mark: DecimalMark): string | null {
   if ((mark === "." ? jsonNumber : smallInteger).test(text)) return text;
-  const [, sign, whole, fraction, exponent = ""] = spellings[mark].exec(text) ?? [];
+  const [, sign, whole, fraction, exponent = ""] = spellings[mark].exec(withPlainSigns(text)) ?? [];
   if (whole === undefined) return null;
   const digits = whole.replaceAll(/\D/g, "").replace(/^0+/, "") || "0";
   return `${sign === "-" ? "-" : ""}${digits}${fraction ? `.${fraction}` : ""}${exponent}`;
+}
+
+/** Replaces full-width digits, typeset minus signs, and the accountants' (3.00) and 3.00-. */
+function withPlainSigns(text: string): string {
+  if (/^-?[\d.,]+$/.test(text)) return text;
+  return text
+    .replaceAll(/[\uff0c-\uff19]/g, (character) => character.normalize("NFKC"))
+    .replace(/^\u2212/, "-")
+    .replace(/^\((\d+[.,][\d.,]+)\)$|^(\d+[.,][\d.,]+)-$/, "-$1$2");
 }
 
 /** Most readers of JSON use doubles, which would round a long id or a long decimal. */

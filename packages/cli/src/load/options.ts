@@ -1,5 +1,5 @@
 // The options with which `produce` loads files. The code that reads files loads on first use.
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { printable } from "../output/printable.ts";
 import { shellWord } from "../output/shell-word.ts";
@@ -54,14 +54,13 @@ export function inputFormatOf(
   paths: readonly string[],
 ): InputFormat {
   for (const path of paths.filter((each) => each !== "-")) {
-    const status = statSync(path, { throwIfNoEntry: false });
     const word = printable(shellWord(path));
-    if (status === undefined) {
+    if (!existsSync(path)) {
       command.error(
         `error: there is no file ${word}. To send text, pipe it: echo ${word} | sordini produce ${topic}`,
       );
     }
-    if (status.isDirectory())
+    if (statSync(path).isDirectory())
       command.error(`error: ${word} is a directory. Name its files, as in ${word}/*.csv`);
   }
   const { input } = command.opts<Partial<LineFormat>>();

@@ -3,7 +3,7 @@
 // since that chunk started, and leaves out the records that it finds there.
 import { hash } from "node:crypto";
 import type { Bytes, ClientApi, OutgoingRecord, Producer } from "@sordini/client";
-import { messageOf, UserError } from "../errors.ts";
+import { Exit, messageOf, UserError } from "../errors.ts";
 import type { ByteSink } from "../output/byte-sink.ts";
 import type { ResumePoint } from "./options.ts";
 import { lengthOf } from "./topic-rules.ts";
@@ -15,6 +15,7 @@ export interface Destination {
   readonly client: ClientApi;
   readonly producer: Producer;
   readonly topic: string;
+  readonly isCompacted: boolean;
   /** Receives the partition and offset of each record, or is null. */
   readonly output: ByteSink | null;
   readonly stop: AbortSignal;
@@ -28,6 +29,7 @@ export class ChunkSender {
   readonly #destination: Destination;
   /** The end of each partition before the current chunk. */
   #offsets: readonly number[];
+  #output: ByteSink | null;
   #stored: number;
   #isInDoubt: boolean;
   #toSkip: number;
@@ -38,6 +40,7 @@ export class ChunkSender {
   /** `ends` has the end offset of each partition. */
   constructor(destination: Destination, ends: readonly number[], resume: ResumePoint | undefined) {
     this.#destination = destination;
+    this.#output = destination.output;
     const earlier = resume?.offsets ?? null;
     // A partition that was added since then is searched from its start.
     this.#offsets = ends.map((end, partition) =>
@@ -63,7 +66,7 @@ export class ChunkSender {
   /** Sends the chunks that are full, or all records if `isLast` is set. */
   async send({ isLast }: { readonly isLast: boolean }): Promise<void> {
     if (isLast && this.#open.length > 0) this.#close();
-    const { producer, topic, output, stop } = this.#destination;
+    const { producer, topic, stop } = this.#destination;
     for (const chunk of this.#chunks.splice(0)) {
       stop.throwIfAborted();
       // The offsets advance only with the chunk, because a second failure needs the same search.
@@ -73,14 +76,18 @@ export class ChunkSender {
       const positions = await producer.sendMany(topic, records);
       for (const { partition, offset } of positions) {
         ends[partition] = Math.max(ends[partition] ?? 0, offset + 1);
-        output?.text(`${partition} ${offset}\n`);
+        this.#output?.text(`${partition} ${offset}\n`);
       }
       this.#offsets = Array.from(ends, (end) => end ?? 0);
       this.#isInDoubt = false;
       this.#stored += chunk.length;
       this.sent += records.length;
       for (const { value } of records) this.sentBytes += Buffer.byteLength(value ?? "");
-      await output?.flush();
+      await this.#output?.flush().catch((error: unknown) => {
+        // If the reader closed the pipe, as `head` does, the load continues without printing.
+        if (!(error instanceof Exit)) throw error;
+        this.#output = null;
+      });
     }
   }
 
@@ -95,7 +102,7 @@ export class ChunkSender {
     chunk: readonly OutgoingRecord[],
     ends: number[],
   ): Promise<OutgoingRecord[]> {
-    const { client, topic, stop } = this.#destination;
+    const { client, topic, isCompacted, stop } = this.#destination;
     // Equal records are counted, because a file may have the same row several times.
     const missing = Map.groupBy(chunk.keys(), (index) =>
       identityOf(chunk[index] as OutgoingRecord),
@@ -119,7 +126,14 @@ export class ChunkSender {
       );
     }
     stop.throwIfAborted();
-    return chunk.filter((_, index) => !found.has(index));
+    // Compaction may have removed a record, which must not come back after its key's later value.
+    const keys = chunk.map(({ key }) => identityOf({ key, value: null }));
+    const lastFound = new Map(
+      keys.flatMap((key, index) => (isCompacted && found.has(index) ? [[key, index]] : [])),
+    );
+    return chunk.filter(
+      (_, index) => !found.has(index) && index > (lastFound.get(keys[index] as string) ?? -1),
+    );
   }
 }
 

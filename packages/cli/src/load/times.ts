@@ -39,8 +39,12 @@ export class DateColumn {
   ambiguous: Cell | null = null;
   /** Whether a cell is not a date. */
   hasMisfit = false;
+  /** Whether a cell has a time of day. */
+  hasClock = false;
   readonly #isDeclared: boolean;
   readonly #days = new Map<string, Readings>();
+  /** The time field is read twice for each row: for the value, and for the timestamp. */
+  #last: { readonly text: string; readonly time: Time } | null = null;
 
   /** Only a column that is declared to have times may have Unix times and two-digit years. */
   constructor({ isDeclared }: { readonly isDeclared: boolean }) {
@@ -50,6 +54,7 @@ export class DateColumn {
   observe(cell: Cell): void {
     const parts = this.#split(cell.text);
     const { dmy = null, mdy = null } = parts === null ? {} : this.#readings(parts.date);
+    if (parts?.clock) this.hasClock = true;
     if (dmy === null && mdy === null) this.hasMisfit = true;
     else if (dmy === null || mdy === null) this.orders.add(dmy === null ? "mdy" : "dmy");
     else if (dmy !== mdy) this.ambiguous ??= cell;
@@ -57,6 +62,11 @@ export class DateColumn {
 
   /** Throws a UserError if the text is not a date. */
   read(text: string, order: DateOrder): Time {
+    if (this.#last?.text !== text) this.#last = { text, time: this.#read(text, order) };
+    return this.#last.time;
+  }
+
+  #read(text: string, order: DateOrder): Time {
     const parts = this.#split(text);
     const readings = parts && this.#readings(parts.date);
     const date = readings?.[order];

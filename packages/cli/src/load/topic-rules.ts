@@ -18,13 +18,14 @@ interface Target {
 
 /** Finds the records that a topic would refuse, before any record is sent. */
 export class TopicRules {
+  readonly isCompacted: boolean;
   readonly #target: Target;
   /** It is empty if the user may not read the topic's settings. */
   readonly #settings: ReadonlyMap<string, string | null>;
   readonly #bytesMax: number;
   readonly #aheadMsMax: number;
   readonly #behindMsMax: number;
-  readonly #isCompacted: boolean;
+
   #oldestMs = Infinity;
 
   private constructor(target: Target, settings: ReadonlyMap<string, string | null>) {
@@ -34,7 +35,7 @@ export class TopicRules {
     this.#bytesMax = limit("max.message.bytes");
     this.#aheadMsMax = limit("message.timestamp.after.max.ms");
     this.#behindMsMax = limit("message.timestamp.before.max.ms");
-    this.#isCompacted = settings.get("cleanup.policy")?.includes("compact") === true;
+    this.isCompacted = settings.get("cleanup.policy")?.includes("compact") === true;
   }
 
   static async of(client: ClientApi, target: Target): Promise<TopicRules> {
@@ -53,7 +54,7 @@ export class TopicRules {
   check(record: OutgoingRecord): void {
     const { key, partition, timestampMs } = record;
     const { partitionCount, compression } = this.#target;
-    if (this.#isCompacted && (key ?? null) === null) {
+    if (this.isCompacted && (key ?? null) === null) {
       throw new UserError("has no key, which a compacted topic needs (see --key-field and -k)");
     }
     if (partition !== undefined && partition >= partitionCount) {

@@ -1,3 +1,4 @@
+import { gzipSync } from "node:zlib";
 import { SordiniError } from "@sordini/client";
 import { describe, expect, test } from "vitest";
 import { Recorder, runIn } from "../support/console.ts";
@@ -5,7 +6,7 @@ import { FakeClient, FakeProducer } from "../support/fake-client.ts";
 
 /** Runs `sordini produce` with this input. */
 async function produce(
-  stdin: Iterable<string>,
+  stdin: Iterable<string | Uint8Array>,
   { options = [], producer = new FakeProducer() }: Partial<ProduceCase>,
 ) {
   const client = new FakeClient({ producer });
@@ -40,6 +41,29 @@ describe("sordini produce", () => {
     expect(stderr).toContain('cannot look up "flights-value"');
     await runIn({ client, stdin: ["b"] }, ["produce", "flights", "--value-schema", "none"]);
     expect(producer.sent.map(({ value }) => value)).toEqual(["b"]);
+  });
+
+  test("removes a leading byte order mark and carriage returns, and keeps other bytes", async () => {
+    const { sent } = await produce(["\ufeffa:1\r\nb:\r\n\ufeffc:\r\r\n"], {
+      options: ["-k", ":", "-Z"],
+    });
+    expect(sent.map(({ key }) => key)).toEqual(["a", "b", expect.stringMatching(/c$/)]);
+    expect(sent.map(({ value }) => value)).toEqual(["1", null, "\r"]);
+  });
+
+  test.each([
+    [gzipSync("a\n"), "gunzip"],
+    [Buffer.from("\ufeffa\n", "utf16le"), "UTF-16"],
+    ['{\n  "a": 1\n}\n', "-i json"],
+  ])("refuses input that is not lines, and names the remedy", async (stdin, advice) => {
+    const { sent, stderr, exitCode } = await produce([stdin], {});
+    expect([sent, exitCode, stderr]).toEqual([[], 1, expect.stringContaining(advice)]);
+  });
+
+  test("sends any line with -i text, and skips blank lines with -i jsonl", async () => {
+    expect((await produce(["{\n}\n"], { options: ["-i", "text"] })).sent).toHaveLength(2);
+    const { sent, exitCode } = await produce(['{"value":"a"}\n\n'], { options: ["-i", "jsonl"] });
+    expect([sent.length, exitCode]).toEqual([1, 0]);
   });
 
   test("splits the key at the first separator", async () => {
