@@ -147,6 +147,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Object storage": "design/object-storage",
       "Backup and restore": "design/backup",
       Mirroring: "design/mirroring",
+      "Loading files": "design/loading",
       Exports: "design/export",
     },
     Evidence: {

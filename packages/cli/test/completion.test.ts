@@ -37,7 +37,7 @@ test.each([
   ["consume --topic ", ["flights", "orders"]],
   ["consume orders -n 1 f", ["flights"]],
   ["consume _", ["_schemas"]],
-  ["produce orders ", []],
+  ["consume --key ", []],
   ["partition move o", ["orders"]],
   ["consume t -g ", ["billing"]],
   ["group reset ", ["billing"]],

@@ -91,8 +91,13 @@ describe("CSV", () => {
   test("numbers keep their digits, and empty cells are null", async () => {
     const numbers = ["3.00", "-0.5", "1e-05", "9007199254740991", "0.30000000000000004"];
     expect(await column([...numbers, ""])).toEqual([...numbers, "null"]);
-    expect(await column(["(3.00)", "3.00-", "\u22123", "１２．５"])).toEqual(["-3.00", "-3.00", "-3", "12.5"]);
-expect(await column(["TRUE", "false", ""])).toEqual(["true", "false", "null"]);
+    expect(await column(["(3.00)", "3.00-", "\u22123", "１２．５"])).toEqual([
+      "-3.00",
+      "-3.00",
+      "-3",
+      "12.5",
+    ]);
+    expect(await column(["TRUE", "false", ""])).toEqual(["true", "false", "null"]);
   });
 
   test("1.234 is settled by its column, another column or the option", async () => {
@@ -222,7 +227,7 @@ describe("JSON", () => {
   test("reads plain values, nested fields, and arrays in JSON Lines", async () => {
     expect(await values('[1, "a,]", null]', { name })).toEqual(["1", '"a,]"', "null"]);
     expect(await values("[\n1,\n2]", { name: "a.jsonl" })).toEqual(["1", "2"]);
-expect(await values("[1]\n2", { name: "a.ndjson" })).toEqual(["[1]", "2"]);
+    expect(await values("[1]\n2", { name: "a.ndjson" })).toEqual(["[1]", "2"]);
     const { records } = await read(['{"a":{"id":"x","at":1799854200}}'], {
       name,
       keyField: "a.id",

@@ -123,7 +123,11 @@ describe("the topic's schema", () => {
     expect((await load(topic)).stderr).toContain(
       "columns: id (number), zipCode (text), fare (number with decimal comma), at (timestamp)",
     );
-    expect(await printed(topic, "-f", "%k %s\\n")).toMatchInlineSnapshot();
+    expect(await printed(topic, "-f", "%k %s\\n")).toMatchInlineSnapshot(`
+      "9007199254740993 {"id":9007199254740993,"zipCode":"12345","fare":1234.50,"at":"2020-01-13T10:00:00.000Z","paid":true,"tags":["a"]}
+      7 {"id":7,"zipCode":null,"fare":0.10,"at":"2020-01-13T10:00:00.000Z","paid":false,"tags":[]}
+      "
+    `);
   });
 
   test("in JSON Schema gives them", async () => {

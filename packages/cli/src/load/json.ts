@@ -67,15 +67,14 @@ class Splitter {
 
   constructor(input: Input) {
     this.#input = input;
-    
   }
 
   add(chunk: string): Document[] {
     const documents: Document[] = [];
-// In JSON Lines, an array is one document, unless it continues on the next line.
-if (this.#expected === "anything" && /\.(?:jsonl|ndjson)(?:\.gz)?$/i.test(this.#input.name)) {
-if (!/^\s*\[(?:.*[[{,])?[ \t]*\r?\n/.test(chunk)) this.#expected = "document";
-}
+    // In JSON Lines, an array is one document, unless it continues on the next line.
+    if (this.#expected === "anything" && /\.(?:jsonl|ndjson)(?:\.gz)?$/i.test(this.#input.name)) {
+      if (!/^\s*\[(?:.*[[{,])?[ \t]*\r?\n/.test(chunk)) this.#expected = "document";
+    }
     for (let at = 0; at < chunk.length; ) {
       if (this.#open === null && this.#skips(chunk[at] as string, at)) {
         at++;

@@ -36,7 +36,7 @@ export class NumberSurvey {
       return;
     }
     const text = withPlainSigns(cell.text);
-const hasPoint = spellings["."].test(text);
+    const hasPoint = spellings["."].test(text);
     const hasComma = spellings[","].test(text);
     if (hasPoint !== hasComma) this.marks.add(hasPoint ? "." : ",");
     else if (hasPoint && /[.,]/.test(text)) this.ambiguous ??= cell;

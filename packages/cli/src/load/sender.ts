@@ -116,7 +116,15 @@ export class ChunkSender {
     const sources = this.#offsets.map((from, partition) => ({ topic, partition, from }));
     try {
       for await (const record of consumer.subscribe(sources, { signal: stop })) {
-        found.add(missing.get(identityOf(record))?.shift());
+        const equal = missing.get(identityOf(record)) ?? [];
+        const closest = equal.findIndex((index) => {
+          const { partition = record.partition, timestampMs = record.timestampMs } = chunk[
+            index
+          ] as OutgoingRecord;
+          return partition === record.partition && timestampMs === record.timestampMs;
+        });
+        // The broker may have replaced the timestamp.
+        found.add(equal.splice(Math.max(0, closest), 1)[0]);
         ends[record.partition] = record.offset + 1;
       }
     } catch (error) {

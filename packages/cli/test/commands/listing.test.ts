@@ -333,7 +333,7 @@ describe("errors", () => {
     [["help", "topic", "make"], "sordini: unknown command 'topic make'"],
     [["topic", "create"], "sordini: missing required argument 'topics' (see --help)\n"],
     [["topic", "list", "--all"], "sordini: unknown option '--all' (see --help)\n"],
-    [["produce", "a", "b"], "sordini: records are read from stdin"],
+    [["produce", "a", "b"], "sordini: there is no file b. To send text, pipe it: echo b | sordini"],
     [["offsets", "a", "b"], "sordini: too many arguments for 'offsets'."],
     [["server"], "sordini: required option '--config <file>' not specified (see --help)\n"],
     [["dev", "--brokers", "0"], "sordini: option '--brokers <count>' argument '0' is invalid."],

@@ -44,11 +44,9 @@ describe("sordini produce", () => {
   });
 
   test("removes a leading byte order mark and carriage returns, and keeps other bytes", async () => {
-    const { sent } = await produce(["\ufeffa:1\r\nb:\r\n\ufeffc:\r\r\n"], {
-      options: ["-k", ":", "-Z"],
-    });
+    const { sent } = await produce(["\ufeffa:1\r\nb:\r\n\ufeffc:\r\r\n"], { options: ["-k", ":"] });
     expect(sent.map(({ key }) => key)).toEqual(["a", "b", expect.stringMatching(/c$/)]);
-    expect(sent.map(({ value }) => value)).toEqual(["1", null, "\r"]);
+    expect(sent.map(({ value }) => value)).toEqual(["1", "", "\r"]);
   });
 
   test.each([
