@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { basename, extname, join } from "node:path";
 import { root } from "./pages.ts";
 
-const modules = ["database", "outbox", "relay", "balances", "after-restore"];
+const modules = ["database", "outbox", "relay", "balances", "sink", "after-restore"];
 const paths = ["schema.sql", ...modules.map((name) => `src/${name}.ts`)];
 
 /** Returns the text of docs/integrations/postgres-files.md. */

@@ -4,7 +4,7 @@ import { type GroupFixture, type Order, orders, ordersPartition, withCluster } f
 
 const hourMs = 3_600_000;
 
-/** Starts a member, and waits until it has partitions. It notes each batch as "partition:offsets". */
+/** Starts a member, and waits for its partitions. Batches are noted as "partition:offsets". */
 async function start(fixture: GroupFixture, options: BatchRunOptions, own: ConsumerOptions = {}) {
   const service = fixture.service(own);
   const batches: string[] = [];

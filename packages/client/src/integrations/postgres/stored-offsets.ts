@@ -80,7 +80,8 @@ export class StoredOffsets<Db extends PostgresConnection> {
       ]);
       // With the lock, an old and a new owner cannot both read the same offset.
       const { rows } = await db.query(
-        `SELECT *, txid_current()::text AS txid FROM consumer_offsets WHERE ${isThisRow} FOR UPDATE`,
+        `SELECT *, txid_current()::text AS txid FROM consumer_offsets
+         WHERE ${isThisRow} FOR UPDATE`,
         key,
       );
       const [row] = rows as (Row & { readonly txid: string })[];
@@ -156,7 +157,8 @@ export class StoredOffsets<Db extends PostgresConnection> {
       });
     } catch (cause) {
       if (!permanentSqlState.test(sqlStateOf(cause))) throw cause;
-      const message = `Cannot read or create the table consumer_offsets: ${(cause as Error).message}`;
+      const { message: reason } = cause as Error;
+      const message = `Cannot read or create the table consumer_offsets: ${reason}`;
       throw new NonRetriableError(message, { cause });
     }
   }
