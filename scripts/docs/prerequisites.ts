@@ -2,7 +2,11 @@
 
 import { spawnSync } from "node:child_process";
 import { delimiter, join } from "node:path";
-import { installPostgres, installPythonProgram, installRclone } from "@sordini/compat/installers";
+import {
+  installCondaProgram,
+  installPostgres,
+  installPythonProgram,
+} from "@sordini/compat/installers";
 import { installKafkaScripts } from "@sordini/compat/kafka-scripts";
 
 /** What an installed prerequisite adds to the environment of a page's shell. */
@@ -44,13 +48,19 @@ export const prerequisites: Readonly<Record<string, Prerequisite>> = {
     probe: 'test -x "$(pg_config --bindir)/initdb"',
     install: async () => ({ path: await installPostgres() }),
   },
-  rclone: {
-    probe: "command -v micromamba",
-    install: async () => ({ path: [await installRclone("1.73.3")] }),
-  },
+  rclone: fromCondaForge("rclone=1.73.3"), // Debian 12's version cannot serve S3.
+  minio: fromCondaForge("minio-server"),
+  duckdb: fromCondaForge("duckdb-cli"),
   spark: pythonWithJava({ name: "pyspark", version: "4.3.0" }),
   flink: pythonWithJava({ name: "apache-flink", version: "2.3.0" }),
 };
+
+function fromCondaForge(requirement: string): Prerequisite {
+  return {
+    probe: "command -v micromamba",
+    install: async () => ({ path: [await installCondaProgram(requirement)] }),
+  };
+}
 
 /**
  * Activates a cached virtual environment that has a large package, so that the page's own

@@ -51,6 +51,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Replay a range of time": "streams/replay",
     },
     Files: {
+      "From CSV to Parquet and S3": "integrations/s3",
       "Load files": "files/load",
       "Find records": "files/find",
       "Export a topic": "files/export",
@@ -64,7 +65,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
     Integrations: {
       Overview: "integrations/index",
       Debezium: "integrations/debezium",
-      "Files and S3": "integrations/s3",
+      "Kafka Connect and Iceberg": "integrations/kafka-connect",
       Spark: "integrations/spark",
       Flink: "integrations/flink",
       FastAPI: "integrations/fastapi",

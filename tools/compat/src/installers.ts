@@ -15,12 +15,12 @@ export async function installPythonProgram(program: {
   return dirname(await installPythonPackage({ ...program, requirements }));
 }
 
-/** Installs rclone from conda-forge, because Debian 12's version cannot serve S3. */
-export async function installRclone(version: string): Promise<string> {
-  const prefix = join(installDirectory("conda"), `rclone-${version}`);
-  if (!existsSync(join(prefix, "bin", "rclone"))) {
+/** Installs a package from conda-forge, such as `rclone=1.73.3`, in its own environment. */
+export async function installCondaProgram(requirement: string): Promise<string> {
+  const prefix = join(installDirectory("conda"), requirement.replace("=", "-"));
+  if (!existsSync(join(prefix, "bin"))) {
     const options = ["--yes", "--prefix", prefix, "--channel", "conda-forge"];
-    await run("micromamba", ["create", ...options, `rclone=${version}`]);
+    await run("micromamba", ["create", ...options, requirement]);
   }
   return join(prefix, "bin");
 }
