@@ -14,6 +14,7 @@ export type Shape =
 
 export type ScalarKind =
   | "boolean"
+  | "int"
   | "long"
   | "double"
   | "string"

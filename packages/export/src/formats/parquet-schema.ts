@@ -6,6 +6,7 @@ type Leaf = Omit<SchemaElement, "name">;
 
 const scalars: Readonly<Record<ScalarKind, Leaf>> = {
   boolean: { type: "BOOLEAN" },
+  int: { type: "INT32" },
   long: { type: "INT64" },
   double: { type: "DOUBLE" },
   string: { type: "BYTE_ARRAY", converted_type: "UTF8", logical_type: { type: "STRING" } },

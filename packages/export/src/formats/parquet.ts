@@ -34,7 +34,9 @@ class ParquetEncoder implements FileEncoder {
   readonly #maker: RowMaker;
   readonly #output = new ByteWriter();
   #file: StartedFile | null = null;
-  #rows: unknown[][] = [];
+  /** The values of the next row group, by the indexes of their columns. */
+  #values: unknown[][] = [];
+  #rowCount = 0;
   #rowsBytes = 0;
 
   constructor(maker: RowMaker) {
@@ -47,7 +49,7 @@ class ParquetEncoder implements FileEncoder {
       const made = this.#maker.rowOf(record);
       const row = made instanceof Promise ? await made : made;
       if (this.#file !== null && row.serial > this.#file.serial) break;
-      this.#rows.push(row.cells);
+      this.#append(row.cells);
       this.#rowsBytes += row.bytes;
       if (this.#rowsBytes >= rowGroupBytes) this.#writeRowGroup();
       count++;
@@ -72,15 +74,32 @@ class ParquetEncoder implements FileEncoder {
     return this.take();
   }
 
+  /** A column's array ends with its last value, so that unused columns cost nothing here. */
+  #append(cells: readonly unknown[]): void {
+    const position = this.#rowCount++;
+    for (let index = 0; index < cells.length; index++) {
+      const cell = cells[index];
+      if (cell === null || cell === undefined) continue;
+      const values = (this.#values[index] ??= []);
+      while (values.length < position) values.push(null);
+      values.push(cell);
+    }
+  }
+
   #writeRowGroup(): StartedFile {
     this.#file ??= this.#start();
     const { writer, columns } = this.#file;
-    const rows = this.#rows;
-    const columnData = columns.map((column) => sourceOf(column, rows));
-    this.#rows = [];
+    const rowGroupSize = this.#rowCount;
+    const nulls = Array.from({ length: rowGroupSize }, () => null);
+    const columnData = columns.map((column) => {
+      const values = this.#values[column.index] ?? [];
+      return sourceOf(column, values.concat(nulls.slice(values.length)));
+    });
+    this.#values = [];
+    this.#rowCount = 0;
     this.#rowsBytes = 0;
     // It returns a promise only if its output does.
-    void writer.write({ columnData, rowGroupSize: rows.length });
+    void writer.write({ columnData, rowGroupSize });
     return this.#file;
   }
 
@@ -90,10 +109,7 @@ class ParquetEncoder implements FileEncoder {
     const schema = parquetSchemaOf(columns);
     const writer = new ParquetWriter({
       writer: this.#output,
-      // The library would serialize JSON text once more, so only the footer says that it is JSON.
-      schema: schema.map((element) =>
-        element.converted_type === "JSON" ? { ...element, converted_type: "UTF8" } : element,
-      ),
+      schema: schema.map(withoutConversion),
       codec: "ZSTD",
       compressors: { ZSTD: (bytes) => zstdCompressSync(bytes) },
     });
@@ -101,11 +117,20 @@ class ParquetEncoder implements FileEncoder {
   }
 }
 
-function sourceOf(column: Column, rows: readonly unknown[][]): ColumnSource {
-  const { name, index } = column;
+/**
+ * The library converts the values of annotated columns, but ours are ready. It would even serialize
+ * JSON text once more. So only the footer gets these annotations.
+ */
+function withoutConversion(element: SchemaElement): SchemaElement {
+  if (element.converted_type === "JSON") return { ...element, converted_type: "UTF8" };
+  const { converted_type: _converted, logical_type: _logical, ...plain } = element;
+  return element.type === "INT32" || element.type === "INT64" ? plain : element;
+}
+
+function sourceOf(column: Column, data: unknown[]): ColumnSource {
   return {
-    name,
-    data: rows.map((cells) => cells[index]),
+    name: column.name,
+    data,
     // The library's dictionaries turn -0 into 0.
     ...(contains(column, "double") && { encoding: "PLAIN" }),
     // The bounds of JSON and of bytes help no query, and would keep whole values in memory.

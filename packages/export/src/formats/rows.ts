@@ -37,7 +37,7 @@ const header: Shape = {
 
 /** The columns that every file begins with. */
 const fixedColumns = {
-  _partition: { kind: "long" },
+  _partition: { kind: "int" },
   _offset: { kind: "long" },
   _timestamp: { kind: "timestamp" },
   _key: text,
@@ -47,7 +47,7 @@ const fixedColumns = {
   _value_text: text,
   _value_bytes: bytes,
   _value_type: text,
-  _schema_id: { kind: "long" },
+  _schema_id: { kind: "int" },
   _tombstone: { kind: "boolean" },
   _error: text,
 } satisfies Record<string, Shape>;
@@ -101,7 +101,7 @@ export class RowMaker {
     const cells = this.root.columns.map((): unknown => null);
     const size = (record.key?.length ?? 0) + (record.value?.length ?? 0);
     const row = { cells, serial: 0, bytes: size + cells.length * cellBytes };
-    cells[at._partition] = BigInt(record.partition);
+    cells[at._partition] = record.partition;
     cells[at._offset] = BigInt(record.offset);
     if (!Number.isSafeInteger(timestampMs)) addError(row, `timestamp: ${timestampMs} is too large`);
     else if (timestampMs !== -1) cells[at._timestamp] = BigInt(timestampMs) * 1000n;
@@ -109,7 +109,7 @@ export class RowMaker {
     cells[at._tombstone] = record.value === null;
     if (record.key !== null) {
       const plain = key === null ? textOf(record.key) : null;
-      cells[at._key] = plain;
+      cells[at._key] = plain === null ? null : Buffer.from(record.key);
       // A binary key can look like one with a schema, so a decoded key keeps its bytes too.
       if (plain === null) cells[at._key_bytes] = Buffer.from(record.key);
       if (key !== null) this.#decode(record, key, row);
@@ -127,7 +127,7 @@ export class RowMaker {
     const notes: ReadNotes = { misfit: null, extraBytes: 0 };
     try {
       if (typeof codec === "string" || schema === null) throw new Error(codec as string);
-      if (side === "value") cells[at._schema_id] = BigInt(schema.id);
+      if (side === "value") cells[at._schema_id] = schema.id;
       const { message, value } = schema.typed.read(payload, notes);
       if (side === "key") {
         cells[at._key] = message.shape.kind === "string" ? value : codec.toJson(payload);
@@ -165,7 +165,7 @@ function headersOf({ headers }: ConsumedRecord, row: Row): unknown[] {
 function writePlainValue(value: Uint8Array, cells: unknown[]): void {
   const plain = textOf(value);
   if (plain === null) cells[at._value_bytes] = Buffer.from(value);
-  else cells[isJson(plain) ? at._value : at._value_text] = plain;
+  else cells[isJson(plain) ? at._value : at._value_text] = Buffer.from(value);
 }
 
 /** Returns null for binary data. A big-endian integer can be valid UTF-8, but has zero bytes. */

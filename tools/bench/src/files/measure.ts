@@ -99,7 +99,7 @@ async function runCli(name: string, args: readonly string[], setup: Setup): Prom
   const argv = ["--import", probe, cli, ...args, "--bootstrap", bootstrap];
   const { stdout, stderr } = await promisify(execFile)(process.execPath, argv);
   const counts = `${stdout}${stderr}`.replaceAll(",", "");
-  if (!counts.includes(` ${records} record`)) {
+  if (!new RegExp(`\\b${records} record`).test(counts)) {
     throw new Error(`"${name}" did not report ${records} records:\n${stdout}${stderr}`);
   }
   const usage = stderr.trimEnd().split("\n").at(-1) ?? "";
