@@ -20,7 +20,9 @@ export interface Frame<Id = number> {
 /** Splits a key or value into id and payload. Returns null if it does not begin with an id. */
 export function readFrame(bytes: Uint8Array): Frame | null {
   if (bytes.length < idPrefixBytes || bytes[0] !== idMagic) return null;
-  const id = new DataView(bytes.buffer, bytes.byteOffset).getInt32(1);
+  let id = 0;
+  // A DataView would be allocated for each record.
+  for (let index = 1; index < idPrefixBytes; index++) id = (id << 8) | (bytes[index] as number);
   return id < 0 ? null : { id, payload: bytes.subarray(idPrefixBytes) };
 }
 

@@ -1,5 +1,5 @@
 // Names the columns of a topic. A name keeps its type for ever, since a reader that finds two types
-// under one name casts one to the other, and may round. See docs/design/export-formats.md.
+// under one name casts one to the other, and may round. See docs/files/columns.md.
 import type { Shape } from "@sordini/schemas/typed";
 
 /** The type of a column. It has the fields of all the records that were bound to it. */

@@ -1,5 +1,6 @@
 // The primitives of Avro's binary encoding. The readers and writers in `base` are not used, because
 // they represent 64-bit integers as numbers, which are exact only up to 2^53.
+import { isUtf8 } from "node:buffer";
 import { SchemaError } from "../format.ts";
 
 /** The largest payload that is encoded. Defaults can make it much larger than its JSON text. */
@@ -10,7 +11,7 @@ export class AvroReader {
   #position = 0;
 
   constructor(bytes: Uint8Array) {
-    this.#bytes = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+    this.#bytes = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
   get remaining(): number {
@@ -53,14 +54,33 @@ export class AvroReader {
 
   /** Returns a view of the next `length` bytes. */
   fixed(length: number): Buffer {
-    if (length < 0) throw this.mismatch("a length is negative");
-    if (length > this.remaining) throw this.mismatch("it ends too early");
-    this.#position += length;
-    return this.#bytes.subarray(this.#position - length, this.#position);
+    return this.#bytes.subarray(this.#skip(length), this.#position);
   }
 
   bytes(): Buffer {
     return this.fixed(this.number());
+  }
+
+  double(): number {
+    return this.#bytes.readDoubleLE(this.#skip(8));
+  }
+
+  string(): string {
+    const start = this.#skip(this.number());
+    const text = this.#bytes.toString("utf8", start, this.#position);
+    // Invalid bytes are decoded as U+FFFD, so most strings need no second pass.
+    if (text.includes("\ufffd") && !isUtf8(this.#bytes.subarray(start, this.#position))) {
+      throw this.mismatch("a string is not UTF-8");
+    }
+    return text;
+  }
+
+  /** Moves past `length` bytes, and returns where they start. */
+  #skip(length: number): number {
+    if (length < 0) throw this.mismatch("a length is negative");
+    if (length > this.remaining) throw this.mismatch("it ends too early");
+    this.#position += length;
+    return this.#position - length;
   }
 
   mismatch(reason: string): SchemaError {

@@ -1,4 +1,3 @@
-import { isUtf8 } from "node:buffer";
 import { hyphenatedUuid } from "@sordini/base";
 import { nestingDepthMax, SchemaError } from "../format.ts";
 import { AvroReader } from "./binary.ts";
@@ -54,7 +53,7 @@ export class Decoder {
       case "float":
         return formatFloat(reader.fixed(4).readFloatLE());
       case "double":
-        return formatDouble(reader.fixed(8).readDoubleLE());
+        return formatDouble(reader.double());
       case "string":
         return this.#string();
       case "bytes":
@@ -84,9 +83,7 @@ export class Decoder {
   }
 
   #string(): string {
-    const bytes = this.#reader.bytes();
-    if (!isUtf8(bytes)) throw this.#reader.mismatch("a string is not UTF-8");
-    return JSON.stringify(bytes.toString());
+    return JSON.stringify(this.#reader.string());
   }
 
   #bytes(type: AvroType, bytes: Buffer): string {

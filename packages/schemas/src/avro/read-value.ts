@@ -1,4 +1,3 @@
-import { isUtf8 } from "node:buffer";
 import { describePath, joinPath } from "../field-path.ts";
 import { SchemaError } from "../format.ts";
 import { AvroReader } from "./binary.ts";
@@ -77,14 +76,6 @@ export class Input extends AvroReader {
     const value = this.number();
     if ((value | 0) !== value) throw this.mismatch("an int has more than 32 bits");
     return value;
-  }
-
-  string(): string {
-    const bytes = this.bytes();
-    const text = bytes.toString();
-    // Invalid bytes are decoded as U+FFFD, so most strings need no second pass.
-    if (text.includes("\ufffd") && !isUtf8(bytes)) throw this.mismatch("a string is not UTF-8");
-    return text;
   }
 
   choose<T>(options: readonly T[]): T {

@@ -61,7 +61,7 @@ function readerOf(type: AvroType, at: Position): Reader {
     case "float":
       return scalar("double", (input) => input.fixed(4).readFloatLE());
     case "double":
-      return scalar("double", (input) => input.fixed(8).readDoubleLE());
+      return scalar("double", (input) => input.double());
     case "string":
       return scalar("string", (input) => input.string());
     case "bytes":
@@ -69,7 +69,7 @@ function readerOf(type: AvroType, at: Position): Reader {
     case "fixed":
       return bytesReader(type, (input) => input.fixed(type.size));
     case "enum":
-      return scalar("string", (input) => choose(type.symbols, input));
+      return scalar("string", (input) => input.choose(type.symbols));
     case "array":
     case "map":
       return blocksReader(type, at);
@@ -180,7 +180,7 @@ function unionReader(union: UnionType, at: Position): Reader {
   const { shape, read } = readerOf(only, at);
   return {
     shape,
-    read: (input, notes) => (choose(union.branches, input) === only ? read(input, notes) : null),
+    read: (input, notes) => (input.choose(union.branches) === only ? read(input, notes) : null),
   };
 }
 
@@ -190,11 +190,4 @@ function jsonReader(type: AvroType): Reader {
     notes.extraBytes += text.length;
     return text === "null" ? null : text;
   });
-}
-
-function choose<T>(options: readonly T[], input: Input): T {
-  const position = input.number();
-  const option = options[position];
-  if (option === undefined) throw input.mismatch(`${position} is not a valid symbol or branch`);
-  return option;
 }
