@@ -30,17 +30,24 @@ export interface BoundField extends Binding {
 
 type Fields = Extract<Shape, { kind: "record" }>["fields"];
 
+/** What all groups of a topic share. */
+export interface TopicColumns {
+  /** The serial number of the latest column. */
+  serial: number;
+  /** Called when a field's name is taken, and its column gets a suffix. */
+  readonly onSuffix: (field: string, column: string) => void;
+}
+
 /** The columns of a row or of a struct. It only grows. */
 export class ColumnGroup {
   readonly columns: Column[] = [];
-  /** All groups of a topic share it. */
-  readonly counter: { serial: number };
+  readonly topic: TopicColumns;
   readonly #byField = new Map<string, Column>();
   /** DuckDB and Spark ignore the case of names. */
   readonly #lowerCaseNames = new Set<string>();
 
-  constructor(counter = { serial: 0 }) {
-    this.counter = counter;
+  constructor(topic: TopicColumns) {
+    this.topic = topic;
   }
 
   /** Finds or adds the column of a field. A new one is called `name`, or else gets a suffix. */
@@ -58,11 +65,12 @@ export class ColumnGroup {
     for (let count = 1; this.#lowerCaseNames.has(name.toLowerCase()); count++) {
       name = `${wanted}__${typeName}${count === 1 ? "" : `_${count}`}`;
     }
+    if (name !== wanted) this.topic.onSuffix(wanted, name);
     return name;
   }
 
   #add(name: string, shape: Shape): Column {
-    const serial = ++this.counter.serial;
+    const serial = ++this.topic.serial;
     const column = { name, index: this.columns.length, serial, ...this.#typeOf(shape) };
     this.columns.push(column);
     this.#lowerCaseNames.add(name.toLowerCase());
@@ -73,7 +81,7 @@ export class ColumnGroup {
     return {
       shape,
       item: "item" in shape ? this.#typeOf(shape.item) : null,
-      fields: shape.kind === "record" ? new ColumnGroup(this.counter) : null,
+      fields: shape.kind === "record" ? new ColumnGroup(this.topic) : null,
     };
   }
 }

@@ -113,7 +113,7 @@ class ParquetEncoder implements FileEncoder {
       codec: "ZSTD",
       compressors: { ZSTD: (bytes) => zstdCompressSync(bytes) },
     });
-    return { writer, columns, schema, serial: root.counter.serial };
+    return { writer, columns, schema, serial: root.topic.serial };
   }
 }
 

@@ -61,11 +61,16 @@ const cellBytes = 16;
 
 /** Turns the records of a topic into rows, and adds the columns that their schemas need. */
 export class RowMaker {
-  readonly root = new ColumnGroup();
+  readonly root: ColumnGroup;
   readonly codecs: TopicCodecs;
   readonly #schemas: SchemaColumns;
 
   constructor(options: FormatOptions) {
+    const onSuffix = (field: string, column: string): void => {
+      const [from, to] = [JSON.stringify(field), JSON.stringify(column)];
+      options.warn(`the field ${from} also has the column ${to}, since its type or case varies`);
+    };
+    this.root = new ColumnGroup({ serial: 0, onSuffix });
     for (const [name, shape] of Object.entries(fixedColumns)) this.root.bind(name, shape);
     this.codecs = new TopicCodecs(options);
     this.#schemas = new SchemaColumns(this.root, this.codecs, options);

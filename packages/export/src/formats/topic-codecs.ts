@@ -41,7 +41,7 @@ export class TopicCodecs extends RecordCodecs {
     const more = this.claimWarning(id);
     if (more === null) return;
     const what = `the ${side} of ${record.topic}-${record.partition} at offset ${record.offset}`;
-    this.#warn(`cannot decode ${what} with schema ${id}: ${reason} (exporting the bytes${more})`);
+    this.#warn(`${what} does not fit schema ${id}: ${reason} (exporting its bytes${more})`);
   }
 }
 

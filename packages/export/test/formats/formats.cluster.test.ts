@@ -103,7 +103,10 @@ describe("Parquet", () => {
       "local":"2027-01-04T10:00:00.123456789","clock":"23:59:59.999","status":"PAID",
       "either":9007199254740993,"next":null,"huge":1e48,"stop":{"constructor":null,"__proto__":3},
       "fare":1,"Fare":2,"_offset":"mine"}`);
-    await lake.write("typed", await lake.store([{ key: key.encode('{"id":17}'), value }]));
+    const records = await lake.store([{ key: key.encode('{"id":17}'), value }]);
+    const warnings: string[] = [];
+    await lake.write("typed", records, { warn: (message) => warnings.push(message) });
+    expect(warnings).toEqual([expect.stringContaining('the column "Fare__long"')]);
     const times = 'day, epoch_ms("at"), local, clock';
     expect(await select("typed", times)).toEqual([
       ["2027-01-04", "-1", "2027-01-04 10:00:00.123456789", "23:59:59.999"],
@@ -346,6 +349,16 @@ test("JSON Lines has the records as consume prints them", async () => {
     ["1.1", null],
     [null, null],
     [null, "AH8AAAD/"],
+  ]);
+});
+
+test("a cluster without a registry exports what looks like a schema id as bytes", async () => {
+  const records = await lake.store([{ key: Uint8Array.of(0, 0, 1, 0x8b, 1, 2, 3, 4), value: "a" }]);
+  const error = new SordiniError("UNSUPPORTED_VERSION", "It needs a Sordini cluster");
+  const registry = { ...lake.client.schemaRegistry(), getSchema: () => Promise.reject(error) };
+  await lake.write("kafka", records, { client: { schemaRegistry: () => registry } });
+  expect(await select("kafka", "hex(_key_bytes), _value_text")).toEqual([
+    ["0000018B01020304", "a"],
   ]);
 });
 
