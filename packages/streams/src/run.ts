@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { abortable } from "@sordini/base";
+import { abortable, counted } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import { systemClock, systemRng, systemTimers } from "@sordini/platform/system";
 import { checkUserTopics } from "./admin/checks.ts";
@@ -69,7 +69,7 @@ export async function runRange(
   const discarded = new Map<string, number>();
   for (const sink of userTopicsOf(live, "sink")) {
     if (!range.sinks.has(sink)) discarded.set(sink, 0);
-    if (sources.has(sink)) warn(`The run reads "${sink}" as it is, without its own results.`);
+    if (sources.has(sink)) warn(`It reads "${sink}" as it is, without its own results.`);
   }
   const counts = await runApp(run, extents, (outputs) => {
     for (const { sink } of outputs) {
@@ -79,13 +79,16 @@ export async function runRange(
     }
   });
   const scans = [...extents.values()].flat();
+  const undated = scans.reduce((sum, { undatedCount }) => sum + undatedCount, 0);
+  if (undated > 0) warn(`It has left out ${counted(undated, "record")} without an event time.`);
+  if (counts.late > 0) warn(`It has dropped ${counted(counts.late, "late record")}.`);
   return {
     read: scans.reduce((sum, { readCount }) => sum + readCount, 0),
     written: Object.fromEntries(written),
     discarded: Object.fromEntries(discarded),
     late: counts.late,
     failed: counts.deadLettered,
-    undated: scans.reduce((sum, { undatedCount }) => sum + undatedCount, 0),
+    undated,
     unmatched: counts.unmatched,
     nullKey: counts.nullKey,
     nullValue: counts.nullValue,
@@ -98,6 +101,7 @@ async function scanSources(run: Run): Promise<Map<string, PartitionScan[]>> {
   const { signal, allowDeleted: allowsDeleted = false } = options;
   const topics = [...userTopicsOf(plan, "source")];
   const admin = client.admin();
+  const written = await admin.listOffsets(topics, "latest", { isolation: "read_uncommitted" });
   const stable = await admin.listOffsets(topics, "latest", { isolation: "read_committed" });
   const extents = new Map<string, PartitionScan[]>();
   for (const source of plan.subtopologies.flatMap(({ sources }) => sources)) {
@@ -107,7 +111,9 @@ async function scanSources(run: Run): Promise<Map<string, PartitionScan[]>> {
       if (topic === source.topicName) ends[partition] = offset as number;
     }
     const scans = await scanSource(client, { source, ends }, { app: plan.name, range, signal });
-    const warnings = await checkCompleteness(client, { source, scans }, { range, allowsDeleted });
+    const highWatermarks = written.filter(({ topic }) => topic === source.topicName);
+    const scanned = { source, scans, highWatermarks };
+    const warnings = await checkCompleteness(client, scanned, { range, allowsDeleted });
     for (const warning of warnings) warn(warning);
     extents.set(source.topicName, scans);
   }

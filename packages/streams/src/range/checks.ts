@@ -1,4 +1,4 @@
-import type { ClientApi } from "@sordini/client";
+import type { ClientApi, ListedOffset } from "@sordini/client";
 import { lateTopicOf, statusTopicOf } from "@sordini/model/internal-topics";
 import { describeSettings, recoverFrom } from "../admin/cluster.ts";
 import { metadataTopicOf } from "../admin/metadata-topic.ts";
@@ -43,6 +43,8 @@ export function checkTargets(live: Plan, { sinks }: Range, deadLetter: string | 
 export interface ScannedSource {
   readonly source: SourceNode;
   readonly scans: readonly PartitionScan[];
+  /** They were read before the last stable offsets. */
+  readonly highWatermarks: readonly ListedOffset[];
 }
 
 /**
@@ -51,7 +53,7 @@ export interface ScannedSource {
  */
 export async function checkCompleteness(
   client: ClientApi,
-  { source, scans }: ScannedSource,
+  { source, scans, highWatermarks }: ScannedSource,
   { range, allowsDeleted }: { readonly range: Range; readonly allowsDeleted: boolean },
 ): Promise<string[]> {
   const topic = source.topicName;
@@ -61,9 +63,15 @@ export async function checkCompleteness(
   const setting = (name: string) => entries?.find(({ key }) => key === name)?.value ?? "";
   const policy = setting("cleanup.policy");
   const warnings: string[] = [];
-  const isReplaceable = !source.isTable || scans.some((scan) => scan.hasLaterRecords);
+  const isHeld = ({ partition, offset }: ListedOffset) =>
+    scans[partition]?.hasLaterRecords === false &&
+    scans[partition].stableOffset < (offset as number);
+  if (highWatermarks.some(isHeld)) {
+    warnings.push(`An open transaction in "${topic}" hides its newest records from the run.`);
+  }
+  const isReplaceable = scans.some((scan) => scan.readCount > 0 || scan.hasLaterRecords);
   if (policy.includes("compact") && isReplaceable) {
-    warnings.push(`"${topic}" is compacted, so later records may have replaced some of the range.`);
+    warnings.push(`"${topic}" is compacted, so newer records may have replaced needed ones.`);
   }
   // Compaction alone can move the start of a log too.
   if (policy === "compact") return warnings;

@@ -1,7 +1,7 @@
 // A run reads its sources twice. This first pass finds where the range lies in each partition and
 // how far its records are out of order, so that the app knows exact watermarks.
 
-import type { ClientApi, PartitionProgress } from "@sordini/client";
+import type { ClientApi } from "@sordini/client";
 import { copyReaderOption } from "@sordini/model";
 import type { InputRecord, SourceNode } from "../contracts/plan.ts";
 import type { Extent, Range } from "../contracts/range.ts";
@@ -53,7 +53,7 @@ export async function scanSource(
   const internal = { [copyReaderOption]: { group: app } };
   await using consumer = client.consumer({ ...internal, isolation: "read_committed" });
   const done = new AbortController();
-  const onProgress = ({ partition, position }: Pick<PartitionProgress, Reached>): void => {
+  const onProgress = ({ partition, position }: { partition: number; position: number }): void => {
     if (position < (ends[partition] as number)) return;
     if (unread.delete(partition)) consumer.pause([{ topic: topicName, partition }]);
     if (unread.size === 0) done.abort();
@@ -73,23 +73,24 @@ export async function scanSource(
   return scans;
 }
 
-type Reached = "partition" | "position";
-
 /** Collects the extent of one partition from its records. */
 export class PartitionScan implements Extent {
+  /** The scan ends here, because the later records were not committed when the run started. */
+  readonly stableOffset: number;
   startOffset: number;
   endOffset: number;
   /** The number of records in the range, without a table's history. */
   readCount = 0;
   /** The number of records that have no event time, and whose timestamp is outside the range. */
   undatedCount = 0;
-  /** Whether the first records were deleted, and whether the first one left precedes the range. */
+  /** Whether the first records were deleted. */
   isTrimmed = false;
+  /** Whether the first remaining record precedes the range. It is null if there is none. */
   beginsBefore: boolean | null = null;
+  /** Whether any record follows the range. */
   hasLaterRecords = false;
   readonly #source: SourceNode;
   readonly #range: Range;
-  readonly #stableOffset: number;
   /** Both their offsets and their times rise. */
   readonly #dips: Dip[] = [];
   #largestMs = -1;
@@ -97,7 +98,7 @@ export class PartitionScan implements Extent {
   constructor(source: SourceNode, range: Range, stableOffset: number) {
     this.#source = source;
     this.#range = range;
-    this.#stableOffset = stableOffset;
+    this.stableOffset = stableOffset;
     this.startOffset = stableOffset;
     this.endOffset = stableOffset;
   }
@@ -110,7 +111,7 @@ export class PartitionScan implements Extent {
 
   add(record: InputRecord): void {
     const { offset } = record;
-    if (offset >= this.#stableOffset) return;
+    if (offset >= this.stableOffset) return;
     const event = this.#eventOf(record);
     const timeMs = event?.timeMs ?? record.timestampMs;
     this.beginsBefore ??= timeMs < this.#range.fromMs;
@@ -150,7 +151,9 @@ export class PartitionScan implements Extent {
 
   /** Returns null if the time is unknown. The app reports the error if it reads that record. */
   #eventOf(record: InputRecord): { timeMs: number; movesTime: boolean } | null {
-    if (!this.#source.hasTimeFunction) return { timeMs: record.timestampMs, movesTime: true };
+    if (!this.#source.hasTimeFunction) {
+      return record.timestampMs < 0 ? null : { timeMs: record.timestampMs, movesTime: true };
+    }
     const { message, failure } = decodeHead(this.#source, record);
     if (failure !== null) return null;
     const timeMs = message?.meta.timeMs ?? record.timestampMs;

@@ -35,7 +35,9 @@ export async function untilRangeEnds(context: InstanceContext, parts: Parts): Pr
     .flatMap(({ sources }) => sources)
     .flatMap(({ topicName, isRepartition }) => (isRepartition ? [topicName] : []));
   const isSettled = () =>
-    !committer.isCommitting && tasks.running.filter((task) => task.hasEnded).length >= taskCount;
+    !committer.isCommitting &&
+    tasks.running.length >= taskCount &&
+    tasks.running.every((task) => task.hasEnded);
   for (;;) {
     await sleep(context.timers, timePollMs.min, context.signal);
     context.signal.throwIfAborted();

@@ -191,8 +191,12 @@ export class WriterWatcher {
     const descriptions = new Map<string, AppDescription>();
     const denied = new Set<string>();
     const listed = appsAmong(await client.admin().listTopics());
-    // A broker with old metadata may not list an app that is known already.
-    for (const other of new Set([...listed, ...this.#descriptions.keys()])) {
+    // A broker with old metadata may not list an app that is known already. Proving that an app is
+    // gone takes seconds, which one without sinks, such as a finished run, must not cost.
+    const known = [...this.#descriptions].flatMap(([name, { nodes }]) =>
+      nodes.some(({ kind, inputs }) => kind === "topic" && inputs.length > 0) ? [name] : [],
+    );
+    for (const other of new Set([...listed, ...known])) {
       if (other === app || apps?.includes(other) === false) continue;
       try {
         const description =

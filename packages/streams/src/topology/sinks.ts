@@ -1,4 +1,4 @@
-import { type Bytes, type Topic } from "@sordini/client";
+import { type Bytes, type RecordSide, type Topic } from "@sordini/client";
 import type { Keyed } from "../contracts/operator.ts";
 import type { SinkNode, SourceNode } from "../contracts/plan.ts";
 import { maxFutureMsDefault } from "../contracts/time.ts";
@@ -20,6 +20,7 @@ import { keyCodecOf, losslessText } from "../operators/keys.ts";
 import { refusedPrefix, withoutSortKey } from "../task/time/format.ts";
 import { labelOf, type Outlet, valueCodecAfter } from "./graph.ts";
 import { KeySource } from "./key-sources.ts";
+import { mappedPreparation } from "./mapped-serdes.ts";
 import { checkedSerde, checkedTopic } from "./validation.ts";
 
 export interface RepartitionOptions {
@@ -37,6 +38,8 @@ export function addSink(
   const name = range?.sinks.get(liveName) ?? liveName;
   // A run fires timers that are not due yet, and brokers refuse timestamps far in the future.
   const latestMs = range === undefined ? Infinity : range.nowMs + maxFutureMsDefault / 2;
+  const passed = (serde: AnySerde | undefined, side: RecordSide) =>
+    passThrough(mappedPreparation(serde?.preparation, { sink: liveName, target: name, side }));
   const writeKey = keyWriter(input, keySerde ?? losslessText);
   for (const source of input.keySources) source.reachesSink = true;
   input.graph.add<SinkNode>({
@@ -44,7 +47,7 @@ export function addSink(
     label: `to "${name}"`,
     inputs: [input.node],
     topicName: name,
-    topic: { name, key: passThrough(keySerde), value: passThrough(valueSerde) },
+    topic: { name, key: passed(keySerde, "key"), value: passed(valueSerde, "value") },
     isRepartition: false,
     isDiscarded: range !== undefined && !range.sinks.has(liveName),
     keepsLastOnly,
@@ -152,14 +155,14 @@ export function addRepartitionTopic(input: Outlet, spec: RepartitionSpec): Outle
 }
 
 /**
- * Returns a serde that passes on the bytes that `serde` has already serialized. It keeps the
+ * Returns a serde that passes on the bytes that a sink has already serialized. It keeps the
  * `preparation`, so the producer still adds a schema id.
  */
-function passThrough(serde: AnySerde | undefined): AnySerde {
+function passThrough(preparation: AnySerde["preparation"]): AnySerde {
   return {
     serialize: (bytes) => bytes as Uint8Array | string,
     deserialize: (bytes) => bytes,
-    preparation: serde?.preparation,
+    preparation,
   };
 }
 

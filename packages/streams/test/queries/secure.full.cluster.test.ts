@@ -175,3 +175,19 @@ test.each(["nothing", "create", "write", "describeConfigs"] as const)(
     expect(losses.map(([fields]) => fields)).toMatchObject(operation === "nothing" ? [] : [loss]);
   },
 );
+
+test("a run needs only the permissions of a reset, and those on groups with the prefix", async () => {
+  await createTopics(root, 1, ["fixed"]);
+  await using producer = root.producer();
+  await producer.send(lines, { value: "old", timestampMs: 5 });
+  const groups = { ...internal, resourceType: "group" } as const;
+  const client = await connectAs("analyst", [
+    ...instanceAcls,
+    { ...internal, operation: "delete" },
+    { ...groups, operation: "read" },
+    { ...groups, operation: "delete" },
+    { resourceType: "topic", resourceName: "fixed", operation: "write" },
+  ]);
+  const result = await shop.run(client, { from: 0, until: 10, sinks: { [totals.name]: "fixed" } });
+  expect(result).toMatchObject({ written: { fixed: 1 }, warnings: [] });
+});

@@ -125,7 +125,7 @@ const scenario = fc.record({
   from: fc.integer({ min: 100, max: 400 }),
   until: fc.integer({ min: 600, max: 900 }),
 });
-const runs = Number(process.env.RANGE_RUNS ?? 1);
+const runs = Number(process.env.RANGE_RUNS ?? 2);
 const cases = Object.keys(shapes).flatMap((shape, seed) =>
   fc.sample(scenario, { seed, numRuns: runs, unbiased: true }).map((each, index) => {
     return { shape, name: `${shape}-${index}`, ...each };
