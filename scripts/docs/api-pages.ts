@@ -142,6 +142,7 @@ export const streamsSections: Sections = {
   "State and processors": ["types/state.ts"],
   "Running an app": ["types/app.ts"],
   "Planning a deployment": ["types/deployment.ts"],
+  "Replaying a range": ["types/run.ts"],
   Queries: ["types/queries.ts"],
   Testing: ["driver/test-driver.ts", "types/driver.ts"],
   "Resetting an app": ["admin/reset.ts"],

@@ -19,7 +19,7 @@ import { openStateDirectory } from "./stores/state-directory.ts";
 import { topicNameOf } from "./topics.ts";
 import { buildPlan } from "./topology/build-plan.ts";
 import type { RecordCounts } from "./types/app.ts";
-import type { RunOptions, RunResult } from "./types/run.ts";
+import type { RunOptions, RunSummary } from "./types/run.ts";
 import type { Sources } from "./types/topology.ts";
 
 interface Definition {
@@ -40,7 +40,7 @@ export async function runRange(
   { live, define }: Definition,
   client: ClientApi,
   given: RunOptions,
-): Promise<RunResult> {
+): Promise<RunSummary> {
   checkRunArguments(client, given);
   const options = { ...given, ...(given.logger && { logger: guardedLogger(given.logger) }) };
   const { from, until, sinks, deadLetter, signal, logger } = options;

@@ -5,7 +5,7 @@ import { statusTopicOf } from "@sordini/model/internal-topics";
 import { metadataTopicOf } from "../admin/metadata-topic.ts";
 import type { SourceStart } from "../admin/start-offsets.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
-import type { Subtopology } from "../contracts/plan.ts";
+import type { SourceNode, Subtopology } from "../contracts/plan.ts";
 import { TimeAdvisor } from "../task/time/advisor.ts";
 import { topicNameOf } from "../topics.ts";
 import type { RecordCounts, StartOptions } from "../types/app.ts";
@@ -143,14 +143,7 @@ export class Worker {
       keyCheck: this.#agreement.checker,
       rejoin: () => this.#input.rejoin(),
     });
-    this.#input = new InputLoop(context, {
-      sources,
-      consumer,
-      tasks: this.tasks,
-      scheduler,
-      writers,
-      needsAllInput: options.range !== undefined,
-    });
+    this.#input = this.#newInputLoop(sources);
     context.signal.addEventListener("abort", () => {
       this.tasks.drain();
       this.tasks.closeAll();
@@ -253,6 +246,17 @@ export class Worker {
       apps: typeof waitForApps === "boolean" ? null : waitForApps,
       tasks: () => this.tasks,
       scheduler: this.#scheduler,
+    });
+  }
+
+  #newInputLoop(sources: readonly SourceNode[]): InputLoop {
+    return new InputLoop(this.#context, {
+      sources,
+      consumer: this.#consumer,
+      tasks: this.tasks,
+      scheduler: this.#scheduler,
+      writers: this.#writers,
+      needsAllInput: this.#options.range !== undefined,
     });
   }
 

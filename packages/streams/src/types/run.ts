@@ -23,7 +23,7 @@ export interface RunOptions extends Pick<StartOptions, "replicationFactor" | "lo
 }
 
 /** The counts of a run. Only a record whose time `validTime` refuses can be `late`. */
-export interface RunResult extends Readonly<Record<DropReason, number>> {
+export interface RunSummary extends Readonly<Record<DropReason, number>> {
   /** The records of the sources that are in the range. */
   readonly read: number;
   /** The records that each topic in the values of `sinks` has received. */

@@ -2,7 +2,7 @@ import type { ClientApi, ConsumedRecord, ReceivedKey, ReceivedValue, Topic } fro
 import type { App, StartOptions, View, ViewOptions } from "./app.ts";
 import type { DeploymentPlan, PlanOptions } from "./deployment.ts";
 import type { ReaderOf } from "./queries.ts";
-import type { RunOptions, RunResult } from "./run.ts";
+import type { RunOptions, RunSummary } from "./run.ts";
 import type { Stream, Table, WindowedTable } from "./stream.ts";
 
 /**
@@ -130,7 +130,7 @@ export interface Topology<Tables> extends TopologyDefinition<Tables> {
    * Rejects as `start` does, with `RECORD_FAILED`, or with `RANGE_DELETED` if retention may have
    * deleted a part of the range. The results that were committed before a failure remain. @beta
    */
-  run(client: ClientApi, options: RunOptions): Promise<RunResult>;
+  run(client: ClientApi, options: RunOptions): Promise<RunSummary>;
   /**
    * Resolves to a local copy of one table once the copy has caught up. It joins no group, and needs
    * only Read on the table's changelogs, and access to the registered schemas of its rows. Rejects

@@ -2,7 +2,7 @@
 
 import { Client, json, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import {
   hopping,
@@ -34,7 +34,7 @@ function topicsOf(prefix: string) {
     key: string,
     value: json<number>(),
   });
-  const out = { name: `${prefix}-out`, key: string, value: json<unknown>() };
+  const out = { name: `${prefix}-out`, key: string, value: json() };
   return { a: named("a"), b: named("b"), rows: named("rows"), out };
 }
 

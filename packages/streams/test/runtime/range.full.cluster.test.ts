@@ -188,7 +188,7 @@ test("needs its targets to exist, and says that it does not read its own results
   const { input, output, options } = await setUp("loop", [110]);
   const app = topology("loop", ({ stream }) => {
     stream(input).to(output);
-    stream(output).to("loop-last");
+    stream(output).to(numbers("loop-last"));
   });
   await expect(app.run(client, options)).rejects.toMatchObject({ code: "INVALID_OPTION" });
   const missing = app.run(client, { ...options, sinks: { "loop-last": "loop-missing" } });
@@ -210,7 +210,9 @@ test("registers schemas only under the subjects of its targets", async () => {
     [110, 210].map((atMs) => ({ key: "k", value: { atMs } })),
   );
   const app = topology("avro", ({ stream }) => {
-    const rides = stream(input, { time: (ride) => ride.atMs }).keyBy("again", () => "all");
+    const rides = stream(input, { time: (ride) => ride.atMs }).keyBy("again", () => "all", {
+      serde: json<{ atMs: number }>(),
+    });
     rides.to({ ...input, name: "avro-out" });
     rides.to({ name: "avro-other", value: shared });
   });
@@ -234,7 +236,8 @@ test("a killed run is listed as stopped, and a reset removes it", async () => {
   onTestFinished(() => void child.kill("SIGKILL"));
   await once(child.stdout, "data");
   child.kill("SIGKILL");
-  const find = async () => (await listApps(client)).apps.find(({ app }) => /^killed/.test(app));
+  const find = async () =>
+    (await listApps(client)).apps.find(({ app }) => app.startsWith("killed"));
   await until(async () => (await find())?.instanceCount === 0);
   const { app = "", state } = (await find()) ?? {};
   expect([app, state]).toEqual([expect.stringMatching(/^killed-replay-\w{8}$/), "stopped"]);
