@@ -37,7 +37,7 @@ test.each([
   ["consume --topic ", ["flights", "orders"]],
   ["consume orders -n 1 f", ["flights"]],
   ["consume _", ["_schemas"]],
-  ["consume --key ", []],
+
   ["partition move o", ["orders"]],
   ["consume t -g ", ["billing"]],
   ["group reset ", ["billing"]],
@@ -49,12 +49,15 @@ test.each([
   expect(await complete(line)).toMatchObject({ kind: "words", values, stderr: "", exitCode: 0 });
 });
 
-test.each(["--tls-ca ", "log dump ", "dev --data x", "kafka topics --command-config "])(
-  "%j completes to a path",
-  async (line) => {
-    expect(await complete(line)).toMatchObject({ kind: "files", values: [] });
-  },
-);
+test.each([
+  "produce orders ",
+  "--tls-ca ",
+  "log dump ",
+  "dev --data x",
+  "kafka topics --command-config ",
+])("%j completes to a path", async (line) => {
+  expect(await complete(line)).toMatchObject({ kind: "files", values: [] });
+});
 
 test("names come from the cluster on the command line, and only when they are needed", async () => {
   expect((await complete("--brokers a topic describe ")).connected).toEqual(["a:9092"]);

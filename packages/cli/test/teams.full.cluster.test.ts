@@ -231,3 +231,19 @@ test("a queue keeps its dead-letter topic, and a new one gets a demanded prefix"
     "shop.dead.shop.new",
   ]);
 });
+
+test("a user who may only write can load a file, and learns what that leaves out", async () => {
+  const user = await cluster.security.createUser("loader");
+  await operator.run("topic create loads");
+  await operator.run("acl allow loader --topic loads --operation write");
+  const login = ["--tls-ca", cluster.security.caFile, "--sasl-user", user.name];
+  const environment = { SORDINI_SASL_PASSWORD: user.password ?? "" };
+  const options = { bootstrap: cluster.bootstrap, environment, stdin: "a\n1\n" };
+  const load = (...flags: string[]) =>
+    runInProcess([...login, "produce", "loads", "-i", "csv", ...flags], options);
+  expect((await load()).stderr).toMatch(
+    /needs DescribeConfigs on the topic\n1 record acknowledged/,
+  );
+  expect((await load("--resume", "0@0")).stderr).toContain("--resume 0 may repeat");
+  expect(await valuesOf(operator, "loads")).toEqual(['{"a":1}']);
+});

@@ -59,7 +59,8 @@ export class ChunkSender {
   add(record: OutgoingRecord): void {
     if (this.#toSkip-- > 0) return;
     this.#open.push(record);
-    this.#openLength += lengthOf(record);
+    // Measuring the bytes also flattens a concatenated value, whose pieces would burden the collector.
+    this.#openLength += Math.max(lengthOf(record), Buffer.byteLength(record.value ?? ""));
     if (this.#open.length === chunkRecordsMax || this.#openLength >= chunkLengthMax) this.#close();
   }
 
