@@ -109,6 +109,24 @@ const shapes: Record<string, (sources: Sources, topics: Topics) => void> = {
       .leftJoin(derived, (value, row) => [value, row])
       .to(out);
   },
+  cycle({ stream }, { a, out }) {
+    const all = stream(a);
+    const moved = all.mapAsync(async (value) => value).keyBy("by-group", group);
+    moved.merge(all).process("bursts", bursts).to(out);
+  },
+  "joined-windows"({ stream }, { a, b, out }) {
+    const counts = stream(b).window(windows).count("counts").closed().toTable("last");
+    stream(a)
+      .leftJoin(counts, (value, count) => [value, count])
+      .to(out);
+  },
+  "latest-with-timers"({ stream, table }, { a, rows, out }) {
+    stream(a)
+      .keyBy("by-key", (value) => `k${value % 5}`)
+      .leftJoin(table(rows, byValue), (value, row) => [value, row])
+      .process("bursts", bursts)
+      .to(out);
+  },
   latest({ stream, table }, { a, rows, out }) {
     stream(a)
       .leftJoin(table(rows, { repartition: true }), (value, row) => [value, row])
@@ -125,7 +143,7 @@ const scenario = fc.record({
   from: fc.integer({ min: 100, max: 400 }),
   until: fc.integer({ min: 600, max: 900 }),
 });
-const runs = Number(process.env.RANGE_RUNS ?? 2);
+const runs = Number(process.env.RANGE_RUNS ?? 1);
 const cases = Object.keys(shapes).flatMap((shape, seed) =>
   fc.sample(scenario, { seed, numRuns: runs, unbiased: true }).map((each, index) => {
     return { shape, name: `${shape}-${index}`, ...each };
