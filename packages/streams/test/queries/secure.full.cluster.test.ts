@@ -176,7 +176,7 @@ test.each(["nothing", "create", "write", "describeConfigs"] as const)(
   },
 );
 
-test("a run needs only the permissions of a reset, and those on groups with the prefix", async () => {
+test("a run works with permissions on the prefix of the app, and on its target", async () => {
   await createTopics(root, 1, ["fixed"]);
   await using producer = root.producer();
   await producer.send(lines, { value: "old", timestampMs: 5 });
