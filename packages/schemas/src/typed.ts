@@ -1,5 +1,4 @@
 // Describes the values of all three formats with the few types that the columns of a table have.
-import { SchemaError } from "./format.ts";
 
 /**
  * The type of a value, which may always be null. A long is a bigint, and so are a decimal, without
@@ -93,9 +92,4 @@ export function hasLoneSurrogate(json: string): boolean {
   if (!json.includes("\\u")) return false;
   const escapes = /\\(?:ud[89ab]..\\ud[c-f]..|(ud[89a-f])|.)/gi;
   return [...json.matchAll(escapes)].some(([, half]) => half !== undefined);
-}
-
-/** Throws SchemaError if `hasLoneSurrogate` is true. */
-export function checkSurrogates(json: string): void {
-  if (hasLoneSurrogate(json)) throw new SchemaError("A string has half of a surrogate pair");
 }

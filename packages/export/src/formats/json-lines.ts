@@ -1,7 +1,7 @@
 import type { ConsumedRecord, RecordSide } from "@sordini/client";
 import type { SchemaCodec } from "@sordini/schemas/format";
 import { type Decoded, frameOf, jsonLineOf } from "@sordini/schemas/record-codecs";
-import { checkSurrogates } from "@sordini/schemas/typed";
+import { hasLoneSurrogate } from "@sordini/schemas/typed";
 import type { Frame } from "@sordini/schemas/wire";
 import type { FileEncoder, FileFormat } from "../format.ts";
 import type { TopicCodecs } from "./topic-codecs.ts";
@@ -64,7 +64,7 @@ function decode(frame: Frame<number | string>, codec: SchemaCodec | string): Dec
   if (typeof codec === "string") return codec;
   try {
     const json = codec.toJson(frame.payload);
-    checkSurrogates(json);
+    if (hasLoneSurrogate(json)) return "A string has half of a surrogate pair";
     return { schemaId: frame.id, json };
   } catch (error) {
     return (error as Error).message;

@@ -9,6 +9,8 @@ import type { FormatOptions } from "./topic-codecs.ts";
 
 /** A row group is written when its rows take about this much memory. */
 const rowGroupBytes = 8 << 20;
+/** The writer keeps whole values as bounds until the file ends, so long strings get none. */
+const boundedRowBytesMax = 4 << 10;
 
 /** Parquet with typed columns and zstd. `docs/files/columns.md` describes the rows. */
 export function parquetFormat(options: FormatOptions): FileFormat {
@@ -90,10 +92,11 @@ class ParquetEncoder implements FileEncoder {
     this.#file ??= this.#start();
     const { writer, columns } = this.#file;
     const rowGroupSize = this.#rowCount;
+    const hasLargeRows = this.#rowsBytes > rowGroupSize * boundedRowBytesMax;
     const nulls = Array.from({ length: rowGroupSize }, () => null);
     const columnData = columns.map((column) => {
       const values = this.#values[column.index] ?? [];
-      return sourceOf(column, values.concat(nulls.slice(values.length)));
+      return sourceOf(column, values.concat(nulls.slice(values.length)), hasLargeRows);
     });
     this.#values = [];
     this.#rowCount = 0;
@@ -127,14 +130,15 @@ function withoutConversion(element: SchemaElement): SchemaElement {
   return element.type === "INT32" || element.type === "INT64" ? plain : element;
 }
 
-function sourceOf(column: Column, data: unknown[]): ColumnSource {
+function sourceOf(column: Column, data: unknown[], hasLargeRows: boolean): ColumnSource {
+  // The bounds of JSON and of bytes help no query.
+  const unbounded = hasLargeRows ? ["json", "bytes", "string"] : ["json", "bytes"];
   return {
     name: column.name,
     data,
     // The library's dictionaries turn -0 into 0.
     ...(contains(column, "double") && { encoding: "PLAIN" }),
-    // The bounds of JSON and of bytes help no query, and would keep whole values in memory.
-    statistics: !contains(column, "json") && !contains(column, "bytes"),
+    statistics: !unbounded.some((kind) => contains(column, kind)),
   };
 }
 

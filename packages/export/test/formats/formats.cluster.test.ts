@@ -174,7 +174,8 @@ describe("Parquet", () => {
     };
     const loose = await lake.register("loose-value", { type: "object", properties }, "JSON");
     const fits =
-      '{"id":9007199254740993,"fare":1.10,"at":"1970-01-01T01:00:01+01:00","tags":["a"],"any":[1.0]}';
+      '{"id":9007199254740993,"fare":1.10,"at":"1970-01-01T01:00:01+01:00",' +
+      '"tags":["a"],"any":[1.0]}';
     const misfits = [
       '{"id":1,"surprise":true}',
       '{"id":"one"}',
@@ -328,7 +329,8 @@ test("generated values come back exactly from both formats", async () => {
   );
   await lake.write("any", records, { format: "jsonl" });
   const lines = `select coalesce(valueBase64, base64(encode(value))), valueDecoded->>'id'
-    from read_json('~/any/*.jsonl', columns = {value: text, valueBase64: text, valueDecoded: json})`;
+    from read_json('~/any/*.jsonl',
+      columns = {value: text, valueBase64: text, valueDecoded: json})`;
   expect(await lake.query(lines)).toEqual(
     rows.map(({ id }, index) => [Buffer.from(values[index] ?? []).toString("base64"), id]),
   );

@@ -11,8 +11,8 @@ import {
 } from "../exact-json.ts";
 import { SchemaError } from "../format.ts";
 import {
-  checkSurrogates,
   fitLong,
+  hasLoneSurrogate,
   itemBytes,
   misfit,
   type ReadNotes,
@@ -41,7 +41,9 @@ export function typedJson(schema: ResolvedSchema): TypedCodec {
   return {
     messages: [message],
     read(payload, notes) {
-      checkSurrogates(Buffer.from(payload).toString("latin1"));
+      if (hasLoneSurrogate(Buffer.from(payload).toString("latin1"))) {
+        throw new SchemaError("A string has half of a surrogate pair");
+      }
       return { message, value: read(parsePayload(payload), notes) };
     },
   };

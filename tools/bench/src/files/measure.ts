@@ -95,7 +95,7 @@ async function runExport(
 
 async function runCli(name: string, args: readonly string[], setup: Setup): Promise<Result> {
   const { cli, bootstrap, records } = setup;
-  const probe = join(import.meta.dirname, "usage-probe.js");
+  const probe = new URL("./usage-probe.js", import.meta.url).href;
   const argv = ["--import", probe, cli, ...args, "--bootstrap", bootstrap];
   const { stdout, stderr } = await promisify(execFile)(process.execPath, argv);
   const counts = `${stdout}${stderr}`.replaceAll(",", "");
