@@ -29,7 +29,7 @@ async function read(contents: readonly (string | Uint8Array)[], given: Options =
   });
   const records: OutgoingRecord[] = [];
   for (const input of inputs)
-    await Array.fromAsync(source.read(input, (each) => records.push(each)));
+    await Readable.from(source.read(input, (each) => records.push(each))).toArray();
   return { records, notes: source.notes };
 }
 
@@ -252,7 +252,7 @@ test("a truncated gzip file, and a file that changes, are refused", async () => 
   await expect(values(gzipSync("a,b\n1,2\n").subarray(0, -4))).rejects.toThrow("truncated");
   const path = fileOf("a.csv", "a,b\n");
   const input = await open(path);
-  await Array.fromAsync(input.bytes());
+  await Readable.from(input.bytes()).toArray();
   appendFileSync(path, "1,2\n");
   await expect(input.bytes().next()).rejects.toThrow("changed while it was read");
 });

@@ -214,7 +214,7 @@ describe("--resume", () => {
     let calls = 0;
     return (send: Producer["sendMany"]): Producer["sendMany"] =>
       async (topic, records) => {
-        if (calls++ !== index) return await send(topic, records);
+        if (calls++ !== index) return send(topic, records);
         await send(
           topic,
           [...records].filter(({ key }) => keys.test(key as string)),

@@ -23,6 +23,7 @@ export class NumberSurvey {
   ambiguous: Cell | null = null;
   /** The first cell that is not a number, or would not survive as one. */
   misfit: Cell | null = null;
+  /** Whether a cell is spelled like a number. */
   hasNumbers = false;
 
   observe(cell: Cell): void {
@@ -40,8 +41,9 @@ export class NumberSurvey {
     const hasComma = spellings[","].test(text);
     if (hasPoint !== hasComma) this.marks.add(hasPoint ? "." : ",");
     else if (hasPoint && /[.,]/.test(text)) this.ambiguous ??= cell;
-    if ((hasPoint || hasComma) && survives(text, hasPoint ? "." : ",")) this.hasNumbers = true;
-    else this.misfit ??= cell;
+    const isNumber = hasPoint || hasComma;
+    this.hasNumbers ||= isNumber;
+    if (!isNumber || !survives(text, hasPoint ? "." : ",")) this.misfit ??= cell;
   }
 }
 

@@ -1,6 +1,6 @@
 // A load is sent in chunks, and a chunk starts only when the one before it is acknowledged. So a
-// failure leaves at most one chunk in doubt. To resume, the sender reads what the topic has received
-// since that chunk started, and leaves out the records that it finds there.
+// failure leaves at most one chunk in doubt. To resume, the sender reads what the topic has
+// received since that chunk started, and leaves out the records that it finds there.
 import { hash } from "node:crypto";
 import type { Bytes, ClientApi, OutgoingRecord, Producer } from "@sordini/client";
 import { Exit, messageOf, UserError } from "../errors.ts";
@@ -59,7 +59,7 @@ export class ChunkSender {
   add(record: OutgoingRecord): void {
     if (this.#toSkip-- > 0) return;
     this.#open.push(record);
-    // Measuring the bytes also flattens a concatenated value, whose pieces would burden the collector.
+    // Counting the bytes also flattens a concatenated value, which eases garbage collection.
     this.#openLength += Math.max(lengthOf(record), Buffer.byteLength(record.value ?? ""));
     if (this.#open.length === chunkRecordsMax || this.#openLength >= chunkLengthMax) this.#close();
   }

@@ -22,8 +22,12 @@ const dayMs = 86_400_000;
 const cachedDaysMax = 50_000;
 
 const isoTime = /^\d{4}-\d\d-\d\dT(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,9})?Z$/;
-const dateAndClock =
-  /^([^:]{6,40}?)(?:(?:T|,?\s+(?:at )?)(\d\d?):([0-5]\d)(?::([0-5]\d)(?:[.,](\d{1,9}))?)?\s?([AP]M)?\s?(Z|UTC|GMT)?(?:([+-][01]\d)(?::?([0-5]\d))?)?)?$/i;
+const clockPattern = String.raw`(\d\d?):([0-5]\d)(?::([0-5]\d)(?:[.,](\d{1,9}))?)?\s?([AP]M)?`;
+const offsetPattern = String.raw`(Z|UTC|GMT)?(?:([+-][01]\d)(?::?([0-5]\d))?)?`;
+const dateAndClock = new RegExp(
+  String.raw`^([^:]{6,40}?)(?:(?:T|,?\s{1,9}(?:at )?)${clockPattern}\s?${offsetPattern})?$`,
+  "i",
+);
 
 /**
  * Seconds, milliseconds, microseconds or nanoseconds since 1970. Their lengths differ from 1973 to
@@ -90,7 +94,7 @@ export class DateColumn {
     let hour = Number(hours);
     if (hour > (half ? 12 : 23)) return null;
     if (half) hour = (hour % 12) + (half.toUpperCase() === "PM" ? 12 : 0);
-    const clock = `${`${hour}`.padStart(2, "0")}:${minutes}:${seconds}${fraction ? `.${fraction}` : ""}`;
+    const clock = `${twoDigits(hour)}:${minutes}:${seconds}${fraction ? `.${fraction}` : ""}`;
     if (shift[0]) return { date, clock, offset: `${shift[0]}:${shift[1] ?? "00"}` };
     return { date, clock, offset: utc ? "Z" : null };
   }
@@ -196,6 +200,9 @@ export class TimeZone {
 function offsetText(minutes = 0): string {
   if (minutes === 0) return "Z";
   const size = Math.round(Math.abs(minutes));
-  const pad = (part: number) => `${part}`.padStart(2, "0");
-  return `${minutes < 0 ? "-" : "+"}${pad(Math.floor(size / 60))}:${pad(size % 60)}`;
+  return `${minutes < 0 ? "-" : "+"}${twoDigits(Math.floor(size / 60))}:${twoDigits(size % 60)}`;
+}
+
+function twoDigits(part: number): string {
+  return `${part}`.padStart(2, "0");
 }
