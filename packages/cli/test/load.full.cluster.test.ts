@@ -98,7 +98,8 @@ describe("a load", () => {
 
 describe("the topic's schema", () => {
   const csv =
-    'ID;Zip Code;fare;at;paid;tags\n9007199254740993;12345;1.234,50;13.01.2020 10:00;yes;["a"]\n7;;0,1;1578909600;0;[]\n';
+    "ID;Zip Code;fare;at;paid;tags\n" +
+    '9007199254740993;12345;1.234,50;13.01.2020 10:00;yes;["a"]\n7;;0,1;1578909600;0;[]\n';
   const load = (topic: string, content = csv) =>
     run(["produce", topic, fileOf("a.csv", content), "--time-zone", "UTC", "--key-field", "id"]);
 
@@ -123,11 +124,12 @@ describe("the topic's schema", () => {
     expect((await load(topic)).stderr).toContain(
       "columns: id (number), zipCode (text), fare (number with decimal comma), at (timestamp)",
     );
-    expect(await printed(topic, "-f", "%k %s\\n")).toMatchInlineSnapshot(`
-      "9007199254740993 {"id":9007199254740993,"zipCode":"12345","fare":1234.50,"at":"2020-01-13T10:00:00.000Z","paid":true,"tags":["a"]}
-      7 {"id":7,"zipCode":null,"fare":0.10,"at":"2020-01-13T10:00:00.000Z","paid":false,"tags":[]}
-      "
-    `);
+    expect(await printed(topic, "-f", "%k %s\\n")).toBe(
+      '9007199254740993 {"id":9007199254740993,"zipCode":"12345","fare":1234.50,' +
+        '"at":"2020-01-13T10:00:00.000Z","paid":true,"tags":["a"]}\n' +
+        '7 {"id":7,"zipCode":null,"fare":0.10,' +
+        '"at":"2020-01-13T10:00:00.000Z","paid":false,"tags":[]}\n',
+    );
   });
 
   test("in JSON Schema gives them", async () => {
@@ -142,17 +144,19 @@ describe("the topic's schema", () => {
     const definitions = { zip: { type: ["string", "null"] } };
     await register(`${topic}-value`, "json", { type: "object", properties, definitions });
     await load(topic);
-    expect(await printed(topic, "-f", "%k %s\\n")).toMatchInlineSnapshot(`
-      "9007199254740993 {"id":9007199254740993,"zip_code":"12345","fare":1234.50,"at":"2020-01-13T10:00:00Z","paid":true,"tags":["a"]}
-      7 {"id":7,"zip_code":null,"fare":0.1,"at":"2020-01-13T10:00:00Z","paid":false,"tags":[]}
-      "
-    `);
+    expect(await printed(topic, "-f", "%k %s\\n")).toBe(
+      '9007199254740993 {"id":9007199254740993,"zip_code":"12345","fare":1234.50,' +
+        '"at":"2020-01-13T10:00:00Z","paid":true,"tags":["a"]}\n' +
+        '7 {"id":7,"zip_code":null,"fare":0.1,' +
+        '"at":"2020-01-13T10:00:00Z","paid":false,"tags":[]}\n',
+    );
   });
 
   test("in Protobuf gives them", async () => {
     const topic = await newTopic();
     const fields =
-      "int64 id = 1; string zip_code = 2; double fare = 3; google.protobuf.Timestamp at = 4; bool paid = 5; repeated string tags = 6;";
+      "int64 id = 1; string zip_code = 2; double fare = 3; " +
+      "google.protobuf.Timestamp at = 4; bool paid = 5; repeated string tags = 6;";
     await register(
       `${topic}-value`,
       "proto",
@@ -160,11 +164,12 @@ describe("the topic's schema", () => {
     );
     await register(`${topic}-key`, "proto", 'syntax = "proto3"; message Key { int64 id = 1; }');
     await load(topic);
-    expect(await printed(topic, "-f", "%k %s\\n")).toMatchInlineSnapshot(`
-      "{"id":"9007199254740993"} {"id":"9007199254740993","zipCode":"12345","fare":1234.5,"at":"2020-01-13T10:00:00Z","paid":true,"tags":["a"]}
-      {"id":"7"} {"id":"7","zipCode":"","fare":0.1,"at":"2020-01-13T10:00:00Z","paid":false,"tags":[]}
-      "
-    `);
+    expect(await printed(topic, "-f", "%k %s\\n")).toBe(
+      '{"id":"9007199254740993"} {"id":"9007199254740993","zipCode":"12345","fare":1234.5,' +
+        '"at":"2020-01-13T10:00:00Z","paid":true,"tags":["a"]}\n' +
+        '{"id":"7"} {"id":"7","zipCode":"","fare":0.1,' +
+        '"at":"2020-01-13T10:00:00Z","paid":false,"tags":[]}\n',
+    );
   });
 
   test("an edited valueDecoded is refused, and stored once the bytes are removed", async () => {

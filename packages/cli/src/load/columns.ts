@@ -108,7 +108,7 @@ function orderOf({ name, dates }: Column, others: readonly DateOrder[]): DateOrd
   if (own !== undefined || dates.ambiguous === null) return own ?? "dmy";
   if (new Set(others).size === 1) return others[0] as DateOrder;
   const { input, line, text } = dates.ambiguous;
-  const problem = `${shown(text)} can start with the day or the month. Add --date-order dmy or mdy.`;
+  const problem = `${shown(text)} can start with the day or month. Add --date-order dmy or mdy.`;
   throw input.errorAt(line, `, column ${shown(name)}: ${problem}`);
 }
 

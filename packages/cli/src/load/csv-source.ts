@@ -31,7 +31,8 @@ export async function csvSource(source: SourceOptions): Promise<Source> {
     if (table === null) continue;
     if (table.title !== undefined) {
       notes.push(
-        `${printable(input.name)}: the header is on line ${table.headerLine}, below the title ${shown(table.title)}`,
+        `${printable(input.name)}: the header is on line ${table.headerLine}, ` +
+          `below the title ${shown(table.title)}`,
       );
     }
     const layout = layoutOf(table, columns, source);

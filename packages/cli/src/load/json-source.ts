@@ -64,7 +64,8 @@ function parse(document: Document, { isFormatChosen }: SourceOptions): unknown {
   if (isFormatChosen || !isConsumedRecord(value)) return value;
   throw document.input.errorAt(
     document.line,
-    "looks like the output of `consume -o jsonl`. Add -i jsonl to restore such records, or -i json to send each line as a value.",
+    "looks like the output of `consume -o jsonl`. " +
+      "Add -i jsonl to restore such records, or -i json to send each line as a value.",
   );
 }
 

@@ -148,7 +148,8 @@ class Load {
     }
     if (resume !== undefined && resume.count > count) {
       throw new UserError(
-        `--resume is after record ${resume.count}, but the input has ${count}. Is it the same input?`,
+        `--resume is after record ${resume.count}, but the input has ${count}. ` +
+          `Is it the same input?`,
       );
     }
     const warnings = await rules.warnings(client);

@@ -57,7 +57,8 @@ export function inputFormatOf(
     const word = printable(shellWord(path));
     if (!existsSync(path)) {
       command.error(
-        `error: there is no file ${word}. To send text, pipe it: echo ${word} | sordini produce ${topic}`,
+        `error: there is no file ${word}. ` +
+          `To send text, pipe it: echo ${word} | sordini produce ${topic}`,
       );
     }
     if (statSync(path).isDirectory())
@@ -70,7 +71,8 @@ export function inputFormatOf(
     if (format !== undefined) return format;
     const word = printable(shellWord(path));
     return command.error(
-      `error: the name ${word} does not show a format. Add -i csv, json, jsonl or text. Save a spreadsheet as CSV first.`,
+      `error: the name ${word} does not show a format. Add -i csv, json, jsonl or text. ` +
+        `Save a spreadsheet as CSV first.`,
     );
   });
   if (new Set(formats).size > 1)

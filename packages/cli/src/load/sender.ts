@@ -131,7 +131,8 @@ export class ChunkSender {
     } catch (error) {
       stop.throwIfAborted();
       throw new UserError(
-        `cannot read which records are stored already: ${messageOf(error)}. Without reading, --resume ${this.#stored} may repeat up to ${chunk.length} records.`,
+        `cannot read which records are stored already: ${messageOf(error)}. ` +
+          `Without reading, --resume ${this.#stored} may repeat up to ${chunk.length} records.`,
       );
     }
     stop.throwIfAborted();

@@ -55,7 +55,8 @@ export function keyOf(json: string, type: FieldType | null): string | null {
     if (only !== undefined && others.length === 0)
       return `{${JSON.stringify(only[0])}:${keyOf(json, only[1])}}`;
     throw new UserError(
-      `the key schema has several fields, so the key must be a JSON object with ${listed([...type.fields.keys()])}`,
+      `the key schema has several fields, ` +
+        `so the key must be a JSON object with ${listed([...type.fields.keys()])}`,
     );
   }
   if (type.kinds.includes("text")) return isString ? json : JSON.stringify(json);

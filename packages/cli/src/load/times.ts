@@ -165,7 +165,8 @@ export class TimeZone {
     if (zone === null) {
       if (clock === null) return `${local}Z`;
       throw new UserError(
-        `${local} has no time zone. Add --time-zone, as in --time-zone UTC or --time-zone America/New_York.`,
+        `${local} has no time zone. ` +
+          `Add --time-zone, as in --time-zone UTC or --time-zone America/New_York.`,
       );
     }
     const around = this.#offsetsAround(date, zone);
@@ -176,12 +177,14 @@ export class TimeZone {
     if (offsets.length === 1 || clock === null) return local + offsetText(offsets[0] ?? around[0]);
     if (offsets.length === 0) {
       throw new UserError(
-        `${local} does not exist in ${zone.name}, where the clocks skipped it. Is that the file's zone?`,
+        `${local} does not exist in ${zone.name}, where the clocks skipped it. ` +
+          `Is that the file's zone?`,
       );
     }
     const choices = offsets.map(offsetText).join(" or ");
     throw new UserError(
-      `${local} occurred twice in ${zone.name}, when the clocks went back. Add the offset to the time: ${choices}.`,
+      `${local} occurred twice in ${zone.name}, when the clocks went back. ` +
+        `Add the offset to the time: ${choices}.`,
     );
   }
 

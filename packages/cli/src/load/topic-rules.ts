@@ -72,7 +72,9 @@ export class TopicRules {
       nodeCompression.compress(compression, Buffer.concat(parts)).length + overheadBytes;
     if (sizeBytes <= this.#bytesMax) return;
     throw new UserError(
-      `makes a record of ${inBytes(sizeBytes)}, but the topic's max.message.bytes is ${this.#bytesMax}. Raise it with \`sordini topic alter\`, or use --compression.`,
+      `makes a record of ${inBytes(sizeBytes)}, ` +
+        `but the topic's max.message.bytes is ${this.#bytesMax}. ` +
+        `Raise it with \`sordini topic alter\`, or use --compression.`,
     );
   }
 
@@ -96,7 +98,9 @@ export class TopicRules {
     // Sordini counts retention from a record's arrival.
     if (!expires || !isOld || (await client.admin().isSordini())) return [];
     return [
-      `Kafka may delete these records within minutes, because they go back to ${isoOf(this.#oldestMs)}, which is beyond the topic's retention.ms. Raise it with \`sordini topic alter\`.`,
+      `Kafka may delete these records within minutes, ` +
+        `because they go back to ${isoOf(this.#oldestMs)}, ` +
+        `which is beyond the topic's retention.ms. Raise it with \`sordini topic alter\`.`,
     ];
   }
 

@@ -33,7 +33,8 @@ export class DecodedFields {
       problem = `that cannot be compared with the ${side}'s bytes (${messageOf(error)})`;
     }
     throw new UserError(
-      `has a ${side}Decoded ${problem}. To store it, remove ${side} and ${side}Base64. To store the bytes, remove ${side}Decoded, or consume with --decode never.`,
+      `has a ${side}Decoded ${problem}. To store it, remove ${side} and ${side}Base64. ` +
+        `To store the bytes, remove ${side}Decoded, or consume with --decode never.`,
     );
   }
 }

@@ -62,7 +62,8 @@ function checkedFirstLine(whole: Uint8Array, { isFormatChosen }: ParserContext):
   const line = start === "efbbbf" ? whole.subarray(3) : whole;
   if (isGzip(line)) {
     throw new UserError(
-      "starts a gzip file. Name the file instead, add -i csv or -i json, or pipe it through gunzip.",
+      "starts a gzip file. Name the file instead, add -i csv or -i json, " +
+        "or pipe it through gunzip.",
     );
   }
   if (/^(?:fffe|feff)/.test(start)) {
@@ -72,7 +73,8 @@ function checkedFirstLine(whole: Uint8Array, { isFormatChosen }: ParserContext):
   }
   if (!isFormatChosen && line.length < 1_000 && documentStart.test(Buffer.from(line).toString())) {
     throw new UserError(
-      "starts an indented JSON document. Add -i json to send it as one record, or -i text to send each line.",
+      "starts an indented JSON document. " +
+        "Add -i json to send it as one record, or -i text to send each line.",
     );
   }
   return line;

@@ -7,13 +7,13 @@ import { lineGroups } from "./lines.ts";
 import { counted, inBytes } from "../output/amounts.ts";
 import { ByteSink } from "../output/byte-sink.ts";
 import { ProgressLine } from "../output/progress-line.ts";
-import type { Encoder } from "../serdes/encode.ts";
 
 export interface LineProduction {
   readonly producer: Producer;
   readonly topic: string;
   readonly parse: LineParser;
-  readonly encode: Encoder;
+  /** Encodes a record with the topic's schemas. It throws like `parse`. */
+  readonly encode: (record: RecordFor<string>) => RecordFor<string>;
   /** Whether to print the partition and offset of each record. */
   readonly verbose: boolean;
   /** Aborting stops reading. Records already read get `stopGraceMs` to be delivered. */

@@ -61,7 +61,7 @@ interface Encoding {
 }
 
 /** Encodes the JSON in a record. Throws a UserError whose message continues "line 7". */
-export type Encoder = (record: OutgoingRecord) => OutgoingRecord;
+type Encoder = (record: OutgoingRecord) => OutgoingRecord;
 
 export interface RecordEncoding {
   readonly encode: Encoder;

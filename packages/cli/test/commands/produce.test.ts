@@ -43,7 +43,7 @@ describe("sordini produce", () => {
     expect(producer.sent.map(({ value }) => value)).toEqual(["b"]);
   });
 
-  test("removes a leading byte order mark and carriage returns, and keeps other bytes", async () => {
+  test("removes only a leading byte order mark, and a final carriage return", async () => {
     const { sent } = await produce(["\ufeffa:1\r\nb:\r\n\ufeffc:\r\r\n"], { options: ["-k", ":"] });
     expect(sent.map(({ key }) => key)).toEqual(["a", "b", expect.stringMatching(/c$/)]);
     expect(sent.map(({ value }) => value)).toEqual(["1", "", "\r"]);
