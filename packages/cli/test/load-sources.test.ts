@@ -1,13 +1,14 @@
 import { appendFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { gzipSync } from "node:zlib";
-import type { OutgoingRecord } from "@sordini/client";
+import type { ClientApi, OutgoingRecord } from "@sordini/client";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { csvSource } from "../src/load/csv-source.ts";
 import { Input } from "../src/load/input.ts";
 import { jsonSource } from "../src/load/json-source.ts";
 import type { LoadOptions } from "../src/load/options.ts";
+import { TopicRules } from "../src/load/topic-rules.ts";
 import { fileOf } from "./support/load.ts";
 
 type Options = Partial<LoadOptions> & { readonly name?: string };
@@ -246,6 +247,32 @@ describe("JSON", () => {
   ])("%j is refused", (content, message) =>
     expect(values(content, { name })).rejects.toThrow(message),
   );
+});
+
+test("readings of a file that overlap do not disturb each other", async () => {
+  // A decompressor that was abandoned may still read ahead.
+  const content = Buffer.from(Array.from({ length: 50_000 }, (_, index) => index).join());
+  const stop = new AbortController().signal;
+  await using input = await Input.open("-", () => Readable.from([content]), stop);
+  const whole = async () =>
+    Buffer.concat(await Readable.from(input.bytes()).toArray()).equals(content);
+  expect(await Promise.all([whole(), whole()])).toEqual([true, true]);
+});
+
+test("records beyond the retention get a warning, unless the cluster is Sordini", async () => {
+  const entries = Object.entries({ "cleanup.policy": "delete", "retention.ms": "1000" }).map(
+    ([key, value]) => ({ key, value }),
+  );
+  const warnings = async (isSordini: boolean, timestampMs: number) => {
+    const admin = { describeConfigs: async () => [{ entries }], isSordini: async () => isSordini };
+    const client = { admin: () => admin } as unknown as ClientApi;
+    const target = { topic: "t", partitionCount: 1, nowMs: () => 5_000 };
+    const rules = await TopicRules.of(client, { ...target, compression: "none" });
+    rules.check({ value: "", timestampMs });
+    return rules.warnings(client);
+  };
+  expect(await warnings(false, 3_000)).toEqual([expect.stringContaining("retention.ms")]);
+  expect([await warnings(false, 4_500), await warnings(true, 3_000)]).toEqual([[], []]);
 });
 
 test("a truncated gzip file, and a file that changes, are refused", async () => {

@@ -16,7 +16,7 @@ const blockBytes = 64 * 1024;
 export class Input implements AsyncDisposable {
   readonly name: string;
   readonly sizeBytes: number;
-  /** How many bytes of the file the current reading has passed. */
+  /** How many bytes of the file the latest reading has passed, for the progress bar. */
   position = 0;
   /** The copy of a pipe, or null for a regular file. */
   readonly #copy: FileHandle | null;
@@ -82,11 +82,11 @@ export class Input implements AsyncDisposable {
 
   /** Compares each block before it is used, so that nothing unchecked is ever sent. */
   async *#blocks(handle: FileHandle): AsyncGenerator<Uint8Array, void> {
-    this.position = 0;
+    let position = 0;
     for (let index = 0; ; index++) {
       this.#stop.throwIfAborted();
       const buffer = Buffer.allocUnsafe(blockBytes);
-      const { bytesRead } = await handle.read(buffer, 0, blockBytes, this.position);
+      const { bytesRead } = await handle.read(buffer, 0, blockBytes, position);
       const block = buffer.subarray(0, bytesRead);
       const checksum = crc32(block);
       this.#checksums[index] ??= checksum;
@@ -94,7 +94,8 @@ export class Input implements AsyncDisposable {
         throw new UserError(`${this.name} changed while it was read. Load it once it is complete.`);
       }
       if (bytesRead === 0) return;
-      this.position += bytesRead;
+      position += bytesRead;
+      this.position = position;
       yield block;
     }
   }
