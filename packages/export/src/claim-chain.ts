@@ -82,7 +82,10 @@ export class ClaimChain {
     const path = `${destination.paths.files}/${file.name}`;
     const records = `offsets ${claim.start} to ${claim.end - 1} of ${topic}-${this.partition}`;
     if (Date.now() - claim.stagedAtMs < stagedLifetimeMs) {
-      warn(`Another exporter published ${path} (${records}), and it has since been moved.`);
+      warn(
+        `${path} (${records}) was moved away just after it was published. If its unfinished ` +
+          "upload was deleted by hand instead, these records are missing.",
+      );
       return;
     }
     throw new ExportError(

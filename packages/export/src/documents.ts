@@ -6,6 +6,8 @@ const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** Says which export a destination belongs to. It is written once, before any claim. */
 export const manifestSchema = v.object({
   version: v.literal(1),
+  /** Tells this destination from one with the same path on another machine or endpoint. */
+  id: v.string(),
   clusterId: v.string(),
   topicId: v.string(),
   format: v.string(),

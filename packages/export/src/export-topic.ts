@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { abortable, sleep } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import { systemTimers } from "@sordini/platform/system";
@@ -18,8 +19,8 @@ export interface ExportOptions {
   readonly topic: string;
   readonly destination: Destination;
   readonly format: "jsonl" | "parquet";
-  /** The consumer group in which exporters share the partitions and commit their progress. */
-  readonly group: string;
+  /** The group in which the destination's exporters share the partitions. Default: its own. */
+  readonly group?: string | undefined;
   /** The size at which a file ends. */
   readonly fileBytes: number;
   /** How long a record may wait for a file to fill. */
@@ -30,6 +31,8 @@ export interface ExportOptions {
   readonly skipsDeleted: boolean;
   /** Aborting it discards the open files, whose records the next export reads again. */
   readonly signal: AbortSignal;
+  /** Called once the destination has been checked, with the name of the group. */
+  readonly onStart?: (group: string) => void;
   readonly onFile: (file: ExportedFile) => void;
   readonly warn: (message: string) => void;
 }
@@ -39,7 +42,7 @@ export interface ExportOptions {
  * do so at the same time. Rejects with the signal's reason, an ExportError or an error of the SDK.
  */
 export async function exportTopic(given: ExportOptions): Promise<void> {
-  const { client, format, exitsAtEnd } = given;
+  const { client, topic, destination, format, exitsAtEnd } = given;
   const stop = new AbortController();
   const signal = AbortSignal.any([given.signal, stop.signal]);
   const patienceMs = exitsAtEnd ? patienceAtEndMs : Number.POSITIVE_INFINITY;
@@ -50,10 +53,14 @@ export async function exportTopic(given: ExportOptions): Promise<void> {
     await sleep(systemTimers, retries.waitMs, signal);
     manifest = await retries.attempt(() => abortable(openManifest(options.admin, given), signal));
   }
+  // Exporters of two destinations must not share a group, or each would get only some partitions.
+  const identity = hash("sha256", manifest.id + destination.paths.files).slice(0, 12);
+  const group = given.group ?? `export-${topic.slice(0, 200)}-${identity}`;
+  given.onStart?.(group);
   const fileFormat = await loadFormat(format, options);
   const committed = exitsAtEnd ? await abortable(findCommittedEnds(options), signal) : null;
   const ends = committed && new Map(committed.map(({ partition, end }) => [partition, end]));
-  await using exporter = new Exporter({ ...options, manifest, fileFormat, ends });
+  await using exporter = new Exporter({ ...options, group, manifest, fileFormat, ends });
   await exporter.run().finally(() => stop.abort());
   reportOpenTransactions(committed ?? [], given);
 }

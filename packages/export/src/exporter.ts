@@ -1,4 +1,4 @@
-import { abortable, sleep } from "@sordini/base";
+import { abortable, sleep, within } from "@sordini/base";
 import { systemTimers } from "@sordini/platform/system";
 import { ExportError } from "./destination.ts";
 import { positionOfFile } from "./documents.ts";
@@ -14,6 +14,8 @@ const pollMsMax = 2_000;
 const sweepIntervalMs = 60_000;
 /** How long an export that is complete waits for partitions whose progress it can commit. */
 const assignmentWaitMs = 5_000;
+/** How long a stop waits for calls to a store or a cluster that does not respond. */
+const stopWaitMs = 3_000;
 
 export interface ExporterOptions extends Omit<PartitionOptions, "signal"> {
   readonly group: string;
@@ -73,7 +75,7 @@ export class Exporter implements AsyncDisposable {
 
   /** Waits until the open files are discarded, which needs an aborted signal, and leaves. */
   async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.#running.values());
+    await within({ timers: systemTimers }, Promise.all(this.#running.values()), stopWaitMs);
     await this.#member[Symbol.asyncDispose]();
   }
 

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import type { Admin } from "@sordini/client";
 import { type Destination, ExportError } from "./destination.ts";
 import { type Manifest, manifestSchema, readDocument } from "./documents.ts";
@@ -18,6 +19,7 @@ export async function openManifest(admin: Admin, target: Target): Promise<Manife
   const { topic, format, destination } = target;
   const { files } = destination.paths;
   const { clusterId } = await admin.describeCluster();
+  const topicId = (await admin.describeTopics([topic]))[0]?.topicId ?? "";
   // This comes first, because another exporter writes the manifest before its first file.
   const hasFiles = await destination.hasFile();
   await checkConditionalCreate(destination);
@@ -30,13 +32,11 @@ export async function openManifest(admin: Admin, target: Target): Promise<Manife
           "a new destination.",
       );
     }
-    const [description] = await admin.describeTopics([topic]);
     const starts: number[] = [];
     for (const { partition, offset } of await admin.listOffsets([topic], "earliest")) {
       starts[partition] = offset ?? 0;
     }
-    const topicId = description?.topicId ?? "";
-    const created: Manifest = { version: 1, clusterId, topicId, format, starts };
+    const created: Manifest = { version: 1, id: randomUUID(), clusterId, topicId, format, starts };
     await destination.create(manifestName, JSON.stringify(created));
     return openManifest(admin, target);
   }
@@ -46,6 +46,7 @@ export async function openManifest(admin: Admin, target: Target): Promise<Manife
         `Connect to that cluster. ${startAgainAdvice(destination)}`,
     );
   }
+  if (manifest.topicId !== topicId) throw recreatedError(target);
   if (manifest.format !== format) {
     throw new ExportError(
       `${files} has the format ${manifest.format}, and not ${format}. Use --format ` +

@@ -31,9 +31,11 @@ export class PartitionExport {
   readonly #options: PartitionOptions;
   /**
    * The ends that the log has had, oldest first, each with the time at which it was first seen.
-   * The first has no time, because its records may have waited since the latest file.
+   * The first has no time, because its records may have waited since `#inheritedAtMs`.
    */
   #arrivals: { end: number; readonly atMs: number | null }[] = [];
+  /** When the previous owner began its last file. */
+  #inheritedAtMs: number | null = null;
 
   constructor(partition: number, options: PartitionOptions) {
     this.chain = new ClaimChain(partition, options);
@@ -57,7 +59,7 @@ export class PartitionExport {
     const { position, last } = this.chain;
     const [oldest] = this.#waiting;
     if (oldest === undefined) return false;
-    if (Date.now() - (oldest.atMs ?? last?.stagedAtMs ?? 0) >= maxDelayMs) return true;
+    if (Date.now() - (oldest.atMs ?? this.#inheritedAtMs ?? 0) >= maxDelayMs) return true;
     const offsetBytes = last?.file ? last.sizeBytes / (last.end - last.start) : guessedOffsetBytes;
     return (this.#end - position) * offsetBytes >= fileBytes;
   }
@@ -72,8 +74,8 @@ export class PartitionExport {
     const endOfEpoch = last?.leaderEpoch ?? -1;
     const epochEnd = endOfEpoch < 0 ? null : await this.#offsetAt({ endOfEpoch });
     const sharedEnd = epochEnd ?? (await this.#offsetAt("latest")) ?? position;
-    await this.#checkTopicId();
     if (sharedEnd < position) {
+      await this.#checkTopicId();
       throw new ExportError(
         `${topic}-${partition} was exported up to offset ${position}, but its log has lost the ` +
           `records from offset ${sharedEnd} on, as after an unclean election or a restore. ` +
@@ -81,6 +83,7 @@ export class PartitionExport {
       );
     }
     if (logStart !== null && logStart > position) await this.#skipTo(logStart);
+    this.#inheritedAtMs ??= last?.stagedAtMs ?? 0;
     this.isChecked = true;
   }
 
@@ -109,6 +112,7 @@ export class PartitionExport {
     const { partition, position: start } = this.chain;
     const offsets = `Offsets ${start} to ${end - 1} of ${topic}-${partition}`;
     const loss = `${offsets} were deleted before they were exported.`;
+    await this.#checkTopicId();
     if (!skipsDeleted) {
       throw new ExportError(
         `${loss} To continue without them, add --skip-deleted. A longer retention prevents this.`,

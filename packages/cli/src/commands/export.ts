@@ -1,5 +1,5 @@
-import { hash } from "node:crypto";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { abortable } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import type { ExportedFile } from "@sordini/export";
 import { duration, oneOf } from "../arguments/parsers.ts";
@@ -55,7 +55,7 @@ export function exportRecords(context: Context): Command {
         .argParser(duration)
         .default(900_000, "15m"),
     )
-    .option("-g, --group <id>", "The exporters' group (default: from the topic and destination)")
+    .option("-g, --group <id>", "A consumer group that only this destination's exporters use")
     .option("--skip-deleted", "Continue if records were deleted before they were exported")
     .action(async (topic: string, options: Options) => {
       await using client = await connect(context, command, { timeoutMs: undefined });
@@ -82,14 +82,13 @@ async function run(
   });
   const destination = await openDestination(options.to, { topic, signal: overdue.signal });
   // A mistyped topic must leave nothing in the destination.
-  await client.admin().describeTopics([topic]);
+  await abortable(client.admin().describeTopics([topic]), signal);
   const { files } = destination.paths;
-  const group =
-    options.group ?? `export-${topic.slice(0, 200)}-${hash("sha256", files).slice(0, 8)}`;
-  if (!exitsAtEnd) {
+  const onStart = (group: string): void => {
+    if (exitsAtEnd) return;
     const limits = `${inBytes(options.fileSize)} or ${inTime(options.maxDelay)}`;
     stderr.write(`Exporting to ${files} in the group ${group}. A file ends after ${limits}.\n`);
-  }
+  };
   const total = { files: 0, records: 0 };
   const onFile = ({ name, recordCount, sizeBytes }: ExportedFile): void => {
     total.files++;
@@ -100,13 +99,14 @@ async function run(
     client,
     topic,
     destination,
-    group,
+    group: options.group,
     format: options.format,
     fileBytes: options.fileSize,
     maxDelayMs: options.maxDelay,
     exitsAtEnd,
     skipsDeleted: options.skipDeleted === true,
     signal,
+    onStart,
     onFile,
     warn: warningLines(stderr),
   }).catch((error: unknown) => {

@@ -9,6 +9,8 @@ import { hasCode, syncDirectory, unless, writeAll } from "@sordini/server/object
 /** The errors of a disk or a mount that may recover. All others need an operator. */
 const transientCodes = ["EIO", "ENOSPC", "EDQUOT", "ESTALE", "ETIMEDOUT", "EMFILE", "EAGAIN"];
 
+const staleAfterMs = 3_600_000;
+
 interface DirectoryOptions {
   readonly root: string;
   /** The two areas, relative to `root`. */
@@ -82,10 +84,16 @@ export class DirectoryDestination implements Destination {
     await this.#call(() => fs.rm(this.#pathOf(file), { force: true }));
   }
 
-  async listStaged(): Promise<StagedFile[]> {
-    return (await this.#call(() => fs.readdir(this.#staging))).map((entry) => {
-      const [id = "", name = ""] = entry.split("+");
-      return { id, name: decodeURIComponent(name) };
+  /** Also deletes the temporary documents of exporters that were killed. */
+  listStaged(): Promise<StagedFile[]> {
+    return this.#call(async () => {
+      const files: StagedFile[] = [];
+      for (const entry of await fs.readdir(this.#staging)) {
+        const [id = "", name] = entry.split("+");
+        if (name !== undefined) files.push({ id, name: decodeURIComponent(name) });
+        else await deleteIfStale(join(this.#staging, entry));
+      }
+      return files;
     });
   }
 
@@ -155,4 +163,10 @@ export class DirectoryDestination implements Destination {
       });
     }
   }
+}
+
+async function deleteIfStale(path: string): Promise<void> {
+  const stats = await unless(["ENOENT"], fs.stat(path));
+  if (stats?.isFile() && Date.now() - stats.mtimeMs > staleAfterMs)
+    await fs.rm(path, { force: true });
 }
