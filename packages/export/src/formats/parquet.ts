@@ -9,8 +9,8 @@ import type { FormatOptions } from "./topic-codecs.ts";
 
 /** A row group is written when its rows take about this much memory. */
 const rowGroupBytes = 8 << 20;
-/** The writer keeps whole values as bounds until the file ends, so long strings get none. */
-const boundedRowBytesMax = 4 << 10;
+/** Longer strings are not used as the bounds of a row group. */
+const boundLengthMax = 1_000;
 
 /** Parquet with typed columns and zstd. `docs/files/columns.md` describes the rows. */
 export function parquetFormat(options: FormatOptions): FileFormat {
@@ -92,17 +92,17 @@ class ParquetEncoder implements FileEncoder {
     this.#file ??= this.#start();
     const { writer, columns } = this.#file;
     const rowGroupSize = this.#rowCount;
-    const hasLargeRows = this.#rowsBytes > rowGroupSize * boundedRowBytesMax;
     const nulls = Array.from({ length: rowGroupSize }, () => null);
     const columnData = columns.map((column) => {
       const values = this.#values[column.index] ?? [];
-      return sourceOf(column, values.concat(nulls.slice(values.length)), hasLargeRows);
+      return sourceOf(column, values.concat(nulls.slice(values.length)));
     });
     this.#values = [];
     this.#rowCount = 0;
     this.#rowsBytes = 0;
     // It returns a promise only if its output does.
     void writer.write({ columnData, rowGroupSize });
+    detachBounds(writer);
     return this.#file;
   }
 
@@ -130,16 +130,31 @@ function withoutConversion(element: SchemaElement): SchemaElement {
   return element.type === "INT32" || element.type === "INT64" ? plain : element;
 }
 
-function sourceOf(column: Column, data: unknown[], hasLargeRows: boolean): ColumnSource {
-  // The bounds of JSON and of bytes help no query.
-  const unbounded = hasLargeRows ? ["json", "bytes", "string"] : ["json", "bytes"];
+function sourceOf(column: Column, data: unknown[]): ColumnSource {
   return {
     name: column.name,
     data,
     // The library's dictionaries turn -0 into 0.
     ...(contains(column, "double") && { encoding: "PLAIN" }),
-    statistics: !unbounded.some((kind) => contains(column, kind)),
+    // The bounds of JSON and of bytes help no query.
+    statistics: !contains(column, "json") && !contains(column, "bytes"),
   };
+}
+
+/**
+ * The writer keeps each row group's smallest and largest values until the file ends. They must be
+ * neither long nor views of larger buffers, or memory would grow with the file.
+ */
+function detachBounds(writer: ParquetWriter): void {
+  for (const { meta_data: metadata } of writer.row_groups.at(-1)?.columns ?? []) {
+    const statistics = metadata?.statistics ?? {};
+    for (const bound of ["min_value", "max_value"] as const) {
+      const value = statistics[bound];
+      if (typeof value !== "string" && !(value instanceof Uint8Array)) continue;
+      if (value.length > boundLengthMax) delete statistics[bound];
+      else statistics[bound] = new Uint8Array(Buffer.from(value));
+    }
+  }
 }
 
 function contains({ shape, item, fields }: ColumnType, kind: string): boolean {

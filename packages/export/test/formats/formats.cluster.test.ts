@@ -275,6 +275,8 @@ describe("Parquet", () => {
       "b BIGINT",
       "_value:Other STRUCT(a DOUBLE)",
     ]);
+    const filtered = "select count(*) from '~/mixed/*.parquet' where a between 'x' and 'y'";
+    expect(await lake.query(filtered)).toEqual([["23"]]);
     const groups = "select max(row_group_id), min(compression) from parquet_metadata('~/mixed/*')";
     expect(await lake.query(groups)).toEqual([["1", "ZSTD"]]);
     expect(await lake.query("select sum(length(a)) from '~/mixed/*.parquet'")).toEqual([
