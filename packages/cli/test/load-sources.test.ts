@@ -1,4 +1,3 @@
-import { appendFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { gzipSync } from "node:zlib";
 import type { ClientApi, OutgoingRecord } from "@sordini/client";
@@ -26,11 +25,9 @@ async function read(contents: readonly (string | Uint8Array)[], given: Options =
     options,
     isFormatChosen: false,
     types: { key: null, value: null },
-    onProgress: () => {},
   });
   const records: OutgoingRecord[] = [];
-  for (const input of inputs)
-    await Readable.from(source.read(input, (each) => records.push(each))).toArray();
+  for (const input of inputs) await source.read(input, (each) => records.push(each));
   return { records, notes: source.notes };
 }
 
@@ -275,11 +272,6 @@ test("records beyond the retention get a warning, unless the cluster is Sordini"
   expect([await warnings(false, 4_500), await warnings(true, 3_000)]).toEqual([[], []]);
 });
 
-test("a truncated gzip file, and a file that changes, are refused", async () => {
+test("a truncated gzip file is refused", async () => {
   await expect(values(gzipSync("a,b\n1,2\n").subarray(0, -4))).rejects.toThrow("truncated");
-  const path = fileOf("a.csv", "a,b\n");
-  const input = await open(path);
-  await Readable.from(input.bytes()).toArray();
-  appendFileSync(path, "1,2\n");
-  await expect(input.bytes().next()).rejects.toThrow("changed while it was read");
 });

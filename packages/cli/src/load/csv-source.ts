@@ -39,7 +39,6 @@ export async function csvSource(source: SourceOptions): Promise<Source> {
     layouts.set(input, layout);
     for await (const rows of rowGroups(table)) {
       for (const row of rows) observe(row, layout);
-      source.onProgress(input);
     }
   }
   const conversions = conversionsOf([...columns.values()], source.options);
@@ -47,13 +46,12 @@ export async function csvSource(source: SourceOptions): Promise<Source> {
   if (types.length > 0) notes.push(`columns: ${types.join(", ")}`);
   return {
     notes,
-    async *read(input: Input, visit: Visitor) {
+    async read(input: Input, visit: Visitor) {
       const layout = layouts.get(input);
       if (layout === undefined) return;
       const recordOf = rowReader(layout, conversions, source);
       for await (const rows of rowGroups(layout.table)) {
         for (const row of rows) visit(recordOf(row), row.line);
-        yield;
       }
     },
   };

@@ -1,27 +1,24 @@
-import { randomUUID } from "node:crypto";
-import { type FileHandle, open, stat, unlink } from "node:fs/promises";
 import { createReadStream } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { type FileHandle, open, stat } from "node:fs/promises";
 import { addAbortSignal, pipeline, type Readable } from "node:stream";
-import { crc32, createGunzip } from "node:zlib";
+import { createGunzip } from "node:zlib";
 import { bounded } from "@sordini/base";
 import { UserError } from "../errors.ts";
 import { printable } from "../output/printable.ts";
 import { isGzip } from "../records/lines.ts";
+import { appendTo, temporaryFile } from "./spool.ts";
 
 const blockBytes = 64 * 1024;
 
-/** A file that is read several times. Every reading yields the bytes of the first, or fails. */
+/** A file that can be read several times. */
 export class Input implements AsyncDisposable {
   readonly name: string;
   readonly sizeBytes: number;
-  /** How many bytes of the file the latest reading has passed, for the progress bar. */
-  position = 0;
+  /** Receives the number of bytes that a reading has passed, for the progress bar. */
+  onProgress: (position: number) => void = () => {};
   /** The copy of a pipe, or null for a regular file. */
   readonly #copy: FileHandle | null;
   readonly #stop: AbortSignal;
-  readonly #checksums: number[] = [];
 
   private constructor(
     file: Pick<Input, "name" | "sizeBytes">,
@@ -38,12 +35,10 @@ export class Input implements AsyncDisposable {
   static async open(path: string, stdin: () => Readable, stop: AbortSignal): Promise<Input> {
     const status = path === "-" ? null : await stat(path);
     if (status?.isFile()) return new Input({ name: path, sizeBytes: status.size }, null, stop);
-    const copyPath = join(tmpdir(), `sordini-${randomUUID()}`);
-    const copy = await open(copyPath, "wx+", 0o600);
+    const copy = await temporaryFile();
     try {
-      // A file without a name disappears with the process, even if that is killed.
-      await unlink(copyPath);
-      await copy.writeFile(addAbortSignal(stop, status ? createReadStream(path) : stdin()));
+      const pipe = addAbortSignal(stop, status ? createReadStream(path) : stdin());
+      for await (const bytes of pipe) appendTo(copy, bytes as Uint8Array);
       const { size } = await copy.stat();
       return new Input({ name: status ? path : "stdin", sizeBytes: size }, copy, stop);
     } catch (error) {
@@ -67,7 +62,7 @@ export class Input implements AsyncDisposable {
       if (typeof code !== "string" || !code.startsWith("Z_")) throw error;
       throw new UserError(`${this.name} is a truncated or corrupt gzip file: ${message}`);
     } finally {
-      if (handle !== this.#copy) await handle.close();
+      if (this.#copy === null) await handle.close();
     }
   }
 
@@ -80,23 +75,15 @@ export class Input implements AsyncDisposable {
     await this.#copy?.close();
   }
 
-  /** Compares each block before it is used, so that nothing unchecked is ever sent. */
   async *#blocks(handle: FileHandle): AsyncGenerator<Uint8Array, void> {
-    let position = 0;
-    for (let index = 0; ; index++) {
+    for (let position = 0; ; ) {
       this.#stop.throwIfAborted();
-      const buffer = Buffer.allocUnsafe(blockBytes);
-      const { bytesRead } = await handle.read(buffer, 0, blockBytes, position);
-      const block = buffer.subarray(0, bytesRead);
-      const checksum = crc32(block);
-      this.#checksums[index] ??= checksum;
-      if (this.#checksums[index] !== checksum) {
-        throw new UserError(`${this.name} changed while it was read. Load it once it is complete.`);
-      }
+      const block = Buffer.allocUnsafe(blockBytes);
+      const { bytesRead } = await handle.read(block, 0, blockBytes, position);
       if (bytesRead === 0) return;
       position += bytesRead;
-      this.position = position;
-      yield block;
+      this.onProgress(position);
+      yield block.subarray(0, bytesRead);
     }
   }
 }

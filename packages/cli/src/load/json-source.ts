@@ -28,7 +28,6 @@ export async function jsonSource(source: SourceOptions): Promise<Source> {
         );
         times.observe({ input, line: document.line, text });
       }
-      source.onProgress(input);
     }
   }
   const conversion = conversionsOf([times], source.options).get(times);
@@ -36,7 +35,7 @@ export async function jsonSource(source: SourceOptions): Promise<Source> {
   const toTimestampMs = (json: string) => conversion?.toTimestampMs(textOf(json));
   return {
     notes: [],
-    async *read(input: Input, visit: Visitor) {
+    async read(input: Input, visit: Visitor) {
       for await (const documents of documentGroups(input)) {
         for (const document of documents) {
           const value = parse(document, source);
@@ -53,7 +52,6 @@ export async function jsonSource(source: SourceOptions): Promise<Source> {
             document.line,
           );
         }
-        yield;
       }
     },
   };

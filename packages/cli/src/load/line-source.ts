@@ -10,7 +10,7 @@ import type { Source, Visitor } from "./source.ts";
 export function lineSource(parse: LineParser): Source {
   return {
     notes: [],
-    async *read(input: Input, visit: Visitor) {
+    async read(input: Input, visit: Visitor) {
       let number = 0;
       for await (const lines of lineGroups(input.bytes())) {
         for (const line of lines) {
@@ -23,7 +23,6 @@ export function lineSource(parse: LineParser): Source {
           }
           if (record !== null) visit(record, number);
         }
-        yield;
       }
     },
   };

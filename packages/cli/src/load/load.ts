@@ -16,6 +16,7 @@ import { lineSource } from "./line-source.ts";
 import { type LoadOptions, resumeArgument } from "./options.ts";
 import { ChunkSender } from "./sender.ts";
 import type { Source, SourceOptions } from "./source.ts";
+import { Spool, temporaryFile } from "./spool.ts";
 import { TopicRules } from "./topic-rules.ts";
 
 export interface LoadRequest {
@@ -51,6 +52,7 @@ export async function load(context: Context, request: LoadRequest): Promise<void
 interface Reading {
   readonly source: Source;
   readonly encode: (record: OutgoingRecord) => OutgoingRecord;
+  readonly spool: Spool;
 }
 
 class Load {
@@ -78,7 +80,9 @@ class Load {
     for (const path of paths) {
       this.#inputs.push(files.use(await Input.open(path, () => this.#context.stdin, stop)));
     }
-    const reading = { source: await this.#sourceOf(types, stop), encode };
+    const spool = new Spool(files.use(await temporaryFile()));
+    this.#showReading("reading");
+    const source = await this.#sourceOf(types, stop);
     const ends: number[] = [];
     for (const { partition, offset } of await client.admin().listOffsets([topic], "latest")) {
       ends[partition] = offset ?? 0;
@@ -86,21 +90,18 @@ class Load {
     const { compression } = options;
     const target = { topic, partitionCount: ends.length, compression, nowMs: this.#context.now };
     const rules = await TopicRules.of(client, target);
-    await this.#check(reading, rules);
+    const count = await this.#check({ source, encode, spool }, rules);
     const output = options.verbose === true ? new ByteSink(this.#context.stdout) : null;
-    const destination = { client, producer, topic, isCompacted: rules.isCompacted, output, stop };
-    const sender = new ChunkSender(destination, ends, options.resume);
+    const sending = { client, producer, topic, isCompacted: rules.isCompacted, output, stop };
+    const sender = new ChunkSender(sending, ends, options.resume);
     this.#sender = sender;
     // An interrupted load finishes its chunk if it can, so that nothing is left in doubt.
     const giveUp = () => void producer.close({ timeoutMs: 0 });
     stop.addEventListener("abort", () => setTimeout(giveUp, stopGraceMs).unref());
-    for (const input of this.#inputs) {
-      for await (const _ of reading.source.read(input, (record) => sender.add(encode(record)))) {
-        await sender.send({ isLast: false });
-        this.#show("sending", input);
-      }
+    for await (const chunk of spool.chunks()) {
+      await sender.send(chunk);
+      this.#progress.update(() => `${barOf(count - sender.resumePoint.count, count)} sending`);
     }
-    await sender.send({ isLast: true });
   }
 
   report({ isComplete }: { readonly isComplete: boolean }): void {
@@ -121,30 +122,33 @@ class Load {
 
   async #sourceOf(types: SourceOptions["types"], signal: AbortSignal): Promise<Source> {
     const { client, options, isFormatChosen } = this.#request;
-    const onProgress = (input: Input) => this.#show("reading", input);
-    const source = { inputs: this.#inputs, options, isFormatChosen, types, onProgress };
+    const source = { inputs: this.#inputs, options, isFormatChosen, types };
     if (options.input === "csv") return (await import("./csv-source.ts")).csvSource(source);
     if (options.input === "json") return (await import("./json-source.ts")).jsonSource(source);
     return lineSource(lineParser(options, { client, signal, isFormatChosen }));
   }
 
-  /** Encodes and checks every record that is to be sent. */
-  async #check({ source, encode }: Reading, rules: TopicRules): Promise<void> {
+  /** Encodes and checks every record that is to be sent. Returns the number of all records. */
+  async #check({ source, encode, spool }: Reading, rules: TopicRules): Promise<number> {
     const { client, options } = this.#request;
     const { keyField, resume } = options;
     this.#print(source.notes);
     let count = 0;
     let keyless = 0;
+    this.#showReading("checking");
     for (const input of this.#inputs) {
-      const check = (record: OutgoingRecord, line: number): void => {
-        if (record.key === null) keyless++;
+      await source.read(input, (plain, line) => {
+        if (++count <= (resume?.count ?? 0)) return;
+        if (plain.key === null) keyless++;
+        let record: OutgoingRecord;
         try {
-          if (++count > (resume?.count ?? 0)) rules.check(encode(record));
+          record = encode(plain);
+          rules.check(record);
         } catch (error) {
           throw input.errorAt(line, messageOf(error));
         }
-      };
-      for await (const _ of source.read(input, check)) this.#show("checking", input);
+        spool.add(record);
+      });
     }
     if (resume !== undefined && resume.count > count) {
       throw new UserError(
@@ -159,6 +163,7 @@ class Load {
       );
     }
     this.#print(warnings.map((warning) => `warning: ${warning}`));
+    return count;
   }
 
   #print(lines: readonly string[]): void {
@@ -166,12 +171,14 @@ class Load {
     for (const line of lines) this.#context.stderr.write(`${line}\n`);
   }
 
-  #show(activity: string, current: Input): void {
-    this.#progress.update(() => {
-      const sizeOf = (inputs: Input[]) => inputs.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-      const leftBytes =
-        sizeOf(this.#inputs.slice(this.#inputs.indexOf(current))) - current.position;
-      return `${barOf(leftBytes, sizeOf(this.#inputs))} ${activity}`;
-    });
+  #showReading(activity: string): void {
+    const totalBytes = this.#inputs.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+    let leftBytes = totalBytes;
+    for (const input of this.#inputs) {
+      const atStart = leftBytes;
+      input.onProgress = (position) =>
+        this.#progress.update(() => `${barOf(atStart - position, totalBytes)} ${activity}`);
+      leftBytes -= input.sizeBytes;
+    }
   }
 }

@@ -6,12 +6,8 @@ import type { Bytes, ClientApi, OutgoingRecord, Producer } from "@sordini/client
 import { Exit, messageOf, UserError } from "../errors.ts";
 import type { ByteSink } from "../output/byte-sink.ts";
 import type { ResumePoint } from "./options.ts";
-import { lengthOf } from "./topic-rules.ts";
 
-const chunkRecordsMax = 10_000;
-const chunkLengthMax = 8 * 1024 * 1024;
-
-export interface Destination {
+export interface Sending {
   readonly client: ClientApi;
   readonly producer: Producer;
   readonly topic: string;
@@ -26,28 +22,23 @@ export class ChunkSender {
   /** The number of records that this run has sent, and their size. */
   sent = 0;
   sentBytes = 0;
-  readonly #destination: Destination;
+  readonly #sending: Sending;
   /** The end of each partition before the current chunk. */
   #offsets: readonly number[];
   #output: ByteSink | null;
   #stored: number;
   #isInDoubt: boolean;
-  #toSkip: number;
-  readonly #chunks: OutgoingRecord[][] = [];
-  #open: OutgoingRecord[] = [];
-  #openLength = 0;
 
   /** `ends` has the end offset of each partition. */
-  constructor(destination: Destination, ends: readonly number[], resume: ResumePoint | undefined) {
-    this.#destination = destination;
-    this.#output = destination.output;
+  constructor(sending: Sending, ends: readonly number[], resume: ResumePoint | undefined) {
+    this.#sending = sending;
+    this.#output = sending.output;
     const earlier = resume?.offsets ?? null;
     // A partition that was added since then is searched from its start.
     this.#offsets = ends.map((end, partition) =>
       earlier === null ? end : (earlier[partition] ?? 0),
     );
     this.#stored = resume?.count ?? 0;
-    this.#toSkip = this.#stored;
     this.#isInDoubt = earlier !== null;
   }
 
@@ -55,47 +46,28 @@ export class ChunkSender {
     return { count: this.#stored, offsets: this.#isInDoubt ? this.#offsets : null };
   }
 
-  /** The limits of a chunk depend only on its records, so a resumed load forms the same chunk. */
-  add(record: OutgoingRecord): void {
-    if (this.#toSkip-- > 0) return;
-    this.#open.push(record);
-    // Counting the bytes also flattens a concatenated value, which eases garbage collection.
-    this.#openLength += Math.max(lengthOf(record), Buffer.byteLength(record.value ?? ""));
-    if (this.#open.length === chunkRecordsMax || this.#openLength >= chunkLengthMax) this.#close();
-  }
-
-  /** Sends the chunks that are full, or all records if `isLast` is set. */
-  async send({ isLast }: { readonly isLast: boolean }): Promise<void> {
-    if (isLast && this.#open.length > 0) this.#close();
-    const { producer, topic, stop } = this.#destination;
-    for (const chunk of this.#chunks.splice(0)) {
-      stop.throwIfAborted();
-      // The offsets advance only with the chunk, because a second failure needs the same search.
-      const ends = [...this.#offsets];
-      const records = this.#isInDoubt ? await this.#withoutStored(chunk, ends) : chunk;
-      this.#isInDoubt = true;
-      const positions = await producer.sendMany(topic, records);
-      for (const { partition, offset } of positions) {
-        ends[partition] = Math.max(ends[partition] ?? 0, offset + 1);
-        this.#output?.text(`${partition} ${offset}\n`);
-      }
-      this.#offsets = Array.from(ends, (end) => end ?? 0);
-      this.#isInDoubt = false;
-      this.#stored += chunk.length;
-      this.sent += records.length;
-      for (const { value } of records) this.sentBytes += Buffer.byteLength(value ?? "");
-      await this.#output?.flush().catch((error: unknown) => {
-        // If the reader closed the pipe, as `head` does, the load continues without printing.
-        if (!(error instanceof Exit)) throw error;
-        this.#output = null;
-      });
+  /** Resolves once the whole chunk is acknowledged. */
+  async send(chunk: readonly OutgoingRecord[]): Promise<void> {
+    const { producer, topic, stop } = this.#sending;
+    stop.throwIfAborted();
+    // The offsets advance only with the chunk, because a second failure needs the same search.
+    const ends = [...this.#offsets];
+    const records = this.#isInDoubt ? await this.#withoutStored(chunk, ends) : chunk;
+    this.#isInDoubt = true;
+    for (const { partition, offset } of await producer.sendMany(topic, records)) {
+      ends[partition] = Math.max(ends[partition] ?? 0, offset + 1);
+      this.#output?.text(`${partition} ${offset}\n`);
     }
-  }
-
-  #close(): void {
-    this.#chunks.push(this.#open);
-    this.#open = [];
-    this.#openLength = 0;
+    this.#offsets = Array.from(ends, (end) => end ?? 0);
+    this.#isInDoubt = false;
+    this.#stored += chunk.length;
+    this.sent += records.length;
+    for (const { value } of records) this.sentBytes += Buffer.byteLength(value ?? "");
+    await this.#output?.flush().catch((error: unknown) => {
+      // If the reader closed the pipe, as `head` does, the load continues without printing.
+      if (!(error instanceof Exit)) throw error;
+      this.#output = null;
+    });
   }
 
   /** Searches the topic for the chunk's records, and advances `ends` past what it has read. */
@@ -103,7 +75,7 @@ export class ChunkSender {
     chunk: readonly OutgoingRecord[],
     ends: number[],
   ): Promise<OutgoingRecord[]> {
-    const { client, topic, isCompacted, stop } = this.#destination;
+    const { client, topic, isCompacted, stop } = this.#sending;
     // Equal records are counted, because a file may have the same row several times.
     const missing = Map.groupBy(chunk.keys(), (index) =>
       identityOf(chunk[index] as OutgoingRecord),

@@ -11,8 +11,8 @@ export type Visitor = (record: OutgoingRecord, line: number) => void;
 export interface Source {
   /** What was decided about the files, as lines for the user. */
   readonly notes: readonly string[];
-  /** Visits the records of a file. It yields after each group, so that the caller can wait. */
-  read(input: Input, visit: Visitor): AsyncIterable<void>;
+  /** Visits the records of a file. */
+  read(input: Input, visit: Visitor): Promise<void>;
 }
 
 export interface SourceOptions {
@@ -22,7 +22,6 @@ export interface SourceOptions {
   readonly isFormatChosen: boolean;
   /** The types in the topic's schemas, or null for a side without a schema. */
   readonly types: Readonly<Record<"key" | "value", FieldType | null>>;
-  readonly onProgress: (input: Input) => void;
 }
 
 /** Finds a name as it is spelled, or else the only one that differs in case and separators. */
