@@ -1,12 +1,13 @@
 import { Readable } from "node:stream";
 import { gzipSync } from "node:zlib";
 import type { ClientApi, OutgoingRecord } from "@sordini/client";
+import { Command } from "commander";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { csvSource } from "../src/load/csv-source.ts";
 import { Input } from "../src/load/input.ts";
 import { jsonSource } from "../src/load/json-source.ts";
-import type { LoadOptions } from "../src/load/options.ts";
+import { type LoadOptions, withLoadOptions } from "../src/load/options.ts";
 import { TopicRules } from "../src/load/topic-rules.ts";
 import { fileOf } from "./support/load.ts";
 
@@ -98,15 +99,61 @@ describe("CSV", () => {
     expect(await column(["TRUE", "false", ""])).toEqual(["true", "false", "null"]);
   });
 
-  test("1.234 is settled by its column, another column or the option", async () => {
+  test("1.234 is settled by its own column or the option, never by another column", async () => {
     await expect(column(["1.234"])).rejects.toThrow(
       /line 2, column "a": "1.234" can mean 1.234 or 1234/,
     );
     expect(await column(["1.234", "0,5"])).toEqual(["1234", "0.5"]);
     expect(await column(["1.234"], { decimalMark: "." })).toEqual(["1.234"]);
-    expect(await values("a;b\n1.234;2,5\n")).toEqual(['{"a":1234,"b":2.5}']);
+    expect(await column(["1.500", "2.5"], { decimalMark: "," })).toEqual(['"1.500"', '"2.5"']);
+    await expect(values("a;b\n1.234;2,5\n")).rejects.toThrow("can mean 1.234 or 1234");
     expect(await values("a,b\n1.234,2\n")).toEqual(['{"a":1.234,"b":2}']);
     await expect(values('a,b\n"1,234",2\n')).rejects.toThrow("--decimal-mark");
+  });
+
+  test("lists and versions do not become numbers or dates", async () => {
+    const versions = '{"a":"1.100.200","b":"2024.1.2","c":"26/01/05"}';
+    expect(await values("a,b,c\n1.100.200,2024.1.2,26/01/05")).toEqual([versions]);
+    await expect(values('a\n"3,10"')).rejects.toThrow("can mean text or 3.10");
+    expect(await values('a\n"3,10"', { decimalMark: "." })).toEqual(['{"a":"3,10"}']);
+  });
+
+  test("a valid file is read from its first row, whatever its cells contain", async () => {
+    const cell = fc.stringMatching(/^x[a1",;|\t\n ]{0,12}x$/);
+    const quote = (text: string) =>
+      /[",\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+    const table = fc.array(fc.record({ a: cell, b: cell }), { maxLength: 6 });
+    for (const rows of fc.sample(table, { numRuns: 200, seed: 1 })) {
+      const content = `a,b\n${rows.map(({ a, b }) => `${quote(a)},${quote(b)}\n`).join("")}`;
+      expect(await values(content)).toEqual(rows.map((row) => JSON.stringify(row)));
+    }
+    expect(await values(`url\n${"/a\n".repeat(20)}/b;c\n/d;e\n`)).toHaveLength(22);
+    expect(await values("city,2026-01\nRome,1")).toEqual(['{"city":"Rome","2026-01":1}']);
+    expect(await values("a,b\nNA,NA\n1,2")).toHaveLength(2);
+    expect(await values('a,b\r1,"x\ny"\r')).toEqual(['{"a":1,"b":"x\\ny"}']);
+    expect(await values("a,b\tc\nx,y\tz", { name: "csv.tsv" })).toEqual(['{"a,b":"x,y","c":"z"}']);
+  });
+
+  test("says which lines it skipped", async () => {
+    const { notes } = await read(["Rides\nof January\ncity,fare\nOslo,1"]);
+    expect(notes[0]).toContain('skipped 2 lines above the header: "Rides\\nof January"');
+  });
+
+  test.each<[string, string, Options, string]>([
+    ["a;b,c\nx;1,50", "--separator ';'", { separator: ";" }, '{"a":"x","b,c":1.50}'],
+    ["to\na;b\nc;d", "--separator ','", { separator: "," }, '{"to":"a;b"}'],
+    ["Title\na;b\nc;d", "--header-line 2", { headerLine: 2 }, '{"a":"c","b":"d"}'],
+    ["Title\na;2026-01\nc;1", "--header-line 2", { headerLine: 2 }, '{"a":"c","2026-01":1}'],
+    ["Rides, May\na,b\nx,1", "--header-line 2", { headerLine: 2 }, '{"a":"x","b":1}'],
+    ["Bank:;DE1\n\na;b\nx;1", "--header-line 3", { headerLine: 3 }, '{"a":"x","b":1}'],
+    ["a,b\ns,kg\n1,2", "--header-line 1", { headerLine: 1 }, '{"a":"s","b":"kg"}'],
+    ["anna,12\nbob,13", "--header-line 1", { headerLine: 1 }, '{"anna":"bob","12":13}'],
+    ['a\tb\n1\t"x\n2\ty"', "--quoting none", { quoting: "none" }, '{"a":1,"b":"\\"x"}'],
+    ['a\tb\n1\t"x\n2\ty"', "--quoting csv", { quoting: "csv" }, '{"a":1,"b":"x\\n2\\ty"}'],
+    ['a\tb\n1\t"x" y', "--quoting none", { quoting: "none" }, '{"a":1,"b":"\\"x\\" y"}'],
+  ])("%j is in doubt, which %s settles", async (content, advice, options, first) => {
+    await expect(values(content)).rejects.toThrow(advice);
+    expect((await values(content, options))[0]).toBe(first);
   });
 
   test("all files of a load get the same types, which are printed", async () => {
@@ -121,7 +168,6 @@ describe("CSV", () => {
   test("reads one column, an index without a name, and any name", async () => {
     expect(await values("name\nanna\nbob\n")).toEqual(['{"name":"anna"}', '{"name":"bob"}']);
     expect(await values(",__proto__\n0,x\n")).toEqual(['{"column1":0,"__proto__":"x"}']);
-    expect(await values("")).toEqual([]);
   });
 
   test("a key has the text of its cell, however the column's name is spelled", async () => {
@@ -138,9 +184,12 @@ describe("CSV", () => {
     ["a,b\n1,2,3\n4,5,6\n", "line 2 has 3 cells"],
     ['a,b\n1,2\n"x,3\n', "line 3 has a quote that is never closed"],
     ['a,b\n1,2\n"x"y",3\n', "line 3 has a quote inside a quoted cell"],
-    ["a,a\n1,2\n", 'line 1, column 2: the header has "a" twice'],
+    ["a,a\n1,2\n", 'line 1 has "a" twice'],
+    ["", "has no header row"],
+    ['a, b\n1, "x"', "line 2 has a space before a quoted cell"],
+    ["a,b\n1,2\n\ufeffa,b\n", "line 3 repeats the header"],
+    ["partition,offset,timestamp,key,value,headers,key_format,value_format", "produce -i jsonl"],
     ["a,,c\n1,2,3\n", "line 2, column 2: the header on line 1 has no name"],
-    ["anna,12\nbob,13\n", "The first row must name the columns"],
     ["a,b\n1,2\na,b\n", "line 3 repeats the header"],
   ])("%j is refused", (content, message) => expect(values(content)).rejects.toThrow(message));
 
@@ -160,7 +209,11 @@ describe("times", () => {
     "2027-01-13 16:30:00+01",
     "2027-01-13 15:30:00.000000 UTC",
     "2027/01/13 10:30",
-    "1/13/27 10:30 AM",
+    "1/13/2027 10:30 AM",
+    "20270113T153000Z",
+    "2027-01-13 15:30:00 +0000 UTC",
+    "13/Jan/2027:16:30:00 +0100",
+    "1799854200000.5",
     "13.01.2027 10:30:00",
     "Wed, 13 Jan 2027 15:30:00 GMT",
     "January 13th, 2027 at 10:30 am",
@@ -180,12 +233,28 @@ describe("times", () => {
     await expect(times(["13/02/2027", "02/13/2027"])).rejects.toThrow(/line 3.*order dmy/);
   });
 
+  test.each(["27/01/04", "27-01-04 08:00", "4 Jan 55"])("%s gets no century", (cell) =>
+    expect(times([cell])).rejects.toThrow("needs a year with four digits"),
+  );
+
+  test("--time-zone applies without a time field, and must name a zone", async () => {
+    const zone = { timeZone: "Europe/Berlin" };
+    expect(await column(["2026-01-05 08:00"], zone)).toEqual(['"2026-01-05T08:00:00+01:00"']);
+    const parse = (name: string) =>
+      withLoadOptions(new Command().exitOverride().configureOutput({ writeErr: () => {} }))
+        .parse(["--time-zone", name], { from: "user" })
+        .opts<LoadOptions>().timeZone;
+    expect(["+0530", "UTC-5", "utc"].map(parse)).toEqual(["+05:30", "-05:00", "UTC"]);
+    for (const name of ["EST", "UTC+25", "Europe/Pariss"]) {
+      expect(() => parse(name)).toThrow("Expected a zone");
+    }
+  });
+
   test("a time of day needs a zone in which it occurred exactly once", async () => {
     const zone = { timeZone: "America/New_York" };
     await expect(times(["2026-03-08 01:30"])).rejects.toThrow("Add --time-zone");
     await expect(times(["2026-03-08 02:30"], zone)).rejects.toThrow("does not exist");
     await expect(times(["2026-11-01 01:30"], zone)).rejects.toThrow("-04:00 or -05:00");
-    await expect(times(["2026-11-01"], { timeZone: "EST" })).rejects.toThrow("is not a zone");
     expect(await times(["2026-03-08 01:30", "2026-03-08 03:30"], zone)).toEqual([
       "2026-03-08T06:30:00.000Z",
       "2026-03-08T07:30:00.000Z",
@@ -195,9 +264,16 @@ describe("times", () => {
     ]);
   });
 
-  test.each(["2027-02-30", "2027-01-04 25:00Z", "46391", "202701041030", "27-01-04", ""])(
-    "%j is refused",
-    (cell) => expect(times([cell])).rejects.toThrow(/line 2, column "at": .* is not a valid date/),
+  test.each([
+    "2027-02-30",
+    "2027-01-04 25:00Z",
+    "46391",
+    "202701041030",
+    "2027010410",
+    "864000000",
+    "",
+  ])("%j is refused", (cell) =>
+    expect(times([cell])).rejects.toThrow(/line 2, column "at": .* is not a valid date/),
   );
 });
 

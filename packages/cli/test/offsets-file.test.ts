@@ -6,10 +6,9 @@ test.for([
   "orders,0,1200\norders,1,7",
   'orders;0;1200\r;;\r"orders";"1";"7";\r',
   "orders\t0\t1200\r\n\r\n orders \t 1 \t 7 \r\n",
-  "Offsets of billing, January\n\nTopic,Partition,Offset\norders,0,1200\norders,1,7\n",
-  "OFFSET;LAG;PARTITION;TOPIC\n1200;5;0;orders\n7;;1;orders\n",
-])("%j gives the offsets of the clean file", async (text) => {
-  expect(await parseOffsets(text, { file: "a.csv" })).toEqual([
+  "Topic,Partition,Offset\norders,0,1200\norders,1,7\n",
+])("%j gives the offsets of the clean file", (text) => {
+  expect(parseOffsets(text, { file: "a.csv" })).toEqual([
     { topic: "orders", partition: 0, offset: 1200 },
     { topic: "orders", partition: 1, offset: 7 },
   ]);
@@ -19,12 +18,12 @@ test.for([
   ["\norders,0,1,200", "a.csv: line 2 is not TOPIC,PARTITION,OFFSET"],
   ["topic,partition,offset\norders,0,1,200", "a.csv: line 2 is not TOPIC,PARTITION,OFFSET"],
   ["orders 0 5\norders,1,7", "a.csv: line 1 is not TOPIC,PARTITION,OFFSET"],
-  ["orders;0;1.200", 'a.csv: line 1 has "1.200" instead of a number in plain digits'],
-  ["orders,0,1.2E+06", 'a.csv: line 1 has "1.2E+06" instead of a number in plain digits'],
-  ["my orders,0,1", `a.csv: line 1 has "my orders", which is not a topic's name`],
+  ["orders;0;1.200", "a.csv: line 1 is not TOPIC,PARTITION,OFFSET in plain digits"],
+  ["Offsets of billing\norders,0,1", "a.csv: line 1 is not TOPIC,PARTITION,OFFSET"],
+  ["topic,offset,partition\norders,5,0", "a.csv: line 1 is not TOPIC,PARTITION,OFFSET"],
   ["topic,partition,offset\n", "a.csv: the file contains no offsets"],
-] as const)("%j is refused", async ([text, message]) => {
-  await expect(parseOffsets(text, { file: "a.csv" })).rejects.toThrow(message);
+] as const)("%j is refused", ([text, message]) => {
+  expect(() => parseOffsets(text, { file: "a.csv" })).toThrow(message);
 });
 
 test("Kafka's tool takes quoted fields, and refuses a line with another number of them", () => {

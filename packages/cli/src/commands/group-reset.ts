@@ -159,5 +159,5 @@ async function resetOf(context: Context, command: Command): Promise<GroupReset> 
   if (shiftBy !== undefined) return { to: { shiftBy }, topics };
   if (file === undefined) command.error("error: specify --to, --shift-by or --from-file");
   const text = await (file === "-" ? readText(context.stdin, "stdin") : readTextFile(file));
-  return { offsets: await parseOffsets(text, { file: file === "-" ? "stdin" : file }) };
+  return { offsets: parseOffsets(text, { file: file === "-" ? "stdin" : file }) };
 }

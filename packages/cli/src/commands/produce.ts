@@ -145,6 +145,9 @@ const formatsOfOptions: readonly (readonly [keyof Options, string, readonly Inpu
   ["timeZone", "--time-zone", ["csv", "json"]],
   ["dateOrder", "--date-order", ["csv", "json"]],
   ["decimalMark", "--decimal-mark", ["csv"]],
+  ["separator", "--separator", ["csv"]],
+  ["headerLine", "--header-line", ["csv"]],
+  ["quoting", "--quoting", ["csv"]],
   ["keepPartition", "--keep-partition", ["jsonl"]],
 ];
 

@@ -1,4 +1,3 @@
-import { quoted } from "@sordini/base";
 import type { TopicPartition } from "@sordini/client";
 import { UserError } from "../errors.ts";
 
@@ -8,12 +7,9 @@ type GivenOffset = TopicPartition & { readonly offset: number };
  * Parses the `topic,partition,offset` lines of `kafka-consumer-groups.sh --export`, or the output
  * of `sordini group lag -o json`. Throws a UserError that names the file and the line.
  */
-export async function parseOffsets(
-  text: string,
-  { file }: { readonly file: string },
-): Promise<GivenOffset[]> {
+export function parseOffsets(text: string, { file }: { readonly file: string }): GivenOffset[] {
   try {
-    const offsets = text.trimStart().startsWith("[") ? parseJson(text) : await parseCsv(text);
+    const offsets = text.trimStart().startsWith("[") ? parseJson(text) : parseCsv(text);
     if (offsets.length === 0) throw new SyntaxError("the file contains no offsets");
     return offsets;
   } catch (error) {
@@ -22,45 +18,18 @@ export async function parseOffsets(
   }
 }
 
-const columnNames = ["topic", "partition", "offset"];
-
-/** A header is optional. It may order the columns differently, and may follow a title. */
-async function parseCsv(text: string): Promise<GivenOffset[]> {
-  const { default: papa } = await import("papaparse");
-  // No cell spans lines, and a title would mislead the search for the whole file's separator.
-  const rows = text.split(/\r\n|\n|\r/).flatMap((line, index) => {
-    const cells = line === "" ? [] : (papa.parse<string[]>(line).data[0] ?? []);
-    const trimmed = cells.map((cell) => cell.trim());
-    return trimmed.join("") === "" ? [] : [{ line: index + 1, cells: trimmed }];
-  });
-  const namesIn = (cells: string[]) => cells.map((cell) => cell.toLowerCase());
-  const header = rows.find(({ cells }) =>
-    columnNames.every((name) => namesIn(cells).includes(name)),
-  );
-  const names = header === undefined ? columnNames : namesIn(header.cells);
-  return rows.flatMap(({ line, cells }) => {
-    const [topic = "", partition = "", offset = ""] = columnNames.map(
-      (name) => cells[names.indexOf(name)],
+function parseCsv(text: string): GivenOffset[] {
+  return text.split(/\r\n|\n|\r/).flatMap((line, index) => {
+    const cells = line.split(/[,;\t]/).map((cell) => cell.trim().replace(/^"(.*)"$/, "$1"));
+    const row = cells.slice(0, cells.findLastIndex((cell) => cell !== "") + 1).join();
+    if (row === "" || row.toLowerCase() === "topic,partition,offset") return [];
+    const [, topic, partition, offset] = /^([\w.-]+),(\d+),(\d+)$/.exec(row) ?? [];
+    if (topic !== undefined)
+      return [{ topic, partition: Number(partition), offset: Number(offset) }];
+    const example = "as in orders,0,1200 (the output of `group lag -o json` also works)";
+    throw new SyntaxError(
+      `line ${index + 1} is not TOPIC,PARTITION,OFFSET in plain digits, ${example}`,
     );
-    const isTitle = header !== undefined && line < header.line && !/^\d+$/.test(partition);
-    if (isTitle || line === header?.line) return [];
-    if (offset === "" || cells.slice(names.length).join("") !== "") {
-      const example = "as in orders,0,1200 (the output of `group lag -o json` also works)";
-      throw new SyntaxError(
-        `line ${line} is not TOPIC,PARTITION,OFFSET, ${example}. ` +
-          "A title or other columns need a header with these three names.",
-      );
-    }
-    const invalid = [partition, offset].find((cell) => !/^\d+$/.test(cell));
-    if (invalid !== undefined) {
-      throw new SyntaxError(
-        `line ${line} has ${quoted(invalid)} instead of a number in plain digits, such as 1200`,
-      );
-    }
-    if (!/^[\w.-]+$/.test(topic)) {
-      throw new SyntaxError(`line ${line} has ${quoted(topic)}, which is not a topic's name`);
-    }
-    return [{ topic, partition: Number(partition), offset: Number(offset) }];
   });
 }
 

@@ -1,8 +1,9 @@
 // Chooses the type of each column from the schema and from all of its cells.
+import { parseJson, stringifyJson } from "@sordini/schemas/exact-json";
 import type { FieldKind, FieldType } from "@sordini/schemas/format";
 import { UserError } from "../errors.ts";
 import { type Cell, shown } from "./input.ts";
-import { type DecimalMark, numberJson, NumberSurvey } from "./numbers.ts";
+import { type DecimalMark, marks, NumberColumn, numberJson } from "./numbers.ts";
 import type { LoadOptions } from "./options.ts";
 import { DateColumn, type DateOrder, TimeZone } from "./times.ts";
 
@@ -25,110 +26,107 @@ export class Column {
   /** The type in the topic's schema. Without kinds, the cells decide. */
   readonly type: FieldType;
   readonly isTimeField: boolean;
-  readonly numbers = new NumberSurvey();
+  readonly numbers: NumberColumn;
   readonly dates: DateColumn;
-  /** Whether a file separates its cells with commas, which suggests decimal points. */
-  isCommaSeparated = false;
+  /** The separators of the files that have this column. */
+  readonly delimiters = new Set<string>();
   #hasCells = false;
   #isBoolean = true;
-  readonly #needsNumbers: boolean;
-  readonly #needsDates: boolean;
 
   constructor(name: string, type: FieldType | undefined, isTimeField: boolean) {
     this.name = name;
     this.type = type ?? { kinds: [], isNullable: true };
     this.isTimeField = isTimeField;
-    this.#needsNumbers = this.type.kinds.includes("number");
-    this.#needsDates = isTimeField || this.type.kinds.some((kind) => timeKinds.includes(kind));
-    this.dates = new DateColumn({ isDeclared: this.#needsDates });
+    const { kinds } = this.type;
+    const isDated = isTimeField || kinds.some((kind) => timeKinds.includes(kind));
+    this.dates = new DateColumn({ isDeclared: isDated });
+    this.numbers = new NumberColumn({
+      isDeclared: kinds.includes("number") && !kinds.includes("text"),
+    });
   }
 
   /** Takes note of a cell that is trimmed and not empty. */
   observe(cell: Cell): void {
     this.#hasCells = true;
     this.#isBoolean &&= /^(?:true|false)$/i.test(cell.text);
-    if (this.#needsNumbers || this.numbers.misfit === null) this.numbers.observe(cell);
-    if (this.#needsDates || !this.dates.hasMisfit) this.dates.observe(cell);
+    this.numbers.observe(cell);
+    this.dates.observe(cell);
   }
 
-  /** The kind that the cells suggest if the schema allows it, and otherwise the schema's. */
-  get kind(): FieldKind {
+  /** Returns the kind that the cells suggest if the schema allows it, or else the schema's. */
+  kindWith(mark: DecimalMark): FieldKind {
     const { kinds } = this.type;
-    const found = this.#foundKind();
+    let found: FieldKind = this.dates.hasMisfit ? "text" : "date";
+    if (this.numbers.misfits[mark] === null) found = "number";
+    if (this.#isBoolean) found = this.#hasCells ? "boolean" : "text";
     if (kinds.length === 0 || kinds.includes(found)) return found;
     return kinds.includes("text") ? "text" : (kinds[0] as FieldKind);
   }
-
-  #foundKind(): FieldKind {
-    if (!this.#hasCells) return "text";
-    if (this.#isBoolean) return "boolean";
-    if (this.numbers.misfit === null && this.numbers.marks.size < 2) return "number";
-    return this.dates.hasMisfit ? "text" : "date";
-  }
 }
 
-/** Settles the columns together, because one column can show how another writes its values. */
+/** Settles each column by the flags, or else by its own cells. Throws if they leave a doubt. */
 export function conversionsOf(
   columns: readonly Column[],
   options: LoadOptions,
 ): Map<Column, Conversion> {
   const zone = new TimeZone(options.timeZone);
-  const numeric = columns.filter(({ kind }) => kind === "number");
-  const dated = columns.filter(({ kind, isTimeField }) => isTimeField || timeKinds.includes(kind));
-  const marks = numeric.flatMap(({ numbers }) => [...numbers.marks]);
-  const orders = dated.flatMap(({ dates }) => [...dates.orders]);
   return new Map(
     columns.map((column) => {
-      const mark = numeric.includes(column) ? markOf(column, marks, options.decimalMark) : ".";
-      const order = options.dateOrder ?? (dated.includes(column) ? orderOf(column, orders) : "dmy");
-      return [column, conversionOf(column, { mark, order, zone })];
+      const mark = options.decimalMark ?? markOf(column);
+      const kind = column.kindWith(mark);
+      const isDated = column.isTimeField || timeKinds.includes(kind);
+      const order = options.dateOrder ?? (isDated ? orderOf(column) : "dmy");
+      return [column, conversionOf(column, { kind, mark, order, zone })];
     }),
   );
 }
 
-function markOf(
-  { name, numbers, isCommaSeparated }: Column,
-  others: readonly DecimalMark[],
-  chosen: DecimalMark | undefined,
-): DecimalMark {
-  const [own = chosen] = numbers.marks;
-  if (own !== undefined || numbers.ambiguous === null) return own ?? ".";
-  const { input, line, text } = numbers.ambiguous;
-  const hints = new Set(
-    isCommaSeparated && text.includes(".") ? [...others, "." as const] : others,
-  );
-  if (hints.size === 1) return [...hints][0] as DecimalMark;
-  const meanings = `${text.replace(",", ".")} or ${text.replace(/[.,]/, "")}`;
-  const problem = `${shown(text)} can mean ${meanings}. Add --decimal-mark . or --decimal-mark ,`;
+function markOf(column: Column): DecimalMark {
+  const { name, type, delimiters } = column;
+  const { examples, misfits } = column.numbers;
+  const example = examples[","] ?? examples["."];
+  if (example === null || (delimiters.has(",") && examples[","] === null)) return ".";
+  const [mark, other] = marks.filter((each) => misfits[each] === null);
+  // The mark that fits for longer makes a message name the cell that is really at fault.
+  if (mark === undefined) return (misfits[","]?.line ?? 0) > (misfits["."]?.line ?? 0) ? "," : ".";
+  if (column.kindWith(mark) !== "number") return mark;
+  // 1,2 and 1.100.200 may be a list and a version, unless more than their spelling says otherwise.
+  const isUsual = mark === "." || delimiters.has(";") || examples["."] !== null;
+  if (other === undefined && (type.kinds.length > 0 || (isUsual && examples[mark]))) return mark;
+  const { input, line, text } = example;
+  const meanings = marks.map((each) => numberJson(text, each) ?? "text").join(" or ");
+  const advice = "Add --decimal-mark '.' for the first, or --decimal-mark ',' for the second.";
+  const problem = `${shown(text)} can mean ${meanings}. ${advice}`;
   throw input.errorAt(line, `, column ${shown(name)}: ${problem}`);
 }
 
-function orderOf({ name, dates }: Column, others: readonly DateOrder[]): DateOrder {
-  const [own] = dates.orders;
-  if (own !== undefined || dates.ambiguous === null) return own ?? "dmy";
-  if (new Set(others).size === 1) return others[0] as DateOrder;
+function orderOf({ name, dates }: Column): DateOrder {
+  if (dates.order !== null || dates.ambiguous === null) return dates.order ?? "dmy";
   const { input, line, text } = dates.ambiguous;
   const problem = `${shown(text)} can start with the day or month. Add --date-order dmy or mdy.`;
   throw input.errorAt(line, `, column ${shown(name)}: ${problem}`);
 }
 
 interface Spelling {
+  readonly kind: FieldKind;
   readonly mark: DecimalMark;
   readonly order: DateOrder;
   readonly zone: TimeZone;
 }
 
 function conversionOf(column: Column, spelling: Spelling): Conversion {
-  const { kind, type, dates, numbers } = column;
+  const { type, dates, numbers } = column;
+  const { kind, mark } = spelling;
+  const misfit = numbers.hasNumbers ? numbers.misfits[mark] : null;
   const convert = converterOf(column, spelling);
   let empty: string | undefined;
   if (type.isNullable) empty = "null";
   else if (kind === "text") empty = '""';
   let label: string = kind === "symbol" ? "text" : kind;
   if (type.kinds.length === 0 && kind === "date" && dates.hasClock) label = "date and time";
-  if (kind === "number" && spelling.mark === ",") label += " with decimal comma";
-  if (kind === "text" && type.kinds.length === 0 && numbers.hasNumbers && numbers.misfit !== null) {
-    label += `, because line ${numbers.misfit.line} has ${shown(numbers.misfit.text)}`;
+  if (kind === "number" && mark === "," && numbers.examples[","]) label += " with decimal comma";
+  if (kind === "text" && type.kinds.length === 0 && misfit !== null) {
+    label += `, because line ${misfit.line} has ${shown(misfit.text)}`;
   }
   return {
     label,
@@ -141,8 +139,11 @@ function conversionOf(column: Column, spelling: Spelling): Conversion {
   };
 }
 
-function converterOf(column: Column, { mark, order, zone }: Spelling): (text: string) => string {
-  const { kind, type, dates, isTimeField } = column;
+function converterOf(
+  column: Column,
+  { kind, mark, order, zone }: Spelling,
+): (text: string) => string {
+  const { type, dates, isTimeField } = column;
   const refuse = (text: string, expected: string): never => {
     throw new UserError(`${shown(text)} is not ${expected}`);
   };
@@ -165,7 +166,7 @@ function converterOf(column: Column, { mark, order, zone }: Spelling): (text: st
         return /^(?:false|f|no|n|0)$/i.test(text) ? "false" : refuse(text, "true or false");
       };
     case "json":
-      return (text) => (isJson(text) ? text : refuse(text, "JSON, which the schema's type needs"));
+      return (text) => stringifyJson(parseJson(text, "the cell"));
     case "timestamp":
       return (text) => `"${zone.instantOf(dates.read(text, order))}"`;
     case "local timestamp":
@@ -176,17 +177,8 @@ function converterOf(column: Column, { mark, order, zone }: Spelling): (text: st
         const isDeclared = type.kinds.length > 0;
         if (kind === "date" && (clock === null || (isDeclared && clock === "00:00:00")))
           return `"${date}"`;
-        if (isTimeField && !isDeclared) return `"${zone.instantOf(time)}"`;
+        if (!isDeclared && (isTimeField || zone.isChosen)) return `"${zone.instantOf(time)}"`;
         return `"${date}T${clock ?? "00:00:00"}${offset ?? ""}"`;
       };
-  }
-}
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
   }
 }

@@ -1,5 +1,6 @@
 // Makes one JSON object of each row of CSV files.
 import { messageOf } from "../errors.ts";
+import { counted } from "../output/amounts.ts";
 import { printable } from "../output/printable.ts";
 import { Column, type Conversion, conversionsOf } from "./columns.ts";
 import { type Row, rowGroups, type Table, tableOf } from "./csv.ts";
@@ -27,13 +28,10 @@ export async function csvSource(source: SourceOptions): Promise<Source> {
   const layouts = new Map<Input, Layout>();
   const notes: string[] = [];
   for (const input of source.inputs) {
-    const table = await tableOf(input);
-    if (table === null) continue;
-    if (table.title !== undefined) {
-      notes.push(
-        `${printable(input.name)}: the header is on line ${table.headerLine}, ` +
-          `below the title ${shown(table.title)}`,
-      );
+    const table = await tableOf(input, source.options);
+    if (table.preamble.trim() !== "") {
+      const skipped = `${counted(table.header.line - 1, "line")} above the header`;
+      notes.push(`${printable(input.name)}: skipped ${skipped}: ${shown(table.preamble.trim())}`);
     }
     const layout = layoutOf(table, columns, source);
     layouts.set(input, layout);
@@ -63,15 +61,13 @@ function layoutOf(
   known: Map<string, Column>,
   { options, types }: SourceOptions,
 ): Layout {
-  const { input, names, headerLine } = table;
+  const { input, names } = table;
   const positionOf = (wanted: string | undefined): number | null => {
     if (wanted === undefined) return null;
     const name = findName(wanted, names);
     if (name !== undefined) return names.indexOf(name);
-    throw input.errorAt(
-      headerLine,
-      `has no column ${shown(wanted)}. Its columns are ${listed(names)}.`,
-    );
+    const problem = `has no column ${shown(wanted)}. Its columns are ${listed(names)}.`;
+    throw input.errorAt(table.header.line, problem);
   };
   const keyAt = positionOf(options.keyField);
   const timeAt = positionOf(options.timeField);
@@ -82,7 +78,7 @@ function layoutOf(
     const field = findName(header, fieldNames);
     const name = field !== undefined && findName(field, names) === header ? field : header;
     const column = known.get(name) ?? new Column(name, fields?.get(name), at === timeAt);
-    column.isCommaSeparated ||= table.delimiter === ",";
+    column.delimiters.add(table.delimiter);
     known.set(name, column);
     return column;
   });
@@ -126,10 +122,8 @@ function rowReader(
       }
       return { key, value: `{${members}}`, headers, timestampMs, partition };
     } catch (error) {
-      throw table.input.errorAt(
-        line,
-        `, column ${shown(table.names[at] ?? "")}: ${messageOf(error)}`,
-      );
+      const column = shown(table.names[at] ?? "");
+      throw table.input.errorAt(line, `, column ${column}: ${messageOf(error)}`);
     }
   };
 }

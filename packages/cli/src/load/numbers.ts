@@ -3,8 +3,9 @@ import type { Cell } from "./input.ts";
 
 export type DecimalMark = "." | ",";
 
+export const marks: readonly DecimalMark[] = [".", ","];
+
 const smallInteger = /^(?:0|-?[1-9]\d{0,14})$/;
-const plainDecimal = /^-?(?:0|[1-9]\d{0,6})\.(?:\d\d?|\d{4,8})$/;
 const jsonNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/;
 
 const spellings: Readonly<Record<DecimalMark, RegExp>> = {
@@ -15,35 +16,34 @@ const spellings: Readonly<Record<DecimalMark, RegExp>> = {
 /** These are spelled like numbers, but are codes: +49301, 01234, 12E345, 171 234 and addresses. */
 const code = /^\+|^-?0\d|^\d+[eE]\d+$|^\d+(?: \d+)+$|^\d+(?:\.\d+){3}$/;
 
-/** Collects what the cells of a column say about its numbers. */
-export class NumberSurvey {
-  /** The decimal marks that some cell can only be read with. */
-  readonly marks = new Set<DecimalMark>();
-  /** The first cell that each mark gives another value, such as 1.234. */
-  ambiguous: Cell | null = null;
-  /** The first cell that is not a number, or would not survive as one. */
-  misfit: Cell | null = null;
-  /** Whether a cell is spelled like a number. */
+/** What the cells of a column show about its numbers, for each decimal mark. */
+export class NumberColumn {
+  /** The first cell that is not a number with that mark. */
+  readonly misfits: Record<DecimalMark, Cell | null> = { ".": null, ",": null };
+  /** The first number that has that character. */
+  readonly examples: Record<DecimalMark, Cell | null> = { ".": null, ",": null };
   hasNumbers = false;
+  readonly #isDeclared: boolean;
+
+  /** Unless a schema declares numbers, a cell that a number would change does not count as one. */
+  constructor({ isDeclared }: { readonly isDeclared: boolean }) {
+    this.#isDeclared = isDeclared;
+  }
 
   observe(cell: Cell): void {
+    if (this.misfits["."] !== null && this.misfits[","] !== null) return;
     if (smallInteger.test(cell.text)) {
       this.hasNumbers = true;
       return;
     }
-    if (plainDecimal.test(cell.text)) {
-      this.marks.add(".");
-      this.hasNumbers = true;
-      return;
-    }
     const text = withPlainSigns(cell.text);
-    const hasPoint = spellings["."].test(text);
-    const hasComma = spellings[","].test(text);
-    if (hasPoint !== hasComma) this.marks.add(hasPoint ? "." : ",");
-    else if (hasPoint && /[.,]/.test(text)) this.ambiguous ??= cell;
-    const isNumber = hasPoint || hasComma;
-    this.hasNumbers ||= isNumber;
-    if (!isNumber || !survives(text, hasPoint ? "." : ",")) this.misfit ??= cell;
+    for (const mark of marks) {
+      if (text.includes(mark)) this.examples[mark] ??= cell;
+      if (this.misfits[mark] !== null) continue;
+      const isNumber = spellings[mark].test(text);
+      this.hasNumbers ||= isNumber;
+      if (!isNumber || !(this.#isDeclared || isLossless(text, mark))) this.misfits[mark] = cell;
+    }
   }
 }
 
@@ -66,7 +66,7 @@ function withPlainSigns(text: string): string {
 }
 
 /** Most readers of JSON use doubles, which would round a long id or a long decimal. */
-function survives(text: string, mark: DecimalMark): boolean {
+function isLossless(text: string, mark: DecimalMark): boolean {
   if (code.test(text)) return false;
   if (text.length <= 15 && !/e/i.test(text)) return true;
   const json = numberJson(text, mark) as string;

@@ -1,6 +1,8 @@
 // The options with which `produce` loads files. The code that reads files loads on first use.
 import { existsSync, statSync } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { unescaped } from "../arguments/escapes.ts";
+import { wholeNumber } from "../arguments/parsers.ts";
 import { printable } from "../output/printable.ts";
 import { shellWord } from "../output/shell-word.ts";
 import type { InputFormat, LineFormat } from "../records/line-formats.ts";
@@ -20,21 +22,50 @@ export interface LoadOptions extends LineFormat, EncodeOptions {
   readonly timeZone?: string;
   readonly dateOrder?: "dmy" | "mdy";
   readonly decimalMark?: "." | ",";
+  readonly separator?: string;
+  readonly headerLine?: number;
+  readonly quoting?: "csv" | "none";
   readonly resume?: ResumePoint;
 }
 
 /** Adds the options of `LoadOptions` that only files have. */
 export function withLoadOptions(command: Command): Command {
   const key = new Option("--key-field <name>", "Take each key from this column or JSON field");
-  const order = new Option("--date-order <order>", "The order in 01/02/2027, if no date shows it");
-  const mark = new Option("--decimal-mark <mark>", "The mark in 1.234, if no number shows it");
+  const order = new Option("--date-order <order>", "The order of day and month in 01/02/2027");
+  const mark = new Option("--decimal-mark <mark>", "The decimal mark of numbers in CSV");
+  const quoting = new Option("--quoting <style>", "Whether quotes enclose cells (default: csv)");
   return command
     .addOption(key.conflicts("fixedKey"))
     .option("--time-field <name>", "Take each timestamp from this column or JSON field")
-    .option("--time-zone <zone>", "The zone of times that have none, such as Europe/Paris or UTC")
+    .option(
+      "--time-zone <zone>",
+      "The zone of times that have none, such as Europe/Paris",
+      timeZone,
+    )
     .addOption(order.choices(["dmy", "mdy"]))
     .addOption(mark.choices([".", ","]))
+    .option("--separator <character>", "What separates the cells of CSV; \\t is a tab", separator)
+    .option("--header-line <number>", "The line that names the columns of CSV", wholeNumber(1))
+    .addOption(quoting.choices(["csv", "none"]))
     .option("--resume <point>", "Continue a load from the point that it printed", resumePoint);
+}
+
+function separator(text: string): string {
+  if (/^[^"\r\n]$/.test(unescaped(text))) return unescaped(text);
+  throw new InvalidArgumentError("Expected one character, such as ';' or '\\t'.");
+}
+
+function timeZone(text: string): string {
+  const name = text.replace(/^UTC(?=[+-])/i, "").replace(/(?<=^[+-])\d(?!\d)/, "0$&");
+  // Abbreviations are refused, because EST ignores summer time, and IST names three zones.
+  const isClear = /\/|^(?:UTC|GMT)$|^[+-]/i.test(name);
+  try {
+    if (isClear)
+      return new Intl.DateTimeFormat("en", { timeZone: name }).resolvedOptions().timeZone;
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+  }
+  throw new InvalidArgumentError("Expected a zone such as America/New_York, UTC or +01:00.");
 }
 
 const formatsByExtension: ReadonlyMap<string, InputFormat> = new Map([

@@ -1,6 +1,7 @@
 // Reads dates and times as people write them. Luxon knows the spellings of dates and the zones. It
 // is too slow to call for every row, so its results are cached by day.
-import { DateTime, Info, type Zone } from "luxon";
+import { BoundedMap } from "@sordini/base";
+import { DateTime, FixedOffsetZone, IANAZone, type Zone } from "luxon";
 import { UserError } from "../errors.ts";
 import { type Cell, shown } from "./input.ts";
 
@@ -23,22 +24,21 @@ const cachedDaysMax = 50_000;
 
 const isoTime = /^\d{4}-\d\d-\d\dT(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,9})?Z$/;
 const clockPattern = String.raw`(\d\d?):([0-5]\d)(?::([0-5]\d)(?:[.,](\d{1,9}))?)?\s?([AP]M)?`;
-const offsetPattern = String.raw`(Z|UTC|GMT)?(?:([+-][01]\d)(?::?([0-5]\d))?)?`;
+const offsetPattern = String.raw`(Z|UTC|GMT)?(?:([+-][01]\d)(?::?([0-5]\d))?(?: [A-Z]{3,4})?)?`;
 const dateAndClock = new RegExp(
-  String.raw`^([^:]{6,40}?)(?:(?:T|,?\s{1,9}(?:at )?)${clockPattern}\s?${offsetPattern})?$`,
+  String.raw`^([^:]{6,40}?)(?:(?:T|(?<=/\d{4}):|,?\s{1,9}(?:at )?)${clockPattern}\s?${offsetPattern})?$`,
   "i",
 );
 
-/**
- * Seconds, milliseconds, microseconds or nanoseconds since 1970. Their lengths differ from 1973 to
- * 2286. Twelve digits that start with a year are more likely a date and a time without separators.
- */
-const unixTime = /^(?:\d{9,10}(?:\.\d{1,9})?|(?!19|20)\d{12}|\d{13}|\d{15,16}|\d{18,19})$/;
+/** Seconds, milliseconds, microseconds or nanoseconds since 1970, as they are from 2001 to 2286. */
+const unixTime = /^([1-9]\d{9})((?:\d{3}){0,3})(?:\.(\d{1,9}))?$/;
+/** A date and an hour without separators, which is as long as a Unix time. */
+const dateAndHour = /^(?:19|20)\d\d(?:0[1-9]|1[0-2])[0-3]\d[0-2]\d$/;
 
 /** The dates of one column, which share their order of day and month. */
 export class DateColumn {
-  /** The orders that some cell can only be read in. */
-  readonly orders = new Set<DateOrder>();
+  /** The order of the first cell that has only one. */
+  order: DateOrder | null = null;
   /** The first cell that each order gives another date, such as 01/02/2027. */
   ambiguous: Cell | null = null;
   /** Whether a cell is not a date. */
@@ -46,21 +46,25 @@ export class DateColumn {
   /** Whether a cell has a time of day. */
   hasClock = false;
   readonly #isDeclared: boolean;
-  readonly #days = new Map<string, Readings>();
+  #hasUnixTimes = false;
+  readonly #days = new BoundedMap<string, Readings>(cachedDaysMax);
   /** The time field is read twice for each row: for the value, and for the timestamp. */
   #last: { readonly text: string; readonly time: Time } | null = null;
 
-  /** Only a column that is declared to have times may have Unix times and two-digit years. */
+  /** Only a column that is declared to have times may have Unix times, 20270131 or 2027.1.31. */
   constructor({ isDeclared }: { readonly isDeclared: boolean }) {
     this.#isDeclared = isDeclared;
   }
 
   observe(cell: Cell): void {
+    if (this.hasMisfit && !this.#isDeclared) return;
+    this.#hasUnixTimes ||=
+      this.#isDeclared && unixTime.test(cell.text) && !dateAndHour.test(cell.text);
     const parts = this.#split(cell.text);
     const { dmy = null, mdy = null } = parts === null ? {} : this.#readings(parts.date);
     if (parts?.clock) this.hasClock = true;
     if (dmy === null && mdy === null) this.hasMisfit = true;
-    else if (dmy === null || mdy === null) this.orders.add(dmy === null ? "mdy" : "dmy");
+    else if (dmy === null || mdy === null) this.order ??= dmy === null ? "mdy" : "dmy";
     else if (dmy !== mdy) this.ambiguous ??= cell;
   }
 
@@ -75,26 +79,28 @@ export class DateColumn {
     const readings = parts && this.#readings(parts.date);
     const date = readings?.[order];
     if (parts && date) return { date, clock: parts.clock, offset: parts.offset };
-    if (readings?.dmy || readings?.mdy) {
-      throw new UserError(`${shown(text)} is not in the order ${order}, as the other dates are`);
-    }
-    const forms = "2027-01-31T14:30:00Z, 31 Jan 2027 14:30, or Unix seconds or milliseconds";
-    throw new UserError(`${shown(text)} is not a valid date or time, such as ${forms}`);
+    let problem =
+      "is not a valid date or time, such as 2027-01-31T14:30Z, 31 Jan 2027 or 1801405800";
+    if (readings?.dmy || readings?.mdy) problem = `is not in the order ${order}`;
+    else if (/^\w\w?[ ./-]\w+[ ./-]\d\d\b/.test(text)) problem = "needs a year with four digits";
+    throw new UserError(`${shown(text)} ${problem}`);
   }
 
   /** The date of the result is still as it was written. */
   #split(text: string): Time | null {
     if (isoTime.test(text))
       return { date: text.slice(0, 10), clock: text.slice(11, -1), offset: "Z" };
-    if (this.#isDeclared && unixTime.test(text)) return this.#split(unixToIso(text));
-    const match = dateAndClock.exec(text);
+    if (this.#hasUnixTimes && unixTime.test(text)) return this.#split(unixToIso(text));
+    const match = dateAndClock.exec(
+      text.replace(/^(\d{4})(\d\d)(\d\dT\d\d)(\d\d)/, "$1-$2-$3:$4:"),
+    );
     if (match === null) return null;
     const [, date = "", hours, minutes, seconds = "00", fraction, half, utc, ...shift] = match;
     if (hours === undefined) return { date, clock: null, offset: null };
     let hour = Number(hours);
     if (hour > (half ? 12 : 23)) return null;
     if (half) hour = (hour % 12) + (half.toUpperCase() === "PM" ? 12 : 0);
-    const clock = `${twoDigits(hour)}:${minutes}:${seconds}${fraction ? `.${fraction}` : ""}`;
+    const clock = `${String(hour).padStart(2, "0")}:${minutes}:${seconds}${fraction ? `.${fraction}` : ""}`;
     if (shift[0]) return { date, clock, offset: `${shift[0]}:${shift[1] ?? "00"}` };
     return { date, clock, offset: utc ? "Z" : null };
   }
@@ -103,7 +109,6 @@ export class DateColumn {
     let readings = this.#days.get(text);
     if (readings === undefined) {
       readings = readDate(text, this.#isDeclared);
-      if (this.#days.size === cachedDaysMax) this.#days.clear();
       // The key is copied, because a substring keeps its whole chunk of the file in memory.
       this.#days.set(Buffer.from(text).toString(), readings);
     }
@@ -112,11 +117,9 @@ export class DateColumn {
 }
 
 function unixToIso(text: string): string {
-  const [whole = "", decimals = ""] = text.split(".");
-  const secondsLength = whole.length % 3 === 0 ? 9 : 10;
-  const fraction = whole.slice(secondsLength) + decimals;
-  const seconds = new Date(Number(whole.slice(0, secondsLength)) * 1000).toISOString().slice(0, 19);
-  return `${seconds}${fraction === "" ? "" : `.${fraction}`}Z`;
+  const [, seconds, digits = "", decimals = ""] = unixTime.exec(text) ?? [];
+  const fraction = (digits + decimals).slice(0, 9);
+  return new Date(Number(seconds) * 1000).toISOString().replace(".000", fraction && `.${fraction}`);
 }
 
 function readDate(text: string, isDeclared: boolean): Readings {
@@ -131,30 +134,23 @@ function readDate(text: string, isDeclared: boolean): Readings {
     return dates.find(({ isValid }) => isValid)?.toISODate() ?? null;
   };
   const inEitherOrder = (date: string | null) => ({ dmy: date, mdy: date });
-  if (/^\d{4} \d/.test(words)) return inEitherOrder(read("yyyy M d"));
-  if (/^\d{8}$/.test(words)) return inEitherOrder(isDeclared ? read("yyyyMMdd") : null);
-  // In 27-01-04, the year may also come first.
-  const year = isDeclared && / \d\d$/.test(words) && !/^\d+-\d+-/.test(text) ? "yy" : "yyyy";
-  if (/^\d/.test(words) && /[a-z]/i.test(words))
-    return inEitherOrder(read(`d MMM ${year}`, `d MMMM ${year}`));
-  if (/^[a-z]+ \d/i.test(words)) return inEitherOrder(read(`MMM d ${year}`, `MMMM d ${year}`));
-  if (!/^\d+ \d+ \d+$/.test(words)) return inEitherOrder(null);
-  return { dmy: read(`d M ${year}`), mdy: read(`M d ${year}`) };
+  // These may also be a number and a version.
+  if (!isDeclared && /^\d{8}$|^\d{4}\.(?!\d\d\.\d\d)/.test(text)) return inEitherOrder(null);
+  if (/^\d{4}/.test(words)) return inEitherOrder(read("yyyy M d", "yyyyMMdd"));
+  if (/^\d+ \d+ \d+$/.test(words)) return { dmy: read("d M yyyy"), mdy: read("M d yyyy") };
+  return inEitherOrder(read("d MMM yyyy", "d MMMM yyyy", "MMM d yyyy", "MMMM d yyyy"));
 }
 
 /** Gives times without an offset that of `--time-zone`. */
 export class TimeZone {
-  readonly #zone: Zone | null;
+  readonly isChosen: boolean;
+  readonly #zone: Zone;
   /** The offsets, in minutes, that are in use around each date. */
-  readonly #offsets = new Map<string, readonly number[]>();
+  readonly #offsets = new BoundedMap<string, readonly number[]>(cachedDaysMax);
 
   constructor(name: string | undefined) {
-    // Abbreviations are refused, because EST ignores summer time, and IST names three zones.
-    const isClear = name === undefined || /\/|^(?:UTC|GMT)$|^(?:UTC)?[+-]\d/i.test(name);
-    this.#zone = name === undefined ? null : Info.normalizeZone(name.replace(/^[+-]/, "UTC$&"));
-    if (isClear && this.#zone?.isValid !== false) return;
-    const examples = "America/New_York, UTC or +01:00";
-    throw new UserError(`--time-zone ${shown(name ?? "")} is not a zone, such as ${examples}`);
+    this.isChosen = name !== undefined;
+    this.#zone = IANAZone.create(name ?? "UTC");
   }
 
   /** Returns the instant in ISO 8601. Throws a UserError unless the time means exactly one. */
@@ -162,14 +158,14 @@ export class TimeZone {
     const local = `${date}T${clock ?? "00:00:00"}`;
     if (offset !== null) return local + offset;
     const zone = this.#zone;
-    if (zone === null) {
+    if (!this.isChosen) {
       if (clock === null) return `${local}Z`;
       throw new UserError(
         `${local} has no time zone. ` +
           `Add --time-zone, as in --time-zone UTC or --time-zone America/New_York.`,
       );
     }
-    const around = this.#offsetsAround(date, zone);
+    const around = this.#offsetsAround(date);
     const fits = (minutes: number) =>
       zone.offset(Date.parse(`${local}Z`) - minutes * 60_000) === minutes;
     const offsets = around.length === 1 ? around : around.filter(fits);
@@ -188,12 +184,12 @@ export class TimeZone {
     );
   }
 
-  #offsetsAround(date: string, zone: Zone): readonly number[] {
+  #offsetsAround(date: string): readonly number[] {
+    const zone = this.#zone;
     let offsets = this.#offsets.get(date);
     if (offsets === undefined) {
       const startMs = Date.parse(date);
       offsets = [...new Set([zone.offset(startMs - dayMs), zone.offset(startMs + 2 * dayMs)])];
-      if (this.#offsets.size === cachedDaysMax) this.#offsets.clear();
       this.#offsets.set(date, offsets);
     }
     return offsets;
@@ -201,11 +197,7 @@ export class TimeZone {
 }
 
 function offsetText(minutes = 0): string {
-  if (minutes === 0) return "Z";
-  const size = Math.round(Math.abs(minutes));
-  return `${minutes < 0 ? "-" : "+"}${twoDigits(Math.floor(size / 60))}:${twoDigits(size % 60)}`;
-}
-
-function twoDigits(part: number): string {
-  return `${part}`.padStart(2, "0");
+  return minutes === 0
+    ? "Z"
+    : FixedOffsetZone.instance(Math.round(minutes)).formatOffset(0, "short");
 }
