@@ -146,12 +146,12 @@ describe("CSV", () => {
     ["Title\na;2026-01\nc;1", "--header-line 2", { headerLine: 2 }, '{"a":"c","2026-01":1}'],
     ["Rides, May\na,b\nx,1", "--header-line 2", { headerLine: 2 }, '{"a":"x","b":1}'],
     ["Bank:;DE1\n\na;b\nx;1", "--header-line 3", { headerLine: 3 }, '{"a":"x","b":1}'],
-    ["a,b\ns,kg\n1,2", "--header-line 1", { headerLine: 1 }, '{"a":"s","b":"kg"}'],
+    ["a,b\ns,kg\n1,2\n3,4", "--header-line 1", { headerLine: 1 }, '{"a":"s","b":"kg"}'],
     ["anna,12\nbob,13", "--header-line 1", { headerLine: 1 }, '{"anna":"bob","12":13}'],
     ['a\tb\n1\t"x\n2\ty"', "--quoting none", { quoting: "none" }, '{"a":1,"b":"\\"x"}'],
     ['a\tb\n1\t"x\n2\ty"', "--quoting csv", { quoting: "csv" }, '{"a":1,"b":"x\\n2\\ty"}'],
     ['a\tb\n1\t"x" y', "--quoting none", { quoting: "none" }, '{"a":1,"b":"\\"x\\" y"}'],
-  ])("%j is in doubt, which %s settles", async (content, advice, options, first) => {
+  ])("%j is in doubt, which %s settles", async (...[content, advice, options, first]) => {
     await expect(values(content)).rejects.toThrow(advice);
     expect((await values(content, options))[0]).toBe(first);
   });
@@ -240,6 +240,7 @@ describe("times", () => {
   test("--time-zone applies without a time field, and must name a zone", async () => {
     const zone = { timeZone: "Europe/Berlin" };
     expect(await column(["2026-01-05 08:00"], zone)).toEqual(['"2026-01-05T08:00:00+01:00"']);
+    await expect(column(["05.01.26 08:00"], zone)).rejects.toThrow("--time-zone has no effect");
     const parse = (name: string) =>
       withLoadOptions(new Command().exitOverride().configureOutput({ writeErr: () => {} }))
         .parse(["--time-zone", name], { from: "user" })

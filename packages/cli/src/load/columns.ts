@@ -9,6 +9,7 @@ import { DateColumn, type DateOrder, TimeZone } from "./times.ts";
 
 /** How the cells of a column are converted. The methods throw a UserError for a bad cell. */
 export interface Conversion {
+  readonly hasDates: boolean;
   /** The type, for users. */
   readonly label: string;
   /** Returns JSON text, or undefined if the field is left out. */
@@ -130,6 +131,7 @@ function conversionOf(column: Column, spelling: Spelling): Conversion {
   }
   return {
     label,
+    hasDates: column.isTimeField || timeKinds.includes(kind),
     toJson(cell) {
       const text = kind === "text" ? cell : cell.trim();
       return text === "" ? empty : convert(text);

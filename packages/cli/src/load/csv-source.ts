@@ -1,5 +1,5 @@
 // Makes one JSON object of each row of CSV files.
-import { messageOf } from "../errors.ts";
+import { messageOf, UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { printable } from "../output/printable.ts";
 import { Column, type Conversion, conversionsOf } from "./columns.ts";
@@ -40,6 +40,12 @@ export async function csvSource(source: SourceOptions): Promise<Source> {
     }
   }
   const conversions = conversionsOf([...columns.values()], source.options);
+  const { timeZone, dateOrder } = source.options;
+  if ((timeZone ?? dateOrder) && ![...conversions.values()].some(({ hasDates }) => hasDates)) {
+    const advice = "Remove it, or add --time-field to see which cell is not a date.";
+    const flag = timeZone ? "--time-zone" : "--date-order";
+    throw new UserError(`${flag} has no effect, because no column has only dates. ${advice}`);
+  }
   const types = [...conversions].map(([{ name }, { label }]) => `${printable(name)} (${label})`);
   if (types.length > 0) notes.push(`columns: ${types.join(", ")}`);
   return {

@@ -167,9 +167,10 @@ function checkIsHeader(header: Row, below: readonly Row[], input: Input): void {
     const isSetOff = row.line > (below[index - 1] ?? header).line + 1 && widthOf(row) > 1;
     const isBelowProse = index === 0 && isPadded(header) && !isPadded(row);
     const count = namesAboveFigures(row, below.slice(index + 1));
-    if (count === 0 || !(isSetOff || isBelowProse || (index === 0 && count > 1))) continue;
-    const advice = `If it is the header, add --header-line ${row.line}. If it has units, remove it.`;
-    throw input.errorAt(row.line, `has words above numbers. ${advice} If it is data, ${override}.`);
+    const mayBeUnits = index === 0 && count > 1 && below.length > 2;
+    if (count === 0 || !(isSetOff || isBelowProse || mayBeUnits)) continue;
+    const advice = `If it has names, add --header-line ${row.line}. If it is data, ${override}.`;
+    throw input.errorAt(row.line, `has words above numbers. ${advice} Remove a row of units.`);
   }
 }
 
@@ -265,7 +266,8 @@ function checkRow(row: Row, table: Table): void {
 }
 
 function raggedError({ cells, line }: Row, { input, header, names, delimiter }: Table): UserError {
-  const problem = `has ${counted(cells.length, "cell")}, but the header on line ${header.line} has ${names.length}.`;
+  const size = counted(cells.length, "cell");
+  const problem = `has ${size}, but the header on line ${header.line} has ${names.length}.`;
   const quote = cells.length > names.length ? ` Quote cells that contain ${shown(delimiter)}.` : "";
   const flags = " If that is the wrong header or separator, add --header-line or --separator.";
   return input.errorAt(line, problem + quote + (line <= header.line + titlesMax ? flags : ""));

@@ -25,8 +25,9 @@ const cachedDaysMax = 50_000;
 const isoTime = /^\d{4}-\d\d-\d\dT(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,9})?Z$/;
 const clockPattern = String.raw`(\d\d?):([0-5]\d)(?::([0-5]\d)(?:[.,](\d{1,9}))?)?\s?([AP]M)?`;
 const offsetPattern = String.raw`(Z|UTC|GMT)?(?:([+-][01]\d)(?::?([0-5]\d))?(?: [A-Z]{3,4})?)?`;
+const gapPattern = String.raw`T|(?<=/\d{4}):|,?\s{1,9}(?:at )?`;
 const dateAndClock = new RegExp(
-  String.raw`^([^:]{6,40}?)(?:(?:T|(?<=/\d{4}):|,?\s{1,9}(?:at )?)${clockPattern}\s?${offsetPattern})?$`,
+  String.raw`^([^:]{6,40}?)(?:(?:${gapPattern})${clockPattern}\s?${offsetPattern})?$`,
   "i",
 );
 
