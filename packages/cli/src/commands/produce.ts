@@ -162,6 +162,9 @@ function checkFormatOptions(command: Command, options: Options): void {
   if (input === "jsonl" && fixedKey !== undefined) {
     command.error("error: --fixed-key is for text input and cannot be used with -i jsonl");
   }
+  if (input === "json" && !options.timeField && (options.timeZone ?? options.dateOrder)) {
+    command.error("error: with JSON, --time-zone and --date-order need --time-field");
+  }
   for (const [name, flag, formats] of formatsOfOptions) {
     if (options[name] === undefined || formats.includes(input)) continue;
     command.error(`error: ${flag} needs -i ${formats.join(" or -i ")}`);

@@ -101,7 +101,8 @@ export class DateColumn {
     let hour = Number(hours);
     if (hour > (half ? 12 : 23)) return null;
     if (half) hour = (hour % 12) + (half.toUpperCase() === "PM" ? 12 : 0);
-    const clock = `${String(hour).padStart(2, "0")}:${minutes}:${seconds}${fraction ? `.${fraction}` : ""}`;
+    const paddedHour = String(hour).padStart(2, "0");
+    const clock = `${paddedHour}:${minutes}:${seconds}${fraction ? `.${fraction}` : ""}`;
     if (shift[0]) return { date, clock, offset: `${shift[0]}:${shift[1] ?? "00"}` };
     return { date, clock, offset: utc ? "Z" : null };
   }
