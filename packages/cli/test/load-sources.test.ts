@@ -299,9 +299,25 @@ describe("JSON", () => {
     expect(await values(texts.join("\n"), { name })).toEqual(texts);
   });
 
+  test("reads an indented string with millions of escapes", async () => {
+    const document = { s: "\n".repeat(4_000_000) };
+    const [value] = await values(JSON.stringify(document, null, 1), { name });
+    expect(value === JSON.stringify(document)).toBe(true);
+  });
+
+  test("a time that starts with its day or month needs --date-order", async () => {
+    const timed = (at: string, options?: Options) =>
+      read([JSON.stringify({ at })], { name, timeField: "at", ...options });
+    await expect(timed("01/02/2027")).rejects.toThrow("--date-order");
+    const results = [timed("01/02/2027", { dateOrder: "mdy" }), timed("Jan 2, 2027 00:00Z")];
+    for (const { records } of await Promise.all(results)) {
+      expect(records).toMatchObject([{ timestampMs: Date.parse("2027-01-02") }]);
+    }
+  });
+
   test("reads plain values, nested fields, and arrays in JSON Lines", async () => {
     expect(await values('[1, "a,]", null]', { name })).toEqual(["1", '"a,]"', "null"]);
-    expect(await values("[\n1,\n2]", { name: "a.jsonl" })).toEqual(["1", "2"]);
+    await expect(values("[\n1,\n2]", { name: "a.jsonl" })).rejects.toThrow("name the file *.json.");
     expect(await values("[1]\n2", { name: "a.ndjson" })).toEqual(["[1]", "2"]);
     const { records } = await read(['{"a":{"id":"x","at":1799854200}}'], {
       name,
@@ -316,7 +332,8 @@ describe("JSON", () => {
     ['{"a":1\n{"a":2}\n', "(the document starts on line 1)"],
     ['[{"a":1},\n{"a":2}', 'line 2 ends before the "]"'],
     ['[{"a":1},]', "line 1, column 10"],
-    ["[1]\n[2]", "name the file *.jsonl"],
+    ["[1]\n[2]", "add -i text"],
+    ['{"a":"x\n{"a":2}\n', "line 1, column 6"],
     ['{"key":"k","value":"v","offset":1}', "Add -i jsonl"],
   ])("%j is refused", (content, message) =>
     expect(values(content, { name })).rejects.toThrow(message),

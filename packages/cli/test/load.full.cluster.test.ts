@@ -222,7 +222,7 @@ describe("--resume", () => {
         if (calls++ !== index) return send(topic, records);
         await send(
           topic,
-          [...records].filter(({ key }) => keys.test(key as string)),
+          [...records].filter(({ key }) => keys.test(textOf(key as Uint8Array) ?? "")),
         );
         throw new SordiniError("TOPIC_AUTHORIZATION_FAILED", "Denied");
       };

@@ -21,6 +21,12 @@ export function isArray(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
+/** The `cause` of a syntax error. */
+export interface JsonFault {
+  readonly expected: string;
+  readonly position: number;
+}
+
 /** Throws SchemaError if the text is not JSON. Errors begin with `label`, such as "The value". */
 export function parseJson(text: string, label: string): Json {
   return new JsonParser(text, label).parse();
@@ -154,6 +160,7 @@ class JsonParser {
   #expected(what: string): SchemaError {
     return new SchemaError(
       `${this.#label} is not valid JSON: expected ${what} at position ${this.#position}`,
+      { cause: { expected: what, position: this.#position } satisfies JsonFault },
     );
   }
 }

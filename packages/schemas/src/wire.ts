@@ -29,7 +29,8 @@ export function readFrame(bytes: Uint8Array): Frame | null {
 /** Returns a zero byte, the id as a big-endian int32, and the payload. */
 export function writeFrame(id: number, payload: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(idPrefixBytes + payload.length);
-  new DataView(bytes.buffer).setInt32(1, id);
+  // A DataView would move a small array off the heap, which is slow.
+  bytes.set([id >> 24, id >> 16, id >> 8, id], 1);
   bytes.set(payload, idPrefixBytes);
   return bytes;
 }

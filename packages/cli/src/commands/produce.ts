@@ -118,6 +118,10 @@ function withLineFormat(command: Command): Command {
       "(default: by the file's extension; text for stdin)",
   );
   const keep = new Option("--keep-partition", "With -i jsonl, use each line's partition field");
+  const now = new Option(
+    "--new-timestamp",
+    "With -i jsonl, use the current time instead of each line's",
+  );
   const fixedKey = new Option("--fixed-key <key>", "Give all records this key");
   return command
     .addOption(input.choices(inputFormats))
@@ -135,7 +139,7 @@ function withLineFormat(command: Command): Command {
     )
     .option("-p, --partition <number>", "Send to this partition (default: by key)", wholeNumber(0))
     .addOption(keep.conflicts("partition"))
-    .option("--new-timestamp", "With -i jsonl, use the current time instead of each line's");
+    .addOption(now.conflicts("timeField"));
 }
 
 /** The options that only some formats have. */

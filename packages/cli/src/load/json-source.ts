@@ -14,43 +14,33 @@ import {
   type Visitor,
 } from "./source.ts";
 
-/** With a time field, it reads all files once, to find the order of day and month. */
-export async function jsonSource(source: SourceOptions): Promise<Source> {
-  const { keyField, timeField, fixedKey, header: headers, partition } = source.options;
+/** Matches a date such as 01/02/2027. Its order is not inferred, which would take a second pass. */
+const dayOrMonthFirst = /^\D*\d\d?[\s.,/-]+\d\d?[\s.,/-]+\d+(?![\d:])/;
+
+/** Returns the source for `-i json`. */
+export function jsonSource(source: SourceOptions): Source {
+  const { options, types } = source;
+  const { keyField, timeField, fixedKey, header: headers, partition } = options;
   const times = new Column(timeField ?? "", { kinds: ["timestamp"], isNullable: false }, true);
-  for (const input of timeField === undefined ? [] : source.inputs) {
-    for await (const documents of documentGroups(input)) {
-      for (const document of documents) {
-        const text = readField(
-          document,
-          { value: parse(document, source), name: times.name },
-          textOf,
-        );
-        times.observe({ input, line: document.line, text });
-      }
+  const conversion = conversionsOf([times], options).get(times);
+  const keyIn = fieldReader(keyField, (json) => keyOf(json, types.key));
+  const timeIn = fieldReader(timeField, (json) => {
+    const text = json.startsWith('"') ? (JSON.parse(json) as string).trim() : json;
+    if (options.dateOrder === undefined && dayOrMonthFirst.test(text)) {
+      throw new UserError(`${shown(text)} needs --date-order dmy or --date-order mdy`);
     }
-  }
-  const conversion = conversionsOf([times], source.options).get(times);
-  const toKey = (json: string) => keyOf(json, source.types.key);
-  const toTimestampMs = (json: string) => conversion?.toTimestampMs(textOf(json));
+    return conversion?.toTimestampMs(text);
+  });
   return {
     notes: [],
     async read(input: Input, visit: Visitor) {
       for await (const documents of documentGroups(input)) {
         for (const document of documents) {
-          const value = parse(document, source);
-          const key =
-            keyField === undefined
-              ? fixedKey
-              : readField(document, { value, name: keyField }, toKey);
-          const timestampMs =
-            timeField === undefined
-              ? undefined
-              : readField(document, { value, name: timeField }, toTimestampMs);
-          visit(
-            { key, value: compact(document.text), headers, timestampMs, partition },
-            document.line,
-          );
+          const parsed = parse(document, source);
+          const key = keyIn === null ? fixedKey : keyIn(document, parsed);
+          const timestampMs = timeIn?.(document, parsed);
+          const value = compact(document.text);
+          visit({ key, value, headers, timestampMs, partition }, document.line);
         }
       }
     },
@@ -67,43 +57,36 @@ function parse(document: Document, { isFormatChosen }: SourceOptions): unknown {
   );
 }
 
-/** Passes the exact JSON of a field to `convert`. The name may be a path, such as rider.id. */
-function readField<T>(
-  document: Document,
-  { value, name }: { readonly value: unknown; readonly name: string },
-  convert: (json: string) => T,
-): T {
-  try {
-    const path: string[] = [];
-    let field = value;
-    for (const step of name.includes(".") && !namesIn(value).includes(name)
-      ? name.split(".")
-      : [name]) {
-      const names = namesIn(field);
-      const found = findName(step, names);
-      if (found === undefined) {
-        throw new UserError(
-          `there is no such field${names.length > 0 ? `, only ${listed(names)}` : ""}`,
-        );
+/** Returns a function that converts a field's exact JSON. The name may be a path, as in rider.id. */
+function fieldReader<T>(name: string | undefined, convert: (json: string) => T) {
+  if (name === undefined) return null;
+  const steps = name.split(".");
+  return (document: Document, value: unknown): T => {
+    try {
+      const path: string[] = [];
+      let field = value;
+      for (const step of steps.length > 1 && namesIn(value).includes(name) ? [name] : steps) {
+        const names = namesIn(field);
+        const found = findName(step, names);
+        if (found === undefined) {
+          const others = names.length > 0 ? `, only ${listed(names)}` : "";
+          throw new UserError(`there is no such field${others}`);
+        }
+        path.push(found);
+        field = (field as Record<string, unknown>)[found];
       }
-      path.push(found);
-      field = (field as Record<string, unknown>)[found];
+      const isExact = typeof field === "string" || Number.isSafeInteger(field);
+      if (isExact) return convert(JSON.stringify(field));
+      // JSON.parse may have rounded a number.
+      const descend = (json: Json, step: string): Json =>
+        isObject(json) ? (json.get(step) ?? null) : null;
+      return convert(stringifyJson(path.reduce(descend, parseJson(document.text, "The value"))));
+    } catch (error) {
+      throw document.input.errorAt(document.line, `, field ${shown(name)}: ${messageOf(error)}`);
     }
-    if (typeof field === "string" || Number.isSafeInteger(field))
-      return convert(JSON.stringify(field));
-    // JSON.parse may have rounded a number.
-    const descend = (json: Json, step: string): Json =>
-      isObject(json) ? (json.get(step) ?? null) : null;
-    return convert(stringifyJson(path.reduce(descend, parseJson(document.text, "The value"))));
-  } catch (error) {
-    throw document.input.errorAt(document.line, `, field ${shown(name)}: ${messageOf(error)}`);
-  }
+  };
 }
 
 function namesIn(value: unknown): string[] {
   return typeof value === "object" && value !== null ? Object.keys(value) : [];
-}
-
-function textOf(json: string): string {
-  return json.startsWith('"') ? (JSON.parse(json) as string).trim() : json;
 }

@@ -1,7 +1,7 @@
 // Splits JSON Lines, an array, or indented documents into the source text of each document.
 import { decodeTextStream } from "@sordini/platform/text";
-import { parseJson } from "@sordini/schemas/exact-json";
-import { messageOf, type UserError } from "../errors.ts";
+import { type JsonFault, parseJson } from "@sordini/schemas/exact-json";
+import type { UserError } from "../errors.ts";
 import { inBytes } from "../output/amounts.ts";
 import { lineBytesMax } from "../records/lines.ts";
 import { type Cell, countOf, type Input } from "./input.ts";
@@ -29,7 +29,19 @@ export function parseDocument(document: Document): unknown {
 
 /** Removes the indentation of a valid document, and keeps its numbers as they were written. */
 export function compact(text: string): string {
-  return text.includes("\n") ? text.replaceAll(/("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g, "$1") : text;
+  if (!text.includes("\n")) return text;
+  // A regular expression for strings would overflow the stack on one with very many escapes.
+  let result = "";
+  let start = 0;
+  for (let at = 0; at < text.length; at++) {
+    if (text[at] === '"') {
+      for (at++; text[at] !== '"'; at++) if (text[at] === "\\") at++;
+    } else if (text.charCodeAt(at) <= 0x20) {
+      result += text.slice(start, at);
+      start = at + 1;
+    }
+  }
+  return result + text.slice(start);
 }
 
 /** The messages of `JSON.parse` do not always have a position, so another parser finds it. */
@@ -37,13 +49,13 @@ function syntaxError({ input, text, line, column }: Document, fallback: string):
   try {
     parseJson(text, "The value");
   } catch (error) {
-    const [, expected, position] = /(expected .*) at position (\d+)$/.exec(messageOf(error)) ?? [];
-    const before = text.slice(0, Number(position));
-    if (expected !== undefined && before.length < lineBytesMax) {
+    const { expected, position = Infinity } = ((error as Error).cause ?? {}) as Partial<JsonFault>;
+    if (position < lineBytesMax) {
+      const before = text.slice(0, position);
       const lineStart = before.lastIndexOf("\n");
-      const at = lineStart < 0 ? column + before.length : before.length - lineStart;
+      const at = lineStart < 0 ? column + position : position - lineStart;
       const start = lineStart < 0 ? "" : ` (the document starts on line ${line})`;
-      const problem = `, column ${at}: this is not JSON: ${expected}${start}`;
+      const problem = `, column ${at}: this is not JSON: expected ${expected}${start}`;
       return input.errorAt(line + countOf("\n", before), problem);
     }
   }
@@ -55,7 +67,7 @@ type Expected = "anything" | "item or ]" | "item" | ", or ]" | "nothing" | "docu
 
 class Splitter {
   readonly #input: Input;
-  #expected: Expected = "anything";
+  #expected: Expected;
   #line = 1;
   /** The position at which the current line starts, relative to the current chunk. */
   #lineStart = 0;
@@ -67,14 +79,12 @@ class Splitter {
 
   constructor(input: Input) {
     this.#input = input;
+    // In JSON Lines, an array is one document.
+    this.#expected = /\.(?:jsonl|ndjson)(?:\.gz)?$/i.test(input.name) ? "document" : "anything";
   }
 
   add(chunk: string): Document[] {
     const documents: Document[] = [];
-    // In JSON Lines, an array is one document, unless it continues on the next line.
-    if (this.#expected === "anything" && /\.(?:jsonl|ndjson)(?:\.gz)?$/i.test(this.#input.name)) {
-      if (!/^\s*\[(?:.*[[{,])?[ \t]*\r?\n/.test(chunk)) this.#expected = "document";
-    }
     for (let at = 0; at < chunk.length; ) {
       if (this.#open === null && this.#skips(chunk[at] as string, at)) {
         at++;
@@ -88,6 +98,11 @@ class Splitter {
       if (text.length > lineBytesMax) {
         throw syntaxError(document, `starts a document of more than ${inBytes(lineBytesMax)}`);
       }
+      if (this.#expected === "document" && text[0] === "[" && this.#line > line) {
+        const advice = "To load its items, name the file *.json.";
+        throw this.#input.errorAt(line, `starts an array that has several lines. ${advice}`);
+      }
+      if (end !== null && this.#isInString) throw syntaxError(document, "is not JSON");
       if (end !== null) documents.push(document);
       this.#open = end === null ? document : null;
       at = end ?? chunk.length;
@@ -116,7 +131,9 @@ class Splitter {
     const fail = (problem: string) =>
       this.#input.errorAt(this.#line, `, column ${at - this.#lineStart + 1}: ${problem}`);
     if (expected === "nothing") {
-      throw fail("text follows the array. If each line is a record, name the file *.jsonl.");
+      throw fail(
+        "text follows the array. For a record per line, add -i text, or load a *.jsonl file.",
+      );
     }
     if (expected === ", or ]") throw fail('this is not JSON: expected "," or "]"');
     if (",]}".includes(character)) throw fail("this is not JSON: expected a value");
@@ -130,9 +147,9 @@ class Splitter {
       const character = chunk[at];
       if (this.#isInString) {
         // A string cannot contain a line break, so the document ends there, and is invalid.
-        if (character === "\n" || (character === '"' && !this.#isEscaped)) this.#isInString = false;
+        if (character === "\n") return at;
+        if (character === '"' && !this.#isEscaped) this.#isInString = false;
         this.#isEscaped = character === "\\" && !this.#isEscaped;
-        if (character === "\n") return this.#close(at);
       } else if (character === '"') this.#isInString = true;
       else if (character === "{" || character === "[") this.#depth++;
       else if (this.#depth === 0) {
@@ -142,11 +159,6 @@ class Splitter {
       else if ((character === "}" || character === "]") && --this.#depth === 0) return at + 1;
     }
     return null;
-  }
-
-  #close(at: number): number {
-    this.#depth = 0;
-    return at;
   }
 
   #newLine(at: number): void {

@@ -13,7 +13,7 @@ import { recordEncoding } from "../serdes/encode.ts";
 import { interruptible } from "../waiting/signals.ts";
 import { Input } from "./input.ts";
 import { lineSource } from "./line-source.ts";
-import { type LoadOptions, resumeArgument } from "./options.ts";
+import { type LoadOptions, type ResumePoint, resumeArgument } from "./options.ts";
 import { ChunkSender } from "./sender.ts";
 import type { Source, SourceOptions } from "./source.ts";
 import { Spool, temporaryFile } from "./spool.ts";
@@ -37,148 +37,134 @@ export interface LoadRequest {
 
 /** Loads the files. If sending stops early, it prints how to continue, and then throws. */
 export async function load(context: Context, request: LoadRequest): Promise<void> {
-  const run = new Load(context, request);
-  try {
-    await interruptible(context, (stop) => run.checkAndSend(stop));
-  } catch (error) {
-    run.report({ isComplete: false });
-    // Records after a failed one must not be sent, because they would overtake it.
-    await request.producer.close({ timeoutMs: 0 });
-    throw error;
-  }
-  run.report({ isComplete: true });
-}
-
-interface Reading {
-  readonly source: Source;
-  readonly encode: (record: OutgoingRecord) => OutgoingRecord;
-  readonly spool: Spool;
-}
-
-class Load {
-  readonly #context: Context;
-  readonly #request: LoadRequest;
-  readonly #progress: ProgressLine;
-  readonly #startMs = performance.now();
-  readonly #inputs: Input[] = [];
-  /** It is null until the files have been checked. */
-  #sender: ChunkSender | null = null;
-
-  constructor(context: Context, request: LoadRequest) {
-    this.#context = context;
-    this.#request = request;
-    const quiet = request.options.verbose === true && context.stdout.isTTY === true;
-    this.#progress = new ProgressLine(context.stderr, { quiet });
-  }
-
-  async checkAndSend(stop: AbortSignal): Promise<void> {
-    const { client, producer, topic, paths, options } = this.#request;
-    // An unknown topic fails before its schemas are looked up, and before a pipe is consumed.
-    await producer.ready(topic, { signal: stop });
-    const { encode, types } = await recordEncoding({ client, topic, options, signal: stop });
-    await using files = new AsyncDisposableStack();
-    for (const path of paths) {
-      this.#inputs.push(files.use(await Input.open(path, () => this.#context.stdin, stop)));
-    }
-    const spool = new Spool(files.use(await temporaryFile()));
-    this.#showReading("reading");
-    const source = await this.#sourceOf(types, stop);
-    const ends: number[] = [];
-    for (const { partition, offset } of await client.admin().listOffsets([topic], "latest")) {
-      ends[partition] = offset ?? 0;
-    }
-    const { compression } = options;
-    const target = { topic, partitionCount: ends.length, compression, nowMs: this.#context.now };
-    const rules = await TopicRules.of(client, target);
-    const count = await this.#check({ source, encode, spool }, rules);
-    const output = options.verbose === true ? new ByteSink(this.#context.stdout) : null;
-    const sending = { client, producer, topic, isCompacted: rules.isCompacted, output, stop };
-    const sender = new ChunkSender(sending, ends, options.resume);
-    this.#sender = sender;
-    // An interrupted load finishes its chunk if it can, so that nothing is left in doubt.
-    const giveUp = () => void producer.close({ timeoutMs: 0 });
-    stop.addEventListener("abort", () => setTimeout(giveUp, stopGraceMs).unref());
-    for await (const chunk of spool.chunks()) {
-      await sender.send(chunk);
-      this.#progress.update(() => `${barOf(count - sender.resumePoint.count, count)} sending`);
-    }
-  }
-
-  report({ isComplete }: { readonly isComplete: boolean }): void {
-    this.#progress.clear();
-    const { stderr } = this.#context;
-    if (this.#sender === null) {
-      stderr.write("nothing was sent\n");
-      return;
-    }
-    const { sent, sentBytes, resumePoint } = this.#sender;
-    const amounts = `${counted(sent, "record")} ${this.#request.outcome}, ${inBytes(sentBytes)}`;
-    stderr.write(`${amounts}, ${inTime(performance.now() - this.#startMs)}\n`);
-    if (isComplete) return;
-    const more = resumePoint.offsets === null ? "" : "more records may be stored; ";
-    const advice = "to continue without repeats, run the same command with";
-    stderr.write(`${more}${advice} --resume ${resumeArgument(resumePoint)}\n`);
-  }
-
-  async #sourceOf(types: SourceOptions["types"], signal: AbortSignal): Promise<Source> {
-    const { client, options, isFormatChosen } = this.#request;
-    const source = { inputs: this.#inputs, options, isFormatChosen, types };
-    if (options.input === "csv") return (await import("./csv-source.ts")).csvSource(source);
-    if (options.input === "json") return (await import("./json-source.ts")).jsonSource(source);
-    return lineSource(lineParser(options, { client, signal, isFormatChosen }));
-  }
-
-  /** Encodes and checks every record that is to be sent. Returns the number of all records. */
-  async #check({ source, encode, spool }: Reading, rules: TopicRules): Promise<number> {
-    const { client, options } = this.#request;
-    const { keyField, resume } = options;
-    this.#print(source.notes);
-    let count = 0;
-    let keyless = 0;
-    this.#showReading("checking");
-    for (const input of this.#inputs) {
-      await source.read(input, (plain, line) => {
-        if (++count <= (resume?.count ?? 0)) return;
-        if (plain.key === null) keyless++;
-        let record: OutgoingRecord;
-        try {
-          record = encode(plain);
-          rules.check(record);
-        } catch (error) {
-          throw input.errorAt(line, messageOf(error));
-        }
-        spool.add(record);
+  const { producer, options, outcome } = request;
+  const startMs = performance.now();
+  const quiet = options.verbose === true && context.stdout.isTTY === true;
+  const progress = new ProgressLine(context.stderr, { quiet });
+  const print = (line: string): void => {
+    progress.clear();
+    context.stderr.write(`${line}\n`);
+  };
+  const printAmounts = ({ sent, sentBytes }: ChunkSender): void => {
+    const elapsed = inTime(performance.now() - startMs);
+    print(`${counted(sent, "record")} ${outcome}, ${inBytes(sentBytes)}, ${elapsed}`);
+  };
+  await interruptible(context, async (stop) => {
+    let sender: ChunkSender | null = null;
+    try {
+      await using file = await temporaryFile();
+      const spool = new Spool(file);
+      const { count, ends, isCompacted } = await check({
+        ...request,
+        context,
+        progress,
+        print,
+        spool,
+        stop,
       });
+      const output = options.verbose === true ? new ByteSink(context.stdout) : null;
+      sender = new ChunkSender({ ...request, isCompacted, output, stop }, ends, options.resume);
+      // An interrupted load finishes its chunk if it can, so that nothing is left in doubt.
+      const giveUp = () => void producer.close({ timeoutMs: 0 });
+      stop.addEventListener("abort", () => setTimeout(giveUp, stopGraceMs).unref());
+      for await (const chunk of spool.chunks()) {
+        await sender.send(chunk);
+        const left = count - sender.resumePoint.count;
+        progress.update(() => `${barOf(left, count)} sending`);
+      }
+      printAmounts(sender);
+    } catch (error) {
+      if (sender !== null) printAmounts(sender);
+      print(sender === null ? "nothing was sent" : resumeAdvice(sender.resumePoint));
+      // Records after a failed one must not be sent, because they would overtake it.
+      await producer.close({ timeoutMs: 0 });
+      throw error;
     }
-    if (resume !== undefined && resume.count > count) {
-      throw new UserError(
-        `--resume is after record ${resume.count}, but the input has ${count}. ` +
-          `Is it the same input?`,
-      );
-    }
-    const warnings = await rules.warnings(client);
-    if (keyField !== undefined && keyless > 0) {
-      warnings.push(
-        `the key field is empty in ${counted(keyless, "record")}, which will have no key`,
-      );
-    }
-    this.#print(warnings.map((warning) => `warning: ${warning}`));
-    return count;
-  }
+  });
+}
 
-  #print(lines: readonly string[]): void {
-    this.#progress.clear();
-    for (const line of lines) this.#context.stderr.write(`${line}\n`);
-  }
+function resumeAdvice(point: ResumePoint): string {
+  const more = point.offsets === null ? "" : "more records may be stored; ";
+  const advice = "to continue without repeats, run the same command with";
+  return `${more}${advice} --resume ${resumeArgument(point)}`;
+}
 
-  #showReading(activity: string): void {
-    const totalBytes = this.#inputs.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-    let leftBytes = totalBytes;
-    for (const input of this.#inputs) {
-      const atStart = leftBytes;
-      input.onProgress = (position) =>
-        this.#progress.update(() => `${barOf(atStart - position, totalBytes)} ${activity}`);
-      leftBytes -= input.sizeBytes;
-    }
+interface Checking extends LoadRequest {
+  readonly context: Context;
+  readonly progress: ProgressLine;
+  readonly print: (line: string) => void;
+  readonly spool: Spool;
+  readonly stop: AbortSignal;
+}
+
+/** Encodes and checks every record that is to be sent, and adds it to the spool. */
+async function check(checking: Checking) {
+  const { context, client, producer, topic, options, progress, print, spool, stop } = checking;
+  const { keyField, resume, compression } = options;
+  // An unknown topic fails before its schemas are looked up, and before a pipe is consumed.
+  await producer.ready(topic, { signal: stop });
+  const { encode, types } = await recordEncoding({ client, topic, options, signal: stop });
+  await using files = new AsyncDisposableStack();
+  const inputs: Input[] = [];
+  for (const path of checking.paths) {
+    inputs.push(files.use(await Input.open(path, () => context.stdin, stop)));
+  }
+  showReading(progress, inputs, "reading");
+  const source = await sourceOf({ ...checking, inputs, types });
+  source.notes.forEach(print);
+  const ends: number[] = [];
+  for (const { partition, offset } of await client.admin().listOffsets([topic], "latest")) {
+    ends[partition] = offset ?? 0;
+  }
+  const target = { topic, partitionCount: ends.length, compression, nowMs: context.now };
+  const rules = await TopicRules.of(client, target);
+  const skipped = resume?.count ?? 0;
+  let count = 0;
+  let keyless = 0;
+  showReading(progress, inputs, "checking");
+  for (const input of inputs) {
+    await source.read(input, (plain, line) => {
+      if (++count <= skipped) return;
+      if (plain.key === null) keyless++;
+      let record: OutgoingRecord;
+      try {
+        record = encode(plain);
+        rules.check(record);
+      } catch (error) {
+        throw input.errorAt(line, messageOf(error));
+      }
+      spool.add(record);
+    });
+  }
+  if (skipped > count) {
+    throw new UserError(
+      `--resume is after record ${skipped}, but the input has ${count}. Is it the same input?`,
+    );
+  }
+  if (resume?.offsets) await rules.checkInSync(client);
+  for (const warning of await rules.warnings(client)) print(`warning: ${warning}`);
+  if (keyField !== undefined && keyless > 0) {
+    print(
+      `warning: the key field is empty in ${counted(keyless, "record")}, which will have no key`,
+    );
+  }
+  return { count, ends, isCompacted: rules.isCompacted };
+}
+
+async function sourceOf(source: Checking & SourceOptions): Promise<Source> {
+  const { client, options, isFormatChosen, stop } = source;
+  if (options.input === "csv") return (await import("./csv-source.ts")).csvSource(source);
+  if (options.input === "json") return (await import("./json-source.ts")).jsonSource(source);
+  return lineSource(lineParser(options, { client, signal: stop, isFormatChosen }), source);
+}
+
+function showReading(progress: ProgressLine, inputs: readonly Input[], activity: string): void {
+  const totalBytes = inputs.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  let leftBytes = totalBytes;
+  for (const input of inputs) {
+    const atStart = leftBytes;
+    input.onProgress = (position) =>
+      progress.update(() => `${barOf(atStart - position, totalBytes)} ${activity}`);
+    leftBytes -= input.sizeBytes;
   }
 }

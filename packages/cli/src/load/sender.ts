@@ -2,7 +2,7 @@
 // failure leaves at most one chunk in doubt. To resume, the sender reads what the topic has
 // received since that chunk started, and leaves out the records that it finds there.
 import { hash } from "node:crypto";
-import type { Bytes, ClientApi, OutgoingRecord, Producer } from "@sordini/client";
+import type { ClientApi, OutgoingRecord, Producer } from "@sordini/client";
 import { Exit, messageOf, UserError } from "../errors.ts";
 import type { ByteSink } from "../output/byte-sink.ts";
 import type { ResumePoint } from "./options.ts";
@@ -77,10 +77,8 @@ export class ChunkSender {
   ): Promise<OutgoingRecord[]> {
     const { client, topic, isCompacted, stop } = this.#sending;
     // Equal records are counted, because a file may have the same row several times.
-    const missing = Map.groupBy(chunk.keys(), (index) =>
-      identityOf(chunk[index] as OutgoingRecord),
-    );
-    const found = new Set<number | undefined>();
+    const missing = Map.groupBy(chunk, identityOf);
+    const found = new Set<OutgoingRecord | undefined>();
     await using consumer = client.consumer({
       stopAtEnd: true,
       isolation: "read_uncommitted",
@@ -89,13 +87,11 @@ export class ChunkSender {
     const sources = this.#offsets.map((from, partition) => ({ topic, partition, from }));
     try {
       for await (const record of consumer.subscribe(sources, { signal: stop })) {
-        const equal = missing.get(identityOf(record)) ?? [];
-        const closest = equal.findIndex((index) => {
-          const { partition = record.partition, timestampMs = record.timestampMs } = chunk[
-            index
-          ] as OutgoingRecord;
-          return partition === record.partition && timestampMs === record.timestampMs;
-        });
+        const equal = missing.get(identityOf({ key: record.key, value: record.value })) ?? [];
+        const closest = equal.findIndex(
+          ({ partition = record.partition, timestampMs = record.timestampMs }) =>
+            partition === record.partition && timestampMs === record.timestampMs,
+        );
         // The broker may have replaced the timestamp.
         found.add(equal.splice(Math.max(0, closest), 1)[0]);
         ends[record.partition] = record.offset + 1;
@@ -109,24 +105,16 @@ export class ChunkSender {
     }
     stop.throwIfAborted();
     // Compaction may have removed a record, which must not come back after its key's later value.
-    const keys = chunk.map(({ key }) => identityOf({ key, value: null }));
-    const lastFound = new Map(
-      keys.flatMap((key, index) => (isCompacted && found.has(index) ? [[key, index]] : [])),
-    );
-    return chunk.filter(
-      (_, index) => !found.has(index) && index > (lastFound.get(keys[index] as string) ?? -1),
-    );
+    const storedKeys = new Set<string>();
+    const isMissing = (record: OutgoingRecord): boolean => {
+      const key = identityOf({ key: record.key, value: null });
+      if (isCompacted && found.has(record)) storedKeys.add(key);
+      return !found.has(record) && !storedKeys.has(key);
+    };
+    return chunk.toReversed().filter(isMissing).reverse();
   }
 }
 
-function identityOf({
-  key,
-  value,
-}: {
-  readonly key?: Bytes | null | undefined;
-  readonly value: Bytes | null;
-}): string {
-  const digest = (part: Bytes | null | undefined) =>
-    part === null || part === undefined ? "" : hash("sha256", part, "base64");
-  return `${digest(key)} ${digest(value)}`;
+function identityOf({ key, value }: OutgoingRecord): string {
+  return [key, value].map((part) => (part ? hash("sha256", part, "base64") : "")).join();
 }

@@ -5,13 +5,13 @@ import { appendFileSync } from "node:fs";
 import { type FileHandle, open, unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { deserialize, serialize } from "node:v8";
-import type { OutgoingRecord } from "@sordini/client";
+import { ByteReader, ByteWriter } from "@sordini/base";
+import type { Bytes, OutgoingRecord } from "@sordini/client";
 import { messageOf, UserError } from "../errors.ts";
-import { lengthOf } from "./topic-rules.ts";
+import type { Header } from "../records/line-formats.ts";
 
 const chunkRecordsMax = 10_000;
-const chunkLengthMax = 8 * 1024 * 1024;
+const chunkBytesMax = 8 * 1024 * 1024;
 
 /** Creates a private file that has no name, so that it disappears even if the process is killed. */
 export async function temporaryFile(): Promise<FileHandle> {
@@ -42,8 +42,8 @@ export class Spool {
   readonly #file: FileHandle;
   /** The size of each chunk in the file. */
   readonly #sizes: number[] = [];
-  #last: OutgoingRecord[] = [];
-  #lastLength = 0;
+  readonly #last = new ByteWriter();
+  #lastCount = 0;
 
   constructor(file: FileHandle) {
     this.#file = file;
@@ -51,26 +51,55 @@ export class Spool {
 
   /** The limits of a chunk depend only on its records, so a resumed load forms the same chunk. */
   add(record: OutgoingRecord): void {
-    if (this.#last.length === chunkRecordsMax || this.#lastLength >= chunkLengthMax) {
-      const block = serialize(this.#last);
-      appendTo(this.#file, block);
-      this.#sizes.push(block.length);
-      this.#last = [];
-      this.#lastLength = 0;
+    const { key, value, timestampMs = -1, partition = -1 } = record;
+    const headers = (record.headers ?? []) as readonly Header[];
+    const writer = this.#last;
+    if (this.#lastCount === chunkRecordsMax || writer.length >= chunkBytesMax) {
+      appendTo(this.#file, writer.written);
+      this.#sizes.push(writer.length);
+      writer.reset();
+      this.#lastCount = 0;
     }
-    this.#last.push(record);
-    // Counting the bytes also flattens a concatenated value, which eases garbage collection.
-    this.#lastLength += Math.max(lengthOf(record), Buffer.byteLength(record.value ?? ""));
+    this.#lastCount++;
+    writer.varlong(timestampMs).varlong(partition);
+    writePart(writer, key);
+    writePart(writer, value);
+    writer.varint(headers.length);
+    for (const header of headers) for (const part of header) writePart(writer, part);
   }
 
   /** Yields the chunks in the order of their records. */
   async *chunks(): AsyncGenerator<readonly OutgoingRecord[], void> {
     let position = 0;
     for (const sizeBytes of this.#sizes) {
-      const { buffer } = await this.#file.read(Buffer.alloc(sizeBytes), { position });
-      yield deserialize(buffer) as OutgoingRecord[];
+      yield recordsIn((await this.#file.read(Buffer.alloc(sizeBytes), { position })).buffer);
       position += sizeBytes;
     }
-    if (this.#last.length > 0) yield this.#last;
+    if (this.#lastCount > 0) yield recordsIn(this.#last.written);
   }
+}
+
+function writePart(writer: ByteWriter, part: Bytes | null | undefined): void {
+  const bytes = typeof part === "string" ? Buffer.from(part) : part;
+  writer.varint(bytes?.length ?? -1);
+  if (bytes) writer.raw(bytes);
+}
+
+function recordsIn(chunk: Uint8Array): OutgoingRecord[] {
+  const reader = new ByteReader(chunk);
+  const optional = (number: number) => (number < 0 ? undefined : number);
+  const part = (length = reader.varint()) => (length < 0 ? null : reader.view(length));
+  const records: OutgoingRecord[] = [];
+  while (reader.remaining > 0) {
+    const timestampMs = optional(reader.varlong());
+    const partition = optional(reader.varlong());
+    const key = part();
+    const value = part();
+    const headers: Header[] = [];
+    for (let count = reader.varint(); count > 0; count--) {
+      headers.push([reader.string(reader.varint()), part()]);
+    }
+    records.push({ key, value, headers, timestampMs, partition });
+  }
+  return records;
 }

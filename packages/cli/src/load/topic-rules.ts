@@ -78,6 +78,22 @@ export class TopicRules {
     );
   }
 
+  /**
+   * Throws if a partition cannot commit records. It may then have records that a resumed load would
+   * not find, and would send again as soon as the replicas return.
+   */
+  async checkInSync(client: ClientApi): Promise<void> {
+    const inSyncMin = Number(this.#settings.get("min.insync.replicas") ?? 1);
+    const [topic] = await client.admin().describeTopics([this.#target.topic]);
+    for (const { partition, isr, replicas } of topic?.partitions ?? []) {
+      if (isr.length >= Math.min(inSyncMin, replicas.length)) continue;
+      throw new UserError(
+        `partition ${partition} has too few in-sync replicas to show which records are stored. ` +
+          "Run the same command again when its brokers are back.",
+      );
+    }
+  }
+
   /** Returns what the user should know about the records that were checked. */
   async warnings(client: ClientApi): Promise<string[]> {
     const settings = this.#settings;
@@ -120,7 +136,7 @@ export class TopicRules {
 }
 
 /** Returns the length of a record's content, in characters or bytes. */
-export function lengthOf({ key, value, headers }: OutgoingRecord): number {
+function lengthOf({ key, value, headers }: OutgoingRecord): number {
   const length = (part: Bytes | null | undefined) => part?.length ?? 0;
   let total = length(key) + length(value);
   for (const [name, content] of (headers ?? []) as readonly Header[])

@@ -144,6 +144,8 @@ async function findSchema(side: RecordSide, { client, topic, options, signal }: 
 }
 
 function hasSchemaId(data: Bytes, header: Header | undefined): boolean {
+  // JSON text does not start with the small byte that starts a frame.
+  if (header === undefined && typeof data === "string" && data.charCodeAt(0) > 0x08) return false;
   const toBytes = (each: Bytes) => (typeof each === "string" ? Buffer.from(each) : each);
   return readRecordFrame(toBytes(data), header?.[1] ? toBytes(header[1]) : null) !== null;
 }

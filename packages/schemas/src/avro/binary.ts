@@ -101,8 +101,9 @@ export class AvroWriter {
   long(value: bigint | number): void {
     this.#reserve(10);
     // Most values have 32 bits, and arithmetic on bigints is slow.
-    if (typeof value === "number" && (value | 0) === value) {
-      let small = ((value << 1) ^ (value >> 31)) >>> 0;
+    const number = Number(value);
+    if ((number | 0) === number) {
+      let small = ((number << 1) ^ (number >> 31)) >>> 0;
       for (; small > 0x7f; small >>>= 7) this.#buffer[this.length++] = small | 0x80;
       this.#buffer[this.length++] = small;
       return;

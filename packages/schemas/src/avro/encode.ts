@@ -102,7 +102,7 @@ class Encoder {
         return null;
       case "string":
         if (typeof value !== "string") return expected("a string", value, context);
-        this.writer.bytes(Buffer.from(value));
+        this.writer.string(value);
         return null;
       case "int":
       case "long":
@@ -116,7 +116,7 @@ class Encoder {
     }
   }
 
-  #integer(type: AvroType, value: Json, context: Context): Mismatch | null {
+  #integer(type: PrimitiveType | FixedType, value: Json, context: Context): Mismatch | null {
     const time = timeTypeOf(type);
     const bits = type.kind === "int" ? 32 : 64;
     const integer =
@@ -125,7 +125,9 @@ class Encoder {
         : parseScaled(numberText(value), { precision: 19, scale: 0 });
     if (integer === null || BigInt.asIntN(bits, integer) !== integer) {
       const alternative = time === null ? "" : ` or a string like "${time.example}"`;
-      return expected(`a ${bits}-bit integer${alternative}`, value, context);
+      const isFine = time !== null && /:\d\d\.\d{4}/.test(numberText(value));
+      const unit = isFine ? `, no finer than ${type.attributes.get("logicalType") as string}` : "";
+      return expected(`a ${bits}-bit integer${alternative}${unit}`, value, context);
     }
     this.writer.long(integer);
     return null;
@@ -161,7 +163,7 @@ class Encoder {
   #block(type: AvroType, entries: [number | string, Json][], context: Context): Mismatch | null {
     if (entries.length > 0) this.writer.long(entries.length);
     for (const [key, value] of entries) {
-      if (typeof key === "string") this.writer.bytes(Buffer.from(key));
+      if (typeof key === "string") this.writer.string(key);
       const step = typeof key === "string" ? key : `[${key}]`;
       const mismatch = this.write(type, value, descend(context, step));
       if (mismatch !== null) return mismatch;

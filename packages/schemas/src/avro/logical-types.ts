@@ -115,8 +115,11 @@ function isoText(ms: number): string | null {
 
 function parseIso(text: string, offset = "Z"): number | null {
   // Date.parse alone would accept other formats, and days such as February 30.
+  if (!/^\d{4}-\d\d-\d\dT(?:[01]\d|2[0-3]):\d\d:\d\d$/.test(text)) return null;
+  const day = Number(text.slice(8, 10));
+  if (day > 28 && new Date(`${text}Z`).getUTCDate() !== day) return null;
   const ms = Date.parse(text + offset);
-  return isoText(Date.parse(`${text}Z`)) === text && !Number.isNaN(ms) ? ms : null;
+  return Number.isNaN(ms) ? null : ms;
 }
 
 export function isUuid(type: AvroType): boolean {
@@ -152,6 +155,12 @@ export function unscaledOf(bytes: Buffer): bigint {
 
 /** Returns the number multiplied by 10^scale, or null if that would round it or is too large. */
 export function parseScaled(text: string, { precision, scale }: DecimalType): bigint | null {
+  // Up to 15 digits are exact in a number, and arithmetic on bigints is slow.
+  if (text.length + scale <= 15 && /^-?\d+(?:\.\d+)?$/.test(text)) {
+    const small = Math.round(Number(text) * 10 ** scale);
+    const fits = small / 10 ** scale === Number(text) && Math.abs(small) < 10 ** precision;
+    return fits ? BigInt(small) : null;
+  }
   const match = /^(-?\d{1,1000})(?:\.(\d{1,1000}))?(?:[eE]([+-]?\d{1,3}))?$/.exec(text);
   if (match === null) return null;
   const [, whole = "", fraction = "", exponent = "0"] = match;
