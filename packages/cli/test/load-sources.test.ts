@@ -366,6 +366,25 @@ test("records beyond the retention get a warning, unless the cluster is Sordini"
   expect([await warnings(false, 4_500), await warnings(true, 3_000)]).toEqual([[], []]);
 });
 
+test("a load is not resumed while a partition cannot commit what it may have stored", async () => {
+  const check = async (isr: number[]) => {
+    const admin = {
+      describeConfigs: async () => [{ entries: [{ key: "min.insync.replicas", value: "2" }] }],
+      describeTopics: async () => [{ partitions: [{ partition: 0, isr, replicas: [1, 2, 3] }] }],
+    };
+    const client = { admin: () => admin } as unknown as ClientApi;
+    const target = { topic: "t", partitionCount: 1, nowMs: () => 0, compression: "none" } as const;
+    return (await TopicRules.of(client, target)).checkInSync(client);
+  };
+  await expect(check([1])).rejects.toThrow("partition 0 has too few in-sync replicas");
+  await expect(check([1, 3])).resolves.toBeUndefined();
+});
+
+test("an encoding error far into a file says where to look", () =>
+  expect(
+    values(Buffer.from(`${'"a"\n'.repeat(20_000)}"é"`, "latin1"), { name: "a.json" }),
+  ).rejects.toThrow("is not UTF-8 text after line 16384"));
+
 test("a truncated gzip file is refused", async () => {
   await expect(values(gzipSync("a,b\n1,2\n").subarray(0, -4))).rejects.toThrow("truncated");
 });

@@ -2,7 +2,7 @@ import { EventEmitter } from "node:events";
 import { gzipSync } from "node:zlib";
 import { Client, type ClientApi, type Producer, SordiniError } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { Sordini } from "./support/binary.ts";
 import { runIn, runInProcess } from "./support/console.ts";
 import { fileOf, recordsOf, textOf } from "./support/load.ts";
@@ -93,6 +93,46 @@ describe("a load", () => {
     await run(["produce", topic, "-i", "csv"], gzipSync("a\n1\n"));
     await run(["produce", topic, fileOf("a.txt", "\ufeffa:1\r\n"), "-k", ":"]);
     expect(await printed(topic)).toBe('{"a":1}\n1\n');
+  });
+
+  test.each([
+    ["a.txt", "a\rb\r", [], "line 1 contains a carriage return"],
+    [
+      "a.json",
+      '{"k":"a"}\n{"k":"\\ud83d"}',
+      ["--key-field", "k"],
+      "line 2 has half of a surrogate",
+    ],
+  ])("refuses %s with %j", async (name, content, flags, message) => {
+    const { stderr } = await run(["produce", await newTopic(), fileOf(name, content), ...flags]);
+    expect(stderr).toMatch(new RegExp(`nothing was sent\n.*${message}`));
+  });
+
+  test("keeps every part of records that wait in the temporary file", async () => {
+    const topic = await newTopic({ partitions: 2 });
+    const headers = [
+      { name: "é", value: null },
+      { name: "b", value: "" },
+    ];
+    const records = [
+      { partition: 1, timestampMs: 0, key: "", value: null, headers },
+      { partition: 1, timestampMs: 1_700_000_000_000, key: null, value: "é", headers: [] },
+    ];
+    const lines = records.map((record) => `${JSON.stringify(record)}\n`).join("");
+    const file = fileOf("a.jsonl", lines.repeat(5_001));
+    await run(["produce", topic, file, "-i", "jsonl", "--keep-partition"]);
+    const stored = (await printed(topic, "-o", "jsonl")).trim().split("\n");
+    expect(stored).toHaveLength(10_002);
+    const ends = [...stored.slice(0, 2), ...stored.slice(-2)];
+    expect(ends.map((line) => JSON.parse(line) as unknown)).toMatchObject([...records, ...records]);
+  });
+
+  test("sends nothing if the temporary directory cannot be written", async () => {
+    const file = fileOf("a.csv", "a\n1\n");
+    const topic = await newTopic();
+    vi.stubEnv("TMPDIR", `${file}.missing`);
+    const { stderr } = await run(["produce", topic, file]).finally(() => vi.unstubAllEnvs());
+    expect(stderr).toMatch(/^nothing was sent\n.*a temporary file.*Set TMPDIR/);
   });
 });
 

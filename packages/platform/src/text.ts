@@ -51,9 +51,14 @@ export async function* decodeTextStream(
 
 /** Reads a stream to its end and decodes it. It stops with a TextError after `textBytesMax`. */
 export async function readText(chunks: AsyncIterable<Uint8Array>, name: string): Promise<string> {
-  const collected = new LimitedBytes(name);
-  for await (const chunk of chunks) collected.add(chunk);
-  return decodeText(collected.bytes(), name);
+  const collected: Uint8Array[] = [];
+  let sizeBytes = 0;
+  for await (const chunk of chunks) {
+    sizeBytes += chunk.length;
+    checkSize(sizeBytes, name);
+    collected.push(chunk);
+  }
+  return decodeText(Buffer.concat(collected), name);
 }
 
 /** Reads a file like `readText`. The path may also be a pipe or a device, which has no size. */
@@ -77,14 +82,16 @@ export function secretIn(text: string): string {
 
 /** Reads the bytes of a text file. It stops with a TextError after `textBytesMax`. */
 export function readLimitedSync(path: string): Buffer {
-  const collected = new LimitedBytes(path);
+  const collected: Buffer[] = [];
   const buffer = Buffer.alloc(64 * 1024);
   const descriptor = openSync(path, "r");
   try {
-    for (;;) {
+    for (let sizeBytes = 0; ; ) {
       const length = readSync(descriptor, buffer);
-      if (length === 0) return collected.bytes();
-      collected.add(Buffer.from(buffer.subarray(0, length)));
+      if (length === 0) return Buffer.concat(collected);
+      sizeBytes += length;
+      checkSize(sizeBytes, path);
+      collected.push(Buffer.from(buffer.subarray(0, length)));
     }
   } catch (error) {
     throw withPath(error, path);
@@ -102,39 +109,25 @@ type Decode = (bytes: Uint8Array, options: { readonly stream: boolean }) => stri
 
 function decoderFor(start: Uint8Array, name: string, { isLossy = false }: DecodeOptions): Decode {
   const decoder = new TextDecoder(getBOMEncoding(start) ?? "utf-8", { fatal: !isLossy });
+  let lines = 0;
   return (bytes, options) => {
     try {
       const text = decoder.decode(bytes, options);
       // Binary files and UTF-16 without a mark can be valid UTF-8, but no text has this character.
-      if (isLossy || !text.includes("\0")) return text;
+      if (isLossy || !text.includes("\0")) {
+        for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) lines++;
+        return text;
+      }
     } catch (error) {
       if (!(error instanceof TypeError)) throw error;
     }
-    throw new TextError(`${name} is not UTF-8 text. Save it as UTF-8.`);
+    const where = lines === 0 ? "" : ` after line ${lines}`;
+    throw new TextError(`${name} is not UTF-8 text${where}. Save it as UTF-8.`);
   };
 }
 
-class LimitedBytes {
-  readonly #name: string;
-  readonly #chunks: Uint8Array[] = [];
-  #length = 0;
-
-  constructor(name: string) {
-    this.#name = name;
-  }
-
-  add(chunk: Uint8Array): void {
-    this.#length += chunk.length;
-    if (this.#length > textBytesMax) {
-      const limit = `${textBytesMax / 2 ** 20} MiB`;
-      throw new TextError(
-        `${this.#name} is too large: the limit is ${limit}. Is it the right file?`,
-      );
-    }
-    this.#chunks.push(chunk);
-  }
-
-  bytes(): Buffer {
-    return Buffer.concat(this.#chunks);
-  }
+function checkSize(sizeBytes: number, name: string): void {
+  if (sizeBytes <= textBytesMax) return;
+  const limit = `${textBytesMax / 2 ** 20} MiB`;
+  throw new TextError(`${name} is too large: the limit is ${limit}. Is it the right file?`);
 }

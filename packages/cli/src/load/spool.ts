@@ -95,8 +95,9 @@ function recordsIn(chunk: Uint8Array): OutgoingRecord[] {
     const partition = optional(reader.varlong());
     const key = part();
     const value = part();
-    const headers: Header[] = [];
+    let headers: Header[] | undefined;
     for (let count = reader.varint(); count > 0; count--) {
+      headers ??= [];
       headers.push([reader.string(reader.varint()), part()]);
     }
     records.push({ key, value, headers, timestampMs, partition });

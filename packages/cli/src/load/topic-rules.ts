@@ -1,4 +1,4 @@
-import type { Bytes, ClientApi, OutgoingRecord } from "@sordini/client";
+import type { ClientApi, OutgoingRecord } from "@sordini/client";
 import { nodeCompression } from "@sordini/compression";
 import type { CompressionCodec } from "@sordini/records";
 import { isSdkError, UserError } from "../errors.ts";
@@ -64,12 +64,21 @@ export class TopicRules {
     }
     if (timestampMs !== undefined) this.#checkTime(timestampMs);
     const headers = (record.headers ?? []) as readonly Header[];
+    const parts = [key, record.value];
+    for (const header of headers) parts.push(...header);
+    let length = 0;
+    for (const part of parts) {
+      length += part?.length ?? 0;
+      if (typeof part !== "string" || part.isWellFormed()) continue;
+      throw new UserError(
+        "has half of a surrogate pair, such as \\ud83d, which UTF-8 cannot store",
+      );
+    }
     const overheadBytes = batchOverheadBytes + headers.length * headerOverheadBytes;
     // A character has at most three bytes, so most records need no exact count.
-    if (3 * lengthOf(record) + overheadBytes <= this.#bytesMax) return;
-    const parts = [key, record.value, ...headers.flat()].map((part) => Buffer.from(part ?? ""));
-    const sizeBytes =
-      nodeCompression.compress(compression, Buffer.concat(parts)).length + overheadBytes;
+    if (3 * length + overheadBytes <= this.#bytesMax) return;
+    const content = Buffer.concat(parts.map((part) => Buffer.from(part ?? "")));
+    const sizeBytes = nodeCompression.compress(compression, content).length + overheadBytes;
     if (sizeBytes <= this.#bytesMax) return;
     throw new UserError(
       `makes a record of ${inBytes(sizeBytes)}, ` +
@@ -133,15 +142,6 @@ export class TopicRules {
     else return;
     throw new UserError(`has the time ${isoOf(timestampMs)}, but ${problem}`);
   }
-}
-
-/** Returns the length of a record's content, in characters or bytes. */
-function lengthOf({ key, value, headers }: OutgoingRecord): number {
-  const length = (part: Bytes | null | undefined) => part?.length ?? 0;
-  let total = length(key) + length(value);
-  for (const [name, content] of (headers ?? []) as readonly Header[])
-    total += name.length + length(content);
-  return total;
 }
 
 function isoOf(ms: number): string {
