@@ -305,7 +305,7 @@ describe("JSON", () => {
     expect(value === JSON.stringify(document)).toBe(true);
   });
 
-  test("a time that starts with its day or month needs --date-order", async () => {
+  test("a time that can start with its day or month needs --date-order", async () => {
     const timed = (at: string, options?: Options) =>
       read([JSON.stringify({ at })], { name, timeField: "at", ...options });
     await expect(timed("01/02/2027")).rejects.toThrow("--date-order");

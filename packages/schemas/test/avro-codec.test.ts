@@ -1,6 +1,7 @@
 import avsc from "avsc";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { parseScaled, parseDate } from "../src/avro/logical-types.ts";
 import { avroFormat } from "../src/avro/index.ts";
 import { SchemaError } from "../src/format.ts";
 import { record, resolved } from "./schemas.ts";
@@ -154,4 +155,21 @@ describe("hostile input", () => {
     expect(codec.toJson(codec.fromJson(text))).toBe(text);
     expect({}).not.toHaveProperty("polluted");
   });
+});
+
+test("short decimals are scaled as exactly as those with an exponent", () => {
+  const texts = fc.sample(fc.stringMatching(/^-?\d{1,9}(\.\d{1,6}0?)?$/), {
+    numRuns: 500,
+    seed: 1,
+  });
+  for (const scale of [0, 2, 5, 9]) {
+    const scaled = (suffix: string) =>
+      texts.map((text) => parseScaled(text + suffix, { precision: 10, scale }));
+    expect(scaled("")).toEqual(scaled("e0"));
+  }
+});
+
+test("a date must exist", () => {
+  const dates = ["2024-02-29", "2023-02-29", "2024-04-31", "2024-13-01", "2024-01-00"];
+  expect(dates.map(parseDate)).toEqual([19_782, null, null, null, null]);
 });

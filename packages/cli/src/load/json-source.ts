@@ -2,7 +2,6 @@
 import { isObject, type Json, parseJson, stringifyJson } from "@sordini/schemas/exact-json";
 import { messageOf, UserError } from "../errors.ts";
 import { isConsumedRecord } from "../records/line-formats.ts";
-import { Column, conversionsOf } from "./columns.ts";
 import { type Input, shown } from "./input.ts";
 import { compact, type Document, documentGroups, parseDocument } from "./json.ts";
 import {
@@ -13,23 +12,25 @@ import {
   type SourceOptions,
   type Visitor,
 } from "./source.ts";
-
-/** Matches a date such as 01/02/2027. Its order is not inferred, which would take a second pass. */
-const dayOrMonthFirst = /^\D*\d\d?[\s.,/-]+\d\d?[\s.,/-]+\d+(?![\d:])/;
+import { DateColumn, TimeZone } from "./times.ts";
 
 /** Returns the source for `-i json`. */
 export function jsonSource(source: SourceOptions): Source {
   const { options, types } = source;
   const { keyField, timeField, fixedKey, header: headers, partition } = options;
-  const times = new Column(timeField ?? "", { kinds: ["timestamp"], isNullable: false }, true);
-  const conversion = conversionsOf([times], options).get(times);
+  const dates = new DateColumn({ isDeclared: true });
+  const zone = new TimeZone(options.timeZone);
   const keyIn = fieldReader(keyField, (json) => keyOf(json, types.key));
-  const timeIn = fieldReader(timeField, (json) => {
+  const timeIn = fieldReader(timeField, (json, { input, line }) => {
     const text = json.startsWith('"') ? (JSON.parse(json) as string).trim() : json;
-    if (options.dateOrder === undefined && dayOrMonthFirst.test(text)) {
-      throw new UserError(`${shown(text)} needs --date-order dmy or --date-order mdy`);
+    // Only the dates so far can show the order, because JSON is read only once.
+    dates.observe({ input, line, text });
+    const order = options.dateOrder ?? dates.order;
+    if (order === null && dates.ambiguous !== null) {
+      const advice = "Add --date-order dmy or mdy.";
+      throw new UserError(`${shown(text)} can start with the day or month. ${advice}`);
     }
-    return conversion?.toTimestampMs(text);
+    return Date.parse(zone.instantOf(dates.read(text, order ?? "dmy")));
   });
   return {
     notes: [],
@@ -58,7 +59,10 @@ function parse(document: Document, { isFormatChosen }: SourceOptions): unknown {
 }
 
 /** Returns a function that converts a field's exact JSON. The name may be a path, as in rider.id. */
-function fieldReader<T>(name: string | undefined, convert: (json: string) => T) {
+function fieldReader<T>(
+  name: string | undefined,
+  convert: (json: string, document: Document) => T,
+) {
   if (name === undefined) return null;
   const steps = name.split(".");
   return (document: Document, value: unknown): T => {
@@ -76,11 +80,12 @@ function fieldReader<T>(name: string | undefined, convert: (json: string) => T) 
         field = (field as Record<string, unknown>)[found];
       }
       const isExact = typeof field === "string" || Number.isSafeInteger(field);
-      if (isExact) return convert(JSON.stringify(field));
+      if (isExact) return convert(JSON.stringify(field), document);
       // JSON.parse may have rounded a number.
       const descend = (json: Json, step: string): Json =>
         isObject(json) ? (json.get(step) ?? null) : null;
-      return convert(stringifyJson(path.reduce(descend, parseJson(document.text, "The value"))));
+      const exact = path.reduce(descend, parseJson(document.text, "The value"));
+      return convert(stringifyJson(exact), document);
     } catch (error) {
       throw document.input.errorAt(document.line, `, field ${shown(name)}: ${messageOf(error)}`);
     }
