@@ -88,7 +88,7 @@ test("--from -N prints the last matches of each partition, and tests few records
   expect(keyed.printed.split(" ").sort()).toEqual(['{"n":2003}', '{"n":3002}']);
   const filtered = await consume("tails -p 0 --from -2 --exit-at-end --filter", "value.n % 4 == 0");
   expect(filtered.printed).toBe('{"n":3992} {"n":3996}');
-  expect(filtered.stderr).toContain("failed for 1 of 100 records");
+  expect(filtered.stderr).toContain("offset 1999");
   const misspelled = await consume("tails --from -2 --exit-at-end --filter", "value.m > 0");
   expect(misspelled).toMatchObject({ printed: "", exitCode: 1 });
 });

@@ -8,7 +8,9 @@ import { bufferOf, type Part, partOf, type SearchedRecord } from "./record.ts";
 export function csvRowOf(record: SearchedRecord, topic: string | null = null): CsvRow {
   const key = contentOf(partOf(record, "key"));
   const value = contentOf(partOf(record, "value"));
-  const fields = isObject(value?.json) ? [...value.json] : null;
+  const object = isObject(value?.json) ? value.json : null;
+  const fields: [string, string][] = [];
+  object?.forEach((json, name) => fields.push([name, stringifyJson(json)]));
   const headers = record.headers.map(({ key: name, value: bytes }) => {
     if (bytes === null || isUtf8(bytes))
       return { name, value: bytes && bufferOf(bytes).toString() };
@@ -21,8 +23,8 @@ export function csvRowOf(record: SearchedRecord, topic: string | null = null): C
     timestampMs: record.timestampMs,
     key: key?.text ?? null,
     keyFormat: key?.format ?? null,
-    fields: fields?.map(([name, json]) => [name, stringifyJson(json)] as const) ?? [],
-    value: fields === null ? (value?.text ?? null) : null,
+    fields,
+    value: object === null ? (value?.text ?? null) : null,
     valueFormat: value?.format ?? "tombstone",
     headers: headers.length === 0 ? null : JSON.stringify(headers),
   };

@@ -23,6 +23,9 @@ export const byteOrderMark = "\ufeff";
 /** Values whose field names are data, such as ids, would otherwise make every line longer. */
 const fieldColumnsMax = 1_000;
 
+const formulaStart = /^(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/;
+const negativeNumber = /^-\d+(?:\.\d+)?(?:e[+-]?\d+)?$/i;
+
 const leadingColumns = ["partition", "offset", "timestamp", "key"];
 const trailingColumns = ["value", "headers", "key_format", "value_format"];
 
@@ -35,6 +38,10 @@ export class CsvTable {
   readonly #hasTopic: boolean;
   /** The first field that was written without a column of its own. */
   firstUnlistedField: string | null = null;
+  /** The first text that got an apostrophe in front, because it looks like a formula. */
+  firstGuardedText: string | null = null;
+  /** Formatting a time is slow, and neighboring records often have the same second. */
+  #second = { startMs: Number.NaN, text: "" };
 
   constructor(sample: readonly CsvRow[], { hasTopic = false } = {}) {
     this.#hasTopic = hasTopic;
@@ -54,7 +61,7 @@ export class CsvTable {
       let name = field;
       while (taken.has(name.toLowerCase())) name = `value.${name}`;
       taken.add(name.toLowerCase());
-      return /^\w+$/.test(name) ? name : cellOf(name);
+      return /^\w+$/.test(name) ? name : this.#cellOf(name);
     });
     return [...leading, ...names, ...trailingColumns].join(",");
   }
@@ -65,39 +72,43 @@ export class CsvTable {
     const unlisted: string[] = [];
     for (const [name, json] of row.fields) {
       const column = this.#columns.get(name);
-      if (column !== undefined) cells[column] = cellOfJson(json);
+      if (column !== undefined) cells[column] = this.#cellOfJson(json);
       else {
         unlisted.push(`${JSON.stringify(name)}:${json}`);
         this.firstUnlistedField ??= name;
       }
     }
-    return [
-      ...(this.#hasTopic ? [cellOf(row.topic)] : []),
-      row.partition,
-      row.offset,
-      new Date(row.timestampMs).toJSON() ?? row.timestampMs,
-      cellOf(row.key),
-      ...cells,
-      cellOf(unlisted.length > 0 ? `{${unlisted.join(",")}}` : row.value),
-      cellOf(row.headers),
-      row.keyFormat,
-      row.valueFormat,
-    ].join(",");
+    const topic = this.#hasTopic ? `${this.#cellOf(row.topic)},` : "";
+    const time = this.#timeOf(row.timestampMs);
+    let line = `${topic}${row.partition},${row.offset},${time},${this.#cellOf(row.key)}`;
+    for (const cell of cells) line += `,${cell}`;
+    const value = this.#cellOf(unlisted.length > 0 ? `{${unlisted.join(",")}}` : row.value);
+    return `${line},${value},${this.#cellOf(row.headers)},${row.keyFormat ?? ""},${row.valueFormat}`;
   }
-}
 
-function cellOfJson(json: string): string {
-  if (json.startsWith('"')) {
-    return cellOf(json.includes("\\") ? (JSON.parse(json) as string) : json.slice(1, -1));
+  #timeOf(timestampMs: number): string {
+    const startMs = Math.floor(timestampMs / 1000) * 1000;
+    if (startMs !== this.#second.startMs) {
+      this.#second = { startMs, text: new Date(startMs).toJSON()?.slice(0, -4) ?? "" };
+    }
+    if (this.#second.text === "") return String(timestampMs);
+    return `${this.#second.text}${String(timestampMs - startMs).padStart(3, "0")}Z`;
   }
-  if (json.startsWith("{") || json.startsWith("[")) return cellOf(json);
-  return json === "null" ? "" : json;
-}
 
-/** A null is an empty cell without quotes. An apostrophe keeps a formula from being run. */
-function cellOf(text: string | null): string {
-  if (text === null) return "";
-  const isFormula =
-    /^(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/.test(text) && !/^-\d+(?:\.\d+)?(?:e[+-]?\d+)?$/i.test(text);
-  return `"${isFormula ? "'" : ""}${text.replaceAll('"', '""')}"`;
+  #cellOfJson(json: string): string {
+    if (json[0] === '"') {
+      return this.#cellOf(json.includes("\\") ? (JSON.parse(json) as string) : json.slice(1, -1));
+    }
+    if (json[0] === "{" || json[0] === "[") return this.#cellOf(json);
+    return json === "null" ? "" : json;
+  }
+
+  /** A null is an empty cell without quotes. An apostrophe keeps a formula from being run. */
+  #cellOf(text: string | null): string {
+    if (text === null) return "";
+    const escaped = text.includes('"') ? text.replaceAll('"', '""') : text;
+    if (!formulaStart.test(text) || negativeNumber.test(text)) return `"${escaped}"`;
+    this.firstGuardedText ??= text;
+    return `"'${escaped}"`;
+  }
 }

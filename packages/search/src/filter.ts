@@ -1,11 +1,14 @@
 import { type ASTNode, Environment } from "@marcbachmann/cel-js";
 import { RE2JS } from "re2js";
+import { comparisons, equals } from "./compare.ts";
 import type { SearchedRecord } from "./record.ts";
+import { inZone, timeParts, timestamp } from "./times.ts";
 import { Variables } from "./variables.ts";
 
-// The library's `matches` uses JavaScript's backtracking engine and cannot be redefined, so each
-// call of it is redirected to this function, which takes linear time.
-const linearMatches = "matchesRe2";
+// The library's functions cannot be redefined, so calls are redirected to names with this prefix.
+// Its `matches` backtracks, and its functions for times depend on the machine's time zone.
+const own = "sordini_";
+const timestampType = "google.protobuf.Timestamp";
 
 const environment = new Environment({
   homogeneousAggregateLiterals: false,
@@ -17,9 +20,16 @@ const environment = new Environment({
   .registerVariable("partition", "int")
   .registerVariable("offset", "int")
   .registerVariable("timestampMs", "int")
-  .registerFunction(`string.${linearMatches}(string): bool`, (text: string, pattern: string) =>
+  .registerFunction(`${own}timestamp(dyn): ${timestampType}`, timestamp)
+  .registerFunction(`string.${own}matches(string): bool`, (text: string, pattern: string) =>
     compilePattern(pattern).matcher(text).find(),
   );
+for (const [name, partOf] of Object.entries(timeParts)) {
+  const part = (date: Date, zone?: string) => BigInt(partOf(zone ? inZone(date, zone) : date));
+  environment.registerFunction(`${timestampType}.${own}${name}(string): int`, part);
+  if (name === "getDayOfYear")
+    environment.registerFunction(`${timestampType}.${own}${name}(): int`, part);
+}
 
 // CEL keeps integers and doubles apart, but JSON does not: a price may be 10 or 10.5.
 const arithmetic: Readonly<Record<string, (a: number, b: number) => number>> = {
@@ -80,17 +90,18 @@ export class Filter {
 
   /** Returns whether a record matches. A record for which the expression fails does not. */
   matches(record: SearchedRecord): boolean {
-    const result = this.evaluate(record);
+    const result = this.#resultOf(record);
     this.testedCount++;
     if (result === true) this.matchedCount++;
     if (typeof result === "boolean") return result;
     this.failedCount++;
-    this.firstError ??= `${result} (partition ${record.partition}, offset ${record.offset})`;
+    const { partition, offset } = record;
+    this.firstError ??= `${result}${adviceFor(result)} (partition ${partition}, offset ${offset})`;
     return false;
   }
 
-  /** Returns whether a record matches, or else why the expression failed. It counts nothing. */
-  evaluate(record: SearchedRecord): boolean | string {
+  /** Returns whether a record matches, or else why the expression failed. */
+  #resultOf(record: SearchedRecord): boolean | string {
     const variables = new Variables(record, this.#limitsSize);
     // A filter may fail for most records, and their stack traces would take most of its time.
     const { stackTraceLimit } = Error;
@@ -134,7 +145,8 @@ function parse(expression: string): ReturnType<Environment["parse"]> {
   try {
     const parsed = environment.parse(expression);
     for (const node of nodesOf(parsed.ast)) {
-      if (node.op === "rcall" && node.args[0] === "matches") node.args[0] = linearMatches;
+      redirectCall(node);
+      replaceComparison(node);
     }
     const { type, error } = parsed.check();
     if (error !== undefined) throw error;
@@ -142,14 +154,71 @@ function parse(expression: string): ReturnType<Environment["parse"]> {
     throw new Error(`Its result must be true or false, but has the type ${type}`);
   } catch (error) {
     const summary = summaryOf(error);
-    throw new Error(`The filter is invalid. ${summary}.${adviceFor(summary)}`, { cause: error });
+    throw new Error(`The filter is invalid. ${summary}${adviceFor(summary)}.`, { cause: error });
   }
 }
 
+function redirectCall(node: ASTNode): void {
+  if (node.op === "call" && node.args[0] === "timestamp") node.args[0] = `${own}timestamp`;
+  if (node.op !== "rcall") return;
+  const [name, , parameters] = node.args;
+  const isZoned = name === "getDayOfYear" || (name in timeParts && parameters.length > 0);
+  if (name === "matches" || isZoned) node.args[0] = own + name;
+}
+
+/** What the library's nodes and their visitors have beyond their declared types. */
+interface Internals {
+  setMeta(
+    phase: "check" | "evaluate",
+    visit: (visitor: Internals, node: ASTNode, scope: unknown) => unknown,
+  ): void;
+  check(node: ASTNode, scope: unknown): unknown;
+  run(node: ASTNode, scope: unknown): unknown;
+  readonly boolType: unknown;
+}
+
+/** The library has no public way to replace an operator, so its version must stay pinned. */
+function replaceComparison(node: ASTNode): void {
+  let compare = comparisons[node.op];
+  if (compare === undefined) return;
+  const [left, right] = node.args as [ASTNode, ASTNode];
+  // The type of a whole key or value is a guess, which differs from record to record.
+  const isWhole = left.op === "id" && (left.args === "key" || left.args === "value");
+  if (node.op === "!=" && isWhole) compare = (a, b) => equals(a, b) !== true;
+  const internals = node as unknown as Internals;
+  internals.setMeta("check", (checker, _node, scope) => {
+    checker.check(left, scope);
+    checker.check(right, scope);
+    return checker.boolType;
+  });
+  internals.setMeta("evaluate", (evaluator, _node, scope) => {
+    const a = evaluator.run(left, scope);
+    const b = evaluator.run(right, scope);
+    if (isJoined(left, a, b) || isJoined(right, b, a)) {
+      throw new Error("+ joins texts. To add them, convert each with int() or double()");
+    }
+    return compare(a, b);
+  });
+}
+
+/** Whether a sum that is compared with a number has joined "7" and "8" to "78". */
+function isJoined({ op }: ASTNode, value: unknown, other: unknown): boolean {
+  const isNumber = typeof other === "bigint" || typeof other === "number";
+  return op === "+" && typeof value === "string" && isNumber;
+}
+
+/** Returns a sentence to append to the library's message, or empty text. */
 function adviceFor(summary: string): string {
-  if (summary === "Unexpected character: =") return " Compare with == or !=.";
-  if (!summary.startsWith("Unknown variable")) return "";
-  return " Write a field as value.NAME, and text in quotes.";
+  if (summary === "Unexpected character: =") return ". Compare with == or !=";
+  if (summary.startsWith("Unknown variable")) {
+    return ". Write a field as value.NAME, and text in quotes";
+  }
+  if (/^no such overload: .*string/.test(summary)) {
+    return ". Convert text with int(), double() or timestamp()";
+  }
+  const field = /^No such key: (\w+_\w+)$/.exec(summary)?.[1];
+  const jsonName = field?.replaceAll(/_(.)/g, (_match, letter: string) => letter.toUpperCase());
+  return jsonName === undefined ? "" : `. In Protobuf, this field is named ${jsonName}`;
 }
 
 function* nodesOf(operand: unknown): Generator<ASTNode> {
@@ -176,5 +245,5 @@ function compilePattern(pattern: string): RE2JS {
 /** The library's messages span several lines, and may quote any amount of a record. */
 function summaryOf(error: unknown): string {
   const { summary, message } = error as Error & { readonly summary?: string };
-  return (summary ?? message).replaceAll(linearMatches, "matches").slice(0, 300);
+  return (summary ?? message).replaceAll(own, "").slice(0, 300);
 }

@@ -59,9 +59,15 @@ export class Variables {
 function parseExactly(json: string): unknown {
   if (!/(?:^|[\s:,[-])\d{16}/.test(json)) return JSON.parse(json);
   return JSON.parse(json, (_key, value: unknown, context?: { readonly source?: string }) => {
-    const source = context?.source ?? "";
-    return typeof value === "number" && /^-?\d{16,40}$/.test(source) ? BigInt(source) : value;
+    return typeof value === "number" ? (numberOf(context?.source ?? "") ?? value) : value;
   });
+}
+
+/** Returns the number that a text spells, or null. A whole number is exact. */
+export function numberOf(text: string): number | bigint | null {
+  const whole = /^(-?\d{1,40})(?:\.0+)?$/.exec(text)?.[1];
+  if (whole !== undefined) return BigInt(whole);
+  return /^-?\d+(?:\.\d+)?(?:e[+-]?\d+)?$/i.test(text) ? Number(text) : null;
 }
 
 /** Whole numbers become bigints, which are CEL's `int`. */

@@ -56,6 +56,15 @@ test.each(["=1+1", "+1", "-1+1", "-A1", "@SUM(A1)", "\t=1", " =1", "\r=1", "-1\n
   },
 );
 
+test("timestamps are in ISO 8601, unless they are beyond its range", () => {
+  const table = new CsvTable([]);
+  const cells = [1_007, 1_999, 2_000, -1, 9e15].map(
+    (timestampMs) => table.line({ ...csvRowOf(recordOf({})), timestampMs }).split(",")[2],
+  );
+  const times = [1_007, 1_999, 2_000, -1].map((ms) => new Date(ms).toISOString());
+  expect(cells).toEqual([...times, "9000000000000000"]);
+});
+
 test("a negative number in text stays a number", () => {
   expect(linesOf([{ key: "-1", value: '{"n":"-2.5"}' }])[1]).toBe('"-1","-2.5",,,text,json');
 });

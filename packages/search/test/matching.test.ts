@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { Filter, keyMatcher, Matcher } from "../src/index.ts";
 import { type Literal, recordOf } from "./records.ts";
 
@@ -21,19 +21,93 @@ test.each([
   ["int(value.n) / 3 == 3 && offset / 2 == 3", ["10", '"11"'], ["12"]],
   ["value.n.exists(each, each / 4 == 2.5)", ["[1.5, 10]"], ["[8]"]],
   ["value.n == 'Zürich'", ['"Z\\u00fcrich"', '"Zürich"'], ['"Zurich"']],
+  ["value.n == 7", ['"7"', '"7.00"'], ['"8"', "null"]],
+  ["value.n != 7", ['"8"', "null"], ['"7"']],
+  ["value.n in [7, 8u, 'none']", ['"7"', '"8"', '"none"'], ['"9"', '"some"', "9"]],
+  ["7 in value.n", ['["7"]', '{"7":1}'], ['["8"]', "[]", '{"8":1}']],
+  ["value.n == {'ids': [7]}", ['{"ids":["7"]}'], ['{"ids":["8"]}', '{"ids":[]}', '{"id":[7]}']],
+  ["value.n > 10 && value.n > '10'", ['"11"', '"100"', "11"], ['"9"', '"-11"']],
+  ["value.n == '7'", ['"7"', "7"], ['"007"', '"7.0"']],
+  ["value.n == 18446744073709551615", ['"18446744073709551615"'], ['"18446744073709551614"']],
+  ["value.n > 9223372036854775808u", ['"9223372036854775809"'], ['"9223372036854775808"']],
+  ["value.n == 9007199254740993", ["9007199254740993.00"], ["9007199254740992.00"]],
+  ["value.n == '12.50'", ["12.50", "12.5"], ["12.51"]],
+  ["value.n == 0.1 && value.n <= 0.1", ["0.10000000149011612"], ["0.100000001"]],
+  ["value.n == 0.50000001", ["0.50000001"], ["0.5"]],
+  ["value.n == true", ["true", '"true"'], ['"false"']],
+  ["value.n.exists(each, each == 7)", ['["7"]'], ['["8"]']],
+  [
+    "value.n == '2026-01-05T08:15:00Z' && value.n >= timestamp('2026-01-05T08:15:00Z')",
+    ['"2026-01-05T08:15:00.000Z"', '"2026-01-05 09:15+01"', '"2026-01-05T02:45:00-0530"'],
+    ['"2026-01-05T08:15:00.000001Z"', '"2026-01-05T08:15:00+01:00"'],
+  ],
+  [
+    "timestamp(value.n) > '2026-01-05'",
+    ['"2026-01-05T00:00:00.000000001Z"', '"2026-01-04T23:30:00-01:00"'],
+    ['"2026-01-05T00:30:00+01:00"', '"2026-01-05"'],
+  ],
+  ["value.n == '2026-01-05T08:15'", ['"2026-01-05T08:15:00.000"'], ['"2026-01-05T08:16:00"']],
+  ["timestamp(value.n) + duration('1s') == timestamp(61)", ["60"], ["61"]],
 ])("the filter %s", (expression, matching, others) => {
   const filter = filterOf(expression);
   const results = [...matching, ...others].map((json) =>
-    filter.evaluate(recordOf({ value: `{"n":${json}}` })),
+    filter.matches(recordOf({ value: `{"n":${json}}` })),
   );
+  expect(filter.firstError).toBeNull();
   expect(results).toEqual([...matching.map(() => true), ...others.map(() => false)]);
+});
+
+test.each([
+  ["value.n == 1", '"ACTIVE"', 'Cannot compare the text "ACTIVE" with the number 1. Write'],
+  ["value.n != 1", '""', "Cannot compare"],
+  ["value.n in [1, null]", '"ACTIVE"', "Cannot compare"],
+  ["value.n == [1]", '["ACTIVE"]', "Cannot compare"],
+  ["value.n == 'a'", '{"string":"a"}', "Cannot compare an object"],
+  ["value.n == true", "1", "Cannot compare"],
+  ["value.n == '2026-01-05T08:15:00Z'", "1767600900000", "timestamp(SECONDS)"],
+  ["value.n > '2026-01-05T08:15:00Z'", '"2026-01-05T08:15:00"', "time zone"],
+  ["timestamp(value.n) > timestamp(0)", '"2026-01-05T08:15:00.000"', "time zone"],
+  ["timestamp(value.n) > timestamp(0)", '"2026-02-30T08:15:00Z"', "timestamp() needs"],
+  ["value.n > '2026-01-05T08:15:00Z'", '"01/06/2026"', "Cannot compare"],
+  ["value.n + value.n > 20", '"7"', "int()"],
+  ["value.n * 2 > 20", '"7"', "int()"],
+  ["value.user_id == 7", "7", "userId"],
+])("the filter %s fails for %s with advice", (expression, json, advice) => {
+  const filter = filterOf(expression);
+  expect(filter.matches(recordOf({ value: `{"n":${json}}` }))).toBe(false);
+  expect(filter.firstError).toContain(advice);
+});
+
+test("keys, headers and values without fields compare with numbers", () => {
+  const headers = [{ key: "n", value: Buffer.from("3") }];
+  const filter = filterOf("key == 7 && headers.n == 3 && value == 42");
+  expect(filter.matches(recordOf({ key: "7", value: "42", headers }))).toBe(true);
+});
+
+test.each([null, "a", '{"id":1}', Uint8Array.of(0, 0, 0, 7), Uint8Array.of(255)])(
+  "the key %j is not 'test'",
+  (key) => expect(filterOf("key != 'test'").matches(recordOf({ key }))).toBe(true),
+);
+
+test("the parts of a time do not depend on the machine's time zone", () => {
+  vi.stubEnv("TZ", "America/New_York");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  for (const expression of [
+    "timestamp('2026-03-08T01:30:00Z').getHours('Europe/Berlin') == 2",
+    "timestamp('2026-07-01T12:00:00Z').getDayOfYear() == 181",
+    "timestamp('2026-06-30T23:00:00Z').getDayOfYear('Asia/Tokyo') == 181",
+    "duration('2h').getHours() == 2",
+  ]) {
+    expect([expression, filterOf(expression).matches(recordOf({}))]).toEqual([expression, true]);
+  }
 });
 
 test("has() is false for values without fields", () => {
   const filter = filterOf("has(value.n) && value.n > 1");
   for (const value of [null, "text", "{broken", "{}"]) {
-    expect(filter.evaluate(recordOf({ value }))).toBe(false);
+    expect(filter.matches(recordOf({ value }))).toBe(false);
   }
+  expect(filter.firstError).toBeNull();
 });
 
 test.each([

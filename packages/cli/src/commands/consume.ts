@@ -129,9 +129,9 @@ async function read(context: Context, reading: Reading): Promise<void> {
     // A group commits what it passes over, so there a time only says where to start.
     fromMs: hasGroup ? undefined : timeOf(options.from),
     untilMs: timeOf(options.until),
-    hasKey: options.key === undefined ? null : (await loadSearch()).keyMatcher(options.key),
+    matchesKey: options.key === undefined ? null : (await loadSearch()).keyMatcher(options.key),
     filter,
-    onFailure: hasGroup ? "stop" : stopAtEnd ? "count" : "warn",
+    stopsOnFailure: hasGroup,
     decoder: mode === "never" ? null : new RecordDecoder({ client, stderr, signal, mode }),
     stderr,
   });
@@ -146,7 +146,6 @@ async function read(context: Context, reading: Reading): Promise<void> {
   } finally {
     selection.reportFailures();
   }
-  selection.checkFilter();
 }
 
 /** Loading the filter's libraries would slow down the start of every other command. */
@@ -171,6 +170,9 @@ function checkRange({ now, stderr }: Context, command: Command): void {
   const { group, from, until } = command.opts<Options>();
   if (group !== undefined && lastCountOf(from) !== undefined) {
     command.error("error: --from -N cannot be used with --group");
+  }
+  if (typeof from === "number" && typeof until === "number" && until < from) {
+    command.error(`error: --from must be before --until, which excludes offset ${until} and later`);
   }
   const untilMs = timeOf(until);
   if (untilMs === undefined) return;

@@ -9,6 +9,11 @@ import { Searched } from "./searched-record.ts";
 const sampleRecordsMax = 10_000;
 const sampleBytesMax = 16 << 20;
 
+const unlistedProblem = 'is not in the header. Such fields are in the column "value"';
+const formulaProblem =
+  "looks like a formula to a spreadsheet, so all such cells were changed to begin with an apostrophe. " +
+  "For the exact data, use -o jsonl";
+
 /**
  * Returns the output for `-o csv`. The columns are the fields of the first records, which are held
  * back until the header is known. Without `mayHoldBack`, those are only the first batch.
@@ -26,12 +31,16 @@ export async function csvOutput(
   const print = (line: string, sink: ByteSink): void => {
     sink.text(`${isTerminal ? printable(line) : line}\n`);
   };
+  const warned = new Set<string>();
+  const warnOnce = (text: string | null, problem: string): void => {
+    if (text === null || warned.has(problem)) return;
+    warned.add(problem);
+    stderr.write(`warning: ${printable(JSON.stringify(text.slice(0, 60)))} ${problem}\n`);
+  };
   const printRow = (known: CsvTable, row: CsvRow, sink: ByteSink): void => {
-    const hasWarned = known.firstUnlistedField !== null;
     print(known.line(row), sink);
-    if (hasWarned || known.firstUnlistedField === null) return;
-    const field = printable(JSON.stringify(known.firstUnlistedField));
-    stderr.write(`warning: ${field} is not in the header. Such fields are in the column value\n`);
+    warnOnce(known.firstUnlistedField, unlistedProblem);
+    warnOnce(known.firstGuardedText, formulaProblem);
   };
   const release = (sink: ByteSink): void => {
     if (table !== null) return;
@@ -50,6 +59,8 @@ export async function csvOutput(
     endBatch: (sink) => {
       if (!mayHoldBack && sample.length > 0) release(sink);
     },
-    end: release,
+    end: (sink, hasFailed) => {
+      if (!hasFailed || sample.length > 0) release(sink);
+    },
   };
 }

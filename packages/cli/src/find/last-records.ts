@@ -50,7 +50,6 @@ export async function findLast(range: Range, count: number, search: LastSearch):
     sources: tails.map((tail) => sourceOf(tail, tail.first)),
     from: "earliest",
     limitOf: search.stopAtEnd ? endOf : range.limitOf,
-    testedEndOf: endOf,
   };
 }
 

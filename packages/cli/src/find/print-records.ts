@@ -11,7 +11,7 @@ import type { Selection } from "./selection.ts";
 export interface Output {
   readonly write: RecordWriter;
   readonly endBatch?: (sink: ByteSink) => void;
-  readonly end?: (sink: ByteSink) => void;
+  readonly end?: (sink: ByteSink, hasFailed: boolean) => void;
 }
 
 export interface Printing {
@@ -26,12 +26,13 @@ export interface Printing {
 
 /** Prints the selected records of a range, until it ends or `countMax` of them are printed. */
 export async function printRecords({ stdout, stderr }: Context, printing: Printing): Promise<void> {
-  const { consumer, range, output, countMax, hasGroup, signal } = printing;
+  const { consumer, range, selection, output, countMax, hasGroup, signal } = printing;
   const sink = new ByteSink(stdout);
   // If records go to the terminal, they already show the progress.
   const progress = new ProgressLine(stderr, { quiet: stdout.isTTY === true });
   let count = 0;
   let sizeBytes = 0;
+  let hasFailed = true;
   try {
     for await (const batch of batchesOf(consumer, range, signal)) {
       const written = await writeBatch(batch, sink, { ...printing, countMax: countMax - count });
@@ -44,9 +45,11 @@ export async function printRecords({ stdout, stderr }: Context, printing: Printi
       if (hasGroup) await consumer.commit([{ topic, partition, offset: written.nextOffset }]);
       break;
     }
+    selection.checkFilter();
+    hasFailed = false;
   } finally {
     progress.clear();
-    output.end?.(sink);
+    output.end?.(sink, hasFailed);
     await sink.flush();
   }
 }
@@ -58,12 +61,11 @@ async function writeBatch(
   { range, selection, output, countMax }: Printing,
 ): Promise<{ readonly count: number; readonly nextOffset: number }> {
   const limit = range.limitOf(batch);
-  const testedEnd = range.testedEndOf?.(batch) ?? 0;
   let count = 0;
   let nextOffset = batch.firstOffset;
   for (const record of batch) {
     if (record.offset >= limit) break;
-    const selecting = selection.select(record, record.offset < testedEnd);
+    const selecting = selection.select(record);
     const selected = selecting instanceof Promise ? await selecting : selecting;
     if (selected === null) continue;
     output.write(selected, sink);

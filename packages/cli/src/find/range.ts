@@ -29,8 +29,6 @@ export interface Range {
   readonly from: StartPosition;
   /** Returns the offset at which to stop, exclusive, or Infinity for the end of the partition. */
   readonly limitOf: OffsetOf;
-  /** Returns the offset below which the search for `--from -N` has tested the records. */
-  readonly testedEndOf?: OffsetOf;
 }
 
 export type OffsetOf = (topicPartition: TopicPartition) => number;

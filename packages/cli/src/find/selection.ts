@@ -2,7 +2,6 @@ import type { ConsumedRecord } from "@sordini/client";
 import type { Filter, SearchedRecord } from "@sordini/search";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
-import { counted } from "../output/amounts.ts";
 import { printable } from "../output/printable.ts";
 import type { DecodedRecord } from "../output/record-format.ts";
 import type { RecordDecoder } from "../serdes/decode.ts";
@@ -12,10 +11,10 @@ export interface SelectionOptions {
   /** The timestamps to select: from `fromMs` up to, but excluding, `untilMs`. */
   readonly fromMs: number | undefined;
   readonly untilMs: number | undefined;
-  readonly hasKey: ((record: SearchedRecord) => boolean) | null;
+  readonly matchesKey: ((record: SearchedRecord) => boolean) | null;
   readonly filter: Filter | null;
-  /** What happens when the filter fails for a record. "warn" also reports the first one at once. */
-  readonly onFailure: "count" | "warn" | "stop";
+  /** Whether a record for which the filter fails is an error, instead of being left out. */
+  readonly stopsOnFailure: boolean;
   readonly decoder: RecordDecoder | null;
   readonly stderr: Context["stderr"];
 }
@@ -31,36 +30,31 @@ export class Selection {
     this.#options = options;
   }
 
-  /**
-   * Returns the decoded record, or null if it is not selected. With `isRetest`, the filter has seen
-   * the record before, and does not count it again.
-   */
-  select(record: ConsumedRecord, isRetest = false): Eventually<DecodedRecord | null> {
-    const { hasKey, decoder } = this.#options;
+  /** Returns the decoded record, or null if it is not selected. */
+  select(record: ConsumedRecord): Eventually<DecodedRecord | null> {
+    const { matchesKey, decoder } = this.#options;
     if (!this.#isInTime(record)) return null;
-    if (hasKey === null) return this.#decodeAndFilter(record, isRetest);
+    if (matchesKey === null) return this.#decodeAndFilter(record);
     const { topic, partition, offset, timestampMs, key, headers } = record;
     const onlyKey = { topic, partition, offset, timestampMs, key, value: null, headers };
     return andThen<DecodedRecord>(decoder?.decode(onlyKey) ?? onlyKey, (decoded) =>
-      hasKey(new Searched(decoded)) ? this.#decodeAndFilter(record, isRetest) : null,
+      matchesKey(new Searched(decoded)) ? this.#decodeAndFilter(record) : null,
     );
   }
 
   /** Like `select`, for a record that is not printed yet. A truthy result selects it. */
   test(record: ConsumedRecord): Eventually<object | boolean | null> {
-    const { hasKey, filter } = this.#options;
-    return hasKey === null && filter === null ? this.#isInTime(record) : this.select(record);
+    const { matchesKey, filter } = this.#options;
+    return matchesKey === null && filter === null ? this.#isInTime(record) : this.select(record);
   }
 
-  /** Prints for how many records the filter has failed, and which field no record has had. */
+  /** Prints how often the filter has failed, and which field no record has had. */
   reportFailures(): void {
-    const { filter, onFailure } = this.#options;
-    if (filter === null || (onFailure === "stop" && filter.failedCount > 0)) return;
-    const { failedCount, testedCount, firstError, unseenField } = filter;
-    if (failedCount > 0) {
-      const share = `${failedCount} of ${counted(testedCount, "record")}`;
-      this.#warn(`the filter failed for ${share}, which were left out. First error: ${firstError}`);
-    }
+    const { filter, stopsOnFailure } = this.#options;
+    if (filter === null || (stopsOnFailure && filter.failedCount > 0)) return;
+    const { failedCount, testedCount, unseenField } = filter;
+    // These are not counts of records, because `--from -N` tests some of them twice.
+    if (failedCount > 1) this.#warn(`${failedCount} of the filter's ${testedCount} tests failed`);
     if (unseenField !== null) this.#warn(`no record that was tested has the field ${unseenField}`);
   }
 
@@ -79,17 +73,16 @@ export class Selection {
     return timestampMs >= fromMs && timestampMs < untilMs;
   }
 
-  #decodeAndFilter(record: ConsumedRecord, isRetest: boolean): Eventually<DecodedRecord | null> {
-    const { decoder, filter, onFailure } = this.#options;
+  #decodeAndFilter(record: ConsumedRecord): Eventually<DecodedRecord | null> {
+    const { decoder, filter, stopsOnFailure } = this.#options;
     const decoding = decoder?.decode(record) ?? record;
     if (filter === null) return decoding;
     return andThen<DecodedRecord>(decoding, (decoded) => {
-      if (isRetest) return filter.evaluate(new Searched(decoded)) === true ? decoded : null;
       const hadFailed = filter.failedCount > 0;
       if (filter.matches(new Searched(decoded))) return decoded;
-      if (hadFailed || filter.firstError === null || onFailure === "count") return null;
+      if (hadFailed || filter.firstError === null) return null;
       const problem = `the filter failed for a record of ${record.topic}: ${filter.firstError}`;
-      if (onFailure === "stop") {
+      if (stopsOnFailure) {
         const advice = "test for a field that may be missing with has(value.NAME)";
         throw new UserError(`${printable(problem)}. The group has not skipped it; ${advice}`);
       }

@@ -99,6 +99,7 @@ describe("sordini consume", () => {
   test.each([
     [["--from", "beginning"], "Expected start, end, an offset, or @TIME"],
     [["--from", "@2026-01-01", "--until", "@2026-01-01"], "--from must be before --until"],
+    [["--from", "3", "--until", "1"], "--from must be before --until"],
     [["-o", "beginning"], "Expected text, jsonl or csv. Use --from"],
     [["-o", "csv", "-k", ":"], "option '-o csv' cannot be used with option '-k'"],
     [
@@ -132,16 +133,16 @@ describe("finding records", () => {
     expect(found).toMatchObject({ stdout: "1", stderr: "", exitCode: 0 });
   });
 
-  test("counts the records for which the filter fails", async () => {
+  test("reports a record for which the filter fails", async () => {
     const { stdout, stderr, exitCode } = await find("--filter", "value.fare > 99");
     expect([stdout, exitCode]).toEqual(["", 0]);
-    expect(stderr).toMatch(/failed for 1 of 4 records.*partition 0, offset 1/);
+    expect(stderr).toMatch(/failed for a record of flights.*partition 0, offset 1/);
   });
 
   test.each([
     ["value.fair > 40", "has the field value.fair"],
     ["key == 'a' && value.fair > 40", "has the field value.fair"],
-    ["value.fare > '40'", "failed for 4 of 4 records"],
+    ["value.fare == 'high'", "4 of the filter's 4 tests failed"],
   ])("the mistake in %s does not look like an empty result", async (filter, message) => {
     const { stderr, exitCode } = await find("--filter", filter);
     expect(stderr).toContain(message);
@@ -161,6 +162,23 @@ describe("finding records", () => {
   test("CSV has a header without records, and a topic column for several topics", async () => {
     const { stdout } = await find("trains", "-o", "csv", "--key", "c");
     expect(stdout).toMatch(/^\ufefftopic,partition,[^\n]*\n$/);
+  });
+
+  test("CSV has no header if the command fails before its first record", async () => {
+    for (const flags of [
+      ["--decode", "value"],
+      ["--filter", "value.fair > 1"],
+    ]) {
+      expect(await find("-o", "csv", ...flags)).toMatchObject({ stdout: "", exitCode: 1 });
+    }
+  });
+
+  test("CSV says once that it has changed cells that look like formulas", async () => {
+    const phones = [["+41 44", "@bob"].map((value, offset) => ({ offset, key: null, value }))];
+    const { stdout, stderr } = await consume(["-o", "csv"], { batches: phones });
+    expect(stdout).toContain(`"'@bob"`);
+    expect(stderr).toMatch(/^warning: "\+41 44" [^\n]* changed [^\n]* -o jsonl\n$/);
+    expect((await find("-o", "csv")).stderr).toBe("");
   });
 
   test("CSV on a terminal has neither a byte order mark nor control characters", async () => {
