@@ -1,6 +1,7 @@
 // In CEL, values of different types are unequal, and texts are ordered by their characters. But
 // keys, headers, times and Protobuf's 64-bit integers are all text. So these operators compare what
 // a text spells, and throw where the answer would depend only on the types.
+import { Optional } from "@marcbachmann/cel-js";
 import { Duration, UnsignedInt } from "@marcbachmann/cel-js/evaluator";
 import { timeOf } from "./times.ts";
 import { numberOf } from "./variables.ts";
@@ -43,8 +44,9 @@ export function equals(a: unknown, b: unknown): boolean | null {
 /** It is enough that one item can be compared, because a list may mix types. */
 function isIn(value: unknown, collection: unknown): boolean {
   if (typeof value === "string" && collection instanceof Map) return collection.has(value);
-  const items = Array.isArray(collection) ? collection : entriesOf(collection)?.keys().toArray();
-  if (items === undefined) throw new Error(`"in" needs a list, not ${describe(collection)}`);
+  const entries = Array.isArray(collection) ? collection : entriesOf(collection);
+  if (entries === null) throw new Error(`"in" needs a list, not ${describe(collection)}`);
+  const items: readonly unknown[] = Array.isArray(entries) ? entries : [...entries.keys()];
   if (items.some((item) => equals(value, item))) return true;
   const present = items.filter((item) => item !== null);
   const isComparable = present.length === 0 || present.some((item) => equals(value, item) !== null);
@@ -104,6 +106,7 @@ function entriesOf(value: unknown): ReadonlyMap<string, unknown> | null {
 function kindOf(value: unknown): string {
   if (typeof value !== "object" || value === null) return "a scalar";
   if (value instanceof Duration) return "a duration";
+  if (value instanceof Optional) return "an optional value without orValue()";
   if (value instanceof Date) return "a timestamp";
   if (value instanceof Uint8Array) return "binary data";
   if (Array.isArray(value)) return "a list";

@@ -7,10 +7,13 @@ import { bufferOf, type Part, partOf, type SearchedRecord } from "./record.ts";
 /** Splits a record into the texts of its cells. The row keeps no reference to the record. */
 export function csvRowOf(record: SearchedRecord, topic: string | null = null): CsvRow {
   const key = contentOf(partOf(record, "key"));
-  const value = contentOf(partOf(record, "value"));
-  const object = isObject(value?.json) ? value.json : null;
-  const fields: [string, string][] = [];
-  object?.forEach((json, name) => fields.push([name, stringifyJson(json)]));
+  const part = partOf(record, "value");
+  const flat = part?.format === "json" ? flatFieldsOf(part.text) : null;
+  const value = flat === null ? contentOf(part) : (part as Content);
+  const json = value?.json;
+  const fields = isObject(json)
+    ? Array.from(json, ([name, field]) => [name, stringifyJson(field)] as const)
+    : flat;
   const headers = record.headers.map(({ key: name, value: bytes }) => {
     if (bytes === null || isUtf8(bytes))
       return { name, value: bytes && bufferOf(bytes).toString() };
@@ -23,14 +26,31 @@ export function csvRowOf(record: SearchedRecord, topic: string | null = null): C
     timestampMs: record.timestampMs,
     key: key?.text ?? null,
     keyFormat: key?.format ?? null,
-    fields,
-    value: object === null ? (value?.text ?? null) : null,
+    fields: fields ?? [],
+    value: fields === null ? (value?.text ?? null) : null,
     valueFormat: value?.format ?? "tombstone",
     headers: headers.length === 0 ? null : JSON.stringify(headers),
   };
 }
 
-function contentOf(part: Part | null): (Part & { readonly json?: Json }) | null {
+const flatField =
+  / ?"([ !#-[\]-\uffff]*)": ?("[ !#-[\]-\uffff]*"|-?(?:0|[1-9]\d*)(?:\.\d+)?|true|false|null)(?:,(?!$)|\}$)/y;
+
+/** A faster way for the usual object, which has neither nesting nor escapes. Otherwise null. */
+function flatFieldsOf(json: string): CsvRow["fields"] | null {
+  const fields: [string, string][] = [];
+  flatField.lastIndex = 1;
+  do {
+    const match = flatField.exec(json);
+    if (match === null || json[0] !== "{") return null;
+    fields.push([match[1] as string, match[2] as string]);
+  } while (flatField.lastIndex < json.length);
+  return fields;
+}
+
+type Content = Part & { readonly json?: Json };
+
+function contentOf(part: Part | null): Content | null {
   if (part === null || part.format === "text" || part.format === "integer") return part;
   const { format, text } = part;
   // DuckDB casts this form to a BLOB, and a spreadsheet cannot take it for a number.

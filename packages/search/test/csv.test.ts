@@ -29,6 +29,13 @@ test("a field that is not in the header is kept in the column value", () => {
   expect(lines.at(-1)).toBe(',3,"{""b"":2.0}",,,json');
 });
 
+test.each(['{"a":1,', '{"a":1,}', '{"a":1}x', '["a":1}', '{"a":01}', "{"])(
+  "%s is text",
+  (value) => {
+    expect(csvRowOf(recordOf({ value }))).toMatchObject({ fields: [], value, valueFormat: "text" });
+  },
+);
+
 test("no two columns have the same name", () => {
   const [header] = linesOf([{ value: '{"Key":1,"value.key":2,"a":3,"A":4,"":5,"=b":6}' }]);
   expect(header).toContain('key,"value.Key","value.value.key",a,"value.A","value.","\'=b",value,');

@@ -34,6 +34,8 @@ test.each([
   ["value.n == '12.50'", ["12.50", "12.5"], ["12.51"]],
   ["value.n == 0.1 && value.n <= 0.1", ["0.10000000149011612"], ["0.100000001"]],
   ["value.n == 0.50000001", ["0.50000001"], ["0.5"]],
+  ["type(value.n) == string && duration('1h') > duration('1m')", ['"7"'], ["7", "[]"]],
+  ["value.n.filter(each, each > 7).map(each, each == 8) == [true]", ['["8", 1]'], ["[9]"]],
   ["value.n == true", ["true", '"true"'], ['"false"']],
   ["value.n.exists(each, each == 7)", ['["7"]'], ['["8"]']],
   [
@@ -63,6 +65,7 @@ test.each([
   ["value.n in [1, null]", '"ACTIVE"', "Cannot compare"],
   ["value.n == [1]", '["ACTIVE"]', "Cannot compare"],
   ["value.n == 'a'", '{"string":"a"}', "Cannot compare an object"],
+  ["value.?n == 1", "1", "orValue()"],
   ["value.n == true", "1", "Cannot compare"],
   ["value.n == '2026-01-05T08:15:00Z'", "1767600900000", "timestamp(SECONDS)"],
   ["value.n > '2026-01-05T08:15:00Z'", '"2026-01-05T08:15:00"', "time zone"],

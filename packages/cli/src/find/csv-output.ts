@@ -25,7 +25,8 @@ export async function csvOutput(
   const { csvRowOf } = await import("@sordini/search");
   const csv = await import("@sordini/search/csv");
   const isTerminal = stdout.isTTY === true;
-  const sample: CsvRow[] = [];
+  // If the rows themselves were held, V8 would allocate all later ones as long-lived objects too.
+  const sample: string[] = [];
   let sampleBytes = 0;
   let table: CsvTable | null = null;
   const print = (line: string, sink: ByteSink): void => {
@@ -44,17 +45,19 @@ export async function csvOutput(
   };
   const release = (sink: ByteSink): void => {
     if (table !== null) return;
-    table = new csv.CsvTable(sample, { hasTopic });
+    const rows = sample.splice(0).map((json) => JSON.parse(json) as CsvRow);
+    table = new csv.CsvTable(rows, { hasTopic });
     // A pipe gets the mark too, because `docker exec` or `ssh` may lead it into a file.
     print((isTerminal ? "" : csv.byteOrderMark) + table.header(), sink);
-    for (const row of sample.splice(0)) printRow(table, row, sink);
+    for (const row of rows) printRow(table, row, sink);
   };
   return {
     write: (record, sink) => {
       const row = csvRowOf(new Searched(record), record.topic);
       if (table !== null) return printRow(table, row, sink);
-      sampleBytes += JSON.stringify(row).length;
-      if (sample.push(row) === sampleRecordsMax || sampleBytes >= sampleBytesMax) release(sink);
+      const json = JSON.stringify(row);
+      sampleBytes += json.length;
+      if (sample.push(json) === sampleRecordsMax || sampleBytes >= sampleBytesMax) release(sink);
     },
     endBatch: (sink) => {
       if (!mayHoldBack && sample.length > 0) release(sink);

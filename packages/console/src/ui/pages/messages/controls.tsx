@@ -179,7 +179,8 @@ function FilterHelp() {
         A filter is written in the Common Expression Language (CEL). It can use the decoded{" "}
         <code>key</code> and <code>value</code>, <code>headers</code>, <code>partition</code>,{" "}
         <code>offset</code> and <code>timestampMs</code>. Regular expressions have RE2 syntax.
-        Protobuf's 64-bit integers are strings, so compare them as <code>int(value.cents)</code>.
+        Numbers and times in text compare by their value. To compute with text, write{" "}
+        <code>int(value.cents)</code>.
       </p>
       <pre>{filterExamples.join("\n")}</pre>
     </details>
