@@ -77,6 +77,8 @@ test("--from -N counts records, not markers, aborted records or open transaction
   expect(await last("--from -3")).toBe("b c d");
   expect(await last("--from -9")).toBe("a b c d");
   expect(await last("--from -2 --isolation uncommitted")).toBe("x open");
+  expect((await consume("ledger --exit-at-end")).stderr).toContain("an open transaction hides");
+  expect((await consume("ledger --until 2")).stderr).toBe("");
 });
 
 test("--from -N prints the last matches of each partition, and tests few records", async () => {

@@ -16,7 +16,14 @@ import type { Context } from "../context.ts";
 import { csvOutput } from "../find/csv-output.ts";
 import { findLast } from "../find/last-records.ts";
 import { type Output, printRecords } from "../find/print-records.ts";
-import { findRange, lastCountOf, type RangeOptions, rangeStart, timeOf } from "../find/range.ts";
+import {
+  describeHidden,
+  findRange,
+  lastCountOf,
+  type RangeOptions,
+  rangeStart,
+  timeOf,
+} from "../find/range.ts";
 import { Selection } from "../find/selection.ts";
 import {
   compileFormat,
@@ -142,7 +149,12 @@ async function read(context: Context, reading: Reading): Promise<void> {
     const search = { client, settings, selection, stopAtEnd, signal };
     const range = count === undefined ? whole : await findLast(whole, count, search);
     await using consumer = client.consumer({ ...settings, group, from: range.from, stopAtEnd });
-    await printRecords(context, { consumer, range, selection, output, countMax, hasGroup, signal });
+    const printing = { consumer, range, selection, output, countMax, hasGroup, signal };
+    const isAtEnd = (await printRecords(context, printing)) < countMax && !signal.aborted;
+    if (!stopAtEnd || !isAtEnd || isolation !== "read_committed") return;
+    for (const text of await describeHidden(client.admin(), whole)) {
+      stderr.write(`warning: ${text}\n`);
+    }
   } finally {
     selection.reportFailures();
   }

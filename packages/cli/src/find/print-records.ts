@@ -24,8 +24,11 @@ export interface Printing {
   readonly signal: AbortSignal;
 }
 
-/** Prints the selected records of a range, until it ends or `countMax` of them are printed. */
-export async function printRecords({ stdout, stderr }: Context, printing: Printing): Promise<void> {
+/** Prints the selected records of a range, but at most `countMax`, and returns their number. */
+export async function printRecords(
+  { stdout, stderr }: Context,
+  printing: Printing,
+): Promise<number> {
   const { consumer, range, selection, output, countMax, hasGroup, signal } = printing;
   const sink = new ByteSink(stdout);
   // If records go to the terminal, they already show the progress.
@@ -47,6 +50,7 @@ export async function printRecords({ stdout, stderr }: Context, printing: Printi
     }
     selection.checkFilter();
     hasFailed = false;
+    return count;
   } finally {
     progress.clear();
     output.end?.(sink, hasFailed);

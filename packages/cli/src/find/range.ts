@@ -87,6 +87,22 @@ export async function* batchesOf(
   }
 }
 
+/** Returns a warning for each partition in which an open transaction hides a part of the range. */
+export async function describeHidden(admin: Admin, { sources, limitOf }: Range): Promise<string[]> {
+  // In this order, a record that arrives between the two requests does not count as hidden.
+  const endOf = byPartition(
+    await admin.listOffsets(sources, "latest", { isolation: "read_uncommitted" }),
+  );
+  const stable = await admin.listOffsets(sources, "latest", { isolation: "read_committed" });
+  return stable
+    .filter((each) => (each.offset ?? Infinity) < Math.min(endOf(each), limitOf(each)))
+    .map(
+      (each) =>
+        `an open transaction hides all records of ${partitionName(each)} from offset ${each.offset} on. ` +
+        "Try again when it has ended, or use --isolation uncommitted",
+    );
+}
+
 type TopicOrPartition = string | TopicPartition;
 
 function checkNotBeyondEnd(ends: readonly ListedOffset[], offset: number): void {

@@ -98,7 +98,8 @@ export class FakeClient implements ClientApi {
   }
 
   admin(): Admin {
-    return { isSordini: async () => true, ...this.#parts.admin } as Admin;
+    const listOffsets: Admin["listOffsets"] = async () => [];
+    return { isSordini: async () => true, listOffsets, ...this.#parts.admin } as Admin;
   }
 
   schemaRegistry(): SchemaRegistry {
