@@ -32,7 +32,6 @@ interface Run {
   readonly plan: Plan;
   readonly range: Range;
   readonly options: RunOptions;
-  readonly warn: (warning: string) => void;
 }
 
 /** Implements `Topology.run` (docs/design/streams.md#replaying-a-range). */
@@ -44,24 +43,27 @@ export async function runRange(
   checkRunArguments(client, given);
   const options = { ...given, ...(given.logger && { logger: guardedLogger(given.logger) }) };
   const { from, until, sinks, deadLetter, signal, logger } = options;
-  const range = {
-    fromMs: Number(from),
-    untilMs: Number(until),
-    nowMs: systemClock.wallMs(),
-    sinks: new Map(Object.entries(sinks)),
-  };
-  checkTargets(live, range, deadLetter && topicNameOf(deadLetter));
-  signal?.throwIfAborted();
   // With the live app's name as a prefix, a team's ACLs cover the group and the topics.
   const app = `${live.name}-replay-${randomBytes(4).toString("hex")}`;
-  const plan = { ...buildPlan(app, define, { range }), tables: new Map() };
   const warnings: string[] = [];
   const warn = (warning: string): void => {
+    if (warnings.includes(warning)) return;
     warnings.push(warning);
     if (logger) logger.warn({ app, warning }, "A run of a topology needs attention");
     else client.warnUser?.({ app }, `Run "${app}": ${warning}`);
   };
-  const run = { client, plan, range, options, warn };
+  const range: Range = {
+    fromMs: Number(from),
+    untilMs: Number(until),
+    nowMs: systemClock.wallMs(),
+    sinks: new Map(Object.entries(sinks)),
+    scanned: new Map(),
+    warn,
+  };
+  checkTargets(live, range, deadLetter && topicNameOf(deadLetter));
+  signal?.throwIfAborted();
+  const plan = { ...buildPlan(app, define, { range }), tables: new Map() };
+  const run = { client, plan, range, options };
   await checkUserTopics(client, plan, deadLetter);
   const extents = await scanSources(run);
   const sources = userTopicsOf(live, "source");
@@ -69,7 +71,7 @@ export async function runRange(
   const discarded = new Map<string, number>();
   for (const sink of userTopicsOf(live, "sink")) {
     if (!range.sinks.has(sink)) discarded.set(sink, 0);
-    if (sources.has(sink)) warn(`It reads "${sink}" as it is, without its own results.`);
+    if (sources.has(sink)) warn(`The run reads "${sink}" as it is, without its own results.`);
   }
   const counts = await runApp(run, extents, (outputs) => {
     for (const { sink } of outputs) {
@@ -80,8 +82,8 @@ export async function runRange(
   });
   const scans = [...extents.values()].flat();
   const undated = scans.reduce((sum, { undatedCount }) => sum + undatedCount, 0);
-  if (undated > 0) warn(`It has left out ${counted(undated, "record")} without an event time.`);
-  if (counts.late > 0) warn(`It has dropped ${counted(counts.late, "late record")}.`);
+  if (undated > 0) warn(`The run left out ${counted(undated, "record")} without an event time.`);
+  if (counts.late > 0) warn(`The run dropped ${counted(counts.late, "late record")}.`);
   return {
     read: scans.reduce((sum, { readCount }) => sum + readCount, 0),
     written: Object.fromEntries(written),
@@ -97,24 +99,13 @@ export async function runRange(
 }
 
 async function scanSources(run: Run): Promise<Map<string, PartitionScan[]>> {
-  const { client, plan, range, options, warn } = run;
-  const { signal, allowDeleted: allowsDeleted = false } = options;
-  const topics = [...userTopicsOf(plan, "source")];
-  const admin = client.admin();
-  const written = await admin.listOffsets(topics, "latest", { isolation: "read_uncommitted" });
-  const stable = await admin.listOffsets(topics, "latest", { isolation: "read_committed" });
+  const { client, plan, range, options } = run;
+  const { signal, allowDeleted = false } = options;
   const extents = new Map<string, PartitionScan[]>();
   for (const source of plan.subtopologies.flatMap(({ sources }) => sources)) {
     if (source.isRepartition) continue;
-    const ends: number[] = [];
-    for (const { topic, partition, offset } of stable) {
-      if (topic === source.topicName) ends[partition] = offset as number;
-    }
-    const scans = await scanSource(client, { source, ends }, { app: plan.name, range, signal });
-    const highWatermarks = written.filter(({ topic }) => topic === source.topicName);
-    const scanned = { source, scans, highWatermarks };
-    const warnings = await checkCompleteness(client, scanned, { range, allowsDeleted });
-    for (const warning of warnings) warn(warning);
+    const scans = await scanSource(client, source, { app: plan.name, range, signal });
+    await checkCompleteness(client, { source, scans }, { range, allowDeleted });
     extents.set(source.topicName, scans);
   }
   return extents;
@@ -122,7 +113,7 @@ async function scanSources(run: Run): Promise<Map<string, PartitionScan[]>> {
 
 /** Runs the temporary app to its end, and then deletes it, whatever the outcome. */
 async function runApp(
-  { client, plan, options, warn }: Run,
+  { client, plan, options, range: { warn } }: Run,
   extents: Extents,
   onCommitted: (outputs: readonly Output[]) => void,
 ): Promise<RecordCounts> {
@@ -152,10 +143,13 @@ async function runApp(
     return instance.counts;
   } finally {
     await resetApp(client, app).catch((error: unknown) =>
-      warn(`Its topics remain, so run \`sordini streams reset ${app}\`. ${String(error)}`),
+      warn(
+        `The run could not clean up. If any topics with the prefix "${app}" exist, ` +
+          `run \`sordini streams reset ${app}\`. ${String(error)}`,
+      ),
     );
     await rm(stateDir, { recursive: true, force: true }).catch((error: unknown) =>
-      warn(`Its state remains in ${stateDir}. ${String(error)}`),
+      warn(`The run's state remains in ${stateDir}. ${String(error)}`),
     );
   }
 }

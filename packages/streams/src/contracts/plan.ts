@@ -77,6 +77,8 @@ export interface StoreDefinition {
   readonly keepsHistory?: true;
   /** How much event time the history still covers when it is truncated behind a slow stream. */
   readonly historyMsMin?: number;
+  /** In a run, the sources of a table that a "latest" join reads. Its history never expires. */
+  readonly historyTopics?: readonly string[];
 }
 
 /** What a tool must know to look up a key without the app's code. */
@@ -113,8 +115,8 @@ export interface SourceNode extends NodeBase {
   readonly isRepartition: boolean;
   /** Whether `table(topic)` reads these records. */
   readonly isTable?: boolean;
-  /** Set if a run also reads the records before its range, because they fill a table. */
-  readonly readsHistory?: boolean;
+  /** In a run, the times of the records that the results in its range depend on. */
+  readonly span?: { readonly fromMs: number; readonly untilMs: number };
   /** Set if the records reach a store or a join. */
   readonly keyGroup?: KeyGroup;
   /** Whether event times come from the `time` option instead of the timestamps. */

@@ -6,15 +6,25 @@ import type { InputRecord } from "./plan.ts";
 /** The watermark of an input that has ended. It closes everything, and is still a valid date. */
 export const endOfTimeMs = 8e15;
 
-/** What makes a topology a temporary app. */
-export interface Range {
-  /** The range includes `fromMs`, and excludes `untilMs`. */
+/** The event times from `fromMs` up to, but excluding, `untilMs`. Either can be infinite. */
+export interface Span {
   readonly fromMs: number;
   readonly untilMs: number;
+}
+
+/** What makes a topology a temporary app. */
+export interface Range extends Span {
   /** The wall-clock time at which the run has started. */
   readonly nowMs: number;
   /** The topic that replaces each sink. The results for any other sink are discarded. */
   readonly sinks: ReadonlyMap<string, string>;
+  /**
+   * The scan fills this in for each source, before any task runs. From `startMs` on, the topic has
+   * all its keys' rows.
+   */
+  readonly scanned: Map<string, { readonly startMs: number; readonly newestMs: number }>;
+  /** Adds a sentence to the run's warnings, unless they already have it. */
+  readonly warn: (warning: string) => void;
 }
 
 /** The records of a source partition that a run processes. */
@@ -22,7 +32,7 @@ export interface Extent {
   readonly startOffset: number;
   /** The offset after the last record. */
   readonly endOffset: number;
-  /** Says whether a record between those offsets is in the range. */
+  /** Says whether a record between those offsets is in the source's span. */
   includes(record: InputRecord): boolean;
   /**
    * Returns a time that no out-of-order record from this offset on precedes. It is infinite if the

@@ -7,7 +7,6 @@ import {
   type Store,
   scheduledKey,
 } from "../contracts/operator.ts";
-import type { Range } from "../contracts/range.ts";
 import type { Processor, ProcessorContext } from "../types/state.ts";
 import type { Meta } from "../types/stream.ts";
 import { checkedTime, checkSynchronous, requireKey } from "./checks.ts";
@@ -26,11 +25,12 @@ export type AnyProcessor = Processor<unknown, unknown, unknown, unknown>;
 export function runProcessor(
   { definition, keys, values }: KeyedStore,
   processor: AnyProcessor,
-  { inputValues, range }: { readonly inputValues: Codec; readonly range?: Range | undefined },
+  { inputValues, timersUntilMs }: { inputValues: Codec; timersUntilMs: () => number },
 ): OperatorFactory {
   return (context) => {
     const store = context.store(definition.name);
-    const scope = { context, store, values, range, hasOnTimer: processor.onTimer !== undefined };
+    const hasOnTimer = processor.onTimer !== undefined;
+    const scope = { context, store, values, hasOnTimer, untilMs: timersUntilMs() };
     const waiting = new WaitingRecords(store, keys, inputValues);
     const onRecord = (message: Message): void => {
       const { value, meta } = message;
@@ -68,7 +68,8 @@ interface Scope {
   readonly store: Store;
   readonly values: Codec;
   readonly hasOnTimer: boolean;
-  readonly range: Range | undefined;
+  /** A run fires all its timers at its end, so it must not set any that it has no input for. */
+  readonly untilMs: number;
 }
 
 interface Call {
@@ -110,7 +111,7 @@ class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposa
   }
 
   setTimer(atMs: number): void {
-    const { store, hasOnTimer, range } = this.#scope;
+    const { store, hasOnTimer, untilMs } = this.#scope;
     const timerKey = this.#timerKey(atMs);
     if (!hasOnTimer) throw new TypeError("Cannot set a timer: the processor has no onTimer.");
     if (this.#call.isTimer && atMs <= this.timeMs) {
@@ -119,13 +120,7 @@ class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposa
           "because they could fire forever. Use a later time.",
       );
     }
-    if (range !== undefined) {
-      // At the end of a run, every timer fires. A recurring one stops with the range, and one that
-      // is meant for next month has no result yet.
-      const limitOf = this.#call.isTimer ? Math.min : Math.max;
-      if (atMs > limitOf(range.untilMs, range.nowMs)) return;
-    }
-    store.put(timerKey, "timer");
+    if (atMs < untilMs) store.put(timerKey, "timer");
   }
 
   cancelTimer(atMs: number): void {

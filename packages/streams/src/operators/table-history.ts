@@ -30,8 +30,10 @@ export class TableHistory {
   readonly schedule: Schedule = { delayMs: 0, onDue: ({ atMs, id }) => this.#expire(id, atMs) };
   readonly #store: Store;
   readonly #periodMsMin: number;
+  readonly #keepsAll: boolean;
 
-  constructor(store: Store, { historyMsMin = 0 }: StoreDefinition) {
+  constructor(store: Store, { historyMsMin = 0, historyTopics }: StoreDefinition) {
+    this.#keepsAll = historyTopics !== undefined;
     this.#store = store;
     this.#periodMsMin = historyMsMin;
   }
@@ -50,7 +52,7 @@ export class TableHistory {
   /** Keeps the old `entry` of a key, for joins with records that are older than `untilMs`. */
   add(entryKey: string, { untilMs, entry }: Version): void {
     const [first, end] = this.#rangeOf(entryKey);
-    const isNeeded = untilMs > Math.max(0, this.#store.timeMs);
+    const isNeeded = this.#keepsAll || untilMs > Math.max(0, this.#store.timeMs);
     if (first === end && !isNeeded) return;
     // An update that is out of order replaces the versions that have the same or a later time.
     const kept = this.#search(entryKey, { first, end, timeMs: untilMs - 1 });
@@ -59,6 +61,7 @@ export class TableHistory {
     const text = oldest === undefined ? String(untilMs) : `${untilMs} ${oldest}`;
     this.#store.put(keyOf(entryKey, kept), text);
     this.#store.put(`h${entryKey}`, `${first} ${kept + 1}`);
+    if (this.#keepsAll) return;
     this.#store.put(scheduledKey(untilMs, entryKey), "version");
     if (isNeeded && !this.#store.expectsBacklog?.()) this.#bound(untilMs);
   }
@@ -68,6 +71,12 @@ export class TableHistory {
     const [first, end] = this.#rangeOf(entryKey);
     const found = this.#search(entryKey, { first, end, timeMs });
     return found < end ? this.#versionAt(entryKey, found).entry : this.#store.get(entryKey);
+  }
+
+  /** Returns the time of a key's first update, or -1. It needs a history that never expires. */
+  firstTimeOf(entryKey: string): number {
+    const [first, end] = this.#rangeOf(entryKey);
+    return first < end ? this.#versionAt(entryKey, first).untilMs : -1;
   }
 
   /**

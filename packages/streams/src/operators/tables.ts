@@ -4,6 +4,7 @@
 import { SerializationError } from "@sordini/client";
 import type { Keyed, Message, OperatorContext, Store } from "../contracts/operator.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
+import type { Range } from "../contracts/range.ts";
 import { checkedResult, dropsNullKey, dropsNullValue, requireKey } from "./checks.ts";
 import {
   type Codec,
@@ -208,17 +209,19 @@ export function joinedLookup({ left, right, joiner, isLeftJoin }: TableJoin): Ta
 /**
  * Joins each message of a stream with the current value of its key or, if `isAsOf`, with the value
  * at the message's time. With stream time, tables keep no history, so the two are the same.
+ * In a run, the current value is the one that was current at the message's time.
  */
 export function joinWithTable({
   right,
   joiner,
   isLeftJoin,
   isAsOf,
-}: Omit<TableJoin, "left"> & { readonly isAsOf: () => boolean }): OperatorFactory {
+  range,
+}: Omit<TableJoin, "left"> & { isAsOf: () => boolean; range: Range | undefined }): OperatorFactory {
   return (context) => {
     const histories = new Map(
       right.stores
-        .filter(({ definition }) => definition.keepsHistory && isAsOf())
+        .filter(({ definition }) => definition.keepsHistory && (isAsOf() || range !== undefined))
         .map((each) => [
           each,
           new TableHistory(context.store(each.definition.name), each.definition),
@@ -234,7 +237,13 @@ export function joinWithTable({
         const read: EntryReader = (store, keyed) => {
           const history = histories.get(store);
           if (history === undefined) return readCurrent(store, keyed);
-          const entry = history.get(stateKey(store.keys.encode(keyed)), meta.timeMs);
+          const entryKey = stateKey(store.keys.encode(keyed));
+          const entry = history.get(entryKey, meta.timeMs);
+          if (entry === undefined && range !== undefined && !isAsOf()) {
+            const firstMs = history.firstTimeOf(entryKey);
+            const isUsed = firstMs > meta.timeMs && usesLaterRow(range, store, meta.timeMs);
+            return isUsed ? history.get(entryKey, firstMs) : undefined;
+          }
           isLate ||= history.isTruncatedAt(meta.timeMs);
           return isLate ? undefined : entry;
         };
@@ -246,6 +255,21 @@ export function joinWithTable({
       },
     };
   };
+}
+
+/**
+ * Decides whether a record that is older than its key's first row is joined with that row. It is if
+ * the table's history does not go back that far, as when reference data is loaded after the events.
+ */
+function usesLaterRow(range: Range, { definition }: KeyedStore, timeMs: number): boolean {
+  const { name, historyTopics = [] } = definition;
+  if (historyTopics.every((topic) => timeMs < (range.scanned.get(topic)?.startMs ?? 0)))
+    return true;
+  range.warn(
+    `Some records are older than their key's first row in the table "${name}", and found no row. ` +
+      "The live app found one if it processed them after that row was written.",
+  );
+  return false;
 }
 
 /** A row that the current serde rejects counts as present, so that an update can replace it. */

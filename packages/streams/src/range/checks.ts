@@ -1,4 +1,4 @@
-import type { ClientApi, ListedOffset } from "@sordini/client";
+import type { ClientApi } from "@sordini/client";
 import { lateTopicOf, statusTopicOf } from "@sordini/model/internal-topics";
 import { describeSettings, recoverFrom } from "../admin/cluster.ts";
 import { metadataTopicOf } from "../admin/metadata-topic.ts";
@@ -40,58 +40,56 @@ export function checkTargets(live: Plan, { sinks }: Range, deadLetter: string | 
   );
 }
 
-export interface ScannedSource {
-  readonly source: SourceNode;
-  readonly scans: readonly PartitionScan[];
-  /** They were read before the last stable offsets. */
-  readonly highWatermarks: readonly ListedOffset[];
-}
+/** One older record proves nothing about the deleted ones, because it may be out of order. */
+const leadingCountMin = 2;
 
 /**
- * Returns a sentence for each way in which a source may have lost records that the run needs.
- * Rejects with RANGE_DELETED if retention can have reached the range, unless that is allowed.
+ * Warns of each way in which a source may have lost records that the run needs, and notes its
+ * times. Rejects with RANGE_DELETED if records of the range may have been deleted.
  */
 export async function checkCompleteness(
   client: ClientApi,
-  { source, scans, highWatermarks }: ScannedSource,
-  { range, allowsDeleted }: { readonly range: Range; readonly allowsDeleted: boolean },
-): Promise<string[]> {
+  { source, scans }: { readonly source: SourceNode; readonly scans: readonly PartitionScan[] },
+  { range, allowDeleted }: { readonly range: Range; readonly allowDeleted: boolean },
+): Promise<void> {
   const topic = source.topicName;
   const entries = await describeSettings(client, topic).catch(
     recoverFrom("TOPIC_AUTHORIZATION_FAILED"),
   );
   const setting = (name: string) => entries?.find(({ key }) => key === name)?.value ?? "";
   const policy = setting("cleanup.policy");
-  const warnings: string[] = [];
-  const isHeld = ({ partition, offset }: ListedOffset) =>
-    scans[partition]?.hasLaterRecords === false &&
-    scans[partition].stableOffset < (offset as number);
-  if (highWatermarks.some(isHeld)) {
-    warnings.push(`An open transaction in "${topic}" hides its newest records from the run.`);
+  const isCompacted = policy.includes("compact");
+  const hasLostRows = isCompacted && scans.some(({ hasGaps }) => hasGaps);
+  range.scanned.set(topic, {
+    startMs: hasLostRows ? Infinity : Math.min(...scans.map(({ oldestMs }) => oldestMs)),
+    newestMs: Math.max(...scans.map(({ newestMs }) => newestMs)),
+  });
+  if (isCompacted && scans.some(({ reachesRange }) => reachesRange)) {
+    range.warn(`"${topic}" is compacted, so newer records may have replaced needed ones.`);
   }
-  const isReplaceable = scans.some((scan) => scan.readCount > 0 || scan.hasLaterRecords);
-  if (policy.includes("compact") && isReplaceable) {
-    warnings.push(`"${topic}" is compacted, so newer records may have replaced needed ones.`);
-  }
+  const trimmed = scans.filter(({ isTrimmed }) => isTrimmed);
   // Compaction alone can move the start of a log too.
-  if (policy === "compact") return warnings;
-  const cut = scans.flatMap(({ isTrimmed, beginsBefore }, partition) =>
-    isTrimmed && !beginsBefore ? [partition] : [],
-  );
-  if (cut.length === 0) {
-    const lacksRows = source.readsHistory && scans.some(({ isTrimmed }) => isTrimmed);
-    if (lacksRows) warnings.push(`The table from "${topic}" lacks the rows that have expired.`);
-    return warnings;
-  }
-  const message =
-    `The oldest records of "${topic}" were deleted, and may have been in the range: what ` +
-    `remains of partition ${cut.join(", ")} does not begin before ` +
-    `${new Date(range.fromMs).toISOString()}.`;
-  // A quiet partition loses all its older records, although the range is well within retention.
-  const isRetained =
+  if (policy === "compact" || trimmed.length === 0) return;
+  // By time alone, retention has not reached these records yet.
+  const isRetained = ({ neededFromMs }: PartitionScan) =>
     setting("retention.bytes") === "-1" &&
-    range.nowMs - range.fromMs < Number(setting("retention.ms"));
-  if (isRetained || allowsDeleted) return [...warnings, message];
+    range.nowMs - neededFromMs < Number(setting("retention.ms"));
+  const beginsEarlier = (scan: PartitionScan) =>
+    scan.leadingCount >= leadingCountMin && (!scan.isUnsorted || isRetained(scan));
+  const doubtful = trimmed.filter((scan) => !beginsEarlier(scan));
+  if (doubtful[0] === undefined) {
+    if (source.span?.fromMs !== -Infinity) return;
+    return range.warn(`The state from "${topic}" lacks the old records that were deleted.`);
+  }
+  const { neededFromMs } = doubtful[0];
+  const partitions = doubtful.map((scan) => scans.indexOf(scan)).join(", ");
+  const message =
+    `The oldest records of "${topic}" were deleted, and the run may need them. ` +
+    `What remains of partition ${partitions} does not show that they were all before ` +
+    `${new Date(neededFromMs).toISOString()}.`;
+  // A quiet partition loses all its older records, although the range is well within retention.
+  const isQuiet = scans.some((scan) => beginsEarlier(scan) && isRetained(scan));
+  if (isQuiet || allowDeleted) return range.warn(message);
   throw new StreamsError(
     "RANGE_DELETED",
     `${message} Nothing was written. Pass a later from, or allowDeleted: true to use the rest.`,

@@ -1,6 +1,6 @@
 import { lateTopicOf } from "@sordini/model/internal-topics";
 import type { OperatorNode, PlanNode, StoreDefinition, StoreEntries } from "../contracts/plan.ts";
-import type { Range } from "../contracts/range.ts";
+import type { Range, Span } from "../contracts/range.ts";
 import type { TimeUse } from "../contracts/time.ts";
 import { type Codec, jsonValues } from "../operators/codecs.ts";
 import { type KeyCodec, textKeys } from "../operators/keys.ts";
@@ -61,8 +61,8 @@ export class Graph {
   readonly stores = new Map<string, StoreDefinition>();
   readonly originals = new OriginalValues();
   readonly tableJoins: TableJoinNode[] = [];
-  /** The nodes of `table` and `toTable`. */
-  readonly latestTables: OperatorNode[] = [];
+  /** In a run, the times for which each node must give results. */
+  readonly spans = new Map<PlanNode, Span>();
   /** The codec of the values of each repartition topic, by its source. */
   readonly repartitionCodecs = new Map<PlanNode, Codec>();
   /** Maps the normalized name of each internal topic to the name of its store or `keyBy`. */

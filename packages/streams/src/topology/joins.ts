@@ -29,11 +29,12 @@ export function addTableJoin(stream: Outlet, table: TableBuilder, spec: JoinSpec
   const version = checkedVersion(spec.options, label);
   // The default depends on the whole topology, so the planner removes `time` for "latest" later.
   const isAsOf = (): boolean => timeUseOf(outlet.node).joinsTable === true;
+  const { range } = stream.graph;
   const outlet = addOperator([stream], {
     label,
     reads: stores,
     time: { joinsTable: true },
-    create: joinWithTable({ right: table.lookup, joiner, isLeftJoin, isAsOf }),
+    create: joinWithTable({ right: table.lookup, joiner, isLeftJoin, isAsOf, range }),
   });
   routeLateRecords(outlet, [{ keys, values: inputCodecOf(stream) }]);
   stream.graph.tableJoins.push({ node: outlet.node, keys, stores, version });

@@ -1,7 +1,6 @@
 import { type Bytes, type RecordSide, type Topic } from "@sordini/client";
 import type { Keyed } from "../contracts/operator.ts";
 import type { SinkNode, SourceNode } from "../contracts/plan.ts";
-import { maxFutureMsDefault } from "../contracts/time.ts";
 import { checkedTime } from "../operators/checks.ts";
 import {
   type AnySerde,
@@ -36,8 +35,6 @@ export function addSink(
   const { name: liveName, key: keySerde, value: valueSerde } = checkedTopic(topic, "to");
   const { range } = input.graph;
   const name = range?.sinks.get(liveName) ?? liveName;
-  // A run fires timers that are not due yet, and brokers refuse timestamps far in the future.
-  const latestMs = range === undefined ? Infinity : range.nowMs + maxFutureMsDefault / 2;
   const passed = (serde: AnySerde | undefined, side: RecordSide) =>
     passThrough(mappedPreparation(serde?.preparation, { sink: liveName, target: name, side }));
   const writeKey = keyWriter(input, keySerde ?? losslessText);
@@ -60,7 +57,7 @@ export function addSink(
         key: keySerde?.preparation === undefined ? key : null,
         value: valueSerde?.preparation === undefined ? value : null,
       });
-      return { key, value, headers, timestampMs: Math.min(message.meta.timeMs, latestMs) };
+      return { key, value, headers, timestampMs: message.meta.timeMs };
     },
   });
 }

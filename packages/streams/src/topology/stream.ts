@@ -1,7 +1,7 @@
 // The builders are untyped. `types/stream.ts` has their public types and their documentation.
 
 import type { Topic } from "@sordini/client";
-import type { AsyncNode, OperatorNode } from "../contracts/plan.ts";
+import type { AsyncNode } from "../contracts/plan.ts";
 import { checkSynchronous, formatValue } from "../operators/checks.ts";
 import { type AnyProcessor, runProcessor } from "../operators/process.ts";
 import {
@@ -32,6 +32,7 @@ import {
 } from "./graph.ts";
 import { type AnyJoinOptions, addStreamJoin, addTableJoin, type JoinSpec } from "./joins.ts";
 import { routeLateRecords } from "./late-sinks.ts";
+import { timerLimitOf } from "./range-spans.ts";
 import { addRepartition, addSink, type RepartitionOptions } from "./sinks.ts";
 import { TableBuilder } from "./table.ts";
 import { checkedInteger, checkFunction, checkOptionNames, invalidTopology } from "./validation.ts";
@@ -147,7 +148,8 @@ export class StreamBuilder {
     if (onTimer !== undefined) checkFunction(onTimer, `The onTimer of ${label}`);
     const time = onTimer === undefined ? undefined : { spanMs: 0, needsOrder: true };
     const inputValues = valueCodecAfter(this.#outlet, options?.inputSerde, label);
-    const create = runProcessor(store, processor, { inputValues, range: this.#outlet.graph.range });
+    const timersUntilMs = (): number => timerLimitOf(outlet);
+    const create = runProcessor(store, processor, { inputValues, timersUntilMs });
     const outlet = addOperator([this.#outlet], { label, store: definition, time, create });
     routeLateRecords(outlet, [{ keys: store.keys, values: inputValues, topic: options?.late }]);
     return toStream(outlet);
@@ -190,7 +192,6 @@ export function addLatestTable(input: Outlet, spec: Omit<StoreSpec, "contents">)
   const store = addKeyedStore(input, { ...spec, contents: "a table" });
   const { label, definition } = store;
   const outlet = addOperator([input], { label, store: definition, create: storeLatest(store) });
-  input.graph.latestTables.push(outlet.node as OperatorNode);
   return new TableBuilder(outlet, storedLookup(store), toStream);
 }
 

@@ -14,7 +14,7 @@ export interface RunOptions extends Pick<StartOptions, "replicationFactor" | "lo
   readonly sinks: Readonly<Record<string, string>>;
   /** An existing topic for records that fail. Without it, such a record ends the run. */
   readonly deadLetter?: Topic;
-  /** Runs even if retention may have deleted a part of the range. Default: false. */
+  /** Runs even if records of the range may have been deleted. Default: false. */
   readonly allowDeleted?: boolean;
   /** Where the run creates and deletes its directory. Default: the temporary directory. */
   readonly stateDir?: string;

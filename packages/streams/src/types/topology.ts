@@ -123,12 +123,12 @@ export interface Topology<Tables> extends TopologyDefinition<Tables> {
    */
   start(client: ClientApi, options: StartOptions): Promise<App<Tables>>;
   /**
-   * Processes the records whose event time is in a range, as a temporary app beside the live one.
+   * Recomputes the results for a range of event time, as a temporary app beside the live one.
    * It writes only to the topics in `sinks` and `deadLetter`, closes all windows at the end, and
    * deletes its topics and state. It calls the function that defines the topology once more.
    *
-   * Rejects as `start` does, with `RECORD_FAILED`, or with `RANGE_DELETED` if retention may have
-   * deleted a part of the range. The results that were committed before a failure remain. @beta
+   * Rejects as `start` does, with `RECORD_FAILED`, or with `RANGE_DELETED` if records of the range
+   * may have been deleted. The results that were committed before a failure remain. @beta
    */
   run(client: ClientApi, options: RunOptions): Promise<RunSummary>;
   /**

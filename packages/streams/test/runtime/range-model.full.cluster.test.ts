@@ -1,4 +1,5 @@
-// A run over disordered input must give what the test driver gives for the range in time order.
+// A run over disordered input must give those results of a live app that belong to the range. The
+// test driver plays that app, and gets the whole history in time order.
 
 import { Client, json, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
@@ -57,7 +58,17 @@ const bursts: Processor<string, unknown, unknown[], unknown[]> = {
   },
 };
 
-/** In the shapes whose names begin with "latest", a join sees the rows as of the range's end. */
+/** Each value is the first since its key's last one that was divisible by 3. */
+const firsts: Processor<string, number, boolean, number> = {
+  onRecord(value, context) {
+    if (context.get() !== true) context.emit(value);
+    context.set(value % 3 !== 0);
+  },
+};
+
+/** A result belongs to the range by its time, unless it names the times that it covers. */
+const covering = (first: number, last: number, result: unknown) => ({ first, last, result });
+
 const shapes: Record<string, (sources: Sources, topics: Topics) => void> = {
   windows({ stream }, { a, b, out }) {
     stream(a)
@@ -69,7 +80,7 @@ const shapes: Record<string, (sources: Sources, topics: Topics) => void> = {
       .window(windows)
       .count("second")
       .closed()
-      .map((count, _key, { startMs }) => [startMs, count])
+      .map((count, _key, { startMs }) => covering(startMs, startMs + 99, count))
       .to(out);
   },
   sessions({ stream }, { a, out }) {
@@ -78,13 +89,57 @@ const shapes: Record<string, (sources: Sources, topics: Topics) => void> = {
       .window(session({ gapMs: 15, graceMs: 0 }))
       .count("sessions")
       .closed()
-      .map((count, _key, { startMs, endMs }) => [startMs, endMs, count])
+      .map((count, _key, { startMs, endMs }) => covering(startMs, endMs, count))
       .to(out);
   },
   pairs({ stream }, { a, b, out }) {
     stream(a)
-      .leftJoin(stream(b), (left, right) => [left, right], { name: "j", withinMs: 9, graceMs: 0 })
+      .leftJoin(stream(b), (left, right) => covering(left, Math.max(left, right ?? 0), right), {
+        name: "j",
+        withinMs: 40,
+        graceMs: 0,
+      })
       .to(out);
+  },
+  hopping({ stream }, { a, out }) {
+    const all = stream(a);
+    const counts = all.window(hopping({ sizeMs: 90, advanceMs: 30, graceMs: 0 })).count("counts");
+    counts
+      .closed()
+      .map((count, _key, { startMs, endMs }) => covering(startMs, endMs - 1, count))
+      .to(out);
+    all.to(out);
+  },
+  "counted-pairs"({ stream }, { a, b, out }) {
+    stream(a)
+      .leftJoin(stream(b), () => 1, { name: "j", withinMs: { before: 5, after: 60 }, graceMs: 0 })
+      .window(windows)
+      .count("pairs")
+      .closed()
+      .map((count, _key, { startMs }) => covering(startMs, startMs + 99, count))
+      .to(out);
+  },
+  "counted-timers"({ stream }, { a, out }) {
+    stream(a)
+      .process("bursts", bursts)
+      .window(windows)
+      .count("counts")
+      .closed()
+      .map((count, _key, { startMs }) => covering(startMs, startMs + 99, count))
+      .to(out);
+  },
+  state({ stream }, { rows, out }) {
+    stream(rows).process("firsts", firsts).to(out);
+  },
+  "joined-count"({ stream }, { a, rows, out }) {
+    stream(a)
+      .leftJoin(stream(rows).count("counts"), (value, count) => [value, count])
+      .to(out);
+  },
+  "both-versions"({ stream, table }, { a, b, rows, out }) {
+    const joiner = (value: number, row: number | null) => [value, row];
+    stream(a).leftJoin(table(rows), joiner).to(out);
+    stream(b).leftJoin(table(rows), joiner, { version: "as-of" }).to(out);
   },
   timers({ stream }, { a, out }) {
     stream(a).keyBy("by-group", group).process("bursts", bursts).to(out);
@@ -150,36 +205,49 @@ const cases = Object.keys(shapes).flatMap((shape, seed) =>
   }),
 );
 
-test.for(cases)("$name", async ({ shape, name, times, sortedCount, partitions, from, until }) => {
-  const topics = topicsOf(name);
-  const { a, b, rows, out } = topics;
-  const app = topology(name, (sources) => shapes[shape]?.(sources, topics));
-  const ascending = (some: number[]) => some.toSorted((x, y) => x - y);
-  const topicOf = (time: number) => [a, a, b, rows][time % 4] as Topics["a"];
-  const recordOf = (time: number) => ({ key: `k${time % 5}`, value: time, timestampMs: time });
-  const isRow = (time: number) => topicOf(time) === rows;
-  const [rowTimes, others] = [ascending(times.filter(isRow)), times.filter((t) => !isRow(t))];
-  const arrivals = [...ascending(others.slice(0, sortedCount)), ...others.slice(sortedCount)];
-  await createTopics(client, partitions, [a, b, rows, out]);
-  await using producer = client.producer();
-  await Promise.all([...arrivals, ...rowTimes].map((t) => producer.send(topicOf(t), recordOf(t))));
+test.for(cases)(
+  "$name",
+  async ({ shape, name, sortedCount, partitions, from, until, ...given }) => {
+    // The table's history begins before all other records.
+    const times = [3, ...given.times.filter((time) => time > 3)];
+    const topics = topicsOf(name);
+    const { a, b, rows, out } = topics;
+    const app = topology(name, (sources) => shapes[shape]?.(sources, topics));
+    const ascending = (some: number[]) => some.toSorted((x, y) => x - y);
+    const topicOf = (time: number) => [a, a, b, rows][time % 4] as Topics["a"];
+    const recordOf = (time: number) => ({ key: `k${time % 5}`, value: time, timestampMs: time });
+    const isRow = (time: number) => topicOf(time) === rows;
+    const [rowTimes, others] = [ascending(times.filter(isRow)), times.filter((t) => !isRow(t))];
+    const arrivals = [...ascending(others.slice(0, sortedCount)), ...others.slice(sortedCount)];
+    await createTopics(client, partitions, [a, b, rows, out]);
+    await using producer = client.producer();
+    await Promise.all(
+      [...arrivals, ...rowTimes].map((t) => producer.send(topicOf(t), recordOf(t))),
+    );
 
-  const result = await app.run(client, { from, until, sinks: { [out.name]: out.name } });
+    const result = await app.run(client, { from, until, sinks: { [out.name]: out.name } });
 
-  const driver = testDriver(app);
-  const seen = ascending(times).filter((t) => t < until && (t >= from || isRow(t)));
-  if (shape.startsWith("latest")) seen.sort((x, y) => Number(isRow(y)) - Number(isRow(x)));
-  const isRead = (time: number) => app.describe().includes(`"${topicOf(time).name}"`);
-  for (const time of seen.filter(isRead)) await driver.send(topicOf(time), recordOf(time));
-  await driver.advanceTime(10_000);
-  const linesOf = (records: readonly { key: unknown; value: unknown }[]) =>
-    records.map(({ key, value }) => JSON.stringify([key, value])).sort();
-  const expected = linesOf(driver.read(out));
-  expect(expected.length).toBeGreaterThan(2);
-  expect(linesOf(await read(client, out))).toEqual(expected);
-  expect(result).toMatchObject({
-    read: seen.filter((time) => isRead(time) && time >= from).length,
-    written: { [out.name]: expected.length },
-    late: 0,
-  });
-});
+    const driver = testDriver(app);
+    const seen = ascending(times);
+    const isRead = (time: number) => app.describe().includes(`"${topicOf(time).name}"`);
+    for (const time of seen.filter(isRead)) await driver.send(topicOf(time), recordOf(time));
+    await driver.advanceTime(10_000);
+    const linesOf = (records: readonly { key: unknown; value: unknown }[]) =>
+      records.map(({ key, value }) => JSON.stringify([key, value])).sort();
+    const belongs = ({ value, timestampMs }: { value: unknown; timestampMs: number }) => {
+      const { first = timestampMs, last = timestampMs } = value as {
+        first?: number;
+        last?: number;
+      };
+      return first < until && last >= from;
+    };
+    const expected = linesOf(driver.read(out).filter(belongs));
+    expect(expected.length).toBeGreaterThan(2);
+    expect(linesOf(await read(client, out))).toEqual(expected);
+    expect(result).toMatchObject({
+      read: seen.filter((time) => isRead(time) && time >= from && time < until).length,
+      written: { [out.name]: expected.length },
+      late: 0,
+    });
+  },
+);

@@ -62,19 +62,24 @@ async function expectNoTraceOf(name: string): Promise<void> {
   await expect.poll(traces).toEqual([]);
 }
 
-test("ends despite empty partitions, an empty range and an open transaction", async () => {
+test("ends despite empty partitions or an empty range, and waits for an open transaction", async () => {
   const { input, options, copy, values } = await setUp("open", [99, 100, 199], 3);
   await using producer = client.producer({ transactionalId: "open" });
   await using tx = await producer.transaction();
   await tx.send(input, { key: "k", value: 150, timestampMs: 150 });
+  await using other = client.producer();
+  await other.send(input, { key: "k", value: 160, timestampMs: 160 });
+  let abort: Promise<void> | undefined;
+  const warn = (): void => void (abort ??= tx.abort());
   const [all, none, future] = await Promise.all([
-    copy.run(client, options),
+    copy.run(client, { ...options, logger: { ...logger, warn } }),
     copy.run(client, { ...options, until: 100 }),
     copy.run(client, { ...options, until: new Date("9999-01-01"), sinks: {} }),
   ]);
-  expect([all.read, none.read, future.read]).toEqual([2, 0, 2]);
-  expect(all.warnings).toEqual([expect.stringContaining('An open transaction in "open-in"')]);
-  expect(await values()).toEqual([100, 199]);
+  await abort;
+  expect([all.read, none.read, future.read]).toEqual([3, 0, 3]);
+  expect(all.warnings).toEqual([expect.stringContaining('an open transaction in "open-in"')]);
+  expect(await values()).toEqual([100, 199, 160]);
   await expectNoTraceOf("open");
 });
 
@@ -89,17 +94,50 @@ test("a long backfill behind newer records is complete", async () => {
   expect(await values()).toEqual([...Array.from({ length: 200 }, () => 100), 1]);
 });
 
-test("the history of a table reaches no sink, stream or aggregate", async () => {
-  const { input, output, options, values } = await setUp("history", [50, 150, 250]);
+test("the history of a table reaches no sink or aggregate, and neither replaces live rows", async () => {
+  const { input, output, options } = await setUp("history", [50, 150, 250]);
+  const [changes, fixed] = [numbers("history-changes"), numbers("history-fixed")];
+  await createTopics(client, 1, [fixed]);
   const app = topology("history", ({ stream, table }) => {
-    table(input).changes().to(numbers("history-changes"));
+    table(input).changes().to(changes);
     stream(input).count("count").to(output);
   });
-  const { read: count, discarded } = await app.run(client, options);
-  expect([count, discarded, await values()]).toEqual([1, { "history-changes": 1 }, [1]]);
+  const run = (sink: string, target: string) =>
+    app.run(client, { ...options, sinks: { [sink]: target } });
+  await expect(run(output.name, output.name)).rejects.toThrow('results of count "count"');
+  await expect(run(changes.name, changes.name)).rejects.toThrow("Map it to another topic");
+  await expect(run(changes.name, output.name)).rejects.toThrow("Map it to another topic");
+  const { read: count, discarded } = await run(output.name, fixed.name);
+  expect([count, discarded]).toEqual([1, { "history-changes": 1 }]);
+  expect(await read(client, fixed)).toMatchObject([{ value: 1 }]);
 });
 
-test("pending timers fire at the end, and recurring ones stop with the range", async () => {
+test.for([false, true])("joins the rows of each record's time (%s)", async (repartition) => {
+  const name = `rows-${repartition}`;
+  const { input, output, options, values } = await setUp(name, [110, 130, 150, 170, 190]);
+  const [rows, later] = [numbers(`${name}-rows`), numbers(`${name}-later`)];
+  await createTopics(client, 1, [rows, later]);
+  await using producer = client.producer();
+  await producer.sendMany(rows, [
+    { key: "other", value: 0, timestampMs: 120 },
+    { key: "k", value: 1, timestampMs: 140 },
+    { key: "k", value: 2, timestampMs: 160 },
+    { key: "k", value: null, timestampMs: 180 },
+    { key: "k", value: 3, timestampMs: 195 },
+  ]);
+  await producer.send(later, { key: "k", value: 10 });
+  const app = topology(name, ({ stream, table }) => {
+    stream(input)
+      .leftJoin(table(rows, { repartition }), (_value, row) => row ?? 0)
+      .join(table(later, { repartition }), (sum, row) => sum + row)
+      .to(output);
+  });
+  const { warnings } = await app.run(client, options);
+  expect(await values()).toEqual([11, 10, 11, 12, 10]);
+  expect(warnings).toEqual([expect.stringContaining(`first row in the table "${rows.name}"`)]);
+});
+
+test("only the timers in the range fire", async () => {
   const { input, output, options, values } = await setUp("timers", [110]);
   const app = topology("timers", ({ stream }) => {
     stream(input)
@@ -115,20 +153,51 @@ test("pending timers fire at the end, and recurring ones stop with the range", a
       .to(output);
   });
   await app.run(client, options);
-  expect(await values()).toEqual([140, 170, 200, 500]);
+  expect(await values()).toEqual([140, 170]);
 });
 
 test("refuses a range whose beginning may have been deleted", async () => {
-  const { input, options, copy, values } = await setUp("deleted", [50, 60, 120, 130]);
+  const { input, options, copy, values } = await setUp("deleted", [50, 60, 70, 120, 130]);
   const trim = (beforeOffset: number) =>
     client.admin().deleteRecords([{ topic: input.name, partition: 0, beforeOffset }]);
   await trim(1);
   expect(await copy.run(client, { ...options, sinks: {} })).toMatchObject({ warnings: [] });
-  await trim(3);
+  await trim(2);
+  await expect(copy.run(client, options)).rejects.toMatchObject({ code: "RANGE_DELETED" });
+  await trim(4);
   await expect(copy.run(client, options)).rejects.toMatchObject({ code: "RANGE_DELETED" });
   expect(await values()).toEqual([]);
   const { warnings } = await copy.run(client, { ...options, allowDeleted: true });
   expect([warnings, await values()]).toEqual([[expect.stringContaining("were deleted")], [130]]);
+});
+
+test("refuses a trimmed partition whose remaining records are unsorted", async () => {
+  const dayMs = 86_400_000;
+  const { input, options, copy } = await setUp("unsorted", [dayMs, 1, 2, dayMs, 3]);
+  await client.admin().deleteRecords([{ topic: input.name, partition: 0, beforeOffset: 1 }]);
+  const running = copy.run(client, { ...options, from: dayMs, until: 2 * dayMs });
+  await expect(running).rejects.toMatchObject({ code: "RANGE_DELETED" });
+});
+
+test("within retention, accepts a quiet partition only beside one with older records", async () => {
+  const { input, options, copy } = await setUp("recent", [], 2);
+  const now = Date.now();
+  await using producer = client.producer();
+  for (const [partition, ages] of [
+    [9, 2, 1],
+    [9, 8, 7, 2],
+  ].entries()) {
+    const timesMs = ages.map((age) => now - age * 1_000);
+    const records = timesMs.map((timestampMs) => ({ key: "k", value: 1, partition, timestampMs }));
+    await producer.sendMany(input, records);
+  }
+  const trim = (partition: number, beforeOffset: number) =>
+    client.admin().deleteRecords([{ topic: input.name, partition, beforeOffset }]);
+  const run = () => copy.run(client, { ...options, from: now - 5_000, until: now });
+  await trim(0, 1);
+  expect(await run()).toMatchObject({ read: 3, warnings: [expect.stringContaining("deleted")] });
+  await trim(1, 3);
+  await expect(run()).rejects.toMatchObject({ code: "RANGE_DELETED" });
 });
 
 test("warns that a compacted table may have lost the rows of the range", async () => {
