@@ -32,6 +32,18 @@ export function parseJson(text: string, label: string): Json {
   return new JsonParser(text, label).parse();
 }
 
+/** Returns whether text is JSON of any depth. It is much faster than `parseJson`. */
+export function isJson(text: string): boolean {
+  // An exception is slow, so most other text is recognized by its first character.
+  if (!/^\s*(?:[[{"\d-]|true|false|null)/.test(text)) return false;
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** Replaces Java's comments with spaces, so that errors still name the right position. */
 export function withoutComments(text: string): string {
   const stringOrComment = /"[^"\\]*(?:\\.[^"\\]*)*"?|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;

@@ -1,6 +1,7 @@
 // Finds the schemas that records name, for the programs that show or copy records of any topic.
+import { BoundedMap } from "@sordini/base";
 import type { Schema } from "@sordini/model/schemas";
-import type { SchemaCodec } from "./format.ts";
+import { type SchemaCodec, SchemaError } from "./format.ts";
 import { type Frame, readRecordFrame, resolveSchema, schemaIdHeaders } from "./wire.ts";
 
 /** A schema's id, or its GUID. */
@@ -32,6 +33,14 @@ export interface Decoded {
   readonly json: string;
 }
 
+/** A key or value that names a schema. */
+export interface Framed extends Frame<SchemaId> {
+  /** A string is the reason why the schema cannot be used. */
+  readonly codec: SchemaCodec | string;
+}
+
+export type Frames = Readonly<Record<"key" | "value", Framed | null>>;
+
 export interface RecordCodecsOptions {
   readonly registry: () => SchemaSource;
   readonly signal: AbortSignal;
@@ -45,22 +54,30 @@ const warningsMax = 10;
 /** A cache of the codecs of schema ids. A string is the reason why a schema cannot be used. */
 export class RecordCodecs {
   readonly #options: RecordCodecsOptions;
-  readonly #codecs = new Map<SchemaId, SchemaCodec | string>();
+  readonly #codecs = new BoundedMap<SchemaId, SchemaCodec | string>(codecsMax);
   readonly #warned = new Set<SchemaId>();
 
   constructor(options: RecordCodecsOptions) {
     this.#options = options;
   }
 
-  /** Returns undefined if the schema must be fetched with `load`. */
-  get(id: SchemaId): SchemaCodec | string | undefined {
-    return this.#codecs.get(id);
+  /** Returns undefined if a schema must be fetched with `loadFrames`. */
+  cachedFrames(record: EncodedRecord): Frames | undefined {
+    const key = this.#cached(frameOf(record, "key"));
+    const value = this.#cached(frameOf(record, "value"));
+    return key === undefined || value === undefined ? undefined : { key, value };
+  }
+
+  /** Fetches the schemas that a record names. Rejects if `explain` throws. */
+  async loadFrames(record: EncodedRecord): Promise<Frames> {
+    const load = async (frame: Frame<SchemaId> | null) =>
+      frame && { ...frame, codec: await this.load(frame.id) };
+    return { key: await load(frameOf(record, "key")), value: await load(frameOf(record, "value")) };
   }
 
   /** Fetches a schema unless it is cached. Rejects if `explain` throws. */
   async load(id: SchemaId): Promise<SchemaCodec | string> {
     const codec = this.#codecs.get(id) ?? (await this.#fetch(id));
-    if (this.#codecs.size >= codecsMax) this.#codecs.clear();
     this.#codecs.set(id, codec);
     return codec;
   }
@@ -74,10 +91,16 @@ export class RecordCodecs {
    * Returns null if a failure with this id needs no warning, and otherwise the end of the warning.
    * Each id gets one warning, up to a limit, since binary data can look like thousands of ids.
    */
-  claimWarning(id: SchemaId): string | null {
+  countWarning(id: SchemaId): string | null {
     if (this.#warned.has(id) || this.#warned.size === warningsMax) return null;
     this.#warned.add(id);
     return this.#warned.size === warningsMax ? ", and no more warnings" : "";
+  }
+
+  #cached(frame: Frame<SchemaId> | null): Framed | null | undefined {
+    if (frame === null) return null;
+    const codec = this.#codecs.get(frame.id);
+    return codec === undefined ? undefined : { id: frame.id, payload: frame.payload, codec };
   }
 
   async #fetch(id: SchemaId): Promise<SchemaCodec | string> {
@@ -90,6 +113,17 @@ export class RecordCodecs {
       signal.throwIfAborted();
       return explain(error, id);
     }
+  }
+}
+
+/** Returns the JSON of a key or value, or the reason why it cannot be decoded. */
+export function decodeFramed({ id, payload, codec }: Framed): Decoded | string {
+  if (typeof codec === "string") return codec;
+  try {
+    return { schemaId: id, json: codec.toJson(payload) };
+  } catch (error) {
+    if (error instanceof SchemaError) return error.message;
+    throw error;
   }
 }
 

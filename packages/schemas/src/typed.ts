@@ -1,30 +1,57 @@
 // Describes the values of all three formats with the few types that the columns of a table have.
+import type { FieldKind, FieldType } from "./format.ts";
 
 /**
  * The type of a value, which may always be null. A long is a bigint, and so are a decimal, without
  * its point, and a time, in microseconds unless it says otherwise. A date counts days. JSON is
  * text. A map is an array of `{key, value}`, and a record is an array in the order of its fields.
  */
-export type Shape =
+export type Shape = Layout & {
+  /** Whether `fromJson` accepts null. */
+  readonly isNullable?: boolean;
+  /** What `fromJson` accepts, if the kind does not imply it. */
+  readonly fieldKinds?: readonly FieldKind[];
+};
+
+type Layout =
   | { readonly kind: ScalarKind }
   | { readonly kind: "decimal"; readonly precision: 18 | 38; readonly scale: number }
   | { readonly kind: "list" | "map"; readonly item: Shape }
   | { readonly kind: "record"; readonly fields: readonly (readonly [string, Shape])[] };
 
-export type ScalarKind =
-  | "boolean"
-  | "int"
-  | "long"
-  | "double"
-  | "string"
-  | "bytes"
-  | "json"
-  | "date"
-  | "time"
-  | "timestamp"
-  | "timestamp_ns"
-  | "local_timestamp"
-  | "local_timestamp_ns";
+/** The kinds without parameters, and what `fromJson` accepts for each. */
+const scalarKinds = {
+  boolean: "boolean",
+  int: "number",
+  long: "number",
+  double: "number",
+  string: "text",
+  bytes: "text",
+  json: "json",
+  date: "date",
+  time: "symbol",
+  timestamp: "timestamp",
+  timestamp_ns: "timestamp",
+  local_timestamp: "local timestamp",
+  local_timestamp_ns: "local timestamp",
+} as const;
+
+export type ScalarKind = keyof typeof scalarKinds;
+
+/** Returns what `fromJson` accepts for a shape, apart from null. */
+export function fieldKindsOf(shape: Shape): readonly FieldKind[] {
+  if (shape.fieldKinds !== undefined) return shape.fieldKinds;
+  if ("item" in shape || shape.kind === "record") return ["json"];
+  return [shape.kind === "decimal" ? "number" : scalarKinds[shape.kind]];
+}
+
+/** Describes the message with this name. Only those of Protobuf have names. */
+export function fieldTypeOf({ messages }: TypedCodec, name: string | null = null): FieldType {
+  const { shape } = messages.find((message) => message.name === name) as TypedMessage;
+  const flat = (of: Shape) => ({ kinds: fieldKindsOf(of), isNullable: of.isNullable === true });
+  if (shape.kind !== "record") return flat(shape);
+  return { ...flat(shape), fields: new Map(shape.fields.map(([key, of]) => [key, flat(of)])) };
+}
 
 /** One type of payload. Only a Protobuf schema has several. */
 export interface TypedMessage {
@@ -37,14 +64,14 @@ export interface TypedMessage {
 /** What a reader has noticed about one payload. */
 export interface ReadNotes {
   /** Why the typed value does not hold all of the payload exactly, or null if it does. */
-  misfit: string | null;
+  problem: string | null;
   /** Roughly the bytes of memory that the value needs beyond its fields and its payload's size. */
   extraBytes: number;
 }
 
 export interface TypedCodec {
   readonly messages: readonly TypedMessage[];
-  /** Throws if the payload is malformed. */
+  /** Throws SchemaError if the payload is malformed. */
   read(payload: Uint8Array, notes: ReadNotes): { message: TypedMessage; value: unknown };
 }
 
@@ -62,7 +89,11 @@ const fieldsMax = 2_000;
 
 /** Decides which records get typed fields. The others are JSON, so that every shape is finite. */
 export class ShapeBudget {
-  #fieldsLeft = fieldsMax;
+  #fieldsLeft: number;
+
+  constructor(fields = fieldsMax) {
+    this.#fieldsLeft = fields;
+  }
 
   /** Refuses a record that is empty, that contains itself, or that is too deep or too wide. */
   admits(type: unknown, fieldCount: number, parents: readonly unknown[]): boolean {
@@ -74,14 +105,16 @@ export class ShapeBudget {
 }
 
 /** Notes that a value does not fit its type, and returns the null that takes its place. */
-export function misfit(notes: ReadNotes, reason: string): null {
-  notes.misfit ??= reason;
+export function noteProblem(notes: ReadNotes, reason: string): null {
+  notes.problem ??= reason;
   return null;
 }
 
-/** Returns the value if it has 64 bits, and otherwise notes a misfit. */
+/** Returns the value if it has 64 bits, and otherwise notes a problem. */
 export function fitLong(value: bigint, notes: ReadNotes): bigint | null {
-  return BigInt.asIntN(64, value) === value ? value : misfit(notes, "a number is out of range");
+  return BigInt.asIntN(64, value) === value
+    ? value
+    : noteProblem(notes, "a number is out of range");
 }
 
 /**

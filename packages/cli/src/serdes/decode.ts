@@ -1,6 +1,10 @@
 import type { ClientApi, ConsumedRecord, RecordSide, SchemaId } from "@sordini/client";
-import type { SchemaCodec } from "@sordini/schemas/format";
-import { frameOf, RecordCodecs } from "@sordini/schemas/record-codecs";
+import {
+  decodeFramed,
+  type Framed,
+  type Frames,
+  RecordCodecs,
+} from "@sordini/schemas/record-codecs";
 import type { Context } from "../context.ts";
 import { isRetriable, messageOf, oneLine, UserError } from "../errors.ts";
 import { printable } from "../output/printable.ts";
@@ -27,13 +31,6 @@ interface Encoded extends Pick<ConsumedRecord, "topic" | "key" | "value"> {
 
 type WithDecoded<R> = R & Pick<DecodedRecord, "decodedKey" | "decodedValue">;
 
-interface Framed {
-  readonly id: SchemaId;
-  readonly payload: Uint8Array;
-  /** A string is the reason why the schema cannot be used. It is undefined until it is fetched. */
-  readonly codec: SchemaCodec | string | undefined;
-}
-
 /** Converts keys and values in the registry's wire format to JSON. */
 export class RecordDecoder {
   readonly #options: DecoderOptions;
@@ -50,53 +47,33 @@ export class RecordDecoder {
    * left as it is, with a warning, unless the mode requires it. Then this throws UserError.
    */
   decode<R extends Encoded>(record: R): WithDecoded<R> | Promise<WithDecoded<R>> {
-    const key = this.#frameOf(record, "key");
-    const value = this.#frameOf(record, "value");
-    if (key === null && value === null && this.#options.mode === "auto") return record;
-    const convert = (frames: readonly [Framed | null, Framed | null]): WithDecoded<R> =>
-      Object.assign(record, {
-        decodedKey: this.#convert(record, "key", frames[0]),
-        decodedValue: this.#convert(record, "value", frames[1]),
+    const convert = ({ key, value }: Frames): WithDecoded<R> => {
+      if (key === null && value === null && this.#options.mode === "auto") return record;
+      return Object.assign(record, {
+        decodedKey: this.#convert(record, "key", key),
+        decodedValue: this.#convert(record, "value", value),
       });
-    if (isLoaded(key) && isLoaded(value)) return convert([key, value]);
-    return Promise.all([this.#load(key), this.#load(value)]).then(convert);
-  }
-
-  #frameOf(record: Encoded, side: RecordSide): Framed | null {
-    const frame = frameOf(record, side);
-    return frame && { id: frame.id, payload: frame.payload, codec: this.#codecs.get(frame.id) };
-  }
-
-  async #load(frame: Framed | null): Promise<Framed | null> {
-    return frame && { ...frame, codec: await this.#codecs.load(frame.id) };
+    };
+    const frames = this.#codecs.cachedFrames(record);
+    return frames === undefined ? this.#codecs.loadFrames(record).then(convert) : convert(frames);
   }
 
   #convert(record: Encoded, side: RecordSide, frame: Framed | null): Decoded | undefined {
-    const { mode } = this.#options;
+    const { mode, stderr } = this.#options;
     const isRequired = mode === side || mode === "both";
     if (frame === null) {
       if (!isRequired || record[side] === null) return undefined;
       throw new UserError(`${describe(record, side)} has no schema id`);
     }
-    const { id, payload } = frame;
-    const codec = frame.codec as SchemaCodec | string;
-    try {
-      if (typeof codec === "string") throw new UserError(codec);
-      return { schemaId: id, json: codec.toJson(payload) };
-    } catch (error) {
-      const reason = printable(oneLine(messageOf(error)));
-      const problem = `cannot decode ${describe(record, side)} with schema ${id}: ${reason}`;
-      if (isRequired) throw new UserError(problem);
-      const more = this.#codecs.claimWarning(id);
-      const { stderr } = this.#options;
-      if (more !== null) stderr.write(`warning: ${problem} (printing the bytes${more})\n`);
-      return undefined;
-    }
+    const decoded = decodeFramed(frame);
+    if (typeof decoded !== "string") return decoded;
+    const reason = printable(oneLine(decoded));
+    const problem = `cannot decode ${describe(record, side)} with schema ${frame.id}: ${reason}`;
+    if (isRequired) throw new UserError(problem);
+    const more = this.#codecs.countWarning(frame.id);
+    if (more !== null) stderr.write(`warning: ${problem} (printing the bytes${more})\n`);
+    return undefined;
   }
-}
-
-function isLoaded(frame: Framed | null): boolean {
-  return frame === null || frame.codec !== undefined;
 }
 
 function explain(error: unknown, id: SchemaId): string {

@@ -14,13 +14,13 @@ export interface Column extends ColumnType {
   /** The position in its group. */
   readonly index: number;
   /** Increases with each column of a topic, so that a file can tell which columns it has. */
-  readonly serial: number;
+  readonly sequence: number;
 }
 
 /** Stores the values of one shape in columns. */
 export interface Binding {
-  /** The highest serial number of those columns. */
-  readonly serial: number;
+  /** The highest sequence number of those columns. */
+  readonly sequence: number;
   readonly convert: (value: unknown) => unknown;
 }
 
@@ -32,8 +32,8 @@ type Fields = Extract<Shape, { kind: "record" }>["fields"];
 
 /** What all groups of a topic share. */
 export interface TopicColumns {
-  /** The serial number of the latest column. */
-  serial: number;
+  /** The sequence number of the latest column. */
+  sequence: number;
   /** Called when a field's name is taken, and its column gets a suffix. */
   readonly onSuffix: (field: string, column: string) => void;
 }
@@ -56,22 +56,22 @@ export class ColumnGroup {
     const key = `${typeName} ${field}`;
     const column = this.#byField.get(key) ?? this.#add(this.#freeName(name, typeName), shape);
     this.#byField.set(key, column);
-    const { serial, convert } = bindType(column, shape);
-    return { column, serial: Math.max(serial, column.serial), convert };
+    const { sequence, convert } = bindType(column, shape);
+    return { column, sequence: Math.max(sequence, column.sequence), convert };
   }
 
   #freeName(wanted: string, typeName: string): string {
-    let name = wanted === "" ? "_" : wanted;
+    let name = wanted || "_";
     for (let count = 1; this.#lowerCaseNames.has(name.toLowerCase()); count++) {
       name = `${wanted}__${typeName}${count === 1 ? "" : `_${count}`}`;
     }
-    if (name !== wanted) this.topic.onSuffix(wanted, name);
+    if (name !== (wanted || "_")) this.topic.onSuffix(wanted, name);
     return name;
   }
 
   #add(name: string, shape: Shape): Column {
-    const serial = ++this.topic.serial;
-    const column = { name, index: this.columns.length, serial, ...this.#typeOf(shape) };
+    const sequence = ++this.topic.sequence;
+    const column = { name, index: this.columns.length, sequence, ...this.#typeOf(shape) };
     this.columns.push(column);
     this.#lowerCaseNames.add(name.toLowerCase());
     return column;
@@ -92,7 +92,7 @@ function typeNameOf(shape: Shape): string {
   return "item" in shape ? `${shape.kind}_${typeNameOf(shape.item)}` : shape.kind;
 }
 
-const unchanged: Binding = { serial: 0, convert: (value) => value };
+const unchanged: Binding = { sequence: 0, convert: (value) => value };
 
 function bindType(type: ColumnType, shape: Shape): Binding {
   if (shape.kind === "record") return bindStruct(type.fields as ColumnGroup, shape.fields);
@@ -104,13 +104,13 @@ function bindType(type: ColumnType, shape: Shape): Binding {
     return { key, value: item.convert(value) };
   };
   const convert = shape.kind === "list" ? item.convert : convertEntry;
-  return { serial: item.serial, convert: (items) => (items as unknown[] | null)?.map(convert) };
+  return { sequence: item.sequence, convert: (items) => (items as unknown[] | null)?.map(convert) };
 }
 
 function bindStruct(group: ColumnGroup, fields: Fields): Binding {
   const bound = fields.map(([name, shape]) => group.bind(name, shape));
   return {
-    serial: Math.max(...bound.map(({ serial }) => serial)),
+    sequence: Math.max(...bound.map(({ sequence }) => sequence)),
     convert(values) {
       if (values === null) return null;
       // A field may be called "constructor" or "__proto__".

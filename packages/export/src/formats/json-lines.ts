@@ -1,8 +1,11 @@
 import type { ConsumedRecord, RecordSide } from "@sordini/client";
-import type { SchemaCodec } from "@sordini/schemas/format";
-import { type Decoded, frameOf, jsonLineOf } from "@sordini/schemas/record-codecs";
+import {
+  type Decoded,
+  decodeFramed,
+  type Framed,
+  jsonLineOf,
+} from "@sordini/schemas/record-codecs";
 import { hasLoneSurrogate } from "@sordini/schemas/typed";
-import type { Frame } from "@sordini/schemas/wire";
 import type { FileEncoder, FileFormat } from "../format.ts";
 import type { TopicCodecs } from "./topic-codecs.ts";
 
@@ -32,16 +35,9 @@ class JsonLinesEncoder implements FileEncoder {
     const codecs = this.#codecs;
     let lines = "";
     for (const record of records) {
-      const decoded: Partial<Record<RecordSide, Decoded | undefined>> = {};
-      for (const side of ["key", "value"] as const) {
-        const frame = frameOf(record, side);
-        if (frame === null) continue;
-        const codec = codecs.get(frame.id) ?? (await codecs.load(frame.id));
-        const result = decode(frame, codec);
-        if (typeof result === "object") decoded[side] = result;
-        else codecs.report(record, { side, id: frame.id, reason: result });
-      }
-      lines += jsonLineOf(record, decoded.key, decoded.value);
+      const { key, value } = codecs.cachedFrames(record) ?? (await codecs.loadFrames(record));
+      const decodedKey = this.#decode(record, "key", key);
+      lines += jsonLineOf(record, decodedKey, this.#decode(record, "value", value));
       if (lines.length < chunkLength) continue;
       this.#chunks.push(Buffer.from(lines));
       lines = "";
@@ -57,16 +53,13 @@ class JsonLinesEncoder implements FileEncoder {
   async finish(): Promise<Uint8Array[]> {
     return this.take();
   }
-}
 
-/** Returns a string if it cannot decode the payload, with the reason. */
-function decode(frame: Frame<number | string>, codec: SchemaCodec | string): Decoded | string {
-  if (typeof codec === "string") return codec;
-  try {
-    const json = codec.toJson(frame.payload);
-    if (hasLoneSurrogate(json)) return "A string has half of a surrogate pair";
-    return { schemaId: frame.id, json };
-  } catch (error) {
-    return (error as Error).message;
+  #decode(record: ConsumedRecord, side: RecordSide, frame: Framed | null): Decoded | undefined {
+    if (frame === null) return undefined;
+    const decoded = decodeFramed(frame);
+    if (typeof decoded !== "string" && !hasLoneSurrogate(decoded.json)) return decoded;
+    const reason = typeof decoded === "string" ? decoded : "A string has half of a surrogate pair";
+    this.#codecs.report(record, { side, id: frame.id, reason });
+    return undefined;
   }
 }

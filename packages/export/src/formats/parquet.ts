@@ -1,3 +1,5 @@
+// This file relies on internals of hyparquet-writer: the fields of ByteWriter, and a writer's
+// `schema` and `row_groups`. Its version must stay pinned, and each upgrade needs these checked.
 import { zstdCompressSync } from "node:zlib";
 import type { ConsumedRecord } from "@sordini/client";
 import { ByteWriter, type ColumnSource, ParquetWriter, type SchemaElement } from "hyparquet-writer";
@@ -29,7 +31,7 @@ interface StartedFile {
   readonly writer: ParquetWriter;
   readonly columns: readonly Column[];
   readonly schema: SchemaElement[];
-  readonly serial: number;
+  readonly sequence: number;
 }
 
 class ParquetEncoder implements FileEncoder {
@@ -48,9 +50,8 @@ class ParquetEncoder implements FileEncoder {
   async add(records: readonly ConsumedRecord[]): Promise<number> {
     let count = 0;
     for (const record of records) {
-      const made = this.#maker.rowOf(record);
-      const row = made instanceof Promise ? await made : made;
-      if (this.#file !== null && row.serial > this.#file.serial) break;
+      const row = this.#maker.rowOf(record) ?? (await this.#maker.loadRow(record));
+      if (this.#file !== null && row.sequence > this.#file.sequence) break;
       this.#append(row.cells);
       this.#rowsBytes += row.bytes;
       if (this.#rowsBytes >= rowGroupBytes) this.#writeRowGroup();
@@ -116,7 +117,7 @@ class ParquetEncoder implements FileEncoder {
       codec: "ZSTD",
       compressors: { ZSTD: (bytes) => zstdCompressSync(bytes) },
     });
-    return { writer, columns, schema, serial: root.topic.serial };
+    return { writer, columns, schema, sequence: root.topic.sequence };
   }
 }
 

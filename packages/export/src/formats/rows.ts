@@ -1,27 +1,21 @@
 import { isUtf8 } from "node:buffer";
 import { isTooLargeToParse } from "@sordini/base";
-import type { ConsumedRecord, RecordSide, SchemaId } from "@sordini/client";
-import type { SchemaCodec } from "@sordini/schemas/format";
-import { frameOf } from "@sordini/schemas/record-codecs";
+import type { ConsumedRecord, RecordSide } from "@sordini/client";
+import { isJson } from "@sordini/schemas/exact-json";
+import { SchemaError } from "@sordini/schemas/format";
+import type { Framed, Frames } from "@sordini/schemas/record-codecs";
 import { hasLoneSurrogate, type ReadNotes, type Shape } from "@sordini/schemas/typed";
-import type { Frame } from "@sordini/schemas/wire";
 import { ColumnGroup } from "./columns.ts";
-import { type BoundSchema, SchemaColumns } from "./schema-columns.ts";
+import { SchemaColumns } from "./schema-columns.ts";
 import { type FormatOptions, TopicCodecs } from "./topic-codecs.ts";
 
 export interface Row {
   /** The values, at the indexes of their columns. */
   readonly cells: unknown[];
-  /** The highest serial number of the columns that the row needs. */
-  serial: number;
+  /** The highest sequence number of the columns that the row needs. */
+  sequence: number;
   /** An estimate of its memory. */
   bytes: number;
-}
-
-interface Framed extends Frame<SchemaId> {
-  readonly side: RecordSide;
-  readonly codec: SchemaCodec | string;
-  readonly schema: BoundSchema | null;
 }
 
 const text: Shape = { kind: "string" };
@@ -68,44 +62,37 @@ export class RowMaker {
   constructor(options: FormatOptions) {
     const onSuffix = (field: string, column: string): void => {
       const [from, to] = [JSON.stringify(field), JSON.stringify(column)];
-      options.warn(`the field ${from} also has the column ${to}, since its type or case varies`);
+      const problem = `the field ${from} also has the column ${to}, since its type or case varies`;
+      options.warn(`${problem} (query both columns, in DuckDB with union_by_name = true)`);
     };
-    this.root = new ColumnGroup({ serial: 0, onSuffix });
+    this.root = new ColumnGroup({ sequence: 0, onSuffix });
     for (const [name, shape] of Object.entries(fixedColumns)) this.root.bind(name, shape);
     this.codecs = new TopicCodecs(options);
     this.#schemas = new SchemaColumns(this.root, this.codecs, options);
   }
 
-  /** Returns a promise only if a schema must be fetched. It rejects if that fails. */
-  rowOf(record: ConsumedRecord): Row | Promise<Row> {
-    const key = this.#find(record, "key");
-    const value = this.#find(record, "value");
-    if (!(key instanceof Promise || value instanceof Promise)) return this.#row(record, key, value);
-    return Promise.all([key, value]).then((frames) => this.#row(record, ...frames));
+  /** Returns undefined if a schema must be fetched with `loadRow`. */
+  rowOf(record: ConsumedRecord): Row | undefined {
+    const frames = this.codecs.cachedFrames(record);
+    if (frames === undefined) return undefined;
+    const isReady =
+      this.#schemas.has("key", frames.key) && this.#schemas.has("value", frames.value);
+    return isReady ? this.#row(record, frames) : undefined;
   }
 
-  #find(record: ConsumedRecord, side: RecordSide): Framed | null | Promise<Framed> {
-    const frame = frameOf(record, side);
-    if (frame === null) return null;
-    const { id, payload } = frame;
-    const codec = this.codecs.get(id);
-    if (codec === undefined) return this.#load(frame, side);
-    const schema = typeof codec === "string" ? null : this.#schemas.get(side, codec);
-    return schema === undefined ? this.#load(frame, side) : { id, payload, side, codec, schema };
+  /** Rejects if a schema cannot be fetched. */
+  async loadRow(record: ConsumedRecord): Promise<Row> {
+    const frames = await this.codecs.loadFrames(record);
+    await this.#schemas.load("key", frames.key);
+    await this.#schemas.load("value", frames.value);
+    return this.#row(record, frames);
   }
 
-  async #load(frame: Frame<SchemaId>, side: RecordSide): Promise<Framed> {
-    const codec = await this.codecs.load(frame.id);
-    const schema =
-      typeof codec === "string" ? null : await this.#schemas.load(side, frame.id, codec);
-    return { ...frame, side, codec, schema };
-  }
-
-  #row(record: ConsumedRecord, key: Framed | null, value: Framed | null): Row {
+  #row(record: ConsumedRecord, { key, value }: Frames): Row {
     const { timestampMs } = record;
     const cells = this.root.columns.map((): unknown => null);
     const size = (record.key?.length ?? 0) + (record.value?.length ?? 0);
-    const row = { cells, serial: 0, bytes: size + cells.length * cellBytes };
+    const row = { cells, sequence: 0, bytes: size + cells.length * cellBytes };
     cells[at._partition] = record.partition;
     cells[at._offset] = BigInt(record.offset);
     if (!Number.isSafeInteger(timestampMs)) addError(row, `timestamp: ${timestampMs} is too large`);
@@ -117,39 +104,44 @@ export class RowMaker {
       cells[at._key] = plain === null ? null : Buffer.from(record.key);
       // A binary key can look like one with a schema, so a decoded key keeps its bytes too.
       if (plain === null) cells[at._key_bytes] = Buffer.from(record.key);
-      if (key !== null) this.#decode(record, key, row);
+      if (key !== null) this.#decode(record, { side: "key", frame: key }, row);
     }
     if (record.value === null) return row;
     if (value === null) writePlainValue(record.value, cells);
-    else if (!this.#decode(record, value, row)) cells[at._value_bytes] = Buffer.from(record.value);
+    else if (!this.#decode(record, { side: "value", frame: value }, row)) {
+      cells[at._value_bytes] = Buffer.from(record.value);
+    }
     return row;
   }
 
   /** Returns whether the typed columns hold all of the key or value exactly. */
-  #decode(record: ConsumedRecord, framed: Framed, row: Row): boolean {
-    const { side, id, payload, codec, schema } = framed;
+  #decode(record: ConsumedRecord, part: { side: RecordSide; frame: Framed }, row: Row): boolean {
+    const { side } = part;
+    const { id, payload, codec } = part.frame;
     const { cells } = row;
-    const notes: ReadNotes = { misfit: null, extraBytes: 0 };
+    const notes: ReadNotes = { problem: null, extraBytes: 0 };
     try {
-      if (typeof codec === "string" || schema === null) throw new Error(codec as string);
+      if (typeof codec === "string") throw new SchemaError(codec);
+      const schema = this.#schemas.get(side, codec);
       if (side === "value") cells[at._schema_id] = schema.id;
       const { message, value } = schema.typed.read(payload, notes);
       if (side === "key") {
         cells[at._key] = message.shape.kind === "string" ? value : codec.toJson(payload);
       } else {
         cells[at._value_type] = message.name;
-        if (notes.misfit !== null) cells[at._value] = codec.toJson(payload);
+        if (notes.problem !== null) cells[at._value] = codec.toJson(payload);
       }
       const binding = schema.bindingOf(message);
       binding.write(value, cells);
-      row.serial = Math.max(row.serial, binding.serial);
+      row.sequence = Math.max(row.sequence, binding.sequence);
       row.bytes += notes.extraBytes + ((cells[at._value] as string | null)?.length ?? 0);
     } catch (error) {
-      notes.misfit = (error as Error).message;
+      if (!(error instanceof SchemaError)) throw error;
+      notes.problem = error.message;
     }
-    if (notes.misfit === null) return true;
-    addError(row, `${side}: ${notes.misfit}`);
-    this.codecs.report(record, { side, id, reason: notes.misfit });
+    if (notes.problem === null) return true;
+    addError(row, `${side}: ${notes.problem}`);
+    this.codecs.report(record, { side, id, reason: notes.problem });
     return false;
   }
 }
@@ -170,7 +162,7 @@ function headersOf({ headers }: ConsumedRecord, row: Row): unknown[] {
 function writePlainValue(value: Uint8Array, cells: unknown[]): void {
   const plain = textOf(value);
   if (plain === null) cells[at._value_bytes] = Buffer.from(value);
-  else cells[isJson(plain) ? at._value : at._value_text] = Buffer.from(value);
+  else cells[isQueryable(plain) ? at._value : at._value_text] = Buffer.from(value);
 }
 
 /** Returns null for binary data. A big-endian integer can be valid UTF-8, but has zero bytes. */
@@ -181,14 +173,6 @@ function textOf(raw: Uint8Array): string | null {
   return decoded.includes("\0") || (decoded.includes("\ufffd") && !isUtf8(raw)) ? null : decoded;
 }
 
-function isJson(plain: string): boolean {
-  // An exception is slow, so most text is recognized by its first character.
-  const mayBeJson = /^\s*(?:[[{"\d-]|true|false|null)/.test(plain);
-  if (!mayBeJson || isTooLargeToParse(plain.length) || hasLoneSurrogate(plain)) return false;
-  try {
-    JSON.parse(plain);
-    return true;
-  } catch {
-    return false;
-  }
+function isQueryable(plain: string): boolean {
+  return !isTooLargeToParse(plain.length) && isJson(plain) && !hasLoneSurrogate(plain);
 }

@@ -1,30 +1,33 @@
-import type { RecordSide, SchemaId, SchemaRegistry } from "@sordini/client";
+import { BoundedMap } from "@sordini/base";
+import type { RecordSide, SchemaRegistry } from "@sordini/client";
 import type { SchemaCodec } from "@sordini/schemas/format";
+import type { Framed } from "@sordini/schemas/record-codecs";
 import type { Shape, TypedCodec, TypedMessage } from "@sordini/schemas/typed";
 import type { ColumnGroup } from "./columns.ts";
 import type { FormatOptions, TopicCodecs } from "./topic-codecs.ts";
 
 /** Writes a typed key or value into a row. */
-export interface RowBinding {
-  /** The highest serial number of the columns that it writes. */
-  readonly serial: number;
+interface RowBinding {
+  /** The highest sequence number of the columns that it writes. */
+  readonly sequence: number;
   write(value: unknown, row: unknown[]): void;
 }
 
 /** A schema, as the keys or the values of a topic use it. */
-export interface BoundSchema {
+interface BoundSchema {
   readonly id: number;
   readonly typed: TypedCodec;
   bindingOf(message: TypedMessage): RowBinding;
 }
 
-interface Source {
+interface SubjectUse {
   readonly side: RecordSide;
   readonly subject: string;
 }
 
 /** A user's field with such a name gets a prefix, so that it cannot take one of our columns. */
 const reservedName = /^_(partition|offset|timestamp|key|headers|value|schema_id|tombstone|error)/i;
+const versionsMax = 1_000;
 
 /**
  * Gives schemas their columns. All versions of a subject are bound in their order, so that every
@@ -39,7 +42,7 @@ export class SchemaColumns {
     value: new WeakMap<SchemaCodec, BoundSchema>(),
   };
   /** The keys are a version and its subject. */
-  readonly #versions = new Map<string, readonly TypedMessage[]>();
+  readonly #versions = new BoundedMap<string, readonly TypedMessage[]>(versionsMax);
 
   constructor(root: ColumnGroup, codecs: TopicCodecs, options: FormatOptions) {
     this.#root = root;
@@ -47,13 +50,20 @@ export class SchemaColumns {
     this.#options = options;
   }
 
-  /** Returns undefined if the schema must be bound with `load`. */
-  get(side: RecordSide, codec: SchemaCodec): BoundSchema | undefined {
-    return this.#bound[side].get(codec);
+  /** Returns false if the frame's schema must be bound with `load`. */
+  has(side: RecordSide, frame: Framed | null): boolean {
+    return frame === null || typeof frame.codec === "string" || this.#bound[side].has(frame.codec);
+  }
+
+  /** Returns a schema that is bound. */
+  get(side: RecordSide, codec: SchemaCodec): BoundSchema {
+    return this.#bound[side].get(codec) as BoundSchema;
   }
 
   /** Fetches the other versions of a schema. Rejects if the registry fails or denies that. */
-  async load(side: RecordSide, given: SchemaId, codec: SchemaCodec): Promise<BoundSchema> {
+  async load(side: RecordSide, frame: Framed | null): Promise<void> {
+    if (this.has(side, frame)) return;
+    const { id: given, codec } = frame as Framed & { codec: SchemaCodec };
     const { client, topic, signal } = this.#options;
     const registry = client.schemaRegistry();
     const id =
@@ -61,25 +71,23 @@ export class SchemaColumns {
         ? given
         : (await registry.getSchema({ guid: given }, { signal })).id;
     const uses = await registry.listUses(id, { deleted: true, signal });
-    const subjects = uses.map((use) => use.subject).sort();
+    const subjects = uses.map((each) => each.subject).sort();
     const subject = subjects.find((each) => each === `${topic}-${side}`) ?? subjects[0];
     const history = subject === undefined ? [] : await this.#historyOf(subject, registry);
-    const source = { side, subject: subject ?? `${id}` };
+    const use = { side, subject: subject ?? `${id}` };
     const bindings = new Map<TypedMessage, RowBinding>();
     const bindingOf = (message: TypedMessage): RowBinding => {
       const known = bindings.get(message);
       if (known !== undefined) return known;
-      const struct = this.#structOf(source, message);
+      const struct = this.#structOf(use, message);
       for (const each of history) {
-        if (this.#structOf(source, each) === struct) this.#bind(struct, each.shape);
+        if (this.#structOf(use, each) === struct) this.#bind(struct, each.shape);
       }
       const binding = this.#bind(struct, message.shape);
       bindings.set(message, binding);
       return binding;
     };
-    const bound = { id, typed: codec.typed(), bindingOf };
-    this.#bound[side].set(codec, bound);
-    return bound;
+    this.#bound[side].set(codec, { id, typed: codec.typed(), bindingOf });
   }
 
   async #historyOf(subject: string, registry: SchemaRegistry): Promise<TypedMessage[]> {
@@ -103,7 +111,7 @@ export class SchemaColumns {
    * Returns the name of the struct that holds a message's fields, or null if they are columns of
    * the row. Two subjects have no common order, so they cannot share names.
    */
-  #structOf({ side, subject }: Source, { name, isExpected }: TypedMessage): string | null {
+  #structOf({ side, subject }: SubjectUse, { name, isExpected }: TypedMessage): string | null {
     if (!isExpected) return `_${side}:${subject}:${name}`;
     if (subject !== `${this.#options.topic}-${side}`) return `_${side}:${subject}`;
     return side === "key" ? "_key_fields" : null;
@@ -114,18 +122,21 @@ export class SchemaColumns {
     const fields = isRecord ? shape.fields : [["value", shape] as const];
     const valuesOf = (value: unknown) => (isRecord ? (value as unknown[] | null) : [value]);
     if (struct !== null) {
-      const { column, serial, convert } = this.#root.bind(
+      const { column, sequence, convert } = this.#root.bind(
         `_ ${struct}`,
         { kind: "record", fields },
         struct,
       );
-      return { serial, write: (value, row) => void (row[column.index] = convert(valuesOf(value))) };
+      return {
+        sequence,
+        write: (value, row) => void (row[column.index] = convert(valuesOf(value))),
+      };
     }
     const bound = fields.map(([name, each]) =>
       this.#root.bind(`field ${name}`, each, reservedName.test(name) ? `field${name}` : name),
     );
     return {
-      serial: Math.max(...bound.map(({ serial }) => serial)),
+      sequence: Math.max(...bound.map(({ sequence }) => sequence)),
       write(value, row) {
         const values = valuesOf(value);
         if (values === null) return;

@@ -38,7 +38,7 @@ export class TopicCodecs extends RecordCodecs {
     failure: { side: RecordSide; id: SchemaId; reason: string },
   ): void {
     const { side, id, reason } = failure;
-    const more = this.claimWarning(id);
+    const more = this.countWarning(id);
     if (more === null) return;
     const what = `the ${side} of ${record.topic}-${record.partition} at offset ${record.offset}`;
     this.#warn(`${what} does not fit schema ${id}: ${reason} (exporting its bytes${more})`);
@@ -50,6 +50,7 @@ function explain(error: unknown): string {
   if (error instanceof SchemaError) return error.message;
   if (!(error instanceof SordiniError)) throw error;
   // On Kafka without a registry, binary keys that look like schema ids must not stop the export.
+  // The code cannot tell this case from a mistyped registry URL, which must stop it.
   const hasNoRegistry = error.message.includes("needs a Sordini cluster");
   if (absences.has(error.code) || hasNoRegistry) return error.message;
   throw error;

@@ -1,10 +1,10 @@
 // Avro, without a library and without generated code.
 import { parseJson, stringifyJson } from "../exact-json.ts";
 import type { SchemaFormat } from "../format.ts";
+import { fieldTypeOf } from "../typed.ts";
 import { compareAvro } from "./compare.ts";
 import { avroToJson } from "./decode.ts";
 import { avroFromJson } from "./encode.ts";
-import { avroFieldType } from "./field-type.ts";
 import { normalizeAvro } from "./normalize.ts";
 import { parseAvro } from "./parse.ts";
 import { sampleAvro } from "./sample.ts";
@@ -31,7 +31,7 @@ export const avroFormat: SchemaFormat = {
     return {
       toJson: (payload) => avroToJson(type, payload),
       fromJson: (text) => avroFromJson(type, text),
-      fieldType: () => avroFieldType(type),
+      fieldType: () => fieldTypeOf(typedAvro(type)),
       sample: ({ nowMs }) => JSON.stringify(sampleAvro(type, nowMs), null, 2),
       typed: () => typedAvro(type),
     };

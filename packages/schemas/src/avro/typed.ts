@@ -1,8 +1,10 @@
 import { hyphenatedUuid } from "@sordini/base";
+import type { FieldKind } from "../format.ts";
 import {
+  fieldKindsOf,
   fitLong,
   itemBytes,
-  misfit,
+  noteProblem,
   type ReadNotes,
   type ScalarKind,
   ShapeBudget,
@@ -29,7 +31,7 @@ class TypedInput extends Input {
 
 type Reader = Typed<TypedInput>;
 
-interface Position {
+interface Scope {
   readonly budget: ShapeBudget;
   readonly parents: readonly AvroType[];
 }
@@ -49,10 +51,10 @@ export function typedAvro(type: AvroType): TypedCodec {
   };
 }
 
-function readerOf(type: AvroType, at: Position): Reader {
+function readerOf(type: AvroType, at: Scope): Reader {
   switch (type.kind) {
     case "null":
-      return scalar("json", () => null);
+      return { shape: { kind: "json", isNullable: true, fieldKinds: [] }, read: () => null };
     case "boolean":
       return scalar("boolean", (input) => input.boolean());
     case "int":
@@ -69,7 +71,7 @@ function readerOf(type: AvroType, at: Position): Reader {
     case "fixed":
       return bytesReader(type, (input) => input.fixed(type.size));
     case "enum":
-      return scalar("string", (input) => input.choose(type.symbols));
+      return scalar("string", (input) => input.choose(type.symbols), "symbol");
     case "array":
     case "map":
       return blocksReader(type, at);
@@ -90,8 +92,8 @@ function readerOf(type: AvroType, at: Position): Reader {
   }
 }
 
-function scalar(kind: ScalarKind, read: Reader["read"]): Reader {
-  return { shape: { kind }, read };
+function scalar(kind: ScalarKind, read: Reader["read"], fieldKind?: FieldKind): Reader {
+  return { shape: { kind, ...(fieldKind && { fieldKinds: [fieldKind] }) }, read };
 }
 
 const dayMicros = 86_400_000_000n;
@@ -105,7 +107,9 @@ function integerReader(type: AvroType): Reader {
   if (name.startsWith("time-")) {
     return scalar("time", (input, notes) => {
       const micros = read(input) * factor;
-      return micros >= 0n && micros < dayMicros ? micros : misfit(notes, "a time is out of range");
+      return micros >= 0n && micros < dayMicros
+        ? micros
+        : noteProblem(notes, "a time is out of range");
     });
   }
   const kind = name.startsWith("local") ? "local_timestamp" : "timestamp";
@@ -114,10 +118,11 @@ function integerReader(type: AvroType): Reader {
 }
 
 function bytesReader(type: AvroType, read: (input: Input) => Buffer): Reader {
-  if (isUuid(type)) return scalar("string", (input) => hyphenatedUuid(read(input)));
+  const fieldKind = type.kind === "fixed" ? "symbol" : "text";
+  if (isUuid(type)) return scalar("string", (input) => hyphenatedUuid(read(input)), fieldKind);
   const decimal = decimalTypeOf(type);
   // The copy does not keep the whole fetch response in memory.
-  if (decimal === null) return scalar("bytes", (input) => Buffer.from(read(input)));
+  if (decimal === null) return scalar("bytes", (input) => Buffer.from(read(input)), fieldKind);
   return decimalReader(decimal, (input) => {
     const bytes = read(input);
     if (bytes.length > decimalSizeMax) throw input.mismatch("a decimal is too long");
@@ -127,7 +132,7 @@ function bytesReader(type: AvroType, read: (input: Input) => Buffer): Reader {
 
 function decimalReader(decimal: DecimalType, read: (input: Input) => Buffer): Reader {
   if (decimal.precision > 38) {
-    return scalar("string", (input) => formatDecimal(read(input), decimal));
+    return scalar("string", (input) => formatDecimal(read(input), decimal), "number");
   }
   const precision = decimal.precision > 18 ? 38 : 18;
   const max = 10n ** BigInt(precision) - 1n;
@@ -136,12 +141,14 @@ function decimalReader(decimal: DecimalType, read: (input: Input) => Buffer): Re
     shape: { kind: "decimal", precision, scale: decimal.scale },
     read(input, notes) {
       const value = unscaledOf(read(input));
-      return value >= min && value <= max ? value : misfit(notes, "a decimal has too many digits");
+      return value >= min && value <= max
+        ? value
+        : noteProblem(notes, "a decimal has too many digits");
     },
   };
 }
 
-function blocksReader(type: ArrayType | MapType, at: Position): Reader {
+function blocksReader(type: ArrayType | MapType, at: Scope): Reader {
   if (!at.budget.admits(type, 1, at.parents)) return jsonReader(type);
   const isMap = type.kind === "map";
   const inner = { ...at, parents: [...at.parents, type] };
@@ -162,7 +169,7 @@ function blocksReader(type: ArrayType | MapType, at: Position): Reader {
           }
           const entry = { key: input.string(), value: read(input, notes) };
           // Readers of Parquet refuse a map that repeats a key.
-          if (keys.has(entry.key)) misfit(notes, "a map repeats a key");
+          if (keys.has(entry.key)) noteProblem(notes, "a map repeats a key");
           else items.push(entry);
           keys.add(entry.key);
         }
@@ -174,12 +181,19 @@ function blocksReader(type: ArrayType | MapType, at: Position): Reader {
 }
 
 /** Only an optional value has a type of its own. */
-function unionReader(union: UnionType, at: Position): Reader {
-  const [only, ...others] = union.branches.filter(({ kind }) => kind !== "null");
-  if (only === undefined || others.length > 0) return jsonReader(union);
+function unionReader(union: UnionType, at: Scope): Reader {
+  const branches = union.branches.filter(({ kind }) => kind !== "null");
+  const isNullable = branches.length < union.branches.length;
+  const [only, ...others] = branches;
+  if (only === undefined || others.length > 0) {
+    // With no budget, records and collections are JSON, and take none from the other fields.
+    const flat = { ...at, budget: new ShapeBudget(0) };
+    const fieldKinds = branches.flatMap((branch) => fieldKindsOf(readerOf(branch, flat).shape));
+    return { ...jsonReader(union), shape: { kind: "json", isNullable, fieldKinds } };
+  }
   const { shape, read } = readerOf(only, at);
   return {
-    shape,
+    shape: { ...shape, isNullable },
     read: (input, notes) => (input.choose(union.branches) === only ? read(input, notes) : null),
   };
 }

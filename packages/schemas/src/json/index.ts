@@ -5,7 +5,7 @@ import type { ErrorObject } from "ajv";
 import { parseFirstJson, parseJson, sortKeys, stringifyJson } from "../exact-json.ts";
 import { describePath, incompatibility, joinPath } from "../field-path.ts";
 import { SchemaError, type SchemaFormat } from "../format.ts";
-import { jsonFieldType } from "./field-type.ts";
+import { fieldTypeOf } from "../typed.ts";
 import { SchemaGraph } from "./graph.ts";
 import { sampleJson } from "./sample.ts";
 import { StructuralComparison } from "./structural/comparison.ts";
@@ -36,7 +36,7 @@ export const jsonFormat: SchemaFormat = {
     return {
       toJson: (payload) => stringifyJson(parsePayload(payload)),
       typed: () => typedJson(schema),
-      fieldType: () => jsonFieldType(schema),
+      fieldType: () => fieldTypeOf(typedJson(schema)),
       sample: ({ nowMs }) => JSON.stringify(sampleJson(schema, nowMs), null, 2),
       fromJson(text) {
         const compact = stringifyJson(parseJson(text, "The value"));

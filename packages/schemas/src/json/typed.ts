@@ -11,10 +11,11 @@ import {
 } from "../exact-json.ts";
 import { SchemaError } from "../format.ts";
 import {
+  fieldKindsOf,
   fitLong,
   hasLoneSurrogate,
   itemBytes,
-  misfit,
+  noteProblem,
   type ReadNotes,
   type Shape,
   ShapeBudget,
@@ -26,7 +27,7 @@ import { isRecord, type Keywords, type SchemaNode } from "./keywords.ts";
 
 type Reader = Typed<Json | undefined>;
 
-interface Position {
+interface Scope {
   readonly graph: SchemaGraph;
   readonly budget: ShapeBudget;
   readonly parents: readonly SchemaNode[];
@@ -36,7 +37,7 @@ interface Position {
 export function typedJson(schema: ResolvedSchema): TypedCodec {
   const graph = new SchemaGraph();
   const root = graph.add(schema);
-  const { shape, read } = readerOf(root, { graph, budget: new ShapeBudget(), parents: [] });
+  const { shape, read } = readerOf([root], { graph, budget: new ShapeBudget(), parents: [] });
   const message = { name: null, isExpected: true, shape };
   return {
     messages: [message],
@@ -55,53 +56,76 @@ export function parsePayload(payload: Uint8Array): Json {
   return parseJson(new TextDecoder().decode(payload), "The data");
 }
 
-function readerOf(node: SchemaNode, at: Position): Reader {
-  if (typeof node === "boolean") return anyJson;
-  const { properties = {}, items = true, additionalProperties = true } = node;
-  const inner = { ...at, parents: [...at.parents, node] };
-  const admits = (fieldCount: number) => at.budget.admits(node, fieldCount, at.parents);
-  switch (typeOf(node)) {
-    case "boolean":
-      return checked({ kind: "boolean" }, (json) => (typeof json === "boolean" ? json : undefined));
-    case "integer":
-      return checked({ kind: "long" }, readInteger);
-    case "number":
-      return checked({ kind: "double" }, readDouble);
-    case "string":
-      return stringReader(node.format);
-    case "array":
-      return node.prefixItems === undefined && admits(1) ? listOf(readerOf(items, inner)) : anyJson;
-    case "object": {
-      const entries = Object.entries(properties);
-      if (admits(entries.length)) {
-        return recordOf(entries.map(([name, each]) => ({ name, ...readerOf(each, inner) })));
-      }
-      const isMap = entries.length === 0 && isRecord(additionalProperties) && admits(1);
-      return isMap ? mapOf(readerOf(additionalProperties, inner)) : anyJson;
-    }
-    default: {
-      const only = onlyBranch(node, at.graph);
-      return only !== undefined && admits(1) ? readerOf(only, inner) : anyJson;
-    }
+/** Returns the reader of a value that these nodes describe together. */
+function readerOf(nodes: readonly SchemaNode[], at: Scope): Reader {
+  const parts = partsOf(nodes, at.graph);
+  const types = new Set(parts.flatMap(typesOf));
+  const isNullable = types.delete("null") || types.size === 0;
+  if (types.has("number")) types.delete("integer");
+  const [only, ...others] = types;
+  if (only === undefined || others.length > 0) {
+    const fieldKinds = [...types].flatMap((type) => fieldKindsOf(scalarReader(type, parts).shape));
+    return { ...anyJson, shape: { kind: "json", isNullable, fieldKinds } };
   }
+  const isNested = only === "array" || only === "object";
+  const { shape, read } = isNested ? nestedReader(only, parts, at) : scalarReader(only, parts);
+  return { shape: { ...shape, isNullable }, read };
 }
 
-/** Returns the one type, besides null, that a node allows. */
-function typeOf(node: Keywords): string | undefined {
-  if (node.type === undefined && node.properties !== undefined) return "object";
-  const symbols = node.enum?.filter((symbol) => symbol !== null).map((symbol) => typeof symbol);
-  const types = new Set(node.type ?? symbols);
-  types.delete("null");
-  return types.size === 1 ? [...types][0] : undefined;
+/** Returns the nodes, and all that they refer to or combine, in the order of the text. */
+function partsOf(nodes: readonly SchemaNode[], graph: SchemaGraph): Keywords[] {
+  const parts = new Set<Keywords>();
+  for (let left = nodes.toReversed(), part = left.pop(); part !== undefined; part = left.pop()) {
+    if (typeof part === "boolean" || parts.has(part)) continue;
+    parts.add(part);
+    const { $ref, allOf = [], anyOf = [], oneOf = [] } = part;
+    for (const node of [...allOf, ...anyOf, ...oneOf].reverse()) left.push(node);
+    if ($ref !== undefined) left.push(graph.target($ref));
+  }
+  return [...parts];
 }
 
-/** Returns what a reference, or a choice between null and one other schema, stands for. */
-function onlyBranch(node: Keywords, graph: SchemaGraph): SchemaNode | undefined {
-  if (node.$ref !== undefined) return graph.target(node.$ref);
-  const branches = (node.oneOf ?? node.anyOf ?? node.allOf ?? []).filter(
-    (branch) => typeof branch === "boolean" || branch.type?.join() !== "null",
-  );
-  return branches.length === 1 ? branches[0] : undefined;
+/** Returns the types that a part declares or implies. */
+function typesOf(part: Keywords): readonly string[] {
+  if (part.type !== undefined) return part.type;
+  if (part.properties !== undefined) return ["object"];
+  return (part.const === undefined ? (part.enum ?? []) : [part.const]).map((value) => {
+    if (value === null) return "null";
+    return Number.isInteger(value) ? "integer" : typeof value;
+  });
+}
+
+function scalarReader(type: string, parts: readonly Keywords[]): Reader {
+  if (type === "integer") return checked({ kind: "long" }, readInteger);
+  if (type === "number") return checked({ kind: "double" }, readDouble);
+  if (type === "string") return stringReader(parts.filter((part) => typesOf(part).includes(type)));
+  if (type !== "boolean") return anyJson;
+  return checked({ kind: "boolean" }, (json) => (typeof json === "boolean" ? json : undefined));
+}
+
+function nestedReader(type: "array" | "object", parts: readonly Keywords[], at: Scope): Reader {
+  // A value may share a part with its parent. Only one that shares all of them contains itself.
+  const own = parts.find((part) => typesOf(part).includes(type) && !at.parents.includes(part));
+  if (own === undefined) return anyJson;
+  const inner = { ...at, parents: [...at.parents, own] };
+  const admits = (fieldCount: number) => at.budget.admits(own, fieldCount, at.parents);
+  if (type === "array") {
+    const items = parts.flatMap((part) => part.items ?? []);
+    const isTuple = parts.some((part) => part.prefixItems !== undefined);
+    return !isTuple && admits(1) ? listOf(readerOf(items, inner)) : anyJson;
+  }
+  const properties = parts.flatMap((part) => Object.entries(part.properties ?? {}));
+  const byName = Map.groupBy(properties, ([name]) => name);
+  if (admits(byName.size)) {
+    const fields = Array.from(byName, ([name, entries]) => {
+      const nodes = entries.map(([, node]) => node);
+      return { name, ...readerOf(nodes, inner) };
+    });
+    return recordOf(fields);
+  }
+  const values = parts.flatMap((part) => part.additionalProperties || []);
+  const isMap = byName.size === 0 && values.some(isRecord) && admits(1);
+  return isMap ? mapOf(readerOf(values, inner)) : anyJson;
 }
 
 /** `convert` returns undefined for a value of another type. */
@@ -110,7 +134,7 @@ function checked(shape: Shape, convert: (json: Json, notes: ReadNotes) => unknow
     shape,
     read(json, notes) {
       if (json === null || json === undefined) return null;
-      return convert(json, notes) ?? misfit(notes, `a value is not a valid ${shape.kind}`);
+      return convert(json, notes) ?? noteProblem(notes, `a value is not a valid ${shape.kind}`);
     },
   };
 }
@@ -127,7 +151,7 @@ function readDouble(json: Json, notes: ReadNotes): number | null {
   const value = Number(json.text);
   if (!Number.isFinite(value)) return null;
   const isExact = `${value}` === json.text || digitsOf(`${value}`) === digitsOf(json.text);
-  if (!isExact) misfit(notes, "a number has more digits than a double");
+  if (!isExact) noteProblem(notes, "a number has more digits than a double");
   return value;
 }
 
@@ -136,12 +160,16 @@ function digitsOf(text: string): string {
   return /[1-9](?:\d*[1-9])?/.exec(text.replace(/e.*|\./gi, ""))?.[0] ?? "";
 }
 
-function stringReader(format: string | undefined): Reader {
+function stringReader(parts: readonly Keywords[]): Reader {
+  const has = (format: string) => parts.every((part) => part.format === format);
   const ofText = (shape: Shape, parse: (text: string) => unknown) =>
     checked(shape, (json) => (typeof json === "string" ? parse(json) : undefined));
-  if (format === "date") return ofText({ kind: "date" }, parseDate);
-  if (format === "date-time") return ofText({ kind: "timestamp" }, parseTimestampMicros);
-  return ofText({ kind: "string" }, (text) => text);
+  if (has("date")) return ofText({ kind: "date" }, parseDate);
+  if (has("date-time")) return ofText({ kind: "timestamp" }, parseTimestampMicros);
+  const isFree = parts.some(
+    (part) => (part.enum ?? part.const ?? part.pattern ?? part.minLength) === undefined,
+  );
+  return ofText({ kind: "string", fieldKinds: [isFree ? "text" : "symbol"] }, (text) => text);
 }
 
 function listOf({ shape, read }: Reader): Reader {
@@ -166,7 +194,7 @@ function recordOf(fields: readonly (Reader & { name: string })[]): Reader {
   return checked({ kind: "record", fields: shapes }, (json, notes) => {
     if (!isObject(json)) return undefined;
     if (![...json.keys()].every((name) => declared.has(name))) {
-      misfit(notes, "it has a field that its schema does not declare");
+      noteProblem(notes, "it has a field that its schema does not declare");
     }
     return fields.map(({ name, read }) => read(json.get(name), notes));
   });

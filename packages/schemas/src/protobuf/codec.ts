@@ -8,13 +8,13 @@ import {
 } from "@bufbuild/protobuf";
 import { nestedTypes } from "@bufbuild/protobuf/reflect";
 import { type SchemaCodec, SchemaError } from "../format.ts";
+import { fieldTypeOf } from "../typed.ts";
 import { wellKnownFiles } from "./built-in.ts";
 import type { CompiledSchema } from "./compile.ts";
-import { messageFieldType } from "./field-type.ts";
 import { readIndexPath, writeIndexPath } from "./index-path.ts";
 import { parseMessage, printMessage } from "./json.ts";
 import { sampleMessage } from "./sample.ts";
-import { typedProtobuf } from "./typed.ts";
+import { explainFailure, typedProtobuf } from "./typed.ts";
 
 /**
  * Converts by Protobuf's JSON mapping, in which 64-bit integers are strings. A field without
@@ -32,7 +32,11 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
       );
     },
     typed: () => typedProtobuf(schema, registry),
-    fieldType: (options) => messageFieldType(selectMessage(file, options?.messageName)),
+    fieldType: (options) =>
+      fieldTypeOf(
+        typedProtobuf(schema, registry),
+        selectMessage(file, options?.messageName).typeName,
+      ),
     sample: ({ messageName, nowMs }) =>
       JSON.stringify(sampleMessage(selectMessage(file, messageName), nowMs), null, 2),
     fromJson(text, options) {
@@ -67,13 +71,4 @@ function parseExactJson(text: string): JsonValue {
     const source = context?.source ?? "";
     return /^-?\d+$/.test(source) && !Number.isSafeInteger(value) ? source : value;
   }) as JsonValue;
-}
-
-function explainFailure<T>(problem: string, convert: () => T): T {
-  try {
-    return convert();
-  } catch (cause) {
-    if (!(cause instanceof Error)) throw cause;
-    throw new SchemaError(`${problem}: ${cause.message}`, { cause });
-  }
 }

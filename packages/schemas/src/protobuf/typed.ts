@@ -11,7 +11,7 @@ import { SchemaError } from "../format.ts";
 import {
   fitLong,
   itemBytes,
-  misfit,
+  noteProblem,
   type ReadNotes,
   ShapeBudget,
   type Typed,
@@ -21,7 +21,7 @@ import type { CompiledSchema } from "./compile.ts";
 import { readIndexPath } from "./index-path.ts";
 import { printMessage } from "./json.ts";
 
-interface Position {
+interface Scope {
   readonly registry: Registry;
   readonly budget: ShapeBudget;
   readonly parents: readonly DescMessage[];
@@ -46,30 +46,37 @@ export function typedProtobuf(schema: CompiledSchema, registry: Registry): Typed
       const { message: type, body } = readIndexPath(schema, payload);
       const message = readers.get(type);
       if (message === undefined) throw new SchemaError(`${type.typeName} is not a message`);
-      const content = fromBinary(type, body);
+      const content = explainFailure(`The payload is not a valid ${type.typeName}`, () =>
+        fromBinary(type, body),
+      );
       if (hasUnknownFields(content))
-        misfit(notes, "it has a field that its schema does not declare");
+        noteProblem(notes, "it has a field that its schema does not declare");
       return { message, value: message.read(reflect(type, content), notes) };
     },
   };
 }
 
-function messageReader(type: DescMessage, at: Position): Typed<ReflectMessage> {
+function messageReader(type: DescMessage, at: Scope): Typed<ReflectMessage> {
   if (type.typeName === "google.protobuf.Timestamp") {
     return { shape: { kind: "timestamp" }, read: readTimestamp };
   }
   if (isWrapperDesc(type)) return fieldReader(type.fields[0], at);
   const isWellKnown = type.typeName.startsWith("google.protobuf.");
   if (isWellKnown || !at.budget.admits(type, type.fields.length, at.parents)) {
+    const isDuration = type.typeName === "google.protobuf.Duration";
+    const problem = `A value is not a valid ${type.typeName}`;
     return {
-      shape: { kind: "json" },
-      read: ({ message }) => printMessage(type, message, at.registry),
+      shape: { kind: "json", fieldKinds: [isDuration ? "symbol" : "json"] },
+      read: ({ message }) =>
+        explainFailure(problem, () => printMessage(type, message, at.registry)),
     };
   }
   const inner = { ...at, parents: [...at.parents, type] };
   const fields = type.fields.map((field) => ({ name: field.name, ...fieldReader(field, inner) }));
+  // In the JSON mapping, null leaves any field unset.
+  const shapes = fields.map(({ name, shape }) => [name, { ...shape, isNullable: true }] as const);
   return {
-    shape: { kind: "record", fields: fields.map(({ name, shape }) => [name, shape]) },
+    shape: { kind: "record", fields: shapes },
     read: (message, notes) => fields.map(({ read }) => read(message, notes)),
   };
 }
@@ -77,11 +84,11 @@ function messageReader(type: DescMessage, at: Position): Typed<ReflectMessage> {
 /** Microseconds cover all years of a Timestamp, and Spark refuses columns of nanoseconds. */
 function readTimestamp({ message }: ReflectMessage, notes: ReadNotes): bigint | null {
   const { seconds, nanos } = message as Timestamp;
-  if (nanos % 1000 !== 0) misfit(notes, "a timestamp is finer than a microsecond");
+  if (nanos % 1000 !== 0) noteProblem(notes, "a timestamp is finer than a microsecond");
   return fitLong(seconds * 1_000_000n + BigInt(Math.floor(nanos / 1000)), notes);
 }
 
-function fieldReader(field: DescField, at: Position): Typed<ReflectMessage> {
+function fieldReader(field: DescField, at: Scope): Typed<ReflectMessage> {
   const { shape, read } = itemReader(field, at);
   if (field.fieldKind === "list" || field.fieldKind === "map") {
     return {
@@ -91,7 +98,7 @@ function fieldReader(field: DescField, at: Position): Typed<ReflectMessage> {
           field.fieldKind === "list"
             ? Array.from(message.get(field), (item) => read(item, notes))
             : Array.from(message.get(field), ([key, item]) => ({
-                key: readText(String(key), notes),
+                key: checkedString(String(key), notes),
                 value: read(item, notes),
               }));
         notes.extraBytes += items.length * itemBytes;
@@ -107,12 +114,12 @@ function fieldReader(field: DescField, at: Position): Typed<ReflectMessage> {
   };
 }
 
-function itemReader(field: DescField, at: Position): Typed<unknown> {
+function itemReader(field: DescField, at: Scope): Typed<unknown> {
   if (field.message !== undefined) return messageReader(field.message, at) as Typed<unknown>;
   if (field.enum !== undefined) {
     const { value } = field.enum;
     return {
-      shape: { kind: "string" },
+      shape: { kind: "string", fieldKinds: ["symbol"] },
       read: (item) => value[item as number]?.name ?? String(item),
     };
   }
@@ -123,7 +130,10 @@ function itemReader(field: DescField, at: Position): Typed<unknown> {
     case ScalarType.DOUBLE:
       return { shape: { kind: "double" }, read: (item) => item };
     case ScalarType.STRING:
-      return { shape: { kind: "string" }, read: (item, notes) => readText(item as string, notes) };
+      return {
+        shape: { kind: "string" },
+        read: (item, notes) => checkedString(item as string, notes),
+      };
     case ScalarType.BYTES:
       return { shape: { kind: "bytes" }, read: (item) => Buffer.from(item as Uint8Array) };
     case ScalarType.UINT64:
@@ -135,9 +145,19 @@ function itemReader(field: DescField, at: Position): Typed<unknown> {
 }
 
 /** In proto2, the decoder replaces invalid bytes with U+FFFD. */
-function readText(text: string, notes: ReadNotes): string {
-  if (text.includes("\ufffd")) misfit(notes, "a string may not be UTF-8");
+function checkedString(text: string, notes: ReadNotes): string {
+  if (text.includes("\ufffd")) noteProblem(notes, "a string may not be UTF-8");
   return text;
+}
+
+/** The library throws plain errors for bad data. This turns them into SchemaErrors. */
+export function explainFailure<T>(problem: string, convert: () => T): T {
+  try {
+    return convert();
+  } catch (cause) {
+    if (!(cause instanceof Error)) throw cause;
+    throw new SchemaError(`${problem}: ${cause.message}`, { cause });
+  }
 }
 
 function hasUnknownFields(value: unknown): boolean {

@@ -1,0 +1,111 @@
+import * as fc from "fast-check";
+import { expect, inject, test } from "vitest";
+import { avroFormat } from "../src/avro/index.ts";
+import { type SchemaCodec, SchemaError } from "../src/format.ts";
+import { jsonFormat } from "../src/json/index.ts";
+import { protobufFormat } from "../src/protobuf/index.ts";
+import { record, resolved } from "./schemas.ts";
+
+const avro = avroFormat.codec(
+  resolved(
+    "AVRO",
+    record("Ride", {
+      name: ["null", "string"],
+      status: { type: "enum", name: "Status", symbols: ["NEW"] },
+      either: ["long", "string", { type: "array", items: "Ride" }],
+      huge: { type: "bytes", logicalType: "decimal", precision: 50, scale: 1 },
+      at: { type: "long", logicalType: "local-timestamp-nanos" },
+      clock: { type: "int", logicalType: "time-millis" },
+      next: ["null", "Ride"],
+    }),
+  ),
+);
+
+const protobuf = protobufFormat.codec({
+  schemaType: "PROTOBUF",
+  dependencies: [],
+  schema: `syntax = "proto3"; import "google/protobuf/duration.proto";
+    import "google/protobuf/any.proto"; import "google/protobuf/timestamp.proto";
+    message Ride { uint64 id = 1; Status status = 2; google.protobuf.Duration wait = 3;
+      google.protobuf.Any extra = 4; map<string, Ride> next = 5; google.protobuf.Timestamp at = 6; }
+    message Card { string brand = 1; }
+    enum Status { NEW = 0; }`,
+});
+
+const json = jsonFormat.codec(
+  resolved("JSON", {
+    definitions: { base: { properties: { id: { type: "integer" } } } },
+    allOf: [
+      { $ref: "#/definitions/base" },
+      {
+        properties: {
+          fare: { type: ["number", "null"] },
+          level: { type: "integer", oneOf: [{ const: 1 }, { const: 2 }] },
+          status: { enum: ["NEW"] },
+          either: { oneOf: [{ type: "string", format: "date" }, { type: "boolean" }] },
+          any: {},
+          stop: { allOf: [{ $ref: "#/definitions/base" }, { properties: { at: {} } }] },
+          next: { $ref: "#" },
+        },
+      },
+    ],
+  }),
+);
+
+function fieldsOf(codec: SchemaCodec, messageName?: string): string[] {
+  return Array.from(
+    codec.fieldType({ messageName }).fields ?? [],
+    ([name, { kinds, isNullable }]) => `${name}${isNullable ? "?" : ""}: ${kinds.join()}`,
+  );
+}
+
+test("the parts of a JSON Schema give their fields typed columns", () => {
+  const payload = Buffer.from('{"id":1,"fare":2.5,"level":2,"stop":{"id":3}}');
+  const notes = { problem: null, extraBytes: 0 };
+  expect(json.typed().read(payload, notes).value).toEqual([
+    ...[1n, 2.5, 2n, null, null, null],
+    [3n, null],
+    null,
+  ]);
+  expect(notes.problem).toBeNull();
+});
+
+test("a field's type says what text must be converted to", () => {
+  expect(fieldsOf(avro)).toEqual([
+    ...["name?: text", "status: symbol", "either: number,text,json", "huge: number"],
+    ...["at: local timestamp", "clock: symbol", "next?: json"],
+  ]);
+  expect(fieldsOf(protobuf)).toEqual([
+    ...["id?: number", "status?: symbol", "wait?: symbol"],
+    ...["extra?: json", "next?: json", "at?: timestamp"],
+  ]);
+  expect(fieldsOf(protobuf, "Card")).toEqual(["brand?: text"]);
+  expect(fieldsOf(json)).toEqual([
+    ...["id: number", "fare?: number", "level: number", "status: symbol"],
+    ...["either: date,boolean", "any?: ", "stop: json", "next: json"],
+  ]);
+});
+
+// Any other error counts as a bug, and would stop an export at this record.
+test.for(Object.entries({ avro, protobuf, json }))(
+  "a damaged payload of %s throws nothing but SchemaError",
+  ([, codec]) => {
+    const typed = codec.typed();
+    const intact = codec.fromJson(codec === json ? '{"id":1}' : codec.sample({ nowMs: 0 }));
+    const edits = fc.array(fc.tuple(fc.nat(intact.length - 1), fc.nat(255)), { maxLength: 3 });
+    const errors = fc.sample(edits, 300 * inject("runsFactor")).flatMap((changes) => {
+      const payload = changes.reduce((bytes, [at, byte]) => bytes.with(at, byte), intact);
+      const read = () => typed.read(payload, { problem: null, extraBytes: 0 });
+      return [read, () => codec.toJson(payload)].flatMap((decode) => {
+        try {
+          decode();
+          return [];
+        } catch (error) {
+          return [error];
+        }
+      });
+    });
+    expect(errors).not.toEqual([]);
+    expect(errors.filter((error) => !(error instanceof SchemaError))).toEqual([]);
+  },
+);
