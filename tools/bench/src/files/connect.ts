@@ -7,7 +7,8 @@ import { installKafkaScripts } from "@sordini/compat/kafka-scripts";
 import { cpuSecondsOf, memoryMbOf } from "../processes.ts";
 import { jsonTopic, type Result, type Setup } from "./measure.ts";
 
-const deadlineMs = 600_000;
+export const connectName = "Connect's file sink from JSON";
+const deadlineMs = 180_000;
 
 /**
  * Runs Kafka Connect's FileStreamSink until it has written the topic of JSON. It writes only the
@@ -45,7 +46,7 @@ export async function measureConnect(setup: Setup): Promise<Result | string> {
     }
     const pid = worker.pid as number;
     return {
-      name: "Connect's file sink from JSON",
+      name: connectName,
       records,
       cpuSeconds: cpuSecondsOf(pid) ?? NaN,
       peakMb: memoryMbOf(pid, "VmHWM") ?? NaN,

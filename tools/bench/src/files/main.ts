@@ -4,14 +4,15 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildStandalone } from "@sordini/release";
+import { markdownTable } from "@sordini/sim/markdown-table";
 import { withCluster } from "../bench-cluster.ts";
 import { parseFlags, scaleOf, UsageError } from "../options.ts";
-import { inColumns } from "../table.ts";
-import { measureConnect } from "./connect.ts";
-import { measureCommands, type Result } from "./measure.ts";
+import { connectName, measureConnect } from "./connect.ts";
+import { measureCommands, type Result, type Setup } from "./measure.ts";
 
-const help = `Measures the built CLI as it loads and exports a million records, and ten million.
-Needs Linux and 10 GB in TMPDIR. Kafka Connect needs Java, and Maven to download it once.
+const help = `Measures the built CLI as it loads and exports a million records. It repeats
+one load and one export with ten million. Needs Linux, 6 GB in TMPDIR, and about five minutes.
+Kafka Connect needs Java, and Maven to download it once.
 
 Usage: npm run task bench:files [-- options]
 
@@ -20,7 +21,7 @@ Options:
   --no-connect    Leave out Kafka Connect's file sink
   -h, --help      Show this text
 
-Prints a JSON line for each measurement on stdout, and then a table on stderr. Exits with 1 if a
+Prints each measurement on stderr, and then a Markdown table on stdout. Exits with 1 if a
 command fails, or handles another number of records than it should.
 `;
 
@@ -45,42 +46,42 @@ async function run(records: number, hasConnect: boolean): Promise<void> {
   const root = mkdtempSync(join(tmpdir(), "bench-files-"));
   process.once("exit", () => rmSync(root, { recursive: true, force: true, maxRetries: 3 }));
   await buildStandalone(join(root, "cli"), { hasSbom: false });
-  const measure = (count: number, withConnect: boolean) =>
+  const cli = join(root, "cli/lib/sordini.js");
+  const measure = (count: number, use: (setup: Setup) => Promise<Result[]>) =>
     withCluster(
-      async ({ client, cluster }) => {
-        const directory = mkdtempSync(join(root, "run-"));
-        const cli = join(root, "cli/lib/sordini.js");
-        const setup = { client, bootstrap: cluster.bootstrap, cli, directory, records: count };
-        const results = await measureCommands(setup);
-        const connect = withConnect ? await measureConnect(setup) : "--no-connect was given";
-        if (typeof connect !== "string") results.push(connect);
-        else if (count === records) process.stderr.write(`SKIPPED: Kafka Connect: ${connect}\n`);
-        for (const result of results) process.stdout.write(`${JSON.stringify(result)}\n`);
-        return results;
-      },
+      ({ client, cluster: { bootstrap } }) =>
+        use({ client, bootstrap, cli, directory: mkdtempSync(join(root, "run-")), records: count }),
       { brokers: 1 },
     );
-  const first = await measure(records, hasConnect);
-  process.stderr.write(`${tableOf(first, await measure(10 * records, false))}\n`);
+  const results = await measure(records, async (setup) => {
+    const own = await measureCommands(setup, "all");
+    const connect = hasConnect ? await measureConnect(setup) : "--no-connect was given";
+    if (typeof connect !== "string") return [...own, connect];
+    process.stderr.write(`SKIPPED: Kafka Connect: ${connect}\n`);
+    return own;
+  });
+  const tenfold = await measure(10 * records, (setup) => measureCommands(setup, "first"));
+  process.stdout.write(`${tableOf(results, tenfold)}\n`);
 }
 
 function tableOf(results: readonly Result[], tenfold: readonly Result[]): string {
-  const verdict = (isMet: boolean) => (isMet ? "met" : "MISSED");
-  const lines = results.map(({ name, records, cpuSeconds, peakMb, outputMb }, index) => {
+  const judged = (figure: number, isMet: boolean) => `${whole(figure)}${isMet ? "" : " (missed)"}`;
+  const lines = [...results, ...tenfold].map(({ name, records, cpuSeconds, peakMb, outputMb }) => {
     const rate = records / cpuSeconds;
-    const large = tenfold[index];
+    const first = results.find((result) => result.name === name) as Result;
     return [
       name,
+      whole(records),
       cpuSeconds.toFixed(1),
-      rate.toFixed(0),
-      large === undefined ? "-" : verdict(rate >= recordsPerCpuSecondMin),
-      outputMb?.toFixed(0) ?? "-",
-      peakMb.toFixed(0),
-      large?.peakMb.toFixed(0) ?? "-",
-      large === undefined ? "-" : verdict(large.peakMb <= peakMb * memoryRatioMax),
+      judged(rate, rate >= recordsPerCpuSecondMin || name === connectName),
+      judged(peakMb, peakMb <= first.peakMb * memoryRatioMax),
+      outputMb === undefined ? "" : whole(outputMb),
     ];
   });
-  const speed = ["CPU s", "records/CPU s", "target", "output MB"];
-  const memory = ["peak MB", "with 10 times the records", "target"];
-  return inColumns([[`${results[0]?.records} records`, ...speed, ...memory], ...lines]);
+  const titles = ["Command", "Records", "CPU s", "Records per CPU s", "Peak MB", "Output MB"];
+  return markdownTable([titles, ...lines]);
+}
+
+function whole(figure: number): string {
+  return Math.round(figure).toLocaleString("en-US");
 }

@@ -38,8 +38,11 @@ const columns = {
   passengers: "int",
 };
 
-/** Loads a CSV file into a topic without a schema and into one with Avro, and exports both. */
-export async function measureCommands(setup: Setup): Promise<Result[]> {
+/**
+ * Loads a CSV file into a topic without a schema, and exports it as Parquet. With "all", it also
+ * loads the file as Avro, and exports both topics in both formats.
+ */
+export async function measureCommands(setup: Setup, which: "all" | "first"): Promise<Result[]> {
   const { client, directory, records } = setup;
   const file = join(directory, "rides.csv");
   await pipeline(csvChunks(records), createWriteStream(file));
@@ -50,11 +53,15 @@ export async function measureCommands(setup: Setup): Promise<Result[]> {
   const schema = JSON.stringify({ type: "record", name: "Ride", fields });
   await client.schemaRegistry().register(`${avroTopic}-value`, { schema });
   const load = [file, "--key-field", "rider", "--time-field", "requested_at"];
-  return [
-    await runCli("load CSV as JSON", ["produce", jsonTopic, ...load], setup),
-    await runCli("load CSV as Avro", ["produce", avroTopic, ...load], setup),
-    await runExport("Parquet from Avro", { topic: avroTopic, format: "parquet" }, setup),
+  const first = [
+    await runCli("Load CSV as JSON", ["produce", jsonTopic, ...load], setup),
     await runExport("Parquet from JSON", { topic: jsonTopic, format: "parquet" }, setup),
+  ];
+  if (which === "first") return first;
+  return [
+    ...first,
+    await runCli("Load CSV as Avro", ["produce", avroTopic, ...load], setup),
+    await runExport("Parquet from Avro", { topic: avroTopic, format: "parquet" }, setup),
     await runExport("JSON Lines from Avro", { topic: avroTopic, format: "jsonl" }, setup),
     await runExport("JSON Lines from JSON", { topic: jsonTopic, format: "jsonl" }, setup),
   ];
@@ -85,7 +92,7 @@ async function runExport(
 ): Promise<Result> {
   const lake = join(setup.directory, "lake");
   const args = ["export", topic, "--to", lake, "--format", format, "--exit-at-end"];
-  const result = await runCli(name, [...args, "--group", name], setup);
+  const result = await runCli(name, args, setup);
   const outputBytes = readdirSync(lake, { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(`.${format}`))
     .reduce((total, file) => total + statSync(join(lake, file)).size, 0);
@@ -103,5 +110,6 @@ async function runCli(name: string, args: readonly string[], setup: Setup): Prom
     throw new Error(`"${name}" did not report ${records} records:\n${stdout}${stderr}`);
   }
   const usage = stderr.trimEnd().split("\n").at(-1) ?? "";
+  process.stderr.write(`${name}, ${records} records: ${usage}\n`);
   return { name, records, ...(JSON.parse(usage) as Pick<Result, "cpuSeconds" | "peakMb">) };
 }
