@@ -6,6 +6,7 @@ import { ByteWriter, type ColumnSource, ParquetWriter, type SchemaElement } from
 import type { FileEncoder, FileFormat } from "../format.ts";
 import type { Column, ColumnType } from "./columns.ts";
 import { parquetSchemaOf } from "./parquet-schema.ts";
+import { PendingColumn } from "./pending-column.ts";
 import { RowMaker } from "./rows.ts";
 import type { FormatOptions } from "./topic-codecs.ts";
 
@@ -39,7 +40,7 @@ class ParquetEncoder implements FileEncoder {
   readonly #output = new ByteWriter();
   #file: StartedFile | null = null;
   /** The values of the next row group, by the indexes of their columns. */
-  #values: unknown[][] = [];
+  #pending: PendingColumn[] = [];
   #rowCount = 0;
   #rowsBytes = 0;
 
@@ -77,28 +78,26 @@ class ParquetEncoder implements FileEncoder {
     return this.take();
   }
 
-  /** A column's array ends with its last value, so that unused columns cost nothing here. */
   #append(cells: readonly unknown[]): void {
-    const position = this.#rowCount++;
+    const row = this.#rowCount++;
     for (let index = 0; index < cells.length; index++) {
       const cell = cells[index];
-      if (cell === null || cell === undefined) continue;
-      const values = (this.#values[index] ??= []);
-      while (values.length < position) values.push(null);
-      values.push(cell);
+      if (cell !== null && cell !== undefined) this.#pendingAt(index).add(row, cell);
     }
+  }
+
+  #pendingAt(index: number): PendingColumn {
+    return (this.#pending[index] ??= new PendingColumn(this.#maker.root.columns[index] as Column));
   }
 
   #writeRowGroup(): StartedFile {
     this.#file ??= this.#start();
     const { writer, columns } = this.#file;
     const rowGroupSize = this.#rowCount;
-    const nulls = Array.from({ length: rowGroupSize }, () => null);
-    const columnData = columns.map((column) => {
-      const values = this.#values[column.index] ?? [];
-      return sourceOf(column, values.concat(nulls.slice(values.length)));
-    });
-    this.#values = [];
+    const columnData = columns.map((column) =>
+      sourceOf(column, this.#pendingAt(column.index), rowGroupSize),
+    );
+    this.#pending = [];
     this.#rowCount = 0;
     this.#rowsBytes = 0;
     // It returns a promise only if its output does.
@@ -131,10 +130,13 @@ function withoutConversion(element: SchemaElement): SchemaElement {
   return element.type === "INT32" || element.type === "INT64" ? plain : element;
 }
 
-function sourceOf(column: Column, data: unknown[]): ColumnSource {
+function sourceOf(column: Column, pending: PendingColumn, rowCount: number): ColumnSource {
   return {
     name: column.name,
-    data,
+    // The writer asks for one column at a time, so the others need no objects meanwhile.
+    get data() {
+      return pending.toArray(rowCount);
+    },
     // The library's dictionaries turn -0 into 0.
     ...(contains(column, "double") && { encoding: "PLAIN" }),
     // The bounds of JSON and of bytes help no query.

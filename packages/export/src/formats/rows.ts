@@ -10,7 +10,7 @@ import { SchemaColumns } from "./schema-columns.ts";
 import { type FormatOptions, TopicCodecs } from "./topic-codecs.ts";
 
 export interface Row {
-  /** The values, at the indexes of their columns. */
+  /** The values, at the indexes of their columns. Bytes may be views of the record. */
   readonly cells: unknown[];
   /** The highest sequence number of the columns that the row needs. */
   sequence: number;
@@ -101,15 +101,15 @@ export class RowMaker {
     cells[at._tombstone] = record.value === null;
     if (record.key !== null) {
       const plain = key === null ? textOf(record.key) : null;
-      cells[at._key] = plain === null ? null : Buffer.from(record.key);
+      cells[at._key] = plain === null ? null : record.key;
       // A binary key can look like one with a schema, so a decoded key keeps its bytes too.
-      if (plain === null) cells[at._key_bytes] = Buffer.from(record.key);
+      if (plain === null) cells[at._key_bytes] = record.key;
       if (key !== null) this.#decode(record, { side: "key", frame: key }, row);
     }
     if (record.value === null) return row;
     if (value === null) writePlainValue(record.value, cells);
     else if (!this.#decode(record, { side: "value", frame: value }, row)) {
-      cells[at._value_bytes] = Buffer.from(record.value);
+      cells[at._value_bytes] = record.value;
     }
     return row;
   }
@@ -161,8 +161,8 @@ function headersOf({ headers }: ConsumedRecord, row: Row): unknown[] {
 
 function writePlainValue(value: Uint8Array, cells: unknown[]): void {
   const plain = textOf(value);
-  if (plain === null) cells[at._value_bytes] = Buffer.from(value);
-  else cells[isQueryable(plain) ? at._value : at._value_text] = Buffer.from(value);
+  if (plain === null) cells[at._value_bytes] = value;
+  else cells[isQueryable(plain) ? at._value : at._value_text] = value;
 }
 
 /** Returns null for binary data. A big-endian integer can be valid UTF-8, but has zero bytes. */

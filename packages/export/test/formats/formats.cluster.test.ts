@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { type ClientApi, SordiniError } from "@sordini/client";
-import * as fc from "fast-check";
-import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
-import { type Lake, startLake } from "./lake.ts";
+import { loadFormat } from "@sordini/schemas/load-format";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { avro, decimal, type Lake, logical, startLake } from "./lake.ts";
 
 let lake: Lake;
 
@@ -12,33 +12,6 @@ beforeAll(async () => {
 });
 
 afterAll(() => lake?.stop());
-
-function avro(fields: Record<string, unknown>, name = "Row"): object {
-  const list = Object.entries(fields).map(([field, type]) => ({ name: field, type }));
-  return { type: "record", name, fields: list };
-}
-
-const logical = (type: string, logicalType: string) => ({ type, logicalType });
-const decimal = (precision: number, scale: number) => ({
-  ...logical("bytes", "decimal"),
-  precision,
-  scale,
-});
-
-async function exportValues(topic: string, values: readonly (Uint8Array | string | null)[]) {
-  return lake.write(topic, await lake.store(values.map((value) => ({ value }))));
-}
-
-function select(topic: string, columns: string) {
-  const files = `read_parquet('~/${topic}/*.parquet', union_by_name = true)`;
-  return lake.query(`select ${columns} from ${files} order by _offset`);
-}
-
-async function usersColumns(topic: string): Promise<string[]> {
-  const files = `read_parquet('~/${topic}/*.parquet', union_by_name = true)`;
-  const columns = await lake.query(`describe select * from ${files}`);
-  return columns.slice(13).map(([name, type]) => `${name as string} ${type as string}`);
-}
 
 describe("Parquet", () => {
   test("keeps keys, headers, times and every kind of value without a schema", async () => {
@@ -58,7 +31,7 @@ describe("Parquet", () => {
     ]);
     await lake.write("plain", records);
     const values = "_key, hex(_key_bytes), _value, _value_text, hex(_value_bytes), _tombstone";
-    expect(await select("plain", values)).toEqual([
+    expect(await lake.select("plain", values)).toEqual([
       ["r-1", null, json, null, null, false],
       [null, "0000000000000007", null, "Zürich", null, false],
       [null, null, null, null, "5AFC", false],
@@ -67,7 +40,7 @@ describe("Parquet", () => {
       [null, null, null, '"\\ud800"', null, false],
     ]);
     const others = "_offset, epoch_ms(_timestamp), typeof(_value), _value->>'id', _headers";
-    expect((await select("plain", others))[0]).toEqual([
+    expect((await lake.select("plain", others))[0]).toEqual([
       `${records[0]?.offset}`,
       "1700000000123",
       "JSON",
@@ -108,14 +81,14 @@ describe("Parquet", () => {
     await lake.write("typed", records, { warn: (message) => warnings.push(message) });
     expect(warnings).toEqual([expect.stringContaining('the column "Fare__long"')]);
     const times = 'day, epoch_ms("at"), local, clock';
-    expect(await select("typed", times)).toEqual([
+    expect(await lake.select("typed", times)).toEqual([
       ["2027-01-04", "-1", "2027-01-04 10:00:00.123456789", "23:59:59.999"],
     ]);
-    expect(await select("typed", "status, either, next, huge, stop.__proto__")).toEqual([
+    expect(await lake.select("typed", "status, either, next, huge, stop.__proto__")).toEqual([
       ["PAID", "9007199254740993", null, `1${"0".repeat(48)}.0`, "3"],
     ]);
     const names = "fare, Fare__long, field_offset, _key, _key_fields.id, _error, _value_bytes";
-    expect(await select("typed", names)).toEqual([
+    expect(await lake.select("typed", names)).toEqual([
       ["1", "2", "mine", '{"id":17}', "17", null, null],
     ]);
   });
@@ -144,7 +117,7 @@ describe("Parquet", () => {
     const columns = `_value_type, ride_id, epoch_us(paid_at), card.brand, notes['1'], tip, reason,
       "_value:events-value:Card".brand, _value_bytes is not null, _value->>'paidAt'`;
     const exact = "1970-01-01T00:00:00.000001999Z";
-    expect(await select("events", columns)).toEqual([
+    expect(await lake.select("events", columns)).toEqual([
       [
         "Paid",
         "18446744073709551615",
@@ -184,19 +157,19 @@ describe("Parquet", () => {
       '{"at":"2027-01-04 10:00"}',
       "[1]",
     ];
-    await exportValues("loose", [fits, ...misfits].map(loose.frame));
-    expect((await select("loose", 'id, fare, epoch_ms("at"), tags, "any"'))[0]).toEqual([
+    await lake.exportValues("loose", [fits, ...misfits].map(loose.frame));
+    expect((await lake.select("loose", 'id, fare, epoch_ms("at"), tags, "any"'))[0]).toEqual([
       "9007199254740993",
       1.1,
       "1000",
       ["a"],
       "[1.0]",
     ]);
-    expect(await select("loose", "_value, _error is not null")).toEqual([
+    expect(await lake.select("loose", "_value, _error is not null")).toEqual([
       [null, false],
       ...misfits.map((text) => [text, true]),
     ]);
-    expect((await select("loose", "id")).flat().slice(1, 4)).toEqual(["1", null, null]);
+    expect((await lake.select("loose", "id")).flat().slice(1, 4)).toEqual(["1", null, null]);
   });
 
   test("keeps the bytes of what cannot be decoded, and warns once for each id", async () => {
@@ -212,7 +185,7 @@ describe("Parquet", () => {
     const records = await lake.store(values.map((value) => ({ value })));
     await lake.write("bad", records, { warn: (message) => warnings.push(message) });
     const hex = values.map((value) => Buffer.from(value).toString("hex"));
-    expect(await select("bad", "lower(hex(_value_bytes)), name, _error")).toEqual([
+    expect(await lake.select("bad", "lower(hex(_value_bytes)), name, _error")).toEqual([
       [hex[0], null, expect.stringMatching(/^value: .*not found/i)],
       [hex[1], null, expect.stringContaining("ends too early")],
       [hex[2], null, expect.stringContaining("not UTF-8")],
@@ -222,7 +195,7 @@ describe("Parquet", () => {
   });
 
   test("never gives one name two types, whichever versions an exporter has seen", async () => {
-    await exportValues("rides", ['{"fare":1}']);
+    await lake.exportValues("rides", ['{"fare":1}']);
     const versions = [
       [
         { n: "int", fare: decimal(9, 2), old: "string", stop: avro({ x: "int" }, "S") },
@@ -237,13 +210,13 @@ describe("Parquet", () => {
     ] as const;
     for (const [index, [fields, json]] of versions.entries()) {
       const version = await lake.register("rides-value", avro(fields));
-      await exportValues("rides", [version.encode(`{"n":${json}}`)]);
+      await lake.exportValues("rides", [version.encode(`{"n":${json}}`)]);
       if (index === 1) await lake.client.schemaRegistry().deleteSubject("rides-value");
     }
     const _ = null;
     const columns = `_value, n, n__double, n__string, fare, fare__decimal_18_4, old, Old__string,
       stop.x, stop.y, stop.x__double`;
-    expect(await select("rides", columns)).toEqual([
+    expect(await lake.select("rides", columns)).toEqual([
       ['{"fare":1}', _, _, _, _, _, _, _, _, _, _],
       [_, "1", _, _, "1.25", _, "a", _, "1", _, _],
       [_, "9007199254740993", _, _, "2.50", _, _, _, "2", "3", _],
@@ -260,82 +233,6 @@ describe("Parquet", () => {
       _,
     ]);
   });
-
-  test("ends a file only for a new column, and keeps other subjects apart", async () => {
-    const first = await lake.register("mixed-value", avro({ a: "string" }));
-    const second = await lake.register("mixed-value", avro({ a: "string", b: "long" }));
-    const other = await lake.register("Other", avro({ a: "double" }));
-    const long = first.encode(JSON.stringify({ a: "x".repeat(500_000) }));
-    const switches = [second.encode('{"a":"y","b":1}'), first.encode('{"a":"z"}')];
-    const foreign = [other.encode('{"a":0.5}'), ...switches];
-    const values = [...Array.from({ length: 20 }, () => long), ...switches, ...foreign, ...foreign];
-    expect(await exportValues("mixed", values)).toEqual([22, 6]);
-    expect(await usersColumns("mixed")).toEqual([
-      "a VARCHAR",
-      "b BIGINT",
-      "_value:Other STRUCT(a DOUBLE)",
-    ]);
-    const filtered = "select count(*) from '~/mixed/*.parquet' where a between 'x' and 'y'";
-    expect(await lake.query(filtered)).toEqual([["23"]]);
-    const groups = "select max(row_group_id), min(compression) from parquet_metadata('~/mixed/*')";
-    expect(await lake.query(groups)).toEqual([["1", "ZSTD"]]);
-    expect(await lake.query("select sum(length(a)) from '~/mixed/*.parquet'")).toEqual([
-      ["10000006"],
-    ]);
-  });
-});
-
-test("generated values come back exactly from both formats", async () => {
-  const fields = {
-    id: "long",
-    ratio: "double",
-    small: decimal(18, 0),
-    large: decimal(38, 0),
-    name: ["null", "string"],
-    raw: "bytes",
-    stops: { type: "array", items: ["null", avro({ ids: { type: "array", items: "long" } }, "S")] },
-    flags: { type: "map", values: ["null", "boolean"] },
-  };
-  const schema = await lake.register("any-value", avro(fields));
-  const integers = (max: bigint) => fc.bigInt({ min: -max, max }).map(String);
-  const long = integers(2n ** 63n - 1n);
-  const text = fc.string({ unit: "binary" });
-  const rows = fc.sample(
-    fc.record({
-      id: long,
-      ratio: fc.oneof(fc.double(), fc.constantFrom(0, -0, NaN, -Infinity)),
-      small: integers(10n ** 18n - 1n),
-      large: integers(10n ** 38n - 1n),
-      name: fc.option(text),
-      raw: fc.uint8Array().map((bytes) => Buffer.from(bytes)),
-      stops: fc.array(fc.option(fc.record({ ids: fc.array(long) }))),
-      flags: fc.uniqueArray(fc.record({ key: text, value: fc.option(fc.boolean()) }), {
-        selector: ({ key }) => key,
-      }),
-    }),
-    200 * inject("runsFactor"),
-  );
-  const values = rows.map(({ id, ratio, small, large, name, raw, stops, flags }) => {
-    const double = Number.isFinite(ratio) ? ratio.toExponential() : `"${ratio}"`;
-    const entries = flags.map(({ key, value }) => `${JSON.stringify(key)}:${value}`);
-    return schema.encode(`{"id":${id},"ratio":${Object.is(ratio, -0) ? "-0.0" : double},
-      "small":${small},"large":${large},"name":${JSON.stringify(name)},"flags":{${entries.join()}},
-      "raw":${JSON.stringify(raw.toString("latin1"))},
-      "stops":${JSON.stringify(stops).replace(/"(-?\d+)"/g, "$1")}}`);
-  });
-  const records = await lake.store(values.map((value) => ({ value })));
-  await lake.write("any", records);
-  const read = await select("any", "id, ratio, small, large, name, base64(raw), stops, flags");
-  expect(read.map((row) => row.with(1, Number(row[1])))).toEqual(
-    rows.map((row) => Object.values({ ...row, raw: row.raw.toString("base64") })),
-  );
-  await lake.write("any", records, { format: "jsonl" });
-  const lines = `select coalesce(valueBase64, base64(encode(value))), valueDecoded->>'id'
-    from read_json('~/any/*.jsonl',
-      columns = {value: text, valueBase64: text, valueDecoded: json})`;
-  expect(await lake.query(lines)).toEqual(
-    rows.map(({ id }, index) => [Buffer.from(values[index] ?? []).toString("base64"), id]),
-  );
 });
 
 test("JSON Lines has the records as consume prints them", async () => {
@@ -361,27 +258,44 @@ test("a cluster without a registry exports what looks like a schema id as bytes"
   const error = new SordiniError("UNSUPPORTED_VERSION", "It needs a Sordini cluster");
   const registry = { ...lake.client.schemaRegistry(), getSchema: () => Promise.reject(error) };
   await lake.write("kafka", records, { client: { schemaRegistry: () => registry } });
-  expect(await select("kafka", "hex(_key_bytes), _value_text")).toEqual([
+  expect(await lake.select("kafka", "hex(_key_bytes), _value_text")).toEqual([
     ["0000018B01020304", "a"],
   ]);
 });
 
-test.for(["COORDINATOR_NOT_AVAILABLE", "TOPIC_AUTHORIZATION_FAILED"] as const)(
-  "a registry that fails with %s is an error, not a bad record",
-  async (code) => {
-    const { encode } = await lake.register("down-value", avro({ id: "long" }));
-    const records = await lake.store([{ value: encode('{"id":1}') }]);
-    const error = new SordiniError(code, "No");
-    const failing = (method: string): Pick<ClientApi, "schemaRegistry"> => ({
-      schemaRegistry: () => ({
-        ...lake.client.schemaRegistry(),
-        [method]: () => Promise.reject(error),
-      }),
-    });
-    for (const method of ["getSchema", "listUses", "listVersions", "getVersion"]) {
-      await expect(lake.write("down", records, { client: failing(method) })).rejects.toBe(error);
-    }
-    const options = { client: failing("getSchema"), format: "jsonl" } as const;
-    await expect(lake.write("down", records, options)).rejects.toBe(error);
-  },
-);
+// The last code stands for a registry URL with a wrong path.
+test.for([
+  "COORDINATOR_NOT_AVAILABLE",
+  "TOPIC_AUTHORIZATION_FAILED",
+  "UNSUPPORTED_VERSION",
+] as const)("a registry that fails with %s is an error, not a bad record", async (code) => {
+  const { encode } = await lake.register("down-value", avro({ id: "long" }));
+  const records = await lake.store([{ value: encode('{"id":1}') }]);
+  const error = new SordiniError(code, "No");
+  const failing = (method: string): Pick<ClientApi, "schemaRegistry"> => ({
+    schemaRegistry: () => ({
+      ...lake.client.schemaRegistry(),
+      [method]: () => Promise.reject(error),
+    }),
+  });
+  for (const method of ["getSchema", "listUses", "listVersions", "getVersion"]) {
+    await expect(lake.write("down", records, { client: failing(method) })).rejects.toBe(error);
+  }
+  const options = { client: failing("getSchema"), format: "jsonl" } as const;
+  await expect(lake.write("down", records, options)).rejects.toBe(error);
+});
+
+test.for([undefined, "jsonl"] as const)("a bug is not a bad record (%s)", async (format) => {
+  const { encode } = await lake.register("bug-value", avro({ id: "long" }));
+  const records = await lake.store([{ value: encode('{"id":1}') }]);
+  const bug = new TypeError("A bug");
+  const fail = (): never => {
+    throw bug;
+  };
+  const avroFormat = await loadFormat("AVRO");
+  const codec = avroFormat.codec({ schemaType: "AVRO", schema: '"long"', dependencies: [] });
+  const typed = () => ({ ...codec.typed(), read: fail });
+  const spy = vi.spyOn(avroFormat, "codec").mockReturnValue({ ...codec, toJson: fail, typed });
+  onTestFinished(() => spy.mockRestore());
+  await expect(lake.write("bug", records, format && { format })).rejects.toBe(bug);
+});

@@ -10,6 +10,18 @@ import { type FormatOptions, loadFormat } from "../../src/formats/index.ts";
 
 export type Lake = Awaited<ReturnType<typeof startLake>>;
 
+export function avro(fields: Record<string, unknown>, name = "Row"): object {
+  const list = Object.entries(fields).map(([field, type]) => ({ name: field, type }));
+  return { type: "record", name, fields: list };
+}
+
+export const logical = (type: string, logicalType: string) => ({ type, logicalType });
+export const decimal = (precision: number, scale: number) => ({
+  ...logical("bytes", "decimal"),
+  precision,
+  scale,
+});
+
 /** Starts a broker, and DuckDB as an independent reader of the files in a temporary directory. */
 export async function startLake() {
   const cluster = await startCluster({ brokers: 1 });
@@ -51,6 +63,15 @@ export async function startLake() {
     /** Runs SQL in which `~` stands for the directory. Long numbers and times become text. */
     async query(sql: string) {
       return (await connection.runAndReadAll(sql.replaceAll("~", directory))).getRowsJson();
+    },
+
+    async exportValues(topic: string, values: readonly (Uint8Array | string | null)[]) {
+      return this.write(topic, await this.store(values.map((value) => ({ value }))));
+    },
+
+    select(topic: string, columns: string) {
+      const files = `read_parquet('~/${topic}/*.parquet', union_by_name = true)`;
+      return this.query(`select ${columns} from ${files} order by _offset`);
     },
 
     async stop(): Promise<void> {
