@@ -30,6 +30,14 @@ export function tuneProcess(): void {
   if (needsTuning) setFlagsFromString("--external-memory-accounted-in-global-limit");
 }
 
+/**
+ * Collects garbage once the old generation has doubled. V8 would wait until it is four times its
+ * live size, so that the peak of a program that streams data would depend on how long it runs.
+ */
+export function limitHeapGrowth(): void {
+  if (runtimeSupports.nodeFlags) setFlagsFromString("--heap-growing-percent=100");
+}
+
 /** The built-in modules that every server needs and that are slow to compile. */
 const builtins = [
   "assert",

@@ -76,6 +76,7 @@ async function run(
   const { client, topic, signal, exitAtEnd: exitsAtEnd = false } = options;
   const { ExportError, exportTopic } = await import("@sordini/export");
   const { openDestination } = await import("../export/open.ts");
+  (await import("@sordini/server/node-flags")).limitHeapGrowth();
   const overdue = new AbortController();
   signal.addEventListener("abort", () => {
     setTimeout(() => overdue.abort(signal.reason), graceMs).unref();

@@ -29,7 +29,7 @@ export class PendingColumn {
   /** Returns the values of all rows. */
   toArray(rowCount: number): unknown[] {
     const { buffer, view } = this.#bytes;
-    const values = new Array<unknown>(rowCount).fill(null);
+    const values: unknown[] = Array(rowCount).fill(null);
     let start = 0;
     this.#values.forEach((value, row) => {
       if (value === null) return;
