@@ -134,6 +134,12 @@ describe("CSV", () => {
     expect(await values("a,b\tc\nx,y\tz", { name: "csv.tsv" })).toEqual(['{"a,b":"x,y","c":"z"}']);
   });
 
+  test("says that a row of totals is a record", async () => {
+    const { records, notes } = await read(["a,b\nx,1\nTotal,1"]);
+    expect(records).toHaveLength(2);
+    expect(notes[0]).toContain("line 3 looks like totals");
+  });
+
   test("says which lines it skipped", async () => {
     const { notes } = await read(["Rides\nof January\ncity,fare\nOslo,1"]);
     expect(notes[0]).toContain('skipped 2 lines above the header: "Rides\\nof January"');
@@ -186,6 +192,7 @@ describe("CSV", () => {
     ['a,b\n1,2\n"x"y",3\n', "line 3 has a quote inside a quoted cell"],
     ["a,a\n1,2\n", 'line 1 has "a" twice'],
     ["", "has no header row"],
+    ["a,b\n,%\nx,1\ny,2", "Remove a row of units"],
     ['a, b\n1, "x"', "line 2 has a space before a quoted cell"],
     ["a,b\n1,2\n\ufeffa,b\n", "line 3 repeats the header"],
     ["partition,offset,timestamp,key,value,headers,key_format,value_format", "produce -i jsonl"],

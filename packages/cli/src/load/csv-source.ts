@@ -35,8 +35,14 @@ export async function csvSource(source: SourceOptions): Promise<Source> {
     }
     const layout = layoutOf(table, columns, source);
     layouts.set(input, layout);
+    let last: Row | undefined;
     for await (const rows of rowGroups(table)) {
-      for (const row of rows) observe(row, layout);
+      for (last of rows) observe(last, layout);
+    }
+    if (last !== undefined && /^(?:grand )?(?:totals?|sum):?$/i.test(last.cells[0] ?? "")) {
+      notes.push(
+        `${printable(input.name)}: line ${last.line} looks like totals, but is loaded too`,
+      );
     }
   }
   const conversions = conversionsOf([...columns.values()], source.options);
@@ -47,12 +53,11 @@ export async function csvSource(source: SourceOptions): Promise<Source> {
     throw new UserError(`${flag} has no effect, because no column has only dates. ${advice}`);
   }
   const types = [...conversions].map(([{ name }, { label }]) => `${printable(name)} (${label})`);
-  if (types.length > 0) notes.push(`columns: ${types.join(", ")}`);
+  notes.push(`columns: ${types.join(", ")}`);
   return {
     notes,
     async read(input: Input, visit: Visitor) {
-      const layout = layouts.get(input);
-      if (layout === undefined) return;
+      const layout = layouts.get(input) as Layout;
       const recordOf = rowReader(layout, conversions, source);
       for await (const rows of rowGroups(layout.table)) {
         for (const row of rows) visit(recordOf(row), row.line);

@@ -167,7 +167,7 @@ function checkIsHeader(header: Row, below: readonly Row[], input: Input): void {
     const isSetOff = row.line > (below[index - 1] ?? header).line + 1 && widthOf(row) > 1;
     const isBelowProse = index === 0 && isPadded(header) && !isPadded(row);
     const count = namesAboveFigures(row, below.slice(index + 1));
-    const mayBeUnits = index === 0 && count > 1 && below.length > 2;
+    const mayBeUnits = index === 0 && below.length > 2 && (count > 1 || row.cells[0] === "");
     if (count === 0 || !(isSetOff || isBelowProse || mayBeUnits)) continue;
     const advice = `If it has names, add --header-line ${row.line}. If it is data, ${override}.`;
     throw input.errorAt(row.line, `has words above numbers. ${advice} Remove a row of units.`);
@@ -178,7 +178,9 @@ function checkIsHeader(header: Row, below: readonly Row[], input: Input): void {
 function namesAboveFigures(row: Row, below: readonly Row[]): number {
   return row.cells.filter((cell, at) => {
     const column = below.map(({ cells }) => cells[at] ?? "").filter(isFilled);
-    const isWord = /\p{L}/u.test(cell) && !/^\W*(?:n\/?a|nan|null|none)\s*$/i.test(cell);
+    // A row of units leaves its first cell empty, and may have signs such as % or -.
+    const isText = row.cells[0] === "" ? isFilled(cell) : /\p{L}/u.test(cell);
+    const isWord = isText && !/^\W*(?:n\/?a|nan|null|none)\s*$/i.test(cell);
     return isWord && column.length > 0 && column.every((each) => /^\W*\d[\d\W_TZ]*$/.test(each));
   }).length;
 }

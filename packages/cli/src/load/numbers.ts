@@ -6,6 +6,7 @@ export type DecimalMark = "." | ",";
 export const marks: readonly DecimalMark[] = [".", ","];
 
 const smallInteger = /^(?:0|-?[1-9]\d{0,14})$/;
+const shortDecimal = /^-?(?:0|[1-9]\d{0,6})\.\d{1,8}$/;
 const jsonNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/;
 
 const spellings: Readonly<Record<DecimalMark, RegExp>> = {
@@ -36,6 +37,8 @@ export class NumberColumn {
       this.hasNumbers = true;
       return;
     }
+    // Most decimals show nothing new.
+    if (this.misfits[","] && this.examples["."] && shortDecimal.test(cell.text)) return;
     const text = withPlainSigns(cell.text);
     for (const mark of marks) {
       if (text.includes(mark)) this.examples[mark] ??= cell;

@@ -14,6 +14,8 @@ export interface Time {
   readonly clock: string | null;
   /** "Z" or an offset such as "+01:00", or null if the cell has none. */
   readonly offset: string | null;
+  /** The whole cell, if it is already an instant in this spelling. */
+  readonly instant?: string | undefined;
 }
 
 /** The ISO date that a text means in each order, or null if it is invalid in that order. */
@@ -79,7 +81,7 @@ export class DateColumn {
     const parts = this.#split(text);
     const readings = parts && this.#readings(parts.date);
     const date = readings?.[order];
-    if (parts && date) return { date, clock: parts.clock, offset: parts.offset };
+    if (parts && date) return date === parts.date ? parts : { ...parts, date };
     let problem =
       "is not a valid date or time, such as 2027-01-31T14:30Z, 31 Jan 2027 or 1801405800";
     if (readings?.dmy || readings?.mdy) problem = `is not in the order ${order}`;
@@ -90,7 +92,7 @@ export class DateColumn {
   /** The date of the result is still as it was written. */
   #split(text: string): Time | null {
     if (isoTime.test(text))
-      return { date: text.slice(0, 10), clock: text.slice(11, -1), offset: "Z" };
+      return { date: text.slice(0, 10), clock: text.slice(11, -1), offset: "Z", instant: text };
     if (this.#hasUnixTimes && unixTime.test(text)) return this.#split(unixToIso(text));
     const match = dateAndClock.exec(
       text.replace(/^(\d{4})(\d\d)(\d\dT\d\d)(\d\d)/, "$1-$2-$3:$4:"),
@@ -103,8 +105,8 @@ export class DateColumn {
     if (half) hour = (hour % 12) + (half.toUpperCase() === "PM" ? 12 : 0);
     const paddedHour = String(hour).padStart(2, "0");
     const clock = `${paddedHour}:${minutes}:${seconds}${fraction ? `.${fraction}` : ""}`;
-    if (shift[0]) return { date, clock, offset: `${shift[0]}:${shift[1] ?? "00"}` };
-    return { date, clock, offset: utc ? "Z" : null };
+    const offset = shift[0] ? `${shift[0]}:${shift[1] ?? "00"}` : utc && "Z";
+    return { date, clock, offset: offset === "+00:00" ? "Z" : (offset ?? null) };
   }
 
   #readings(text: string): Readings {
@@ -156,7 +158,8 @@ export class TimeZone {
   }
 
   /** Returns the instant in ISO 8601. Throws a UserError unless the time means exactly one. */
-  instantOf({ date, clock, offset }: Time): string {
+  instantOf({ date, clock, offset, instant }: Time): string {
+    if (instant !== undefined) return instant;
     const local = `${date}T${clock ?? "00:00:00"}`;
     if (offset !== null) return local + offset;
     const zone = this.#zone;
