@@ -13,7 +13,7 @@ import { recordEncoding } from "../serdes/encode.ts";
 import { interruptible } from "../waiting/signals.ts";
 import { Input } from "./input.ts";
 import { lineSource } from "./line-source.ts";
-import { type LoadOptions, type ResumePoint, resumeArgument } from "./options.ts";
+import type { LoadOptions } from "./options.ts";
 import { ChunkSender } from "./sender.ts";
 import type { Source, SourceOptions } from "./source.ts";
 import { Spool, temporaryFile } from "./spool.ts";
@@ -54,14 +54,8 @@ export async function load(context: Context, request: LoadRequest): Promise<void
     try {
       await using file = await temporaryFile();
       const spool = new Spool(file);
-      const { count, ends, isCompacted } = await check({
-        ...request,
-        context,
-        progress,
-        print,
-        spool,
-        stop,
-      });
+      const checking = { ...request, context, progress, print, spool, stop };
+      const { count, ends, isCompacted } = await check(checking);
       const output = options.verbose === true ? new ByteSink(context.stdout) : null;
       sender = new ChunkSender({ ...request, isCompacted, output, stop }, ends, options.resume);
       // An interrupted load finishes its chunk if it can, so that nothing is left in doubt.
@@ -69,24 +63,18 @@ export async function load(context: Context, request: LoadRequest): Promise<void
       stop.addEventListener("abort", () => setTimeout(giveUp, stopGraceMs).unref());
       for await (const chunk of spool.chunks()) {
         await sender.send(chunk);
-        const left = count - sender.resumePoint.count;
+        const left = count - sender.stored;
         progress.update(() => `${barOf(left, count)} sending`);
       }
       printAmounts(sender);
     } catch (error) {
       if (sender !== null) printAmounts(sender);
-      print(sender === null ? "nothing was sent" : resumeAdvice(sender.resumePoint));
+      print(sender?.resumeAdvice ?? "nothing was sent");
       // Records after a failed one must not be sent, because they would overtake it.
       await producer.close({ timeoutMs: 0 });
       throw error;
     }
   });
-}
-
-function resumeAdvice(point: ResumePoint): string {
-  const more = point.offsets === null ? "" : "more records may be stored; ";
-  const advice = "to continue without repeats, run the same command with";
-  return `${more}${advice} --resume ${resumeArgument(point)}`;
 }
 
 interface Checking extends LoadRequest {
@@ -106,10 +94,13 @@ async function check(checking: Checking) {
   const { encode, types } = await recordEncoding({ client, topic, options, signal: stop });
   await using files = new AsyncDisposableStack();
   const inputs: Input[] = [];
+  let activity = "reading";
   for (const path of checking.paths) {
-    inputs.push(files.use(await Input.open(path, () => context.stdin, stop)));
+    const input = files.use(await Input.open(path, () => context.stdin, stop));
+    const file = `file ${inputs.push(input)} of ${checking.paths.length}`;
+    input.onProgress = (at) =>
+      progress.update(() => `${barOf(input.sizeBytes - at, input.sizeBytes)} ${activity} ${file}`);
   }
-  showReading(progress, inputs, "reading");
   const source = await sourceOf({ ...checking, inputs, types });
   source.notes.forEach(print);
   const ends: number[] = [];
@@ -121,7 +112,7 @@ async function check(checking: Checking) {
   const skipped = resume?.count ?? 0;
   let count = 0;
   let keyless = 0;
-  showReading(progress, inputs, "checking");
+  activity = "checking";
   for (const input of inputs) {
     await source.read(input, (plain, line) => {
       if (++count <= skipped) return;
@@ -144,9 +135,8 @@ async function check(checking: Checking) {
   if (resume?.offsets) await rules.checkInSync(client);
   for (const warning of await rules.warnings(client)) print(`warning: ${warning}`);
   if (keyField !== undefined && keyless > 0) {
-    print(
-      `warning: the key field is empty in ${counted(keyless, "record")}, which will have no key`,
-    );
+    const records = counted(keyless, "record");
+    print(`warning: the key field is empty in ${records}, which will have no key`);
   }
   return { count, ends, isCompacted: rules.isCompacted };
 }
@@ -156,15 +146,4 @@ async function sourceOf(source: Checking & SourceOptions): Promise<Source> {
   if (options.input === "csv") return (await import("./csv-source.ts")).csvSource(source);
   if (options.input === "json") return (await import("./json-source.ts")).jsonSource(source);
   return lineSource(lineParser(options, { client, signal: stop, isFormatChosen }), source);
-}
-
-function showReading(progress: ProgressLine, inputs: readonly Input[], activity: string): void {
-  const totalBytes = inputs.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-  let leftBytes = totalBytes;
-  for (const input of inputs) {
-    const atStart = leftBytes;
-    input.onProgress = (position) =>
-      progress.update(() => `${barOf(atStart - position, totalBytes)} ${activity}`);
-    leftBytes -= input.sizeBytes;
-  }
 }

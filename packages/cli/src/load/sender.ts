@@ -5,7 +5,7 @@ import { hash } from "node:crypto";
 import type { ClientApi, OutgoingRecord, Producer } from "@sordini/client";
 import { Exit, messageOf, UserError } from "../errors.ts";
 import type { ByteSink } from "../output/byte-sink.ts";
-import type { ResumePoint } from "./options.ts";
+import { type ResumePoint, resumeArgument } from "./options.ts";
 
 export interface Sending {
   readonly client: ClientApi;
@@ -22,28 +22,31 @@ export class ChunkSender {
   /** The number of records that this run has sent, and their size. */
   sent = 0;
   sentBytes = 0;
+  /** The number of records, from the start of the files, that are known to be stored. */
+  stored: number;
   readonly #sending: Sending;
   /** The end of each partition before the current chunk. */
   #offsets: readonly number[];
   #output: ByteSink | null;
-  #stored: number;
   #isInDoubt: boolean;
 
   /** `ends` has the end offset of each partition. */
   constructor(sending: Sending, ends: readonly number[], resume: ResumePoint | undefined) {
+    const { count = 0, offsets = null } = resume ?? {};
     this.#sending = sending;
     this.#output = sending.output;
-    const earlier = resume?.offsets ?? null;
     // A partition that was added since then is searched from its start.
-    this.#offsets = ends.map((end, partition) =>
-      earlier === null ? end : (earlier[partition] ?? 0),
-    );
-    this.#stored = resume?.count ?? 0;
-    this.#isInDoubt = earlier !== null;
+    this.#offsets = offsets === null ? ends : ends.map((_, partition) => offsets[partition] ?? 0);
+    this.stored = count;
+    this.#isInDoubt = offsets !== null;
   }
 
-  get resumePoint(): ResumePoint {
-    return { count: this.#stored, offsets: this.#isInDoubt ? this.#offsets : null };
+  /** Tells the user how to continue from this moment. */
+  get resumeAdvice(): string {
+    const offsets = this.#isInDoubt ? this.#offsets : null;
+    const more = this.#isInDoubt ? "more records may be stored; " : "";
+    const point = resumeArgument({ count: this.stored, offsets });
+    return `${more}to continue without repeats, run the same command with --resume ${point}`;
   }
 
   /** Resolves once the whole chunk is acknowledged. */
@@ -60,7 +63,7 @@ export class ChunkSender {
     }
     this.#offsets = Array.from(ends, (end) => end ?? 0);
     this.#isInDoubt = false;
-    this.#stored += chunk.length;
+    this.stored += chunk.length;
     this.sent += records.length;
     for (const { value } of records) this.sentBytes += Buffer.byteLength(value ?? "");
     await this.#output?.flush().catch((error: unknown) => {
@@ -87,7 +90,7 @@ export class ChunkSender {
     const sources = this.#offsets.map((from, partition) => ({ topic, partition, from }));
     try {
       for await (const record of consumer.subscribe(sources, { signal: stop })) {
-        const equal = missing.get(identityOf({ key: record.key, value: record.value })) ?? [];
+        const equal = missing.get(identityOf(record)) ?? [];
         const closest = equal.findIndex(
           ({ partition = record.partition, timestampMs = record.timestampMs }) =>
             partition === record.partition && timestampMs === record.timestampMs,
@@ -100,7 +103,7 @@ export class ChunkSender {
       stop.throwIfAborted();
       throw new UserError(
         `cannot read which records are stored already: ${messageOf(error)}. ` +
-          `Without reading, --resume ${this.#stored} may repeat up to ${chunk.length} records.`,
+          `Without reading, --resume ${this.stored} may repeat up to ${chunk.length} records.`,
       );
     }
     stop.throwIfAborted();
@@ -115,6 +118,6 @@ export class ChunkSender {
   }
 }
 
-function identityOf({ key, value }: OutgoingRecord): string {
+function identityOf({ key, value }: Pick<OutgoingRecord, "key" | "value">): string {
   return [key, value].map((part) => (part ? hash("sha256", part, "base64") : "")).join();
 }

@@ -59,8 +59,5 @@ export function keyOf(json: string, type: FieldType | null): string | null {
     );
   }
   if (type.kinds.includes("text")) return isString ? json : JSON.stringify(json);
-  if (!isString) return json;
-  const text = JSON.parse(json) as string;
-  const isLiteral = type.fields !== undefined || /^(?:-?(?:0|[1-9]\d*)|true|false)$/.test(text);
-  return isLiteral ? text : json;
+  return isString && type.fields !== undefined ? (JSON.parse(json) as string) : json;
 }

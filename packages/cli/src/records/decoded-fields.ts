@@ -1,46 +1,39 @@
 // `consume -o jsonl` prints a value both as its bytes and decoded. Users edit the decoded form, and
 // sending the bytes would silently lose that edit.
-import type { ClientApi, RecordSide } from "@sordini/client";
+import type { Bytes, OutgoingRecord, RecordSide } from "@sordini/client";
 import { isArray, isObject, type Json, JsonNumber, parseJson } from "@sordini/schemas/exact-json";
-import type { SchemaCodec } from "@sordini/schemas/format";
-import { frameOf, RecordCodecs } from "@sordini/schemas/record-codecs";
+import type { RecordCodecs } from "@sordini/schemas/record-codecs";
+import { readRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
 import { messageOf, UserError } from "../errors.ts";
 
-type Encoded = Parameters<typeof frameOf>[0];
-
-/** Compares the decoded fields of lines with the bytes beside them. */
-export class DecodedFields {
-  readonly #codecs: RecordCodecs;
-
-  constructor(client: ClientApi, signal: AbortSignal) {
-    this.#codecs = new RecordCodecs({
-      registry: () => client.schemaRegistry(),
-      signal,
-      explain: messageOf,
-    });
-  }
-
-  /** Rejects with a UserError that continues "line 7" unless `decoded` is what the bytes mean. */
-  async check(record: Encoded, side: RecordSide, decoded: Json): Promise<void> {
-    const frame = frameOf(record, side);
-    const codec =
-      frame === null ? `the ${side} has no schema id` : await this.#codecs.load(frame.id);
-    let problem = `that differs from the ${side}'s bytes`;
-    try {
-      if (typeof codec === "string") throw new UserError(codec);
-      if (isSame(decode(codec, frame?.payload as Uint8Array), decoded)) return;
-    } catch (error) {
-      problem = `that cannot be compared with the ${side}'s bytes (${messageOf(error)})`;
-    }
-    throw new UserError(
-      `has a ${side}Decoded ${problem}. To store it, remove ${side} and ${side}Base64. ` +
-        `To store the bytes, remove ${side}Decoded, or consume with --decode never.`,
-    );
-  }
+/** Returns the schema id and the payload of a key or value, or null if it names no schema. */
+export function frameIn(record: OutgoingRecord, side: RecordSide) {
+  const bytesOf = (part: Bytes) => (typeof part === "string" ? Buffer.from(part) : part);
+  const headers = record.headers as readonly (readonly [string, Bytes | null])[] | undefined;
+  const id = headers?.findLast(([name]) => name === schemaIdHeaders[side])?.[1];
+  return readRecordFrame(bytesOf(record[side] ?? ""), id ? bytesOf(id) : null);
 }
 
-function decode(codec: SchemaCodec, payload: Uint8Array): Json {
-  return parseJson(codec.toJson(payload), "The value");
+/** Rejects with a UserError that continues "line 7" unless `decoded` is what the bytes mean. */
+export async function checkDecoded(
+  record: OutgoingRecord,
+  { side, decoded, codecs }: { side: RecordSide; decoded: Json; codecs: RecordCodecs },
+): Promise<void> {
+  const { id, payload = new Uint8Array() } = frameIn(record, side) ?? {};
+  const codec = id
+    ? await codecs.load(typeof id === "number" ? id : id.guid)
+    : `the ${side} has no schema id`;
+  let problem = `that differs from the ${side}'s bytes`;
+  try {
+    if (typeof codec === "string") throw new UserError(codec);
+    if (isSame(parseJson(codec.toJson(payload), "The value"), decoded)) return;
+  } catch (error) {
+    problem = `that cannot be compared with the ${side}'s bytes (${messageOf(error)})`;
+  }
+  throw new UserError(
+    `has a ${side}Decoded ${problem}. To store it, remove ${side} and ${side}Base64. ` +
+      `To store the bytes, remove ${side}Decoded, or consume with --decode never.`,
+  );
 }
 
 /** Tools such as jq reorder fields, and write 1.0 as 1, which is not an edit. */

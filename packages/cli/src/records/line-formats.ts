@@ -1,8 +1,9 @@
 import type { Bytes, ClientApi, OutgoingRecord } from "@sordini/client";
 import { type JsonObject, parseJson, stringifyJson } from "@sordini/schemas/exact-json";
+import { RecordCodecs } from "@sordini/schemas/record-codecs";
 import { schemaIdHeaders } from "@sordini/schemas/wire";
-import { UserError } from "../errors.ts";
-import { DecodedFields } from "./decoded-fields.ts";
+import { messageOf, UserError } from "../errors.ts";
+import { checkDecoded } from "./decoded-fields.ts";
 import { isGzip } from "./lines.ts";
 
 // Parses the input lines of `sordini produce` into records.
@@ -130,33 +131,24 @@ export function isConsumedRecord(value: unknown): boolean {
 }
 
 function jsonlParser(format: LineFormat, { client, signal }: ParserContext): LineParser {
-  const decodedFields = new DecodedFields(client, signal);
+  const registry = () => client.schemaRegistry();
+  const codecs = new RecordCodecs({ registry, signal, explain: messageOf });
   const withDecoded = async (line: Uint8Array, fields: Record<string, unknown>) => {
     const exact = parseJson(utf8.decode(line), "The line") as JsonObject;
-    const bytesOf = (bytes: Bytes | null | undefined) =>
-      typeof bytes === "string" ? Buffer.from(bytes) : (bytes ?? null);
-    const given = headersIn(fields);
-    const getAll = (name: string) =>
-      given.filter((each) => each[0] === name).map((each) => bytesOf(each[1]));
     for (const side of ["key", "value"] as const) {
       const decoded = exact.get(`${side}Decoded`);
       if (decoded === undefined) continue;
       const bytes = bytesIn(fields, side);
-      if (bytes === undefined) {
-        // The topic's schema encodes it, and its id replaces one in a header.
-        fields[side] = stringifyJson(decoded);
-        fields["headers"] = (fields["headers"] as Fields[] | undefined)?.filter(
-          ({ name }) => name !== schemaIdHeaders[side],
-        );
+      if (bytes !== undefined) {
+        const record = { value: null, [side]: bytes, headers: headersIn(fields) };
+        await checkDecoded(record, { side, decoded, codecs });
         continue;
       }
-      const record = {
-        key: null,
-        value: null,
-        [side]: bytesOf(bytes),
-        headers: { size: given.length, getAll },
-      };
-      await decodedFields.check(record, side, decoded);
+      // The topic's schema encodes it, and its id replaces one in a header.
+      fields[side] = stringifyJson(decoded);
+      fields["headers"] = (fields["headers"] as Fields[] | undefined)?.filter(
+        ({ name }) => name !== schemaIdHeaders[side],
+      );
     }
     return jsonRecord(fields, format);
   };

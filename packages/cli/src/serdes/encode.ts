@@ -1,9 +1,10 @@
 import { type Command, InvalidArgumentError } from "commander";
-import type { Bytes, ClientApi, OutgoingRecord, RecordSide, SordiniError } from "@sordini/client";
+import type { ClientApi, OutgoingRecord, RecordSide, SordiniError } from "@sordini/client";
 import type { FieldType } from "@sordini/schemas/format";
-import { readRecordFrame, schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
+import { schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
 import { codecOf } from "@sordini/schemas/record-codecs";
 import { messageOf, UserError } from "../errors.ts";
+import { frameIn } from "../records/decoded-fields.ts";
 import type { Header, LineFormat } from "../records/line-formats.ts";
 
 /** Selects a schema by its id, or as a version of the topic's subject, or no schema. */
@@ -98,15 +99,13 @@ async function encoderOf(side: RecordSide, encoding: Encoding): Promise<SideEnco
   }
   const codec = await codecOf(schema, client.schemaRegistry());
   const isDefault = options[`${side}Schema`] === undefined;
-  const isIdHeader = ([name]: Header) => name === schemaIdHeaders[side];
   const encode: Encoder = (record) => {
     const json = record[side] ?? null;
     const given = record.headers as readonly Header[] | undefined;
     // A record that is copied from another topic has been encoded already.
-    if (isDefault && (json === null || hasSchemaId(json, given?.findLast(isIdHeader))))
-      return record;
+    if (isDefault && (json === null || frameIn(record, side) !== null)) return record;
     // Readers prefer a schema id in a header, so an old one would hide the new id.
-    const headers = given?.filter((header) => !isIdHeader(header));
+    const headers = given?.filter(([name]) => name !== schemaIdHeaders[side]);
     if (json === null) return { ...record, headers };
     try {
       const text = typeof json === "string" ? json : utf8.decode(json);
@@ -141,13 +140,6 @@ async function findSchema(side: RecordSide, { client, topic, options, signal }: 
     if (code === "SUBJECT_NOT_FOUND" || code === "UNSUPPORTED_VERSION") return null;
     throw new UserError(`cannot look up "${subject}": ${messageOf(error)} (${optOut(side)})`);
   }
-}
-
-function hasSchemaId(data: Bytes, header: Header | undefined): boolean {
-  // JSON text does not start with the small byte that starts a frame.
-  if (header === undefined && typeof data === "string" && data.charCodeAt(0) > 0x08) return false;
-  const toBytes = (each: Bytes) => (typeof each === "string" ? Buffer.from(each) : each);
-  return readRecordFrame(toBytes(data), header?.[1] ? toBytes(header[1]) : null) !== null;
 }
 
 function optOut(side: RecordSide): string {
