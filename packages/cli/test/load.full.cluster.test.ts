@@ -96,14 +96,10 @@ describe("a load", () => {
   });
 
   test.each([
-    ["a.txt", "a\rb\r", [], "line 1 contains a carriage return"],
-    [
-      "a.json",
-      '{"k":"a"}\n{"k":"\\ud83d"}',
-      ["--key-field", "k"],
-      "line 2 has half of a surrogate",
-    ],
-  ])("refuses %s with %j", async (name, content, flags, message) => {
+    ["a.txt", "a\rb\r", "line 1 contains a carriage return"],
+    ["a.json", '{"k":"a"}\n{"k":"\\ud83d"}', "line 2 has half of a surrogate"],
+  ])("refuses %s with %j", async (name, content, message) => {
+    const flags = name === "a.json" ? ["--key-field", "k"] : [];
     const { stderr } = await run(["produce", await newTopic(), fileOf(name, content), ...flags]);
     expect(stderr).toMatch(new RegExp(`nothing was sent\n.*${message}`));
   });

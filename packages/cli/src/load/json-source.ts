@@ -58,7 +58,7 @@ function parse(document: Document, { isFormatChosen }: SourceOptions): unknown {
   );
 }
 
-/** Returns a function that converts a field's exact JSON. The name may be a path, as in rider.id. */
+/** Returns a function that converts a field's exact JSON. The name may be a path, as in a.id. */
 function fieldReader<T>(
   name: string | undefined,
   convert: (json: string, document: Document) => T,
