@@ -1,5 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { describeTooLarge, isTooLargeToParse } from "@sordini/base";
+import { isJson } from "@sordini/schemas/exact-json";
 import { readRecordFrame } from "@sordini/schemas/wire";
 import { guessFormat } from "@sordini/search";
 import type { Decoder, Field, Side } from "../model.ts";
@@ -109,12 +110,7 @@ function guess(bytes: Buffer, options: GuessOptions): Decoded {
 function asJson(bytes: Buffer): Decoded | null {
   if (!isUtf8(bytes)) return null;
   const text = bytes.toString();
-  try {
-    JSON.parse(text);
-    return { format: "json", text };
-  } catch {
-    return null;
-  }
+  return isJson(text) ? { format: "json", text } : null;
 }
 
 function asInteger(bytes: Buffer): Decoded | null {
