@@ -62,7 +62,7 @@ async function expectNoTraceOf(name: string): Promise<void> {
   await expect.poll(traces).toEqual([]);
 }
 
-test("ends despite empty partitions or an empty range, and waits for an open transaction", async () => {
+test("ends despite empty partitions and ranges, and waits for a transaction", async () => {
   const { input, options, copy, values } = await setUp("open", [99, 100, 199], 3);
   await using producer = client.producer({ transactionalId: "open" });
   await using tx = await producer.transaction();
@@ -94,7 +94,7 @@ test("a long backfill behind newer records is complete", async () => {
   expect(await values()).toEqual([...Array.from({ length: 200 }, () => 100), 1]);
 });
 
-test("the history of a table reaches no sink or aggregate, and neither replaces live rows", async () => {
+test("history reaches no sink or aggregate, and no table replaces live rows", async () => {
   const { input, output, options } = await setUp("history", [50, 150, 250]);
   const [changes, fixed] = [numbers("history-changes"), numbers("history-fixed")];
   await createTopics(client, 1, [fixed]);
