@@ -83,7 +83,8 @@ export class CsvTable {
     let line = `${topic}${row.partition},${row.offset},${time},${this.#cellOf(row.key)}`;
     for (const cell of cells) line += `,${cell}`;
     const value = this.#cellOf(unlisted.length > 0 ? `{${unlisted.join(",")}}` : row.value);
-    return `${line},${value},${this.#cellOf(row.headers)},${row.keyFormat ?? ""},${row.valueFormat}`;
+    const headers = this.#cellOf(row.headers);
+    return `${line},${value},${headers},${row.keyFormat ?? ""},${row.valueFormat}`;
   }
 
   #timeOf(timestampMs: number): string {

@@ -11,7 +11,7 @@ const sampleBytesMax = 16 << 20;
 
 const unlistedProblem = 'is not in the header. Such fields are in the column "value"';
 const formulaProblem =
-  "looks like a formula to a spreadsheet, so all such cells were changed to begin with an apostrophe. " +
+  "looks like a formula, so all such cells were changed to begin with an apostrophe. " +
   "For the exact data, use -o jsonl";
 
 /**

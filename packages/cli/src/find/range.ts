@@ -98,7 +98,7 @@ export async function describeHidden(admin: Admin, { sources, limitOf }: Range):
     .filter((each) => (each.offset ?? Infinity) < Math.min(endOf(each), limitOf(each)))
     .map(
       (each) =>
-        `an open transaction hides all records of ${partitionName(each)} from offset ${each.offset} on. ` +
+        `an open transaction hides ${partitionName(each)} from offset ${each.offset} on. ` +
         "Try again when it has ended, or use --isolation uncommitted",
     );
 }
