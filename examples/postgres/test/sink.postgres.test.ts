@@ -95,10 +95,59 @@ describe.runIf(programs)("postgresSink", () => {
     expect(await stored()).toBe("ab");
   });
 
+  test("outlasts a restart of the database and a serialization failure by default", async () => {
+    await send("ab");
+    let calls = 0;
+    let restarted = Promise.resolve();
+    await newSink().run(topic(), async (batch, { db }) => {
+      await insert(batch, { db });
+      if (++calls === 1) await db.query("DO $$ BEGIN RAISE serialization_failure; END $$");
+      if (calls !== 2) return;
+      await server.crash();
+      restarted = server.start();
+    });
+    await restarted;
+    expect([calls, await stored()]).toEqual([3, "ab"]);
+  });
+
+  test("does not take a handler's own lost connection for the database's", async () => {
+    await send("a");
+    const error = Object.assign(new Error("The API is down"), { code: "ECONNREFUSED" });
+    await expect(newSink().run(topic(), () => Promise.reject(error))).rejects.toBe(error);
+  });
+
+  test("keeps the batch if a query is pending when the handler returns", async () => {
+    await send("ab");
+    const ran = newSink().run(topic(), (batch, context) => void insert(batch, context));
+    await expect(ran).rejects.toThrow("await");
+    expect(await stored()).toBe("");
+    await drain();
+    expect(await stored()).toBe("ab");
+  });
+
+  test("refuses a query after the handler has returned", async () => {
+    await send("a");
+    let late = (): unknown => null;
+    await newSink().run(topic(), (batch, context) => void (late = () => insert(batch, context)));
+    expect(late).toThrow("await");
+  });
+
+  test.for(["", "a"])("stops at deleted records after %j, and the advice works", async (first) => {
+    if (first !== "") await send(first);
+    await drain();
+    await send("bc");
+    const beforeOffset = first.length + 1;
+    await client.admin().deleteRecords([{ topic: name, partition: 0, beforeOffset }]);
+    await expect(drain()).rejects.toThrow('outOfRange: "earliest"');
+    await drain({ outOfRange: "earliest" });
+    await drain();
+    expect(await stored()).toBe(`${first}c`);
+  });
+
   test("starts at the log's start if that is above 0", async () => {
     await send("abc");
     await client.admin().deleteRecords([{ topic: name, partition: 0, beforeOffset: 2 }]);
-    await drain({ outOfRange: "error" });
+    await drain();
     expect(await stored()).toBe("c");
   });
 

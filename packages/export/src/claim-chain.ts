@@ -1,15 +1,12 @@
 import { type Destination, ExportError } from "./destination.ts";
-import { type Claim, claimSchema, type Manifest, positionName, readDocument } from "./documents.ts";
+import type { Claim, ClaimedFile, Manifest } from "./documents.ts";
+import { claimSchema, positionName, readDocument } from "./documents.ts";
 import { recreatedError } from "./manifest.ts";
-
-/** Stores abort an unfinished upload after a day at the earliest. The rest allows for clocks. */
-const stagedLifetimeMs = 20 * 3_600_000;
 
 export interface ChainOptions {
   readonly topic: string;
   readonly destination: Destination;
   readonly manifest: Manifest;
-  readonly warn: (message: string) => void;
 }
 
 /**
@@ -58,7 +55,10 @@ export class ClaimChain {
     // If the response to this very claim was lost, the repeated request has found it.
     const winner = await this.#read(name);
     const isOwn = winner?.file?.id === claim.file?.id;
-    if (winner !== null && !isOwn && claim.file !== null) await destination.discard(claim.file);
+    if (winner !== null && !isOwn && claim.file !== null) {
+      await destination.discard(claim.file);
+      await destination.discard({ name: claim.file.name, id: claim.file.markerId });
+    }
     await this.follow();
     return isOwn;
   }
@@ -66,32 +66,32 @@ export class ClaimChain {
   async #publish(claim: Claim): Promise<void> {
     const { destination } = this.#options;
     const { file } = claim;
-    if (file !== null && !(await destination.publish(file))) await this.#checkGone(claim, file);
+    if (file !== null && !(await destination.publish(file))) {
+      await this.#checkPublished(claim, file);
+    }
     const published = { ...claim, isPublished: true };
     await destination.write(this.#nameAt(claim.start), JSON.stringify(published));
     // A frozen exporter may replace the hint with an older one, from which the chain leads on.
     await destination.write(this.#hintName, JSON.stringify(published));
     this.last = published;
+    if (file !== null) await destination.discard({ name: file.name, id: file.markerId });
   }
 
-  /** Throws unless the staged file is gone because another exporter has published it. */
-  async #checkGone(claim: Claim, file: { readonly name: string }): Promise<void> {
-    const { destination, topic, warn } = this.#options;
+  /**
+   * Throws unless the staged file is gone because it was published. A cleaner would also have
+   * deleted its marker, which exporters delete only after they have updated the claim.
+   */
+  async #checkPublished(claim: Claim, file: ClaimedFile): Promise<void> {
+    const { destination, topic } = this.#options;
     const name = this.#nameAt(claim.start);
+    if ((await destination.listStaged(file.name)).some(({ id }) => id === file.markerId)) return;
     if ((await destination.hasFile(file.name)) || (await this.#read(name))?.isPublished) return;
     const path = `${destination.paths.files}/${file.name}`;
     const records = `offsets ${claim.start} to ${claim.end - 1} of ${topic}-${this.partition}`;
-    if (Date.now() - claim.stagedAtMs < stagedLifetimeMs) {
-      warn(
-        `${path} (${records}) was moved away just after it was published. If its unfinished ` +
-          "upload was deleted by hand instead, these records are missing.",
-      );
-      return;
-    }
     throw new ExportError(
       `An exporter stopped while it published ${path} (${records}), and the file is not there. ` +
         `If it was moved away, set "isPublished" to true in ${destination.paths.documents}/` +
-        `${name}. If its unfinished upload has expired, delete that claim to export them again.`,
+        `${name}. Otherwise, delete that claim to export the records again.`,
     );
   }
 

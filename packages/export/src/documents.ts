@@ -26,6 +26,8 @@ export const claimSchema = v.pipe(
     end: count,
     /** The leader epoch of the offset before `end`, or -1. */
     leaderEpoch: v.number(),
+    /** The offset from which the export has had every record, up to `end`. */
+    readFrom: count,
     /** When the exporter began to stage the file, in milliseconds since 1970. */
     stagedAtMs: count,
     sizeBytes: count,
@@ -34,6 +36,8 @@ export const claimSchema = v.pipe(
       v.object({
         name: v.pipe(v.string(), v.regex(/^[\d-]+\/[\d-]+\.[\w.]+$/)),
         id: v.string(),
+        /** The id of an empty staged file of the same name, which is never published. */
+        markerId: v.string(),
         parts: v.exactOptional(v.pipe(v.array(v.string()), v.readonly())),
       }),
     ),
@@ -44,6 +48,7 @@ export const claimSchema = v.pipe(
 );
 
 export type Claim = v.InferOutput<typeof claimSchema>;
+export type ClaimedFile = NonNullable<Claim["file"]>;
 
 /** Returns a document, or null if it does not exist. Throws ExportError if it is invalid. */
 export async function readDocument<Schema extends v.GenericSchema>(

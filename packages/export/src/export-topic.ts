@@ -11,22 +11,21 @@ import { openManifest } from "./manifest.ts";
 import type { ExportedFile } from "./partition-export.ts";
 import { Retries } from "./retries.ts";
 
-/** How long an export that exits at the end retries an error. Any other export never gives up. */
-const patienceAtEndMs = 60_000;
-
 export interface ExportOptions {
   readonly client: ClientApi;
   readonly topic: string;
   readonly destination: Destination;
   readonly format: "jsonl" | "parquet";
-  /** The group in which the destination's exporters share the partitions. Default: its own. */
-  readonly group?: string | undefined;
+  /** The start of the name of the group in which the destination's exporters share partitions. */
+  readonly groupPrefix: string;
   /** The size at which a file ends. */
   readonly fileBytes: number;
   /** How long a record may wait for a file to fill. */
   readonly maxDelayMs: number;
   /** Whether to resolve once everything that was committed before the call is exported. */
   readonly exitsAtEnd: boolean;
+  /** How long to retry an error. */
+  readonly retryMs: number;
   /** Whether to warn, instead of failing, if records were deleted before they were exported. */
   readonly skipsDeleted: boolean;
   /** Aborting it discards the open files, whose records the next export reads again. */
@@ -45,17 +44,16 @@ export async function exportTopic(given: ExportOptions): Promise<void> {
   const { client, topic, destination, format, exitsAtEnd } = given;
   const stop = new AbortController();
   const signal = AbortSignal.any([given.signal, stop.signal]);
-  const patienceMs = exitsAtEnd ? patienceAtEndMs : Number.POSITIVE_INFINITY;
-  const options = { ...given, admin: client.admin(), stop, signal, patienceMs };
+  const options = { ...given, admin: client.admin(), stop, signal };
   const retries = new Retries(options);
   let manifest: Manifest | null = null;
   while (manifest === null) {
     await sleep(systemTimers, retries.waitMs, signal);
     manifest = await retries.attempt(() => abortable(openManifest(options.admin, given), signal));
   }
-  // Exporters of two destinations must not share a group, or each would get only some partitions.
+  // No one else may have this group: they would get only some partitions, and wrong offsets.
   const identity = hash("sha256", manifest.id + destination.paths.files).slice(0, 12);
-  const group = given.group ?? `export-${topic.slice(0, 200)}-${identity}`;
+  const group = `${given.groupPrefix}${topic.slice(0, 200)}-${identity}`;
   given.onStart?.(group);
   const fileFormat = await loadFormat(format, options);
   const committed = exitsAtEnd ? await abortable(findCommittedEnds(options), signal) : null;

@@ -3,7 +3,7 @@ import { systemTimers } from "@sordini/platform/system";
 import { ExportError } from "./destination.ts";
 import { positionOfFile } from "./documents.ts";
 import { GroupMember } from "./group-member.ts";
-import { recreatedError } from "./manifest.ts";
+import { describeSameTopic } from "./manifest.ts";
 import { type ExportedFile, PartitionExport, type PartitionOptions } from "./partition-export.ts";
 import { Retries } from "./retries.ts";
 
@@ -11,7 +11,6 @@ import { Retries } from "./retries.ts";
 const openFilesMax = 4;
 const pollMsMin = 20;
 const pollMsMax = 2_000;
-const sweepIntervalMs = 60_000;
 /** How long an export that is complete waits for partitions whose progress it can commit. */
 const assignmentWaitMs = 5_000;
 /** How long a stop waits for calls to a store or a cluster that does not respond. */
@@ -19,7 +18,7 @@ const stopWaitMs = 3_000;
 
 export interface ExporterOptions extends Omit<PartitionOptions, "signal"> {
   readonly group: string;
-  readonly patienceMs: number;
+  readonly retryMs: number;
   /** By partition, where to stop. Without it, the export runs until it is stopped. */
   readonly ends: ReadonlyMap<number, number> | null;
   /** Aborted at the first fatal error, with that error. */
@@ -42,7 +41,6 @@ export class Exporter implements AsyncDisposable {
   readonly #tasks = new Map<number, Task>();
   readonly #running = new Map<number, Promise<unknown>>();
   #changed = new AbortController();
-  #sweepAtMs = Number.POSITIVE_INFINITY;
 
   constructor(options: ExporterOptions) {
     this.#options = options;
@@ -114,14 +112,12 @@ export class Exporter implements AsyncDisposable {
   }
 
   async #poll(): Promise<void> {
-    const { admin, topic, manifest, ends } = this.#options;
+    const { admin, topic, ends } = this.#options;
     await this.#commit();
-    if (performance.now() >= this.#sweepAtMs) await this.#sweep();
     if (ends !== null) return;
-    const [description] = await admin.describeTopics([topic]);
-    if (description?.topicId !== manifest.topicId) throw recreatedError(this.#options);
+    const { partitions } = await describeSameTopic(this.#options);
     // A partition without a leader must not delay the others.
-    const online = description.partitions
+    const online = partitions
       .filter(({ partition, leader }) => leader !== null && this.#tasks.has(partition))
       .map(({ partition }) => ({ topic, partition }));
     if (online.length === 0) return;
@@ -143,9 +139,7 @@ export class Exporter implements AsyncDisposable {
       ([partition, task]) =>
         !this.#running.has(partition) && task.retries.waitMs === 0 && this.#hasWork(task),
     );
-    const own = due.filter(([partition]) => this.#member.owned.has(partition));
-    const next = own.length > 0 ? own : due;
-    for (const [partition, task] of next.slice(0, openFilesMax - this.#running.size)) {
+    for (const [partition, task] of due.slice(0, openFilesMax - this.#running.size)) {
       this.#tasks.delete(partition);
       this.#tasks.set(partition, task);
       const running = task.retries
@@ -161,14 +155,15 @@ export class Exporter implements AsyncDisposable {
 
   async #step(task: Task): Promise<void> {
     const { work } = task;
-    if (!work.isChecked) return work.check();
+    // The check is part of the attempt, because its success must not hide a failing file.
+    if (!work.isChecked) await work.check();
+    if (!this.#hasWork(task)) return;
     const file = await work.exportFile().catch((error: unknown) => {
       work.isChecked = false;
       throw error;
     });
     if (file === null) return;
     this.#options.onFile(file);
-    this.#sweepAtMs = Math.min(this.#sweepAtMs, performance.now() + sweepIntervalMs);
     // The previous owner may have died in this very file, and MinIO lists uploads only by name.
     if (!task.hasSwept) await this.#sweep(file.name);
     task.hasSwept = true;
@@ -180,7 +175,6 @@ export class Exporter implements AsyncDisposable {
    */
   async #sweep(name?: string): Promise<void> {
     const { destination, warn } = this.#options;
-    if (name === undefined) this.#sweepAtMs = Number.POSITIVE_INFINITY;
     try {
       for (const file of await destination.listStaged(name)) {
         const position = positionOfFile(file.name);

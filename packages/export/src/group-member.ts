@@ -8,6 +8,7 @@ interface MemberOptions {
   /** Called after the assignment has changed. */
   readonly onChanged: () => void;
   readonly onFailed: (error: unknown) => void;
+  readonly warn: (message: string) => void;
 }
 
 /** A member of the export's group. It reads nothing: it gets partitions, and reports progress. */
@@ -15,14 +16,15 @@ export class GroupMember implements AsyncDisposable {
   /** The assigned partitions, each with the offset that this member has committed for it. */
   readonly owned = new Map<number, number | null>();
   readonly #consumer: Consumer;
-  readonly #topic: string;
+  readonly #options: MemberOptions;
 
-  constructor({ client, topic, group, onChanged, onFailed }: MemberOptions) {
+  constructor(options: MemberOptions) {
+    const { client, topic, group, onChanged, onFailed } = options;
     const release = (partitions: readonly TopicPartition[]): void => {
       for (const { partition } of partitions) this.owned.delete(partition);
       onChanged();
     };
-    this.#topic = topic;
+    this.#options = options;
     this.#consumer = client.consumer({
       group,
       autoCommitMs: false,
@@ -40,20 +42,20 @@ export class GroupMember implements AsyncDisposable {
 
   /** Commits the positions that have changed. The next call repeats a commit that has failed. */
   async commit(positionOf: (partition: number) => number | null): Promise<void> {
+    const { topic, warn } = this.#options;
     const offsets = [...this.owned].flatMap(([partition, committed]): OffsetToCommit[] => {
       const offset = positionOf(partition);
-      return offset === null || offset === committed
-        ? []
-        : [{ topic: this.#topic, partition, offset }];
+      return offset === null || offset === committed ? [] : [{ topic, partition, offset }];
     });
     if (offsets.length === 0) return;
     try {
       await this.#consumer.commit(offsets);
     } catch (error) {
       // A partition may be revoked at any time, and its next owner commits the same position.
-      const isRevoked = error instanceof SordiniError && error.code === "INVALID_REQUEST";
-      if (isFatal(error) && !isRevoked) throw error;
-      return;
+      if (offsets.some(({ partition }) => !this.owned.has(partition))) return;
+      const isRevoking = error instanceof SordiniError && error.code === "INVALID_REQUEST";
+      if (isFatal(error) && !isRevoking) throw error;
+      return warn(`The group's lag may be shown too high: ${(error as Error).message}`);
     }
     for (const { partition, offset } of offsets) {
       if (this.owned.has(partition)) this.owned.set(partition, offset);

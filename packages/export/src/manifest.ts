@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Admin } from "@sordini/client";
+import type { Admin, TopicDescription } from "@sordini/client";
 import { type Destination, ExportError } from "./destination.ts";
 import { type Manifest, manifestSchema, readDocument } from "./documents.ts";
 
@@ -19,7 +19,7 @@ export async function openManifest(admin: Admin, target: Target): Promise<Manife
   const { topic, format, destination } = target;
   const { files } = destination.paths;
   const { clusterId } = await admin.describeCluster();
-  const topicId = (await admin.describeTopics([topic]))[0]?.topicId ?? "";
+  const { topicId } = await describeTopic(admin, topic);
   // This comes first, because another exporter writes the manifest before its first file.
   const hasFiles = await destination.hasFile();
   await checkConditionalCreate(destination);
@@ -54,6 +54,19 @@ export async function openManifest(admin: Admin, target: Target): Promise<Manife
     );
   }
   return manifest;
+}
+
+async function describeTopic(admin: Admin, topic: string): Promise<TopicDescription> {
+  return (await admin.describeTopics([topic]))[0] as TopicDescription;
+}
+
+/** Describes the topic. Throws ExportError if it is no longer the one in the manifest. */
+export async function describeSameTopic(
+  options: Omit<Target, "format"> & { readonly admin: Admin; readonly manifest: Manifest },
+): Promise<TopicDescription> {
+  const description = await describeTopic(options.admin, options.topic);
+  if (description.topicId !== options.manifest.topicId) throw recreatedError(options);
+  return description;
 }
 
 /** Returns the error for a topic whose id differs from the one in the destination. */

@@ -1,19 +1,17 @@
 import type { Admin } from "@sordini/client";
 import { type ChainOptions, ClaimChain } from "./claim-chain.ts";
 import { ExportError } from "./destination.ts";
-import { recreatedError, startAgainAdvice } from "./manifest.ts";
+import { describeSameTopic, startAgainAdvice } from "./manifest.ts";
 import { type StageOptions, stageFile } from "./stage-file.ts";
 
 /** The size that an offset is assumed to take in a file, until a file has shown it. */
 const guessedOffsetBytes = 200;
 
-/** How many times of arrival are kept for the period of `maxDelayMs`. */
-const arrivalsPerDelay = 16;
-
 export interface PartitionOptions extends ChainOptions, StageOptions {
   readonly admin: Admin;
   readonly maxDelayMs: number;
   readonly skipsDeleted: boolean;
+  readonly warn: (message: string) => void;
 }
 
 /** A file that this process has published. */
@@ -29,13 +27,10 @@ export class PartitionExport {
   /** Whether the chain has been read and compared with the log, and nothing has failed since. */
   isChecked = false;
   readonly #options: PartitionOptions;
-  /**
-   * The ends that the log has had, oldest first, each with the time at which it was first seen.
-   * The first has no time, because its records may have waited since `#inheritedAtMs`.
-   */
-  #arrivals: { end: number; readonly atMs: number | null }[] = [];
-  /** When the previous owner began its last file. */
-  #inheritedAtMs: number | null = null;
+  /** The last stable offset. */
+  #end = 0;
+  /** No record between the chain's position and `#end` was seen before this time. */
+  #waitingSinceMs = 0;
 
   constructor(partition: number, options: PartitionOptions) {
     this.chain = new ClaimChain(partition, options);
@@ -44,22 +39,18 @@ export class PartitionExport {
 
   /** Notes the partition's last stable offset. */
   observe(end: number): void {
-    const newest = this.#arrivals.at(-1);
-    const stepMs = this.#options.maxDelayMs / arrivalsPerDelay;
-    if (end < this.chain.position) this.isChecked = false;
-    if (end === newest?.end) return;
-    if (newest === undefined) this.#arrivals.push({ end, atMs: null });
-    else if (Date.now() - (newest.atMs ?? 0) < stepMs) newest.end = end;
-    else this.#arrivals = [...this.#waiting, { end, atMs: Date.now() }];
+    const { position } = this.chain;
+    if (end < position) this.isChecked = false;
+    if (this.#end <= position) this.#waitingSinceMs = Date.now();
+    this.#end = end;
   }
 
   /** Whether the waiting records would fill a file, or the oldest has waited long enough. */
   get isDue(): boolean {
     const { fileBytes, maxDelayMs } = this.#options;
     const { position, last } = this.chain;
-    const [oldest] = this.#waiting;
-    if (oldest === undefined) return false;
-    if (Date.now() - (oldest.atMs ?? this.#inheritedAtMs ?? 0) >= maxDelayMs) return true;
+    if (this.#end <= position) return false;
+    if (Date.now() - this.#waitingSinceMs >= maxDelayMs) return true;
     const offsetBytes = last?.file ? last.sizeBytes / (last.end - last.start) : guessedOffsetBytes;
     return (this.#end - position) * offsetBytes >= fileBytes;
   }
@@ -75,7 +66,7 @@ export class PartitionExport {
     const epochEnd = endOfEpoch < 0 ? null : await this.#offsetAt({ endOfEpoch });
     const sharedEnd = epochEnd ?? (await this.#offsetAt("latest")) ?? position;
     if (sharedEnd < position) {
-      await this.#checkTopicId();
+      await describeSameTopic(this.#options);
       throw new ExportError(
         `${topic}-${partition} was exported up to offset ${position}, but its log has lost the ` +
           `records from offset ${sharedEnd} on, as after an unclean election or a restore. ` +
@@ -83,7 +74,8 @@ export class PartitionExport {
       );
     }
     if (logStart !== null && logStart > position) await this.#skipTo(logStart);
-    this.#inheritedAtMs ??= last?.stagedAtMs ?? 0;
+    // The records may have waited since the previous owner began its last file.
+    this.#waitingSinceMs = Math.min(this.#waitingSinceMs, last?.stagedAtMs ?? 0);
     this.isChecked = true;
   }
 
@@ -92,19 +84,14 @@ export class PartitionExport {
     const { position } = this.chain;
     await this.chain.follow();
     if (this.chain.position !== position) return null;
+    const end = this.#end;
     const { recordCount, ...range } = await stageFile(this.chain, this.#options);
     // An id never returns, so if it is still the same, all records came from this topic.
-    await this.#checkTopicId();
-    if (!(await this.chain.extend(range)) || range.file === null) return null;
+    await describeSameTopic(this.#options);
+    const isOwn = await this.chain.extend(range);
+    if (this.chain.position >= end) this.#waitingSinceMs = range.stagedAtMs;
+    if (!isOwn || range.file === null) return null;
     return { name: range.file.name, recordCount, sizeBytes: range.sizeBytes };
-  }
-
-  get #waiting() {
-    return this.#arrivals.filter(({ end }) => end > this.chain.position);
-  }
-
-  get #end(): number {
-    return this.#arrivals.at(-1)?.end ?? 0;
   }
 
   async #skipTo(end: number): Promise<void> {
@@ -112,20 +99,14 @@ export class PartitionExport {
     const { partition, position: start } = this.chain;
     const offsets = `Offsets ${start} to ${end - 1} of ${topic}-${partition}`;
     const loss = `${offsets} were deleted before they were exported.`;
-    await this.#checkTopicId();
+    await describeSameTopic(this.#options);
     if (!skipsDeleted) {
       throw new ExportError(
         `${loss} To continue without them, add --skip-deleted. A longer retention prevents this.`,
       );
     }
-    const range = { start, end, leaderEpoch: -1, stagedAtMs: 0, sizeBytes: 0, file: null };
-    if (await this.chain.extend(range)) warn(loss);
-  }
-
-  async #checkTopicId(): Promise<void> {
-    const { admin, topic, manifest } = this.#options;
-    const [description] = await admin.describeTopics([topic]);
-    if (description?.topicId !== manifest.topicId) throw recreatedError(this.#options);
+    const range = { start, end, readFrom: end, leaderEpoch: -1, stagedAtMs: 0, sizeBytes: 0 };
+    if (await this.chain.extend({ ...range, file: null })) warn(loss);
   }
 
   async #offsetAt(at: Parameters<Admin["listOffsets"]>[1]): Promise<number | null> {

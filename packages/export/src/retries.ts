@@ -6,7 +6,7 @@ const delays = { minMs: 100, maxMs: 10_000 };
 
 interface RetryOptions {
   /** How long an action may keep failing. */
-  readonly patienceMs: number;
+  readonly retryMs: number;
   readonly signal: AbortSignal;
   readonly warn: (message: string) => void;
 }
@@ -27,7 +27,7 @@ export class Retries {
 
   /** Returns null after a warning if the action should be tried again. Throws any other error. */
   async attempt<T>(action: () => Promise<T>): Promise<T | null> {
-    const { patienceMs, signal, warn } = this.#options;
+    const { retryMs, signal, warn } = this.#options;
     try {
       const result = await action();
       this.#failures = null;
@@ -37,9 +37,9 @@ export class Retries {
       const nowMs = performance.now();
       const failures = (this.#failures ??= { count: 0, sinceMs: nowMs, retryAtMs: nowMs });
       const isTransient = error instanceof ExportError ? error.isTransient : !isFatal(error);
-      if (!isTransient || nowMs - failures.sinceMs >= patienceMs) throw error;
+      if (!isTransient || nowMs - failures.sinceMs >= retryMs) throw error;
       failures.retryAtMs = nowMs + backoffMs(++failures.count, delays);
-      warn(`${(error as Error).message.replace(/\.$/, "")}. Retrying.`);
+      warn(`${(error as Error).message.replace(/[^.?]$/, "$&.")} Retrying.`);
       return null;
     }
   }

@@ -1,5 +1,6 @@
-import { type ClientApi, type ConsumedBatch, SordiniError } from "@sordini/client";
-import { readsEveryCopy } from "@sordini/model";
+import type { ClientApi, ConsumedBatch, ConsumedRecord, PartitionProgress } from "@sordini/client";
+import { SordiniError } from "@sordini/client";
+import { foreignOriginalOf, redriveMarkHeader } from "@sordini/model";
 import type { ClaimChain } from "./claim-chain.ts";
 import { type Destination, ExportError, type Upload } from "./destination.ts";
 import { type Claim, positionName } from "./documents.ts";
@@ -29,9 +30,15 @@ export async function stageFile(chain: ClaimChain, options: StageOptions): Promi
     return await writer.finish();
   } catch (error) {
     // What cannot be deleted now is deleted once another file has claimed this position.
-    await Promise.allSettled([writer.cancel()]);
+    await writer.cancel();
     throw error;
   }
+}
+
+interface OpenFile {
+  readonly encoder: FileEncoder;
+  readonly upload: Upload;
+  readonly markerId: string;
 }
 
 class RangeWriter {
@@ -39,7 +46,8 @@ class RangeWriter {
   readonly #partition: number;
   readonly #range: { -readonly [Key in Exclude<keyof StagedRange, "file">]: StagedRange[Key] };
   /** Null until the first record, because a range may have only markers and aborted records. */
-  #file: { readonly encoder: FileEncoder; readonly upload: Upload } | null = null;
+  #file: OpenFile | null = null;
+  #marker: Upload | null = null;
 
   constructor({ partition, position, last }: ClaimChain, options: StageOptions) {
     this.#options = options;
@@ -48,6 +56,7 @@ class RangeWriter {
       start: position,
       end: position,
       leaderEpoch: last?.leaderEpoch ?? -1,
+      readFrom: last?.readFrom ?? position,
       stagedAtMs: Date.now(),
       sizeBytes: 0,
       recordCount: 0,
@@ -57,10 +66,15 @@ class RangeWriter {
   async read(): Promise<void> {
     const { client, topic, signal } = this.#options;
     const { start, leaderEpoch } = this.#range;
-    await using consumer = client.consumer({ ...readsEveryCopy, stopAtEnd: true, fetchBytes });
+    await using consumer = client.consumer({ stopAtEnd: true, fetchBytes });
+    const onProgress = (progress: PartitionProgress): void => {
+      // Compaction may have removed the original of a redriven copy.
+      this.#range.readFrom = Math.max(this.#range.readFrom, progress.compactedEnd ?? 0);
+      this.#moveTo(progress);
+    };
     const batches = consumer.batches(
       { topic, partition: this.#partition, from: start, leaderEpoch },
-      { signal, onProgress: (progress) => this.#moveTo(progress) },
+      { signal, onProgress },
     );
     try {
       for await (const batch of batches) if (!(await this.#add(batch))) break;
@@ -74,19 +88,23 @@ class RangeWriter {
 
   async finish(): Promise<StagedRange> {
     if (this.#file === null) return { ...this.#range, file: null };
-    const { encoder, upload } = this.#file;
+    const { encoder, upload, markerId } = this.#file;
     await this.#append(upload, await encoder.finish());
-    return { ...this.#range, file: await upload.finish() };
+    return { ...this.#range, file: { ...(await upload.finish()), markerId } };
   }
 
   async cancel(): Promise<void> {
-    await this.#file?.upload.cancel();
+    await Promise.allSettled([this.#file?.upload.cancel(), this.#marker?.cancel()]);
   }
 
   /** Returns whether the file takes further records. */
   async #add(batch: ConsumedBatch): Promise<boolean> {
     if (batch.firstOffset < this.#range.end) throw this.#logChanged();
-    const records = [...batch];
+    const records = [...batch].filter((record) => !isRepeat(record, this.#range.readFrom));
+    if (records.length === 0) {
+      this.#moveTo({ position: batch.nextOffset, leaderEpoch: batch.leaderEpoch });
+      return true;
+    }
     this.#file ??= await this.#open();
     const { encoder, upload } = this.#file;
     const count = await encoder.add(records);
@@ -98,12 +116,16 @@ class RangeWriter {
     return refused === undefined && this.#range.sizeBytes < this.#options.fileBytes;
   }
 
-  async #open(): Promise<{ encoder: FileEncoder; upload: Upload }> {
+  async #open(): Promise<OpenFile> {
     const { destination, fileFormat } = this.#options;
     const { start, stagedAtMs } = this.#range;
     const day = new Date(stagedAtMs).toISOString().slice(0, 10);
     const name = positionName({ partition: this.#partition, start }) + fileFormat.extension;
-    return { encoder: await fileFormat.open(), upload: await destination.stage(`${day}/${name}`) };
+    const stage = () => destination.stage(`${day}/${name}`);
+    // The marker is the older of the two, so it never expires after the file.
+    this.#marker = await stage();
+    const { id: markerId } = await this.#marker.finish();
+    return { encoder: await fileFormat.open(), upload: await stage(), markerId };
   }
 
   async #append(upload: Upload, chunks: readonly Uint8Array[]): Promise<void> {
@@ -124,4 +146,15 @@ class RangeWriter {
     const message = `Cannot read ${name} at offset ${this.#range.end}, because its log has changed`;
     return new ExportError(message, { isTransient: true });
   }
+}
+
+/**
+ * Returns whether this is a redriven copy of a record that the export has. The SDK's own rule also
+ * depends on the log's start at the time of reading, which would repeat an expired original.
+ */
+function isRepeat(record: ConsumedRecord, readFrom: number): boolean {
+  const [first] = record.headers;
+  if (first?.[0] !== redriveMarkHeader || first[1] === null) return false;
+  // An export has no dead letters, so every copy is for another group.
+  return (foreignOriginalOf(first[1], record, { group: "" }) ?? -1) >= readFrom;
 }

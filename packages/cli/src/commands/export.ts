@@ -6,7 +6,7 @@ import { duration, oneOf } from "../arguments/parsers.ts";
 import { parseBytes } from "../arguments/units.ts";
 import { clusterCommand, connect } from "../command.ts";
 import type { Context } from "../context.ts";
-import { oneLine, UserError } from "../errors.ts";
+import { isSdkError, oneLine, UserError } from "../errors.ts";
 import { counted, inBytes, inTime } from "../output/amounts.ts";
 import { interruptible } from "../waiting/signals.ts";
 
@@ -19,7 +19,7 @@ const warningIntervalMs = 30_000;
 interface Options {
   readonly to: string;
   readonly format: (typeof formats)[number];
-  readonly group?: string;
+  readonly groupPrefix: string;
   readonly fileSize: number;
   readonly maxDelay: number;
   readonly exitAtEnd?: boolean;
@@ -55,7 +55,7 @@ export function exportRecords(context: Context): Command {
         .argParser(duration)
         .default(900_000, "15m"),
     )
-    .option("-g, --group <id>", "A consumer group that only this destination's exporters use")
+    .option("--group-prefix <text>", "The start of the name of the exporters' group", "export-")
     .option("--skip-deleted", "Continue if records were deleted before they were exported")
     .action(async (topic: string, options: Options) => {
       await using client = await connect(context, command, { timeoutMs: undefined });
@@ -73,7 +73,7 @@ async function run(
   { stdout, stderr }: Context,
   options: Options & { client: ClientApi; topic: string; signal: AbortSignal },
 ): Promise<void> {
-  const { client, topic, signal, exitAtEnd: exitsAtEnd = false } = options;
+  const { client, topic, signal, groupPrefix, exitAtEnd: exitsAtEnd = false } = options;
   const { ExportError, exportTopic } = await import("@sordini/export");
   const { openDestination } = await import("../export/open.ts");
   (await import("@sordini/server/node-flags")).limitHeapGrowth();
@@ -100,17 +100,25 @@ async function run(
     client,
     topic,
     destination,
-    group: options.group,
+    groupPrefix,
     format: options.format,
     fileBytes: options.fileSize,
     maxDelayMs: options.maxDelay,
     exitsAtEnd,
+    retryMs: exitsAtEnd ? 60_000 : Number.POSITIVE_INFINITY,
     skipsDeleted: options.skipDeleted === true,
     signal,
     onStart,
     onFile,
     warn: warningLines(stderr),
   }).catch((error: unknown) => {
+    if (isSdkError(error) && error.code === "GROUP_AUTHORIZATION_FAILED") {
+      throw new UserError(
+        `An export needs Read on the groups that begin with "${groupPrefix}${topic}-". ` +
+          "Grant that permission, or pass --group-prefix with a prefix on which you have it.",
+        { cause: error },
+      );
+    }
     throw error instanceof ExportError ? new UserError(error.message, { cause: error }) : error;
   });
   stdout.write(

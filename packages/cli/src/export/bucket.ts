@@ -8,6 +8,12 @@ import { S3Driver } from "@sordini/server/object-store/s3";
 /** All parts but the last have exactly this size, because Cloudflare R2 requires equal parts. */
 const partBytes = 8 * 1024 ** 2;
 
+interface CallOptions {
+  /** The name of an error for which the call resolves to null. */
+  readonly unless?: string;
+  readonly sizeBytes?: number;
+}
+
 interface BucketOptions {
   readonly location: S3Location;
   /** The two areas, relative to the location's prefix. */
@@ -38,38 +44,33 @@ export class BucketDestination implements Destination {
   }
 
   async write(name: string, text: string): Promise<void> {
-    const command = new s3.PutObjectCommand({ ...this.#keyOf("documents", name), Body: text });
-    await this.#call({}, (options) => this.#driver.client.send(command, options));
+    const input = { ...this.#keyOf("documents", name), Body: text };
+    await this.#send(new s3.PutObjectCommand(input));
   }
 
   async create(name: string, text: string): Promise<boolean> {
     const input = { ...this.#keyOf("documents", name), Body: text, IfNoneMatch: "*" };
-    const output = await this.#call({ unless: "PreconditionFailed" }, (options) =>
-      this.#driver.client.send(new s3.PutObjectCommand(input), options),
-    );
-    return output !== null;
+    const command = new s3.PutObjectCommand(input);
+    return (await this.#send(command, { unless: "PreconditionFailed" })) !== null;
   }
 
   async stage(name: string): Promise<Upload> {
     const key = this.#keyOf("files", name);
-    const created = await this.#call({}, (options) =>
-      this.#driver.client.send(new s3.CreateMultipartUploadCommand(key), options),
-    );
+    const created = await this.#send(new s3.CreateMultipartUploadCommand(key));
     const parts: string[] = [];
-    const file = { name, id: created?.UploadId ?? "", parts };
+    const file = { name, id: this.#required(created?.UploadId, "an upload's id"), parts };
     const part = Buffer.allocUnsafe(partBytes);
     let filled = 0;
     const flush = async (): Promise<void> => {
+      if (filled === 0) return;
       const input = { ...key, UploadId: file.id, PartNumber: parts.length + 1 };
       const command = new s3.UploadPartCommand({ ...input, Body: part.subarray(0, filled) });
-      const output = await this.#call({ unless: "NoSuchUpload", sizeBytes: filled }, (options) =>
-        this.#driver.client.send(command, options),
-      );
+      const output = await this.#send(command, { unless: "NoSuchUpload", sizeBytes: filled });
       if (output === null) {
         const message = `The upload of ${this.paths.files}/${name} was aborted`;
         throw new ExportError(message, { isTransient: true });
       }
-      parts.push(output.ETag ?? "");
+      parts.push(this.#required(output.ETag, "a part's ETag"));
       filled = 0;
     };
     const append = async (chunks: readonly Uint8Array[]): Promise<void> => {
@@ -93,22 +94,19 @@ export class BucketDestination implements Destination {
       MultipartUpload: { Parts: parts.map((ETag, index) => ({ ETag, PartNumber: index + 1 })) },
     });
     const call = { unless: "NoSuchUpload", sizeBytes: parts.length * partBytes };
-    const output = await this.#call(call, (options) => this.#driver.client.send(command, options));
-    return output !== null;
+    return (await this.#send(command, call)) !== null;
   }
 
   async discard({ name, id }: StagedFile): Promise<void> {
     const input = { ...this.#keyOf("files", name), UploadId: id };
-    await this.#call({ unless: "NoSuchUpload" }, (options) =>
-      this.#driver.client.send(new s3.AbortMultipartUploadCommand(input), options),
-    );
+    await this.#send(new s3.AbortMultipartUploadCommand(input), { unless: "NoSuchUpload" });
   }
 
   async listStaged(name = ""): Promise<StagedFile[]> {
     const { Bucket, Key: root } = this.#keyOf("files", "");
     // One page is enough, because the next call finds the rest.
     const command = new s3.ListMultipartUploadsCommand({ Bucket, Prefix: root + name });
-    const output = await this.#call({}, (options) => this.#driver.client.send(command, options));
+    const output = await this.#send(command);
     return (output?.Uploads ?? []).map(({ Key = "", UploadId = "" }) => ({
       name: Key.slice(root.length),
       id: UploadId,
@@ -128,9 +126,27 @@ export class BucketDestination implements Destination {
     return { Bucket: location.bucket, Key: `${location.prefix}${areas[area]}/${name}` };
   }
 
-  /** Sends a request with a timeout. Resolves to null if it fails with the error `unless`. */
+  #required(value: string | undefined, what: string): string {
+    if (value) return value;
+    throw new ExportError(`${this.paths.files} did not return ${what}. Check its endpoint.`);
+  }
+
+  #send<Input extends s3.ServiceInputTypes, Output extends s3.ServiceOutputTypes>(
+    command: s3.$Command<
+      Input,
+      Output,
+      s3.S3ClientResolvedConfig,
+      s3.ServiceInputTypes,
+      s3.ServiceOutputTypes
+    >,
+    call: CallOptions = {},
+  ): Promise<Output | null> {
+    return this.#call(call, (options) => this.#driver.client.send(command, options));
+  }
+
+  /** Sends a request with a timeout. */
   async #call<T>(
-    { unless, sizeBytes }: { readonly unless?: string; readonly sizeBytes?: number },
+    { unless, sizeBytes }: CallOptions,
     send: (options: { readonly abortSignal: AbortSignal }) => Promise<T>,
   ): Promise<T | null> {
     const { signal } = this.#options;

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { abortable } from "@sordini/base";
 import { type Destination, ExportError, type StagedFile, type Upload } from "@sordini/export";
 import { retryWhileBusy } from "@sordini/platform";
-import { hasCode, syncDirectory, unless, writeAll } from "@sordini/server/object-store/files";
+import { syncDirectory, unless, writeAll } from "@sordini/server/object-store/files";
 
 /** The errors of a disk or a mount that may recover. All others need an operator. */
 const transientCodes = ["EIO", "ENOSPC", "EDQUOT", "ESTALE", "ETIMEDOUT", "EMFILE", "EAGAIN"];
@@ -54,7 +54,7 @@ export class DirectoryDestination implements Destination {
           this.#call(async () => {
             await handle.sync();
             await handle.close();
-            // After a power failure, a missing staged file would pass for a published one.
+            // After a power failure, a claim must still find its file and its marker.
             await syncDirectory(this.#staging);
             return file;
           }),
@@ -153,13 +153,14 @@ export class DirectoryDestination implements Destination {
       return await abortable(action(), signal);
     } catch (cause) {
       signal.throwIfAborted();
-      const { code, message } = cause as NodeJS.ErrnoException;
+      const { name, code, message } = cause as NodeJS.ErrnoException;
       const missing = this.#isPrepared
         ? "it has lost its contents. Mount it again, or start the export again."
         : `the directory ${dirname(root)} does not exist. Create or mount it.`;
       throw new ExportError(`Cannot export to ${root}: ${code === "ENOENT" ? missing : message}`, {
         cause,
-        isTransient: code === undefined || hasCode(cause, transientCodes),
+        // A plain Error reports a partial write or a removed directory.
+        isTransient: code === undefined ? name === "Error" : transientCodes.includes(code),
       });
     }
   }

@@ -1,7 +1,7 @@
 import { EventEmitter } from "node:events";
 import fs from "node:fs";
 import { join } from "node:path";
-import { Client } from "@sordini/client";
+import { Client, redrive } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { processContext } from "../../src/context.ts";
@@ -72,7 +72,13 @@ function failure(text: string) {
   return { exitCode: 1, stderr: expect.stringContaining(text) };
 }
 
-async function committedOf(group: string): Promise<number> {
+async function groupsOf(topic: string): Promise<string[]> {
+  const groups = await client.admin().listGroups();
+  return groups.map(({ group }) => group).filter((group) => group.startsWith(`export-${topic}-`));
+}
+
+async function committedOf(topic: string): Promise<number> {
+  const [group = "none"] = await groupsOf(topic);
   const offsets = await client.admin().listGroupOffsets(group);
   return offsets.reduce((sum, { offset }) => sum + offset, 0);
 }
@@ -80,18 +86,19 @@ async function committedOf(group: string): Promise<number> {
 describe("a running export", () => {
   test("writes a file when a record has waited, also in an added partition", async () => {
     const { topic, files, send, sentKeys, start } = await prepare(2);
-    const exporter = start("--max-delay", "100ms", "-g", topic);
+    const exporter = start("--max-delay", "100ms");
     await client.admin().createPartitions([{ name: topic, count: 3 }]);
     await send(5, 2);
     await expect.poll(() => committedOf(topic)).toBe(15);
     expect(keysIn(files)).toEqual(sentKeys());
     expect(await exporter.stop()).toBe(143);
-    expect(await client.admin().describeGroups([topic])).toMatchObject([{ members: [] }]);
+    const groups = await client.admin().describeGroups(await groupsOf(topic));
+    expect(groups).toMatchObject([{ members: [] }]);
   });
 
   test("leaves a few records in the log until they fill a file", async () => {
     const { topic, files, send, start } = await prepare(2);
-    start("--file-size", "20kB", "-g", topic);
+    start("--file-size", "20kB");
     await expect.poll(() => committedOf(topic)).toBe(10);
     await send(1, 0);
     await send(500, 1);
@@ -101,7 +108,7 @@ describe("a running export", () => {
 
   test("stops if its directory disappears, and does not create it again", async () => {
     const { topic, lake, send, start } = await prepare();
-    const exporter = start("--max-delay", "100ms", "-g", topic);
+    const exporter = start("--max-delay", "100ms");
     await expect.poll(() => committedOf(topic)).toBe(10);
     for (const name of fs.readdirSync(lake)) fs.rmSync(join(lake, name), { recursive: true });
     await send(1);
@@ -114,19 +121,39 @@ describe("a running export", () => {
 describe("--exit-at-end", () => {
   test("also exports the partitions of another member", async () => {
     const { topic, files, send, sentKeys, start, toEnd } = await prepare(4);
-    start("-g", topic);
+    start();
     await expect.poll(() => committedOf(topic)).toBe(10);
     await send(40);
-    expect(await toEnd("-g", topic)).toMatchObject({ exitCode: 0 });
+    expect(await toEnd()).toMatchObject({ exitCode: 0 });
     expect(keysIn(files)).toEqual(sentKeys());
   });
 
   test("starts a new destination at the log's start, whatever the group has", async () => {
     const { topic, toEnd } = await prepare();
-    await toEnd("-g", topic);
+    await toEnd();
     await client.admin().deleteRecords([{ topic, partition: 0, beforeOffset: 4 }]);
-    const other = await toEnd("-g", topic, "--to", temporaryDirectory());
+    const other = await toEnd("--to", temporaryDirectory());
     expect(other).toMatchObject({ exitCode: 0, stdout: expect.stringContaining(" 6 records") });
+  });
+
+  test("succeeds while two producers always have a transaction open", async () => {
+    const { topic, toEnd } = await prepare();
+    const producers = ["a", "b"].map((id) => client.producer({ transactionalId: topic + id }));
+    const begin = async (index: number) => {
+      const transaction = await producers[index % 2]!.transaction();
+      await transaction.sendMany(topic, numbered("live", 1));
+      return transaction;
+    };
+    let open = await begin(0);
+    const ended = new AbortController();
+    const exported = toEnd().finally(() => ended.abort());
+    for (let index = 1; !ended.signal.aborted; index++) {
+      const next = await begin(index);
+      await open.commit();
+      open = next;
+    }
+    await open.abort();
+    expect(await exported).toMatchObject({ exitCode: 0, stderr: "" });
   });
 
   test("names an open transaction, and fails if committed records are behind it", async () => {
@@ -156,6 +183,39 @@ describe("--exit-at-end", () => {
     expect(await toEnd()).toMatchObject({ exitCode: 0, stderr: "" });
     expect(filesIn(files)).toHaveLength(1);
   });
+});
+
+test("a group's name as the prefix leaves that group alone", async () => {
+  const { topic, toEnd } = await prepare();
+  await toEnd("--group-prefix", "billing");
+  await toEnd("--group-prefix", "billing", "--to", temporaryDirectory());
+  const groups = (await client.admin().listGroups()).map(({ group }) => group);
+  const own = expect.stringMatching(new RegExp(`^billing${topic}-\\w{12}$`));
+  expect(groups.filter((group) => group.startsWith("billing"))).toEqual([own, own]);
+});
+
+test("a redriven copy is exported only where its original is missing", async () => {
+  const { topic, files, send, sentKeys, toEnd } = await prepare();
+  const [skipping, late, deadLetter] = [
+    temporaryDirectory(),
+    temporaryDirectory(),
+    `${topic}-dead`,
+  ];
+  await toEnd("--to", skipping);
+  await send(2);
+  await client.admin().createTopics([{ name: deadLetter, partitions: 1 }]);
+  const fail = ({ offset }: { offset: number }) => expect(offset).not.toBe(11);
+  const mail = client.consumer({ group: topic, stopAtEnd: true });
+  await mail.run(topic, fail, { deadLetter, onError() {} });
+  await toEnd();
+  await redrive(client, { topic: deadLetter, allowedTopics: [topic] });
+  await client.admin().deleteRecords([{ topic, partition: 0, beforeOffset: 12 }]);
+  expect(await toEnd()).toMatchObject({ exitCode: 0, stdout: "Exported 0 records in 0 files.\n" });
+  expect(keysIn(files)).toEqual(sentKeys());
+  await toEnd("--to", late);
+  expect(keysIn(join(late, topic))).toEqual(["10.1"]);
+  await toEnd("--to", skipping, "--skip-deleted");
+  expect(keysIn(join(skipping, topic))).toEqual(sentKeys().filter((key) => key !== "10.0"));
 });
 
 describe("an export stops, with advice that works,", () => {
@@ -241,8 +301,7 @@ describe("a bucket", () => {
     for (const store of [new s3.MemoryS3(), new s3.MemoryS3()]) {
       await toEnd("--to", await urlOf(store.handle));
     }
-    const groups = JSON.stringify(await client.admin().listGroups());
-    expect(groups.match(new RegExp(`export-${topic}-`, "g"))).toHaveLength(2);
+    expect(await groupsOf(topic)).toHaveLength(2);
   });
 
   test("is refused if it ignores the condition, is missing or denies access", async () => {

@@ -67,7 +67,10 @@ function intercepted<T extends object>(target: T, around: Around): T {
   });
 }
 
-async function runExport(to: string, { fileBytes = 1e6, around = null as Around | null } = {}) {
+async function runExport(
+  to: string,
+  { fileBytes = 1e6, around = null as Around | null, retryMs = 60_000 } = {},
+) {
   const { signal } = new AbortController();
   const real: Destination = await openDestination(to, { topic: "rides", signal });
   await exportTopic({
@@ -75,10 +78,11 @@ async function runExport(to: string, { fileBytes = 1e6, around = null as Around 
     topic: "rides",
     destination: around === null ? real : intercepted(real, around),
     format: "jsonl",
-    group: `exporters-${runs++}`,
+    groupPrefix: `exporters-${runs++}-`,
     fileBytes,
     maxDelayMs: 100,
     exitsAtEnd: true,
+    retryMs,
     skipsDeleted: false,
     signal,
     onFile() {},
@@ -111,6 +115,8 @@ describe.each(stores)("in a $kind", ({ newStore, fault }) => {
       const around: Around = async (operation, call) => {
         operations.add(operation);
         if (operation === "cancel") cancels.push(call);
+        // Reads change nothing, so the faster tier does not stop at them.
+        if (operation === "read" && inject("tier") !== "nightly") return call();
         if (++count >= step && how === "killed") throw new ExportError("killed");
         if (count !== step) return call();
         if (how === "frozen") return takeOver().then(call);
@@ -131,7 +137,7 @@ describe.each(stores)("in a $kind", ({ newStore, fault }) => {
     expect([...operations]).toEqual(expect.arrayContaining(["create", "finish", "publish"]));
   });
 
-  test("a claimed file that has expired stops the export, and the advice works", async () => {
+  test("a claimed file that was deleted stops the export, and the advice works", async () => {
     const { to, moved, move } = await newStore();
     const { signal } = new AbortController();
     const destination = await openDestination(to, { topic: "rides", signal });
@@ -139,9 +145,7 @@ describe.each(stores)("in a $kind", ({ newStore, fault }) => {
       operation === "publish" ? Promise.reject(new ExportError("killed")) : call();
     await expect(runExport(to, { around })).rejects.toThrow("killed");
     const name = "claims/0000-0000000000000000";
-    const claim = JSON.parse((await destination.read(name)) ?? "");
-    await destination.discard(claim.file);
-    await destination.write(name, JSON.stringify({ ...claim, stagedAtMs: Date.now() - 864e5 }));
+    for (const file of await destination.listStaged()) await destination.discard(file);
     await expect(runExport(to)).rejects.toThrow(/offsets 0 to 8 of rides-0.*claims.0000-0{16}/);
 
     if (to.startsWith("s3:")) {
@@ -154,6 +158,15 @@ describe.each(stores)("in a $kind", ({ newStore, fault }) => {
     await move();
     expect(keysIn(moved)).toEqual(keysOf(...batches));
   });
+});
+
+test("an export gives up on a full disk, although it can still read there", async () => {
+  const { to, staged } = await directory();
+  const full = new ExportError("The disk is full", { isTransient: true });
+  const around: Around = (operation, call) =>
+    operation === "append" ? Promise.reject(full) : call();
+  await expect(runExport(to, { around, retryMs: 500 })).rejects.toBe(full);
+  expect(staged()).toEqual([]);
 });
 
 test("a hint saves reading the chain, and is not needed", async () => {

@@ -3,7 +3,12 @@ import type { Clock } from "@sordini/base";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { FailedAttempt, RunOptions } from "../types/group.ts";
 
-export type FailureFields = FailedAttempt & { readonly group: string; readonly err: unknown };
+export interface FailureFields extends FailedAttempt {
+  readonly group: string;
+  readonly err: unknown;
+  /** Set for a batch of several records, any of which may be the cause. */
+  readonly lastOffset?: number;
+}
 export type ReportFailure = (fields: FailureFields) => void;
 
 /** The message with which a logger gets `FailureFields`. */
@@ -30,15 +35,16 @@ export function printedFailures(
 ): ReportFailure {
   let quietUntilMs = -Infinity;
   let count = 0;
-  return ({ group, topic, partition, offset, attempt, isLast, err }) => {
+  return ({ group, topic, partition, offset, lastOffset, attempt, isLast, err }) => {
     count += 1;
     const nowMs = clock.monotonicMs();
     if (nowMs < quietUntilMs) return;
     quietUntilMs = nowMs + printIntervalMs;
     const next = isLast ? "the last" : "will be retried";
     const total = count === 1 ? "" : `; ${count} failures so far`;
+    const place = lastOffset ? `in offsets ${offset} to ${lastOffset}` : `at offset ${offset}`;
     print(
-      `A handler of group "${group}" failed at offset ${offset} of ${topic}-${partition} ` +
+      `A handler of group "${group}" failed ${place} of ${topic}-${partition} ` +
         `(attempt ${attempt}, ${next}${total}): ${summarize(err)}`,
     );
   };

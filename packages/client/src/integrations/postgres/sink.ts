@@ -1,10 +1,15 @@
+import { backoffMs } from "@sordini/base";
 import { timestampOf } from "../../cluster/offsets.ts";
+import { partitionName } from "../../cluster/topic-partitions.ts";
 import { checkOffset } from "../../consumer/start.ts";
+import { NonRetriableError, RetryAfter } from "../../errors.ts";
 import { maxProcessingMsDefault } from "../../limits.ts";
 import { checkHandler, formatValue, invalid } from "../../options.ts";
 import type { ClientApi } from "../../types/client.ts";
+import type { PartitionPosition } from "../../types/consumer.ts";
 import { findStarts } from "./starts.ts";
 import { StoredOffsets } from "./stored-offsets.ts";
+import { isTransient } from "./transaction.ts";
 import type { PostgresConnection, PostgresSink, PostgresSinkOptions } from "./types.ts";
 
 /**
@@ -23,28 +28,41 @@ export function postgresSink<Db extends PostgresConnection>(
   options: PostgresSinkOptions<Db>,
 ): PostgresSink<Db> {
   checkSinkOptions(options);
-  const { pool, from: _, ...consumerOptions } = options;
+  const { pool, from: _, outOfRange = refuseToSkip, ...consumerOptions } = options;
   const offsets = new StoredOffsets({
     pool,
     group: options.group,
     idleTimeoutMs: Math.min(options.maxProcessingMs ?? maxProcessingMsDefault, 2 ** 31 - 1),
     findStarts: (query) => findStarts(client, options, query),
   });
-  const consumer = client.consumer({ ...consumerOptions, startAt: (each) => offsets.load(each) });
+  const consumer = client.consumer({
+    ...consumerOptions,
+    outOfRange,
+    startAt: (each) => offsets.load(each),
+  });
   const run: PostgresSink<Db>["run"] = async (topics, handler, runOptions) => {
     checkHandler(handler, 'run("orders", ({ records }, { db }) => { ... })');
     // The pool replaces an idle connection that is lost, but without a listener the process ends.
     const onIdleError = (err: Error): void =>
       client.warnUser?.({ err }, `Lost an idle connection to PostgreSQL: ${err.message}`);
     pool.on("error", onIdleError);
+    let failures = 0;
+    const retryIfTransient = (err: unknown): never => {
+      if (runOptions?.retry !== undefined || !isTransient(err)) throw err;
+      client.warnUser?.({ err }, `Retrying a batch for PostgreSQL: ${err.message || String(err)}`);
+      throw new RetryAfter(backoffMs(++failures, { minMs: 100, maxMs: 5_000 }), { cause: err });
+    };
     try {
       await consumer.runBatches(
         topics,
         async (batch, context) => {
           const { topic, partition } = batch;
-          const to = await offsets.store(batch, context.signal, (db, records) =>
-            handler({ ...batch, records }, { ...context, db }),
-          );
+          const to = await offsets
+            .store(batch, context.signal, (db, records) =>
+              handler({ ...batch, records }, { ...context, db }),
+            )
+            .catch(retryIfTransient);
+          failures = 0;
           if (to !== null) await consumer.seek({ topic, partition, to });
         },
         runOptions,
@@ -62,6 +80,15 @@ export function postgresSink<Db extends PostgresConnection>(
     resume: (partitions) => consumer.resume(partitions),
     [Symbol.asyncDispose]: () => consumer.close(),
   };
+}
+
+function refuseToSkip(missing: PartitionPosition): never {
+  throw new NonRetriableError(
+    `${partitionName(missing)} has no offset ${missing.position}, where the sink must continue. ` +
+      'If records were deleted, pass outOfRange: "earliest" to continue without them. ' +
+      "If the log was replaced, correct next_offset in consumer_offsets. " +
+      "In that case, also set topic_id and leader_epoch to NULL.",
+  );
 }
 
 function checkSinkOptions(options: PostgresSinkOptions): void {

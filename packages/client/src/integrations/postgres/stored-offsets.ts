@@ -2,7 +2,7 @@ import { partitionName } from "../../cluster/topic-partitions.ts";
 import { NonRetriableError } from "../../errors.ts";
 import type { PartitionRecords } from "../../types/group.ts";
 import type { Start, StartQuery } from "./starts.ts";
-import { sqlStateOf, transaction } from "./transaction.ts";
+import { lend, permanentSqlState, sqlStateOf, transaction } from "./transaction.ts";
 import type { PostgresConnection, PostgresPool } from "./types.ts";
 
 // Even with IF NOT EXISTS, the statement needs the CREATE privilege, and fails in a race.
@@ -16,8 +16,6 @@ const createTable = `DO $$ BEGIN
   END IF;
 END $$`;
 const isThisRow = "group_id = $1 AND topic = $2 AND partition = $3";
-/** The classes of errors for a refused login, a missing database or schema, and denied access. */
-const permanentSqlState = /^(28|3D|3F|42)...$/;
 
 /** A row of `consumer_offsets`. A null topic id or leader epoch accepts any log. */
 interface Row {
@@ -91,7 +89,7 @@ export class StoredOffsets<Db extends PostgresConnection> {
       // Transactions and compaction leave gaps, so the first record may be above `stored`.
       const unstored = records.filter(({ offset }) => offset >= stored);
       if (stored < seen || unstored.length === 0) return stored;
-      await write(db, unstored);
+      await lend(db, (lent) => write(lent, unstored));
       const updated = await db.query(
         `UPDATE consumer_offsets SET next_offset = $4, topic_id = $5, leader_epoch = $6
          WHERE ${isThisRow} AND txid_current() = $7 RETURNING 1`,
@@ -119,7 +117,9 @@ export class StoredOffsets<Db extends PostgresConnection> {
     }
     read.sources.push({ topic, partition, topicId });
     const row = (await read.rows).find((each) => each.partition === partition);
-    if (row === undefined) throw new Error(`${partitionName(source)} has no start offset yet`);
+    if (row === undefined) {
+      throw new Error(`${partitionName(source)} has no row in consumer_offsets yet. Try again.`);
+    }
     if ((row.topic_id ?? topicId) !== topicId) throw logReplaced(source);
     return row;
   }
@@ -140,7 +140,8 @@ export class StoredOffsets<Db extends PostgresConnection> {
       const starts = await findStarts({ topic, missing: isNew ? null : missing }).catch(
         async (error: unknown) => {
           // Another member may have started since, and the group's commits would then be its own.
-          if (isNew && (await transaction(pool, read)).length > 0) return [];
+          const needsFrom = error instanceof NonRetriableError;
+          if (needsFrom && (await transaction(pool, read)).length > 0) return [];
           throw error;
         },
       );

@@ -19,6 +19,7 @@ export interface PostgresConnection {
 /** The part of a `Pool` of the `pg` package that the SDK uses. */
 export interface PostgresPool<Db extends PostgresConnection = PostgresConnection>
   extends Pick<PostgresConnection, "on" | "off"> {
+  readonly ending?: boolean;
   connect(): Promise<Db>;
   /** This is never called. TypeScript infers `Db` only if both overloads of `pg` are listed. */
   connect(callback: never): void;
@@ -42,8 +43,9 @@ export interface PostgresSinkOptions<Db extends PostgresConnection = PostgresCon
 /** The second argument of a sink's handler. */
 export interface PostgresHandlerContext<Db> extends HandlerContext {
   /**
-   * A connection in the transaction that also stores the batch's offset. Await every query, and
-   * do not commit, roll back or release it. To continue after an SQL error, use a savepoint.
+   * A connection in the transaction that also stores the batch's offset. Await every query, because
+   * it refuses them once the handler has returned. Do not commit, roll back or release it. To
+   * continue after an SQL error, use a savepoint.
    */
   readonly db: Db;
 }
@@ -54,9 +56,12 @@ export interface PostgresSink<Db>
     Pick<Consumer, "close" | "probe" | "lag" | "pause" | "resume"> {
   /**
    * Like `consumer.runBatches`, but what `handler` writes through `db` is stored exactly once.
+   * Unless you pass `retry`, it retries lost connections, serialization failures and deadlocks
+   * without limit, and rejects with any other error of the handler.
    *
    * Rejects with `NonRetriableError` if the stored offsets refer to a log that has been replaced,
-   * if it needs `from`, or if the database refuses the login or access to `consumer_offsets`.
+   * if it needs `from`, if records were deleted before it stored them and `outOfRange` is not set,
+   * or if the database refuses the login or access to `consumer_offsets`.
    */
   run<const S extends Topic | RegExp>(
     topics: Sources<S>,
