@@ -22,6 +22,14 @@ test("a failure is printed with its cause and its line, and then once a minute",
   ]);
 });
 
+test("a batch's failure blames none of its records", () => {
+  const lines: string[] = [];
+  const report = printedFailures({ monotonicMs: () => 0 }, (line) => lines.push(line));
+  const batch = { topic: "t", partition: 0, offset: 0, lastOffset: 3 };
+  report({ ...batch, group: "g", attempt: 1, isLast: true, err: new Error("invalid") });
+  expect(lines).toEqual([expect.stringContaining("failed in offsets 0 to 3 of t-0")]);
+});
+
 test.each<() => unknown>([
   () => JSON.parse("secret"),
   () => JSON.parse("\n at secret:1\n"),
