@@ -67,7 +67,11 @@ test("the randomized test notices a store that lets a claim be overwritten", asy
   const { wrong, records } = await exportUnderFaults({
     format: "jsonl",
     to: "s3://lake",
-    store: (request) => handle(/claims/.test(request.url) ? { ...request, headers: {} } : request),
+    store: async (request) => {
+      // The markers stay, because an exporter that misses one stops before the files are compared.
+      if (request.method === "DELETE") return { status: 204 };
+      return handle(/claims/.test(request.url) ? { ...request, headers: {} } : request);
+    },
     move: (to) => s3.moveObjects(client, { prefix: "rides/", to }),
     rounds: 20,
   });
