@@ -13,7 +13,7 @@ test("each committed record is exported once, also if files are moved away", asy
   await using client = new Client({ bootstrap: cluster.bootstrap });
   await client.admin().createTopics([{ name: "rides", partitions: 3 }]);
   const [lake, moved] = [join(temporaryDirectory(), "lake"), temporaryDirectory()];
-  const line = ["export", "rides", "--to", lake, "--exit-at-end", "--group", "lake"];
+  const line = ["export", "rides", "--to", lake, "--exit-at-end"];
   const run = () => runInProcess(line, cluster);
 
   const [first, second] = [numbered("a", 30), numbered("b", 20)];
@@ -37,6 +37,7 @@ test("each committed record is exported once, also if files are moved away", asy
   expect(keysIn(moved)).toEqual(keysOf(first));
   expect(keysIn(join(lake, "rides"))).toEqual(keysOf(second));
   const ends = await client.admin().listOffsets(["rides"], "latest");
-  const committed = await client.admin().listGroupOffsets("lake");
+  const [listed] = await client.admin().listGroups();
+  const committed = await client.admin().listGroupOffsets(listed?.group ?? "");
   expect(committed.map(({ offset }) => offset)).toEqual(ends.map(({ offset }) => offset));
 });
