@@ -183,7 +183,9 @@ function replaceComparison(node: ASTNode): void {
   if (compare === undefined) return;
   const [left, right] = node.args as [ASTNode, ASTNode];
   // The type of a whole key or value is a guess, which differs from record to record.
-  const isWhole = left.op === "id" && (left.args === "key" || left.args === "value");
+  const isWhole = [left, right].some(
+    ({ op, args }) => op === "id" && (args === "key" || args === "value"),
+  );
   if (node.op === "!=" && isWhole) compare = (a, b) => equals(a, b) !== true;
   const internals = node as unknown as Internals;
   internals.setMeta("check", (checker, _node, scope) => {

@@ -67,6 +67,8 @@ function parseExactly(json: string): unknown {
 export function numberOf(text: string): number | bigint | null {
   const whole = /^(-?\d{1,40})(?:\.0+)?$/.exec(text)?.[1];
   if (whole !== undefined) return BigInt(whole);
+  // Text such as "12e45678" is a hexadecimal id or a code, as it is for `sordini produce`.
+  if (/^\d+e\d+$/i.test(text)) return null;
   return /^-?\d+(?:\.\d+)?(?:e[+-]?\d+)?$/i.test(text) ? Number(text) : null;
 }
 

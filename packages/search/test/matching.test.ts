@@ -27,6 +27,8 @@ test.each([
   ["7 in value.n", ['["7"]', '{"7":1}'], ['["8"]', "[]", '{"8":1}']],
   ["value.n == {'ids': [7]}", ['{"ids":["7"]}'], ['{"ids":["8"]}', '{"ids":[]}', '{"id":[7]}']],
   ["value.n > 10 && value.n > '10'", ['"11"', '"100"', "11"], ['"9"', '"-11"']],
+  ["value.n >= '10000000' && value.n < '20000000'", ['"12e45678"', '"12f45678"'], ['"2e000007"']],
+  ["value.n < 1", ['"1e-05"', '"0.5e0"'], ['"1e+21"', "1e3"]],
   ["value.n == '7'", ['"7"', "7"], ['"007"', '"7.0"']],
   ["value.n == 18446744073709551615", ['"18446744073709551615"'], ['"18446744073709551614"']],
   ["value.n > 9223372036854775808u", ['"9223372036854775809"'], ['"9223372036854775808"']],
@@ -62,6 +64,7 @@ test.each([
 test.each([
   ["value.n == 1", '"ACTIVE"', 'Cannot compare the text "ACTIVE" with the number 1. Write'],
   ["value.n != 1", '""', "Cannot compare"],
+  ["value.n == 0", '"0e123456"', "Cannot compare"],
   ["value.n in [1, null]", '"ACTIVE"', "Cannot compare"],
   ["value.n == [1]", '["ACTIVE"]', "Cannot compare"],
   ["value.n == 'a'", '{"string":"a"}', "Cannot compare an object"],
@@ -89,7 +92,7 @@ test("keys, headers and values without fields compare with numbers", () => {
 
 test.each([null, "a", '{"id":1}', Uint8Array.of(0, 0, 0, 7), Uint8Array.of(255)])(
   "the key %j is not 'test'",
-  (key) => expect(filterOf("key != 'test'").matches(recordOf({ key }))).toBe(true),
+  (key) => expect(filterOf("key != 'test' && 'test' != key").matches(recordOf({ key }))).toBe(true),
 );
 
 test("the parts of a time do not depend on the machine's time zone", () => {
