@@ -58,6 +58,7 @@ describe("CSV", () => {
     ["tabs and CRLF", clean.replaceAll(",", "\t").replaceAll("\n", "\r\n")],
     ["mixed line ends, and none at the end", clean.replace("\n", "\r\n").trim()],
     ["carriage returns", clean.replaceAll("\n", "\r")],
+    ["doubled carriage returns", clean.replaceAll("\n", "\r\r\n")],
     ["a declared separator", `sep=|\n${clean.replaceAll(",", "|")}`],
     ["titles and empty rows", `Rides,,\nof January\n\n${clean},,\n\n`],
     ["trailing separators", clean.replaceAll("\n", ",\n")],

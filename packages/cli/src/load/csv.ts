@@ -88,7 +88,8 @@ async function sampleOf(input: Input, linesMin: number): Promise<string> {
 }
 
 function newlineOf(sample: string): Dialect["newline"] {
-  return /\r?\n|\r/.exec(sample.replaceAll(/"[^"]*"/g, ""))?.[0] === "\r" ? "\r" : "\n";
+  // On Windows, Python's csv module ends rows with \r\r\n unless the file is opened specially.
+  return /\r{0,2}\n|\r/.exec(sample.replaceAll(/"[^"]*"/g, ""))?.[0] === "\r" ? "\r" : "\n";
 }
 
 type Reading = ReturnType<typeof readingOf>;
@@ -288,7 +289,7 @@ function parseRows(text: string, dialect: Dialect, firstLine: number) {
     if (index === errors[0]?.row) badQuoteLine = line;
     // Removing each carriage return here also reads files that mix both kinds of line ends.
     const last = cells[cells.length - 1] as string;
-    if (last.endsWith("\r")) cells[cells.length - 1] = last.slice(0, -1);
+    if (last.endsWith("\r")) cells[cells.length - 1] = last.replace(/\r\r?$/, "");
     if (cells.some(isFilled)) rows.push({ line, cells });
     line++;
     if (hasQuotes) for (const cell of cells) line += countOf(newline, cell);
