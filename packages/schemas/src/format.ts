@@ -5,7 +5,7 @@ import type {
   ResolvedSchema,
   SchemaPair,
 } from "@sordini/model/schemas";
-import type { TypedCodec } from "./typed.ts";
+import type { FieldType, TypedCodec } from "./typed.ts";
 
 /**
  * What Sordini can do with one type of schema. The methods are synchronous and throw SchemaError.
@@ -37,25 +37,6 @@ export interface SchemaCodec {
   typed(): TypedCodec;
   /** Returns what `fromJson` expects, so that untyped text, such as CSV, can be converted. */
   fieldType(options?: { readonly messageName?: string | undefined }): FieldType;
-}
-
-/** A symbol is text that cannot be empty, such as an enum's. "json" is an object or an array. */
-export type FieldKind =
-  | "text"
-  | "symbol"
-  | "number"
-  | "boolean"
-  | "date"
-  | "timestamp"
-  | "local timestamp"
-  | "json";
-
-export interface FieldType {
-  /** The kinds that a value may have, apart from null. It is empty if the schema allows any. */
-  readonly kinds: readonly FieldKind[];
-  readonly isNullable: boolean;
-  /** The fields of a record. Only the outermost type has them. */
-  readonly fields?: ReadonlyMap<string, FieldType>;
 }
 
 /** A schema is invalid, or data does not match its schema. The message is meant for users. */

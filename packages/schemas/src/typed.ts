@@ -1,5 +1,4 @@
 // Describes the values of all three formats with the few types that the columns of a table have.
-import type { FieldKind, FieldType } from "./format.ts";
 
 /**
  * The type of a value, which may always be null. A long is a bigint, and so are a decimal, without
@@ -18,6 +17,25 @@ type Layout =
   | { readonly kind: "decimal"; readonly precision: 18 | 38; readonly scale: number }
   | { readonly kind: "list" | "map"; readonly item: Shape }
   | { readonly kind: "record"; readonly fields: readonly (readonly [string, Shape])[] };
+
+/** A symbol is text that cannot be empty, such as an enum's. "json" is an object or an array. */
+export type FieldKind =
+  | "text"
+  | "symbol"
+  | "number"
+  | "boolean"
+  | "date"
+  | "timestamp"
+  | "local timestamp"
+  | "json";
+
+export interface FieldType {
+  /** The kinds that a value may have, apart from null. It is empty if the schema allows any. */
+  readonly kinds: readonly FieldKind[];
+  readonly isNullable: boolean;
+  /** The fields of a record. Only the outermost type has them. */
+  readonly fields?: ReadonlyMap<string, FieldType>;
+}
 
 /** The kinds without parameters, and what `fromJson` accepts for each. */
 const scalarKinds = {

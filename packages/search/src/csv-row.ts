@@ -33,8 +33,9 @@ export function csvRowOf(record: SearchedRecord, topic: string | null = null): C
   };
 }
 
-const flatField =
-  / ?"([ !#-[\]-\uffff]*)": ?("[ !#-[\]-\uffff]*"|-?(?:0|[1-9]\d*)(?:\.\d+)?|true|false|null)(?:,(?!$)|\}$)/y;
+const unescaped = /[ !#-[\]-\uffff]*/.source;
+const scalar = `"${unescaped}"|${/-?(?:0|[1-9]\d*)(?:\.\d+)?|true|false|null/.source}`;
+const flatField = new RegExp(` ?"(${unescaped})": ?(${scalar})(?:,(?!$)|\\}$)`, "y");
 
 /** A faster way for the usual object, which has neither nesting nor escapes. Otherwise null. */
 function flatFieldsOf(json: string): CsvRow["fields"] | null {

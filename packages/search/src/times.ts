@@ -7,8 +7,10 @@ export interface Time {
   readonly kind: "instant" | "local" | "date";
 }
 
-const isoTime =
-  /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(?:(:\d\d)(?:\.(\d{1,9}))?)? ?(?:(Z|UTC)|([+-]\d\d):?(\d\d)?)?)?$/i;
+const isoDate = /(\d{4}-\d\d-\d\d)/.source;
+const isoClock = /(\d\d:\d\d)(?:(:\d\d)(?:\.(\d{1,9}))?)?/.source;
+const isoZone = /(Z|UTC)|([+-]\d\d):?(\d\d)?/.source;
+const isoTime = new RegExp(`^${isoDate}(?:[T ]${isoClock} ?(?:${isoZone})?)?$`, "i");
 
 /** The nanoseconds of the results of `timestamp`, which the library needs as plain dates. */
 const nanosOfDates = new WeakMap<Date, number>();

@@ -1,6 +1,6 @@
 // Chooses the type of each column from the schema and from all of its cells.
 import { parseJson, stringifyJson } from "@sordini/schemas/exact-json";
-import type { FieldKind, FieldType } from "@sordini/schemas/format";
+import type { FieldKind, FieldType } from "@sordini/schemas/typed";
 import { UserError } from "../errors.ts";
 import { type Cell, shown } from "./input.ts";
 import { type DecimalMark, marks, NumberColumn, numberJson } from "./numbers.ts";

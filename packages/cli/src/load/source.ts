@@ -1,5 +1,5 @@
 import type { OutgoingRecord } from "@sordini/client";
-import type { FieldType } from "@sordini/schemas/format";
+import type { FieldType } from "@sordini/schemas/typed";
 import { UserError } from "../errors.ts";
 import { type Input, shown } from "./input.ts";
 import type { LoadOptions } from "./options.ts";

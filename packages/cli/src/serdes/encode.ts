@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError } from "commander";
 import type { ClientApi, OutgoingRecord, RecordSide, SordiniError } from "@sordini/client";
-import type { FieldType } from "@sordini/schemas/format";
+import type { FieldType } from "@sordini/schemas/typed";
 import { schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
 import { codecOf } from "@sordini/schemas/record-codecs";
 import { messageOf, UserError } from "../errors.ts";

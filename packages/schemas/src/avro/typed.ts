@@ -1,6 +1,6 @@
 import { hyphenatedUuid } from "@sordini/base";
-import type { FieldKind } from "../format.ts";
 import {
+  type FieldKind,
   fieldKindsOf,
   fitLong,
   itemBytes,
