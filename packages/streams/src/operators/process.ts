@@ -129,7 +129,9 @@ class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposa
 
   emit(value: unknown): void {
     const { key, keyBytes } = this.#call.keyed;
-    const meta = { timeMs: this.timeMs, headers: this.headers };
+    // A run selects the results of a window by its bounds, so it must keep them.
+    const isRun = this.#scope.untilMs < Infinity;
+    const meta = isRun ? this.#call.meta : { timeMs: this.timeMs, headers: this.headers };
     this.#scope.context.emit({ key, keyBytes, value, meta });
   }
 

@@ -137,6 +137,24 @@ test.for([false, true])("joins the rows of each record's time (%s)", async (repa
   expect(warnings).toEqual([expect.stringContaining(`first row in the table "${rows.name}"`)]);
 });
 
+test("a window that the range cuts stays whole behind a processor", async () => {
+  const { input, output, options, values } = await setUp("cut", [10, 110, 160, 210, 310]);
+  const app = topology("cut", ({ stream }) => {
+    stream(input)
+      .window(tumbling({ sizeMs: 150, graceMs: 0 }))
+      .aggregate(
+        "sums",
+        () => 0,
+        (sum, value) => sum + value,
+      )
+      .changes()
+      .process<never, number>("copies", { onRecord: (sum, context) => context.emit(sum ?? 0) })
+      .to(output);
+  });
+  await app.run(client, options);
+  expect(await values()).toEqual([10, 120, 160, 370]);
+});
+
 test("only the timers in the range fire", async () => {
   const { input, output, options, values } = await setUp("timers", [110]);
   const app = topology("timers", ({ stream }) => {
