@@ -71,20 +71,14 @@ export function describeConsole(
   options: ClusterOptions,
   defineTests: (fixture: ConsoleFixture) => void,
 ): void {
-  if (executablePath === undefined) {
-    process.stderr.write(`\nSKIPPED: the browser tests of "${title}" need chromium on PATH.\n`);
-  }
-  describe.skipIf(executablePath === undefined)(title, () => {
+  describeBrowser(title, (openUrl) => {
     let cluster: Cluster;
     let client: Client;
-    let browser: Browser;
     beforeAll(async () => {
       cluster = await startCluster({ brokers: 1, http: true, ...options });
       client = new Client(cluster.clientOptions);
-      browser = await chromium.launch({ executablePath: executablePath!, args });
     });
     afterAll(async () => {
-      await browser?.close();
       await client?.close();
       await cluster?.close();
     });
@@ -96,7 +90,7 @@ export function describeConsole(
         return client;
       },
       async open(path, { nodeId = 1, user = options.secure ? cluster.security.admin : null } = {}) {
-        const page = await openPage(browser, new URL(path, cluster.node(nodeId).httpUrl));
+        const page = await openUrl(new URL(path, cluster.node(nodeId).httpUrl));
         if (user === null) return page;
         await logIn(page, user);
         await page.getByRole("navigation", { name: "Main" }).waitFor();
@@ -106,12 +100,33 @@ export function describeConsole(
   });
 }
 
+/** Opens any URL as `ConsoleFixture.open` does, optionally with a client certificate. */
+export type OpenUrl = (url: URL, certificate?: { cert: string; key: string }) => Promise<Page>;
+
+/** Defines tests that share a browser, and start their own servers. */
+export function describeBrowser(title: string, defineTests: (open: OpenUrl) => void): void {
+  if (executablePath === undefined) {
+    process.stderr.write(`\nSKIPPED: the browser tests of "${title}" need chromium on PATH.\n`);
+  }
+  describe.skipIf(executablePath === undefined)(title, () => {
+    let browser: Browser;
+    beforeAll(async () => {
+      browser = await chromium.launch({ executablePath: executablePath!, args });
+    });
+    afterAll(() => browser?.close());
+    defineTests((url, certificate) => openPage(browser, url, certificate));
+  });
+}
+
 const axeSource = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 const desktop = { width: 1280, height: 800 };
 const phone = { width: 390, height: 800 };
 
-async function openPage(browser: Browser, url: URL): Promise<Page> {
+async function openPage(browser: Browser, ...[url, own]: Parameters<OpenUrl>): Promise<Page> {
   const context = await browser.newContext({
+    clientCertificates: own
+      ? [{ origin: url.origin, cert: Buffer.from(own.cert), key: Buffer.from(own.key) }]
+      : [],
     viewport: desktop,
     ignoreHTTPSErrors: true, // The cluster's CA is unknown to the browser.
     reducedMotion: "reduce", // Without a GPU, a spinner keeps a core busy.

@@ -9,7 +9,8 @@ import {
   readStream,
   type StreamName,
 } from "./calls.ts";
-import { type ApiError, isVisible, pause, toApiError } from "./http.ts";
+import { type ApiError, pause, toApiError } from "./http.ts";
+import { canRequest } from "./session.ts";
 
 const retryMs = 2000;
 const typingPauseMs = 250;
@@ -45,7 +46,7 @@ export function useQuery<Name extends QueryName>(
   const [result, setResult] = useState<{ key: string; data?: Output<Name>; error?: ApiError }>();
 
   useEffect(() => {
-    if (input === null || !isVisible.value) return;
+    if (input === null || !canRequest.value) return;
     return runUntilCleanup(async (signal) => {
       while (!signal.aborted) {
         let delayMs = refreshMs;
@@ -66,7 +67,7 @@ export function useQuery<Name extends QueryName>(
         await pause(delayMs, signal);
       }
     });
-  }, [key, refreshMs, refreshCount, isVisible.value, changeCount.value]);
+  }, [key, refreshMs, refreshCount, canRequest.value, changeCount.value]);
 
   const current = result?.key === key ? result : undefined;
   const refresh = () => setRefreshCount((count) => count + 1);
@@ -131,7 +132,7 @@ export function useStream<Name extends StreamName>(
       startedKey.current = "";
       return setState(undefined);
     }
-    if (isOver || !isVisible.value) return;
+    if (isOver || !canRequest.value) return;
     return runUntilCleanup(async (signal) => {
       const report = (status: Stream["status"], error: ApiError | null = null) => {
         if (!signal.aborted) setState({ key, status, error });
@@ -149,13 +150,14 @@ export function useStream<Name extends StreamName>(
           return report("ended");
         } catch (thrown) {
           const error = toApiError(thrown);
-          if (!error.isTemporary) return report("failed", error);
+          // The stream continues after the next login.
+          if (!error.isTemporary && error.status !== 401) return report("failed", error);
           report("connecting", error);
         }
         if (!signal.aborted) await pause(retryMs, signal);
       }
     });
-  }, [key, isVisible.value]);
+  }, [key, canRequest.value]);
 
   const status = current?.status ?? (input === null ? "idle" : "connecting");
   const restart = () => setRestartCount((count) => count + 1);

@@ -1,9 +1,13 @@
-import { signal } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import type { RemoteCluster } from "../../protocol.ts";
-import { type ApiError, request, toApiError } from "./http.ts";
+import { type ApiError, isVisible, request, toApiError } from "./http.ts";
 
 /** The response of `/ui/session`, which the HTTP listener serves. */
 export interface Session {
+  /** Absent for `sordini console`. */
+  readonly nodeId?: number;
+  /** Only a password or a token opens a session. A browser sends a certificate with each request. */
+  readonly canLogOut?: boolean;
   /** Null if the user must log in first, and empty for `sordini console`. */
   readonly principal: string | null;
   readonly loginMethods: readonly ("password" | "token" | "certificate")[];
@@ -25,16 +29,17 @@ export const session = signal<Session | null>(null);
 /** Why the latest attempt to load the session failed. */
 export const sessionError = signal<ApiError | null>(null);
 
-/** Whether the user was logged in until the node ended the login. */
-export const hasLoginExpired = signal(false);
+/** The latest session in which a user was logged in. It stays when that login ends. */
+export const latestLogin = signal<Session | null>(null);
+
+/** Queries and streams pause in a hidden tab, and until the user has logged in again. */
+export const canRequest = computed(() => isVisible.value && session.value?.principal !== null);
 
 /** Asks the node who the user is. A failure is stored in `sessionError`. */
 export async function loadSession(): Promise<void> {
   try {
     const response = await request(sessionPath, { method: "GET" });
-    const loaded = (await response.json()) as Session;
-    if (session.value?.principal && loaded.principal === null) hasLoginExpired.value = true;
-    session.value = loaded;
+    setSession((await response.json()) as Session);
     sessionError.value = null;
   } catch (error) {
     sessionError.value = toApiError(error);
@@ -45,8 +50,12 @@ export async function loadSession(): Promise<void> {
 
 export async function logIn(credentials: Credentials): Promise<void> {
   const response = await request(sessionPath, { method: "POST", body: credentials });
-  session.value = (await response.json()) as Session;
-  hasLoginExpired.value = false;
+  setSession((await response.json()) as Session);
+}
+
+function setSession(loaded: Session): void {
+  if (loaded.principal !== null) latestLogin.value = loaded;
+  session.value = loaded;
 }
 
 /** Ends the login, and reloads the page so that none of the user's data stays in memory. */

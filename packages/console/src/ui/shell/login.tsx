@@ -1,8 +1,8 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type ApiError, toApiError } from "../client/http.ts";
 import {
-  hasLoginExpired,
+  latestLogin,
   loadSession,
   logIn,
   type Session,
@@ -26,7 +26,10 @@ const methods = [
   { value: "token", label: "Token" },
 ] as const;
 
-/** Shows its children once the user is known. The URL stays, so a login leads to the same view. */
+/**
+ * Shows its children once the user is known. When a login ends, they are only hidden, so that the
+ * same user continues with what they had typed. Another user starts with a fresh view.
+ */
 export function RequireLogin({ children }: { children: ComponentChildren }) {
   const error = sessionError.value;
   useEffect(() => void loadSession(), []);
@@ -37,23 +40,59 @@ export function RequireLogin({ children }: { children: ComponentChildren }) {
   }, [error]);
 
   const current = session.value;
-  if (current !== null && current.principal !== null) return <>{children}</>;
-  if (current === null && error === null) return null;
+  if (current === null) {
+    const retry = () => void loadSession();
+    return (
+      error && (
+        <LoginPage>
+          <ErrorState error={error} onRetry={retry} />
+        </LoginPage>
+      )
+    );
+  }
+  const mustLogIn = current.principal === null;
   return (
-    <main class="login">
-      <Brand />
-      <div class="card">
-        {current && <Login session={current} />}
-        {!current && error && <ErrorState error={error} onRetry={() => void loadSession()} />}
+    <>
+      <div key={latestLogin.value?.principal} hidden={mustLogIn}>
+        {latestLogin.value && children}
       </div>
-    </main>
+      {mustLogIn && (
+        <LoginPage>
+          <Login session={current} />
+        </LoginPage>
+      )}
+    </>
   );
 }
 
-function Login({ session: { loginMethods, refusal } }: { session: Session }) {
-  useEffect(() => {
+/** It is modal, because an open dialog of the hidden view would otherwise make it inert. */
+function LoginPage({ children }: { children: ComponentChildren }) {
+  const element = useRef<HTMLDialogElement>(null);
+  const show = () => element.current?.showModal();
+  useLayoutEffect(() => {
+    const { title } = document;
     document.title = "Log in · Sordini";
+    show();
+    return () => void (document.title = title);
   }, []);
+  return (
+    <dialog ref={element} class="login" aria-label="Log in" onClose={show}>
+      <Brand />
+      <div class="card">{children}</div>
+    </dialog>
+  );
+}
+
+/** Says why a user who was logged in must log in again. */
+function describeEndedLogin({ nodeId: earlier }: Session, nodeId: number | undefined): string {
+  if (earlier === nodeId) return "Your login has ended. Log in again to continue.";
+  return (
+    `You logged in at node ${earlier}, but now reach node ${nodeId}. Log in again to continue. ` +
+    "If this repeats, turn on sticky sessions in the proxy."
+  );
+}
+
+function Login({ session: { loginMethods, refusal, nodeId } }: { session: Session }) {
   const offered = methods.filter(({ value }) => loginMethods.includes(value));
   const hasForm = refusal === null && offered.length > 0;
   return (
@@ -62,7 +101,7 @@ function Login({ session: { loginMethods, refusal } }: { session: Session }) {
         <h1>Log in</h1>
         <p class="muted">Use your credentials for this cluster.</p>
       </div>
-      {hasLoginExpired.value && <Notice>Your login has ended. Log in again to continue.</Notice>}
+      {latestLogin.value && <Notice>{describeEndedLogin(latestLogin.value, nodeId)}</Notice>}
       {refusal !== null && <Notice tone="warning">{refusal}</Notice>}
       {hasForm && <LoginForm offered={offered} />}
       {loginMethods.includes("certificate") && (

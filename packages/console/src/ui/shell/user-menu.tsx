@@ -14,7 +14,7 @@ const themes = [
 
 export function UserMenu({ node }: { node: Output<"shell.node"> | undefined }) {
   const id = useId();
-  const { principal, isAnonymous, cluster } = session.value ?? {};
+  const { principal, isAnonymous, canLogOut, cluster } = session.value ?? {};
   const userName = isAnonymous ? "Anonymous" : principal?.replace(/^User:/, "");
   const name = cluster?.bootstrap ?? userName;
   const onLogOut = () =>
@@ -35,7 +35,7 @@ export function UserMenu({ node }: { node: Output<"shell.node"> | undefined }) {
           {isAnonymous && <p class="muted small">This cluster requires no login.</p>}
         </div>
         <SegmentedField label="Theme" options={themes} value={theme.value} onChange={chooseTheme} />
-        {!isAnonymous && !cluster && (
+        {canLogOut && (
           <Button icon={LogOut} onClick={onLogOut}>
             Log out
           </Button>

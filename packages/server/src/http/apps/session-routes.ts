@@ -28,8 +28,9 @@ export function createSessionRoutes(users: Users, nodeId: NodeId): Hono<HttpEnv>
     const identity = await users.identify(context, secret);
     const { isAnonymous, kinds, refusal } = await users.loginOptions(context);
     const loginMethods = kinds.map((kind) => methodNames[kind]);
-    const session = { principal: identity?.principal ?? null, loginMethods, isAnonymous, refusal };
-    return context.json(session);
+    const principal = identity?.principal ?? null;
+    const canLogOut = secret !== undefined && users.hasSession(secret);
+    return context.json({ nodeId, principal, canLogOut, loginMethods, isAnonymous, refusal });
   };
 
   const endSession = (context: Context<HttpEnv>): void => {

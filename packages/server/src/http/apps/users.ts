@@ -93,6 +93,11 @@ export class Users {
     return identity && this.#whileRunning(identity, node, () => true);
   }
 
+  /** Returns whether a secret belongs to an open session. */
+  hasSession(secret: string): boolean {
+    return this.#sessions.use(secret) !== null;
+  }
+
   /** Where logins are required, refuses a scrape unless its sender may describe the cluster. */
   async checkScraper(request: HttpRequest, node: ServedNode): Promise<void> {
     const { config } = this.#options;
