@@ -24,7 +24,7 @@ describeBrowser("sordini console", (open) => {
       values.map((value) => ({ value })),
     );
     await client.admin().resetGroupOffsets(group, { to: "earliest", topics: [topic] });
-    await vi.waitFor(() => expect(command.stdout).toMatch(/\n$/), { timeout: 60_000 });
+    await vi.waitUntil(() => command.stdout.endsWith("\n"), { timeout: 60_000 });
   });
   afterAll(async () => {
     await command?.[Symbol.asyncDispose]();
@@ -46,7 +46,9 @@ describeBrowser("sordini console", (open) => {
       await navigation.waitFor();
       await expect.poll(() => page.locator(".loading").count()).toBe(0);
       const text = await page.getByRole("main").innerText();
-      expect(text, path).not.toMatch(/request failed|not found|needs a Sordini|undefined|NaN/i);
+      expect(`${path}: ${text}`).not.toMatch(
+        /request failed|not found|needs a Sordini|undefined|NaN/i,
+      );
       for (const link of await page.locator("nav a").all()) {
         paths.add((await link.getAttribute("href"))!);
       }

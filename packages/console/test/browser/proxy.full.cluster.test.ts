@@ -25,7 +25,7 @@ async function startProxy(cluster: Cluster, choose: () => number): Promise<URL> 
     incoming.pipe(forwarded);
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   return new URL(`http://localhost:${(server.address() as AddressInfo).port}`);
 }
 
