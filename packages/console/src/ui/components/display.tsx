@@ -15,6 +15,15 @@ export function Badge({ tone = "neutral", children }: Parent & { tone?: Tone }) 
   return <span class={`badge tone-${tone}`}>{children}</span>;
 }
 
+/** Takes the place of a value that could not be read. The view must also say why, as text. */
+export function Unknown({ reason }: { reason?: string | null | undefined }) {
+  return (
+    <span class="muted" title={reason ?? undefined}>
+      Unknown
+    </span>
+  );
+}
+
 const toneIcons = {
   neutral: Info,
   info: Info,

@@ -1,4 +1,4 @@
-import { ArrowDown, ArrowUp, SearchX } from "lucide-preact";
+import { ArrowDown, ArrowUp, CircleHelp, SearchX } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { isSordini } from "../client/features.ts";
@@ -8,6 +8,7 @@ import { Button } from "./button.tsx";
 import { SearchField, Toolbar } from "./fields.tsx";
 import { EmptyState } from "./states.tsx";
 import { filterRows, type SortValue, sortRows } from "./table-rows.ts";
+import { Warnings } from "./warnings.tsx";
 import "./table.css";
 
 export interface Column<Row> {
@@ -41,6 +42,8 @@ export interface TableProps<Row> {
   readonly rowKey: (row: Row) => string | number;
   /** Shown instead of the table if there are no rows at all. */
   readonly empty: ComponentChildren;
+  /** Why rows may be missing. With a sentence here, the table never claims that there are none. */
+  readonly incomplete?: readonly (string | null)[];
   /** A column's id, with "-" in front for descending order. Default: the order of `rows`. */
   readonly defaultSort?: string;
   /** Adds a filter box, which searches the text that this returns. */
@@ -66,7 +69,8 @@ const overscanRows = 10;
 
 /** A table for a flush `Card`. A long one scrolls by itself, and renders only the visible rows. */
 export function Table<Row>(props: TableProps<Row>) {
-  const { label, filterBy, toolbar, urlPrefix = "" } = props;
+  const { label, filterBy, toolbar, urlPrefix = "", incomplete = [] } = props;
+  const isComplete = incomplete.every((sentence) => sentence === null);
   const columns = props.columns.filter(({ sordiniOnly }) => !sordiniOnly || isSordini());
   const [sort, setSort] = useUrlState(`${urlPrefix}sort`, props.defaultSort);
   const [filter, setFilter] = useUrlState(`${urlPrefix}filter`);
@@ -78,17 +82,21 @@ export function Table<Row>(props: TableProps<Row>) {
   const noun = label.replace(/^[A-Z](?![A-Z])/, (initial) => initial.toLowerCase());
   return (
     <div class="table">
+      <Warnings sentences={incomplete} />
       {(toolbar || (filterBy && total > 0)) && (
         <Toolbar>
           {filterBy && <SearchField label={`Filter ${noun}`} value={filter} onChange={setFilter} />}
           {toolbar}
           <span class="table-count muted small">
             {rows.length < total && `${formatNumber(rows.length)} of `}
-            {formatNumber(total)} in total
+            {formatNumber(total)} {isComplete ? "in total" : "known"}
           </span>
         </Toolbar>
       )}
-      {total === 0 && props.empty}
+      {total === 0 && isComplete && props.empty}
+      {total === 0 && !isComplete && (
+        <EmptyState title={`The ${noun} are unknown`} icon={CircleHelp} />
+      )}
       {total > 0 && rows.length === 0 && (
         <EmptyState
           title={`No ${noun} match the filter`}
