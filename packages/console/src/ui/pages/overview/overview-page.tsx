@@ -1,28 +1,12 @@
-import type { GroupSummary } from "@sordini/client";
-import { CircleCheck, Users } from "lucide-preact";
-import type { Output } from "../../client/calls.ts";
-import { type Query, useQuery } from "../../client/hooks.ts";
-import {
-  Card,
-  CodeBlock,
-  type Column,
-  EmptyState,
-  LinkButton,
-  Notice,
-  Page,
-  QueryView,
-  Stat,
-  Stats,
-  Table,
-  Warnings,
-} from "../../components/index.ts";
+import { useQuery } from "../../client/hooks.ts";
+import { Card, CodeBlock, LinkButton, Notice, Page, Stat, Stats } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { cli, withInput } from "../../text/cli.ts";
-import { formatAge, formatNumber, groupName, unknownValue } from "../../text/format.ts";
-import { formatTimeLag } from "../groups/lag.tsx";
+import { formatNumber, unknownValue } from "../../text/format.ts";
 import { Health } from "./health.tsx";
 import { Traffic } from "./traffic.tsx";
 import { Apps, Queues } from "./workloads.tsx";
+import { WorstLag } from "./worst-lag.tsx";
 import "./overview.css";
 
 export function OverviewPage() {
@@ -72,74 +56,5 @@ function FirstSteps({ bootstrap }: { bootstrap: string }) {
       </p>
       <CodeBlock label="commands" text={commands.join("\n")} />
     </Card>
-  );
-}
-
-const lagColumns: readonly Column<GroupSummary>[] = [
-  {
-    id: "group",
-    header: "Group",
-    cell: ({ group }) => <a href={link("group", { group })}>{groupName(group)}</a>,
-  },
-  {
-    id: "members",
-    header: "Members",
-    width: 100,
-    align: "end",
-    optional: true,
-    cell: ({ members }) => formatNumber(members),
-  },
-  {
-    id: "commit",
-    header: "Last commit",
-    sordiniOnly: true,
-    width: 160,
-    align: "end",
-    optional: true,
-    cell: ({ commitAgeMs }) => formatAge(commitAgeMs),
-  },
-  { id: "lag", header: "Lag", width: 100, align: "end", cell: ({ lag }) => formatNumber(lag) },
-  {
-    id: "behind",
-    header: "Time lag",
-    sordiniOnly: true,
-    width: 116,
-    align: "end",
-    cell: ({ lagMs }) => formatTimeLag(lagMs),
-  },
-];
-
-function WorstLag({ query }: { query: Query<Output<"overview.lag">> }) {
-  const action = (
-    <LinkButton small href={link("groups")}>
-      All groups
-    </LinkButton>
-  );
-  return (
-    <Card title="Worst lag" actions={action} flush>
-      <QueryView query={query}>
-        {({ groups, worst, warnings }) => (
-          <>
-            <Warnings sentences={warnings} />
-            <Table
-              label="Lagging groups"
-              rows={worst}
-              columns={lagColumns}
-              rowKey={({ group }) => group}
-              empty={warnings.length === 0 && <NoLag hasGroups={groups > 0} />}
-            />
-          </>
-        )}
-      </QueryView>
-    </Card>
-  );
-}
-
-function NoLag({ hasGroups }: { hasGroups: boolean }) {
-  if (hasGroups) return <EmptyState title="No group is behind" icon={CircleCheck} />;
-  return (
-    <EmptyState title="No groups" icon={Users}>
-      A group appears here once a consumer joins it, if you may describe it.
-    </EmptyState>
   );
 }
