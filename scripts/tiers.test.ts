@@ -7,8 +7,9 @@ import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
 import { runSteps } from "./tiers/steps.ts";
 
-test("properties use the seed of the tier", () => {
-  expect(fc.check(fc.property(fc.nat(), () => true)).seed).toBe(inject("seed"));
+test("properties use the seed of the tier", async () => {
+  const failing = fc.assert(fc.property(fc.nat(), () => false));
+  await expect(failing).rejects.toThrow(`seed: ${inject("seed")},`);
 });
 
 const passes = "echo 5 passed, 0 failed, 1 skipped";

@@ -50,8 +50,8 @@ function unhex(text: string): Uint8Array {
 }
 
 describe("fields", () => {
-  test("any sequence of fields round-trips, whatever the initial capacity", () => {
-    fc.assert(
+  test("any sequence of fields round-trips, whatever the initial capacity", async () => {
+    await fc.assert(
       fc.property(fc.array(anyField), fc.integer({ min: 0, max: 40 }), (written, capacity) => {
         const writer = new ByteWriter(capacity);
         for (const { type, value } of written) writer[type](value);
@@ -62,8 +62,8 @@ describe("fields", () => {
     );
   });
 
-  test("a field that is truncated at any byte is malformed", () => {
-    fc.assert(
+  test("a field that is truncated at any byte is malformed", async () => {
+    await fc.assert(
       fc.property(anyField, ({ type, value }) => {
         const whole = new ByteWriter()[type](value).written;
         for (let end = 0; end < whole.length; end++) {
@@ -92,8 +92,8 @@ describe("varints", () => {
     expect(new ByteReader(unhex(expected)).varlong()).toBe(value);
   });
 
-  test("a varlong agrees with 64-bit arithmetic", () => {
-    fc.assert(
+  test("a varlong agrees with 64-bit arithmetic", async () => {
+    await fc.assert(
       fc.property(safeInteger, (value) => {
         let rest = BigInt.asUintN(64, (BigInt(value) << 1n) ^ (BigInt(value) >> 63n));
         const expected: number[] = [];
@@ -197,13 +197,13 @@ describe("ByteWriter", () => {
 });
 
 describe("utf8", () => {
-  test("well-formed text round-trips, including a leading byte order mark", () => {
+  test("well-formed text round-trips, including a leading byte order mark", async () => {
     // This generates any code point. fast-check's own "binary" unit takes seconds to start.
     const unit = fc
       .integer({ min: 0, max: 0x10_ffff - 0x800 })
       .map((n) => String.fromCodePoint(n < 0xd800 ? n : n + 0x800));
     const text = fc.string({ unit });
-    fc.assert(
+    await fc.assert(
       fc.property(text, (t) => {
         expect(utf8Decode(utf8Encode(t))).toBe(t);
       }),

@@ -19,20 +19,20 @@ describe("crc32c", () => {
     expect(crc32c(input)).toBe(expected);
   });
 
-  test("can continue from the CRC of a prefix", () => {
-    fc.assert(
+  test("can continue from the CRC of a prefix", async () => {
+    await fc.assert(
       fc.property(bytes, bytes, (a, b) => {
         expect(crc32c(b, crc32c(a))).toBe(crc32c(Uint8Array.of(...a, ...b)));
       }),
     );
   });
 
-  test("derives the CRC of a suffix from those of the whole and the prefix", () => {
+  test("derives the CRC of a suffix from those of the whole and the prefix", async () => {
     const suffixes = fc.oneof(
       bytes,
       fc.nat(70_000).map((length) => new Uint8Array(length).fill(7)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, suffixes, (a, b) => {
         const start = { crc: crc32c(a), followedByBytes: b.length };
         expect(crc32cOfSuffix(crc32c(b, start.crc), start)).toBe(crc32c(b));
@@ -40,8 +40,8 @@ describe("crc32c", () => {
     );
   });
 
-  test("equals the native CRC at any alignment, with or without a seed", () => {
-    fc.assert(
+  test("equals the native CRC at any alignment, with or without a seed", async () => {
+    await fc.assert(
       fc.property(bytes, fc.nat(9), fc.nat(), (input, start, seed) => {
         const part = input.subarray(start);
         expect(crc32c(part)).toBe(nativeCrc32c(part));

@@ -145,8 +145,8 @@ class ModelLog {
   }
 }
 
-test("the history equals a rebuilt one after any appends, truncations and deletions", () => {
-  fc.assert(
+test("the history equals a rebuilt one after any appends, truncations and deletions", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
       const log = new ModelLog();
       for (const taken of steps) {

@@ -22,8 +22,8 @@ describe("Prng", () => {
     `);
   });
 
-  test("equal seeds produce equal sequences, and different seeds different ones", () => {
-    fc.assert(
+  test("equal seeds produce equal sequences, and different seeds different ones", async () => {
+    await fc.assert(
       fc.property(seed, (s) => {
         expect(words(new Prng(s), 20)).toEqual(words(new Prng(s), 20));
         expect(words(new Prng(s), 4)).not.toEqual(words(new Prng(s > 0 ? s - 1 : s + 1), 4));
@@ -46,9 +46,9 @@ describe("Prng", () => {
 });
 
 describe("randomBelow", () => {
-  test("stays below its bound, up to 2^32", () => {
+  test("stays below its bound, up to 2^32", async () => {
     const bound = fc.integer({ min: 1, max: 2 ** 32 });
-    fc.assert(
+    await fc.assert(
       fc.property(seed, bound, (s, b) => {
         const value = randomBelow(new Prng(s), b);
         expect(value >= 0 && value < b && Number.isInteger(value)).toBe(true);
@@ -79,8 +79,8 @@ test("shuffled returns a copy and can produce every permutation", () => {
 });
 
 describe("uuids", () => {
-  test("are 16 bytes in base64url and never start with a dash", () => {
-    fc.assert(
+  test("are 16 bytes in base64url and never start with a dash", async () => {
+    await fc.assert(
       fc.property(seed, (s) => {
         const uuid = randomUuid(new Prng(s));
         expect(isUuid(uuid)).toBe(true);

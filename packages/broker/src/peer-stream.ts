@@ -16,9 +16,7 @@ export interface PeerHello extends BrokerHello {
 export type PeerRequest = PeerVerify | PeerMarker | (EncodedCall & { readonly kind: "call" });
 
 export type PeerOutcome<R extends PeerRequest = PeerRequest> =
-  | (R extends EncodedCall ? Uint8Array : never)
-  | Failure
-  | null;
+  (R extends EncodedCall ? Uint8Array : never) | Failure | null;
 
 /**
  * Makes one attempt to run a request on a broker, which may be this one. Never rejects. After

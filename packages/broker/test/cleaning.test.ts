@@ -49,7 +49,7 @@ class KeyedProducer {
 /** Returns `offset:key=value` for each record that a consumer reads, starting at `from`. */
 async function read(client: TestClient, ref: PartitionRef, from = 0): Promise<string[]> {
   const found: string[] = [];
-  for (let offset = from; ; ) {
+  for (let offset = from; ;) {
     const result = await client.fetch(ref, { offset });
     if ("error" in result) throw new Error(`${result.error}: ${result.message}`);
     for (const bytes of result.recordSets) {
@@ -283,7 +283,7 @@ test.each([1, 1 << 20])(
     await producer.produce(1, { last: "1" });
     await whenCleaned(cluster, [1]);
     const baseOffsets: number[] = [];
-    for (let offset = 0; offset < 7; ) {
+    for (let offset = 0; offset < 7;) {
       const partitions = [{ ...flights, leaderEpoch: -1, offset, lastEpoch: -1, bytesMax }];
       const result = await cluster.at(1).fetch(flights, { partitions });
       if ("error" in result) throw new Error(result.message);

@@ -111,7 +111,7 @@ export class TestClient {
   /** Reads the values of all committed records of a partition, starting at `from`. */
   async read(ref: PartitionRef, from = 0): Promise<string[]> {
     const values: string[] = [];
-    for (let offset = from; ; ) {
+    for (let offset = from; ;) {
       const result = await this.fetch(ref, { offset });
       if ("error" in result) throw new Error(`${result.error}: ${result.message}`);
       for (const bytes of result.recordSets) values.push(...valuesOf(bytes));

@@ -51,7 +51,7 @@ test.each(["delete", "compact"])("a copied history is read correctly (%s)", asyn
     let indexedReads = 0;
     for (const bytesMax of [1, 200, 1000, 1 << 20]) {
       const records: string[] = [];
-      for (let offset = 0; offset < topic.logOn(id).logEnd; ) {
+      for (let offset = 0; offset < topic.logOn(id).logEnd;) {
         const fetched = await topic.fetch(id, { offset, bytesMax });
         const walked = countsOf({ recordSets: fetched.recordSets });
         expect(countsOf(fetched)).toEqual(walked);

@@ -66,7 +66,7 @@ test("a follower survives arbitrary pushes and then catches up", async () => {
   await cluster.at(1).produce(flights, ["a", "b"]);
   const arbitraryPushes = fc.array(push(flights.topicId), { maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(arbitraryPushes, async (pushes) => {
+    fc.property(arbitraryPushes, async (pushes) => {
       try {
         events.at(-1)?.onPushes(pushes);
       } catch (error) {

@@ -30,7 +30,7 @@ async function slowLookups() {
   };
   /** Releases the blocked lookups until none remain. */
   const finish = async (): Promise<void> => {
-    for (await cluster.time.settle(); cluster.inspector.heldCount > 0; ) {
+    for (await cluster.time.settle(); cluster.inspector.heldCount > 0;) {
       cluster.inspector.release();
       await cluster.time.settle();
     }

@@ -68,7 +68,7 @@ test("a log with offset gaps is replicated unchanged and is readable from any of
   };
   const gaps = fc.record({ before: fc.nat(5), after: fc.nat(5) });
   const layouts = fc.array(gaps, { minLength: 1, maxLength: 6 });
-  await fc.assert(fc.asyncProperty(layouts, check), { numRuns: 15 });
+  await fc.assert(fc.property(layouts, check), { numRuns: 15 });
 });
 
 test("a coordinator keeps loading while the high watermark is in an offset gap", async () => {

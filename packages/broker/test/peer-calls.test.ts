@@ -13,7 +13,7 @@ const skip = peerMethod({
   response: bytes,
 });
 
-test("text and byte arrays survive the encoding in any arrangement", () => {
+test("text and byte arrays survive the encoding in any arrangement", async () => {
   const leaf = fc.oneof(
     fc.uint8Array(),
     fc.string({ unit: "binary" }),
@@ -21,7 +21,7 @@ test("text and byte arrays survive the encoding in any arrangement", () => {
     fc.constantFrom(null, "\n"),
   );
   const values = fc.oneof(leaf, fc.array(fc.record({ b: leaf, a: fc.array(leaf), 7: leaf })));
-  fc.assert(
+  await fc.assert(
     fc.property(values, (output) => {
       expect(decodeBody(encodeBody(output), v.unknown())).toEqual(
         expect.objectContaining({ output }),

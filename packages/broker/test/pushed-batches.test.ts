@@ -98,9 +98,9 @@ function stateAfter(bytes: Uint8Array, batches: Iterable<LocatedBatch>) {
   return [table.end, [...snapshot.entries()], snapshot.transactions(), stable];
 }
 
-test("I28: the selected batches give the same producer state as all batches", () => {
+test("I28: the selected batches give the same producer state as all batches", async () => {
   const logs = fc.array(series, { minLength: 1, maxLength: 25, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(logs, fc.integer({ min: 1, max: 120 }), (log, batchesPerPush) => {
       const batches = log.flatMap(({ id, epoch, count, kind }, index) => {
         if (kind === "commit" || kind === "abort") {

@@ -47,7 +47,7 @@ async function start(replicas: readonly NodeId[], more: Readonly<Record<string, 
     const log = logOf(id);
     const found: string[] = [];
     const text = (bytes: Uint8Array | null) => bytes && new TextDecoder().decode(bytes);
-    for (let offset = log.logStart; offset < log.logEnd; ) {
+    for (let offset = log.logStart; offset < log.logEnd;) {
       const reading = log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
       // A large read may wait for a tick of the virtual event loop.
       const [read] = await Promise.all([reading, cluster.time.settle()]);

@@ -90,7 +90,7 @@ export class TransactionalTopic {
   /** Returns every `key=value` that a `read_committed` consumer gets from that replica. */
   async readCommitted(id: NodeId, bytesMax = 1 << 20): Promise<string[]> {
     const records: string[] = [];
-    for (let offset = this.logOn(id).logStart; ; ) {
+    for (let offset = this.logOn(id).logStart; ;) {
       const fetched = await this.fetch(id, { offset, bytesMax });
       if (fetched.nextOffset === offset) return records;
       records.push(...committedRecordsOf(fetched));
@@ -106,7 +106,7 @@ export class TransactionalTopic {
   async contents(id: NodeId): Promise<string[]> {
     const log = this.logOn(id);
     const found: string[] = [];
-    for (let offset = log.logStart; offset < log.logEnd; ) {
+    for (let offset = log.logStart; offset < log.logEnd;) {
       const read = await log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
       for (const bytes of read.recordSets) {
         for (const batch of iterateBatches(bytes)) {

@@ -28,7 +28,7 @@ test("carriage returns are preserved", async () => {
 test("the lines do not depend on how the input is chunked", async () => {
   const pieces = fc.array(fc.stringMatching(/^[a\n]{0,6}$/), { maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(pieces, async (chunks) => {
+    fc.property(pieces, async (chunks) => {
       const whole = chunks.join("");
       const expected = whole.split("\n");
       if (expected.at(-1) === "") expected.pop();

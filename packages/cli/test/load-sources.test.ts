@@ -124,7 +124,7 @@ describe("CSV", () => {
     const quote = (text: string) =>
       /[",\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
     const table = fc.array(fc.record({ a: cell, b: cell }), { maxLength: 6 });
-    for (const rows of fc.sample(table, { numRuns: 200, seed: 1 })) {
+    for (const rows of await fc.sample(table, { numRuns: 200, seed: 1 })) {
       const content = `a,b\n${rows.map(({ a, b }) => `${quote(a)},${quote(b)}\n`).join("")}`;
       expect(await values(content)).toEqual(rows.map((row) => JSON.stringify(row)));
     }
@@ -203,7 +203,7 @@ describe("CSV", () => {
 
   test("quoted cells survive the boundaries of chunks", async () => {
     const cell = fc.stringMatching(/^x[a",\né]{0,40}x$/);
-    const rows = fc.sample(fc.record({ a: cell, b: cell }), { numRuns: 6_000, seed: 1 });
+    const rows = await fc.sample(fc.record({ a: cell, b: cell }), { numRuns: 6_000, seed: 1 });
     const quote = (text: string) => `"${text.replaceAll('"', '""')}"`;
     const content = `a,b\r\n${rows.map(({ a, b }) => `${quote(a)},${quote(b)}\r\n`).join("")}`;
     expect(await values(content)).toEqual(rows.map((row) => JSON.stringify(row)));
@@ -301,7 +301,7 @@ describe("JSON", () => {
   });
 
   test("any documents survive the boundaries of chunks", async () => {
-    const all = fc.sample(fc.record({ a: fc.jsonValue() }), { numRuns: 3_000, seed: 1 });
+    const all = await fc.sample(fc.record({ a: fc.jsonValue() }), { numRuns: 3_000, seed: 1 });
     const texts = all.map((each) => JSON.stringify(each));
     expect(await values(JSON.stringify(all, null, 2), { name })).toEqual(texts);
     expect(await values(texts.join("\n"), { name })).toEqual(texts);

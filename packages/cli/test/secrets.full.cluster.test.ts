@@ -158,7 +158,7 @@ async function createKeyStore(passphrase: string): Promise<string> {
   caFile = certificates.caFile;
   const { cert, key } = await certificates.issueNode({ nodeId: 1, hosts: ["127.0.0.1"] });
   const encryption = { type: "pkcs8", format: "pem", cipher: "aes-256-cbc", passphrase } as const;
-  const encrypted = String(createPrivateKey(key).export(encryption));
+  const encrypted = createPrivateKey(key).export(encryption);
   privateKeyLines = `${key}\n${encrypted}`.split("\n").filter((line) => line.length === 64);
   return fileWith(encrypted + cert);
 }

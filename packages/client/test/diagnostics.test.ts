@@ -42,7 +42,7 @@ function loggerOf(log: (line: string, fields: object) => void): ClientLogger {
 
 /** Records the steps of every send, and adds the header `caller` from `storage`. */
 function subscribeToSends(storage = new AsyncLocalStorage<string>()) {
-  const channel = tracingChannel<unknown, SendEvent>("sordini:send");
+  const channel = tracingChannel<SendEvent>("sordini:send");
   const steps = new Map<SendEvent, string[]>();
   const step = (name: string) => (event: SendEvent) => void steps.get(event)?.push(name);
   const subscribers = {

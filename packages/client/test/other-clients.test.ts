@@ -79,8 +79,8 @@ function asBuffer(part: string | null): Buffer | null {
 }
 
 describe.each(compressionCodecs)("@platformatic/kafka, %s", (codec) => {
-  test("reads what we write", () => {
-    fc.assert(
+  test("reads what we write", async () => {
+    await fc.assert(
       fc.property(plainRecords, (records) => {
         const batch = readRecordsBatch(Reader.from(Buffer.from(ours(records, codec))));
         const read = batch.records.map((record) => ({
@@ -108,8 +108,8 @@ describe.each(compressionCodecs)("@platformatic/kafka, %s", (codec) => {
     );
   });
 
-  test("writes what we read", () => {
-    fc.assert(
+  test("writes what we read", async () => {
+    await fc.assert(
       fc.property(plainRecords, (records) => {
         expect(readByUs(writtenByPlatformatic(records, codec))).toEqual(records);
       }),
@@ -179,7 +179,7 @@ for (const codec of ["snappy", "lz4", "zstd"] as const) {
 describe.each(compressionCodecs)("kafkajs, %s", (codec) => {
   test("reads what we write", async () => {
     await fc.assert(
-      fc.asyncProperty(plainRecords, async (records) => {
+      fc.property(plainRecords, async (records) => {
         const batch = await decodeBatch(new KafkajsDecoder(Buffer.from(ours(records, codec))));
         const read = batch.records.map((record) => ({
           timestamp: Number(record.timestamp),
@@ -199,7 +199,7 @@ describe.each(compressionCodecs)("kafkajs, %s", (codec) => {
 
   test("writes what we read", async () => {
     await fc.assert(
-      fc.asyncProperty(plainRecords, async (records) => {
+      fc.property(plainRecords, async (records) => {
         expect(readByUs(await writtenByKafkajs(records, codec))).toEqual(records);
       }),
       propertyOptions,

@@ -142,7 +142,7 @@ function measureBlock(
 
 /** Decodes a block that `measureBlock` has accepted. */
 function readBlock(block: Uint8Array, output: DecoderOutput): void {
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const token = block[at++] as number;
     let literals = token >> 4;
     if (literals === 15) {

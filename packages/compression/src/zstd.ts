@@ -45,7 +45,7 @@ interface FrameRange {
 
 function* walkFrames(bytes: Uint8Array): Generator<FrameRange, void> {
   const view = viewOf(bytes);
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const magic = within(view, { at: start, length: 4 }).getUint32(start, true);
     const isData = !isSkippable(magic);
     const end = isData ? frameEnd(view, { at: start, magic }) : skippableEnd(view, start);

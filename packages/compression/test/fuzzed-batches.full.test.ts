@@ -79,7 +79,7 @@ describe.each(compressionCodecs)("%s", (codec) => {
         .tuple(recordBytes, flips)
         .map(([bytes, wrong]) => flipped(nodeCompression.compress(codec, bytes), wrong)),
     );
-    const property = fc.asyncProperty(block, header, anyQuery, async (bytes, fields, query) => {
+    const property = fc.property(block, header, anyQuery, async (bytes, fields, query) => {
       const { recordCount } = fields;
       const agreeing = { ...fields, lastOffsetDelta: recordCount - 1 };
       for (const each of [fields, agreeing]) {

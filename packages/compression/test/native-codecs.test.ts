@@ -90,7 +90,7 @@ function lz4Repetition(size: number): Buffer {
 describe.each(["lz4", "snappy"] as const)("%s", (codec) => {
   const runs = { numRuns: 200 * inject("runsFactor") };
 
-  test("each implementation reads what the other writes", () => {
+  test("each implementation reads what the other writes", async () => {
     const limits = { bytesMax: 1 << 20 };
     const property = fc.property(content, (bytes) => {
       const { compression, decode } = spied(codec);
@@ -100,10 +100,10 @@ describe.each(["lz4", "snappy"] as const)("%s", (codec) => {
       expect(decode).toHaveBeenCalled();
       expect(decode).toHaveReturnedTimes(decode.mock.calls.length);
     });
-    fc.assert(property, { numRuns: 30 });
+    await fc.assert(property, { numRuns: 30 });
   });
 
-  test("both implementations agree on corrupt payloads", () => {
+  test("both implementations agree on corrupt payloads", async () => {
     const limit = fc.oneof(fc.constant(1 << 20), fc.nat(100_000));
     const property = fc.property(content, edits, limit, (plain, changes, bytesMax) => {
       let bytes = native.compress(codec, plain);
@@ -114,10 +114,10 @@ describe.each(["lz4", "snappy"] as const)("%s", (codec) => {
       }
       expectAgreement(codec, bytes, bytesMax);
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
   });
 
-  test("both implementations agree on a valid block with a random end", () => {
+  test("both implementations agree on a valid block with a random end", async () => {
     const plain = text(1, 300);
     const valid = codec === "lz4" ? lz4.compressFrameSync(plain) : snappy.compressSync(plain);
     const start = codec === "lz4" ? valid.subarray(11, -4) : valid;
@@ -125,7 +125,7 @@ describe.each(["lz4", "snappy"] as const)("%s", (codec) => {
       const block = Buffer.concat([start.subarray(0, start.length - removed), end]);
       expectAgreement(codec, codec === "lz4" ? lz4Frame([block]) : block, 1 << 20);
     });
-    fc.assert(property, { numRuns: 5 * runs.numRuns });
+    await fc.assert(property, { numRuns: 5 * runs.numRuns });
   });
 
   test("the library is not called for a block that exceeds the limit", () => {

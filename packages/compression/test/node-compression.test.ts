@@ -42,16 +42,16 @@ function outcome(read: () => Uint8Array, expected: Uint8Array): string {
 }
 
 describe.each(codecs)("%s", (codec) => {
-  test("round-trips any input", () => {
-    fc.assert(
+  test("round-trips any input", async () => {
+    await fc.assert(
       fc.property(content, (bytes) => {
         return isSame(decompress(codec, nodeCompression.compress(codec, bytes)), bytes);
       }),
     );
   });
 
-  test("enforces the size limit exactly", () => {
-    fc.assert(
+  test("enforces the size limit exactly", async () => {
+    await fc.assert(
       fc.property(content, (bytes) => {
         const compressed = nodeCompression.compress(codec, bytes);
         expect(outcome(() => decompress(codec, compressed, bytes.length), bytes)).toBe("same");
@@ -74,8 +74,8 @@ describe.each(codecs)("%s", (codec) => {
     expect(wrong).toEqual(codec === "snappy" ? ["other bytes"] : []);
   });
 
-  test("throws only MalformedError for flipped bits and random bytes", () => {
-    fc.assert(
+  test("throws only MalformedError for flipped bits and random bytes", async () => {
+    await fc.assert(
       fc.property(content, fc.uint8Array({ maxLength: 60 }), fc.nat(), (bytes, noise, bit) => {
         const flipped = Uint8Array.from(nodeCompression.compress(codec, bytes));
         const index = (bit >> 3) % flipped.length;
@@ -113,8 +113,8 @@ test("the codec none returns its input", () => {
 });
 
 describe("snappy", () => {
-  test("a raw block, as librdkafka writes it, is read too", () => {
-    fc.assert(
+  test("a raw block, as librdkafka writes it, is read too", async () => {
+    await fc.assert(
       fc.property(content, (bytes) => isSame(decompress("snappy", rawBlock(bytes)), bytes)),
     );
   });

@@ -6,9 +6,7 @@
  * - Otherwise, the values that satisfy `when` change Kafka's behaviour, and health reports them.
  */
 export type IgnoredImpact =
-  | "tuning"
-  | "unreachable"
-  | { readonly when: (value: string) => boolean; readonly advice: string };
+  "tuning" | "unreachable" | { readonly when: (value: string) => boolean; readonly advice: string };
 
 /** The impact of a setting for which only `harmless`, in lower case, describes Sordini. */
 export function reportedUnless(harmless: string, advice: string): IgnoredImpact {

@@ -8,8 +8,7 @@ import { parsePrefixedKey } from "./security-settings.ts";
 
 /** How a setting that Sordini does not implement is treated. */
 export type UnsupportedSetting =
-  | { readonly action: "ignore" }
-  | { readonly action: "warn" | "refuse"; readonly advice: string };
+  { readonly action: "ignore" } | { readonly action: "warn" | "refuse"; readonly advice: string };
 
 /** Classifies a key that is not in `serverConfigs`. Returns null if it is unknown. */
 export function classifyUnsupported(key: string, value: string): UnsupportedSetting | null {

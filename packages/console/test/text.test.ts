@@ -24,13 +24,13 @@ const hostileNames = [
   ],
 ];
 
-test("a link leads back to its view, whatever the name contains", () => {
+test("a link leads back to its view, whatever the name contains", async () => {
   const roundTrip = (group: string) => {
     const { pathname } = new URL(link("group", { group }), "http://localhost");
     expect(matchPath(pathname)).toEqual({ view: "group", props: { group } });
   };
   hostileNames.forEach(roundTrip);
-  fc.assert(fc.property(fc.string({ unit: "grapheme" }), roundTrip));
+  await fc.assert(fc.property(fc.string({ unit: "grapheme" }), roundTrip));
 });
 
 test("other values go into the query, and short paths lead to a section's first view", () => {

@@ -90,7 +90,7 @@ describe("the codec of Raft messages", () => {
     }
   });
 
-  test("either decodes corrupt or random bytes, or throws MalformedError", () => {
+  test("either decodes corrupt or random bytes, or throws MalformedError", async () => {
     const corrupted = property(
       constantFrom(...addressed),
       integer({ min: 0, max: 200 }),
@@ -101,8 +101,8 @@ describe("the codec of Raft messages", () => {
         decodeOrMalformed(bytes);
       },
     );
-    assert(corrupted, { numRuns: 2_000 });
-    assert(property(uint8Array({ maxLength: 200 }), decodeOrMalformed), { numRuns: 2_000 });
+    await assert(corrupted, { numRuns: 2_000 });
+    await assert(property(uint8Array({ maxLength: 200 }), decodeOrMalformed), { numRuns: 2_000 });
   });
 
   test("rejects entry terms that decrease or exceed the leader's term", () => {

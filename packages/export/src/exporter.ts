@@ -56,7 +56,7 @@ export class Exporter implements AsyncDisposable {
     const { signal, maxDelayMs } = this.#options;
     const pollMs = Math.min(Math.max(maxDelayMs / 4, pollMsMin), pollMsMax);
     const retries = new Retries(this.#options);
-    for (let pollAtMs = 0; !this.#isComplete; ) {
+    for (let pollAtMs = 0; !this.#isComplete;) {
       this.#changed = new AbortController();
       if (this.#assign() || performance.now() >= pollAtMs) {
         await retries.attempt(() => abortable(this.#poll(), signal));

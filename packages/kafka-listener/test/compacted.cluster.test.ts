@@ -62,7 +62,7 @@ async function readWithKafkaClient(bootstrapBrokers: string[]): Promise<Found[]>
   const { topics } = await consumer.metadata({ topics: [topic] });
   const { id: topicId = "", partitions = [] } = topics.get(topic) ?? {};
   const found: Found[] = [];
-  for (let fetchOffset = 0n; fetchOffset < BigInt(values.length); ) {
+  for (let fetchOffset = 0n; fetchOffset < BigInt(values.length);) {
     const position = { partition: 0, currentLeaderEpoch: -1, lastFetchedEpoch: -1, fetchOffset };
     const fetched = await consumer.fetch({
       node: partitions[0]?.leader ?? -1,

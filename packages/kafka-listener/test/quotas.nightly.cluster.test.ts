@@ -110,7 +110,7 @@ async function consumeWithKafkajs(meter: Meter): Promise<void> {
 async function produceAsNeighbour(): Promise<number> {
   const producer = connect("neighbour").producer();
   const latenciesMs: number[] = [];
-  for (const endMs = performance.now() + durationMs; performance.now() < endMs; ) {
+  for (const endMs = performance.now() + durationMs; performance.now() < endMs;) {
     const startMs = performance.now();
     await producer.send("neighbour", { value: value.subarray(0, 1_000) });
     latenciesMs.push(performance.now() - startMs);

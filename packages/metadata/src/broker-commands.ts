@@ -13,11 +13,7 @@ export type LeaderCommand = AlterPartition | AllocateProducerIds | CommitPointer
 
 /** Commands that the controller submits when a broker registers, sends a heartbeat or times out. */
 export type BrokerCommand =
-  | RegisterBroker
-  | UnfenceBroker
-  | FenceBroker
-  | DegradeBroker
-  | ShutDownBroker;
+  RegisterBroker | UnfenceBroker | FenceBroker | DegradeBroker | ShutDownBroker;
 
 // --------------------------------------------------------------------------------- broker requests
 
@@ -160,11 +156,7 @@ export interface FenceBroker {
 
 /** Why the controller fences a broker. `events/brokers.ts` has a sentence for each reason. */
 export type FencingReason =
-  | "silent"
-  | "disconnected"
-  | "refused"
-  | "restarted"
-  | "directoryOffline";
+  "silent" | "disconnected" | "refused" | "restarted" | "directoryOffline";
 
 export interface FenceBrokerReply extends Progress {
   readonly kind: "fenceBroker";

@@ -23,12 +23,7 @@ import type { CreateInitialUsers, CreateInitialUsersReply } from "./plan/initial
 // reply has the same `kind` as its command. A command that fails entirely returns a Failure.
 
 export type Command =
-  | AdminCommand
-  | LeaderCommand
-  | BrokerCommand
-  | ElectByLogs
-  | ConfirmMoves
-  | CreateInitialUsers;
+  AdminCommand | LeaderCommand | BrokerCommand | ElectByLogs | ConfirmMoves | CreateInitialUsers;
 
 /** Commands that an administrator sends to any broker, which forwards them to the controller. */
 export type AdminCommand = Parameters<Definitions[AdminKind]["plan"]>[1];

@@ -110,7 +110,7 @@ export function replayGroup(image: Image, group: readonly MetadataRecord[]): Ima
 export function* groupRecords(
   records: readonly MetadataRecord[],
 ): Generator<readonly MetadataRecord[], void> {
-  for (let from = 0; from < records.length; ) {
+  for (let from = 0; from < records.length;) {
     const first = records[from] as MetadataRecord;
     let to = from + 1;
     while (isSibling(records[to], first)) to++;

@@ -282,8 +282,8 @@ describe("the index agrees with a linear scan", () => {
   );
   const allNames = [...prefixes, "*"].flatMap((name) => (name === "" ? ["c"] : [name, `${name}c`]));
 
-  test("S14: on every decision, and on whether any resource is allowed", () => {
-    fc.assert(
+  test("S14: on every decision, and on whether any resource is allowed", async () => {
+    await fc.assert(
       fc.property(history, policies, operation, ({ image, acls }, policy, operation) => {
         const expected = allNames.map((name) => scan(acls, policy, [operation, name]));
         const actual = allNames.map((resourceName, index) => {
@@ -300,13 +300,13 @@ describe("the index agrees with a linear scan", () => {
     );
   });
 
-  test("on every filter", () => {
+  test("on every filter", async () => {
     const filters = fc.record({
       resourceName: fc.option(fc.oneof(nameOf(4), fc.constant("*"))),
       patternType: fc.constantFrom("any", "match", "literal", "prefixed"),
       principal: fc.constantFrom(null, "User:alice", "User:*"),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(history, filters, ({ image, acls }, filter) => {
         const { resourceName: name, patternType, principal } = filter;
         const hasPattern = (each: Acl) =>
@@ -324,8 +324,8 @@ describe("the index agrees with a linear scan", () => {
     );
   });
 
-  test("S13: regardless of deleted ACLs, and after a snapshot", () => {
-    fc.assert(
+  test("S13: regardless of deleted ACLs, and after a snapshot", async () => {
+    await fc.assert(
       fc.property(history, ({ image, acls }) => {
         expect(image).toEqual(imageWith(...acls.toReversed()));
         expect(fromSnapshot(image)).toEqual(image);

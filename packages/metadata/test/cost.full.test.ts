@@ -339,7 +339,7 @@ describe("the work per event-loop tick with 12,000 partitions", () => {
     try {
       const steps = planInSteps(before, command, contextWith(new Prng(1)));
       const counts: number[] = [];
-      for (let isDone = false; !isDone; ) {
+      for (let isDone = false; !isDone;) {
         setAllSpy.mockClear();
         isDone = steps.next().done === true;
         counts.push(sum(setAllSpy.mock.calls.map(([changes]) => [...changes].length)));
@@ -354,7 +354,7 @@ describe("the work per event-loop tick with 12,000 partitions", () => {
   test("preferred leaders are elected 1,000 at a time until none remain", () => {
     const command = { kind: "electLeaders", election: "preferred", partitions: null } as const;
     const counts: number[] = [];
-    for (let now = back; counts.at(-1) !== 0; ) {
+    for (let now = back; counts.at(-1) !== 0;) {
       const planned = planOnce(now, command);
       expect(planned.reply.results.length).toBe(planned.records.length);
       counts.push(planned.records.length);

@@ -5,8 +5,8 @@ import { PersistentList } from "../src/index.ts";
 describe("PersistentList", () => {
   const parts = fc.array(fc.array(fc.nat(), { maxLength: 150 }), { maxLength: 6 });
 
-  test("behaves like an array and leaves earlier versions unchanged", () => {
-    fc.assert(
+  test("behaves like an array and leaves earlier versions unchanged", async () => {
+    await fc.assert(
       fc.property(parts, fc.array(fc.nat()), (appends, seeds) => {
         let model: readonly number[] = [];
         let list = PersistentList.empty<number>();
@@ -30,8 +30,8 @@ describe("PersistentList", () => {
     );
   });
 
-  test("has a structure that depends only on its values", () => {
-    fc.assert(
+  test("has a structure that depends only on its values", async () => {
+    await fc.assert(
       fc.property(parts, (appends) => {
         const grown = appends.reduce((list, values) => list.append(values), empty);
         expect(grown).toEqual(empty.append(appends.flat()));

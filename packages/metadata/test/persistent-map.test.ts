@@ -26,8 +26,8 @@ function apply(map: PersistentMap<string | number, number>, [verb, key, value]: 
 }
 
 describe("PersistentMap", () => {
-  test("behaves like a Map and leaves earlier versions unchanged", () => {
-    fc.assert(
+  test("behaves like a Map and leaves earlier versions unchanged", async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 200 }), (changes) => {
         const model = new Map<string | number, number>();
         let map = PersistentMap.empty<string | number, number>();
@@ -47,9 +47,9 @@ describe("PersistentMap", () => {
     );
   });
 
-  test("setAll equals repeated set calls and leaves the original unchanged", () => {
+  test("setAll equals repeated set calls and leaves the original unchanged", async () => {
     const entries = fc.array(fc.tuple(anyKey, fc.nat()), { maxLength: 100 });
-    fc.assert(
+    await fc.assert(
       fc.property(entries, entries, (first, then) => {
         const empty = PersistentMap.empty<string | number, number>();
         const before = empty.setAll(first);
@@ -65,8 +65,8 @@ describe("PersistentMap", () => {
     );
   });
 
-  test("has a structure that depends only on its entries", () => {
-    fc.assert(
+  test("has a structure that depends only on its entries", async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 100 }), (changes) => {
         const map = changes.reduce(apply, PersistentMap.empty<string | number, number>());
         const again = [...map]

@@ -42,8 +42,8 @@ function spread(named: readonly number[], brokers: readonly PlacementBroker[]): 
 }
 
 describe("placement", () => {
-  test("never places two replicas of a partition on one broker", () => {
-    fc.assert(
+  test("never places two replicas of a partition on one broker", async () => {
+    await fc.assert(
       fc.property(shape, (shape) => {
         for (const replicas of place(shape)) {
           expect(new Set(replicas).size).toBe(replicas.length);
@@ -52,8 +52,8 @@ describe("placement", () => {
     );
   });
 
-  test("balances leaders within one and replicas within two if racks have equal size", () => {
-    fc.assert(
+  test("balances leaders within one and replicas within two if racks have equal size", async () => {
+    await fc.assert(
       fc.property(shape, (shape) => {
         const brokers = brokersOf(shape);
         const placed = place(shape);
@@ -68,8 +68,8 @@ describe("placement", () => {
     );
   });
 
-  test("spreads each partition evenly over as many racks as possible", () => {
-    fc.assert(
+  test("spreads each partition evenly over as many racks as possible", async () => {
+    await fc.assert(
       fc.property(shape, (shape) => {
         const rackOf = new Map(brokersOf(shape).map(({ brokerId, rack }) => [brokerId, rack]));
         for (const replicas of place(shape)) {
@@ -81,8 +81,8 @@ describe("placement", () => {
     );
   });
 
-  test("prefers live brokers and always selects a live leader", () => {
-    fc.assert(
+  test("prefers live brokers and always selects a live leader", async () => {
+    await fc.assert(
       fc.property(shape, fc.nat(), (shape, mask) => {
         const brokers = brokersOf(shape).map((broker, i) => ({
           ...broker,
@@ -98,8 +98,8 @@ describe("placement", () => {
     );
   });
 
-  test("is deterministic for a seed", () => {
-    fc.assert(
+  test("is deterministic for a seed", async () => {
+    await fc.assert(
       fc.property(shape, (shape) => {
         expect(place(shape)).toEqual(place(shape));
       }),
@@ -132,8 +132,8 @@ describe("placement on shared hosts", () => {
     expect(new Set(replicas.map((id) => brokers[id]?.[field])).size).toBe(possible);
   }
 
-  test("reuses a host only if there are too few hosts, even while some are down", () => {
-    fc.assert(
+  test("reuses a host only if there are too few hosts, even while some are down", async () => {
+    await fc.assert(
       fc.property(shape, hostedBrokers, (shape, brokers) => {
         for (const replicas of place(shape, brokers)) {
           expect(brokers[replicas[0] as number]?.live).toBe(true);
@@ -143,8 +143,8 @@ describe("placement on shared hosts", () => {
     );
   });
 
-  test("also spans as many racks as possible", () => {
-    fc.assert(
+  test("also spans as many racks as possible", async () => {
+    await fc.assert(
       fc.property(shape, hostedBrokers, (shape, some) => {
         const brokers = some.map((broker) => ({ ...broker, live: true }));
         for (const replicas of place(shape, brokers)) expectWidestSpan(replicas, brokers, "rack");
@@ -152,8 +152,8 @@ describe("placement on shared hosts", () => {
     );
   });
 
-  test("balances hosts of equal size as evenly as it balances racks", () => {
-    fc.assert(
+  test("balances hosts of equal size as evenly as it balances racks", async () => {
+    await fc.assert(
       fc.property(shape, (shape) => {
         const brokers = brokersOf(shape).map((each) => ({
           ...each,
@@ -165,8 +165,8 @@ describe("placement on shared hosts", () => {
     );
   });
 
-  test("is the same whether all brokers share a host or each has its own", () => {
-    fc.assert(
+  test("is the same whether all brokers share a host or each has its own", async () => {
+    await fc.assert(
       fc.property(shape, (shape) => {
         const brokers = brokersOf(shape).map((broker) => ({ ...broker, hostId: "laptop" }));
         expect(place(shape, brokers)).toEqual(place(shape));
@@ -174,8 +174,8 @@ describe("placement on shared hosts", () => {
     );
   });
 
-  test("spans as many hosts as possible after the replication factor changes", () => {
-    fc.assert(
+  test("spans as many hosts as possible after the replication factor changes", async () => {
+    await fc.assert(
       fc.property(hostedBrokers, fc.nat(), (some, number) => {
         const brokers = some.map((broker) => ({ ...broker, live: true }));
         const factor = 1 + (number % brokers.length);

@@ -21,8 +21,8 @@ import { checkImage, checkStep } from "./invariants.ts";
 const runs = { numRuns: 40 * inject("runsFactor") };
 
 describe("properties of random histories", () => {
-  test("every image and every transition satisfies the invariants", () => {
-    fc.assert(
+  test("every image and every transition satisfies the invariants", async () => {
+    await fc.assert(
       fc.property(history, (steps) => {
         for (const { before, after } of steps) {
           checkImage(after);
@@ -33,8 +33,8 @@ describe("properties of random histories", () => {
     );
   });
 
-  test("image -> records -> image is the identity after every record", () => {
-    fc.assert(
+  test("image -> records -> image is the identity after every record", async () => {
+    await fc.assert(
       fc.property(history, (steps) => {
         let image = steps[0]?.before ?? emptyImage;
         for (const record of steps.flatMap((step) => step.records)) {
@@ -49,8 +49,8 @@ describe("properties of random histories", () => {
     );
   });
 
-  test("a snapshot has the same bytes regardless of its history", () => {
-    fc.assert(
+  test("a snapshot has the same bytes regardless of its history", async () => {
+    await fc.assert(
       fc.property(history, (steps) => {
         const image = steps.at(-1)?.after ?? emptyImage;
         const bytes = encodeRecords(imageToRecords(image));
@@ -65,8 +65,8 @@ describe("properties of random histories", () => {
     );
   });
 
-  test("the delta of a batch equals the delta between the whole images", () => {
-    fc.assert(
+  test("the delta of a batch equals the delta between the whole images", async () => {
+    await fc.assert(
       fc.property(history, (steps) => {
         for (const { before, after, records } of steps) {
           const applied = applyBatch(before, records);
@@ -85,8 +85,8 @@ describe("properties of random histories", () => {
     );
   });
 
-  test("topic ids, broker epochs and producer ids are never assigned twice (I29, I46)", () => {
-    fc.assert(
+  test("topic ids, broker epochs and producer ids are never assigned twice (I29, I46)", async () => {
+    await fc.assert(
       fc.property(history, (steps) => {
         const given = steps.flatMap((step) => step.records).flatMap(assignedIds);
         expect(new Set(given).size).toBe(given.length);
@@ -95,7 +95,7 @@ describe("properties of random histories", () => {
     );
   });
 
-  test("retrying a command after a lost response changes nothing (B35)", () => {
+  test("retrying a command after a lost response changes nothing (B35)", async () => {
     const repeatable: ReadonlySet<CommandKind> = new Set([
       "registerBroker",
       "unfenceBroker",
@@ -104,7 +104,7 @@ describe("properties of random histories", () => {
       "alterPartition",
       "alterConfigs",
     ] as const);
-    fc.assert(
+    await fc.assert(
       fc.property(history, (steps) => {
         for (const { after, command } of steps.filter((step) =>
           repeatable.has(step.command.kind),
@@ -117,9 +117,9 @@ describe("properties of random histories", () => {
     );
   });
 
-  test("the generated histories cover the relevant record kinds", () => {
+  test("the generated histories cover the relevant record kinds", async () => {
     const seen = new Map<string, number>();
-    for (const steps of fc.sample(history, { numRuns: 100, seed: 1 })) {
+    for (const steps of await fc.sample(history, { numRuns: 100, seed: 1 })) {
       for (const record of steps.flatMap((step) => step.records)) {
         const key = record.kind === "partitionChanged" && record.leader < 0 ? "dead" : record.kind;
         seen.set(key, (seen.get(key) ?? 0) + 1);

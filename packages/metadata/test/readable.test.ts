@@ -142,9 +142,9 @@ const arbitraryCommand = fc.oneof(
   }),
 ) as fc.Arbitrary<Command>;
 
-test("the records of any planned command can be decoded and replayed (B23)", () => {
+test("the records of any planned command can be decoded and replayed (B23)", async () => {
   const commands = fc.array(arbitraryCommand, { maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(history, commands, (steps, fuzzed) => {
       let image = steps.at(-1)?.after ?? emptyImage;
       for (const command of fuzzed) {
@@ -167,8 +167,8 @@ function messagesOf(value: unknown): string[] {
   return [...own, ...Object.values(value).flatMap(messagesOf)];
 }
 
-test("error messages stay short for any command", () => {
-  fc.assert(
+test("error messages stay short for any command", async () => {
+  await fc.assert(
     fc.property(history, arbitraryCommand, (steps, command) => {
       const image = steps.at(-1)?.after ?? emptyImage;
       const planned = plan(image, command, contextWith(new Prng(1)));
@@ -188,19 +188,19 @@ const unexpectedError = (bytes: Uint8Array): unknown => {
   }
 };
 
-test("arbitrary bytes either decode or throw MalformedError", () => {
-  fc.assert(
+test("arbitrary bytes either decode or throw MalformedError", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => unexpectedError(bytes) === null),
     { numRuns: 100 * inject("runsFactor") },
   );
 });
 
-test("arbitrary JSON either decodes or throws MalformedError", () => {
+test("arbitrary JSON either decodes or throws MalformedError", async () => {
   const kind = fc.constantFrom("brokerRegistered", "topic", "partition", "configSet", "toString");
   const record = fc
     .tuple(kind, fc.constantFrom(1, 1, 1, 2, "1"), fc.dictionary(fc.string(), fc.jsonValue()))
     .map(([kind, v, fields]) => ({ ...fields, kind, v }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.array(record), fc.jsonValue()), (value) => {
       expect(unexpectedError(utf8Encode(JSON.stringify(value)))).toBeNull();
     }),

@@ -210,9 +210,9 @@ describe("in random histories", () => {
     );
   }
 
-  function always(check: (transition: Transition) => void): void {
+  async function always(check: (transition: Transition) => void): Promise<void> {
     const property = fc.property(history, (steps) => transitionsOf(steps).forEach(check));
-    fc.assert(property, { numRuns: 100 * inject("runsFactor") });
+    await fc.assert(property, { numRuns: 100 * inject("runsFactor") });
   }
 
   /** The number of in-sync replicas that a move to `replicas` needs. */
@@ -229,8 +229,8 @@ describe("in random histories", () => {
     !isCancellation(transition) &&
     originalReplicas(transition.was).some((id) => !transition.now.replicas.includes(id));
 
-  test("O1: a move completes with a leader, its new replicas and enough others in sync", () => {
-    always((transition) => {
+  test("O1: a move completes with a leader, its new replicas and enough others in sync", async () => {
+    await always((transition) => {
       if (!hasCompleted(transition)) return;
       const { was, now, after } = transition;
       const original = originalReplicas(was);
@@ -242,8 +242,8 @@ describe("in random histories", () => {
     });
   });
 
-  test("O2: no move goes on when it could complete, whichever change made that possible", () => {
-    always(({ now, after }) => {
+  test("O2: no move goes on when it could complete, whichever change made that possible", async () => {
+    await always(({ now, after }) => {
       if (now.reassignment === undefined || now.leader === -1) return;
       const { adding, original } = now.reassignment;
       const target = targetReplicas(now);
@@ -259,31 +259,31 @@ describe("in random histories", () => {
     });
   });
 
-  test("O3: no reassignment and no change of a broker's mode takes a partition offline", () => {
+  test("O3: no reassignment and no change of a broker's mode takes a partition offline", async () => {
     const kinds = ["alterReassignments", "alterReplicationFactor", "setBrokerMode"];
-    always(({ command, was, now }) => {
+    await always(({ command, was, now }) => {
       if (!kinds.includes(command.kind) || was.leader === -1) return;
       expect(now.leader).not.toBe(-1);
     });
   });
 
-  test("O7: the original replicas stay the same until a cancellation reverts to them", () => {
-    always((transition) => {
+  test("O7: the original replicas stay the same until a cancellation reverts to them", async () => {
+    await always((transition) => {
       const { was, now } = transition;
       if (now.reassignment === undefined && !isCancellation(transition)) return;
       expect(originalReplicas(now)).toEqual(originalReplicas(was));
     });
   });
 
-  test("O10: starting or redirecting a move leaves the ISR as it is", () => {
-    always(({ command, was, now }) => {
+  test("O10: starting or redirecting a move leaves the ISR as it is", async () => {
+    await always(({ command, was, now }) => {
       if (command.kind !== "alterReassignments" || now.reassignment === undefined) return;
       expect(now.isr).toEqual(was.isr);
       expect(isUnderReplicated(now)).toBe(isUnderReplicated(was));
     });
   });
 
-  test("a draining broker gets no new replica, and a repeated command changes nothing", () => {
+  test("a draining broker gets no new replica, and a repeated command changes nothing", async () => {
     const kinds = ["alterReassignments", "alterReplicationFactor", "setBrokerMode"];
     const property = fc.property(history, (steps) => {
       for (const { before, after, command } of steps) {
@@ -294,11 +294,11 @@ describe("in random histories", () => {
         expect(plan(after, command, contextWith(new Prng(0)))).toMatchObject({ records: [] });
       }
     });
-    fc.assert(property, { numRuns: 100 * inject("runsFactor") });
+    await fc.assert(property, { numRuns: 100 * inject("runsFactor") });
   });
 
-  test("moves are completed, redirected and cancelled often enough to be tested", () => {
-    const all = fc.sample(history, { numRuns: 100, seed: 1 }).flatMap(transitionsOf);
+  test("moves are completed, redirected and cancelled often enough to be tested", async () => {
+    const all = (await fc.sample(history, { numRuns: 100, seed: 1 })).flatMap(transitionsOf);
     const ofMoves = all.filter(({ was, now }) => was.reassignment !== undefined && was !== now);
     const isRedirection = ({ was, now }: Transition) =>
       now.reassignment !== undefined && now.reassignment !== was.reassignment;

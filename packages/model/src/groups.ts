@@ -9,11 +9,7 @@ export type GroupType = "classic" | "consumer";
  * "CompletingRebalance". A rebalancing "consumer" group is in "Reconciling".
  */
 export type GroupState =
-  | "Empty"
-  | "Stable"
-  | "PreparingRebalance"
-  | "CompletingRebalance"
-  | "Reconciling";
+  "Empty" | "Stable" | "PreparingRebalance" | "CompletingRebalance" | "Reconciling";
 
 export const groupTypes: readonly GroupType[] = ["classic", "consumer"];
 

@@ -34,12 +34,7 @@ export const transactionStates = [
  * are being written.
  */
 export type TransactionState =
-  | "Empty"
-  | "Ongoing"
-  | "PrepareCommit"
-  | "PrepareAbort"
-  | "CompleteCommit"
-  | "CompleteAbort";
+  "Empty" | "Ongoing" | "PrepareCommit" | "PrepareAbort" | "CompleteCommit" | "CompleteAbort";
 
 /** How a transaction ends. */
 export type TransactionResult = "commit" | "abort";

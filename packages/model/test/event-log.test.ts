@@ -129,7 +129,7 @@ test("pages return every event once, in order, across types", () => {
   for (let i = 0; i < 20; i++) {
     node.log.record(rebalance(`g${i}`));
     node.log.record(election(`t${i}`, `cause ${i}`));
-    for (let hasMore = i % 5 === 4; hasMore; ) {
+    for (let hasMore = i % 5 === 4; hasMore;) {
       const page = node.read(after, 3);
       seen.push(...page.events);
       ({ cursor: after, hasMore } = page);

@@ -4,8 +4,8 @@ import { formatSchema, formatSchemaForDiff } from "../src/schemas/index.ts";
 
 const format = (schema: string) => formatSchema({ schemaType: "AVRO", schema });
 
-test("a schema is indented like the output of JSON.stringify", () => {
-  fc.assert(
+test("a schema is indented like the output of JSON.stringify", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 5 }), fc.nat(4), (value, indent) => {
       expect(format(JSON.stringify(value, null, indent))).toBe(JSON.stringify(value, null, 2));
     }),

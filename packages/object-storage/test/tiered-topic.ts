@@ -73,7 +73,7 @@ export class TieredTopic extends TransactionalTopic {
   /** Reads as a `read_committed` consumer, from the log start to the last stable offset. */
   async readAll(bytesMax = 1 << 20): Promise<string[]> {
     const records: string[] = [];
-    for (let offset = this.leader.logStart; ; ) {
+    for (let offset = this.leader.logStart; ;) {
       const fetched = await this.fetch(this.leaderId, { offset, bytesMax });
       if (fetched.nextOffset === offset) return records;
       records.push(...committedRecordsOf(fetched));

@@ -86,7 +86,7 @@ export function readLimitedSync(path: string): Buffer {
   const buffer = Buffer.alloc(64 * 1024);
   const descriptor = openSync(path, "r");
   try {
-    for (let sizeBytes = 0; ; ) {
+    for (let sizeBytes = 0; ;) {
       const length = readSync(descriptor, buffer);
       if (length === 0) return Buffer.concat(collected);
       sizeBytes += length;

@@ -88,7 +88,7 @@ export async function sendIntended(
   leaders: { appendOnce(request: IntendedBatch, timeoutMs: Millis): Promise<AppendOnceResult> },
   request: IntendedBatch,
 ): Promise<CommittedBatch | Failure> {
-  for (let { fromOffset } = request; ; ) {
+  for (let { fromOffset } = request; ;) {
     const result = await leaders.appendOnce({ ...request, fromOffset }, internalTimeoutMs);
     if (typeof result !== "number") return result;
     // The search cannot advance beyond the high watermark.

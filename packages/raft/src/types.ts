@@ -306,9 +306,7 @@ export interface AppendSend extends AppendHeader {
 
 /** A message as `step` outputs it. The driver adds the entries or snapshot bytes. */
 export type Outgoing =
-  | Exclude<Message, AppendMessage | SnapshotChunkMessage>
-  | AppendSend
-  | SnapshotChunkHeader;
+  Exclude<Message, AppendMessage | SnapshotChunkMessage> | AppendSend | SnapshotChunkHeader;
 
 export interface Send {
   readonly to: Voter;

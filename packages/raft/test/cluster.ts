@@ -113,7 +113,7 @@ export class Cluster {
 
   /** Delivers, syncs and loads until nothing is left to do, without letting time pass. */
   stabilize(nodes: readonly number[] = [...this.hosts.keys()]): void {
-    for (let busy = true; busy; ) {
+    for (let busy = true; busy;) {
       busy = false;
       for (const host of this.running().filter(({ peer }) => nodes.includes(peer.nodeId))) {
         while (host.queue.length > 0) this.persistNext(host);

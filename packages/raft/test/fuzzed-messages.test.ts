@@ -83,9 +83,9 @@ function started(): Cluster {
   return cluster;
 }
 
-test("arbitrary messages with the right directory id never violate an invariant", () => {
+test("arbitrary messages with the right directory id never violate an invariant", async () => {
   const arrival = fc.record({ from: peer, to: fc.constantFrom(1, 2, 3), message });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(arrival, { maxLength: 12 }), (arrivals) => {
       const cluster = started();
       for (const { from, to, message: sent } of arrivals) {
@@ -115,7 +115,7 @@ test("an append may have more entries than the engine's argument limit", () => {
   expect(cluster.host(2).state?.log.last.index).toBe(last.index + entries.length);
 });
 
-test("messages without the right directory id change neither the term nor the log", () => {
+test("messages without the right directory id change neither the term nor the log", async () => {
   const unknown = fc.constantFrom(null, "x", "b2");
   const arrival = fc.record({
     from: peer,
@@ -123,7 +123,7 @@ test("messages without the right directory id change neither the term nor the lo
     directory: unknown,
     message,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(arrival, { maxLength: 12 }), (arrivals) => {
       const cluster = started();
       const before = stateOf(cluster);

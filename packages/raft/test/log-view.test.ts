@@ -22,9 +22,9 @@ const someTerms = array(integer({ min: 1, max: 6 }), { maxLength: 12 }).map((ter
 );
 
 describe("LogView", () => {
-  test("lastNotAbove matches a linear scan", () => {
+  test("lastNotAbove matches a linear scan", async () => {
     const anId = tuple(integer({ min: 0, max: 14 }), integer({ min: 0, max: 7 }));
-    assert(
+    await assert(
       property(someTerms, anId, (terms, [index, term]) => {
         const ids: LogId[] = [0, ...terms].map((each, i) => ({ index: i, term: each }));
         const naive = ids.findLast((id) => id.index <= index && id.term <= term);
@@ -33,8 +33,8 @@ describe("LogView", () => {
     );
   });
 
-  test("two logs find their divergence with at most one round trip per term (5.3)", () => {
-    assert(
+  test("two logs find their divergence with at most one round trip per term (5.3)", async () => {
+    await assert(
       property(someTerms, someTerms, (ours, theirs) => {
         const leader = logOf(ours);
         const follower = logOf(theirs);

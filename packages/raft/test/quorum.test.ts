@@ -14,12 +14,12 @@ describe("quorum", () => {
     expect(quorumSize([voter(1), voter(2), { nodeId: 3, directoryId: null }])).toBe(3);
   });
 
-  test("quorumValue matches a naive count", () => {
+  test("quorumValue matches a naive count", async () => {
     const member = record({
       value: integer({ min: 0, max: 20 }),
       directoryId: constantFrom("a", "b", null),
     });
-    assert(
+    await assert(
       property(array(member, { minLength: 1, maxLength: 7 }), (members) => {
         const voters = members.map(({ directoryId }, nodeId) => ({ nodeId, directoryId }));
         const valueOf = ({ nodeId }: Voter): number => members[nodeId]?.value ?? 0;

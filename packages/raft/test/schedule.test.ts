@@ -40,14 +40,14 @@ const runs = 65 * inject("runsFactor");
 const joinersMax = 2;
 
 describe.each([3, 5])("random schedules over %i nodes", (voters) => {
-  test("hold I1 to I10, I12 and I14, and end with a leader", () => {
+  test("hold I1 to I10, I12 and I14, and end with a leader", async () => {
     const start = record({ seed: nat(), pinned: boolean(), hasLeader: boolean() });
     const schedule = array(constantFrom(...weighted(actions)), {
       minLength: 100,
       maxLength: 1_000,
       size: "max",
     });
-    assertProperty(
+    await assertProperty(
       property(start, schedule, (options, names) => {
         const world = createWorld({ ...options, voters });
         for (const name of names) (actions[name] as Weighted).act(world);

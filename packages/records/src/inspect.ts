@@ -36,12 +36,7 @@ export interface OpaqueBatch {
 }
 
 export type RecordsQuery =
-  | CheckQuery
-  | FindQuery
-  | KeysQuery
-  | KeepQuery
-  | ContentCrcQuery
-  | ExtractQuery;
+  CheckQuery | FindQuery | KeysQuery | KeepQuery | ContentCrcQuery | ExtractQuery;
 
 /** Validates the records against the batch header and the topic's rules. */
 export interface CheckQuery {

@@ -41,7 +41,7 @@ export function validateProduced(
 ): readonly LocatedBatch[] | Failure {
   if (bytes.length === 0) return failure("INVALID_RECORD", "The request contains no record batch");
   const batches: LocatedBatch[] = [];
-  for (let position = 0; position < bytes.length; ) {
+  for (let position = 0; position < bytes.length;) {
     const rest = position === 0 ? bytes : bytes.subarray(position);
     if (batches.length === limits.batchCountMax) {
       return failure(

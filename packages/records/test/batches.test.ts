@@ -49,8 +49,8 @@ describe("iterateBatches and wholeBatchesEnd", () => {
   });
 });
 
-test("the CRC detects any flipped bit from the CRC field to the end of the batch", () => {
-  fc.assert(
+test("the CRC detects any flipped bit from the CRC field to the end of the batch", async () => {
+  await fc.assert(
     fc.property(plainRecords, fc.nat(), (records, anyBit) => {
       const bytes = buildBatch(records);
       expect(isBatchIntact(bytes, 0, crc32c)).toBe(true);

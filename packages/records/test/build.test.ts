@@ -15,8 +15,8 @@ describe("BatchBuilder", () => {
     expect(() => builder.build({ crc32c })).toThrow(AssertionError);
   });
 
-  test("sizeBytes equals the size of the built batch", () => {
-    fc.assert(
+  test("sizeBytes equals the size of the built batch", async () => {
+    await fc.assert(
       fc.property(plainRecords, (records) => {
         const builder = new BatchBuilder({ bytesMax: 1 << 20 });
         for (const { timestamp, ...content } of records) builder.append(content, timestamp);
@@ -26,8 +26,8 @@ describe("BatchBuilder", () => {
     );
   });
 
-  test("fills exactly to its limit, and is unchanged by a record that does not fit", () => {
-    fc.assert(
+  test("fills exactly to its limit, and is unchanged by a record that does not fit", async () => {
+    await fc.assert(
       fc.property(plainRecords, (records) => {
         const generous = new BatchBuilder({ bytesMax: 1 << 20 });
         for (const { timestamp, ...content } of records) {

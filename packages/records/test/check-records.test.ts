@@ -57,8 +57,8 @@ function resultOf(
 const trailing: readonly Written[] = [{}, {}, {}, {}];
 
 describe("checkRecords", () => {
-  test("accepts every built batch and returns its largest timestamp", () => {
-    fc.assert(
+  test("accepts every built batch and returns its largest timestamp", async () => {
+    await fc.assert(
       fc.property(plainRecords, (records) => {
         const bytes = buildBatch(records);
         const batch = firstBatch(bytes);
@@ -73,9 +73,9 @@ describe("checkRecords", () => {
     );
   });
 
-  test("accepts a mutated batch only if a consumer can read it", () => {
+  test("accepts a mutated batch only if a consumer can read it", async () => {
     const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(plainRecords, changes, (records, changed) => {
         const bytes = buildBatch([...records, plain, plain].map((r) => ({ timestamp: 9, ...r })));
         const { header } = firstBatch(bytes);
@@ -106,7 +106,7 @@ describe("checkRecords", () => {
     }
   });
 
-  test("the fast and slow paths reach the same result", () => {
+  test("the fast and slow paths reach the same result", async () => {
     const odd = fc.record({
       offset: fc.constantFrom(0, 1, 2, 64, -1),
       at: fc.constantFrom(0, 70, -70, 9000, 2 ** 40),
@@ -116,7 +116,7 @@ describe("checkRecords", () => {
     const rules = { requiresKey: true, timestampMin: 950, timestampMax: 9_000 };
     const kind = (result: ReturnType<typeof resultOf>) =>
       typeof result === "string" ? result.split(":")[0] : result;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.tuple(odd, odd), (records) => {
         const withHeader = records.map((each) => ({ ...each, extra: "02026101" }));
         const usual = resultOf(write([...records, ...trailing]), 6, rules);
@@ -142,7 +142,7 @@ test("the fast path handles varints of one to three bytes", () => {
   expect(resultOf(bytes, count)).toEqual({ maxTimestamp: 1000 + 999_900 });
 });
 
-test("the fast path stops before a record with a wrong offset delta", () => {
+test("the fast path stops before a record with a wrong offset delta", async () => {
   const count = 9_000;
   const valid = write(Array.from({ length: count }, () => ({ at: 1 })));
   const skipTo = (bytes: Uint8Array, end: number) => {
@@ -154,7 +154,7 @@ test("the fast path stops before a record with a wrong offset delta", () => {
     index: fc.oneof(fc.nat(count - 100), fc.constantFrom(0, 1, 63, 64, 65, 8191, 8192, 8193)),
     by: fc.constantFrom(1, -1, 64, -64, 128, 8192, -8192, 2 ** 20),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(odd, ({ index, by }) => {
       const [from, to] = [skipTo(valid, index).position, skipTo(valid, index + 1).position];
       const record = write([{ at: 1, offset: index + by }]);

@@ -113,10 +113,10 @@ test("single fields agree with the whole header", () => {
   expect(maxTimestampAt(bytes, 3)).toBe(header.maxTimestamp);
 });
 
-test("stampBatch round-trips and changes nothing that the CRC covers", () => {
+test("stampBatch round-trips and changes nothing that the CRC covers", async () => {
   const offset = fc.integer({ min: 0, max: 2 ** 53 - 4 });
   const epoch = fc.integer({ min: -1, max: 2 ** 31 - 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(offset, epoch, (baseOffset, leaderEpoch) => {
       const bytes = shiftedBatch();
       const before = bytes.slice();

@@ -16,8 +16,8 @@ const backwards: Compression = {
 };
 const decompression = { compression: backwards, bytesMax: 1 << 20 };
 
-test("a recompressed batch keeps its records and its other header fields", () => {
-  fc.assert(
+test("a recompressed batch keeps its records and its other header fields", async () => {
+  await fc.assert(
     fc.property(plainRecords, fc.constantFrom("gzip", "none"), (records, codec) => {
       const from = codec === "none" ? "gzip" : "none";
       const producer = { id: 7, epoch: 1, baseSequence: 3 };

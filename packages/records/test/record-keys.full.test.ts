@@ -57,7 +57,7 @@ const record = fc.record({
   isKept: fc.boolean(),
 });
 
-test("kept records are unchanged, with or without a new delete horizon", () => {
+test("kept records are unchanged, with or without a new delete horizon", async () => {
   const check = (
     records: readonly {
       key: string | null;
@@ -94,7 +94,7 @@ test("kept records are unchanged, with or without a new delete horizon", () => {
     const isWhole = times.length === records.length && deleteHorizonMs === null;
     expect(isCompacted(found.header)).toBe(!isWhole);
   };
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(record, { minLength: 1, maxLength: 12 }),
       fc.constantFrom("gzip", "none"),

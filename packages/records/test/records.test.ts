@@ -18,16 +18,16 @@ function readOne(body: string, header = headerOf()) {
 }
 
 describe("iterateRecords", () => {
-  test("reads back what the builder wrote", () => {
-    fc.assert(
+  test("reads back what the builder wrote", async () => {
+    await fc.assert(
       fc.property(plainRecords, (records) => {
         expect(readBatch(buildBatch(records))).toEqual(records);
       }),
     );
   });
 
-  test("yields a prefix of truncated records, and then throws MalformedError", () => {
-    fc.assert(
+  test("yields a prefix of truncated records, and then throws MalformedError", async () => {
+    await fc.assert(
       fc.property(plainRecords, (records) => {
         const bytes = buildBatch(records);
         const { header } = firstBatch(bytes);
@@ -45,8 +45,8 @@ describe("iterateRecords", () => {
     );
   });
 
-  test("parses random bytes or throws MalformedError, and never throws anything else", () => {
-    fc.assert(
+  test("parses random bytes or throws MalformedError, and never throws anything else", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), fc.nat(5), (bytes, recordCount) => {
         const header = headerOf({ recordCount, lastOffsetDelta: 5 });
         expect(

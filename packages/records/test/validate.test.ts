@@ -46,8 +46,8 @@ function check(name: string, bytes: Uint8Array, expected: string): void {
 }
 
 describe("validateProduced accepts", () => {
-  test("every built batch, and returns its header", () => {
-    fc.assert(
+  test("every built batch, and returns its header", async () => {
+    await fc.assert(
       fc.property(plainRecords, (records) => {
         const bytes = buildBatch(records, { producer });
         expect(validateProduced(bytes, crc32c, oneBatch)).toEqual([firstBatch(bytes)]);
@@ -212,8 +212,8 @@ describe("validateProduced rejects", () => {
 });
 
 describe("validateRecords", () => {
-  test("accepts every built batch", () => {
-    fc.assert(
+  test("accepts every built batch", async () => {
+    await fc.assert(
       fc.property(plainRecords, (records) => {
         const bytes = buildBatch(records);
         const batch = firstBatch(bytes);

@@ -84,10 +84,10 @@ test("a log that diverged below the leader's log start is discarded entirely", (
   check(logOf("aaabbb", 4), logOf("aaaaaa"), "restart 4, attached 4");
 });
 
-test("property: the follower keeps exactly the longest common prefix of the two logs", () => {
+test("property: the follower keeps exactly the longest common prefix of the two logs", async () => {
   // Each fork appends records of a new epoch to only one of the two logs.
   const fork = fc.record({ keep: fc.nat(12), count: fc.nat(4), side: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fork, { maxLength: 8 }), (forks) => {
       const logs = [new SimulatedLog(), new SimulatedLog()] as const;
       let value = 0;

@@ -152,9 +152,9 @@ describe("I28: the table is a function of the log", () => {
     expect(decodeProducers({ content, end: 5 }, 20)).toBeNull();
   });
 
-  test("arbitrary bytes are either refused or can be loaded", () => {
+  test("arbitrary bytes are either refused or can be loaded", async () => {
     const withHeader = (bytes: Uint8Array) => joinBytes([Uint8Array.of(2, 0, 0, 0, 1), bytes]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200, size: "max" }).map(withHeader), (content) => {
         expect(tableFrom(decodeProducers({ content, end: 5 }, 0)).size).toBeLessThanOrEqual(1);
       }),
@@ -189,8 +189,8 @@ describe("I28: the table is a function of the log", () => {
       });
     });
 
-  test("a snapshot plus the later batches equals a full replay, and checks change nothing", () => {
-    fc.assert(
+  test("a snapshot plus the later batches equals a full replay, and checks change nothing", async () => {
+    await fc.assert(
       fc.property(log, fc.nat(60), (batches, split) => {
         const full = new ProducerTable();
         for (const one of batches) {
@@ -208,8 +208,8 @@ describe("I28: the table is a function of the log", () => {
     );
   });
 
-  test("a retry of a producer's last batch is always a duplicate", () => {
-    fc.assert(
+  test("a retry of a producer's last batch is always a duplicate", async () => {
+    await fc.assert(
       fc.property(log, (batches) => {
         const table = new ProducerTable();
         for (const one of batches) table.replay(one, 0);

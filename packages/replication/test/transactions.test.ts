@@ -81,7 +81,7 @@ const logs = fc.array(
 const everything = { from: 0, to: Infinity };
 
 describe("the transactions of a log", () => {
-  test("the last stable offset is the first record without a committed marker (I33)", () => {
+  test("the last stable offset is the first record without a committed marker (I33)", async () => {
     const property = fc.property(logs, fc.nat(10), (log, lag) => {
       const table = new ProducerTable();
       const records = recordsIn(log);
@@ -92,10 +92,10 @@ describe("the transactions of a log", () => {
         expect(table.transactions.advanceTo(highWatermark)).toBe(expected);
       }
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  test("the aborted transactions of any span match a search of the log (I38)", () => {
+  test("the aborted transactions of any span match a search of the log (I38)", async () => {
     const property = fc.property(logs, fc.nat(80), fc.nat(30), (log, from, length) => {
       const to = from + length;
       const { aborted } = replayed(log).transactions;
@@ -106,10 +106,10 @@ describe("the transactions of a log", () => {
       aborted.removeBelow(from);
       expect(aborted.overlapping({ from: 0, to })).toEqual(expected);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  test("a snapshot is not changed by later batches, and with them equals a full replay", () => {
+  test("a snapshot is not changed by later batches, and with them equals a full replay", async () => {
     const property = fc.property(logs, fc.nat(80), (log, split) => {
       const live = replayed(log.slice(0, split));
       const snapshot = live.snapshot();
@@ -123,7 +123,7 @@ describe("the transactions of a log", () => {
       expect(loaded.transactions.aborted.overlapping(everything)).toEqual(abortedIn(log));
       expect(loaded.transactions.advanceTo(live.end)).toBe(live.transactions.advanceTo(live.end));
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   test("a snapshot of 40,000 aborts takes 32 bytes for each, in chunks", () => {

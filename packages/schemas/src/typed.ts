@@ -20,14 +20,7 @@ type Layout =
 
 /** A symbol is text that cannot be empty, such as an enum's. "json" is an object or an array. */
 export type FieldKind =
-  | "text"
-  | "symbol"
-  | "number"
-  | "boolean"
-  | "date"
-  | "timestamp"
-  | "local timestamp"
-  | "json";
+  "text" | "symbol" | "number" | "boolean" | "date" | "timestamp" | "local timestamp" | "json";
 
 export interface FieldType {
   /** The kinds that a value may have, apart from null. It is empty if the schema allows any. */

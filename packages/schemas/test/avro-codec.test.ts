@@ -68,11 +68,11 @@ test("what avsc encodes keeps its bytes, from our JSON and from Avro's JSON enco
   }
 });
 
-test("every long, timestamp and float keeps its bytes", () => {
+test("every long, timestamp and float keeps its bytes", async () => {
   const nanos = logical("long", "timestamp-nanos");
   const codec = codecOf(record("R", { a: "long", b: nanos, c: "float" }));
   const long = fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n);
-  fc.assert(
+  await fc.assert(
     fc.property(long, fc.float({ noNaN: true, noDefaultInfinity: true }), (integer, float) => {
       const bytes = codec.fromJson(`{"a":${integer},"b":${integer},"c":${float}}`);
       expect(codec.toJson(bytes)).toContain(`{"a":${integer},"b":"`);
@@ -124,7 +124,7 @@ describe("hostile input", () => {
     expect(() => codecOf(schema).toJson(Buffer.from(bytes, "hex"))).toThrow(message);
   });
 
-  test("random bytes are decoded or refused with a SchemaError", () => {
+  test("random bytes are decoded or refused with a SchemaError", async () => {
     const codec = codecOf(everything);
     const decodes = (bytes: Uint8Array) => {
       try {
@@ -133,7 +133,9 @@ describe("hostile input", () => {
         return error instanceof SchemaError;
       }
     };
-    fc.assert(fc.property(fc.uint8Array({ max: 4, size: "medium" }), decodes), { numRuns: 500 });
+    await fc.assert(fc.property(fc.uint8Array({ max: 4, size: "medium" }), decodes), {
+      numRuns: 500,
+    });
   });
 
   test("defaults that double at each level fail", () => {
@@ -157,8 +159,8 @@ describe("hostile input", () => {
   });
 });
 
-test("short decimals are scaled as exactly as those with an exponent", () => {
-  const texts = fc.sample(fc.stringMatching(/^-?\d{1,9}(\.\d{1,6}0?)?$/), {
+test("short decimals are scaled as exactly as those with an exponent", async () => {
+  const texts = await fc.sample(fc.stringMatching(/^-?\d{1,9}(\.\d{1,6}0?)?$/), {
     numRuns: 500,
     seed: 1,
   });

@@ -17,7 +17,7 @@ function record(name: string, fields: Record<string, unknown>) {
   return { type: "record", name, fields: list };
 }
 
-test("values have the same bytes as in avsc, and survive a round trip", () => {
+test("values have the same bytes as in avsc, and survive a round trip", async () => {
   const schema = record("All", {
     count: "int",
     total: "long",
@@ -33,7 +33,7 @@ test("values have the same bytes as in avsc, and survive a round trip", () => {
     notes: fc.dictionary(fc.stringMatching(/^[a-c]+$/), fc.option(fc.string({ unit: "grapheme" }))),
   });
   const other = avsc.Type.forSchema(schema as avsc.Schema);
-  fc.assert(
+  await fc.assert(
     fc.property(values, (value) => {
       expect(Buffer.from(avroFromValue(typeOf(schema), value))).toEqual(other.toBuffer(value));
       expect(convert(value, schema)).toEqual({ ...value, total: BigInt(value.total) });
@@ -41,9 +41,9 @@ test("values have the same bytes as in avsc, and survive a round trip", () => {
   );
 });
 
-test("every long is exact", () => {
+test("every long is exact", async () => {
   const longs = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n });
-  fc.assert(fc.property(longs, (value) => convert(value, "long") === value));
+  await fc.assert(fc.property(longs, (value) => convert(value, "long") === value));
 });
 
 test("a union prefers the branch that keeps the value", () => {

@@ -4,8 +4,8 @@ import { parseJson, stringifyJson } from "../src/exact-json.ts";
 
 const compact = (text: string) => stringifyJson(parseJson(text, "The text"));
 
-test("any JSON text keeps its value and loses its white space", () => {
-  fc.assert(
+test("any JSON text keeps its value and loses its white space", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 3 }), (value) => {
       expect(compact(JSON.stringify(value, null, 2))).toBe(JSON.stringify(value));
     }),

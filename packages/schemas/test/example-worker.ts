@@ -10,7 +10,7 @@ const functions = {
   match: (text: string) => /^(a+)+$/.test(text),
   overflowStack: () => recurse(0),
   exhaustHeap(): never {
-    for (let list: unknown = null; ; ) list = [list, Array.from({ length: 1000 }, Math.random)];
+    for (let list: unknown = null; ;) list = [list, Array.from({ length: 1000 }, Math.random)];
   },
   /** One allocation that is far beyond the heap limit makes V8 abort the process. */
   joinHugeString(): number {

@@ -65,9 +65,9 @@ function merge(parts: readonly object[]): object {
   return Object.assign({}, ...parts) as object;
 }
 
-test("a schema is compatible with itself, and its translation accepts the same values", () => {
+test("a schema is compatible with itself, and its translation accepts the same values", async () => {
   const ajv = new Ajv({ strict: false, validateSchema: false, code: { optimize: false } });
-  const values = fc.sample(value, 400);
+  const values = await fc.sample(value, { numRuns: 400 });
   const property = fc.property(keywords(2).map(merge), (original) => {
     const schema = resolved("JSON", original);
     expect(jsonFormat.compare({ reader: schema, writer: schema })).toEqual([]);
@@ -75,5 +75,5 @@ test("a schema is compatible with itself, and its translation accepts the same v
     const [expected, actual] = [ajv.compile(original), graph.validator(graph.add(schema))];
     expect(values.filter((it) => expected(it) !== actual(it))).toEqual([]);
   });
-  fc.assert(property, { numRuns: 50 * inject("runsFactor") });
+  await fc.assert(property, { numRuns: 50 * inject("runsFactor") });
 });

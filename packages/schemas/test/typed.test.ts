@@ -89,11 +89,12 @@ test("a field's type says what text must be converted to", () => {
 // Any other error counts as a bug, and would stop an export at this record.
 test.for(Object.entries({ avro, protobuf, json }))(
   "a damaged payload of %s throws nothing but SchemaError",
-  ([, codec]) => {
+  async ([, codec]) => {
     const typed = codec.typed();
     const intact = codec.fromJson(codec === json ? '{"id":1}' : codec.sample({ nowMs: 0 }));
     const edits = fc.array(fc.tuple(fc.nat(intact.length - 1), fc.nat(255)), { maxLength: 3 });
-    const errors = fc.sample(edits, 300 * inject("runsFactor")).flatMap((changes) => {
+    const samples = await fc.sample(edits, { numRuns: 300 * inject("runsFactor") });
+    const errors = samples.flatMap((changes) => {
       const payload = changes.reduce((bytes, [at, byte]) => bytes.with(at, byte), intact);
       const read = () => typed.read(payload, { problem: null, extraBytes: 0 });
       return [read, () => codec.toJson(payload)].flatMap((decode) => {

@@ -151,7 +151,7 @@ class NodeFile implements File {
     // Node spends more time on each buffer of a vectored write than copying a small one takes.
     const bytes = buffers.length === 1 ? (buffers[0] as Uint8Array) : joinedInScratch(buffers);
     try {
-      for (let done = 0; done < sizeBytes; ) {
+      for (let done = 0; done < sizeBytes;) {
         done += fs.writeSync(this.#descriptor, bytes, done, sizeBytes - done, position + done);
       }
     } catch (error) {

@@ -162,7 +162,7 @@ export async function runWithRestarts(
   run: () => Promise<ServerEnd>,
   { log, stop, retryMs = restartRetryMs }: RestartOptions,
 ): Promise<string | null> {
-  for (let isFirst = true; !stop.aborted; ) {
+  for (let isFirst = true; !stop.aborted;) {
     try {
       const end = await run();
       if (end.kind === "stopped") return null;
@@ -187,8 +187,7 @@ interface RestartOptions {
 
 /** The reason why a server stopped. */
 export type ServerEnd =
-  | { readonly kind: "stopped" }
-  | { readonly kind: "failed" | "restart"; readonly reason: string };
+  { readonly kind: "stopped" } | { readonly kind: "failed" | "restart"; readonly reason: string };
 
 /** Starts a server, waits until it must stop, and shuts it down. Throws ServerError. */
 async function runOnce(run: ServerRun): Promise<ServerEnd> {

@@ -6,7 +6,7 @@ import path from "node:path";
 import { listProcesses, supports } from "@sordini/platform";
 import type { File } from "@sordini/storage";
 import { runRandomFileOperations, filesContractTests, MemoryFiles } from "@sordini/storage-testing";
-import { assert as check, asyncProperty, integer, nat } from "fast-check";
+import { assert as check, property, integer, nat } from "fast-check";
 import { afterAll, describe, expect, inject, test } from "vitest";
 import { NodeFiles } from "../src/files-node.ts";
 
@@ -59,7 +59,7 @@ test.runIf(process.platform === "linux")(
   "NodeFiles and MemoryFiles give the same results for random operations",
   async () => {
     await check(
-      asyncProperty(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
+      property(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
         const { directory } = await emptyDirectory();
         const real = new KillableFiles();
         const kill = () => real.kill();

@@ -22,7 +22,7 @@ import {
   runRandomKeyValueOperations,
   keyValueStoreContractTests,
 } from "@sordini/storage-testing";
-import { assert as check, asyncProperty, integer, nat } from "fast-check";
+import { assert as check, property, integer, nat } from "fast-check";
 import { Level } from "level";
 import { afterEach, beforeEach, describe, expect, inject, test, vi } from "vitest";
 import { StoreDirectory, type StoreDirectoryOptions } from "../src/store/store-directory.ts";
@@ -46,7 +46,7 @@ describe.each(formats)("%s passes the contract tests", (_, options) => {
   test("behaves like a sorted map under random operations and kills", async () => {
     let histories = 0;
     await check(
-      asyncProperty(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
+      property(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
         histories += 1;
         const candidate = new DirectoryCandidate(join(root, `history-${histories}`), options);
         await runRandomKeyValueOperations(candidate, { seed, steps });

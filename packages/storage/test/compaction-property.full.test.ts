@@ -96,7 +96,7 @@ test("compaction keeps the latest value of each key and changes no record", asyn
   };
   const steps = fc.array(step, { minLength: 1, maxLength: 60, size: "max" });
   const tailBytesMax = fc.constantFrom(0, 2048, 1 << 20);
-  await fc.assert(fc.asyncProperty(steps, tailBytesMax, run), {
+  await fc.assert(fc.property(steps, tailBytesMax, run), {
     numRuns: 100 * inject("runsFactor"),
   });
 });

@@ -15,7 +15,7 @@ import {
   tinyLimits,
 } from "./world.ts";
 
-const nextTick = (): Promise<void> => new Promise(setImmediate);
+const nextTick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** Makes writes (ENOSPC) or opens (EMFILE) fail until `free` is called. */
 function fill(files: MemoryFiles, code: "ENOSPC" | "EMFILE" = "ENOSPC"): { free(): void } {

@@ -4,7 +4,7 @@ import {
   runRandomKeyValueOperations,
   MemoryKeyValueStoreLocation,
 } from "@sordini/storage-testing";
-import { asyncProperty, assert as check, integer, nat } from "fast-check";
+import { property, assert as check, integer, nat } from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type KeyValueStore, KeyValueStoreError } from "../src/ports/key-value.ts";
 
@@ -17,7 +17,7 @@ describe("MemoryKeyValueStoreLocation passes the contract tests", () => {
 
   test("random operations with kills match a sorted map", async () => {
     await check(
-      asyncProperty(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
+      property(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
         const location = new MemoryKeyValueStoreLocation({ rng: new Prng(seed) });
         const kill = async () => {
           location.crash();

@@ -178,7 +178,7 @@ function fill(log: PartitionLog, epoch: number): void {
 
 /** Reads to the end of the log, or until the next offset has been removed from it. */
 async function readFrom(log: PartitionLog, start: number): Promise<void> {
-  for (let offset = start; offset >= log.logStart && offset < log.logEnd; ) {
+  for (let offset = start; offset >= log.logStart && offset < log.logEnd;) {
     const { nextOffset } = await log.read({ offset, bytesMax: 1, end: log.logEnd });
     if (nextOffset === offset) return;
     offset = nextOffset;

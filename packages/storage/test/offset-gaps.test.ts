@@ -107,7 +107,7 @@ test("a read at any offset starts with the first batch that ends after it", asyn
       }
     }
   };
-  await fc.assert(fc.asyncProperty(sparseLog, check), { numRuns: 20 * inject("runsFactor") });
+  await fc.assert(fc.property(sparseLog, check), { numRuns: 20 * inject("runsFactor") });
 });
 
 // A follower with records of epoch 1 in the gap has uncommitted records. A leader that copied the
@@ -135,7 +135,7 @@ test("a timestamp lookup finds each batch", async () => {
       }
     }
   };
-  await fc.assert(fc.asyncProperty(sparseLog, check), { numRuns: 5 * inject("runsFactor") });
+  await fc.assert(fc.property(sparseLog, check), { numRuns: 5 * inject("runsFactor") });
 });
 
 test("a truncation keeps the batches that end at or before its offset", async () => {
@@ -154,7 +154,7 @@ test("a truncation keeps the batches that end at or before its offset", async ()
     }
   };
   const fraction = fc.double({ min: 0, max: 0.999, noNaN: true });
-  await fc.assert(fc.asyncProperty(sparseLog, fraction, check), {
+  await fc.assert(fc.property(sparseLog, fraction, check), {
     numRuns: 35 * inject("runsFactor"),
   });
 });
@@ -170,7 +170,7 @@ test("a repair does not report a gap within a batch as a loss", async () => {
     expect(await readAll(repairedLog)).toEqual(concatenated(batches));
     expect(repairedLog.epochs.entries).toEqual(log.epochs.entries);
   };
-  await fc.assert(fc.asyncProperty(compactedLog, check), { numRuns: 15 * inject("runsFactor") });
+  await fc.assert(fc.property(compactedLog, check), { numRuns: 15 * inject("runsFactor") });
 });
 
 test("a repair of a log with gaps loses only the corrupt batch", async () => {
@@ -194,7 +194,7 @@ test("a repair of a log with gaps loses only the corrupt batch", async () => {
     expect(report).toMatchObject({ keptBatches: batches.length - 1, lostRanges: [{ from }] });
     expect(report.lostRanges[0]?.to).toBeGreaterThanOrEqual(nextOffsetAt(corrupted, 0));
   };
-  await fc.assert(fc.asyncProperty(compactedLog, fc.nat(), check), {
+  await fc.assert(fc.property(compactedLog, fc.nat(), check), {
     numRuns: 15 * inject("runsFactor"),
   });
 });

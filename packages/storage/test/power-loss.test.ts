@@ -1,6 +1,6 @@
 import { assert as check, Prng, randomBelow } from "@sordini/base";
 import { MemoryFiles } from "@sordini/storage-testing";
-import { assert, asyncProperty, integer, nat } from "fast-check";
+import { assert, property, integer, nat } from "fast-check";
 import { inject, test } from "vitest";
 import { type File, readWhole } from "../src/index.ts";
 
@@ -164,7 +164,7 @@ class Workload {
 
 test("a power loss keeps all synced data and invents none", async () => {
   await assert(
-    asyncProperty(nat(), integer({ min: 1, max: 60 }), async (seed, steps) => {
+    property(nat(), integer({ min: 1, max: 60 }), async (seed, steps) => {
       const workload = new Workload(seed);
       await workload.run(steps);
       await workload.assertPossible(workload.files.losePower(new Prng(seed)));

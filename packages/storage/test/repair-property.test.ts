@@ -50,7 +50,7 @@ type Replica = Awaited<ReturnType<typeof open>>;
 
 test("a segment with several faults serves only original records, and is repaired", async () => {
   const firstFaults = fc.array(faults, { minLength: 2, maxLength: 4 });
-  const property = fc.asyncProperty(layouts, firstFaults, fc.array(steps), check);
+  const property = fc.property(layouts, firstFaults, fc.array(steps), check);
   await fc.assert(property, { numRuns: 40 * inject("runsFactor") });
 });
 

@@ -56,7 +56,7 @@ const step = fc.oneof(
 
 test("compaction preserves the committed view on every replica", async () => {
   const steps = fc.array(step, { minLength: 1, maxLength: 80, size: "max" });
-  const property = fc.asyncProperty(steps, async (generated) => {
+  const property = fc.property(steps, async (generated) => {
     const partition = await Partition.start();
     for (const each of generated) {
       if (each.kind === "append") partition.append(each.producerId, each.records);

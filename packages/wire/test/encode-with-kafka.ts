@@ -20,13 +20,14 @@ export type Written = Message & { readonly bytes: string };
  * Encodes random messages of every API and version with Apache Kafka's own code. `classpath` must
  * contain the jars of kafka-clients and jackson-databind.
  */
-export function encodeWithKafka(classpath: string): readonly Written[] {
-  const messages = Object.values(apis).flatMap((api: Api) =>
+export async function encodeWithKafka(classpath: string): Promise<Written[]> {
+  const samples = Object.values(apis).flatMap((api: Api) =>
     versionsOf(api).flatMap((version) => [
       randomMessage(`${api.name}Request`, version, api.request),
       randomMessage(`${api.name}Response`, version, api.response),
     ]),
   );
+  const messages = await Promise.all(samples);
   const program = join(import.meta.dirname, "WriteMessages.java");
   const input = messages.map((message) => `${JSON.stringify(message)}\n`).join("");
   const output = execFileSync("java", ["-cp", classpath, program], { input, maxBuffer: 1 << 26 });
@@ -34,7 +35,7 @@ export function encodeWithKafka(classpath: string): readonly Written[] {
   return messages.map((message, i) => ({ ...message, bytes: bodies[i] ?? "" }));
 }
 
-function randomMessage(name: string, version: number, fields: Fields): Message {
-  const [message = {}] = fc.sample(messageOf(fields, version), { numRuns: 1, seed: version });
+async function randomMessage(name: string, version: number, fields: Fields): Promise<Message> {
+  const [message = {}] = await fc.sample(messageOf(fields, version), { numRuns: 1, seed: version });
   return { name, version, fields: toJson(message, fields, version) };
 }

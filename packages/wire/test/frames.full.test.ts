@@ -27,36 +27,46 @@ function bodyOf(pieces: readonly Uint8Array[]): Uint8Array {
 }
 
 describe("every API in every version", () => {
-  test.each(versionsOfApis)("$api.name v$version: decode(encode(x)) = x", ({ api, version }) => {
-    const header = { apiVersion: version, correlationId: 7, clientId: "me" };
-    const property = fc.property(
-      messageOf(api.request, version),
-      messageOf(api.response, version),
-      (request, response) => {
-        const incoming = openRequest(bodyOf(encodeRequest(api, header, request)));
-        expect(incoming.header).toEqual({ ...header, apiKey: api.key });
-        expect(decodeRequest(api, incoming)).toEqual(request);
-        expect(incoming.body.remaining).toBe(0);
+  test.each(versionsOfApis)(
+    "$api.name v$version: decode(encode(x)) = x",
+    async ({ api, version }) => {
+      const header = { apiVersion: version, correlationId: 7, clientId: "me" };
+      const property = fc.property(
+        messageOf(api.request, version),
+        messageOf(api.response, version),
+        (request, response) => {
+          const incoming = openRequest(bodyOf(encodeRequest(api, header, request)));
+          expect(incoming.header).toEqual({ ...header, apiKey: api.key });
+          expect(decodeRequest(api, incoming)).toEqual(request);
+          expect(incoming.body.remaining).toBe(0);
 
-        const decoded = decodeResponse(api, version, bodyOf(encodeResponse(api, header, response)));
-        expect(decoded).toEqual({ correlationId: 7, response });
-      },
-    );
-    fc.assert(property, { numRuns: 12 });
-  });
+          const decoded = decodeResponse(
+            api,
+            version,
+            bodyOf(encodeResponse(api, header, response)),
+          );
+          expect(decoded).toEqual({ correlationId: 7, response });
+        },
+      );
+      await fc.assert(property, { numRuns: 12 });
+    },
+  );
 
-  test.each(versionsOfApis)("$api.name v$version: a truncated frame is malformed", (sample) => {
-    const { api, version } = sample;
-    const header = { apiVersion: version, correlationId: 7, clientId: null };
-    const property = fc.property(messageOf(api.request, version), (request) => {
-      const whole = bodyOf(encodeRequest(api, header, request));
-      for (let end = 0; end < whole.length; end++) {
-        const read = () => decodeRequest(api, openRequest(whole.subarray(0, end)));
-        expect(read).toThrow(MalformedError);
-      }
-    });
-    fc.assert(property, { numRuns: 2 });
-  });
+  test.each(versionsOfApis)(
+    "$api.name v$version: a truncated frame is malformed",
+    async (sample) => {
+      const { api, version } = sample;
+      const header = { apiVersion: version, correlationId: 7, clientId: null };
+      const property = fc.property(messageOf(api.request, version), (request) => {
+        const whole = bodyOf(encodeRequest(api, header, request));
+        for (let end = 0; end < whole.length; end++) {
+          const read = () => decodeRequest(api, openRequest(whole.subarray(0, end)));
+          expect(read).toThrow(MalformedError);
+        }
+      });
+      await fc.assert(property, { numRuns: 2 });
+    },
+  );
 });
 
 describe("record bytes", () => {

@@ -30,9 +30,9 @@ const inputMsMax = 10;
 const valuesPerByteMax = 4;
 
 /** Runs the fuzzer. Throws an error that contains the input if one is mishandled. */
-export function fuzz({ runs, seed }: { readonly runs: number; readonly seed: number }): FuzzReport {
+export async function fuzz({ runs, seed }: { runs: number; seed: number }): Promise<FuzzReport> {
   const rng = new Prng(seed);
-  const frames = validFrames(seed);
+  const frames = await validFrames(seed);
   const pick = (): Uint8Array => frames[randomBelow(rng, frames.length)] as Uint8Array;
   const report = { runs, read: 0, refused: 0, slowestMs: 0, mostValuesPerByte: 0 };
   for (let run = 0; run < runs; run++) {
@@ -53,18 +53,20 @@ function fail(input: Uint8Array, what: string, cause?: unknown): never {
 }
 
 /** Returns five valid requests of each API and version, without the size prefix. */
-function validFrames(seed: number): readonly Uint8Array[] {
-  return Object.values(apis).flatMap((api: Api) => {
+async function validFrames(seed: number): Promise<Uint8Array[]> {
+  const frames: Uint8Array[] = [];
+  for (const api of Object.values<Api>(apis)) {
     const [first, last] = api.versions;
-    return Array.from({ length: last - first + 1 }, (_, i) => first + i).flatMap((apiVersion) => {
+    for (let apiVersion = first; apiVersion <= last; apiVersion++) {
       const header = { apiVersion, correlationId: 1, clientId: "fuzz" };
-      const requests = fc.sample(messageOf(api.request, apiVersion), { numRuns: 5, seed });
-      return requests.map((request) => {
+      const requests = await fc.sample(messageOf(api.request, apiVersion), { numRuns: 5, seed });
+      for (const request of requests) {
         const frame = Buffer.concat(encodeRequest(api, header, request));
-        return Uint8Array.from(frame.subarray(4));
-      });
-    });
-  });
+        frames.push(Uint8Array.from(frame.subarray(4)));
+      }
+    }
+  }
+  return frames;
 }
 
 /** Boundary values at which lengths and numbers change their meaning. */
@@ -163,5 +165,5 @@ if (import.meta.main && process.argv.includes("--help")) {
   });
   const seed = Number(values.seed);
   process.stdout.write(`seed ${seed}\n`);
-  process.stdout.write(`${JSON.stringify(fuzz({ runs: Number(values.runs), seed }))}\n`);
+  process.stdout.write(`${JSON.stringify(await fuzz({ runs: Number(values.runs), seed }))}\n`);
 }

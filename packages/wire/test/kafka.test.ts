@@ -11,7 +11,8 @@ import { readRequest, responseBytes, type Value } from "./other-clients.ts";
 const file = new URL("../testdata/kafka.jsonl", import.meta.url);
 const { KAFKA_CLASSPATH: classpath } = process.env;
 if (classpath !== undefined) {
-  const lines = encodeWithKafka(classpath).map((message) => `${JSON.stringify(message)}\n`);
+  const messages = await encodeWithKafka(classpath);
+  const lines = messages.map((message) => `${JSON.stringify(message)}\n`);
   writeFileSync(file, lines.join(""));
 }
 const lines = readFileSync(file, "utf8").trimEnd().split("\n");

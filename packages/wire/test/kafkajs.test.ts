@@ -180,7 +180,7 @@ const cases = samples.flatMap((sample) => {
 describe("kafkajs", () => {
   test.each(cases)("$api.name v$version: we decode its requests", async (sample) => {
     const { api, version, names, fixed, reshape = (same) => same, call } = sample;
-    for (const request of requestsOf(api, version, fixed)) {
+    for (const request of await requestsOf(api, version, fixed)) {
       const args = reshape(translated(request, api.request, { ...clientFormat, names }));
       const { buffer } = await call(args).request.encode();
       expect(readRequest(api, version, buffer)).toEqual(request);
@@ -189,7 +189,7 @@ describe("kafkajs", () => {
 
   test.each(cases)("$api.name v$version: it decodes our responses", async (sample) => {
     const { api, version, call } = sample;
-    for (const response of responsesOf(api, version)) {
+    for (const response of await responsesOf(api, version)) {
       const { decode } = call({ topics: [] }).response;
       const theirs = leavesOf(await decode(responseBytes(api, version, response)));
       expect([...leavesOf(response), ...added]).toEqual(expect.arrayContaining([...theirs]));

@@ -35,13 +35,13 @@ function translatedValue(value: unknown, type: FieldType, clientFormat: ClientFo
 }
 
 /** Returns random requests in which the fields of `fixed` have the given values. */
-export function requestsOf(api: Api, version: number, fixed: Value): readonly Value[] {
+export function requestsOf(api: Api, version: number, fixed: Value): Promise<Value[]> {
   const requests = messageOf(api.request, version).map((value) => withFixed(value, fixed) as Value);
   return fc.sample(requests, { numRuns: 5, seed: version });
 }
 
 /** Returns random responses without records, and without errors, which clients would throw. */
-export function responsesOf(api: Api, version: number): readonly Value[] {
+export function responsesOf(api: Api, version: number): Promise<Value[]> {
   const fixed = {
     errorCode: 0,
     topicConfigErrorCode: 0,

@@ -190,18 +190,18 @@ const cases = samples.flatMap((sample) =>
 );
 
 describe("@platformatic/kafka", () => {
-  test.each(cases)("$api.name v$version: we decode its requests", (sample) => {
+  test.each(cases)("$api.name v$version: we decode its requests", async (sample) => {
     const { api, version, call, takes, fixed, names } = sample;
-    for (const request of requestsOf(api, version, fixed)) {
+    for (const request of await requestsOf(api, version, fixed)) {
       const given = translated(request, api.request, { ...clientFormat, names });
       const args = takes.split(" ").map((name) => given[name]);
       expect(readRequest(api, version, sentBy(call, args).body())).toEqual(request);
     }
   });
 
-  test.each(cases)("$api.name v$version: it decodes our responses", (sample) => {
+  test.each(cases)("$api.name v$version: it decodes our responses", async (sample) => {
     const { api, version, call, names } = sample;
-    for (const response of responsesOf(api, version)) {
+    for (const response of await responsesOf(api, version)) {
       const expected = translated(response, api.response, { ...clientFormat, names });
       const theirs = sentBy(call, []).read(responseBytes(api, version, response));
       expect(theirs).toEqual(restrictedTo(expected, theirs));

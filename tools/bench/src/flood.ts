@@ -45,7 +45,7 @@ export async function flood(producer: Producer, options: Flood): Promise<void> {
       onDelivery(error);
     };
   };
-  for (let sent = 0; sent < count; ) {
+  for (let sent = 0; sent < count;) {
     const callback = sent % timedOneIn === 0 ? timed() : onDelivery;
     if (producer.enqueue(topic, records(sent), callback)) sent++;
     else await producer.ready(topic);

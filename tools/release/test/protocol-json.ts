@@ -2,7 +2,7 @@ import { mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { assert } from "@sordini/base";
-import { API, type Checker, SymbolFlags, type Type, TypeFlags } from "typescript/unstable/sync";
+import { API, type Checker, SymbolFlags, type Type, TypeFlags } from "typescript/sync";
 import { root } from "../src/checkout.ts";
 
 /**
@@ -16,7 +16,7 @@ export function describeJson(module: string): string[] {
   writeFileSync(config, JSON.stringify(settings));
   using stack = new DisposableStack();
   const api = stack.adopt(new API({ cwd: root }), (opened) => opened.close());
-  const [project] = api.updateSnapshot({ openProjects: [config] }).getProjects();
+  const [project] = api.createSnapshot({ openProjects: [config] }).getProjects();
   assert(project !== undefined, `The compiler cannot open ${module}`);
   const { checker, program } = project;
   const file = program.getSourceFile(module);

@@ -41,38 +41,35 @@ const event: fc.Arbitrary<Event> = fc.oneof(
  * asserts this), no reply reports a total that had not committed, and every command completes.
  */
 test("every reply is consistent with the committed log", async () => {
-  const property = fc.asyncProperty(
-    fc.array(event, { maxLength: 40, size: "max" }),
-    async (events) => {
-      const log = new ScriptedLog();
-      const ticks: (() => void)[] = [];
-      const pipeline = new CommandPipeline({
-        core: ledger,
-        log,
-        limits: { entryBytesMax: 100, commandsInFlightMax: 10, bytesInFlightMax: 1_000 },
-        timers: { soon: (callback) => void ticks.push(callback) },
-      });
-      const results: Promise<void>[] = [];
-      const check = (result: Outcome<number>) => {
-        expect(log.totals).toContain(result.outcome === "done" ? result.reply : 0);
-      };
-      const apply = async (next: Event): Promise<void> => {
-        if (next.kind === "submit") results.push(pipeline.submit(next.command).then(check));
-        else if (next.kind === "commit") log.commit(next.count);
-        else if (next.kind === "tick") ticks.shift()?.();
-        else if (next.kind === "confirm") log.confirmAll();
-        else if (next.kind === "refuse") log.fail(refused("busy"), next.kept);
-        else await settled();
-      };
-      for (const next of events) await apply(next);
-      for (let isIdle = false; !isIdle; ) {
-        await settled();
-        isIdle = ticks.length === 0 && log.waiting.length === 0;
-        for (const kind of ["tick", "confirm"] as const) await apply({ kind });
-        log.commit();
-      }
-      await Promise.all(results);
-    },
-  );
+  const property = fc.property(fc.array(event, { maxLength: 40, size: "max" }), async (events) => {
+    const log = new ScriptedLog();
+    const ticks: (() => void)[] = [];
+    const pipeline = new CommandPipeline({
+      core: ledger,
+      log,
+      limits: { entryBytesMax: 100, commandsInFlightMax: 10, bytesInFlightMax: 1_000 },
+      timers: { soon: (callback) => void ticks.push(callback) },
+    });
+    const results: Promise<void>[] = [];
+    const check = (result: Outcome<number>) => {
+      expect(log.totals).toContain(result.outcome === "done" ? result.reply : 0);
+    };
+    const apply = async (next: Event): Promise<void> => {
+      if (next.kind === "submit") results.push(pipeline.submit(next.command).then(check));
+      else if (next.kind === "commit") log.commit(next.count);
+      else if (next.kind === "tick") ticks.shift()?.();
+      else if (next.kind === "confirm") log.confirmAll();
+      else if (next.kind === "refuse") log.fail(refused("busy"), next.kept);
+      else await settled();
+    };
+    for (const next of events) await apply(next);
+    for (let isIdle = false; !isIdle;) {
+      await settled();
+      isIdle = ticks.length === 0 && log.waiting.length === 0;
+      for (const kind of ["tick", "confirm"] as const) await apply({ kind });
+      log.commit();
+    }
+    await Promise.all(results);
+  });
   await fc.assert(property, { numRuns: 300 * inject("runsFactor") });
 });

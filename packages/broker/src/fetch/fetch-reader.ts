@@ -15,10 +15,7 @@ import { readSkippingEmptyBatches } from "./empty-batches.ts";
 
 /** The outcome of reading one partition: committed batches, an error, or a reason to wait. */
 export type ReadOutcome =
-  | PartitionRead
-  | PartitionFailure
-  | typeof notYetKnown
-  | typeof downloading;
+  PartitionRead | PartitionFailure | typeof notYetKnown | typeof downloading;
 
 export interface PartitionRead extends FetchedPartition {
   /** Present if the next batch does not fit. */

@@ -52,7 +52,7 @@ function* slicesOf(partitions: readonly ProducePartition[]) {
  */
 function costOf({ batches }: ProducePartition): number {
   let count = 1;
-  for (let position = 0; position + batchLengthEndsAtByte <= batches.length; ) {
+  for (let position = 0; position + batchLengthEndsAtByte <= batches.length;) {
     const length = int32At(batches, position + batchLengthAtByte);
     count += 1;
     if (length <= 0) break;

@@ -196,7 +196,7 @@ async function replayNextBatches(log: PartitionLog, replay: Replay, job: ReplayJ
   for (const bytes of read.recordSets) {
     const selector = new ProducerBatchSelector(bytes);
     let position = 0;
-    for (let next = table.end; position < bytes.length && next < end; ) {
+    for (let next = table.end; position < bytes.length && next < end;) {
       selector.add(position);
       next = nextOffsetAt(bytes, position);
       position += batchSizeAt(bytes, position);

@@ -76,7 +76,7 @@ export class Input implements AsyncDisposable {
   }
 
   async *#blocks(handle: FileHandle): AsyncGenerator<Uint8Array, void> {
-    for (let position = 0; ; ) {
+    for (let position = 0; ;) {
       this.#stop.throwIfAborted();
       const block = Buffer.allocUnsafe(blockBytes);
       const { bytesRead } = await handle.read(block, 0, blockBytes, position);

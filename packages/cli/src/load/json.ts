@@ -85,7 +85,7 @@ class Splitter {
 
   add(chunk: string): Document[] {
     const documents: Document[] = [];
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       if (this.#open === null && this.#skips(chunk[at] as string, at)) {
         at++;
         continue;

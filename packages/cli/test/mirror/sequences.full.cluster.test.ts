@@ -56,7 +56,7 @@ let sequenceCount = 0;
 vi.setConfig({ maxConcurrency: Object.keys(stages).length });
 test.concurrent.for(Object.entries(stages))("every success is true: %s", async ([stage, first]) => {
   const sequences = fc.array(steps, { minLength: 12, maxLength: 12 });
-  const property = fc.asyncProperty(sequences, async (sequence) => {
+  const property = fc.property(sequences, async (sequence) => {
     await using operator = new Operator(`s${++sequenceCount}`);
     await operator.addTopic();
     await operator.run();
@@ -68,7 +68,7 @@ test.concurrent.for(Object.entries(stages))("every success is true: %s", async (
   });
   const [seed, numRuns] = [crc32(`${inject("seed")} ${stage}`), 2 * inject("runsFactor")];
   // Shrinking would take ten seconds for each attempt.
-  await fc.assert(property, { seed, numRuns, endOnFailure: true, unbiased: true });
+  await fc.assert(property, { seed, numRuns, endOnFailure: true, plugins: [fc.unbiased()] });
 });
 
 /** Moves one group and its topics. Without transactions, a record has one offset on both sides. */

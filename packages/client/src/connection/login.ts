@@ -42,7 +42,7 @@ export async function logIn(exchange: Exchange, login: LoginExchange): Promise<n
   }
   throwIfRefused({ errorCode, errorMessage: null });
   // Only the mechanism decides that the login is complete, since SCRAM also verifies the server.
-  for (let authBytes = login.firstMessage; ; ) {
+  for (let authBytes = login.firstMessage; ;) {
     const response = await exchange(apis.saslAuthenticate, { authBytes });
     throwIfRefused(response);
     const next = await login.step(response.authBytes).catch((error: Error) => {

@@ -178,7 +178,7 @@ export class WaitQueues {
 
   #expire(entry: TopicEntry): void {
     let error: TimeoutError | undefined;
-    for (let waiter = entry.first; waiter !== null; ) {
+    for (let waiter = entry.first; waiter !== null;) {
       const { call, next } = waiter;
       if (call.signal?.aborted === true) waiter.fail(call.signal.reason);
       else if (this.#leftMs(call) <= 0) waiter.fail((error ??= this.#timedOut(entry)));

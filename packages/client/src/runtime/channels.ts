@@ -3,9 +3,9 @@ import type { ProcessEvent, SendEvent, TransactionEvent } from "../types/diagnos
 
 // Callers check `hasSubscribers` before they create an event, so unused channels allocate nothing.
 
-export const sendChannel = tracingChannel<unknown, SendEvent>("sordini:send");
-export const processChannel = tracingChannel<unknown, ProcessEvent>("sordini:process");
-export const transactionChannel = tracingChannel<unknown, TransactionEvent>("sordini:transaction");
+export const sendChannel = tracingChannel<SendEvent>("sordini:send");
+export const processChannel = tracingChannel<ProcessEvent>("sordini:process");
+export const transactionChannel = tracingChannel<TransactionEvent>("sordini:transaction");
 
 /**
  * Publishes the events of an operation that is not a single function call, in the same order as
@@ -13,9 +13,9 @@ export const transactionChannel = tracingChannel<unknown, TransactionEvent>("sor
  */
 export class Trace<Event extends { result?: unknown; error?: unknown }> {
   readonly event: Event;
-  readonly #channel: TracingChannel<unknown, Event>;
+  readonly #channel: TracingChannel<Event>;
 
-  constructor(channel: TracingChannel<unknown, Event>, event: Event) {
+  constructor(channel: TracingChannel<Event>, event: Event) {
     this.event = event;
     this.#channel = channel;
     channel.start.runStores(event, () => channel.end.publish(event));

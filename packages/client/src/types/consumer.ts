@@ -18,11 +18,7 @@ import type { Probe } from "./probe.ts";
  * Where to start reading. A number is an offset. A time selects the first record at or after it.
  */
 export type StartPosition =
-  | "earliest"
-  | "latest"
-  | number
-  | Date
-  | { readonly timestampMs: number };
+  "earliest" | "latest" | number | Date | { readonly timestampMs: number };
 
 /** What to read: all partitions of a topic, or a single partition. */
 export type Source = Topic | PartitionSource;

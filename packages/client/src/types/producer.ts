@@ -7,8 +7,7 @@ export type { CompressionCodec };
 
 /** Headers to send. Use an object, or name-value pairs if a name occurs more than once. */
 export type HeadersInput =
-  | Readonly<Record<string, Bytes | null>>
-  | Iterable<readonly [name: string, value: Bytes | null]>;
+  Readonly<Record<string, Bytes | null>> | Iterable<readonly [name: string, value: Bytes | null]>;
 
 /**
  * A record to send. Any other field, such as `timestamp`, is refused with a `SerializationError`.

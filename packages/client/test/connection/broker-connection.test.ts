@@ -198,9 +198,9 @@ test.each([
   expect([await result, broker.connection.isClosed]).toEqual(["NETWORK_EXCEPTION", true]);
 });
 
-test("responses are the same however the bytes are split into chunks", () => {
+test("responses are the same however the bytes are split into chunks", async () => {
   const bodies = fc.array(fc.uint8Array({ minLength: 4, maxLength: 200 }));
-  fc.assert(
+  await fc.assert(
     fc.property(bodies, fc.integer({ min: 1, max: 50 }), (sent, chunkBytes) => {
       const bytes = Buffer.concat(sent.flatMap((body) => [Buffer.of(0, 0, 0, body.length), body]));
       const received: Uint8Array[] = [];

@@ -9,7 +9,7 @@ function member(id: number, partitions: readonly number[], generation = 1): Subs
   return { memberId: `m${id}`, instanceId: null, topics: new Set(["t"]), owned, generation };
 }
 
-test("cooperative-sticky balances in two rounds, and moves only released partitions", () => {
+test("cooperative-sticky balances in two rounds, and moves only released partitions", async () => {
   const owners = fc.array(fc.nat(6), { maxLength: 40, size: "max" });
   const property = fc.property(owners, fc.integer({ min: 1, max: 9 }), (ownerIds, length) => {
     const members = Array.from({ length }, (_, id) =>
@@ -31,7 +31,7 @@ test("cooperative-sticky balances in two rounds, and moves only released partiti
     expect(portions.flat()).toHaveLength(ownerIds.length);
     expect(Math.max(...sizes) - Math.min(...sizes)).toBeLessThanOrEqual(1);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test("an owner from a later generation wins", () => {

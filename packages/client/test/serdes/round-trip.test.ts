@@ -120,19 +120,19 @@ describe.each<[string, AnySerde, fc.Arbitrary<unknown>]>([
     expect(comparable((read(serde, bytes) as { f: unknown }).f)).toEqual(expected);
   };
 
-  test("round-trips its own values", () => {
-    fc.assert(fc.property(valid, (f) => expectField(write(serde, { f }), f)));
+  test("round-trips its own values", async () => {
+    await fc.assert(fc.property(valid, (f) => expectField(write(serde, { f }), f)));
   });
 
-  test("round-trips any other value, or refuses to write it", () => {
+  test("round-trips any other value, or refuses to write it", async () => {
     const property = fc.property(anything, (f) => {
       for (const bytes of unlessThrown(() => write(serde, { f }))) expectField(bytes, f);
     });
-    fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 });
 
-test("text is sent exactly if it is well formed, and is refused otherwise", () => {
+test("text is sent exactly if it is well formed, and is refused otherwise", async () => {
   const property = fc.property(text, (value) => {
     const expected = value.isWellFormed() ? [value] : [];
     expect(unlessThrown(() => roundTrip(string, value))).toEqual(expected);
@@ -147,7 +147,7 @@ test("text is sent exactly if it is well formed, and is refused otherwise", () =
       );
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test.each<[string, AnySerde, (bytes: number[]) => number[]]>([
@@ -156,17 +156,17 @@ test.each<[string, AnySerde, (bytes: number[]) => number[]]>([
   ["Avro", avro("string"), (bytes) => [bytes.length * 2, ...bytes]],
   ["proto2", protoField("optional string", "proto2"), (bytes) => [0, 10, bytes.length, ...bytes]],
   ["proto3", protoField("optional string"), (bytes) => [0, 10, bytes.length, ...bytes]],
-])("%s reads UTF-8 exactly, and refuses other bytes", (_name, serde, frame) => {
+])("%s reads UTF-8 exactly, and refuses other bytes", async (_name, serde, frame) => {
   const unit = fc.constantFrom([97], [0xc8], [0x80], [0xef, 0xbb, 0xbf], [0xef, 0xbf, 0xbd]);
   const property = fc.property(fc.array(unit, { maxLength: 3 }), (units) => {
     const bytes = Buffer.from(frame(units.flat()));
     const written = unlessThrown(() => write(serde, read(serde, bytes)));
     expect(written).toEqual(isUtf8(Buffer.from(units.flat())) ? [bytes] : []);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
-test("JSON keeps the digits of an integer or throws, unless its schema ignores the field", () => {
+test("JSON keeps the digits of an integer or throws, unless its schema ignores the field", async () => {
   const numbers = zodField(z.number());
   const [exact, ignoring] = [zodField(z.coerce.bigint()), json(z.object({}))];
   const property = fc.property(long, (f) => {
@@ -177,21 +177,21 @@ test("JSON keeps the digits of an integer or throws, unless its schema ignores t
     expect([read(exact, bytes), write(exact, { f })]).toEqual([{ f }, bytes]);
     expect(ignoring.deserialize(bytes)).toEqual({});
   });
-  fc.assert(property);
+  await fc.assert(property);
   expect(() => json().deserialize(Buffer.from("[1e400]"))).toThrow('1e400 at "0" is too large');
 });
 
 test.each<[string, AnySerde]>([
   ["JSON", json()],
   ["a plain JSON Schema", jsonSchema({ properties: { f: { type: "integer" } } })],
-])("%s has a bigint for exactly the integers beyond the safe range", (_name, serde) => {
+])("%s has a bigint for exactly the integers beyond the safe range", async (_name, serde) => {
   const edges = fc.constantFrom(2n ** 53n - 1n, 2n ** 53n, -(2n ** 53n), 10n ** 18n, 10n ** 30n);
   const property = fc.property(fc.oneof(long, edges), (digits) => {
     const bytes = Buffer.from(`{"f":${digits}}`);
     const f = Number.isSafeInteger(Number(digits)) ? Number(digits) : digits;
     expect([read(serde, bytes), write(serde, { f })]).toEqual([{ f }, bytes]);
   });
-  fc.assert(property);
+  await fc.assert(property);
   expect(read(serde, Buffer.from('{"f":1e30}'))).toEqual({ f: 1e30 });
   expect(String(write(serde, { f: { toJSON: () => 2n ** 53n } }))).toBe('{"f":9007199254740992}');
   expect(() => write(serde, { f: 1n })).toThrow(/at "f".*Number\(\)/);

@@ -167,7 +167,7 @@ describe.each(cases)("%s", (_name, around, schemas) => {
   );
 });
 
-test("declared fields keep their order and bytes, whatever else a value has", () => {
+test("declared fields keep their order and bytes, whatever else a value has", async () => {
   const schemas = [
     z.object({
       a: z.string(),
@@ -194,7 +194,7 @@ test("declared fields keep their order and bytes, whatever else a value has", ()
   const y = fc.oneof(fc.string(), fc.dictionary(fc.constantFrom("p", "q"), fc.integer()));
   const item = shuffled(fc.record({ x: fc.integer(), y, extra }, { requiredKeys: ["x"] }));
   const fields = { a: fc.string(), b: fc.array(item), c: fc.string(), extra };
-  fc.assert(
+  await fc.assert(
     fc.property(shuffled(fc.record(fields, { requiredKeys: ["a", "b"] })), (value) => {
       const text = JSON.stringify(value, (key, part) => (key === "extra" ? undefined : part));
       for (const serde of schemas.map((schema) => json(schema))) {

@@ -60,8 +60,7 @@ export interface StreamEndpoint<Schema extends GenericSchema, Item> {
 }
 
 export type Endpoint =
-  | CallEndpoint<"query" | "change", GenericSchema, unknown>
-  | StreamEndpoint<GenericSchema, unknown>;
+  CallEndpoint<"query" | "change", GenericSchema, unknown> | StreamEndpoint<GenericSchema, unknown>;
 
 /** What the page sends to an endpoint. */
 export type EndpointInput<E extends Endpoint> = InferInput<E["schema"]>;

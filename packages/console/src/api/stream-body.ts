@@ -79,7 +79,8 @@ class LineWriter {
   constructor(onReaderGone: () => void) {
     this.#onReaderGone = onReaderGone;
     const source: UnderlyingSource<Uint8Array> = {
-      start: (controller) => void (this.#controller = controller),
+      start: (controller) =>
+        void (this.#controller = controller as ReadableStreamDefaultController),
       pull: () => {
         this.#isReaderWaiting = true;
         this.#unreadForMs = 0;

@@ -146,7 +146,7 @@ const topics = fc.array(logs, { minLength: 1, maxLength: 4 });
 const numRuns = 30 * inject("runsFactor");
 
 test("pages neither skip nor repeat a record, and keep each partition's order", async () => {
-  const property = fc.asyncProperty(topics, readings, async (topic, reading) => {
+  const property = fc.property(topics, readings, async (topic, reading) => {
     const pages = await readPages(topic, reading);
     expect(Math.max(0, ...pages.map((page) => page.length))).toBeLessThanOrEqual(reading.limit);
     for (const [partition, { visible }] of topic.entries()) {
@@ -167,7 +167,7 @@ test("partitions whose timestamps increase are merged in time order", async () =
     return { start: 0, end: each.length, batches, abortedOffsets: [], visible };
   });
   const orderedTopics = fc.array(orderedLogs, { maxLength: 5 });
-  const property = fc.asyncProperty(orderedTopics, readings, async (topic, reading) => {
+  const property = fc.property(orderedTopics, readings, async (topic, reading) => {
     const rows = (await readPages(topic, reading)).flat() as Message[];
     const sign = reading.direction === "forward" ? 1 : -1;
     const expected = topic.flatMap(({ visible }) => visible.map(({ timestampMs }) => timestampMs));

@@ -35,7 +35,7 @@ export async function submitInParts(
   const parts = partsOf(command, options);
   const replies: CommandReply[] = [];
   for (const part of parts) {
-    for (let isDone = false; !isDone; ) {
+    for (let isDone = false; !isDone;) {
       const reply = await submit(part);
       if (isFailure<CommandReply>(reply)) {
         // Earlier parts are committed, so the error must not suggest that nothing was applied.

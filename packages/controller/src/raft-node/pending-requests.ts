@@ -30,8 +30,7 @@ export interface Proposal {
 }
 
 export type ReadResult =
-  | { readonly outcome: "ready" }
-  | Extract<ProposeResult, { outcome: "refused" }>;
+  { readonly outcome: "ready" } | Extract<ProposeResult, { outcome: "refused" }>;
 
 type Done = Proposal["done"];
 type ReadResolve = (result: ReadResult) => void;

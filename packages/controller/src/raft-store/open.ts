@@ -240,8 +240,7 @@ async function format(
 }
 
 type StoredState =
-  | { readonly state: StoreState }
-  | { readonly state: null; readonly problem: string };
+  { readonly state: StoreState } | { readonly state: null; readonly problem: string };
 
 async function readState(keyValues: KeyValueStore, crc32c: Crc32c): Promise<StoredState> {
   try {

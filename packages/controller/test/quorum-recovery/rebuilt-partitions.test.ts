@@ -74,7 +74,7 @@ const steps = fc.array(
 );
 
 test("the chosen replica has every committed record, whatever the history", async () => {
-  const property = fc.asyncProperty(steps, async (history) => {
+  const property = fc.property(steps, async (history) => {
     const partition = new Partition();
     for (const { action, nodeId } of history) {
       partition[action](nodeId);

@@ -1,5 +1,5 @@
 import { crc32c, isFailure, Prng, utf8Decode, utf8Encode, viewOf } from "@sordini/base";
-import { assert, asyncProperty, integer, nat } from "fast-check";
+import { assert, property, integer, nat } from "fast-check";
 import { MemoryFiles, MemoryKeyValueStoreLocation } from "@sordini/storage-testing";
 import { describe, expect, inject, test, vi } from "vitest";
 import { entryKey, stateKey } from "../../src/raft-store/keys.ts";
@@ -362,7 +362,7 @@ describe("properties", () => {
     await tenEntries(pristine);
     const key = (n: number) => (n === 0 ? stateKey : entryKey(n));
     await assert(
-      asyncProperty(integer({ min: 0, max: 10 }), nat(10_000), async (n, position) => {
+      property(integer({ min: 0, max: 10 }), nat(10_000), async (n, position) => {
         const disk = newDisk();
         await tenEntries(disk);
         await flipBit(disk, key(n), position);

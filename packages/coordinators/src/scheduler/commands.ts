@@ -77,12 +77,7 @@ export interface DropTopic {
 }
 
 export type SchedulerCommand =
-  | AlterSchedule
-  | StoreIntent
-  | FinishIntent
-  | ExpireIds
-  | ExpireWriters
-  | DropTopic;
+  AlterSchedule | StoreIntent | FinishIntent | ExpireIds | ExpireWriters | DropTopic;
 
 /** The schema of AlterSchedule in `wire` describes the fields. */
 export type ChangeResult =

@@ -101,7 +101,7 @@ export class SortedSet<K, T extends K> implements Iterable<T> {
   /** Returns the number of items of a leaf that are not greater than `key`. */
   #countIn(items: readonly T[], key: K): number {
     let low = 0;
-    for (let high = items.length; low < high; ) {
+    for (let high = items.length; low < high;) {
       const middle = (low + high) >>> 1;
       if (this.#compare(items[middle] as T, key) <= 0) low = middle + 1;
       else high = middle;
@@ -112,7 +112,7 @@ export class SortedSet<K, T extends K> implements Iterable<T> {
   /** Returns the index of the child in which `key` belongs. */
   #childIndex({ children }: Branch<T>, key: K): number {
     let low = 1;
-    for (let high = children.length; low < high; ) {
+    for (let high = children.length; low < high;) {
       const middle = (low + high) >>> 1;
       if (this.#compare(firstOf(children[middle] as Node<T>), key) <= 0) low = middle + 1;
       else high = middle;

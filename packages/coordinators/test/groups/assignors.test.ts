@@ -60,7 +60,7 @@ const both: readonly (readonly [string, Assignor])[] = [
 ];
 
 describe.each(both)("%s", (_, assign) => {
-  test("assigns every subscribed partition to exactly one subscriber", () => {
+  test("assigns every subscribed partition to exactly one subscriber", async () => {
     const property = fc.property(group, group, (earlier, later) => {
       const input = inputOf(later, assign(inputOf(earlier)));
       const targets = assign(input);
@@ -74,7 +74,7 @@ describe.each(both)("%s", (_, assign) => {
         expect(given.filter((topicId) => !subscribed.has(topicId))).toEqual([]);
       }
     });
-    fc.assert(property, { numRuns: 100 });
+    await fc.assert(property, { numRuns: 100 });
   });
 
   test("gives members that join one by one the partitions in their racks", () => {
@@ -88,17 +88,17 @@ describe.each(both)("%s", (_, assign) => {
     expect(shown).toEqual(["0,3", "1,4", "2,5"]);
   });
 
-  test("moves nothing when the input does not change", () => {
+  test("moves nothing when the input does not change", async () => {
     const property = fc.property(group, (same) => {
       const before = assign(inputOf(same));
       expect(assign(inputOf(same, before))).toEqual(before);
     });
-    fc.assert(property, { numRuns: 100 });
+    await fc.assert(property, { numRuns: 100 });
   });
 });
 
 describe("uniform", () => {
-  test("balances members with equal subscriptions and moves few partitions", () => {
+  test("balances members with equal subscriptions and moves few partitions", async () => {
     const property = fc.property(uniformGroup, uniformGroup, (earlier, later) => {
       const before = uniform(inputOf(earlier));
       const after = uniform(inputOf(later, before));
@@ -117,7 +117,7 @@ describe("uniform", () => {
       const unavoidable = total - kept.reduce((a, b) => a + b, 0);
       expect(moved(before, after)).toBeLessThanOrEqual(unavoidable + later.members.length);
     });
-    fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 
   test("prefers replicas in the member's rack", () => {

@@ -13,7 +13,7 @@ function clientsAfter(history: readonly Event[]): Clients {
 }
 
 describe("a classic group under any sequence of client actions and failures", () => {
-  test("never has two owners of a partition in a generation (I39) or loses an offset (I41)", () => {
+  test("never has two owners of a partition in a generation (I39) or loses an offset (I41)", async () => {
     const property = fc.property(events, (history) => {
       const clients = new Clients();
       let before = partitions.map(() => 0);
@@ -32,10 +32,10 @@ describe("a classic group under any sequence of client actions and failures", ()
       const { log, state } = clients.coordinator;
       expect(replayAll(emptyImage, log.map(decodeRecord))).toEqual(state.image);
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
   });
 
-  test("completes every waiting request, even if all clients fall silent", () => {
+  test("completes every waiting request, even if all clients fall silent", async () => {
     const property = fc.property(events, (history) => {
       const clients = clientsAfter(history);
       clients.apply({ kind: "pass", seconds: 301 });
@@ -46,10 +46,10 @@ describe("a classic group under any sequence of client actions and failures", ()
       const { image, liveGroups } = clients.coordinator.state;
       expect([image.groups.size, image.offsets.size, liveGroups.size]).toEqual([0, 0, 0]);
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
   });
 
-  test("converges to a stable, complete assignment once the failures stop (L5)", () => {
+  test("converges to a stable, complete assignment once the failures stop (L5)", async () => {
     const property = fc.property(events, (history) => {
       const clients = clientsAfter(history);
       for (const [client] of clients.clients.entries()) clients.apply({ kind: "restart", client });
@@ -61,6 +61,6 @@ describe("a classic group under any sequence of client actions and failures", ()
       expect(owned.toSorted((a, b) => a - b)).toEqual(partitions);
       expect(stateOf(clients.coordinator.state, groupId)).toBe("Stable");
     });
-    fc.assert(property, { numRuns: 10 });
+    await fc.assert(property, { numRuns: 10 });
   });
 });

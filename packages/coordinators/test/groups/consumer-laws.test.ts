@@ -4,7 +4,7 @@ import { decodeRecord, emptyImage, keysOf, replayAll, stateOf } from "../../src/
 import { Clients, events, groupId, readBy } from "./consumer-clients.ts";
 
 describe("a consumer group under any sequence of client actions and failures", () => {
-  test("never has two owners of a partition (I39), and its log reproduces its image", () => {
+  test("never has two owners of a partition (I39), and its log reproduces its image", async () => {
     const property = fc.property(events, (history) => {
       const clients = new Clients();
       for (const event of history) {
@@ -15,10 +15,10 @@ describe("a consumer group under any sequence of client actions and failures", (
       const { log, state } = clients.coordinator;
       expect(replayAll(emptyImage, log.map(decodeRecord))).toEqual(state.image);
     });
-    fc.assert(property, { numRuns: 20 * inject("runsFactor") });
+    await fc.assert(property, { numRuns: 20 * inject("runsFactor") });
   });
 
-  test("converges to a stable, complete assignment once the failures stop (L5)", () => {
+  test("converges to a stable, complete assignment once the failures stop (L5)", async () => {
     const property = fc.property(events, (history) => {
       const clients = new Clients();
       for (const event of history) clients.apply(event);
@@ -33,10 +33,10 @@ describe("a consumer group under any sequence of client actions and failures", (
       expect(sizes.reduce((a, b) => a + b, 0)).toBe(topics.reduce((a, b) => a + b, 0));
       expect(stateOf(state, groupId)).toBe("Stable");
     });
-    fc.assert(property, { numRuns: 12 });
+    await fc.assert(property, { numRuns: 12 });
   });
 
-  test("removes silent members and eventually deletes the group", () => {
+  test("removes silent members and eventually deletes the group", async () => {
     const property = fc.property(events, (history) => {
       const clients = new Clients();
       for (const event of history) clients.apply(event);
@@ -46,6 +46,6 @@ describe("a consumer group under any sequence of client actions and failures", (
       const { image, liveGroups } = clients.coordinator.state;
       expect([image.groups.size, liveGroups.size]).toEqual([0, 0]);
     });
-    fc.assert(property, { numRuns: 20 });
+    await fc.assert(property, { numRuns: 20 });
   });
 });

@@ -100,7 +100,7 @@ const anyGroup = fc
     after(uniform(inputOf(earlier, members.slice(1))), inputOf(later, members)),
   );
 
-test("every subscribed partition has exactly one owner, which subscribes to it", () => {
+test("every subscribed partition has exactly one owner, which subscribes to it", async () => {
   const property = fc.property(anyGroup, (input) => {
     const targets = copartitioned(input);
     for (const [topicId, topic] of input.topics) {
@@ -113,10 +113,10 @@ test("every subscribed partition has exactly one owner, which subscribes to it",
       expect([heldBy(subscribers), heldBy(input.members)]).toEqual([all, all]);
     }
   });
-  fc.assert(property, { numRuns: 65 * inject("runsFactor") });
+  await fc.assert(property, { numRuns: 65 * inject("runsFactor") });
 });
 
-test("topics with equal counts stay together if any member subscribes to all of them", () => {
+test("topics with equal counts stay together if any member subscribes to all of them", async () => {
   const property = fc.property(anyGroup, (input) => {
     const targets = [...copartitioned(input).values()];
     for (const topicIds of classesOf(input).values()) {
@@ -126,10 +126,10 @@ test("topics with equal counts stay together if any member subscribes to all of 
       }
     }
   });
-  fc.assert(property, { numRuns: 65 * inject("runsFactor") });
+  await fc.assert(property, { numRuns: 65 * inject("runsFactor") });
 });
 
-test("a second run moves nothing, whatever the members prefer by then", () => {
+test("a second run moves nothing, whatever the members prefer by then", async () => {
   const property = fc.property(anyGroup, (input) => {
     const targets = copartitioned(input);
     const members = input.members.map((member, i) => {
@@ -138,10 +138,10 @@ test("a second run moves nothing, whatever the members prefer by then", () => {
     expect(copartitioned(input)).toEqual(targets);
     expect(copartitioned(after(targets, { ...input, members }))).toEqual(targets);
   });
-  fc.assert(property, { numRuns: 65 * inject("runsFactor") });
+  await fc.assert(property, { numRuns: 65 * inject("runsFactor") });
 });
 
-test("no balanced assignment moves fewer units, or as few and follows more preferences", () => {
+test("no balanced assignment moves fewer units, or as few and follows more preferences", async () => {
   const member = fc.record({ target: partitions(3), preferred: partitions(3) });
   const members = fc.array(member, { minLength: 1, maxLength: 3 });
   const property = fc.property(counts(4), members, (topics, specs) => {
@@ -161,7 +161,7 @@ test("no balanced assignment moves fewer units, or as few and follows more prefe
     }
     expect(costOf(units, owners)).toBe(best);
   });
-  fc.assert(property, { numRuns: 65 * inject("runsFactor") });
+  await fc.assert(property, { numRuns: 65 * inject("runsFactor") });
 });
 
 test("one more member in a group of 500 takes only its portion of 5,000 units", () => {

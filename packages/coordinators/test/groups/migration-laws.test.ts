@@ -21,7 +21,7 @@ type Event =
   | { readonly side: "consumer"; readonly event: consumer.Event };
 
 const events: fc.Arbitrary<readonly Event[]> = fc
-  .tuple(classic.events, consumer.events, fc.infiniteStream(fc.boolean()))
+  .tuple(classic.events, consumer.events, fc.iterator(fc.boolean()))
   .map(([ofClassic, ofConsumer, coins]) => {
     const left: Event[][] = [
       ofClassic.map((event) => ({ side: "classic", event })),
@@ -68,7 +68,7 @@ class Mixed {
 const flights = uuidOf("flights");
 
 describe("a group with members of both protocols", () => {
-  test("never has two owners of a partition (I39), and its log reproduces its image", () => {
+  test("never has two owners of a partition (I39), and its log reproduces its image", async () => {
     const property = fc.property(events, (history) => {
       const mixed = new Mixed();
       for (const event of history) {
@@ -79,10 +79,10 @@ describe("a group with members of both protocols", () => {
       const { log, state } = mixed.classic.coordinator;
       expect(replayAll(emptyImage, log.map(decodeRecord))).toEqual(state.image);
     });
-    fc.assert(property, { numRuns: 10 });
+    await fc.assert(property, { numRuns: 10 });
   });
 
-  test("converges once the failures stop, whichever members remain (L5)", () => {
+  test("converges once the failures stop, whichever members remain (L5)", async () => {
     const property = fc.property(events, fc.boolean(), fc.boolean(), (history, ...stay) => {
       const mixed = new Mixed();
       for (const event of history) mixed.apply(event);
@@ -106,6 +106,6 @@ describe("a group with members of both protocols", () => {
       const expected = staying.includes("consumer") ? grown : classic.partitions.length;
       expect(ofFlights.length).toBe(expected);
     });
-    fc.assert(property, { numRuns: 4 });
+    await fc.assert(property, { numRuns: 4 });
   });
 });

@@ -47,12 +47,12 @@ function start(limit: number) {
   };
 }
 
-test("no order of commits and markers exceeds the portion", () => {
+test("no order of commits and markers exceeds the portion", async () => {
   const property = fc.property(fc.array(fc.oneof(commits, markers), { minLength: 15 }), (steps) => {
     const apply = start(5_000);
     for (const step of steps) expect(apply(step)).toBeLessThanOrEqual(5_000);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test("a reservation ends with its transaction, and an update needs none", () => {

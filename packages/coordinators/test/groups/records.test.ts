@@ -134,14 +134,14 @@ const consumerGroup: fc.Arbitrary<CoordinatorRecord> = fc.oneof(
 
 const record = fc.oneof(offsetCommit, groupMetadata, consumerGroup);
 
-test("decode(encode(x)) = x", () => {
+test("decode(encode(x)) = x", async () => {
   const property = fc.property(record, (value) => {
     expect(decodeRecord(encodeRecord(value))).toEqual(value);
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });
 
-test("a record that is truncated at any byte is malformed", () => {
+test("a record that is truncated at any byte is malformed", async () => {
   const property = fc.property(record, (whole) => {
     const { key, value } = encodeRecord(whole);
     for (let end = 0; end < key.length; end += 1) {
@@ -152,7 +152,7 @@ test("a record that is truncated at any byte is malformed", () => {
       expect(() => decodeRecord({ key, value: truncated })).toThrow(MalformedError);
     }
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 });
 
 // These bytes were assembled by hand from Kafka's public definitions.

@@ -25,8 +25,8 @@ function valueOf(offset: number) {
   return { offset, leaderEpoch: -1, metadata: "", ...times, topicId: zeroUuid };
 }
 
-test("replayAll gives the same image as replaying the records one by one", () => {
-  fc.assert(
+test("replayAll gives the same image as replaying the records one by one", async () => {
+  await fc.assert(
     fc.property(fc.array(commits), (requests) => {
       const records = requests.flat();
       expect(replayAll(emptyImage, records)).toEqual(records.reduce(replay, emptyImage));

@@ -35,8 +35,8 @@ function run(script: readonly string[]) {
   return { image: world.coordinator.state.image, log: world.coordinator.entries };
 }
 
-test("plans and replay agree, and each key has its last record that was not aborted", () => {
-  fc.assert(
+test("plans and replay agree, and each key has its last record that was not aborted", async () => {
+  await fc.assert(
     fc.property(scripts, (script) => {
       const { image, log } = run(script);
       expect(contentOf(load(log))).toEqual(contentOf(image));
@@ -48,8 +48,8 @@ test("plans and replay agree, and each key has its last record that was not abor
   );
 });
 
-test("the image is the same if the cleaner replaces the log at any point of a load", () => {
-  fc.assert(
+test("the image is the same if the cleaner replaces the log at any point of a load", async () => {
+  await fc.assert(
     fc.property(scripts, fc.nat(), fc.nat(), (script, loadedSeed, cleanedSeed) => {
       const { image, log } = run(script);
       const firstOpen = log.findIndex((_, index) => resultAt(log, index) === "open");

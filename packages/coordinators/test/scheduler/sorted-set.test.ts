@@ -9,7 +9,7 @@ const range = fc.record({
   step: fc.constantFrom(1, -1, 2, 7),
 });
 
-test("it agrees with a sorted array, and never changes an earlier version", () => {
+test("it agrees with a sorted array, and never changes an earlier version", async () => {
   const property = fc.property(fc.array(range, { minLength: 6 }), (ranges) => {
     let set = SortedSet.empty<number, number>((a, b) => a - b);
     const model = new Set<number>();
@@ -29,5 +29,5 @@ test("it agrees with a sorted array, and never changes an earlier version", () =
       expect(version.get(key)).toBe(sorted.find((item) => item === key));
     }
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 });

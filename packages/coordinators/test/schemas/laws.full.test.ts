@@ -91,7 +91,7 @@ const allVersions = (image: RegistryImage) =>
   image.bySubject.values().flatMap((versions) => versions.values());
 const identityOf = ({ schema: body, references }: Schema) => JSON.stringify([body, references]);
 
-test("a new leader computes the planned image, however the log has been compacted", () => {
+test("a new leader computes the planned image, however the log has been compacted", async () => {
   const history = historyOf(registration, registration, change, change, importing, foreignWrite);
   const property = fc.property(history, fc.array(compaction), (steps, compactions) => {
     const registry = new Registry();
@@ -100,10 +100,10 @@ test("a new leader computes the planned image, however the log has been compacte
     expect(contentsOf(load(registry.log))).toEqual(planned);
     expect(contentsOf(load(compactions.reduce(compact, registry.log)))).toEqual(planned);
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });
 
-test("an id never means two schemas, even across deletions, compactions and failovers", () => {
+test("an id never means two schemas, even across deletions, compactions and failovers", async () => {
   const failover = compaction.map(
     (options): Step =>
       (registry) => {
@@ -123,10 +123,10 @@ test("an id never means two schemas, even across deletions, compactions and fail
       acknowledged.set(registered.id, identity);
     }
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });
 
-test("stored schemas and their ids correspond one to one, and their references resolve", () => {
+test("stored schemas and their ids correspond one to one, and their references resolve", async () => {
   const property = fc.property(historyOf(registration, change, importing), (steps) => {
     const registry = new Registry();
     for (const step of steps) {
@@ -140,10 +140,10 @@ test("stored schemas and their ids correspond one to one, and their references r
       );
     }
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });
 
-test("replay accepts any key and any value", () => {
+test("replay accepts any key and any value", async () => {
   const anyOf = (...values: unknown[]) => fc.oneof(fc.constantFrom(...values), fc.jsonValue());
   const key = fc.record({
     keytype: anyOf("SCHEMA", "SCHEMA", "CONFIG", "MODE", "DELETE_SUBJECT", "NOOP"),
@@ -169,7 +169,7 @@ test("replay accepts any key and any value", () => {
     for (const each of allVersions(registry.image)) dependenciesOf(registry.image, each);
     expect(registry.image.hasOtherWriter).toBe(true);
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });
 
 test("the records of a transaction take effect only when it commits", () => {

@@ -203,7 +203,7 @@ class World {
   }
 }
 
-test("delayed and duplicated requests never tear a transaction (I32, I34, I35, B48)", () => {
+test("delayed and duplicated requests never tear a transaction (I32, I34, I35, B48)", async () => {
   let commits = 0;
   const property = fc.property(fc.nat(), fc.constantFrom(0, 32_755, 32_765), (seed, epoch) => {
     const world = new World(seed, epoch);
@@ -212,6 +212,6 @@ test("delayed and duplicated requests never tear a transaction (I32, I34, I35, B
     expect(imageOf(log).usage).toEqual(state.image.usage);
     commits += world.commits;
   });
-  fc.assert(property, { numRuns: 65 * inject("runsFactor") });
+  await fc.assert(property, { numRuns: 65 * inject("runsFactor") });
   expect(commits).toBeGreaterThan(325);
 });

@@ -54,7 +54,7 @@ test("generated values come back exactly from both formats", async () => {
   const integers = (max: bigint) => fc.bigInt({ min: -max, max }).map(String);
   const long = integers(2n ** 63n - 1n);
   const text = fc.string({ unit: "binary" });
-  const rows = fc.sample(
+  const rows = await fc.sample(
     fc.record({
       id: long,
       ratio: fc.oneof(fc.double(), fc.constantFrom(0, -0, NaN, -Infinity)),
@@ -67,7 +67,7 @@ test("generated values come back exactly from both formats", async () => {
         selector: ({ key }) => key,
       }),
     }),
-    200 * inject("runsFactor"),
+    { numRuns: 200 * inject("runsFactor") },
   );
   const values = rows.map(({ id, ratio, small, large, name, raw, stops, flags }) => {
     const double = Number.isFinite(ratio) ? ratio.toExponential() : `"${ratio}"`;

@@ -19,10 +19,10 @@ test("requests are assembled regardless of chunk boundaries", () => {
   for (const chunkBytesMax of [1 << 20, 65_536, 5]) {
     const received: Buffer[] = [];
     const reader = new FrameReader(bytesMax);
-    for (let at = 0; at < stream.length; ) {
+    for (let at = 0; at < stream.length;) {
       const end = Math.min(stream.length, at + 1 + randomBelow(prng, chunkBytesMax));
       const chunk = Buffer.from(stream.subarray(at, end));
-      for (let read = 0; read < chunk.length; ) {
+      for (let read = 0; read < chunk.length;) {
         read += reader.read(chunk.subarray(read));
         const frame = reader.take();
         if (frame !== null) received.push(Buffer.from(frame));
@@ -57,7 +57,7 @@ test.each([300_000, 1_400_000, bytesMax])("growing to %i bytes copies at most a 
   const reader = new FrameReader(bytesMax);
   const bytes = framed(new Uint8Array(size));
   let copiedBytes = 0;
-  for (let position = 0; position < bytes.length; ) {
+  for (let position = 0; position < bytes.length;) {
     const before = reader.allocatedBytes;
     const count = reader.read(bytes.subarray(position, position + 65_536));
     if (reader.allocatedBytes !== before) copiedBytes += position;

@@ -70,10 +70,10 @@ test("a slice waits for the client, and grows on a busy broker", () => {
   expect(slices.at(-1)).toBeGreaterThan(2 * slicedBytesPerMs);
 });
 
-test("all bytes leave in order, and each part is reported once it has left", () => {
+test("all bytes leave in order, and each part is reported once it has left", async () => {
   const size = fc.constantFrom(0, 1, 9, sliceBytesMin, unslicedBytesMax - 1, unslicedBytesMax);
   const step = fc.tuple(fc.array(size, { maxLength: 3 }), fc.boolean());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 5 }), (steps) => {
       const { state, respond, tick } = connect();
       for (const [sizes, isReading] of steps) {

@@ -79,9 +79,9 @@ function leaderCounts({ brokers: all, topics }: TestCluster) {
   return all.map((_, i) => topics.flat().filter(({ replicas }) => replicas[0] === i + 1).length);
 }
 
-test("a balanced cluster gets no move", () => {
+test("a balanced cluster gets no move", async () => {
   const sizes = { brokerCount: fc.integer({ min: 3, max: 9 }), rounds: fc.array(fc.nat(3)) };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.record(sizes), fc.integer({ min: 1, max: 3 }), (size, factor) => {
       const { brokerCount, rounds } = size;
       const topics = rounds.map((n) =>
@@ -93,8 +93,8 @@ test("a balanced cluster gets no move", () => {
   );
 });
 
-test("a plan that is applied gets no second plan", () => {
-  fc.assert(
+test("a plan that is applied gets no second plan", async () => {
+  await fc.assert(
     fc.property(anyClusters, scopes, (cluster, scope) => {
       const after = applied(cluster, planFor(cluster, { scope }));
       expect(planFor(after, { scope }).moves).toEqual([]);
@@ -103,8 +103,8 @@ test("a plan that is applied gets no second plan", () => {
   );
 });
 
-test("without constraints, each topic, all replicas and the leaders end within one of even", () => {
-  fc.assert(
+test("without constraints, each topic, all replicas and the leaders end within one of even", async () => {
+  await fc.assert(
     fc.property(plainClusters, (cluster) => {
       const after = applied(cluster, planFor(cluster));
       for (const topic of after.topics) expect(spread(replicaCounts(after, topic))).toBeLessThan(2);
@@ -115,9 +115,9 @@ test("without constraints, each topic, all replicas and the leaders end within o
   );
 });
 
-test("a fourth broker gets a quarter of the replicas, and nothing else is copied", () => {
+test("a fourth broker gets a quarter of the replicas, and nothing else is copied", async () => {
   const partitionCounts = fc.array(fc.integer({ min: 1, max: 20 }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(partitionCounts, (counts) => {
       const { moves } = planFor({ brokers: brokers(4), topics: counts.map((n) => roundRobin(n)) });
       const added = moves.flatMap(({ from, to }) => to.filter((id) => !from.includes(id)));
@@ -128,8 +128,8 @@ test("a fourth broker gets a quarter of the replicas, and nothing else is copied
   );
 });
 
-test("replicas move only to available brokers with space, and none is given up", () => {
-  fc.assert(
+test("replicas move only to available brokers with space, and none is given up", async () => {
+  await fc.assert(
     fc.property(anyClusters, scopes, (cluster, scope) => {
       const plan = planFor(cluster, { scope });
       const after = applied(cluster, plan);
@@ -146,8 +146,8 @@ test("replicas move only to available brokers with space, and none is given up",
   );
 });
 
-test("a replica stays on a lost or draining broker only with an obstacle", () => {
-  fc.assert(
+test("a replica stays on a lost or draining broker only with an obstacle", async () => {
+  await fc.assert(
     fc.property(anyClusters, (cluster) => {
       const plan = planFor(cluster);
       const stuck = plan.brokers.filter(
@@ -159,8 +159,8 @@ test("a replica stays on a lost or draining broker only with an obstacle", () =>
   );
 });
 
-test("no move worsens the racks, and none but a move for racks overfills a disk", () => {
-  fc.assert(
+test("no move worsens the racks, and none but a move for racks overfills a disk", async () => {
+  await fc.assert(
     fc.property(healthyClusters, (cluster) => {
       const racksOf = (ids: readonly number[]) =>
         new Set(ids.map((id) => cluster.brokers[id - 1]?.rack)).size;
@@ -182,8 +182,8 @@ test("no move worsens the racks, and none but a move for racks overfills a disk"
   );
 });
 
-test("a drain moves only the replicas of draining brokers", () => {
-  fc.assert(
+test("a drain moves only the replicas of draining brokers", async () => {
+  await fc.assert(
     fc.property(anyClusters, (cluster) => {
       for (const { from, to } of planFor(cluster, { scope: "drain" }).moves) {
         const removed = from.filter((id) => !to.includes(id));
@@ -202,8 +202,8 @@ function span(cluster: TestCluster, ids: readonly number[], field: "hostId" | "r
   return new Set(ids.map((id) => cluster.brokers[id - 1]?.[field])).size;
 }
 
-test("after a run, every partition spans as many hosts and racks as it can", () => {
-  fc.assert(
+test("after a run, every partition spans as many hosts and racks as it can", async () => {
+  await fc.assert(
     fc.property(hostedClusters, (cluster) => {
       const plan = planFor(cluster);
       const after = applied(cluster, plan);
@@ -221,8 +221,8 @@ test("after a run, every partition spans as many hosts and racks as it can", () 
   );
 });
 
-test("a drain puts two replicas on one host only if too few hosts remain", () => {
-  fc.assert(
+test("a drain puts two replicas on one host only if too few hosts remain", async () => {
+  await fc.assert(
     fc.property(hostedClusters, (hosted) => {
       const cluster = applied(hosted, planFor(hosted));
       const remaining = cluster.brokers.map((_, index) => index + 1).slice(1);
@@ -235,9 +235,9 @@ test("a drain puts two replicas on one host only if too few hosts remain", () =>
   );
 });
 
-test("a second broker on every host gets half of the replicas of that host", () => {
+test("a second broker on every host gets half of the replicas of that host", async () => {
   const hosts = ["a", "b", "c"].map((hostId) => ({ hostId }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 20 }), (rounds) => {
       const cluster = { brokers: [...hosts, ...hosts], topics: [roundRobin(6 * rounds)] };
       const after = applied(cluster, planFor(cluster));

@@ -16,12 +16,7 @@ export interface Acl {
 
 /** The kinds of resources. ACLs on the last two exist only for compatibility with Kafka. */
 export type AclResourceType =
-  | "topic"
-  | "group"
-  | "cluster"
-  | "transactionalId"
-  | "delegationToken"
-  | "user";
+  "topic" | "group" | "cluster" | "transactionalId" | "delegationToken" | "user";
 
 /**
  * Kafka's ACL operations. Allowing "read", "write", "delete" or "alter" also allows "describe", and

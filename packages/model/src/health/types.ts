@@ -16,14 +16,7 @@ export interface SkippedHealthChecks {
 
 /** One of the things that `checkHealth` checks. */
 export type HealthCheck =
-  | "brokers"
-  | "quorum"
-  | "partitions"
-  | "disks"
-  | "logs"
-  | "transactions"
-  | "queues"
-  | "apps";
+  "brokers" | "quorum" | "partitions" | "disks" | "logs" | "transactions" | "queues" | "apps";
 
 /** A reason not to stop a node now. */
 export interface StopObstacle {

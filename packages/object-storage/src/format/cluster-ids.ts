@@ -7,7 +7,7 @@ import { callOptionsFor } from "./object-store.ts";
  */
 export async function listClusterIds({ store }: ReadPorts): Promise<string[]> {
   const ids = new Set<string>();
-  for (let after = ""; ; ) {
+  for (let after = ""; ;) {
     const { objects, hasMore } = await store.list("", { ...callOptionsFor(), after });
     for (const { name } of objects) {
       // A cluster's backups sort before its other objects.

@@ -36,7 +36,7 @@ export function emptyLossReport(): LossReport {
 
 /** Reads the newest report, or returns an empty one. Rejects with an ObjectStoreError. */
 export async function getLossReport(ports: ReadPorts, clusterId: Uuid): Promise<LossReport> {
-  for (let tried = ""; ; ) {
+  for (let tried = ""; ;) {
     // The reconciler may replace the report between the listing and the download.
     const newest = (await listReports(ports, clusterId)).at(-1);
     if (newest === undefined || newest.name === tried) return emptyLossReport();

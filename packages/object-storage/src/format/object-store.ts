@@ -62,7 +62,7 @@ export async function* listAll(
   store: Pick<ObjectStore, "list">,
   prefix: string,
 ): AsyncGenerator<ObjectPage["objects"][number]> {
-  for (let after = ""; ; ) {
+  for (let after = ""; ;) {
     const { objects, hasMore } = await store.list(prefix, { ...callOptionsFor(), after });
     yield* objects;
     if (!hasMore) return;

@@ -51,7 +51,7 @@ export class RemoteBlock {
     let nextOffset = offset;
     let sizeBytes = 0;
     let isLimited = false;
-    for (let at = start; at < bytes.length && baseOffsetAt(bytes, at) < end; ) {
+    for (let at = start; at < bytes.length && baseOffsetAt(bytes, at) < end;) {
       const batchBytes = batchSizeAt(bytes, at);
       isLimited = sizeBytes + batchBytes > bytesMax && (isStrict || sizeBytes > 0);
       if (isLimited) break;

@@ -104,7 +104,7 @@ export class FrameAssembler {
 
   /** Consumes the first `length` bytes of `chunk`, and keeps no reference to it. */
   write(chunk: Buffer, length: number): void {
-    for (let position = 0; position < length && !this.#hasFailed; ) {
+    for (let position = 0; position < length && !this.#hasFailed;) {
       const count = chunk.copy(this.#target, this.#filled, position, length);
       position += count;
       this.#filled += count;

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { connect, createServer as createHttp2Server } from "node:http2";
+import { connect, createServer as createHttp2Server, type ServerHttp2Stream } from "node:http2";
 import { connect as connectTcp, createServer, type Socket } from "node:net";
 import { Duplex, duplexPair } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -88,7 +88,7 @@ test.each([
 ])("a session on %s receives no streams while reading is paused", async (_, createPair) => {
   const http2 = createHttp2Server();
   const paths: unknown[] = [];
-  http2.on("stream", (stream, headers) => {
+  http2.on("stream", (stream: ServerHttp2Stream, headers) => {
     paths.push(headers[":path"]);
     stream.respond({ ":status": 200 }, { endStream: true });
   });

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createSecureServer, type SecureServerOptions } from "node:http2";
+import { createSecureServer, type SecureServerOptions, type ServerHttp2Stream } from "node:http2";
 import { type AddressInfo, createServer } from "node:net";
 import type { Client, ServiceError } from "@grpc/grpc-js";
 import type { TlsOptions } from "@sordini/security";
@@ -29,7 +29,7 @@ const mutual = { ca, requestCert: true, rejectUnauthorized: true };
 /** Starts a server that responds to every call with an empty message, and returns its port. */
 async function listen(options: SecureServerOptions = {}): Promise<number> {
   const server = createSecureServer({ ...node, ...options });
-  server.on("stream", (stream) => {
+  server.on("stream", (stream: ServerHttp2Stream) => {
     stream.respond({ "content-type": "application/grpc" }, { waitForTrailers: true });
     stream.once("wantTrailers", () => stream.sendTrailers({ "grpc-status": "0" }));
     stream.resume().end(Buffer.alloc(5));

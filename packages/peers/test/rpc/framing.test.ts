@@ -21,9 +21,9 @@ function assemble(bytes: Buffer, { chunkBytes = 16, messageBytesMax = 100 }): Bu
   return frames;
 }
 
-test("a frame has the same bytes whatever the sizes of its parts", () => {
+test("a frame has the same bytes whatever the sizes of its parts", async () => {
   const sizes = fc.array(fc.constantFrom(0, 1, 70, 65_535, 65_536, 80_000), { maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, (lengths) => {
       const parts = lengths.map((length, index) => new Uint8Array(length).fill(index + 1));
       const frame = frameOf(new EncodedMessage(parts));
@@ -53,9 +53,9 @@ test("a plain Buffer is framed like any other message", () => {
   expect(frameOf(message)).toEqual(plainFrame(message));
 });
 
-test("frames are assembled regardless of the chunk boundaries", () => {
+test("frames are assembled regardless of the chunk boundaries", async () => {
   const messages = fc.array(fc.uint8Array({ maxLength: 40 }));
-  fc.assert(
+  await fc.assert(
     fc.property(messages, fc.integer({ min: 1, max: 100 }), (sent, chunkBytes) => {
       const frames = sent.map(plainFrame);
       expect(assemble(Buffer.concat(frames), { chunkBytes })).toEqual(frames);

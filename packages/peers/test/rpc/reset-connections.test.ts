@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createSecureServer } from "node:http2";
+import { createSecureServer, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo, Socket } from "node:net";
 import { stat } from "node:fs/promises";
 import { Metadata, status } from "@grpc/grpc-js";
@@ -11,7 +11,9 @@ test("a call fails before its deadline if a write finds its TLS connection reset
   const ca = await createCa();
   const host = "127.0.0.1";
   const server = createSecureServer(await issueNodeCertificate(ca, { nodeId: 1, hosts: [host] }));
-  server.on("stream", (stream) => stream.respond({ "content-type": "application/grpc" }));
+  server.on("stream", (stream: ServerHttp2Stream) =>
+    stream.respond({ "content-type": "application/grpc" }),
+  );
   await once(server.listen(0, host), "listening");
   const accepted = once(server, "connection");
   const { port } = server.address() as AddressInfo;

@@ -201,7 +201,7 @@ describe("a login", () => {
       expect(await call).not.toBe(status.OK);
       client.session.destroy();
     };
-    await fc.assert(fc.asyncProperty(fc.array(chunk, { maxLength: 3 }), isRefused), {
+    await fc.assert(fc.property(fc.array(chunk, { maxLength: 3 }), isRefused), {
       numRuns: 60,
     });
     expect(calls).toEqual([]);

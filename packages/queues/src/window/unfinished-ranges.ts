@@ -93,7 +93,7 @@ export class UnfinishedRanges {
 
   /** Adds records whose offsets are above all others. */
   append({ from, to }: OffsetSpan, delivery: Delivery): void {
-    for (let start = from; start < to; ) {
+    for (let start = from; start < to;) {
       const index = pageOf(start);
       const end = Math.min(to, (index + 1) * offsetsPerSharePage);
       const page = this.#pages.get(index) ?? { index, ranges: [], counts: noCounts() };

@@ -233,7 +233,7 @@ const anySettings = fc.record({
   deadLetterTopic: fc.constantFrom(null, "failed"),
 });
 
-test("the window behaves like a model with one entry for each offset", () => {
+test("the window behaves like a model with one entry for each offset", async () => {
   const steps = fc.array(anyStep, { maxLength: 120, size: "max" });
   const property = fc.property(anySettings, steps, (settings, drawn) => {
     const run = new Comparison({ ...defaults, ...settings });
@@ -250,7 +250,7 @@ test("the window behaves like a model with one entry for each offset", () => {
       run.check();
     }
   });
-  fc.assert(property, { numRuns: 300 * inject("runsFactor") });
+  await fc.assert(property, { numRuns: 300 * inject("runsFactor") });
 });
 
 const context = { now: 0, settings: defaults, delayMsMax: Infinity, unfinishedMax: 100_000 };

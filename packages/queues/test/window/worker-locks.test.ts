@@ -127,7 +127,7 @@ const anyStep = fc.record({
   number: fc.nat(7),
 });
 
-test("only a failure uses an attempt, once, and a success counts however late it is", () => {
+test("only a failure uses an attempt, once, and a success counts however late it is", async () => {
   const property = fc.property(fc.array(anyStep, { maxLength: 100, size: "max" }), (steps) => {
     const queue = new Queue(6, { deliveryCountLimit: 3 }, 1_021);
     // Every lock stays in this list, so that its acknowledgements come late and repeatedly.
@@ -157,10 +157,10 @@ test("only a failure uses an attempt, once, and a success counts however late it
       expect(queue.window.unfinishedCount).toBe(queue.window.next - 1_021 - done.size);
     }
   });
-  fc.assert(property, { numRuns: 80 * inject("runsFactor") });
+  await fc.assert(property, { numRuns: 80 * inject("runsFactor") });
 });
 
-test("exactly the jobs that kill their workers are condemned", () => {
+test("exactly the jobs that kill their workers are condemned", async () => {
   const jobs = fc.array(fc.boolean(), { minLength: 1, maxLength: 20 });
   const property = fc.property(jobs, fc.integer({ min: 1, max: 20 }), (kills, concurrency) => {
     const queue = new Queue(kills.length);
@@ -179,7 +179,7 @@ test("exactly the jobs that kill their workers are condemned", () => {
     expect(kills.map((_, offset) => queue.window.needsDeadLetter(offset))).toEqual(kills);
     expect(queue.window.unfinishedCount).toBe(kills.filter(Boolean).length);
   });
-  fc.assert(property, { numRuns: 40 * inject("runsFactor") });
+  await fc.assert(property, { numRuns: 40 * inject("runsFactor") });
 });
 
 test("one suspect is out at a time, and other jobs pass those that wait", () => {

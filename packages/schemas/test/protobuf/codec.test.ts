@@ -86,8 +86,8 @@ test.each([
   expect(() => codec.fromJson(json)).toThrow(message);
 });
 
-test("random bytes are decoded or refused with a SchemaError", () => {
-  fc.assert(
+test("random bytes are decoded or refused with a SchemaError", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ max: 48 }), (payload) => {
       try {
         codec.toJson(payload);

@@ -152,7 +152,7 @@ describe("an invalid schema", () => {
   });
 });
 
-test("a corrupt schema in either form is refused, or has a stable canonical text", () => {
+test("a corrupt schema in either form is refused, or has a stable canonical text", async () => {
   const schema = schemaOf(`package p; message M {
     optional E e = 1 [default = A]; map<string, M> m = 2; oneof o { bytes b = 3 [default = "x"]; }
     repeated group G = 4 { required float f = 1 [deprecated = true]; } extensions 9; reserved 7;
@@ -162,7 +162,7 @@ test("a corrupt schema in either form is refused, or has a stable canonical text
     { encoding: "base64", bytes: Buffer.from(serializeProto(schema), "base64") },
   ] as const;
   const change = fc.record({ position: fc.nat(), byte: fc.nat(127) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...forms), change, ({ encoding, bytes }, { position, byte }) => {
       const corrupt = Buffer.from(bytes.with(position % bytes.length, byte)).toString(encoding);
       const canonical = canonicalOrNull(corrupt);

@@ -145,6 +145,6 @@ function validity({ notBefore, notAfter }: CertificateOptions, defaultLifetimeMs
 function toPem(certificate: x509.X509Certificate, key: webcrypto.CryptoKey): CertificateAndKey {
   return {
     cert: `${certificate.toString("pem")}\n`,
-    key: KeyObject.from(key).export({ type: "pkcs8", format: "pem" }).toString(),
+    key: KeyObject.from(key).export({ type: "pkcs8", format: "pem" }),
   };
 }

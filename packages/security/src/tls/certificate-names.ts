@@ -112,7 +112,7 @@ interface DerElement {
 function childrenOf(parent: DerElement | undefined): DerElement[] {
   if (parent === undefined) throw notDer();
   const children: DerElement[] = [];
-  for (let position = 0; position < parent.contents.length; ) {
+  for (let position = 0; position < parent.contents.length;) {
     const child = elementAt(parent.contents, position);
     children.push(child);
     position += child.encoded.length;

@@ -126,7 +126,7 @@ async function parseKeystore(source: StoreSource, settings: SecuritySettings) {
   for (const subject of chain) {
     for (const issuer of certificates) if (subject.checkIssued(issuer)) chain.add(issuer);
   }
-  return { cert: toPem([...chain]), key: key.export({ format: "pem", type: "pkcs8" }).toString() };
+  return { cert: toPem([...chain]), key: key.export({ format: "pem", type: "pkcs8" }) };
 }
 
 async function parseTruststore(source: StoreSource, settings: SecuritySettings): Promise<string> {

@@ -28,7 +28,7 @@ function subjectsOf(pem: string | undefined): string[] {
 
 function encrypted(type: "pkcs8" | "sec1"): string {
   const options = { format: "pem", type, cipher: "aes-256-cbc", passphrase: "key-secret" } as const;
-  return createPrivateKey(alice.key).export(options).toString();
+  return createPrivateKey(alice.key).export(options);
 }
 
 describe("formats", () => {

@@ -17,8 +17,7 @@ export type LoginFailure =
 
 /** The login ends when `session.login` becomes null. Its owner must call `session.closed()`. */
 export type LoginResult =
-  | { readonly kind: "accepted"; readonly session: ServerSession }
-  | LoginFailure;
+  { readonly kind: "accepted"; readonly session: ServerSession } | LoginFailure;
 
 interface Login {
   /** Identifies the credentials, because a proxy sends those of many users on one connection. */

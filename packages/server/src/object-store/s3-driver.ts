@@ -112,7 +112,7 @@ export class S3Driver implements StoreDriver {
     const { bucket, prefix: root } = this.#location;
     const first = { StartAfter: after === "" ? undefined : root + after };
     // A page may be empty although more follow, for example after many deletions.
-    for (let token: string | undefined; ; ) {
+    for (let token: string | undefined; ;) {
       const position = token === undefined ? first : { ContinuationToken: token };
       const input = { Bucket: bucket, Prefix: root + prefix, ...position };
       const command = new ListObjectsV2Command(input);

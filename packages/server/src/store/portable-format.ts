@@ -95,7 +95,7 @@ function hasHeaderAfter(file: FileContents, position: number): boolean {
 
 function* decodeBody(body: Uint8Array): Iterable<KeyValueOperation> {
   const view = viewOf(body);
-  for (let start = 0; start < body.length; ) {
+  for (let start = 0; start < body.length;) {
     const keyEnd = start + operationHeaderBytes + view.getUint32(start);
     const key = body.subarray(start + operationHeaderBytes, keyEnd);
     const valueBytes = view.getUint32(start + 4);

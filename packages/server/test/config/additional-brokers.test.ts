@@ -56,7 +56,7 @@ test("the first broker keeps its settings, and the others derive theirs", () => 
   });
 });
 
-test("ids never collide between machines, and stay the same when brokers are added", () => {
+test("ids never collide between machines, and stay the same when brokers are added", async () => {
   const idsOf = (nodeId: number, count: number): number[] =>
     configsOf(
       `node.id=${nodeId}`,
@@ -64,7 +64,7 @@ test("ids never collide between machines, and stay the same when brokers are add
       `sordini.broker.count=${count}`,
     ).map((config) => config.nodeId);
   const machines = fc.uniqueArray(fc.nat(999), { minLength: 2, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(machines, fc.integer({ min: 1, max: 63 }), (nodeIds, count) => {
       const grown = nodeIds.map((nodeId) => idsOf(nodeId, count + 1));
       expect(new Set(grown.flat()).size).toBe(nodeIds.length * (count + 1));

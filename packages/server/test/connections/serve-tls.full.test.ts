@@ -217,7 +217,9 @@ describe("the connection", () => {
     await closed(early);
 
     const raw = connect(listener.port, "127.0.0.1");
-    const late = listener.connect({ socket: Duplex.from({ readable: raw, writable: raw }) });
+    const late = listener.connect({
+      socket: Duplex.from({ readable: raw, writable: raw } as never),
+    });
     await nextReply(late);
     raw.write(Buffer.concat([Buffer.from("1703030020", "hex"), randomBytes(32)]));
     await closed(raw);
@@ -237,7 +239,7 @@ describe("the connection", () => {
         raw.write(copy, done);
       },
     });
-    const socket = listener.connect({ socket: Duplex.from({ readable: raw, writable }) });
+    const socket = listener.connect({ socket: Duplex.from({ readable: raw, writable } as never) });
     await nextReply(socket);
     socket.write("confidential");
     expect(await nextReply(socket)).toBe("confidential");

@@ -42,6 +42,6 @@ export async function bareCertificate(
   });
   return {
     cert: `${certificate.toString("pem")}\n`,
-    key: KeyObject.from(keys.privateKey).export({ type: "pkcs8", format: "pem" }).toString(),
+    key: KeyObject.from(keys.privateKey).export({ type: "pkcs8", format: "pem" }),
   };
 }

@@ -46,7 +46,7 @@ test.each([
   expect(matchTopics(pattern, names)).toEqual([]);
 });
 
-test("the expanded length bounds the size of the compiled pattern", () => {
+test("the expanded length bounds the size of the compiled pattern", async () => {
   const syntax = String.raw`( ( ) ) (?: (?i) abc [ ] [^ - \d \] \( [:alpha:] \Q \E | * ? !`;
   const tokens = `${syntax} {30} {2,40} {20,} {0}`;
   const patterns = fc.array(fc.constantFrom(...tokens.split(" ")), { maxLength: 12, size: "max" });
@@ -56,7 +56,7 @@ test("the expanded length bounds the size of the compiled pattern", () => {
     const sizeMax = 3 * expandedLengthOf(pattern) + 4;
     expect(RE2JS.compile(pattern).programSize()).toBeLessThanOrEqual(sizeMax);
   });
-  fc.assert(property, { numRuns: 1_000 });
+  await fc.assert(property, { numRuns: 1_000 });
 });
 
 test("a pattern that would backtrack exponentially is matched quickly", () => {

@@ -214,7 +214,7 @@ export class CleaningPass<Segment extends PassSegment> {
   /** Visits the batches in a range, unless the pass is stopped or the range is deleted. */
   async #scan({ from, to }: OffsetRange, visit: BatchHandler): Promise<void> {
     const log = this.#log;
-    for (let offset = from; !this.#isStopped; ) {
+    for (let offset = from; !this.#isStopped;) {
       offset = Math.max(offset, log.logStart); // The log start may advance at any time.
       if (offset >= to) return;
       await this.#background.nextSlice();
@@ -233,7 +233,7 @@ export class CleaningPass<Segment extends PassSegment> {
 
   async #visitAll({ recordSets }: ReadResult, visit: BatchHandler): Promise<boolean> {
     for (const bytes of recordSets) {
-      for (let position = 0; position < bytes.length; ) {
+      for (let position = 0; position < bytes.length;) {
         if (this.#background.shouldYield()) await this.#background.nextSlice();
         if (this.#isStopped) return false;
         const header = readBatchHeader(bytes, position);

@@ -80,7 +80,7 @@ export function takeGroup<Log extends CommittedLog>(
  * synchronously to `pending`, whose errors the caller must handle.
  */
 export function writeSegments({ appends }: LogAppends, pending: Promise<void>[]): void {
-  for (let i = 0; i < appends.length; ) {
+  for (let i = 0; i < appends.length;) {
     const { segment, position, bytes } = appends[i] as QueuedAppend;
     const buffers = [bytes];
     while (appends[++i]?.segment === segment) buffers.push((appends[i] as QueuedAppend).bytes);

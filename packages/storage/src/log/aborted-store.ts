@@ -124,7 +124,7 @@ export class AbortedStore implements StoredAborts {
   async #find(view: LogView, { from, to }: OffsetRange, decidedEnd: Offset) {
     assert(to <= decidedEnd, "I79: only decided transactions can be looked up");
     let found: AbortedTransaction[] = [];
-    for (let offset = from; offset < to; ) {
+    for (let offset = from; offset < to;) {
       const stored = await this.#fileAt(view, offset);
       const file = stored ?? (await this.#rebuild(view, { from: offset, to: decidedEnd }));
       if (file === null) return null;

@@ -17,7 +17,7 @@ export async function readUntilError(
 ): Promise<{ readonly bytes: Uint8Array; readonly error: FileError | null }> {
   const pages: Uint8Array[] = [];
   const end = range.position + range.length;
-  for (let { position } = range; position < end; ) {
+  for (let { position } = range; position < end;) {
     const length = Math.min(pageBytes - (position % pageBytes), end - position);
     try {
       pages.push(await file.read({ position, length }));
@@ -42,7 +42,7 @@ export async function readAroundErrors(
   }
   const result = new Uint8Array(range.length);
   const end = range.position + range.length;
-  for (let { position } = range; position < end; ) {
+  for (let { position } = range; position < end;) {
     const { bytes } = await readUntilError(file, { position, length: end - position });
     result.set(bytes, position - range.position);
     position += bytes.length;

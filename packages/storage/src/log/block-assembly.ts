@@ -43,7 +43,7 @@ export function assembleBlock(
 
 function batchesIn(bytes: Uint8Array): Uint8Array[] {
   const batches: Uint8Array[] = [];
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const batch = batchAt(bytes, { at, offset: 0 });
     if (batch === undefined) return batches;
     batches.push(batch.bytes);

@@ -34,7 +34,7 @@ export async function* scanBlocks(
   blockOf: (offset: Offset) => Promise<Blocks | null>,
 ): AsyncGenerator<Found, void> {
   let unindexed: AsyncGenerator<Found, void> | undefined;
-  for (let { offset, position } = start; position < segment.end.position; ) {
+  for (let { offset, position } = start; position < segment.end.position;) {
     const block = await blockOf(offset);
     if (block !== null && position < block.to.position) {
       for (const found of await scanBlock(segment, block)) {
@@ -120,7 +120,7 @@ async function crcsAfter(
  */
 function crcFromHeaders(bytes: Uint8Array, seed: number): number | null {
   let crc = seed;
-  for (let rest = bytes; rest.length > 0; ) {
+  for (let rest = bytes; rest.length > 0;) {
     const sizeBytes = declaredSize(rest);
     if (sizeBytes < batchOverheadBytes || sizeBytes > rest.length) return null;
     crc = expectedCrcAfter(rest, 0, crc);

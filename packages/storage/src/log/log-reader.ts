@@ -303,7 +303,7 @@ async function scanTo(
   from: IndexPoint,
   offset: Offset,
 ): Promise<Scanned> {
-  for (let start = from; ; ) {
+  for (let start = from; ;) {
     const batches = await readIntactBatches(segment, start);
     if (batches.bytes.length === 0 || batches.end.offset > offset) return { ...batches, start };
     start = batches.end;

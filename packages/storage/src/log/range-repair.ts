@@ -244,7 +244,7 @@ export class RangeRepair {
 
   async #copyFromSources(writer: SegmentWriter, range: MissingRange): Promise<boolean> {
     writer.nextOffset = range.from;
-    for (let from = range.from; from < range.to; ) {
+    for (let from = range.from; from < range.to;) {
       const copy = await (range.isHole === true
         ? this.#fetchForHole(range, from)
         : this.#fetch(range, { from, to: range.to }));
@@ -343,7 +343,7 @@ export class RangeRepair {
     const { to } = range;
     const batches: Uint8Array[] = [];
     let nextOffset = from;
-    for (let at = 0; at < bytes.length && nextOffset < to; ) {
+    for (let at = 0; at < bytes.length && nextOffset < to;) {
       let batch = batchAt(bytes, { at, offset: 0 })?.bytes;
       if (batch === undefined || magicAt(batch, 0) !== 2) return null;
       if (!isBatchIntact(batch, 0, crc32c) || nextOffsetAt(batch, 0) <= nextOffset) return null;

@@ -121,7 +121,7 @@ export async function* scanSegment(
   segment: ExpectedSegment,
   start: IndexPoint,
 ): AsyncGenerator<ScannedBatch | CorruptBytes, void> {
-  for (let point = start; point.position < segment.end.position; ) {
+  for (let point = start; point.position < segment.end.position;) {
     const { offset: from, position } = point;
     const { bytes, end } = await readIntactBatches(segment, point);
     if (bytes.length === 0) {
@@ -129,7 +129,7 @@ export async function* scanSegment(
       yield { from, to: point.offset, position, sizeBytes: point.position - position };
       continue;
     }
-    for (let at = 0, offset = from; ; ) {
+    for (let at = 0, offset = from; ;) {
       const batch = batchAt(bytes, { at, offset });
       if (batch === undefined) break;
       yield { ...batch, position: position + at };

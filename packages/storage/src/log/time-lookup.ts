@@ -130,7 +130,7 @@ export class TimeLookup {
   }
 
   async #firstBatchIn({ timestampMs, end }: TimeRange, from: Offset): Promise<TimedBatch | null> {
-    for (let offset = from; ; ) {
+    for (let offset = from; ;) {
       if (offset >= Math.min(end, this.#log.logEnd)) return null;
       const request = { offset, bytesMax: ioBytesMin, end: this.#log.logEnd };
       const result = await this.#reader.read(this.#log, request);
@@ -161,7 +161,7 @@ export class TimeLookup {
 }
 
 function firstBatchOf(recordSet: Uint8Array, timestampMs: number): TimedBatch | null {
-  for (let at = 0; at < recordSet.length; ) {
+  for (let at = 0; at < recordSet.length;) {
     const sizeBytes = batchSizeAt(recordSet, at);
     const maxTimestamp = maxTimestampAt(recordSet, at);
     if (maxTimestamp >= timestampMs) {

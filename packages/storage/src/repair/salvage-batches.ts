@@ -95,7 +95,7 @@ class BatchReader {
    */
   async findRuns(to: Offset): Promise<BatchRun[]> {
     const runs: BatchRun[] = [];
-    for (let position = 0; position + batchOverheadBytes <= this.#sizeBytes; ) {
+    for (let position = 0; position + batchOverheadBytes <= this.#sizeBytes;) {
       const bytes = await this.intactBatchAt(position);
       if (bytes === undefined) {
         position = await this.#skipCorruption(position);

@@ -54,7 +54,7 @@ export function deriveCertificates(appKey: Buffer): Certificates {
   return {
     ca: issue({ subject: authority, issuer: authority }),
     cert: issue({ subject: instance, issuer: authority }),
-    key: instance.key.export({ type: "pkcs8", format: "pem" }).toString(),
+    key: instance.key.export({ type: "pkcs8", format: "pem" }),
   };
 }
 

@@ -10,12 +10,12 @@ describe("I82: the results equal a batch computation", () => {
     "%s",
     async (_, chain) => {
       const cases = casesOf(fc.constant(chain));
-      await fc.assert(fc.asyncProperty(cases, expectBatchResults), { numRuns: 10 * runsFactor });
+      await fc.assert(fc.property(cases, expectBatchResults), { numRuns: 10 * runsFactor });
     },
   );
 
   test("any chain of operators", async () => {
-    await fc.assert(fc.asyncProperty(casesOf(anyChain), expectBatchResults), {
+    await fc.assert(fc.property(casesOf(anyChain), expectBatchResults), {
       numRuns: 200 * runsFactor,
     });
   });

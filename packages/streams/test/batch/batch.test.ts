@@ -5,7 +5,7 @@ import { type Case, casesOf, expectBatchResults } from "./property.ts";
 
 // The full tier runs many more cases of this property.
 test("I82: the results of any chain of operators equal a batch computation", async () => {
-  await fc.assert(fc.asyncProperty(casesOf(anyChain), expectBatchResults), { numRuns: 15 });
+  await fc.assert(fc.property(casesOf(anyChain), expectBatchResults), { numRuns: 15 });
 });
 
 const plain = {

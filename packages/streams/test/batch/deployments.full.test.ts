@@ -150,7 +150,7 @@ const overlapping: Record<string, Partial<History> & { steps: [Change, choice: n
 
 describe("I139: the results equal a batch computation across deployments", () => {
   test.each(Object.entries(scripts))("%s", async (_, { fixed, changes, outcomes }) => {
-    const property = fc.asyncProperty(historiesOf(fixed, changes), async (history) => {
+    const property = fc.property(historiesOf(fixed, changes), async (history) => {
       expect(await expectHistoryResults(history)).toEqual(expect.arrayContaining([...outcomes]));
     });
     await fc.assert(property, { numRuns: 8 * runsFactor });
@@ -169,7 +169,7 @@ describe("I139: the results equal a batch computation across deployments", () =>
         insists: false,
       }),
     );
-    const property = fc.asyncProperty(historiesOf(fixed, []), async (history) => {
+    const property = fc.property(historiesOf(fixed, []), async (history) => {
       await expectHistoryResults({ ...history, episodes });
     });
     await fc.assert(property, { numRuns: 4 * runsFactor });
@@ -177,7 +177,7 @@ describe("I139: the results equal a batch computation across deployments", () =>
 
   test("any history", async () => {
     const story: string[] = [];
-    const property = fc.asyncProperty(anyHistory, async (history) => {
+    const property = fc.property(anyHistory, async (history) => {
       story.push(...(await expectHistoryResults(history)));
     });
     const numRuns = 200 * runsFactor;

@@ -48,21 +48,21 @@ function throws(action: () => unknown): boolean {
   }
 }
 
-test("the default codec keeps every storable value", () => {
+test("the default codec keeps every storable value", async () => {
   const storable = fc.anything({ ...shapes, values }).filter((value) => value !== undefined);
   const keeps = (value: unknown) => deepStrictEqual(roundTrip(jsonValues, value), value);
-  fc.assert(fc.property(storable, keeps), { numRuns: 500 });
+  await fc.assert(fc.property(storable, keeps), { numRuns: 500 });
 });
 
 test.each<[string, AnySerde | undefined]>([
   ["no serde", undefined],
   ["string", string],
   ["Avro", avro(["string", "boolean", "double", { type: "array", items: "string" }])],
-])("the codec for %s keeps any value or throws", (_name, serde) => {
+])("the codec for %s keeps any value or throws", async (_name, serde) => {
   const others = fc.constantFrom(/x/, new Error("x"), new (class extends Map {})(), Symbol, String);
   const anything = fc.anything({ ...shapes, values: [...values, others], withTypedArray: true });
   const codec = valueCodecOf(serde);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(anything, texts), (value) => {
       if (!throws(() => codec.encode(value))) deepStrictEqual(roundTrip(codec, value), value);
     }),
@@ -105,14 +105,14 @@ test("a stored Avro value is read correctly after its schema has changed", () =>
   expect(() => codecOf(age, id).decode(text)).toThrow("age");
 });
 
-test("every key keeps its bytes in a store, with or without a serde", () => {
+test("every key keeps its bytes in a store, with or without a serde", async () => {
   const lossy = { ...json(), deserialize: () => 0 };
   const keys = fc.oneof(
     buffers,
     texts.map((text) => Buffer.from(text)),
   );
   const serdes = fc.constantFrom<AnySerde>(losslessText, bytes, lossy);
-  fc.assert(
+  await fc.assert(
     fc.property(keys, serdes, (raw, serde) => {
       const codec = keyCodecOf(serde);
       const keyed = {
@@ -125,9 +125,9 @@ test("every key keeps its bytes in a store, with or without a serde", () => {
   );
 });
 
-test("a new text key is kept or refused", () => {
+test("a new text key is kept or refused", async () => {
   const codec = keyCodecOf(losslessText);
-  fc.assert(
+  await fc.assert(
     fc.property(texts.map(keyedBy), (keyed) => {
       if (!String(keyed.key).isWellFormed() && throws(() => codec.encode(keyed))) return;
       expect(codec.decode(stored(codec.encode(keyed)))).toEqual(keyed);
@@ -136,9 +136,9 @@ test("a new text key is kept or refused", () => {
   );
 });
 
-test("stored headers keep their order, their bytes and their nulls", () => {
+test("stored headers keep their order, their bytes and their nulls", async () => {
   const none = { key: null, value: null };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(names, fc.option(fc.uint8Array()))), (headers) => {
       const text = stored(encodeHeaders(new HeaderList(headers), none));
       expect([...decodeHeaders(text, none)]).toEqual(headers);

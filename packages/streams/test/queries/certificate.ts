@@ -24,6 +24,6 @@ export function selfSignedCertificate(): { readonly cert: string; readonly key: 
   const signature = der(0x03, hex("00"), sign(null, signed, privateKey));
   return {
     cert: new X509Certificate(sequence(signed, ed25519, signature)).toString(),
-    key: privateKey.export({ type: "pkcs8", format: "pem" }).toString(),
+    key: privateKey.export({ type: "pkcs8", format: "pem" }),
   };
 }

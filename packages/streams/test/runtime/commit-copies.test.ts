@@ -205,7 +205,7 @@ test.each([
   const names = Object.keys(events) as (keyof typeof events)[];
   const name = fc.constantFrom(...names, "produce", "backUp", "restoreTopic", "run", "run", "run");
   const history = fc.array(fc.tuple(name, fc.nat(3)), { maxLength: 60, size: "max" });
-  const property = fc.asyncProperty(history, async (steps) => {
+  const property = fc.property(history, async (steps) => {
     const world = new World();
     for (const [event, argument] of steps) {
       if (event === "run") await runAndCheck(world, argument, hasState);

@@ -199,11 +199,11 @@ const scenario = fc.record({
   until: fc.integer({ min: 600, max: 900 }),
 });
 const runs = Number(process.env.RANGE_RUNS ?? 1);
-const cases = Object.keys(shapes).flatMap((shape, seed) =>
-  fc.sample(scenario, { seed, numRuns: runs, unbiased: true }).map((each, index) => {
-    return { shape, name: `${shape}-${index}`, ...each };
-  }),
-);
+const samples = Object.keys(shapes).map(async (shape, seed) => {
+  const scenarios = await fc.sample(fc.noBias(scenario), { seed, numRuns: runs });
+  return scenarios.map((each, index) => ({ shape, name: `${shape}-${index}`, ...each }));
+});
+const cases = (await Promise.all(samples)).flat();
 
 test.for(cases)(
   "$name",

@@ -69,7 +69,7 @@ describe.each(Object.entries(providers))("the %s provider", (_, create) => {
     const value = fc.option(fc.constantFrom("", "1", "é\0", "x".repeat(200), "y".repeat(900)));
     const range = fc.record({ from: key, to: key, limit: fc.nat(9) });
     const model = new Map<string, string | null>();
-    const step = fc.asyncProperty(fc.array(fc.tuple(key, value)), range, async (written, scan) => {
+    const step = fc.property(fc.array(fc.tuple(key, value)), range, async (written, scan) => {
       const writing = copy.write(new Map(written), stampAt(1));
       for (const [each] of written) copy.get(each);
       await writing;

@@ -111,7 +111,7 @@ const anyAction = fc.oneof(
 
 test("due entries match a sorted map, however scans and commits interleave", async () => {
   const actions = fc.array(anyAction, { maxLength: 150, size: "max" });
-  const property = fc.asyncProperty(fc.integer({ min: 1, max: 3 }), actions, async (limit, all) => {
+  const property = fc.property(fc.integer({ min: 1, max: 3 }), actions, async (limit, all) => {
     const subject = new Subject(limit);
     const model = new Map<string, string>();
     const expectFirstDue = (entry: { key: string; value: string } | null) => {

@@ -16,7 +16,7 @@ const batch = fc.record({
   commits: fc.boolean(),
 });
 
-test("instances never commit one key in two partitions", () => {
+test("instances never commit one key in two partitions", async () => {
   const property = fc.property(fc.array(batch, { maxLength: 30, size: "max" }), (batches) => {
     const log: KeyPin[] = [];
     const committed = new Map<number, number>();
@@ -38,7 +38,7 @@ test("instances never commit one key in two partitions", () => {
     }
     return true;
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
 test("the number of pins is bounded even if no rule takes the lead", () => {

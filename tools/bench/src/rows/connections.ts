@@ -22,7 +22,7 @@ function measureIdle(scale: number): Promise<Metrics> {
   return withNode(async ({ port, rssMb }) => {
     const clients: Socket[] = [];
     const open = async (count: number): Promise<void> => {
-      for (const end = clients.length + count; clients.length < end; ) {
+      for (const end = clients.length + count; clients.length < end;) {
         const chunkSize = Math.min(concurrentConnectsMax, end - clients.length);
         clients.push(
           ...(await Promise.all(Array.from({ length: chunkSize }, () => openConnection(port)))),

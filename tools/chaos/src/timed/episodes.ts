@@ -185,8 +185,7 @@ function isOnLinks({ kind }: PlannedFault): boolean {
 }
 
 type Settled<T> =
-  | { readonly value: T; readonly error: null }
-  | { readonly value: null; readonly error: Error };
+  { readonly value: T; readonly error: null } | { readonly value: null; readonly error: Error };
 
 async function settled<T>(work: () => Promise<T>): Promise<Settled<T>> {
   try {

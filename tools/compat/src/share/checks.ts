@@ -115,7 +115,7 @@ async function renewal(context: ShareContext): Promise<void> {
   await send(context, ["slow"]);
   await consumer.join(topic);
   await consumer.next();
-  for (const endMs = performance.now() + 1.5 * lockMs; performance.now() < endMs; ) {
+  for (const endMs = performance.now() + 1.5 * lockMs; performance.now() < endMs;) {
     await consumer.acknowledge(["renew"]);
     await sleep(500);
   }

@@ -136,7 +136,7 @@ async function runCases({ first, count }: Seeds, runners: Runners): Promise<numb
 /** Compares several cases at a time, so that Java and Node do not wait for each other. */
 async function* compareAll({ first, count }: Seeds, runners: Runners) {
   let nextSeed = first;
-  for (let done = 0; done < count; ) {
+  for (let done = 0; done < count;) {
     const length = Math.min(casesPerBatch - (done % casesPerBatch), count - done);
     const batch = await Promise.all(
       Array.from({ length }, async () => {

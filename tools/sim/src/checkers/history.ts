@@ -11,15 +11,7 @@ export type RecordName = number;
 export const unknownRecord: RecordName = -1;
 
 export type HistoryEvent =
-  | Sent
-  | Acknowledged
-  | Failed
-  | Refused
-  | Read
-  | Listed
-  | Expired
-  | ReadToEnd
-  | Fault;
+  Sent | Acknowledged | Failed | Refused | Read | Listed | Expired | ReadToEnd | Fault;
 
 export interface Sent {
   readonly kind: "sent";

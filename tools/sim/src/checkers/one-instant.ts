@@ -53,7 +53,7 @@ export function checkOneInstant(
     include(writer ?? fail(`has ${item} = ${value}, which no client wrote`));
   }
   // A missing item can prove that its removal is included, which may move the instant forward.
-  for (let count = -1; count < included.size; ) {
+  for (let count = -1; count < included.size;) {
     count = included.size;
     for (const [item, all] of writers) {
       const required = all.findLast((it) => included.has(it) || it.acknowledgedMs < instant.atMs);

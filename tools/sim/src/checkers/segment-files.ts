@@ -88,7 +88,7 @@ export function intactBatchesIn(files: MemoryFiles, path: string): StoredBatch[]
   const bytes = files.bytesOf(path);
   const view = viewOf(bytes);
   const batches: StoredBatch[] = [];
-  for (let position = 0; position + batchOverheadBytes <= bytes.length; ) {
+  for (let position = 0; position + batchOverheadBytes <= bytes.length;) {
     const sizeBytes = intactSizeOf(bytes.subarray(position));
     if (sizeBytes !== null) {
       const baseOffset = Number(view.getBigInt64(position));

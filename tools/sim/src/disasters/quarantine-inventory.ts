@@ -42,7 +42,7 @@ export async function checkQuarantineEnds(run: DisasterRun): Promise<void> {
   await run.complete("the topic's deletion", admin.deleteTopics([permanentTopic]));
   away.start();
   const findLeft = () => cluster.nodes().flatMap((node) => pathsWith(node, topicId))[0];
-  for (const endMs = cluster.nowMs + removalMsMax; findLeft() !== undefined; ) {
+  for (const endMs = cluster.nowMs + removalMsMax; findLeft() !== undefined;) {
     if (cluster.nowMs > endMs)
       throw new InvariantViolation("L20", `${findLeft()} outlives its topic`);
     await run.advance(500);

@@ -153,7 +153,7 @@ async function readLeader(
   const log = cluster.node(state.leader).logDirectory?.get(state);
   assert(log !== undefined, "the leader must have a log");
   const found: PlainRecord[] = [];
-  for (let offset = log.logStart; offset < log.logEnd; ) {
+  for (let offset = log.logStart; offset < log.logEnd;) {
     const read = await log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
     found.push(...read.recordSets.flatMap(recordsIn));
     offset = Math.max(read.nextOffset, log.logStart);

@@ -99,7 +99,7 @@ function scatter(chance: Chance, kinds: readonly Fault[], { meanMs, horizonMs }:
   const actions: Action[] = [];
   if (kinds.length === 0) return actions;
   const tickets = kinds.flatMap(({ name, weight }) => Array.from({ length: weight }, () => name));
-  for (let atMs = 0; ; ) {
+  for (let atMs = 0; ;) {
     atMs += chance.within(0, 2 * meanMs);
     if (atMs >= horizonMs) return actions;
     actions.push({ atMs, fault: chance.pick(tickets), seed: chance.rng.uint32() });

@@ -122,7 +122,7 @@ export class TimedWrites {
     const cluster = this.#cluster;
     cluster.world.note("FAULT all disks are slow");
     for (const id of cluster.brokerIds) cluster.node(id).disk.slowDown(byMs);
-    for (const endMs = cluster.nowMs + 6_000; cluster.nowMs < endMs; ) {
+    for (const endMs = cluster.nowMs + 6_000; cluster.nowMs < endMs;) {
       await this.complete(this.write(), () =>
         checkNoneDegraded(cluster.image, "all disks are slow"),
       );
@@ -149,7 +149,7 @@ export class TimedWrites {
     cluster.world.note("FAULT all nodes are overloaded");
     const forMs = 24_000;
     overload(cluster, chance, forMs);
-    for (const endMs = cluster.nowMs + forMs; cluster.nowMs < endMs; ) {
+    for (const endMs = cluster.nowMs + forMs; cluster.nowMs < endMs;) {
       await this.complete(this.write(), check);
     }
   }

@@ -170,7 +170,7 @@ export class OrdinaryDay {
   async #awaitNone(findProblem: () => Promise<string | null>): Promise<void> {
     const { world } = this.#simulation;
     const { invariant, msMax } = deadlines.calm;
-    for (const endMs = world.nowMs + msMax; ; ) {
+    for (const endMs = world.nowMs + msMax; ;) {
       const problem = await this.#complete(findProblem());
       if (problem === null) return;
       if (world.nowMs > endMs) throw new InvariantViolation(invariant, problem);

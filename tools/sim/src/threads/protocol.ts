@@ -24,5 +24,4 @@ export interface RunRequest {
 }
 
 export type ThreadMessage =
-  | { readonly kind: "ready" }
-  | { readonly kind: "ran"; readonly result: SeedResult };
+  { readonly kind: "ready" } | { readonly kind: "ran"; readonly result: SeedResult };

@@ -91,7 +91,7 @@ export class KeyedLoad {
 
   /** Reads until the result is stable, since the cleaner may remove a tombstone during a read. */
   async #readUntilSteady(): Promise<readonly KeyedRecord[]> {
-    for (let count = -1; ; ) {
+    for (let count = -1; ;) {
       const records = await this.#readWithRetries();
       if (records.length === count) return records;
       count = records.length;
@@ -184,7 +184,7 @@ export class KeyedLoad {
     const { process } = this.#reader;
     const startedMs = process.wallMs();
     const records: KeyedRecord[] = [];
-    for (let offset = 0; ; ) {
+    for (let offset = 0; ;) {
       const fetchedAtMs = process.wallMs();
       const fetched = await this.#fetch(offset);
       if (fetched === null) return null;

@@ -164,8 +164,8 @@ describe("a topic", () => {
 describe("properties", () => {
   const seeds = fc.nat();
 
-  test("a sequential history is accepted even if its operations are stretched to overlap", () => {
-    fc.assert(
+  test("a sequential history is accepted even if its operations are stretched to overlap", async () => {
+    await fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 40 }), (seed, count) => {
         const history = stretched(new Prng(seed), count);
         expect(linearizable(registerModel, history).verdict).toBe("yes");
@@ -174,8 +174,8 @@ describe("properties", () => {
     );
   });
 
-  test("a value that was never written is always rejected", () => {
-    fc.assert(
+  test("a value that was never written is always rejected", async () => {
+    await fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 20 }), (seed, count) => {
         const rng = new Prng(seed);
         const history = stretched(rng, count);
@@ -191,9 +191,9 @@ describe("properties", () => {
     );
   });
 
-  test("the verdict on small histories matches a brute-force search", () => {
+  test("the verdict on small histories matches a brute-force search", async () => {
     const verdicts = { yes: 0, no: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 6 }), (seed, count) => {
         const history = randomHistory(new Prng(seed), count);
         const expected = tryEveryOrder(registerModel, history) ? "yes" : "no";

@@ -71,7 +71,7 @@ function fixtureOf({ cluster }: SmallCluster) {
   };
   const values = async (state: JobState, { limit = 2, group = "g" } = {}) => {
     const all: (string | null)[] = [];
-    for (let cursor: string | null | undefined; cursor !== null; ) {
+    for (let cursor: string | null | undefined; cursor !== null;) {
       const page = await open(group).list(state, { limit, cursor });
       all.push(...page.jobs.map(({ value }) => value));
       ({ cursor } = page);

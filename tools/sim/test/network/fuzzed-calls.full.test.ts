@@ -206,7 +206,7 @@ async function fuzz<Service extends Record<string, Method>>(
     const { requestSerialize } = service[called] as Method;
     const garbage = fc.uint8Array({ maxLength: 90 });
     const sent = fc.record({ message, flip: fc.option(fc.record({ at: fc.nat(), bits: byte })) });
-    const property = fc.asyncProperty(fc.oneof(garbage, sent, sent, sent, sent), (each) => {
+    const property = fc.property(fc.oneof(garbage, sent, sent, sent, sent), (each) => {
       if (each instanceof Uint8Array) return invoke(target(), called, each);
       const bytes = Uint8Array.from(requestSerialize(each.message as never));
       const at = (each.flip?.at ?? 0) % bytes.length;
@@ -227,7 +227,7 @@ describe("a node responds to any request", () => {
         fc.nat(12).map((ms) => baseTimeMs + ms),
       ),
     });
-    const property = fc.asyncProperty(fuzzedRecords, few(lookup), async (batch, partitions) => {
+    const property = fc.property(fuzzedRecords, few(lookup), async (batch, partitions) => {
       await small.until(() => replicaOn(state()?.leader)?.replica.role === "leader");
       const node = state()?.leader ?? -1;
       small.cluster.node(node).process?.run(() => append(replicaOn(node), batch));

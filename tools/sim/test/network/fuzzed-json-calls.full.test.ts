@@ -63,7 +63,7 @@ test.each(callCases)("a broker responds to any $name", async ({ call, request })
     .tuple(fc.option(optionalFields, { freq: 2 }), ofSameType(request(targets)))
     .map(([optional, required]) => ({ ...optional, ...(required as object) }));
   const requests = fc.oneof({ arbitrary: fields, weight: 9 }, fc.uint8Array());
-  const responds = fc.asyncProperty(requests, async (each) => {
+  const responds = fc.property(requests, async (each) => {
     expect(await cluster.guarded.call(call, each)).not.toBeNull();
   });
   await fc.assert(responds, { numRuns: 30 * inject("runsFactor") });

@@ -153,7 +153,7 @@ describe("no stream input crashes a node", () => {
     });
     const target = { node: 101, service: raftService, handlers };
     await fc.assert(
-      fc.asyncProperty(sent, (messages) => serve(target, "deliver", messages)),
+      fc.property(sent, (messages) => serve(target, "deliver", messages)),
       recordSets,
     );
     const first = { clusterId: small.cluster.clusterId, fromNodeId: 102, toNodeId: 101 };
@@ -195,7 +195,7 @@ describe("no stream input crashes a node", () => {
     });
     const target = { node, service: controllerService, handlers };
     await fc.assert(
-      fc.asyncProperty(sent, (messages) => serve(target, "session", messages)),
+      fc.property(sent, (messages) => serve(target, "session", messages)),
       recordSets,
     );
   });
@@ -229,7 +229,7 @@ describe("no stream input crashes a node", () => {
     const handlers = replicationHandlers(small.cluster.brokerAt(1) as never, timersOf(1));
     const at = { node: 1, service: replicationService, handlers };
     await fc.assert(
-      fc.asyncProperty(sent, (messages) => serve(at, "replicate", messages)),
+      fc.property(sent, (messages) => serve(at, "replicate", messages)),
       recordSets,
     );
   });

@@ -30,7 +30,7 @@ test.each(cases)("no odd value in $name ends a broker", async ({ request, send }
   const cluster = await MatrixCluster.start();
   const targets = await cluster.createTargets();
   const mutations = fc.array(mutation, { minLength: 1, maxLength: 3 });
-  const property = fc.asyncProperty(mutations, async (each) => {
+  const property = fc.property(mutations, async (each) => {
     await cluster.guarded.asSdk((exchange) =>
       send(mutating(exchange, each), request(targets), targets),
     );
@@ -42,7 +42,7 @@ test.each(cases)("no odd value in $name ends a broker", async ({ request, send }
 test("no malformed batch ends a broker", async () => {
   const cluster = await MatrixCluster.start();
   const { topic: name } = await cluster.createTargets();
-  const property = fc.asyncProperty(fc.oneof(fuzzedRecords, fuzzedBatch), async (records) => {
+  const property = fc.property(fc.oneof(fuzzedRecords, fuzzedBatch), async (records) => {
     const topicData = [{ name, partitionData: [{ records }] }];
     await cluster.guarded.kafka(apis.produce, 9, { acks: -1, timeoutMs: 5_000, topicData });
   });

@@ -152,7 +152,7 @@ describe("a Kafka client", () => {
   async function fetchAll() {
     const { request } = connect();
     const responses: { records: number; throttleTimeMs: number }[] = [];
-    for (let fetchOffset = 0, sessionId = 0; fetchOffset < recordCount; ) {
+    for (let fetchOffset = 0, sessionId = 0; fetchOffset < recordCount;) {
       const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1 << 20 }];
       const session = { sessionId, sessionEpoch: responses.length };
       const body = { ...session, maxWaitMs: 500, minBytes: 1, topics: [{ topic, partitions }] };

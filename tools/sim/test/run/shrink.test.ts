@@ -1,4 +1,4 @@
-import { assert, asyncProperty, boolean, func, integer, nat, uniqueArray } from "fast-check";
+import { assert, property, boolean, func, integer, nat, uniqueArray } from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Action } from "../../src/faults/fault.ts";
 import { drawScenario, type Scenario } from "../../src/run/scenario.ts";
@@ -30,7 +30,7 @@ describe("shrink", () => {
   test("finds exactly the necessary actions", async () => {
     const needed = uniqueArray(nat(79), { maxLength: 5 });
     await assert(
-      asyncProperty(needed, integer({ min: 80, max: 120 }), async (seeds, count) => {
+      property(needed, integer({ min: 80, max: 120 }), async (seeds, count) => {
         const attempt = failsWith(seeds);
         const shrunk = await shrink(scenarioWith(count), { attempt, ...plenty });
         expect(seedsOf(shrunk.scenario)).toEqual(seeds.toSorted((a, b) => a - b));
@@ -49,7 +49,7 @@ describe("shrink", () => {
   test("leaves no action that could be removed, for any failure condition", async () => {
     const rule = func(boolean());
     await assert(
-      asyncProperty(rule, async (isFailing) => {
+      property(rule, async (isFailing) => {
         const attempt = async (candidate: Scenario) => {
           const seeds = seedsOf(candidate);
           return { isSame: seeds.length > 3 || isFailing(seeds), events: 1 };

@@ -46,7 +46,7 @@ async function start(shape: Partial<Shape>, topic: Partial<NewTopic> = {}) {
     const log = replicas.find(({ name }) => name === `jobs-${partition}`)?.log;
     const records: ReturnType<typeof parse> = [];
     if (!log) throw new Error(`jobs-${partition} has no leader`);
-    for (let offset = 0; offset < log.logEnd; ) {
+    for (let offset = 0; offset < log.logEnd;) {
       const request = { offset, bytesMax: 1 << 20, end: log.logEnd };
       const { recordSets, nextOffset } = await run(Promise.resolve(log.read(request)));
       records.push(...recordSets.flatMap(parse));

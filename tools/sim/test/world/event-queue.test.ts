@@ -2,9 +2,9 @@ import { array, assert, nat, property, record } from "fast-check";
 import { expect, test } from "vitest";
 import { EventQueue } from "../../src/world/event-queue.ts";
 
-test("events are ordered by time, then by their random order, then by sequence", () => {
+test("events are ordered by time, then by their random order, then by sequence", async () => {
   const events = array(record({ atMs: nat(5), order: nat(3) }), { maxLength: 60 });
-  assert(
+  await assert(
     property(events, nat(10), (drawn, early) => {
       const queue = new EventQueue();
       const all = drawn.map((event, sequence) => ({ ...event, sequence }));

@@ -197,7 +197,7 @@ async function resultOf(operation: () => Promise<string | void>): Promise<string
 /** Formats bytes with run-length encoding, as in "100*7 28*0". */
 function formatBytes(bytes: Uint8Array): string {
   const runs: string[] = [];
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const end = bytes.findIndex((byte, at) => at > start && byte !== bytes[start]);
     const next = end < 0 ? bytes.length : end;
     runs.push(`${next - start}*${bytes[start]}`);

@@ -51,9 +51,7 @@ export const renamings: readonly Renaming[] = [
 
 /** What the consumer reads. */
 export type Source =
-  | string
-  | RegExp
-  | { readonly topic: string; readonly partition: number; readonly from: Offset };
+  string | RegExp | { readonly topic: string; readonly partition: number; readonly from: Offset };
 
 type Offset = number | "earliest" | "latest";
 

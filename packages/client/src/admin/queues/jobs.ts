@@ -96,7 +96,7 @@ async function findJobs(
   const isExact = isPosition || id.startsWith("scheduled:");
   const found: ListedJob[] = [];
   const search = async (query: Pick<ListJobsOptions, "id" | "limit">): Promise<void> => {
-    for (let cursor: string | null | undefined; cursor !== null && found.length < limit; ) {
+    for (let cursor: string | null | undefined; cursor !== null && found.length < limit;) {
       const page = await readPage(context, queue, { ...query, state, cursor });
       found.push(...page.jobs.filter((job) => (isExact ? exactNameOf(job) : job.id) === id));
       ({ cursor } = page);

@@ -109,7 +109,7 @@ function sticky(topics: readonly Topic[], previous: ReadonlyMap<string, Subscrib
   for (const [partition, subscribers] of free) give(partition, leastLoaded(subscribers));
   // Each move lowers the sum of the squared loads, so the loop ends.
   const moveFromMembersAbove = (load: number): void => {
-    for (let hasMoved = true; hasMoved; ) {
+    for (let hasMoved = true; hasMoved;) {
       hasMoved = false;
       for (const [partition, subscribers] of [...free, ...kept]) {
         const ownerLoad = loadOf(owners.get(partition) as Subscriber);

@@ -82,7 +82,7 @@ export async function* readPage<Form extends Rendering>(
   // The cursors keep the positions of offline partitions, which the scan does not have.
   const first = new Map([...origin, ...scan.positions]);
   let reportedAtMs = -Infinity;
-  for (let status: PageUpdate["status"] = "scanning"; status === "scanning"; ) {
+  for (let status: PageUpdate["status"] = "scanning"; status === "scanning";) {
     signal.throwIfAborted();
     const rows = await scan.step();
     status = statusOf(scan, { isLate: performance.now() >= endsAtMs });

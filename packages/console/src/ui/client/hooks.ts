@@ -75,8 +75,7 @@ export function useQuery<Name extends QueryName>(
 }
 
 export type ChangeResult<Name extends ChangeName> =
-  | { readonly output: Output<Name> }
-  | { readonly error: ApiError };
+  { readonly output: Output<Name> } | { readonly error: ApiError };
 
 /** Makes a change, and then refreshes every query. Pages use it through `ChangeDialog`. */
 export async function runChange<Name extends ChangeName>(

@@ -29,7 +29,7 @@ export function uniform({ members, topics }: AssignorInput): Targets {
     const free = all.filter((partition) => !taken.has(partition));
     if (ofTopic.length > 0) assignFree(ofTopic, { topicId, topic, free });
   }
-  for (let hasMoved = true; hasMoved; ) {
+  for (let hasMoved = true; hasMoved;) {
     hasMoved = false;
     for (const [topicId, topic] of topics) {
       if (balance(subscribers.get(topicId) ?? [], topicId, topic)) hasMoved = true;
@@ -98,7 +98,7 @@ function recipientsFor(subscribers: readonly Portion[], count: number): Portion[
   const ordered = subscribers.toSorted((a, b) => a.size - b.size);
   const sizes = ordered.map(({ size }) => size);
   const recipients: Portion[] = [];
-  for (let i = 0; recipients.length < count; ) {
+  for (let i = 0; recipients.length < count;) {
     recipients.push(ordered[i] as Portion);
     const size = (sizes[i] as number) + 1;
     sizes[i] = size;

@@ -4,11 +4,7 @@ import type { SharePage, ShareProgress } from "@sordini/model";
 import type { TopicPartitions } from "../assignment.ts";
 
 export type ShareCommand =
-  | ShareHeartbeat
-  | LoadShareState
-  | WriteShareState
-  | AlterShareOffsets
-  | DeleteShareOffsets;
+  ShareHeartbeat | LoadShareState | WriteShareState | AlterShareOffsets | DeleteShareOffsets;
 
 export type ShareReply =
   | ShareHeartbeatReply

@@ -159,7 +159,7 @@ export class JobOperatorLoad {
   /** Pages through one state, and changes some of its jobs, or at the end all of them. */
   async #operate(state: JobState): Promise<void> {
     const { chance, process } = this.#client;
-    for (let cursor: string | null | undefined; cursor !== null; ) {
+    for (let cursor: string | null | undefined; cursor !== null;) {
       const limit = chance.pick([2, 50]);
       const page = await unlessOutage(this.#queue.list(state, { limit, cursor }));
       if (page === null) return;

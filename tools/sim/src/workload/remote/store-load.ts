@@ -198,7 +198,7 @@ export class StoreLoad {
       const state = stateOf(this.#client.cluster, { topic, partition: 0 });
       if (state === undefined || this.#isLost(state)) return null;
       if (topic === restoredTopic && this.#restorer.outstanding !== null) return null;
-      for (let from = -1; from < position; ) {
+      for (let from = -1; from < position;) {
         from = position;
         position = await this.#reader.read(topic, from);
         if (position >= this.#history.logOf(state).lastStable) return null;

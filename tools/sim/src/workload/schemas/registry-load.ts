@@ -64,7 +64,7 @@ export class RegistryLoad {
     const client = new RegistryClient({ cluster, history: this.#history, isReadOnly: false });
     const steps = [takeOver, register("final", { schema: '"final"', references: [] }), listSchemas];
     // A delayed record of the other registry can undo the takeover, so a retry repeats every step.
-    for (let done = 0; done < steps.length && this.#isAvailable; ) {
+    for (let done = 0; done < steps.length && this.#isAvailable;) {
       done = (await client.run(steps[done] ?? takeOver)) ? done + 1 : 0;
       await client.process.sleep(retryMs);
     }

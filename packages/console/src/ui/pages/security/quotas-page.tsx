@@ -37,8 +37,7 @@ const empty = (
 );
 
 type OpenDialog =
-  | { kind: "set"; quota?: QuotaDescription }
-  | { kind: "delete"; quota: QuotaDescription };
+  { kind: "set"; quota?: QuotaDescription } | { kind: "delete"; quota: QuotaDescription };
 
 export function QuotasPage() {
   const query = useQuery("security.quotas", {});
