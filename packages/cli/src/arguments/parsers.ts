@@ -1,8 +1,8 @@
 import { isIPv6 } from "node:net";
 import { InvalidArgumentError } from "commander";
+import { inUnitOfSetting, parseMilliseconds } from "@sordini/base/units";
 import type { Acks, StartPosition, TopicPartition } from "@sordini/client";
 import { unescaped } from "./escapes.ts";
-import { inUnitOfSetting, parseMilliseconds } from "./units.ts";
 
 // Parsers for single arguments. Each throws an InvalidArgumentError that states what it expects.
 // Commander adds the argument's name, and the command exits with code 2.
@@ -135,7 +135,9 @@ export function setting(text: string): readonly [key: string, value: string] {
   const equals = text.indexOf("=");
   if (equals < 1) throw new InvalidArgumentError("Expected KEY=VALUE.");
   const key = text.slice(0, equals).trim();
-  return [key, inUnitOfSetting(key, text.slice(equals + 1).trim())];
+  const value = inUnitOfSetting(key, text.slice(equals + 1).trim());
+  if (typeof value !== "string") throw new InvalidArgumentError(value.mistake);
+  return [key, value];
 }
 
 export function acknowledgements(text: string): Acks {

@@ -3,7 +3,7 @@ import { abortable } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import type { ExportedFile } from "@sordini/export";
 import { duration, oneOf } from "../arguments/parsers.ts";
-import { parseBytes } from "../arguments/units.ts";
+import { parseBytes } from "@sordini/base/units";
 import { clusterCommand, connect } from "../command.ts";
 import type { Context } from "../context.ts";
 import { isSdkError, oneLine, UserError } from "../errors.ts";

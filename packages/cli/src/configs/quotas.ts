@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import type { QuotaEntity, QuotaLimits } from "@sordini/client";
 import { quotaKeysByName } from "@sordini/model";
 import { wholeNumber } from "../arguments/parsers.ts";
-import { parseBytes } from "../arguments/units.ts";
+import { parseBytes } from "@sordini/base/units";
 
 // The options and names that the `sordini quota` commands share.
 

@@ -7,7 +7,7 @@ import type {
   TransactionDescription,
 } from "@sordini/client";
 import * as v from "valibot";
-import { readConfigs } from "../configs.ts";
+import { readConfigs, setConfig } from "../configs.ts";
 import { change, query } from "../endpoint.ts";
 import { throwIfAllFailed } from "../failures.ts";
 import { wholeNumber } from "../inputs.ts";
@@ -43,7 +43,7 @@ export const clusterEndpoints = {
   "cluster.setConfig": change(
     v.object({ nodeId: v.nullable(nodeId), key: v.string(), value: v.nullable(v.string()) }),
     ({ nodeId, key, value }, { admin }) =>
-      admin.alterConfigs([{ resource: configResourceOf(nodeId), key, value }]),
+      setConfig(admin, { resource: configResourceOf(nodeId), key, value }),
   ),
 
   "cluster.checkStop": query(v.object({ nodeId }), ({ nodeId }, { admin }) =>

@@ -1,6 +1,6 @@
 import { mirrorSourceOf } from "@sordini/model";
 import * as v from "valibot";
-import { readConfigs } from "../configs.ts";
+import { readConfigs, setConfig, toConfigValue } from "../configs.ts";
 import { change, query } from "../endpoint.ts";
 import { throwIfAllFailed } from "../failures.ts";
 import { wholeNumber } from "../inputs.ts";
@@ -65,14 +65,17 @@ export const topicEndpoints = {
   }),
 
   "topics.create": change(newTopic, async ({ configs, ...topic }, { admin }) => {
-    await admin.createTopics([{ ...topic, config: Object.fromEntries(configs) }]);
+    const config = Object.fromEntries(
+      configs.map(([key, text]) => [key, toConfigValue(key, text)]),
+    );
+    await admin.createTopics([{ ...topic, config }]);
   }),
 
   /** A value of null reverts to the default. */
   "topics.setConfig": change(
     v.object({ topic: v.string(), key: v.string(), value: v.nullable(v.string()) }),
     ({ topic, key, value }, { admin }) =>
-      admin.alterConfigs([{ resource: { type: "topic", name: topic }, key, value }]),
+      setConfig(admin, { resource: { type: "topic", name: topic }, key, value }),
   ),
 
   "topics.addPartitions": change(

@@ -12,6 +12,9 @@ import { TextField } from "./fields.tsx";
 import { ErrorNotice } from "./states.tsx";
 import { toast } from "./toasts.tsx";
 
+/** What a change has done, or why it found nothing to do. */
+export type ChangeReport = string | { readonly unchanged: string };
+
 export interface ChangeDialogProps<Name extends ChangeName> {
   readonly title: string;
   /** The text of the submit button, such as "Create topic". */
@@ -26,7 +29,7 @@ export interface ChangeDialogProps<Name extends ChangeName> {
   /** The name that the user must type to confirm a change that deletes data. */
   readonly confirmName?: string | undefined;
   /** The toast that is shown after the change, such as `Created topic "orders".` */
-  readonly success: string | ((output: Output<Name>) => string);
+  readonly success: string | ((output: Output<Name>) => ChangeReport);
   /** Called after the change, just before `onClose`. */
   readonly onDone?: (output: Output<Name>) => void;
   readonly onClose: () => void;
@@ -110,7 +113,9 @@ function useSubmission<Name extends ChangeName>(props: ChangeDialogProps<Name>) 
       else setError(result.error);
       return;
     }
-    toast(typeof success === "string" ? success : success(result.output));
+    const report = typeof success === "string" ? success : success(result.output);
+    if (typeof report === "string") toast(report);
+    else toast(`Nothing changed. ${report.unchanged}`, "info");
     if (isClosed.current) return;
     onDone?.(result.output);
     onClose();

@@ -108,7 +108,9 @@ function EditDialog(props: { nodeId: number; entry: ConfigEntry; onClose: () => 
       endpoint="cluster.setConfig"
       input={{ nodeId, key, value: isRemoval ? null : text }}
       command={command}
-      success={`Changed ${key}.`}
+      success={(isChanged) =>
+        isChanged ? `Changed ${key}.` : { unchanged: `${key} was already set this way.` }
+      }
       onClose={props.onClose}
     >
       <TextField

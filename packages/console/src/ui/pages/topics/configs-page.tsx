@@ -1,3 +1,4 @@
+import { inUnitOfSetting } from "@sordini/base/units";
 import type { ConfigEntry } from "@sordini/client";
 import { Pencil, RotateCcw } from "lucide-preact";
 import { useState } from "preact/hooks";
@@ -116,6 +117,7 @@ function ConfigDialog(props: Edit & { topic: string; onClose: () => void }) {
   const { key } = entry;
   const [text, setText] = useState(entry.value ?? "");
   const value = text.trim();
+  const converted = inUnitOfSetting(key, value);
   const loss =
     "The brokers will permanently delete the records that the new value does not retain.";
   return (
@@ -130,7 +132,10 @@ function ConfigDialog(props: Edit & { topic: string; onClose: () => void }) {
         isReset ? { "reset-config": key } : { config: `${key}=${value}` },
       )}
       warning={retentionConfigs.includes(key) ? loss : undefined}
-      success={`${isReset ? "Reset" : "Changed"} ${key} of "${topic}".`}
+      success={(isChanged) => {
+        if (isChanged) return `${isReset ? "Reset" : "Changed"} ${key} of "${topic}".`;
+        return { unchanged: `"${topic}" already had ${isReset ? "the default" : "this value"}.` };
+      }}
       onClose={onClose}
     >
       <p class="muted">
@@ -144,7 +149,7 @@ function ConfigDialog(props: Edit & { topic: string; onClose: () => void }) {
           label="New value"
           value={text}
           onChange={setText}
-          hint={readableAmount(key, value)}
+          hint={typeof converted === "string" ? readableAmount(key, converted) : converted.mistake}
           suggestions={entry.type === "boolean" ? ["true", "false"] : []}
           mono
         />

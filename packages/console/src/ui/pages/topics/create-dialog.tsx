@@ -86,7 +86,7 @@ function ConfigFields(props: { configs: Config[]; onChange: (configs: Config[]) 
           />
           <TextField
             label={`Value of config ${index + 1}`}
-            placeholder="Value"
+            placeholder={key.endsWith(".ms") ? "Such as 7d" : "Value"}
             value={value}
             onChange={(text) => onChange(configs.with(index, [key, text]))}
             hideLabel

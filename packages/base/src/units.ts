@@ -1,5 +1,3 @@
-import { InvalidArgumentError } from "commander";
-
 // Converts amounts with units, such as `7d` and `1GiB`, to the plain numbers that brokers expect.
 
 const millisecondsPer: ReadonlyMap<string, number> = new Map([
@@ -31,22 +29,22 @@ export function parseMilliseconds(text: string): number {
 
 /**
  * Converts a value with a unit to the unit of the setting `key`, which Kafka's setting names state.
- * Any other value is returned unchanged, for the broker to validate. Throws InvalidArgumentError if
- * the unit does not fit the setting.
+ * Any other value is returned unchanged, for the broker to validate. If the unit does not fit the
+ * setting, the result says what is expected.
  */
-export function inUnitOfSetting(key: string, value: string): string {
+export function inUnitOfSetting(key: string, value: string): string | { readonly mistake: string } {
   if (!/^\d+(\.\d+)? ?[a-z]+$/i.test(value)) return value;
   if (sizeSetting.test(key)) {
     const bytes = parseBytes(value);
     if (Number.isSafeInteger(bytes)) return String(bytes);
-    throw new InvalidArgumentError("Expected a number of bytes, or a size such as 500MB or 1GiB.");
+    return { mistake: "Expected a number of bytes, or a size such as 500MB or 1GiB." };
   }
   const [suffix, unit] =
     Object.entries(timeSuffixes).find(([end]) => key.endsWith(`.${end}`)) ?? [];
   if (unit === undefined) return value;
   const amount = parseMilliseconds(value) / parseMilliseconds(`1${unit}`);
   if (Number.isSafeInteger(amount)) return String(amount);
-  throw new InvalidArgumentError(
-    `Expected a whole number of ${suffix}, or a duration that equals one, such as 12h or 7d.`,
-  );
+  return {
+    mistake: `Expected a whole number of ${suffix}, or a duration that equals one, such as 12h or 7d.`,
+  };
 }
