@@ -29,6 +29,14 @@ export interface SchemaCodec {
   /** `messageName` selects one of the messages in a Protobuf schema. */
   fromJson(text: string, options?: { readonly messageName?: string | undefined }): Uint8Array;
   /**
+   * Like `fromJson`, for text that a user has derived from the `original` payload. It keeps the
+   * message type, and what JSON does not show, such as unknown fields. `isExact` is false if
+   * bytes that the user has not edited may have changed nevertheless.
+   */
+  edit(original: Uint8Array, text: string): { payload: Uint8Array; isExact: boolean };
+  /** The message types of a Protobuf schema, by their full names. The first is the default. */
+  readonly messageTypes?: { names(): string[]; nameOf(payload: Uint8Array): string };
+  /**
    * Returns indented JSON text for a user to edit, with `nowMs` in its dates and times. `fromJson`
    * accepts it, unless a JSON Schema has conditions that depend on each other, such as `not`.
    */

@@ -31,6 +31,12 @@ export const avroFormat: SchemaFormat = {
     return {
       toJson: (payload) => avroToJson(type, payload),
       fromJson: (text) => avroFromJson(type, text),
+      edit(original, text) {
+        // A writer may split arrays into blocks, pad decimals, or set other bits in a NaN.
+        const baseline = avroFromJson(type, avroToJson(type, original));
+        const isExact = Buffer.compare(baseline, original) === 0;
+        return { payload: avroFromJson(type, text), isExact };
+      },
       fieldType: () => fieldTypeOf(typedAvro(type)),
       sample: ({ nowMs }) => JSON.stringify(sampleAvro(type, nowMs), null, 2),
       typed: () => typedAvro(type),

@@ -43,6 +43,10 @@ export const jsonFormat: SchemaFormat = {
         validate(JSON.parse(compact));
         return new TextEncoder().encode(compact);
       },
+      edit(_original, text) {
+        validate(JSON.parse(stringifyJson(parseJson(text, "The value"))));
+        return { payload: new TextEncoder().encode(text), isExact: true };
+      },
     };
   },
 };

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import {
   createRegistry,
   type DescFile,
@@ -13,6 +14,7 @@ import { wellKnownFiles } from "./built-in.ts";
 import type { CompiledSchema } from "./compile.ts";
 import { readIndexPath, writeIndexPath } from "./index-path.ts";
 import { parseMessage, printMessage } from "./json.ts";
+import { mergeEdit } from "./merge.ts";
 import { sampleMessage } from "./sample.ts";
 import { explainFailure, typedProtobuf } from "./typed.ts";
 
@@ -24,12 +26,38 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
   const { file } = schema;
   // An Any can hold a type that the schema does not import.
   const registry = createRegistry(...wellKnownFiles, schema.registry);
+  const print = (message: DescMessage, body: Uint8Array) =>
+    explainFailure(`The payload is not a valid ${message.typeName}`, () =>
+      printMessage(message, fromBinary(message, body), registry),
+    );
+  const parse = (message: DescMessage, text: string) =>
+    explainFailure(`The JSON is not a valid ${message.typeName}`, () =>
+      toBinary(message, parseMessage(message, parseExactJson(text), registry)),
+    );
   return {
     toJson(payload) {
       const { message, body } = readIndexPath(schema, payload);
-      return explainFailure(`The payload is not a valid ${message.typeName}`, () =>
-        printMessage(message, fromBinary(message, body), registry),
+      return print(message, body);
+    },
+    edit(payload, text) {
+      const { message, body: original } = readIndexPath(schema, payload);
+      const edited = parse(message, text);
+      const baseline = parse(message, print(message, original));
+      const { result, isExact } = mergeEdit(message, { original, baseline, edited });
+      // The merge could uncover a field that a later one had overridden, as in a oneof.
+      const isRight = isDeepStrictEqual(
+        JSON.parse(print(message, result)),
+        JSON.parse(print(message, edited)),
       );
+      const indexPath = payload.subarray(0, payload.length - original.length);
+      return {
+        payload: new Uint8Array(Buffer.concat([indexPath, isRight ? result : edited])),
+        isExact: isExact && isRight,
+      };
+    },
+    messageTypes: {
+      names: () => messagesOf(file).map(({ typeName }) => typeName),
+      nameOf: (payload) => readIndexPath(schema, payload).message.typeName,
     },
     typed: () => typedProtobuf(schema, registry),
     fieldType: (options) =>
@@ -41,9 +69,7 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
       JSON.stringify(sampleMessage(selectMessage(file, messageName), nowMs), null, 2),
     fromJson(text, options) {
       const message = selectMessage(file, options?.messageName);
-      const body = explainFailure(`The JSON is not a valid ${message.typeName}`, () =>
-        toBinary(message, parseMessage(message, parseExactJson(text), registry)),
-      );
+      const body = parse(message, text);
       return new Uint8Array(Buffer.concat([writeIndexPath(schema, message), body]));
     },
   };
@@ -54,7 +80,7 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
  * there is no name. Throws a SchemaError that lists the messages if there is no such message.
  */
 export function selectMessage(file: DescFile, name?: string): DescMessage {
-  const messages = Array.from(nestedTypes(file)).filter((type) => type.kind === "message");
+  const messages = messagesOf(file);
   const [first] = messages;
   if (first === undefined) throw new SchemaError("The schema defines no message.");
   if (name === undefined) return first;
@@ -63,6 +89,10 @@ export function selectMessage(file: DescFile, name?: string): DescMessage {
   if (message !== undefined) return message;
   const names = messages.slice(0, 20).map(({ typeName }) => typeName);
   throw new SchemaError(`The schema has no message "${name}". Use one of: ${names.join(", ")}.`);
+}
+
+function messagesOf(file: DescFile): DescMessage[] {
+  return Array.from(nestedTypes(file)).filter((type) => type.kind === "message");
 }
 
 /** Turns integers that a double cannot hold into strings, which the JSON mapping also accepts. */
