@@ -8,6 +8,7 @@ import { redriveLimits, sendRecord } from "../messages/changes.ts";
 import { copyToResend, findRecipient, parseDeadLetter } from "../messages/dead-letters.ts";
 import { createMessagesWorker, Inspection, type MessagesWorker } from "../messages/inspection.ts";
 import {
+  columnsMax,
   exportRowsMax,
   pageRowsMax,
   redriveMs,
@@ -47,6 +48,7 @@ const view = v.object({
   search: v.optional(shortText),
   filter: v.optional(shortText),
   key: v.optional(content),
+  columns: v.optional(v.pipe(v.array(shortText), v.maxLength(columnsMax))),
 });
 
 const start = v.variant("at", [

@@ -39,6 +39,8 @@ export interface View extends Selection {
   readonly filter?: string | undefined;
   /** Only records with this key. */
   readonly key?: Content | undefined;
+  /** The fields that each preview must have among its cells, however wide its value is. */
+  readonly columns?: readonly string[] | undefined;
 }
 
 /** Where a page starts. "newest" and "before" read backward, and the others read forward. */
@@ -76,8 +78,8 @@ export async function* readPage<Form extends Rendering>(
     const { partition } = bounds;
     return { partition, from: clamp(origin.get(partition) ?? near, bounds), to: far };
   });
-  const { decoders } = view;
-  const reading = { direction, ranges, conditions, decoders, rendering, limit } as const;
+  const { decoders, columns } = view;
+  const reading = { direction, ranges, conditions, decoders, columns, rendering, limit } as const;
   const scan = new Scan({ ...selection, ...reading, admin, inspection });
   // The cursors keep the positions of offline partitions, which the scan does not have.
   const first = new Map([...origin, ...scan.positions]);

@@ -2,6 +2,8 @@
 
 /** The most rows of a page. */
 export const pageRowsMax = 500;
+/** The most fields that a page can request as columns. */
+export const columnsMax = 200;
 /** How long one request scans before it asks the user whether to continue. */
 export const scanMsMax = 10_000;
 /** The shortest time between two events of a page, apart from the first rows and the last event. */
@@ -34,6 +36,11 @@ export const schemaLookupMs = 3_000;
 /** The longest sample value of a schema. */
 export const sampleLengthMax = 100_000;
 
+/** A longer key or value, or header value, can be kept or replaced, but not edited. */
+export const editableLengthMax = 2 << 20;
+export const editableHeaderLengthMax = 64 << 10;
+export const draftHeadersMax = 1_000;
+
 /** A live tail sends at most `tailRowsMax` rows at this interval, and skips the rest. */
 export const tailIntervalMs = 400;
 export const tailRowsMax = 100;
@@ -41,6 +48,8 @@ export const tailRowsMax = 100;
 export const tailSampledPartitionsMax = 16;
 /** How long a tail searches the new records before it skips the rest. */
 export const tailScanMsMax = 1_000;
+/** How long a tail waits for the offsets from one leader before it continues without them. */
+export const tailLeaderMs = 1_500;
 /** How long a tail caches the registry's responses, including errors. */
 export const tailSchemasMs = 30_000;
 

@@ -23,6 +23,8 @@ export interface Field {
   readonly sizeBytes: number;
   /** The registry's id of the schema that decoded it. */
   readonly schemaId?: number;
+  /** The full name of its Protobuf message type. */
+  readonly messageName?: string | undefined;
   /** True if the bytes or a header name a schema, even one that did not decode them. */
   readonly hasSchemaId?: boolean;
   /** Why the chosen decoder or the record's schema could not be used. */
@@ -48,6 +50,8 @@ export interface Message extends RecordAddress, RecordContent {
   readonly timestampMs: number;
   /** In a preview of a value that is an object: its first fields, by paths such as `user.name`. */
   readonly cells?: readonly (readonly [path: string, text: string])[] | undefined;
+  /** True if the value has more fields than `cells`. */
+  readonly hasMoreCells?: boolean | undefined;
   /** Present if the record is a dead letter. */
   readonly failure?: Failure | undefined;
 }
@@ -139,6 +143,8 @@ export interface TailUpdate extends Notices {
   readonly periodMs: number | null;
   /** How many of the new offsets were passed over without being examined. */
   readonly skippedOffsets: number;
+  /** True if the topic was deleted and created again, so that the earlier rows are not its own. */
+  readonly isRecreated: boolean;
   /** Resumes the tail after this event. */
   readonly cursor: string;
 }

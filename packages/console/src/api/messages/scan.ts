@@ -35,6 +35,7 @@ export interface ScanOptions<Form extends Rendering> {
   readonly ranges: readonly Range[];
   readonly conditions: Conditions;
   readonly decoders: Decoders;
+  readonly columns?: readonly string[] | undefined;
   readonly rendering: Form;
   /** The number of rows after which the scan is done. */
   readonly limit: number;
@@ -114,7 +115,7 @@ export class Scan<Form extends Rendering> {
 
   /** Reads and examines some batches, and returns the next rows. Rejects if Read is denied. */
   async step(): Promise<Renderings[Form][]> {
-    const { inspection, direction, conditions, decoders, rendering } = this.#options;
+    const { inspection, direction, conditions, decoders, columns, rendering } = this.#options;
     const merge = this.#merge;
     const capacity: Capacity = { rows: Math.min(this.#rowsLeft, heldRowsMax), bytes: heldBytesMax };
     const cutoff = merge.cutoff(this.#partitions, capacity);
@@ -122,7 +123,7 @@ export class Scan<Form extends Rendering> {
       .filter((state) => cutoff === undefined || merge.compare(state, cutoff) < 0)
       .slice(0, stepPartitionsMax);
     const chunks = await this.#read(states);
-    const request = { chunks, direction, conditions, decoders, rendering, capacity };
+    const request = { chunks, direction, conditions, decoders, columns, rendering, capacity };
     const examined = await inspection.examine(request);
     this.filterError ??= examined.filterError;
     for (const { partition, position, rank, matches, nextWindowOffsets } of examined.partitions) {

@@ -30,9 +30,22 @@ export interface Snapshot {
   readonly heldBackOffsets: number;
 }
 
+/** The bounds of a partition, and the offsets beyond them that an open transaction hides. */
+export type Measured = Bounds & { readonly heldBackOffsets: number };
+
+/** Runs the lookup of one leader's partitions. It returns null to continue without them. */
+export type LeaderWait = (
+  name: string,
+  lookUp: () => Promise<Measured[]>,
+) => Promise<Measured[] | null>;
+
 /** Looks up the bounds of the selected partitions. It does not wait for those without a leader. */
-export async function takeSnapshot(admin: Admin, selection: Selection): Promise<Snapshot> {
-  const { topic, isolation } = selection;
+export async function takeSnapshot(
+  admin: Admin,
+  selection: Selection,
+  wait: LeaderWait = (_, lookUp) => lookUp(),
+): Promise<Snapshot> {
+  const { topic } = selection;
   const [described] = await admin.describeTopics([topic]);
   const { topicId = "", partitions: all = [] } = described ?? {};
   const wanted = new Set(selection.partitions ?? all.map(({ partition }) => partition));
@@ -43,29 +56,50 @@ export async function takeSnapshot(admin: Admin, selection: Selection): Promise<
     );
   }
   const selected = all.filter(({ partition }) => wanted.has(partition));
-  const online = selected
-    .filter(({ leader }) => leader !== null)
-    .map(({ partition }) => ({ topic, partition }));
-  const [starts, highWatermarks, ends] = await Promise.all([
-    admin.listOffsets(online, "earliest"),
-    admin.listOffsets(online, "latest"),
-    admin.listOffsets(online, "latest", { isolation }),
-  ]);
+  const online = selected.filter(({ leader }) => leader !== null);
+  const lookups = Array.from(
+    Map.groupBy(online, ({ leader }) => leader),
+    ([leader, ofLeader]) => {
+      const partitions = ofLeader.map(({ partition }) => partition);
+      const name = [topicId, leader, ...partitions].join();
+      return wait(name, () => measure(admin, selection, partitions));
+    },
+  );
+  const measured = (await Promise.all(lookups)).filter((each) => each !== null).flat();
+  const known = new Set(measured.map(({ partition }) => partition));
   return {
     topicId,
     partitions: selected.map(({ partition }) => partition),
-    bounds: online.map(({ partition }, index) => {
-      const start = starts[index]?.offset ?? 0;
-      return { partition, start, end: Math.max(start, ends[index]?.offset ?? 0) };
-    }),
+    bounds: measured
+      .map(({ partition, start, end }) => ({ partition, start, end }))
+      .sort((a, b) => a.partition - b.partition),
     unavailable: selected
-      .filter(({ leader }) => leader === null)
-      .map(({ partition }) => ({ partition, reason: "It has no leader." })),
-    heldBackOffsets: highWatermarks.reduce(
-      (sum, { offset }, index) => sum + Math.max(0, (offset ?? 0) - (ends[index]?.offset ?? 0)),
-      0,
-    ),
+      .filter(({ partition }) => !known.has(partition))
+      .map(({ partition, leader }) => ({
+        partition,
+        reason: leader === null ? "It has no leader." : `Broker ${leader} does not respond.`,
+      })),
+    heldBackOffsets: measured.reduce((sum, each) => sum + each.heldBackOffsets, 0),
   };
+}
+
+async function measure(
+  admin: Admin,
+  { topic, isolation }: Selection,
+  partitions: readonly number[],
+): Promise<Measured[]> {
+  const sources = partitions.map((partition) => ({ topic, partition }));
+  const [starts, highWatermarks, ends] = await Promise.all([
+    admin.listOffsets(sources, "earliest"),
+    admin.listOffsets(sources, "latest"),
+    admin.listOffsets(sources, "latest", { isolation }),
+  ]);
+  return partitions.map((partition, index) => {
+    const start = starts[index]?.offset ?? 0;
+    const end = ends[index]?.offset ?? 0;
+    const heldBackOffsets = Math.max(0, (highWatermarks[index]?.offset ?? 0) - end);
+    return { partition, start, end: Math.max(start, end), heldBackOffsets };
+  });
 }
 
 /** Moves a position into the bounds, because records may have been deleted since it was taken. */
@@ -84,10 +118,16 @@ export function formatCursor({ topicId, partitions }: Snapshot, positions: Posit
   return [topicId.slice(0, topicIdLength), ...numbers].join(".");
 }
 
+/** Returns false if the cursor belongs to an earlier topic with the same name. */
+export function isOfTopic({ topicId }: Snapshot, cursor: string): boolean {
+  return cursor.split(".", 1)[0] === topicId.slice(0, topicIdLength);
+}
+
 /** The inverse of `formatCursor`. Partitions that were added since then have no position. */
-export function parseCursor({ topicId, partitions }: Snapshot, cursor: string): Positions {
-  const [id, ...numbers] = cursor.split(".");
-  if (id !== topicId.slice(0, topicIdLength)) {
+export function parseCursor(snapshot: Snapshot, cursor: string): Positions {
+  const { partitions } = snapshot;
+  const numbers = cursor.split(".").slice(1);
+  if (!isOfTopic(snapshot, cursor)) {
     throw new EndpointError("This link belongs to a deleted topic. Start at the newest records.");
   }
   if (

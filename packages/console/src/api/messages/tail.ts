@@ -3,6 +3,7 @@ import { type MessagesContext, resolveView, type View } from "./browse.ts";
 import { Inspection } from "./inspection.ts";
 import {
   tailIntervalMs,
+  tailLeaderMs,
   tailRowsMax,
   tailSampledPartitionsMax,
   tailScanMsMax,
@@ -10,14 +11,24 @@ import {
 } from "./limits.ts";
 import type { Row, TailUpdate } from "./model.ts";
 import { type Range, Scan } from "./scan.ts";
-import { clamp, formatCursor, parseCursor, type Positions, takeSnapshot } from "./snapshot.ts";
+import {
+  clamp,
+  formatCursor,
+  isOfTopic,
+  type LeaderWait,
+  type Measured,
+  parseCursor,
+  type Positions,
+  takeSnapshot,
+} from "./snapshot.ts";
 
 /**
  * Follows the end of a topic until the signal is aborted. At each interval it compares the end
  * offsets with the previous ones, and reads the new records backward until it has enough rows. The
  * rest is only counted, so the cost does not grow with the topic's rate.
  *
- * Without a cursor, the first event has the newest records that already exist.
+ * Without a cursor, the first event has the newest records that already exist. So does the first
+ * event after the topic was deleted and created again.
  */
 export async function* tail(
   { client, worker, signal }: MessagesContext,
@@ -28,6 +39,7 @@ export async function* tail(
   let inspectionAtMs = performance.now();
   const { selection, conditions } = await resolveView(inspection, view);
   const hasConditions = Object.values(conditions).some(Boolean);
+  const wait = impatientWait();
   let previousAtMs: number | null = null;
   for (let round = 0, previous = cursor; ; round++) {
     const startedAtMs = performance.now();
@@ -35,8 +47,10 @@ export async function* tail(
       inspection = new Inspection(worker, client);
       inspectionAtMs = startedAtMs;
     }
-    const snapshot = await takeSnapshot(admin, selection);
+    const snapshot = await takeSnapshot(admin, selection, wait);
     const snapshotAtMs = performance.now();
+    const isRecreated = previous !== undefined && !isOfTopic(snapshot, previous);
+    if (isRecreated) previous = undefined;
     const seen: Positions = previous === undefined ? new Map() : parseCursor(snapshot, previous);
     const fresh = snapshot.bounds
       .map((bounds) => {
@@ -55,6 +69,7 @@ export async function* tail(
       ranges: isSampled ? sampleOf(fresh, round) : fresh,
       conditions,
       decoders: view.decoders,
+      columns: view.columns,
       rendering: "preview",
       limit: tailRowsMax,
     });
@@ -66,6 +81,7 @@ export async function* tail(
       newOffsets: isLive ? newOffsets : 0,
       periodMs: previousAtMs === null ? null : snapshotAtMs - previousAtMs,
       skippedOffsets: isLive ? newOffsets - scan.scannedOffsets : 0,
+      isRecreated,
       cursor: previous,
       unavailable: [...snapshot.unavailable, ...scan.unavailable],
       heldBackOffsets: snapshot.heldBackOffsets,
@@ -74,6 +90,33 @@ export async function* tail(
     previousAtMs = snapshotAtMs;
     await delay(Math.max(0, startedAtMs + tailIntervalMs - performance.now()), null, { signal });
   }
+}
+
+/**
+ * Keeps one leader from stalling the other partitions. A lookup that is overdue keeps running, and
+ * later rounds neither repeat it nor wait for it, but take its result once it has one.
+ */
+function impatientWait(): LeaderWait {
+  const overdue = new Map<string, Measured[] | null>();
+  return async (name, lookUp) => {
+    const late = overdue.get(name);
+    if (late) overdue.delete(name);
+    if (late !== undefined) return late;
+    const lookup = lookUp();
+    const timeout = Promise.withResolvers<null>();
+    const timer = setTimeout(timeout.resolve, tailLeaderMs, null);
+    const measured = await Promise.race([lookup, timeout.promise]).finally(() =>
+      clearTimeout(timer),
+    );
+    if (measured !== null) return measured;
+    overdue.set(name, null);
+    // After a failure, the partitions are still reported as unavailable, and are looked up again.
+    lookup.then(
+      (result) => overdue.set(name, result),
+      () => overdue.delete(name),
+    );
+    return null;
+  };
 }
 
 /** Chooses a few partitions, and different ones in the next round. */

@@ -94,7 +94,8 @@ function bySchema(bytes: Buffer, { codecs, schemaHeader }: DecodeOptions): Decod
   if (found instanceof Error) return found;
   try {
     const text = found.codec.toJson(frame.payload);
-    return { format: schemaFormats[found.schemaType], text, schemaId: found.id };
+    const messageName = found.codec.messageTypes?.nameOf(frame.payload);
+    return { format: schemaFormats[found.schemaType], text, schemaId: found.id, messageName };
   } catch (error) {
     return new Error(`It does not match schema ${found.id}: ${(error as Error).message}`);
   }

@@ -46,6 +46,7 @@ export interface ExamineRequest<Form extends Rendering = Rendering> {
   readonly direction: Direction;
   readonly conditions: Conditions;
   readonly decoders: Decoders;
+  readonly columns?: readonly string[] | undefined;
   readonly rendering: Form;
   readonly capacity: Capacity;
 }
@@ -82,7 +83,10 @@ export function examine(request: ExamineRequest, codecs: Codecs): Examined {
   merge.trim(states, request.capacity);
   const rendered = states.map((state) => ({
     ...state,
-    matches: state.matches.map((each) => ({ ...each, ...render(each.row, request.rendering) })),
+    matches: state.matches.map((each) => ({
+      ...each,
+      ...render(each.row, request.rendering, request.columns),
+    })),
   }));
   // The rows may be much larger than their estimates.
   merge.trim(rendered, request.capacity);

@@ -36,14 +36,18 @@ interface Rendered {
 }
 
 /** Converts a record to one of its forms. Throws if a form with exact bytes is impossible. */
-export function render(found: InspectedRecord | UnreadableBatch, rendering: Rendering): Rendered {
+export function render(
+  found: InspectedRecord | UnreadableBatch,
+  rendering: Rendering,
+  columns: readonly string[] = [],
+): Rendered {
   if (!(found instanceof InspectedRecord)) {
     if (rendering === "preview" || rendering === "detail" || rendering === "whole")
       return measured(found);
     throw new Error(found.problem);
   }
   if (rendering === "preview") {
-    return { row: { ...toMessage(found, preview), cells: cellsOf(found) }, sizeBytes: 0 };
+    return { row: { ...toMessage(found, preview), ...cellsOf(found, columns) }, sizeBytes: 0 };
   }
   if (rendering === "detail") return measured(toMessage(found, detail));
   if (sizeOf(found) <= copiedBytesMax) {

@@ -13,21 +13,38 @@ const cellsLengthMax = 4_000;
 const cellOverhead = 8;
 const depthMax = 3;
 
-/** Returns the fields of a value that is an object. Numbers keep all of their digits. */
-export function cellsOf(record: InspectedRecord): Message["cells"] {
+/**
+ * Returns the first fields of a value that is an object, and those named in `columns`, which are
+ * empty if the value lacks them. Numbers keep all of their digits.
+ */
+export function cellsOf(
+  record: InspectedRecord,
+  columns: readonly string[],
+): Pick<Message, "cells" | "hasMoreCells"> {
   const value = parseValue(record);
-  if (!isObject(value) || value.size === 0) return undefined;
+  if (!isObject(value) || value.size === 0) return {};
   const cells: [string, string][] = [];
+  const wanted = new Set(columns);
   let length = 0;
   for (const [path, leaf] of leavesOf(value, [])) {
-    const whole = typeof leaf === "string" && leaf !== "" ? leaf : stringifyJson(leaf);
-    const text = shorten(whole, cellLengthMax);
+    const isWanted = wanted.delete(path);
+    if (length > cellsLengthMax && !isWanted) continue;
+    const text = shorten(cellText(leaf), cellLengthMax);
     length += path.length + text.length + cellOverhead;
-    if (length > cellsLengthMax) break;
-    cells.push([path, text]);
+    if (length <= cellsLengthMax || isWanted) cells.push([path, text]);
   }
-  return cells;
+  if (length <= cellsLengthMax) return { cells };
+  const absent = Array.from(wanted, (path) => [path, ""] as const);
+  return { cells: [...cells, ...absent], hasMoreCells: true };
 }
+
+/** A string keeps its quotes if it would look like another value without them, as "5" would. */
+function cellText(leaf: Json): string {
+  const isPlain = typeof leaf === "string" && !/^$|^[\s"[{]|\s$/.test(leaf) && !literal.test(leaf);
+  return isPlain ? leaf : stringifyJson(leaf);
+}
+
+const literal = /^(?:true|false|null|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)$/;
 
 function parseValue(record: InspectedRecord): Json {
   if ((record.view.value?.length ?? 0) > valueLengthMax) return null;
