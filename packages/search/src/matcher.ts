@@ -1,7 +1,8 @@
-import { isTooLargeToParse, utf8Decode } from "@sordini/base";
+import { isTooLargeToParse } from "@sordini/base";
 import { Filter } from "./filter.ts";
 import { keyMatcher } from "./key.ts";
-import { partOf, type SearchedRecord } from "./record.ts";
+import type { SearchedRecord } from "./record.ts";
+import { TextSearch } from "./text-search.ts";
 
 /** Selects records. A record must meet every condition that is present. */
 export interface Conditions {
@@ -32,8 +33,8 @@ export class Matcher {
       });
     }
     if (search) {
-      const lowerCase = search.toLowerCase();
-      this.#tests.push((record) => contains(record, lowerCase));
+      const text = new TextSearch(search);
+      this.#tests.push((record) => text.matches(record));
     }
     this.#filter = expression ? new Filter(expression, { limitsSize: true }) : null;
   }
@@ -46,31 +47,4 @@ export class Matcher {
   matches(record: SearchedRecord): boolean {
     return this.#tests.every((test) => test(record)) && (this.#filter?.matches(record) ?? true);
   }
-}
-
-function contains(record: SearchedRecord, lowerCase: string): boolean {
-  const isIn = (text: string): boolean =>
-    text.toLowerCase().includes(lowerCase) ||
-    (text.includes("\\") && unescaped(text).toLowerCase().includes(lowerCase));
-  for (const side of ["key", "value"] as const) {
-    const bytes = record[side];
-    if (bytes === null) continue;
-    const part = isTooLargeToParse(bytes.length) ? null : partOf(record, side);
-    if (part !== null && isIn(part.text)) return true;
-    // Bytes are shown with spaces between them.
-    if (part?.format === "binary" && part.text.includes(lowerCase.replaceAll(/\b \b/g, ""))) {
-      return true;
-    }
-    // Binary formats usually store their strings as UTF-8.
-    if ((part === null || part.format === "binary") && isIn(utf8Decode(bytes))) return true;
-  }
-  return record.headers.some(
-    ({ key, value }) => isIn(key) || (value !== null && isIn(utf8Decode(value))),
-  );
-}
-
-/** Resolves JSON's escapes, with which Python writes "ü", Go writes "&" and PHP writes "/". */
-function unescaped(text: string): string {
-  const escapes = /(?:\\(?:u[\da-fA-F]{4}|["\\/bfnrt])){1,1000}/g;
-  return text.replaceAll(escapes, (escaped) => JSON.parse(`"${escaped}"`) as string);
 }

@@ -1,4 +1,5 @@
 import { isUtf8 } from "node:buffer";
+import { utf8Decode } from "@sordini/base";
 
 export type Side = "key" | "value";
 
@@ -26,13 +27,15 @@ export interface SearchedRecord {
 export function partOf(record: SearchedRecord, side: Side): Part | null {
   const bytes = record[side];
   if (bytes === null) return null;
-  const decoded = record.decoded(side);
-  if (decoded !== null) return decoded;
+  return record.decoded(side) ?? guessPart(bytes, side);
+}
+
+/** Reads bytes without a schema in the format that `guessFormat` returns. */
+export function guessPart(bytes: Uint8Array, side: Side): Part {
+  const format = guessFormat(bytes, side);
+  if (format === "json" || format === "text") return { format, text: utf8Decode(bytes) };
   const buffer = bufferOf(bytes);
-  const format = guessFormat(buffer, side);
-  if (format !== "integer") {
-    return { format, text: buffer.toString(format === "binary" ? "hex" : "utf8") };
-  }
+  if (format === "binary") return { format, text: buffer.toString("hex") };
   const integer = buffer.length === 8 ? buffer.readBigInt64BE() : buffer.readInt32BE();
   return { format, text: String(integer) };
 }

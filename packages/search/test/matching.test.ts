@@ -153,9 +153,29 @@ test.each([
   ["AT&T", '{"name":"AT\\u0026T"}'],
   ["https://", '{"url":"https:\\/\\/a"}'],
   ["😀", '["\\ud83d\\ude00"]'],
+  ["ZU\u0308RICH", "Zürich"],
+  ["zürich", '{"city":"Zu\\u0308rich"}'],
+  ["STRASSE", "Straße"],
+  ["ΟΔΟΣ", "οδοσήμανση"],
+  ['"id": 7, "tags": [ 1 ]', '{"id":7,"tags":[1]}'],
+  ['"id":7', '{"id" : 7}'],
+  ["one two", "one\n  two"],
+  ["oneU+200Btwo\\n", "one\u200btwo\n"],
   ["FF 00 1a", Uint8Array.of(1, 0xff, 0, 0x1a)],
 ])("the search for %s finds it however it is written", (search, value) => {
   const matcher = new Matcher({ search });
   expect(matcher.matches(recordOf({ value }))).toBe(true);
   expect(matcher.matches(recordOf({ value: '{"a":"\\\\u00fc \\q"}' }))).toBe(false);
+});
+
+test.each([
+  ["is land", '{"a":"island"}'],
+  ["island", '{"a":"is land"}'],
+  [" land", '{"a":"island"}'],
+  ["a, b", "a,b"],
+  ["a.c", "abc"],
+  ["cafe", "café"],
+  ["61", "a"],
+])("the search for %j does not find %j", (search, value) => {
+  expect(new Matcher({ search }).matches(recordOf({ value }))).toBe(false);
 });

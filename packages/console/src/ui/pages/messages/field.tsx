@@ -1,7 +1,8 @@
 // These components show keys, values and headers. They only ever create text nodes from them.
-import type { ComponentChildren } from "preact";
+import { visibleParts } from "@sordini/search/visible";
 import type { Failure, Field, Format } from "../../../api/messages/model.ts";
 import { Badge, CodeBlock, Notice } from "../../components/index.ts";
+import { blockPieces, coloredPartsMax, inlineText } from "./field-text.ts";
 
 export const formatLabels: Readonly<Record<Format, string>> = {
   text: "Text",
@@ -13,29 +14,14 @@ export const formatLabels: Readonly<Record<Format, string>> = {
   "json-schema": "JSON Schema",
 };
 
-/** Control, formatting and bidirectional characters, and the stand-ins for invalid bytes. */
-const invisible = /([\p{C}\p{Zl}\p{Zp}])/u;
-const invisibleExceptLayout = /((?![\n\t])[\p{C}\p{Zl}\p{Zp}])/u;
-/** Longer text gets no colors, because an element for each part would make the page slow. */
-const coloredPartsMax = 10_000;
-const indentationMax = 40;
-
 /** Shows text so that no character in it is hidden, or changes the order of the others. */
 export function VisibleText({ text, multiline = false }: { text: string; multiline?: boolean }) {
-  const parts = text.split(multiline ? invisibleExceptLayout : invisible);
-  const isColored = parts.length <= coloredPartsMax;
-  const shown = parts.map((part, index) => {
-    if (index % 2 === 0) return part;
-    return isColored ? <span class="messages-escape">{escapeOf(part)}</span> : escapeOf(part);
-  });
-  return <>{isColored ? shown : (shown as string[]).join("")}</>;
-}
-
-function escapeOf(character: string): string {
-  const code = character.codePointAt(0) ?? 0;
-  const hex = (value: number) => value.toString(16).toUpperCase();
-  if (code >= 0xdc80 && code <= 0xdcff) return `\\x${hex(code - 0xdc00)}`;
-  return { "\n": "\\n", "\r": "\\r", "\t": "\\t" }[character] ?? `U+${hex(code).padStart(4, "0")}`;
+  const parts = visibleParts(text, { multiline });
+  if (parts.length > coloredPartsMax) return <>{parts.join("")}</>;
+  const shown = parts.map((part, index) =>
+    index % 2 === 0 ? part : <span class="messages-escape">{part}</span>,
+  );
+  return <>{shown}</>;
 }
 
 /** A field on one line. `absent` is the word for null. */
@@ -49,7 +35,7 @@ export function InlineField({ field, absent = "null" }: { field: Field | null; a
       {problem !== undefined && <Badge tone="warning">not decoded</Badge>}
       {isLabeled && <span class="messages-format">{formatLabels[format]}</span>}
       <bdi class="mono" dir="ltr">
-        <VisibleText text={isJson(field) ? text.replaceAll(/[\r\n]\s*/g, " ") : spaced(field)} />
+        <VisibleText text={inlineText(field)} />
         {field.isTruncated && <span class="muted">…</span>}
       </bdi>
     </>
@@ -89,7 +75,6 @@ export function Reason({
 
 /** A field with all of the text that has been loaded. */
 export function FieldBlock({ label, field }: { label: string; field: Field }) {
-  const isFormatted = isJson(field) && !field.isTruncated;
   return (
     <>
       {field.problem !== undefined && (
@@ -98,44 +83,17 @@ export function FieldBlock({ label, field }: { label: string; field: Field }) {
         </Notice>
       )}
       <CodeBlock label={label} text={field.text}>
-        {isFormatted ? <Json text={field.text} /> : <VisibleText text={spaced(field)} multiline />}
+        {blockPieces(field).map(({ text, kind }) => {
+          const shown = <VisibleText text={text} multiline />;
+          return kind === null ? (
+            shown
+          ) : (
+            <bdi dir="ltr" class={`code-${kind}`}>
+              {shown}
+            </bdi>
+          );
+        })}
       </CodeBlock>
     </>
   );
-}
-
-function isJson({ format }: Field): boolean {
-  return format !== "text" && format !== "hex" && format !== "integer";
-}
-
-function spaced({ format, text }: Field): string {
-  return format === "hex" ? text.replaceAll(/..(?=.)/g, "$& ") : text;
-}
-
-/** Indents JSON without parsing it, which would round numbers and drop duplicate keys. */
-function Json({ text }: { text: string }) {
-  const tokens =
-    text.match(/"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:]+/g) ?? [];
-  if (tokens.length > coloredPartsMax) return <VisibleText text={text} multiline />;
-  let depth = 0;
-  const newLine = () => `\n${"  ".repeat(Math.min(depth, indentationMax))}`;
-  const layOut = (token: string, index: number): ComponentChildren => {
-    if (token === "{" || token === "[") {
-      depth++;
-      return token + newLine();
-    }
-    if (token === "}" || token === "]") {
-      depth--;
-      return newLine() + token;
-    }
-    if (token === ",") return token + newLine();
-    if (token === ":") return ": ";
-    const kind = token.startsWith('"') ? "string" : "literal";
-    return (
-      <bdi dir="ltr" class={`code-${tokens[index + 1] === ":" ? "key" : kind}`}>
-        <VisibleText text={token} multiline />
-      </bdi>
-    );
-  };
-  return <>{tokens.map(layOut)}</>;
 }
