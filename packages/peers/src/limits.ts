@@ -43,7 +43,7 @@ export const chunkOverheadBytes = 512;
 export const pinnedBytesMin = 4 << 10;
 /** Larger chunks are copied while a stream retains this fraction more than its payload. */
 export const pinnedFractionMax = 1 / 8;
-/** A rejected stream whose status has not been sent within this time is reset. */
+/** A rejected stream that the client has not closed within this time is reset. */
 export const statusMsMax = 1_000;
 
 // Messages

@@ -81,7 +81,10 @@ export class StreamGuard {
     this.#sendStatus = sendStatus;
   }
 
-  /** Ends the call with a status and discards further input. */
+  /**
+   * Ends the call with a status and discards further input. The stream is not reset at once,
+   * because Node has no event for a status that has left, and a reset would replace it.
+   */
   reject(rejection: Rejection): void {
     if (this.#isEnded) return;
     this.endSoon();
@@ -89,18 +92,19 @@ export class StreamGuard {
     if (stream.destroyed) return;
     if (this.#sendStatus === null) respond(stream, rejection);
     else this.#sendStatus(rejection);
-    // This tells the client to stop sending (RFC 9113, section 8.1).
-    stream.once("finish", () => stream.close(constants.NGHTTP2_NO_ERROR));
   }
 
   /**
-   * Discards further input and gives the status a short time to be sent. If the client does not
-   * read, the status stays queued, and the stream is reset instead.
+   * Discards further input and gives the client a short time to read the status and close the
+   * stream. After that, a reset tells it to stop sending (RFC 9113, section 8.1).
    */
   endSoon(): void {
     if (this.#isEnded) return;
     this.#end();
-    const reset = setTimeout(() => this.#reset(), statusMsMax);
+    const reset = setTimeout(() => {
+      if (this.#stream.state.localClose) this.#stream.close(constants.NGHTTP2_NO_ERROR);
+      else this.#reset();
+    }, statusMsMax);
     reset.unref();
     this.#stream.once("close", () => clearTimeout(reset));
   }
