@@ -4,7 +4,7 @@
 # run on glibc. The file uses no BuildKit features, so every builder accepts it.
 
 # This stage keeps only the manifests, so that a source change does not repeat the installation.
-FROM node:24-slim AS manifests
+FROM node:26-slim AS manifests
 WORKDIR /checkout
 COPY package.json package-lock.json ./
 COPY packages packages
@@ -13,7 +13,7 @@ COPY examples examples
 RUN find packages tools examples -type f ! -name package.json -delete
 
 # This stage installs the dependencies of `sordini` and the bundler. They need no install scripts.
-FROM node:24-slim AS build
+FROM node:26-slim AS build
 WORKDIR /checkout
 COPY --from=manifests /checkout ./
 RUN npm ci --omit=dev --ignore-scripts --no-audit --no-fund \
@@ -30,11 +30,11 @@ COPY deploy/server.properties deploy/fill-compile-cache.sh ./
 USER 1000:1000
 RUN NODE_COMPILE_CACHE=/opt/sordini/compile-cache timeout 300 bash fill-compile-cache.sh
 
-FROM node:24-slim
+FROM node:26-slim
 LABEL org.opencontainers.image.title="Sordini" \
   org.opencontainers.image.description="A Kafka-compatible replicated event log" \
   org.opencontainers.image.licenses="Apache-2.0" \
-  org.opencontainers.image.base.name="docker.io/library/node:24-slim"
+  org.opencontainers.image.base.name="docker.io/library/node:26-slim"
 # SORDINI_CONTAINER turns on the defaults and log lines that replace Kafka's images.
 ENV NODE_ENV=production NODE_COMPILE_CACHE=/opt/sordini/compile-cache SORDINI_CONTAINER=true \
   PATH=$PATH:/opt/sordini/image/bin

@@ -201,7 +201,7 @@ describe("deploy/docker-compose.secure.yml", () => {
 });
 
 test("the image runs as a non-root user, receives signals and keeps data in a volume", () => {
-  expect(image.baseImages).toEqual(["node:24-slim", "node:24-slim", "node:24-slim"]);
+  expect(image.baseImages).toEqual(["node:26-slim", "node:26-slim", "node:26-slim"]);
   expect(image.user).toBe("1000:1000");
   expect(image.stopSignal).toBe("SIGTERM");
   // Node's flags are in the command, because a process that re-executes itself to set them misses

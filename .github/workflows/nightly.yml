@@ -38,7 +38,7 @@ jobs:
           # The upgrade installs the last release from the history, and 0 fetches all of it.
           fetch-depth: ${{ matrix.part == 'upgrade' && '0' || '1' }}
       - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
-        with: { node-version: 24, cache: npm }
+        with: { node-version: 26, cache: npm }
       - if: matrix.part == 'tests' || matrix.part == 'clients'
         run: |
           sudo apt-get update

@@ -3,7 +3,7 @@
 if (!process.features.typescript) {
   process.stderr.write(
     `sordini: Node ${process.versions.node} cannot run the TypeScript sources. ` +
-      "Use `npx sordini`, which runs the Node 24 that `npm ci` installed.\n",
+      "Use `npx sordini`, which runs the Node 26 that `npm ci` installed.\n",
   );
   process.exit(1);
 }

@@ -1,8 +1,8 @@
 import { setFlagsFromString } from "node:v8";
 import { runtimeSupports, supports } from "@sordini/platform";
 
-/** Node 22 does not have the regression described below, and rejects the flag that avoids it. */
-const needsTuning = runtimeSupports.nodeFlags && Number.parseInt(process.versions.node) >= 24;
+/** The flags were measured on Node 26. A later Node may lack one, and would then refuse to start. */
+const needsTuning = runtimeSupports.nodeFlags && Number.parseInt(process.versions.node) === 26;
 
 const collectorFlags = [
   "--external-memory-accounted-in-global-limit",
@@ -11,11 +11,11 @@ const collectorFlags = [
 ];
 
 /**
- * The Node flags for a server process. Node 24 runs a full garbage collection for every 64 MB of
+ * The Node flags for a server process. Node runs a full garbage collection for every 64 MB of
  * new Buffers (nodejs/node 61967, 63863), which is ten per second under load. Counting Buffers
  * towards the heap limit, and raising the initial limit, saves 40% of the CPU time per byte. It
- * costs about 80 MB under load and nothing when idle. The young generation is limited to its size
- * in Node 22, because one burst would permanently grow it by 100 MB.
+ * costs about 80 MB under load and nothing when idle. The young generation is limited,
+ * because one burst would permanently grow it by 100 MB.
  *
  * Pretenuring allocates objects in the old generation if most earlier ones from the same place in
  * the code have survived a collection. V8 mistakes a request that waits for its commit for such

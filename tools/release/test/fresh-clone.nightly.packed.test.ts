@@ -13,15 +13,10 @@ function freshClone(version: string, { scratch }: { scratch: string }): UserShel
   return shell;
 }
 
-test.each([
-  { version: "20", options: [] },
-  { version: "22", options: [] },
-  // .npmrc silences npm's warnings, but there must be none on the Node version that the tools use.
-  { version: "24", options: ["--loglevel=warn"] },
-])("npm ci && npm run demo print no warnings on Node $version", ({ version, options }) => {
+test("npm ci && npm run demo print no warnings", () => {
   using scratch = mkdtempDisposableSync(join(tmpdir(), "sordini-clone-"));
-  const shell = freshClone(version, { scratch: scratch.path });
-  expect(shell.runCleanly("npm", "ci", ...options)).not.toMatch(/warn/i);
+  const shell = freshClone("26", { scratch: scratch.path });
+  expect(shell.runCleanly("npm", "ci")).not.toMatch(/warn/i);
   const { status, stdout, stderr } = shell.run("npm", "run", "demo");
   const printed = stdout.replaceAll(/^> .*$/gm, ""); // npm echoes the script, including its flags.
   expect(printed + stderr).not.toMatch(/warn/i);

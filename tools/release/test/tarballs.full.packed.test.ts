@@ -48,8 +48,8 @@ test.each([client, streams, testing])(
   },
 );
 
-// All other tests run on Node 24, so the oldest supported version finds the most.
-const versions = inject("tier") === "nightly" ? [oldestNode, "24"] : [oldestNode];
+// All other tests run on the pinned Node, so the oldest supported version finds the most.
+const versions = inject("tier") === "nightly" ? [oldestNode, "26"] : [oldestNode];
 
 describe.each(versions)("on Node %s", (version) => {
   let shell: UserShell;
@@ -126,7 +126,7 @@ test.each(nestVersions)("NestJS %i and OpenTelemetry work in both module systems
     `@nestjs/microservices@${major}`,
     "@opentelemetry/instrumentation@0.203",
     "@opentelemetry/sdk-trace-node@2",
-    "@types/node@22",
+    "@types/node@26",
   ];
   // Nest 10 has an install script, about which npm would warn.
   shell.runCleanly("npm", "install", "--ignore-scripts", ...pathsOf(...products), ...libraries);
@@ -153,7 +153,7 @@ test("the SDK can be installed alone, and its stack traces point to its sources"
 
 test("Streams needs only the SDK, checks sinks, and its test driver works without LevelDB", () => {
   const shell = newProject("streams-alone", { version: "24" });
-  shell.runCleanly("npm", "install", ...pathsOf(client, streams), "@types/node@24", "zod");
+  shell.runCleanly("npm", "install", ...pathsOf(client, streams), "@types/node@26", "zod");
   shell.write("tsconfig.json", { ...programs.strictProject, files: ["driver.mts"] });
   shell.write("driver.mts", shop.driver);
   shell.write("shop.mts", shop.topology.replace(".to(totals)", ".to(customers)"));
@@ -166,11 +166,11 @@ test("Streams needs only the SDK, checks sinks, and its test driver works withou
   expect(stderr).toContain("ERR_PACKAGE_PATH_NOT_EXPORTED");
 });
 
-test.each(["20", "22.14.0"])("Node %s is rejected with a one-line message", (version) => {
+test.each(["20", "24"])("Node %s is rejected with a one-line message", (version) => {
   const shell = newProject(`user-${version}`, { version });
   expect(shell.run("npm", "install", ...pathsOf(...products)).status).toBe(0);
   const found = shell.runCleanly("node", "--print", "process.versions.node").trim();
-  const needs = `requires Node 22.15 or a later 22.x, or Node 24+; this is Node ${found}.\n`;
+  const needs = `requires Node 26 or newer; this is Node ${found}.\n`;
   const rejection = { status: 1, stdout: "", stderr: `sordini ${needs}` };
   expect(shell.run("npx", "sordini", "--help")).toEqual(rejection);
   for (const { name } of [client, testing]) {

@@ -105,7 +105,7 @@ function checkCli(shell: UserShell, command: string, ...args: string[]): void {
   expect(topics).toMatch(/^cli\b/m);
 }
 
-describe.each([oldestNode, ...nightly("24")])("on Node %s", (version) => {
+describe.each([oldestNode, ...nightly("26")])("on Node %s", (version) => {
   let node: string;
   beforeAll(() => void (node = installNode(version, { scratch })));
 

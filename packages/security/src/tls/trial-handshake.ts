@@ -62,7 +62,7 @@ export async function proveClientVerification(own: KeyMaterial): Promise<void> {
   );
   if (failure === null) return;
   throw new TlsConfigError(
-    `This runtime cannot verify client certificates: ${failure}. Run the server with Node.js 24.`,
+    `This runtime cannot verify client certificates: ${failure}. Run the server with Node.js 26.`,
   );
 }
 

@@ -1,5 +1,4 @@
 import type * as Sqlite from "node:sqlite";
-import { runInThisContext } from "node:vm";
 
 /**
  * An exclusive file lock that the kernel holds (fcntl on Linux and macOS, LockFileEx on Windows)
@@ -25,7 +24,7 @@ const withoutLocks: ReadonlySet<unknown> = new Set([3850, 2314, 3594]);
  * file system does not support locks. Throws if the file cannot be opened.
  */
 export function takeKernelLock(path: string): KernelLock | "held" | null {
-  const sqlite = loadSqlite();
+  const sqlite = process.getBuiltinModule("node:sqlite");
   let database: Sqlite.DatabaseSync | undefined;
   try {
     database = new sqlite.DatabaseSync(path, { timeout: 0 });
@@ -38,18 +37,5 @@ export function takeKernelLock(path: string): KernelLock | "held" | null {
     if (code === busy) return "held";
     if (withoutLocks.has(code)) return null;
     throw new Error(`cannot be locked: ${String(error)}`, { cause: error });
-  }
-}
-
-/** Loads SQLite without Node 22's "experimental" warning, which would appear in users' tests. */
-function loadSqlite(): typeof Sqlite {
-  // In Jest, the global `process` is only a copy.
-  const host = runInThisContext("process") as NodeJS.Process;
-  const emitWarning: unknown = Reflect.get(host, "emitWarning");
-  host.emitWarning = () => undefined;
-  try {
-    return process.getBuiltinModule("node:sqlite");
-  } finally {
-    Reflect.set(host, "emitWarning", emitWarning);
   }
 }

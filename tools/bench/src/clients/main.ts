@@ -29,7 +29,7 @@ const warmUps = { sordini: 60, kafka: kafkaWarmUpSecondsMin };
 const peers = peerNames.map((name) => ({ name }));
 
 const help = `Runs the same programs with Sordini's SDK and with three other clients in turn, and
-prints their rates, CPU time and memory. It needs Linux, and Java 17 and Maven for Apache Kafka.
+prints their rates, CPU time and memory. It needs Linux, and Java 25 and Maven for Apache Kafka.
 
 Usage: npm run task bench:clients [-- options]
 

@@ -53,7 +53,7 @@ const flags = {
 } as const;
 
 export const help = `Measures three nodes of Apache Kafka and three of Sordini in turn, and prints
-the medians and their ratios. It needs Linux, Go to build its client, and Java 17
+the medians and their ratios. It needs Linux, Go to build its client, and Java 25
 and Maven to download and run Kafka. The cloud's rows need cc, ip, tc, unshare and /dev/net/tun.
 It says what it skips if one of these is missing. If a run fails, it continues and exits with 1.
 

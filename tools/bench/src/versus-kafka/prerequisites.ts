@@ -13,9 +13,9 @@ export function findMissingPrograms(): Missing {
   const missing = (name: string, [program = "", ...args]: readonly string[]): string[] =>
     spawnSync(program, args, { stdio: "ignore" }).status === 0 ? [] : [name];
   return {
-    forClient: missing("Go 1.26 or newer", ["go", "version"]),
+    forClient: missing("Go 1.27 or newer", ["go", "version"]),
     forKafka: [
-      ...missing("Java 17 or newer", ["java", "-version"]),
+      ...missing("Java 25 or newer", ["java", "-version"]),
       ...missing("Maven", ["mvn", "--version"]),
     ],
     forCloud: [

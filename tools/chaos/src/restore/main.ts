@@ -17,7 +17,7 @@ import { violationsOf } from "./verdict.ts";
 
 const help = `Usage: npm run task chaos:restore -- [PART...]
 
-Runs these parts, or all of them. It needs Java 17, Maven and SeaweedFS's weed on PATH.
+Runs these parts, or all of them. It needs Java 25, Maven and SeaweedFS's weed on PATH.
   drill      Backs up three brokers under load and kills, and restores onto one broker.
   transfers  Continues bank transfers and a Kafka Connect source across ten restores.
   latency    Measures what a backup adds to the latency of a producer.

@@ -17,8 +17,8 @@ describe.skipIf(!(await hasEngineFor("the image alone")))("the image", () => {
   test("adds less than 23 MB to its base", async ({ annotate }) => {
     const sizeMb = async (image: string) =>
       Number(await docker("image", "inspect", "--format", "{{.Size}}", image)) / 1e6;
-    await docker("run", "--rm", "node:24-slim", "true"); // BuildKit does not export base images.
-    const [ours, base] = [await sizeMb(imageName), await sizeMb("node:24-slim")];
+    await docker("run", "--rm", "node:26-slim", "true"); // BuildKit does not export base images.
+    const [ours, base] = [await sizeMb(imageName), await sizeMb("node:26-slim")];
     await annotate(`${ours.toFixed(1)} MB over a base of ${base.toFixed(1)} MB`);
     expect(ours - base).toBeLessThan(23);
   });

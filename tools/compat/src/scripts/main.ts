@@ -48,7 +48,7 @@ async function main(): Promise<number> {
   } catch (error) {
     if (!(error instanceof MissingRuntimeError)) throw error;
     print(`SKIPPED: NOTHING was compared with Kafka's tools, because ${error.message}.`);
-    print("Install Java 17 and Maven, or compare with the recordings by adding --recorded.");
+    print("Install Java 25 and Maven, or compare with the recordings by adding --recorded.");
     return 1;
   }
 }
