@@ -4,7 +4,8 @@ import { writeFrame } from "@sordini/schemas/wire";
 import { describe, expect, test } from "vitest";
 import type { Decoder, Message } from "../../src/api/messages/model.ts";
 import { Codecs, type SchemaLookups } from "../../src/api/messages/worker/codecs.ts";
-import { type Content, encodeDraft } from "../../src/api/messages/worker/encode.ts";
+import { applyEdit } from "../../src/api/messages/worker/edit.ts";
+import type { Content } from "../../src/api/messages/worker/encode.ts";
 import { rowsOf, type TestRecord } from "./logs.ts";
 
 async function preview(record: TestRecord, decoder: Decoder = "auto", schemas?: SchemaLookups) {
@@ -81,7 +82,8 @@ describe("with a schema", async () => {
   test("encodes a draft exactly, and names the part that is invalid", async () => {
     const codecs = await Codecs.load(schemas);
     const encode = (key: Content, value: Content) =>
-      encodeDraft({ key, value, headers: [] }, codecs);
+      applyEdit({ key: null, value: null, headers: [] }, { key, value, headers: [] }, codecs)
+        .record;
     const value: Content = { encoding: "schema", text: json, schemaId: 7 };
     expect(encode({ encoding: "int64", text: "-9007199254740993" }, value)).toEqual({
       key: new Uint8Array(hex("ffdfffffffffffff")),

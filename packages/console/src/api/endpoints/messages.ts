@@ -9,12 +9,14 @@ import { copyToResend, findRecipient, parseDeadLetter } from "../messages/dead-l
 import { createMessagesWorker, Inspection, type MessagesWorker } from "../messages/inspection.ts";
 import {
   columnsMax,
+  draftHeadersMax,
   exportRowsMax,
   pageRowsMax,
   redriveMs,
   redrivePreviewMs,
   redrivesMax,
   scanMsMax,
+  schemaChoicesMax,
 } from "../messages/limits.ts";
 import { decoderNames, encodingNames } from "../messages/model.ts";
 import { tail } from "../messages/tail.ts";
@@ -34,10 +36,11 @@ export const content = v.object({
   messageName: v.optional(shortText),
 });
 
+const header = v.object({ name: v.string(), value: v.union([content, wholeNumber]) });
 const draft = v.object({
-  key: content,
-  value: content,
-  headers: v.pipe(v.array(v.object({ name: v.string(), value: content })), v.maxLength(1_000)),
+  key: v.optional(content),
+  value: v.optional(content),
+  headers: v.pipe(v.array(header), v.maxLength(draftHeadersMax)),
 });
 
 const view = v.object({
@@ -59,6 +62,8 @@ const start = v.variant("at", [
 ]);
 
 const address = { topic, partition: wholeNumber, offset: wholeNumber, isolation };
+const editSource = v.object({ ...address, isDeadLetter: v.optional(v.boolean()) });
+const edit = v.object({ draft, source: v.optional(editSource) });
 const destination = { topic, partition: v.optional(wholeNumber) };
 const recipients = { allGroups: v.optional(v.boolean()) };
 const redriveSource = { topic, to: v.optional(topic), ...recipients };
@@ -95,28 +100,47 @@ export const messagesEndpoints = {
     readRecord(contextOf(call), { ...input, decoders: noDecoding, rendering: "jsonl" }),
   ),
 
-  /** Lists the latest version of each subject that starts with the prefix. */
+  /** Lists the versions of the subjects that start with the prefix, in ascending order. */
   "messages.schemas": query(v.object({ prefix: shortText }), async ({ prefix }, call) => {
-    const options = { prefix, latestOnly: true, limit: 200, signal: call.signal };
-    const versions = await call.client.schemaRegistry().listSchemas(options);
-    return versions.map(({ subject, version, id, schemaType }) => {
-      return { subject, version, id, schemaType };
-    });
+    const registry = call.client.schemaRegistry();
+    const options = { prefix, limit: schemaChoicesMax, signal: call.signal };
+    const first = await registry.listSchemas(options);
+    const isComplete = first.length < schemaChoicesMax;
+    // A long history must not crowd out the versions that are usually wanted.
+    const latest = isComplete ? [] : await registry.listSchemas({ ...options, latestOnly: true });
+    const unique = new Map(
+      [...first, ...latest].map(({ subject, version, id, schemaType }) => [
+        `${version} ${subject}`,
+        { subject, version, id, schemaType },
+      ]),
+    );
+    const versions = [...unique.values()].sort(
+      (a, b) => a.subject.localeCompare(b.subject) || a.version - b.version,
+    );
+    return { versions, isComplete };
   }),
+
+  "messages.messageTypes": query(v.object({ schemaId: wholeNumber }), ({ schemaId }, call) =>
+    inspectionOf(call).messageTypes(schemaId),
+  ),
 
   "messages.sample": query(
     v.object({ schemaId: wholeNumber, messageName: v.optional(shortText) }),
     (input, call) => inspectionOf(call).sample(input),
   ),
 
+  "messages.editable": query(editSource, async (source, call) =>
+    inspectionOf(call).editable(await readOriginal(call, source)),
+  ),
+
   /** Checks a draft, and returns the input with which `sordini produce` sends the same bytes. */
-  "messages.encode": query(draft, async (input, call) => {
-    const { jsonLine } = await inspectionOf(call).encode(input);
-    return { jsonLine };
+  "messages.encode": query(edit, async (input, call) => {
+    const { jsonLine, losses } = await encodeEdit(call, input);
+    return { jsonLine, losses };
   }),
 
-  "messages.produce": change(v.object({ ...destination, draft }), async (input, call) => {
-    const { record } = await inspectionOf(call).encode(input.draft);
+  "messages.produce": change(v.object({ ...destination, ...edit.entries }), async (input, call) => {
+    const { record } = await encodeEdit(call, input);
     return sendRecord(contextOf(call), input.topic, { ...record, partition: input.partition });
   }),
 
@@ -129,7 +153,6 @@ export const messagesEndpoints = {
       ...origin,
       ...(await findRecipient(call.admin, parsed)),
       hasKey: original.key !== null,
-      headerNames: original.headers.map(([name]) => name),
       jsonLine: await inspectionOf(call).toJsonLine(original),
     };
     return { job: (await call.admin.isSordini()) ? job : null, copy };
@@ -174,6 +197,16 @@ export const messagesEndpoints = {
         ),
   ),
 };
+
+/** Returns the record that an edit starts from. Of a dead letter, that is the failed record. */
+async function readOriginal(call: CallContext, source: v.InferOutput<typeof editSource>) {
+  const record = await readRecord(contextOf(call), { ...source, ...exactBytes });
+  return source.isDeadLetter ? parseDeadLetter(record, source).original : record;
+}
+
+async function encodeEdit(call: CallContext, { draft, source }: v.InferOutput<typeof edit>) {
+  return inspectionOf(call).encode(draft, source && (await readOriginal(call, source)));
+}
 
 const sharedWorker: SharedResource<ReturnType<typeof createMessagesWorker>> = {
   open: () => createMessagesWorker(),

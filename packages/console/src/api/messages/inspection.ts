@@ -6,11 +6,13 @@ import { EndpointError } from "../failures.ts";
 import { schemaLookupMs, schemaLookupsMax, schemasLengthMax, workerDeadlineMs } from "./limits.ts";
 import type { RawRecord, RecordContent, Rendering } from "./model.ts";
 import type { KnownSchema, SchemaKey } from "./worker/codecs.ts";
-import type { Draft } from "./worker/encode.ts";
+import type { Edit, Editable, Edited } from "./worker/edit.ts";
 import type { Examined, ExamineRequest } from "./worker/examine.ts";
 import type { MessagesFunctions } from "./worker/messages-worker.ts";
 
 export type MessagesWorker = Pick<BoundedWorker<MessagesFunctions>, "call">;
+
+const emptyRecord: RawRecord = { key: null, value: null, headers: [] };
 
 /** Returns the worker that all users share. Its thread starts with the first call. */
 export function createMessagesWorker(
@@ -54,11 +56,31 @@ export class Inspection {
     return valueOf(await this.#worker.call("toJsonLine", record));
   }
 
-  /** Returns a draft's bytes, and the line that makes `sordini produce` send the same bytes. */
-  async encode(draft: Draft): Promise<{ readonly record: RawRecord; readonly jsonLine: string }> {
-    const bySchema = [draft.key, draft.value].filter(({ encoding }) => encoding === "schema");
-    await this.#lookUpAll(bySchema.flatMap(({ schemaId }) => schemaId ?? []));
-    return valueOf(await this.#worker.call("encode", { request: draft, schemas: this.#schemas }));
+  /** Returns a record as the form for an edit shows it. */
+  async editable(request: RawRecord): Promise<Editable> {
+    for (;;) {
+      const result = await this.#worker.call("editable", { request, schemas: this.#schemas });
+      const { editable, missing } = valueOf(result);
+      if (!(await this.#lookUpMissing(missing))) return editable;
+    }
+  }
+
+  /** Returns an edited record, and the line that makes `sordini produce` send the same bytes. */
+  async encode(edit: Edit, original = emptyRecord): Promise<Edited & { jsonLine: string }> {
+    const bySchema = [edit.key, edit.value].filter((content) => content?.encoding === "schema");
+    await this.#lookUpAll(bySchema.flatMap((content) => content?.schemaId ?? []));
+    const request = { original, edit };
+    for (;;) {
+      const result = await this.#worker.call("encode", { request, schemas: this.#schemas });
+      const { missing, ...edited } = valueOf(result);
+      if (!(await this.#lookUpMissing(missing))) return edited;
+    }
+  }
+
+  /** Returns the names of a Protobuf schema's messages, or null for another format. */
+  async messageTypes(request: number): Promise<string[] | null> {
+    await this.#lookUpAll([request]);
+    return valueOf(await this.#worker.call("messageTypes", { request, schemas: this.#schemas }));
   }
 
   /** Returns a value of a schema as JSON text. */

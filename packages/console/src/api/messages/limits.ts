@@ -33,6 +33,8 @@ export const workerDeadlineMs = 5_000;
 export const schemaLookupsMax = 100;
 export const schemasLengthMax = 4 << 20;
 export const schemaLookupMs = 3_000;
+/** The versions that a dialog offers to choose from. */
+export const schemaChoicesMax = 200;
 /** The longest sample value of a schema. */
 export const sampleLengthMax = 100_000;
 

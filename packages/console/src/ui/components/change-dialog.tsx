@@ -28,6 +28,8 @@ export interface ChangeDialogProps<Name extends ChangeName> {
   readonly warning?: string | undefined;
   /** The name that the user must type to confirm a change that deletes data. */
   readonly confirmName?: string | undefined;
+  /** Notices that the user must see before submitting. They stay in view, above the buttons. */
+  readonly status?: ComponentChildren;
   /** The toast that is shown after the change, such as `Created topic "orders".` */
   readonly success: string | ((output: Output<Name>) => ChangeReport);
   /** Called after the change, just before `onClose`. */
@@ -43,12 +45,17 @@ export function ChangeDialog<Name extends ChangeName>(props: ChangeDialogProps<N
   const { title, action, input, command, warning, confirmName } = props;
   const { submit, close, clearError, isRunning, error } = useSubmission(props);
   const [typedName, setTypedName] = useState("");
+  const [hasEscaped, setEscaped] = useState(false);
   const canSubmit = input !== null && (confirmName === undefined || typedName === confirmName);
   const commands = [command].flat();
   const isDestructive = warning !== undefined || confirmName !== undefined;
 
   const footer = (
     <>
+      {props.status}
+      {hasEscaped && (
+        <Notice>You have edits that were not sent. To discard them, choose Cancel.</Notice>
+      )}
       <ErrorNotice error={error} />
       {error?.isTemporary && (
         <Notice tone="warning">The change may have been made. Check before you retry.</Notice>
@@ -71,7 +78,11 @@ export function ChangeDialog<Name extends ChangeName>(props: ChangeDialogProps<N
       footer={footer}
       onClose={close}
       onSubmit={() => canSubmit && !isRunning && void submit(input)}
-      onEdit={clearError}
+      onEdit={() => {
+        clearError();
+        setEscaped(false);
+      }}
+      onEscapeFromDraft={() => setEscaped(true)}
     >
       {props.children}
       {warning !== undefined && <Notice tone="warning">{warning}</Notice>}

@@ -15,11 +15,18 @@ export interface DialogProps {
   readonly onSubmit?: () => void;
   /** Called when the user edits any field. */
   readonly onEdit?: () => void;
+  /**
+   * Protects the text of a dialog that has a text area. Enter in another field then does not submit
+   * it, and after an edit, Escape calls this function instead of `onClose`.
+   */
+  readonly onEscapeFromDraft?: () => void;
   readonly children?: ComponentChildren;
 }
 
 /** A modal dialog that is open for as long as it is rendered. A change needs a `ChangeDialog`. */
-export function Dialog({ title, onClose, wide, footer, onSubmit, onEdit, children }: DialogProps) {
+export function Dialog(props: DialogProps) {
+  const { title, onClose, wide, footer, onSubmit, onEdit, onEscapeFromDraft, children } = props;
+  const isEdited = useRef(false);
   const element = useRef<HTMLDialogElement>(null);
   const titleId = useId();
   useLayoutEffect(() => {
@@ -32,14 +39,32 @@ export function Dialog({ title, onClose, wide, footer, onSubmit, onEdit, childre
     event.preventDefault();
     onSubmit?.();
   };
+  const hasDraft = () => onEscapeFromDraft && element.current?.querySelector("textarea");
+  const keepsDraft = (event: Event): boolean => {
+    if (!isEdited.current || !hasDraft() || !event.cancelable) return false;
+    event.preventDefault();
+    onEscapeFromDraft?.();
+    return true;
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    // A browser lets a page refuse only the first of several `cancel` events in a row.
+    if (event.key === "Escape") keepsDraft(event);
+    const isImplicitSubmit = event.key === "Enter" && event.target instanceof HTMLInputElement;
+    if (isImplicitSubmit && hasDraft()) event.preventDefault();
+  };
+  const onInput = () => {
+    isEdited.current = true;
+    onEdit?.();
+  };
   return (
     <dialog
       ref={element}
       class={wide ? "dialog wide" : "dialog"}
       aria-labelledby={titleId}
-      onCancel={(event) => event.target === element.current && onClose()}
+      onCancel={(event) => event.target === element.current && !keepsDraft(event) && onClose()}
+      onKeyDown={onKeyDown}
     >
-      <form onSubmit={submit} onInput={() => onEdit?.()}>
+      <form onSubmit={submit} onInput={onInput}>
         <h2 id={titleId}>{title}</h2>
         <div class="dialog-body">{children}</div>
         {footer && <div class="dialog-footer">{footer}</div>}

@@ -7,6 +7,7 @@
 import { Search } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
+import { applyShownEdit, withLineFeeds } from "../text/line-breaks.ts";
 import "./fields.css";
 
 export interface FieldProps<Value> {
@@ -73,7 +74,7 @@ export function TextField(props: TextFieldProps) {
   );
 }
 
-/** A field for code, such as a record or a schema. */
+/** A field for code, such as a record or a schema. It keeps carriage returns. */
 export function TextAreaField(props: FieldProps<string> & { rows?: number; placeholder?: string }) {
   const control = useControl(props);
   return (
@@ -81,11 +82,13 @@ export function TextAreaField(props: FieldProps<string> & { rows?: number; place
       <textarea
         {...control}
         class="control mono"
-        value={props.value}
+        value={withLineFeeds(props.value)}
         rows={props.rows ?? 6}
         placeholder={props.placeholder}
         spellcheck={false}
-        onInput={(event) => props.onChange(event.currentTarget.value)}
+        onInput={({ currentTarget: { value, selectionEnd } }) =>
+          props.onChange(applyShownEdit(props.value, value, selectionEnd))
+        }
       />
     </Field>
   );

@@ -1,5 +1,5 @@
 import { writeFrame } from "@sordini/schemas/wire";
-import type { Encoding, RawRecord } from "../model.ts";
+import type { Encoding } from "../model.ts";
 import type { Codecs } from "./codecs.ts";
 
 /** A key, value or header value as the user has written it. */
@@ -12,31 +12,18 @@ export interface Content {
   readonly messageName?: string | undefined;
 }
 
-export interface Draft {
-  readonly key: Content;
-  readonly value: Content;
-  readonly headers: readonly { readonly name: string; readonly value: Content }[];
+/** Runs the encoder of one part of a record. If it throws, the error names that part. */
+export function encodePart(part: string, encode: () => Uint8Array | null): Uint8Array | null {
+  try {
+    const bytes = encode();
+    // A Buffer may be a view of a shared pool, all of which would be copied to the other thread.
+    return bytes && new Uint8Array(bytes);
+  } catch (error) {
+    throw new Error(`The ${part} is invalid: ${(error as Error).message}`, { cause: error });
+  }
 }
 
-/** Encodes a draft. Throws an error that names the part that is invalid. */
-export function encodeDraft({ key, value, headers }: Draft, codecs: Codecs): RawRecord {
-  const encodePart = (part: string, content: Content): Uint8Array | null => {
-    try {
-      const bytes = encode(content, codecs);
-      // A Buffer may be a view of a shared pool, all of which would be copied to the other thread.
-      return bytes && new Uint8Array(bytes);
-    } catch (error) {
-      throw new Error(`The ${part} is invalid: ${(error as Error).message}`, { cause: error });
-    }
-  };
-  return {
-    key: encodePart("key", key),
-    value: encodePart("value", value),
-    headers: headers.map((each) => [each.name, encodePart(`header "${each.name}"`, each.value)]),
-  };
-}
-
-function encode(content: Content, codecs: Codecs): Uint8Array | null {
+export function encodeContent(content: Content, codecs: Codecs): Uint8Array | null {
   const { text } = content;
   switch (content.encoding) {
     case "none":

@@ -4,7 +4,7 @@ import type { PublishedApp } from "@sordini/streams/tools";
 import { sampleLengthMax, schemaLookupsMax } from "../limits.ts";
 import type { RawRecord } from "../model.ts";
 import { Codecs, type SchemaLookups } from "./codecs.ts";
-import { type Draft, encodeDraft } from "./encode.ts";
+import { applyEdit, type Edit, editableOf } from "./edit.ts";
 import { examine, type ExamineRequest } from "./examine.ts";
 import { renderContent, toJsonLine } from "./render.ts";
 
@@ -37,9 +37,20 @@ const functions = {
     if (text.length <= sampleLengthMax) return text;
     throw new Error(`A sample would be longer than ${sampleLengthMax} characters.`);
   },
-  async encode({ request, schemas }: Call<Draft>) {
-    const record = encodeDraft(request, await Codecs.load(schemas));
-    return { record, jsonLine: toJsonLine(record) };
+  async messageTypes({ request, schemas }: Call<number>) {
+    const found = (await Codecs.load(schemas)).find(request);
+    if (found instanceof Error) throw found;
+    return found.codec.messageTypes?.names() ?? null;
+  },
+  async editable({ request, schemas }: Call<RawRecord>) {
+    const codecs = await Codecs.load(schemas);
+    return { editable: editableOf(request, codecs), missing: [...codecs.missing] };
+  },
+  async encode({ request, schemas }: Call<{ original: RawRecord; edit: Edit }>) {
+    const codecs = await Codecs.load(schemas);
+    const { record, losses } = applyEdit(request.original, request.edit, codecs);
+    const jsonLine = toJsonLine(record, { timestampMs: record.timestampMs });
+    return { record, losses, jsonLine, missing: [...codecs.missing] };
   },
 };
 

@@ -1,13 +1,12 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Encoding } from "../../../api/messages/model.ts";
-import type { Input } from "../../client/calls.ts";
+import type { Content } from "../../../api/messages/worker/encode.ts";
 import { useQuery } from "../../client/hooks.ts";
 import { Button, FieldRow, SelectField, TextAreaField, TextField } from "../../components/index.ts";
 import { typeLabels } from "../schemas/labels.ts";
 import { optionsOf } from "./url-state.ts";
 
-export type Draft = Input<"messages.encode">;
-export type Content = Draft["key"];
+export type { Content };
 
 interface ContentFieldProps {
   readonly label: "Key" | "Value";
@@ -24,9 +23,12 @@ export function ContentField(props: ContentFieldProps) {
     <div class="messages-content">
       <TextAreaField
         label={label}
-        rows={Math.min(12, Math.max(label === "Key" ? 1 : 6, content.text.split("\n").length))}
+        rows={Math.min(12, Math.max(label === "Key" ? 1 : 6, linesOf(content.text)))}
         value={content.encoding === "none" ? "" : content.text}
         disabled={content.encoding === "none"}
+        hint={
+          content.text.includes("\r") && "It has carriage returns, which are kept but not shown."
+        }
         onChange={(text) => onChange({ text })}
       />
       <SelectField
@@ -36,15 +38,52 @@ export function ContentField(props: ContentFieldProps) {
         onChange={(encoding) => onChange({ encoding })}
       />
       {content.encoding === "schema" && <SchemaChoice {...props} />}
+      {content.encoding === "schema" && <TypeChoice {...props} />}
     </div>
+  );
+}
+
+export function linesOf(text: string): number {
+  return text.split(/\r\n?|\n/).length;
+}
+
+/** Takes the place of the fields of a part that is too long to edit. */
+export function TooLong({ label, onReplace }: { label: string; onReplace: () => void }) {
+  return (
+    <div class="row messages-too-long">
+      <span class="muted">{label}: it is too long to edit here, and keeps its bytes.</span>
+      <Button small onClick={onReplace}>
+        Replace {label.toLowerCase()}
+      </Button>
+    </div>
+  );
+}
+
+/** Names the message type if the schema is a Protobuf schema. */
+function TypeChoice({ label, content: { schemaId, messageName }, onChange }: ContentFieldProps) {
+  const input = schemaId === undefined ? null : { schemaId };
+  const { data: names, error } = useQuery("messages.messageTypes", input, { refreshMs: null });
+  const value = messageName ?? names?.[0];
+  if (names === null || value === undefined) return null;
+  return (
+    <FieldRow>
+      <SelectField
+        label={`${label} message type`}
+        value={value}
+        options={[...new Set(names).add(value)].map((name) => ({ value: name, label: name }))}
+        error={error?.message}
+        onChange={(name) => onChange({ messageName: name })}
+      />
+    </FieldRow>
   );
 }
 
 function SchemaChoice({ label, topic, content, onChange }: ContentFieldProps) {
   const [prefix, setPrefix] = useState(topic);
-  const { data = [], error } = useQuery("messages.schemas", { prefix }, { refreshMs: null });
+  const { data, error } = useQuery("messages.schemas", { prefix }, { refreshMs: null });
+  const versions = data?.versions ?? [];
   const { schemaId } = content;
-  const usual = data.findLast(({ subject }) => subject === `${topic}-${label.toLowerCase()}`);
+  const usual = versions.findLast(({ subject }) => subject === `${topic}-${label.toLowerCase()}`);
   const usualId = usual?.id;
   // The topic's own subject is selected until the user chooses another.
   useEffect(() => {
@@ -52,7 +91,10 @@ function SchemaChoice({ label, topic, content, onChange }: ContentFieldProps) {
     onChange({ schemaId: usualId });
   }, [schemaId, usualId]);
   const [isChoosing, setChoosing] = useState(false);
-  const chosen = [usual, ...data].find((each) => each?.id === schemaId);
+  const chosen = [
+    ...versions.filter(({ subject }) => subject === usual?.subject),
+    ...versions,
+  ].find(({ id }) => id === schemaId);
   if (chosen && !isChoosing) {
     return (
       <div class="row messages-schema">
@@ -66,7 +108,7 @@ function SchemaChoice({ label, topic, content, onChange }: ContentFieldProps) {
       </div>
     );
   }
-  const options = data.map(({ id, subject, version }) => {
+  const options = versions.map(({ id, subject, version }) => {
     return { value: String(id), label: `${subject}, version ${version}` };
   });
   const value = String(schemaId ?? "");
@@ -78,19 +120,14 @@ function SchemaChoice({ label, topic, content, onChange }: ContentFieldProps) {
         label={`${label} schema`}
         value={value}
         options={options}
-        hint="Write the data as JSON."
+        hint={
+          data?.isComplete === false
+            ? "There are more versions than are listed. Type more of the subject."
+            : "Write the data as JSON."
+        }
         error={error?.message}
         onChange={(id) => onChange({ schemaId: Number(id) })}
       />
-      {schemaId !== undefined && (chosen?.schemaType ?? "PROTOBUF") === "PROTOBUF" && (
-        <TextField
-          label="Protobuf message"
-          placeholder="The first one"
-          value={content.messageName ?? ""}
-          onChange={(name) => onChange({ messageName: name || undefined })}
-          mono
-        />
-      )}
     </FieldRow>
   );
 }

@@ -33,13 +33,18 @@ export function InlineField({ field, absent = "null" }: { field: Field | null; a
   return (
     <>
       {problem !== undefined && <Badge tone="warning">not decoded</Badge>}
-      {isLabeled && <span class="messages-format">{formatLabels[format]}</span>}
+      {isLabeled && <span class="messages-format">{typeOf(field) ?? formatLabels[format]}</span>}
       <bdi class="mono" dir="ltr">
         <VisibleText text={inlineText(field)} />
         {field.isTruncated && <span class="muted">…</span>}
       </bdi>
     </>
   );
+}
+
+/** Returns the Protobuf message type without its package. */
+export function typeOf(field: Field | null): string | undefined {
+  return field?.messageName?.split(".").at(-1);
 }
 
 /** Why a dead letter has failed. */

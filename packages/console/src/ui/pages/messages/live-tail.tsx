@@ -9,6 +9,7 @@ import {
   EmptyState,
   ErrorNotice,
   ErrorState,
+  Notice,
 } from "../../components/index.ts";
 import { formatCount, formatNumber, formatRate } from "../../text/format.ts";
 import { ColumnPicker } from "./columns.tsx";
@@ -27,14 +28,21 @@ interface Tail {
   readonly recent: readonly TailUpdate[];
 }
 
+const emptyTail: Tail = { rows: [], skippedOffsets: 0, recent: [] };
+
 /** Shows records as they arrive. Its parent must change its `key` prop whenever `view` changes. */
 export function LiveTail({ view }: { view: View }) {
   const [input, setInput] = useState<{ view: View; cursor?: string | undefined } | null>({ view });
-  const [tail, setTail] = useState<Tail>({ rows: [], skippedOffsets: 0, recent: [] });
+  const [tail, setTail] = useState(emptyTail);
+  const [isRecreated, setRecreated] = useState(false);
   const cursor = useRef<string>(undefined);
   const stream = useStream("messages.tail", input, {
     onItem: (update) => {
       cursor.current = update.cursor;
+      if (update.isRecreated) {
+        setRecreated(true);
+        setTail(emptyTail);
+      }
       setTail(({ rows, skippedOffsets, recent }) => ({
         rows: update.rows.length === 0 ? rows : [...update.rows, ...rows].slice(0, rowsMax),
         skippedOffsets: skippedOffsets + update.skippedOffsets,
@@ -49,7 +57,7 @@ export function LiveTail({ view }: { view: View }) {
     setInput({ view, cursor: cursor.current });
     stream.restart();
   };
-  if (stream.status === "failed" && stream.error !== null && tail.rows.length === 0) {
+  if (stream.status === "failed" && stream.error !== null && cursor.current === undefined) {
     return (
       <Card>
         <ErrorState error={stream.error} onRetry={resume} />
@@ -60,6 +68,9 @@ export function LiveTail({ view }: { view: View }) {
   return (
     <>
       <ErrorNotice error={stream.error?.isDisconnected ? null : stream.error} />
+      {isRecreated && (
+        <Notice>The topic was deleted and created again. These are the new topic's records.</Notice>
+      )}
       <MissingRecords notices={steadyNotices(tail)} />
       <Card flush>
         <div class="messages-status">

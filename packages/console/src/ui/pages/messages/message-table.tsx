@@ -5,8 +5,8 @@ import type { Message, Notices, Row } from "../../../api/messages/model.ts";
 import { Badge, Button, type Column, Notice, Table } from "../../components/index.ts";
 import { hrefWith, navigate } from "../../routing/location.ts";
 import { formatCount, formatTimestamp } from "../../text/format.ts";
-import { chosenPaths } from "./columns.tsx";
-import { InlineField, Reason, VisibleText } from "./field.tsx";
+import { chosenPaths, isUnread, requestColumns } from "./columns.tsx";
+import { InlineField, Reason, typeOf, VisibleText } from "./field.tsx";
 import { shownMessages } from "./shown-messages.ts";
 import { currentRecord, recordId, select } from "./url-state.ts";
 
@@ -69,6 +69,16 @@ const valueColumn: Column<Row> = {
     ),
 };
 
+const typeColumn: Column<Row> = {
+  id: "type",
+  header: "Type",
+  cell: ofMessage(({ value }) => (
+    <span class="mono" title={value?.messageName}>
+      {typeOf(value)}
+    </span>
+  )),
+};
+
 const reasonColumn: Column<Row> = {
   id: "reason",
   header: "Reason",
@@ -116,7 +126,11 @@ function fieldColumn(path: string, index: number, paths: readonly string[]): Col
     cell: (row) =>
       hasCells(row) ? (
         <bdi class="mono" dir="ltr">
-          <VisibleText text={textAt(row, path)} />
+          {isUnread(row, path) ? (
+            <span class="muted">Loading…</span>
+          ) : (
+            <VisibleText text={textAt(row, path)} />
+          )}
         </bdi>
       ) : (
         valueColumn.cell(row)
@@ -139,6 +153,10 @@ function columnsOf(messages: readonly Message[], paths: readonly string[]): Colu
     const texts = messages.map((each) => textAt(each, column.header));
     return { ...column, width: widthFor([column.header, ...texts], 25) };
   });
+  const types = messages.flatMap(({ value }) => typeOf(value) ?? []);
+  if (fields.length > 0 && types.length > 0) {
+    fields.unshift({ ...typeColumn, width: widthFor(types, 25) });
+  }
   const key = { ...keyColumn, width: widthFor(keys, 18) };
   if (!messages.some(({ failure }) => failure)) {
     return [
@@ -164,6 +182,7 @@ function MessageCard({ row, paths }: { row: Row; paths: readonly string[] }) {
   const message = "problem" in row ? undefined : row;
   const parts = useMemo(() => {
     const values = hasCells(row) && paths.length > 0 ? paths.map(fieldColumn) : [valueColumn];
+    if (values[0] !== valueColumn && message?.value?.messageName) values.unshift(typeColumn);
     if (message?.failure?.attempts) values.push(attemptsColumn);
     return (message?.key ? [keyColumn, ...values] : values).map(({ id, header, cell }) => (
       <Fragment key={id}>
@@ -195,6 +214,8 @@ export function MessageTable({ rows, empty }: { rows: readonly Row[]; empty: Com
     if (messages.length > 0) shownMessages.value = messages;
   }, [messages[0], messages.length]);
   const paths = chosenPaths(messages);
+  const unread = paths.filter((path) => messages.some((each) => isUnread(each, path)));
+  useEffect(() => requestColumns(unread), [JSON.stringify(unread)]);
   if (isNarrow.value && rows.length > 0) {
     return (
       <div>

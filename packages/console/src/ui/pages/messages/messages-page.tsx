@@ -5,6 +5,7 @@ import { useAppOfTopic } from "../../client/apps.ts";
 import { Button, EmptyState, TopicLayout } from "../../components/index.ts";
 import { urlParameter } from "../../routing/location.ts";
 import { RecordBrowser } from "./browser.tsx";
+import { requestedColumns } from "./columns.tsx";
 import { Controls } from "./controls.tsx";
 import { ExportDialog } from "./export-dialog.tsx";
 import { KeyDialog } from "./key-dialog.tsx";
@@ -39,10 +40,15 @@ export function MessagesPage({ topic }: { topic: string }) {
   );
 }
 
+function forgetTopic(): void {
+  shownMessages.value = [];
+  requestedColumns.value = [];
+}
+
 function Messages({ topic, isWritable }: { topic: string; isWritable: boolean }) {
   const [refreshCount, setRefreshCount] = useState(0);
   const refresh = () => setRefreshCount((count) => count + 1);
-  const view = currentView(topic);
+  const view = { ...currentView(topic), columns: requestedColumns.value };
   const request = { view, start: currentStart(), limit: numberOf("limit") ?? 50 };
   const isLive = urlParameter("live") !== null;
   const record = currentRecord();
@@ -50,7 +56,7 @@ function Messages({ topic, isWritable }: { topic: string; isWritable: boolean })
   const hasDeadLetters = useComputed(() =>
     shownMessages.value.some(({ failure }) => failure),
   ).value;
-  useEffect(() => () => void (shownMessages.value = []), []);
+  useEffect(() => forgetTopic, []);
   const actions = (
     <>
       {hasDeadLetters && (

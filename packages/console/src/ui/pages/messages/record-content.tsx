@@ -43,6 +43,7 @@ export function FieldSection({
           <span class="muted small">
             {formatBytes(field.sizeBytes)}
             {field.schemaId !== undefined && `, schema ${field.schemaId}`}
+            {field.messageName !== undefined && `, ${field.messageName}`}
           </span>
         )}
       </h3>

@@ -11,8 +11,9 @@ import { setUrlParameters, urlParameter } from "../../routing/location.ts";
 import { formatTimestamp } from "../../text/format.ts";
 import { download } from "./download.ts";
 import { Reason, VisibleText } from "./field.tsx";
-import { ProduceDialog, ResendDialog } from "./produce-dialog.tsx";
+import { EditDialog } from "./produce-dialog.tsx";
 import { FieldSection, HeadersSection, StackSection } from "./record-content.tsx";
+import { ResendDialog } from "./resend-dialog.tsx";
 import { ResendLetterDialog } from "./resend-letter-dialog.tsx";
 import { openDialog, type View } from "./url-state.ts";
 
@@ -29,10 +30,8 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
   const isWritable = useAppOfTopic(topic) === null;
   const dialog = isWritable ? urlParameter("dialog") : null;
   const isEditing = dialog === "edit";
-  const [wantsWhole, setWantsWhole] = useState(false);
-  const isWhole = wantsWhole || isEditing;
-  // Only the automatic decoders produce text that can always be encoded again.
-  const decoders = isEditing ? ({ key: "auto", value: "auto" } as const) : view.decoders;
+  const [isWhole, setWhole] = useState(false);
+  const { decoders } = view;
   const rendering = isWhole ? "whole" : "detail";
   const query = useQuery(
     "messages.record",
@@ -47,13 +46,16 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
     onProduced();
   };
   const handlers = { onDone, onClose: () => openDialog(null) };
-  if (message && (dialog === "resend" || (isEditing && isComplete(message)))) {
+  if (message && (dialog === "resend" || isEditing)) {
     if (message.failure && message.failure.topic !== topic) {
       return (
         <ResendLetterDialog source={source} message={message} isEditing={isEditing} {...handlers} />
       );
     }
-    if (isEditing) return <ProduceDialog topic={topic} original={message} {...handlers} />;
+    if (isEditing)
+      return (
+        <EditDialog source={source} topic={topic} partition={address.partition} {...handlers} />
+      );
     return <ResendDialog source={source} original={message} {...handlers} />;
   }
   const save = () =>
@@ -68,7 +70,7 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
       </Button>
       {isWritable && (
         <>
-          <Button icon={Pencil} disabled={isEditing} onClick={() => openDialog("edit")}>
+          <Button icon={Pencil} onClick={() => openDialog("edit")}>
             Edit and resend
           </Button>
           <Button icon={Send} onClick={() => openDialog("resend")}>
@@ -78,7 +80,7 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
       )}
     </>
   );
-  const loadWhole = isWhole ? undefined : () => setWantsWhole(true);
+  const loadWhole = isWhole ? undefined : () => setWhole(true);
   return (
     <Dialog
       title={`Offset ${address.offset} of ${topic}-${address.partition}`}
@@ -125,7 +127,7 @@ function Details({ row, onLoadWhole }: { row: Row; onLoadWhole: (() => void) | u
         >
           {onLoadWhole
             ? "This record is large, so only its beginning is shown."
-            : "This record is too large to show or edit completely. Download it instead."}
+            : "This record is too large to show completely. Download it instead."}
         </Notice>
       )}
       {(row.key || !failure) && (

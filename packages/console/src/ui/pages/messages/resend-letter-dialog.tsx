@@ -1,10 +1,12 @@
 import { useState } from "preact/hooks";
 import type { Message } from "../../../api/messages/model.ts";
-import type { Input, Output } from "../../client/calls.ts";
+import type { Input } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import { Button, Dialog, QueryView } from "../../components/index.ts";
 import { JobDialog } from "../queues/job-dialog.tsx";
-import { type DialogHandlers, ProduceDialog, ResendDialog } from "./produce-dialog.tsx";
+import type { DialogHandlers } from "./destination.tsx";
+import { EditDialog } from "./produce-dialog.tsx";
+import { ResendDialog } from "./resend-dialog.tsx";
 
 interface Props extends DialogHandlers {
   readonly source: Input<"messages.deadLetter">;
@@ -44,15 +46,10 @@ export function ResendLetterDialog({ source, message, isEditing, ...handlers }: 
       </Dialog>
     );
   }
-  const original = withoutFailure(message, copy);
-  if (isEditing) return <ProduceDialog topic={copy.topic} original={original} {...handlers} />;
+  if (isEditing) {
+    const home = { topic: copy.topic, partition: copy.partition };
+    return <EditDialog source={{ ...source, isDeadLetter: true }} {...home} {...handlers} />;
+  }
+  const original = copy.hasKey ? message : { ...message, key: null };
   return <ResendDialog source={source} original={original} letter={copy} {...handlers} />;
-}
-
-function withoutFailure(
-  message: Message,
-  { hasKey, headerNames }: NonNullable<Output<"messages.deadLetter">["copy"]>,
-): Message {
-  const headers = message.headers.filter(({ name }) => headerNames.includes(name));
-  return { ...message, key: hasKey ? message.key : null, headers };
 }

@@ -41,12 +41,16 @@ export function useTopicSchemas(topic: string): TopicSchemas {
   return { key: schemaOf("key"), value: schemaOf("value") };
 }
 
-/** Keeps a key or value. Whatever the user has not changed follows the topic's schema. */
-export function useContent({ id }: TopicSchema, initial: Content | undefined) {
+/**
+ * Keeps a key or value. Whatever the user has not changed follows the topic's schema.
+ * An `initial` of null is an original that is too long to edit, and is kept until it is replaced.
+ */
+export function useContent({ id }: TopicSchema, initial: Content | null | undefined) {
   const [edits, setEdits] = useState<Partial<Content>>(initial ?? {});
   const { encoding = id === undefined ? "text" : "schema", schemaId = id, messageName } = edits;
+  const isKept = initial === null && edits.text === undefined;
   const input =
-    schemaId === undefined || edits.text !== undefined ? null : { schemaId, messageName };
+    isKept || schemaId === undefined || edits.text !== undefined ? null : { schemaId, messageName };
   const sample = useQuery("messages.sample", input, { refreshMs: null });
   const content: Content = {
     encoding,
@@ -56,6 +60,7 @@ export function useContent({ id }: TopicSchema, initial: Content | undefined) {
   };
   return {
     content,
+    isKept,
     isLoading: encoding === "schema" && input !== null && sample.data === undefined,
     error: sample.error,
     edit: (changes: Partial<Content>) => setEdits((old) => ({ ...old, ...changes })),

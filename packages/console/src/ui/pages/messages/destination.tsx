@@ -1,0 +1,49 @@
+import { useState } from "preact/hooks";
+import type { Output } from "../../client/calls.ts";
+import { FieldRow, TextField } from "../../components/index.ts";
+
+export interface DialogHandlers {
+  readonly onDone: () => void;
+  readonly onClose: () => void;
+}
+
+/** Where a record is sent unless the user chooses otherwise. */
+export interface Home {
+  readonly topic: string;
+  readonly partition?: number | undefined;
+}
+
+/**
+ * Keeps the fields for a topic and a partition. A copy stays in the partition of its original, but
+ * in another topic or with another key, that partition means nothing.
+ */
+export function useDestination(home: Home) {
+  const [topic, setTopic] = useState(home.topic);
+  const [typed, setTyped] = useState<string | null>(null);
+  const resolve = ({ hasNewKey }: { hasNewKey: boolean }) => {
+    const isHome = topic === home.topic && !hasNewKey;
+    const partition = typed ?? (isHome ? String(home.partition ?? "") : "");
+    const fields = (
+      <FieldRow>
+        <TextField label="Topic" value={topic} onChange={setTopic} required mono />
+        <TextField
+          label="Partition"
+          type="number"
+          min={0}
+          placeholder="Chosen by the key"
+          value={partition}
+          onChange={setTyped}
+        />
+      </FieldRow>
+    );
+    return {
+      destination: { topic, partition: partition === "" ? undefined : Number(partition) },
+      fields,
+    };
+  };
+  return { topic, resolve };
+}
+
+export function describeStored({ topic, partition, offset }: Output<"messages.produce">): string {
+  return `Stored at offset ${offset} of ${topic}-${partition}.`;
+}

@@ -1,0 +1,214 @@
+import type { ResolvedSchema, SchemaType } from "@sordini/model/schemas";
+import { writeFrame } from "@sordini/schemas/wire";
+import * as fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import type { Message, RawRecord } from "../../src/api/messages/model.ts";
+import { Codecs } from "../../src/api/messages/worker/codecs.ts";
+import { applyEdit, editableOf } from "../../src/api/messages/worker/edit.ts";
+import type { Content } from "../../src/api/messages/worker/encode.ts";
+import { editOf, type Form, formOf } from "../../src/ui/pages/messages/edit.ts";
+import { applyShownEdit, withLineFeeds } from "../../src/ui/text/line-breaks.ts";
+import { rowsOf } from "./logs.ts";
+
+const protobuf = `syntax = "proto3"; package shop;
+  message Created { string id = 1; }
+  message Refunded {
+    string id = 1; Item item = 2; repeated Item items = 3; map<int32, Item> by_id = 4;
+    oneof reason { string a = 5; string b = 6; }
+  }
+  message Item { string name = 1; }`;
+const fields = { note: "string", amount: ["int", "long"], ratio: "double", blob: "bytes" };
+const avro = JSON.stringify({
+  type: "record",
+  name: "A",
+  fields: Object.entries(fields).map(([name, type]) => ({ name, type })),
+});
+const texts: [SchemaType, string][] = [
+  ["PROTOBUF", protobuf],
+  ["AVRO", avro],
+  ["JSON", '{"type":"object"}'],
+];
+const schemas = new Map(
+  texts.map(([schemaType, schema], index) => {
+    const resolved: ResolvedSchema = { schemaType, schema, dependencies: [] };
+    return [index + 1, { id: index + 1, resolved }];
+  }),
+);
+const codecs = await Codecs.load(schemas);
+
+const hex = (digits: string) => new Uint8Array(Buffer.from(digits.replaceAll(" ", ""), "hex"));
+const utf8 = (text: string) => new TextEncoder().encode(text);
+const viaJson = <T>(value: T) => JSON.parse(JSON.stringify(value)) as T;
+
+/** Takes a record through the form, as the dialog does. */
+function resend(record: RawRecord, change: (form: Form) => Partial<Form> = () => ({})) {
+  const editable = viaJson(editableOf(record, codecs));
+  const form = formOf(editable);
+  return applyEdit(record, viaJson(editOf({ ...form, ...change(form) }, editable)), codecs);
+}
+
+function replaceInValue(
+  value: Uint8Array,
+  [from, to]: readonly [string, string],
+  headers: RawRecord["headers"] = [],
+) {
+  const { record, losses } = resend({ key: null, value, headers }, (form) => {
+    const content = form.value as Content;
+    expect(content.text).toContain(from);
+    return { value: { ...content, text: content.text.replace(from, to) } };
+  });
+  return { value: record.value, headers: record.headers, losses };
+}
+
+const awkward = fc.constantFrom("\r\n", "\r", "\n", "\ufeff", "\0", "a", " ", "😀");
+const text = fc.string({ unit: awkward });
+const bytes = fc.oneof(
+  fc.constant(null),
+  fc.uint8Array(),
+  fc.oneof(text, fc.json(), fc.constant('{ "a": 1.0, "a": 9007199254740993 }')).map(utf8),
+  fc.tuple(fc.nat(4), fc.uint8Array()).map(([id, payload]) => writeFrame(id, payload)),
+  fc.constantFrom(
+    writeFrame(1, hex("0202 7801 0a0161")),
+    writeFrame(2, hex("0261 0202 010000000000f8ff 02ff")),
+    writeFrame(3, utf8('{ "a": 1.0 }')),
+  ),
+);
+const name = fc.oneof(text, fc.constantFrom("twice", "__key_schema_id", "__value_schema_id"));
+const records = fc.record({ key: bytes, value: bytes, headers: fc.array(fc.tuple(name, bytes)) });
+
+test("a resend without an edit stores the same bytes", async () => {
+  await fc.assert(
+    fc.property(records, (record) => {
+      expect(resend(record)).toEqual({ record, losses: [] });
+    }),
+    { numRuns: 500 },
+  );
+});
+
+test("an edit of one part leaves the others as they are", async () => {
+  const content: Content = { encoding: "text", text: "new" };
+  await fc.assert(
+    fc.property(records, fc.nat(), (record, seed) => {
+      for (const side of ["key", "value"]) {
+        const edited = resend(record, () => ({ [side]: content })).record;
+        expect(edited).toEqual({ ...record, [side]: utf8("new") });
+      }
+      const index = seed % record.headers.length;
+      const header = record.headers[index];
+      if (header === undefined) return;
+      const changed = resend(record, ({ headers }) => ({
+        headers: headers.with(index, { name: header[0], value: content, index }),
+      }));
+      expect(changed.record).toEqual({
+        ...record,
+        headers: record.headers.with(index, [header[0], utf8("new")]),
+      });
+      const removed = resend(record, ({ headers }) => ({ headers: headers.toSpliced(index, 1) }));
+      expect(removed.record).toEqual({ ...record, headers: record.headers.toSpliced(index, 1) });
+    }),
+  );
+});
+
+test("typing into a text area keeps the line breaks around the edit", async () => {
+  await fc.assert(
+    fc.property(text, text, text, (before, selected, after) => {
+      const shown = `${withLineFeeds(before)}X${withLineFeeds(after)}`;
+      const old = before + selected + after;
+      // The caret cannot stand within a CR LF.
+      fc.pre(withLineFeeds(old) === [before, selected, after].map(withLineFeeds).join(""));
+      const caret = withLineFeeds(before).length + 1;
+      expect(applyShownEdit(old, shown, caret)).toBe(`${before}X${after}`);
+    }),
+  );
+  expect(applyShownEdit("a\r\nb", "a\nb\n", 4)).toBe("a\r\nb\r\n");
+  expect(applyShownEdit("a\r\n\nb", "a\nb", 1)).toBe("a\nb");
+  expect(applyShownEdit("a\r\n\nb", "a\nb", 2)).toBe("a\r\nb");
+});
+
+test("a part that is too long to edit is kept", () => {
+  const long = utf8("x".repeat(3 << 20));
+  const record: RawRecord = { key: null, value: long, headers: [["h", long]] };
+  expect(editableOf(record, codecs)).toMatchObject({ value: null, headers: [{ value: null }] });
+  const { value, headers } = resend(record).record;
+  expect([value === long, headers[0]?.[1] === long]).toEqual([true, true]);
+});
+
+describe("an edited Protobuf value", () => {
+  // Field 15, with the tag 78, is not in the schema.
+  test.each([
+    ["its type, unknown fields and order", "0202 7801 0a0161", "0202 7801 0a0162"],
+    ["the lack of an index path", "0a0161 7801", "0a0162 7801"],
+    ["an explicit default", "0202 1206 0a00 7801 7802 0a0161", "0202 1206 0a00 7801 7802 0a0162"],
+    ["unknown fields of a message", "0202 1205 0a0161 7801", "0202 1205 0a0162 7801"],
+    [
+      "those of a list's items",
+      "0202 1a02 7801 1a05 7802 0a0161",
+      "0202 1a02 7801 1a05 7802 0a0162",
+    ],
+    [
+      "those of a map's values",
+      "0202 2206 0809 1202 7801 2207 1205 0a0161 7802",
+      "0202 2206 0809 1202 7801 2207 1205 0a0162 7802",
+    ],
+  ])("keeps %s", (_, before, after) => {
+    expect(replaceInValue(writeFrame(1, hex(before)), ['"a"', '"b"'])).toMatchObject({
+      value: writeFrame(1, hex(after)),
+      losses: [],
+    });
+  });
+
+  test("keeps its id and index path in the header", () => {
+    const headers = [["__value_schema_id", writeFrame(1, hex("0202"))]] as const;
+    expect(replaceInValue(hex("0a0161"), ['"a"', '"b"'], headers)).toEqual({
+      value: hex("0a0162"),
+      headers,
+      losses: [],
+    });
+  });
+
+  test("says what another type does to its header and its unknown fields", () => {
+    const headers = [["__value_schema_id", writeFrame(1, hex("0202"))]] as const;
+    const { record, losses } = resend(
+      { key: null, value: hex("0a0161 7801"), headers },
+      (form) => ({
+        value: { ...(form.value as Content), messageName: "shop.Created", text: '{"id":"a"}' },
+      }),
+    );
+    expect(record).toEqual({ key: null, value: writeFrame(1, hex("00 0a0161")), headers: [] });
+    expect(losses.join()).toMatch(/another schema or message type.*__value_schema_id is removed/);
+  });
+
+  test.each([
+    ["an item cannot be told from a new one", "0202 1a05 0a0161 7801", ['"a"}', '"b"},{}']],
+    ["an overridden field would come back", "0202 2a0178 320179", ['"b":"y"', '"item":{}']],
+  ] as const)("warns if %s", (_, before, change) => {
+    const { losses } = replaceInValue(writeFrame(1, hex(before)), change);
+    expect(losses).toEqual([expect.stringContaining("bytes that its JSON does not show")]);
+  });
+});
+
+test("an edited Avro value keeps union branches, NaN and bytes, or warns", () => {
+  const edit = (nan: string) =>
+    replaceInValue(writeFrame(2, hex(`0261 0202 ${nan} 04ff00`)), ['"a"', '"b"']);
+  expect(edit("000000000000f87f")).toMatchObject({
+    value: writeFrame(2, hex("0262 0202 000000000000f87f 04ff00")),
+    losses: [],
+  });
+  expect(edit("010000000000f87f").losses).toHaveLength(1);
+});
+
+test("edited JSON keeps its numbers, spaces and escapes, with or without a schema", () => {
+  const json = '{ "n": 1.0,\r\n "big": 9007199254740993, "s": "\\u00fc", "x": "a" }';
+  for (const frame of [utf8, (each: string) => writeFrame(3, utf8(each))]) {
+    const { value } = replaceInValue(frame(json), ['"a"', '"b"']);
+    expect(value).toEqual(frame(json.replace('"a"', '"b"')));
+  }
+});
+
+test("a cell keeps the quotes of a string that looks like another value", async () => {
+  const values = [5, "5", "null", null, "[1]", '"5"', " ", "", "5 apples"];
+  const value = JSON.stringify(Object.fromEntries(values.entries()));
+  const [{ cells = [] }] = (await rowsOf("preview", [{ value }])) as [Message];
+  const quoted = values.slice(0, -1).map((each) => JSON.stringify(each));
+  expect(cells.map(([, cell]) => cell)).toEqual([...quoted, "5 apples"]);
+});
