@@ -1,4 +1,5 @@
 import { isTooLargeToParse } from "@sordini/base";
+import { readRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
 import { Filter } from "./filter.ts";
 import { keyMatcher } from "./key.ts";
 import type { SearchedRecord } from "./record.ts";
@@ -15,6 +16,11 @@ export interface Conditions {
   readonly keyStart?: number;
   /** The text from which `key` was encoded. A key that is shown as this text matches too. */
   readonly keyText?: string | undefined;
+  /**
+   * What follows the schema id in `key`. A key with these bytes matches whichever schema it names,
+   * because a later version of a Protobuf schema shows the same bytes with more fields.
+   */
+  readonly keyPayload?: Uint8Array | undefined;
 }
 
 /** Tests records against all conditions, starting with the cheapest. It is safe in a server. */
@@ -23,12 +29,13 @@ export class Matcher {
   readonly #filter: Filter | null;
 
   /** Throws if the filter is invalid. */
-  constructor({ key, keyStart = 0, keyText, search, filter: expression }: Conditions) {
+  constructor({ key, keyStart = 0, keyText, keyPayload, search, filter: expression }: Conditions) {
     if (key !== undefined) {
       const isShown = keyText === undefined ? null : keyMatcher(keyText);
       this.#tests.push((record) => {
         if (record.key === null) return false;
         if (Buffer.compare(record.key.subarray(keyStart), key) === 0) return true;
+        if (keyPayload !== undefined && hasKeyPayload(record, keyPayload)) return true;
         return isShown !== null && !isTooLargeToParse(record.key.length) && isShown(record);
       });
     }
@@ -45,6 +52,14 @@ export class Matcher {
   }
 
   matches(record: SearchedRecord): boolean {
-    return this.#tests.every((test) => test(record)) && (this.#filter?.matches(record) ?? true);
+    for (const test of this.#tests) if (!test(record)) return false;
+    return this.#filter?.matches(record) ?? true;
   }
+}
+
+function hasKeyPayload({ key, headers }: SearchedRecord, payload: Uint8Array): boolean {
+  const header = headers.findLast((each) => each.key === schemaIdHeaders.key);
+  const frame = key && readRecordFrame(key, header?.value);
+  // A small 64-bit integer looks like a frame with the id 0.
+  return frame !== null && frame.id !== 0 && Buffer.compare(frame.payload, payload) === 0;
 }

@@ -243,7 +243,8 @@ describeConsole("the Messages page", { settings }, (fixture) => {
     await button(page, "Export").click();
     await field(page, "Record limit").fill("70");
     await page.keyboard.press("Enter");
-    await page.getByText("Exported 70 records. The record limit was reached").waitFor();
+    await page.getByRole("dialog").getByText("Exported 70 records.").waitFor();
+    await page.getByText("The record limit was reached, so older records").waitFor();
   });
 
   test("previews and redrives dead letters once", async () => {

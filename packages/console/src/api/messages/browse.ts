@@ -1,4 +1,5 @@
 import type { Admin, ClientApi } from "@sordini/client";
+import { readFrame } from "@sordini/schemas/wire";
 import { EndpointError } from "../failures.ts";
 import { Inspection, type MessagesWorker } from "./inspection.ts";
 import { progressIntervalMs } from "./limits.ts";
@@ -156,7 +157,8 @@ export async function resolveView(
   const { key } = (await inspection.encode(draft)).record;
   if (key === null) throw new EndpointError("A lookup needs a key.");
   const keyText = ["text", "json", "schema"].includes(content.encoding) ? content.text : undefined;
-  return { selection, conditions: { search, filter, key, keyText } };
+  const keyPayload = content.encoding === "schema" ? readFrame(key)?.payload : undefined;
+  return { selection, conditions: { search, filter, key, keyText, keyPayload } };
 }
 
 /** Returns where to start in each partition. A partition without a position is read completely. */

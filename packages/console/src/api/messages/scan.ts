@@ -72,7 +72,7 @@ export class Scan<Form extends Rendering> {
       position: range.from,
       rank: -Infinity,
       matches: [],
-      windowOffsets: options.limit,
+      windowOffsets: Math.min(options.limit, heldRowsMax),
       failure: null,
     }));
   }

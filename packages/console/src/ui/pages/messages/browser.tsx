@@ -37,7 +37,7 @@ export function RecordBrowser({ request }: { request: PageInput }) {
   // The order stays the same when the user pages in the other direction.
   const isReversed = (progress?.direction === "backward") !== (currentOrigin() === "newest");
   const rows: readonly Row[] = (isReversed ? progress?.rows.toReversed() : progress?.rows) ?? [];
-  const empty = isRunning ? <Loading /> : <NoRecords request={request} isComplete={isComplete} />;
+  const empty = isRunning ? <Loading /> : <NoRecords request={request} progress={progress} />;
   return (
     <>
       <ErrorNotice error={stream.error} />
@@ -161,8 +161,8 @@ function KeyLookup({ request, progress }: { request: PageInput; progress: Progre
   const { view, start } = request;
   if (view.key === undefined) return null;
   const [first] = rows;
-  const isLatest =
-    start.at === "newest" && !view.search && !view.filter && unavailable.length === 0;
+  const isNarrowed = Boolean(view.search || view.filter || view.partitions);
+  const isLatest = start.at === "newest" && !isNarrowed && unavailable.length === 0;
   const clear = () => select({ key: null, keyAs: null, keySchema: null, keyMessage: null });
   return (
     <Notice
@@ -187,15 +187,18 @@ function KeyLookup({ request, progress }: { request: PageInput; progress: Progre
   );
 }
 
-function NoRecords({ request, isComplete }: { request: PageInput; isComplete: boolean }) {
+function NoRecords({ request, progress }: { request: PageInput; progress: Progress | undefined }) {
   const { view, start } = request;
   const isWritable = useAppOfTopic(view.topic) === null;
-  if (!isComplete) {
+  if (progress?.status !== "end") {
     return (
       <EmptyState title="Nothing found so far" icon={SearchX}>
         Continue to read further.
       </EmptyState>
     );
+  }
+  if (progress.unavailable.length > 0 || progress.heldBackOffsets > 0) {
+    return <EmptyState title="Nothing found in the records that could be read" icon={SearchX} />;
   }
   if (hasConditions(view)) return <EmptyState title="No records match" icon={SearchX} />;
   if (start.at !== "newest" && start.at !== "oldest") {

@@ -11,21 +11,54 @@ import {
   SegmentedField,
   TextField,
   toast,
+  Warnings,
 } from "../../components/index.ts";
 import { cli, fromFile } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
 import { download } from "./download.ts";
+import { collectExport } from "./export-result.ts";
 import { openDialog, optionsOf, originStart, type PageInput } from "./url-state.ts";
 
 type ExportInput = Input<"messages.export">;
 
 const formats = optionsOf<ExportInput["rendering"]>({ jsonl: "JSON lines", csv: "CSV" });
-/** The browser holds the whole file, so an export ends at this many characters. */
+const recordsMax = 100_000;
 const lengthMax = 256 << 20;
 
+/** Saves the records that match. It stays open to say what the file lacks, if anything. */
 export function ExportDialog({ request }: { request: PageInput }) {
+  const [result, setResult] = useState<Summary | null>(null);
+  const finish = (summary: Summary) => {
+    if (summary.gaps.length > 0) return setResult(summary);
+    toast(`Exported ${formatCount(summary.count, "record")}.`);
+    close();
+  };
+  if (result === null) return <ExportForm request={request} onSaved={finish} />;
+  const footer = (
+    <Button type="submit" variant="primary">
+      Done
+    </Button>
+  );
+  return (
+    <Dialog title="The export may be incomplete" footer={footer} onSubmit={close} onClose={close}>
+      <p>Exported {formatCount(result.count, "record")}.</p>
+      <Warnings sentences={result.gaps} />
+    </Dialog>
+  );
+}
+
+interface Summary {
+  readonly count: number;
+  readonly gaps: readonly string[];
+}
+
+function close(): void {
+  openDialog(null);
+}
+
+function ExportForm({ request, onSaved }: { request: PageInput; onSaved: (_: Summary) => void }) {
   const [rendering, setRendering] = useState<ExportInput["rendering"]>("jsonl");
-  const [limit, setLimit] = useState("1000");
+  const [limit, setLimit] = useState(String(recordsMax));
   const [count, setCount] = useState<number | null>(null);
   const [error, setError] = useState<ApiError | null>(null);
   const cancellation = useRef(new AbortController()).current;
@@ -36,14 +69,13 @@ export function ExportDialog({ request }: { request: PageInput }) {
     setError(null);
     setCount(0);
     try {
-      const input = { ...request, start: originStart(), limit: Number(limit), rendering };
-      const { records, warning } = await collect(input, cancellation.signal, setCount);
+      const start = originStart();
+      const input = { ...request, start, limit: Number(limit), rendering };
+      const updates = readStream("messages.export", input, { signal: cancellation.signal });
+      const options = { start, lengthMax, onProgress: setCount };
+      const { records, gaps } = await collectExport(updates, options);
       download(name, rendering === "csv" ? csvLines(records as CsvRow[]) : (records as string[]));
-      toast(
-        `Exported ${formatCount(records.length, "record")}. ${warning}`,
-        warning ? "warning" : "success",
-      );
-      openDialog(null);
+      onSaved({ count: records.length, gaps });
     } catch (thrown) {
       setError(toApiError(thrown));
       setCount(null);
@@ -52,7 +84,7 @@ export function ExportDialog({ request }: { request: PageInput }) {
   const footer = (
     <>
       <ErrorNotice error={error} />
-      <Button onClick={() => openDialog(null)}>Cancel</Button>
+      <Button onClick={close}>Cancel</Button>
       <Button type="submit" variant="primary" isBusy={count !== null}>
         {count === null ? "Export" : `Read ${formatCount(count, "record")}`}
       </Button>
@@ -64,11 +96,11 @@ export function ExportDialog({ request }: { request: PageInput }) {
       footer={footer}
       onSubmit={() => count === null && void run()}
       onEdit={() => setError(null)}
-      onClose={() => openDialog(null)}
+      onClose={close}
     >
       <p>
-        The export starts where the first page starts, and has the same partitions, search and
-        filter. The file lists the oldest record first.
+        The export has the records of all pages, with the same start, partitions, search and filter.
+        The file lists the oldest record first.
       </p>
       <FieldRow>
         <SegmentedField
@@ -81,7 +113,7 @@ export function ExportDialog({ request }: { request: PageInput }) {
           label="Record limit"
           type="number"
           min={1}
-          max={100_000}
+          max={recordsMax}
           required
           value={limit}
           onChange={setLimit}
@@ -112,35 +144,4 @@ function FormatHelp({ rendering, topic, name }: Record<"rendering" | "topic" | "
 function csvLines(rows: readonly CsvRow[]): string[] {
   const table = new CsvTable(rows);
   return [byteOrderMark + table.header(), ...rows.map((row) => table.line(row))];
-}
-
-/** Returns the records in the order of their offsets, and a sentence if some are missing. */
-async function collect(
-  input: ExportInput,
-  signal: AbortSignal,
-  onProgress: (count: number) => void,
-) {
-  const records: (string | CsvRow)[] = [];
-  let length = 0;
-  let warning = "";
-  let isBackward = false;
-  const updates = readStream("messages.export", input, { signal });
-  for await (const { rows, direction, unavailable, status, filterError } of updates) {
-    records.push(...rows);
-    length += JSON.stringify(rows).length;
-    isBackward = direction === "backward";
-    onProgress(records.length);
-    warning = [
-      unavailable.length > 0 &&
-        `${formatCount(unavailable.length, "partition")} could not be read.`,
-      filterError !== null && `The filter failed for some records: ${filterError}.`,
-      status === "full" && "The record limit was reached, so there may be more.",
-      length >= lengthMax &&
-        `The file ends at ${lengthMax >> 20} MiB. Use sordini consume for more.`,
-    ]
-      .filter(Boolean)
-      .join(" ");
-    if (length >= lengthMax) break;
-  }
-  return { records: isBackward ? records.reverse() : records, warning };
 }

@@ -39,8 +39,8 @@ export function KeyDialog({ view }: { view: View }) {
         onChange={(changes) => setKey({ ...key, ...changes })}
       />
       <p class="muted">
-        This finds the key's partition, and searches it for exactly these bytes, starting with the
-        latest record.
+        This searches every partition, starting with the latest record. A key matches whichever
+        version of its schema it was written with.
       </p>
     </Dialog>
   );

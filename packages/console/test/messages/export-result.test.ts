@@ -1,0 +1,48 @@
+import { expect, test } from "vitest";
+import type { Start } from "../../src/api/messages/browse.ts";
+import type { PageUpdate } from "../../src/api/messages/model.ts";
+import { collectExport } from "../../src/ui/pages/messages/export-result.ts";
+
+const complete: PageUpdate<string> = {
+  rows: ["b", "a"],
+  direction: "backward",
+  older: null,
+  newer: null,
+  scannedOffsets: 2,
+  totalOffsets: 2,
+  status: "end",
+  unavailable: [],
+  heldBackOffsets: 0,
+  filterError: null,
+};
+
+function collect(changes: readonly Partial<PageUpdate<string>>[], start: Start = { at: "newest" }) {
+  const updates = changes.map((each) => ({ ...complete, ...each }));
+  return collectExport(updates, { start, lengthMax: 1 << 20, onProgress: () => undefined });
+}
+
+test("a complete export has the oldest record first, and no gaps", async () => {
+  const result = await collect([{ rows: ["c"], status: "scanning" }, {}]);
+  expect(result).toEqual({ records: ["a", "b", "c"], gaps: [] });
+});
+
+test.each<[string, Partial<PageUpdate<string>>]>([
+  ["The record limit was reached, so older", { status: "full" }],
+  ["The time limit was reached, so newer", { status: "timeLimit", direction: "forward" }],
+  ["The size limit of 1 MiB", { status: "scanning", rows: ["x".repeat(1 << 20)] }],
+  ["Partition 2 could not be read", { unavailable: [{ partition: 2, reason: "No leader." }] }],
+  ["An open transaction hides 3 offsets", { heldBackOffsets: 3 }],
+  ["left out: No such key", { filterError: "No such key" }],
+])("an export says: %s", async (sentence, change) => {
+  expect((await collect([change])).gaps).toEqual([expect.stringContaining(sentence)]);
+});
+
+test("an export from an offset says so only if there are earlier records", async () => {
+  const start = { at: "offset", offset: 5 } as const;
+  expect((await collect([{ older: "cursor" }], start)).gaps[0]).toContain("before offset 5");
+  expect((await collect([{}], start)).gaps).toEqual([]);
+});
+
+test("events that end early are an error", async () => {
+  await expect(collect([{ status: "scanning" }])).rejects.toThrow("no file was saved");
+});
