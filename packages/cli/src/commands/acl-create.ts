@@ -3,11 +3,13 @@ import type { Acl } from "@sordini/client";
 import { findAclMistake } from "@sordini/model/acls";
 import { type AccessOptions, accessesOf, withRoles } from "../acls/accesses.ts";
 import { aclColumns } from "../acls/columns.ts";
+import { findAcls } from "../acls/filters.ts";
 import { principalName, withResources } from "../acls/options.ts";
 import { collected } from "../arguments/parsers.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
-import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
+import { counted } from "../output/amounts.ts";
+import { type OutputFormat, outputOption, printListing, printWarnings } from "../output/listing.ts";
 import { printable } from "../output/printable.ts";
 
 interface Options extends AccessOptions {
@@ -68,8 +70,12 @@ function withCreateAction(
       );
       const mistake = items.map(findAclMistake).find((each) => each !== null);
       if (mistake !== undefined) command.error(`error: ${printable(mistake)}`);
-      await withAdmin(context, command, (admin) => admin.createAcls(items));
-      await printListing(context, options.output, { items, columns: aclColumns });
+      await withAdmin(context, command, async (admin) => {
+        const { length } = await findAcls(admin, items);
+        await admin.createAcls(items);
+        await printListing(context, options.output, { items, columns: aclColumns });
+        if (length > 0) printWarnings(context, [`${counted(length, "ACL")} already existed`]);
+      });
     });
 }
 

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { principalsFor } from "@sordini/model/acls";
 import { aclColumns } from "../acls/columns.ts";
 import { type FilterOptions, filtersOf, findAcls, withFilters } from "../acls/filters.ts";
 import { adminCommand, withAdmin } from "../command.ts";
@@ -10,14 +11,19 @@ export function aclList(context: Context): Command {
   const command = adminCommand("list", {
     summary:
       "List ACLs.\n" +
-      "For a resource, this includes the prefixed and wildcard ACLs that apply to it.",
+      "For a resource, this includes the prefixed and wildcard ACLs that apply to it.\n" +
+      "For a principal, it includes the ACLs of User:*, which apply to everyone.",
     examples: ["sordini acl list --principal alice", "sordini acl list --topic orders -o json"],
   });
   return withFilters(command)
     .addOption(outputOption())
     .action(async (options: FilterOptions & { readonly output: OutputFormat }) => {
       await withAdmin(context, command, async (admin) => {
-        const items = await findAcls(admin, filtersOf(options, "match"));
+        const filters = filtersOf(options, "match").flatMap((filter) => {
+          if (filter.principal === undefined) return [filter];
+          return principalsFor(filter.principal).map((principal) => ({ ...filter, principal }));
+        });
+        const items = await findAcls(admin, filters);
         await printListing(context, options.output, { items, columns: aclColumns });
       });
     });

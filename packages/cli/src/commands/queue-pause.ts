@@ -23,9 +23,14 @@ export function queuePause(context: Context, verb: keyof typeof summaries): Comm
       await withAdmin(context, command, async (admin) => {
         const queue = await findQueue(admin, { topic, group });
         // A mistyped group can be paused too, so the user is told when no worker is affected.
-        const { workers } = await admin.describeQueue(queue.group, { topics: [topic] });
+        const { workers, pausedTopics } = await admin.describeQueue(queue.group, {
+          topics: [topic],
+        });
         await admin[`${verb}Queue`](queue);
-        await write(context.stdout, `${verb}d ${printable(formatQueueName(queue))}\n`);
+        const name = printable(formatQueueName(queue));
+        const isUnchanged = pausedTopics?.includes(topic) === (verb === "pause");
+        const unchanged = `${name} was ${verb === "pause" ? "already" : "not"} paused`;
+        await write(context.stdout, `${isUnchanged ? unchanged : `${verb}d ${name}`}\n`);
         if (workers.length === 0) printWarnings(context, ["this group has no workers now"]);
       });
     });

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { ResetOffset, StartPosition } from "@sordini/client";
+import type { QueuePartition, ResetOffset, StartPosition } from "@sordini/client";
 import {
   startPosition,
   type TopicsOrPartitions,
@@ -7,9 +7,10 @@ import {
 } from "../arguments/parsers.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
+import { counted } from "../output/amounts.ts";
 import { instantOf } from "../output/instant.ts";
 import { printEach } from "../output/items.ts";
-import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
+import { type OutputFormat, outputOption, printListing, printWarnings } from "../output/listing.ts";
 import { partitionColumns } from "../output/partition-columns.ts";
 import type { Column } from "../output/table.ts";
 import { findQueue, formatQueueName, queueGroupOption } from "../queues/name.ts";
@@ -35,6 +36,7 @@ export function queueReset(context: Context): Command {
     summary:
       "Purge a queue, or run its jobs again. Stop its workers first.\n" +
       "Every job from the position on becomes ready, and the earlier ones count as finished.\n" +
+      "Dead jobs leave the queue, but `topic redrive` can still send their dead letters.\n" +
       "Scheduled jobs are not affected.",
     examples: [
       "sordini queue reset emails --to latest",
@@ -60,10 +62,29 @@ export function queueReset(context: Context): Command {
         const heading = `${verb} ${formatQueueName(queue)}${instantOf("to", to)}`;
         // A mistyped name must not create a group.
         if (group !== undefined && !create) await admin.describeQueue(group);
+        const { partitions } = await admin.describeQueue(queue.group, {
+          topics: [topic],
+          onlyCounts: true,
+        });
         const reset = admin.resetQueue(queue.group, { to, topics }, { validateOnly: dryRun });
-        await printEach(reset, (items) =>
-          printListing(context, output, { items, columns, heading }),
-        );
+        await printEach(reset, async (items) => {
+          await printListing(context, output, { items, columns, heading });
+          const wereReset = new Set(items.map(({ partition }) => partition));
+          const affected = partitions.filter(({ partition }) => wereReset.has(partition));
+          if (await admin.isSordini()) printWarnings(context, deadJobWarnings(affected, dryRun));
+        });
       });
     });
+}
+
+function deadJobWarnings(partitions: readonly QueuePartition[], dryRun: boolean): string[] {
+  const counts = partitions.flatMap(({ dead }) => dead ?? []);
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  const isKnown = counts.length === partitions.length;
+  if (isKnown && total === 0) return [];
+  const jobs = isKnown ? counted(total, "dead job") : "an unknown number of dead jobs";
+  return [
+    `this ${dryRun ? "would remove" : "removed"} ${jobs} from the queue. ` +
+      "The dead letters stay in their topic, where `sordini topic redrive` finds them.",
+  ];
 }

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { limitsOf } from "@sordini/model";
 import { collected } from "../arguments/parsers.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -31,8 +32,13 @@ export function quotaDelete(context: Context): Command {
       const selected = named.length > 0 ? named : quotaNames;
       await withAdmin(context, command, async (admin) => {
         const limits = Object.fromEntries(selected.map((name) => [name, null]));
+        const earlier = limitsOf(entity, await admin.describeQuotas(entity));
         await admin.alterQuotas([{ entity, limits }]);
-        const deleted = named.length > 0 ? named.map(keyOfQuota).join(", ") : "all quotas";
+        const existing = selected.filter((name) => earlier[name] !== undefined);
+        if (existing.length === 0) {
+          return write(context.stdout, `nothing changed: ${subject} has no such quota\n`);
+        }
+        const deleted = named.length > 0 ? existing.map(keyOfQuota).join(", ") : "all quotas";
         await write(context.stdout, `deleted ${deleted} for ${subject}\n`);
       });
     });

@@ -1,4 +1,6 @@
 import type { Command } from "commander";
+import { SordiniError } from "@sordini/client";
+import { outcomeOfRegistration } from "@sordini/model/schemas";
 import { adminCommand } from "../command.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
@@ -33,9 +35,19 @@ export function schemaRegister(context: Context): Command {
     .action(async (subject: string, file: string, { normalize, id, version, output }: Options) => {
       const schema = await readSchema(context, command, file);
       await withRegistry(context, command, async (registry) => {
+        const earlier = await registry.listVersions(subject).catch(noneIfNotFound);
         const object = await registry.register(subject, schema, { normalize, id, version });
-        const text = () => `registered version ${object.version} of ${subject} (id ${object.id})\n`;
-        await printObject(context, output, { object, text });
+        const { isNew, latestVersion } = outcomeOfRegistration(object.version, earlier);
+        const done = isNew ? "registered" : "nothing changed: this is already";
+        const name = `version ${object.version} of ${subject} (id ${object.id})`;
+        const isLatest = latestVersion === object.version;
+        const latest = isLatest ? "" : `; version ${latestVersion} stays the latest`;
+        await printObject(context, output, { object, text: () => `${done} ${name}${latest}\n` });
       });
     });
+}
+
+function noneIfNotFound(error: unknown): number[] {
+  if (error instanceof SordiniError && error.code === "SUBJECT_NOT_FOUND") return [];
+  throw error;
 }

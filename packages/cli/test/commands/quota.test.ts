@@ -45,14 +45,19 @@ test.each([
 
 test("delete removes the named quotas, or all of them", async () => {
   const named = await quota("delete --ip ::1 connection_creation_rate");
-  expect(named.calls).toEqual([
+  expect(named.calls.slice(1)).toEqual([
     { entity: { ip: "::1" }, limits: { connectionCreationRate: null } },
   ]);
-  const all = await quota("delete --user alice");
-  expect(all.calls).toMatchObject([
+  const all = await quota("delete --user alice --default-client-id");
+  expect(all.calls.slice(1)).toMatchObject([
     { limits: { producerByteRate: null, requestPercentage: null } },
   ]);
-  expect(all.stdout).toBe("deleted all quotas for user alice\n");
+  expect(all.stdout).toBe("deleted all quotas for user alice, default client id\n");
+});
+
+test("delete does not take the quotas of a user's client id for the user's own", async () => {
+  const { stdout, exitCode } = await quota("delete --user alice");
+  expect([stdout, exitCode]).toEqual(["nothing changed: user alice has no such quota\n", 0]);
 });
 
 test("list prints one row for each matching entity", async () => {

@@ -1,5 +1,6 @@
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
+import { isDenial, SordiniError } from "../errors.ts";
 import type { LagSummary, TopicSummaries, TopicSummary } from "../types/health-admin.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
 import { surveyGroups, totalLag } from "./group-survey.ts";
@@ -23,7 +24,7 @@ export async function summarizeTopics(context: LeadersContext): Promise<TopicSum
   const topics = metadata.topics
     .map((topic) => ({
       ...toListing(topic),
-      ...stateOf(topic),
+      ...stateOf(topic, metadata),
       sizeBytes: sizes.get(topic.name) ?? null,
       ...(lags.get(topic.name) ?? { lag: null, lagMs: null }),
     }))
@@ -34,11 +35,11 @@ export async function summarizeTopics(context: LeadersContext): Promise<TopicSum
 
 const noController = "The states may be out of date: there is no active controller";
 
-function stateOf({ partitions }: Topic) {
+function stateOf({ partitions }: Topic, { controllerId }: ClusterMetadata) {
   const online = partitions.filter(({ leaderId }) => leaderId >= 0);
   const underReplicated = online.filter((each) => each.isr.length < originalReplicas(each).length);
   const moving = partitions.filter(({ adding, removing }) => adding.length + removing.length > 0);
-  let state: TopicSummary["state"] = "online";
+  let state: TopicSummary["state"] = controllerId < 0 ? "unknown" : "online";
   if (online.length < partitions.length) state = "offline";
   else if (underReplicated.length > 0) state = "under-replicated";
   else if (moving.length > 0) state = "moving";
@@ -81,9 +82,16 @@ async function lagsOfTopics(
   warnings: Warnings,
 ): Promise<Map<string, LagSummary>> {
   const { groups, listError, backlogOf } = await surveyGroups(context, {});
+  const lags = new Map<string, LagSummary>();
+  // A group that could not be read may have the largest lag in any topic.
+  const errors = [listError, ...groups.map(({ commits }) => commits)];
+  const outage = errors.find((each) => each instanceof SordiniError && !isDenial(each));
+  if (outage instanceof SordiniError) {
+    warnings.add("The lags are unknown, because some groups could not be read", outage);
+    return lags;
+  }
   const incomplete = "The lag does not include every group";
   warnings.add(incomplete, listError);
-  const lags = new Map<string, LagSummary>();
   for (const group of groups) {
     const commits = warnings.valueOrNull(group.commits, incomplete) ?? [];
     for (const [topic, ofTopic] of Map.groupBy(commits, (commit) => commit.topic)) {

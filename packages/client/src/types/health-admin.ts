@@ -85,8 +85,11 @@ export interface TopicSummary extends LagSummary {
   readonly topicId: string;
   readonly partitions: number;
   readonly replicationFactor: number;
-  /** The first of these states that any of its partitions is in. */
-  readonly state: "offline" | "under-replicated" | "moving" | "online";
+  /**
+   * The first of these states that any of its partitions is in. It is "unknown" instead of "online"
+   * while there is no active controller, which alone notices that a broker has failed.
+   */
+  readonly state: "offline" | "under-replicated" | "moving" | "unknown" | "online";
   readonly offlinePartitions: number;
   /** The partitions that have a leader, but fewer in-sync replicas than they should. */
   readonly underReplicatedPartitions: number;

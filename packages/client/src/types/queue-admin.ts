@@ -56,7 +56,7 @@ export interface QueueWorker {
   readonly assignment: readonly TopicPartition[];
 }
 
-/** The result of `describeQueue`. Its counts are the totals of `partitions`. */
+/** The result of `describeQueue`. Its counts are the totals of `partitions`, or null if none. */
 export interface QueueDescription extends QueueBacklog {
   readonly group: string;
   /** Sorted by name. */
@@ -120,8 +120,9 @@ export interface QueueAdmin {
   resumeQueue(queue: QueueName): Promise<void>;
   /**
    * Makes every job from the new position on ready, finishes the earlier ones, and forgets all
-   * attempts. `{ to: "latest" }` purges the queue. Scheduled jobs stay. It creates a missing group,
-   * and rejects with `NON_EMPTY_GROUP` while workers run. Needs Read on the group and its topics.
+   * attempts and dead jobs. `{ to: "latest" }` purges the queue. Scheduled jobs and the records of
+   * the dead-letter topic stay. It creates a missing group, and rejects with `NON_EMPTY_GROUP`
+   * while workers run. Needs Read on the group and its topics.
    */
   resetQueue(group: string, reset: GroupReset, options?: ChangeOptions): Promise<ResetOffset[]>;
   /**

@@ -44,6 +44,11 @@ describe("the rates of topics", () => {
     return { nodeId, counters: { startTimeMs: 1, uptimeMs, topics } };
   };
 
+  test("are unknown if a broker has left between the readings", () => {
+    const earlier = [broker(1, 1000, { a: 10 }), broker(2, 1000, { b: 10 })];
+    expect(topicRates(earlier, [broker(1, 3000, { a: 30 })])).toBeNull();
+  });
+
   test("add up the brokers, each by its own clock", () => {
     const earlier = [broker(1, 1000, { a: 10 }), broker(2, 5000, { a: 0 })];
     const later = [broker(1, 3000, { a: 30, b: 2 }), broker(2, 6000, { a: 5 })];

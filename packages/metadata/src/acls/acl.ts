@@ -16,7 +16,6 @@ export type { Acl } from "@sordini/model";
 export type RequestedAcl = Readonly<Record<keyof Acl, string>>;
 
 export const wildcardName = "*";
-export const wildcardPrincipal = "User:*";
 
 /** Returns the ACL, or INVALID_REQUEST if it may not be created. */
 export function parseAcl(requested: RequestedAcl): Acl | Failure {

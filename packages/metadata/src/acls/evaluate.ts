@@ -1,5 +1,6 @@
 import { unreachable } from "@sordini/base";
-import { type Acl, formatAcl, wildcardPrincipal } from "./acl.ts";
+import { principalsFor, wildcardPrincipal } from "@sordini/model/acls";
+import { type Acl, formatAcl } from "./acl.ts";
 import { type AclEntry, type AclIndex, entriesOf, patternsCovering } from "./acl-index.ts";
 import { type AddressBits, contains } from "@sordini/model/acls";
 
@@ -38,7 +39,7 @@ export function decideAccess(index: AclIndex, policy: AclPolicy, access: Access)
   if (patterns.length === 0 && policy.allowsEveryoneIfNoAclFound) {
     return { isAllowed: true, reason: "allowEveryone" };
   }
-  const principals = [access.principal, wildcardPrincipal];
+  const principals = principalsFor(access.principal);
   let allowing: Acl | undefined;
   for (const acls of patterns) {
     for (const principal of principals) {

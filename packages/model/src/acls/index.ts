@@ -27,6 +27,13 @@ export const roles: Readonly<Record<"producer" | "consumer", Role>> = {
   consumer: { topic: ["read", "describe"], group: ["read"] },
 };
 
+export const wildcardPrincipal = "User:*";
+
+/** Returns the principals whose ACLs apply to a client that has logged in as `principal`. */
+export function principalsFor(principal: string): string[] {
+  return [principal, wildcardPrincipal];
+}
+
 /** Completes a principal. A name without a type, such as `alice`, stands for `User:alice`. */
 export function toPrincipal(name: string): string {
   return /^\w+:/.test(name) ? name : `User:${name}`;

@@ -4,4 +4,5 @@ export * from "./config.ts";
 export * from "./errors.ts";
 export * from "./format.ts";
 export type * from "./operations.ts";
+export * from "./registration.ts";
 export * from "./schema.ts";

@@ -8,7 +8,7 @@ import {
   partitionName,
   sortPartitions,
 } from "../../cluster/topic-partitions.ts";
-import { errorOf, isDenial, SordiniError } from "../../errors.ts";
+import { errorOf, SordiniError } from "../../errors.ts";
 import { concurrentGroupsMax } from "../../limits.ts";
 import { checkOptionNames } from "../../options.ts";
 import type {
@@ -112,13 +112,13 @@ async function measure(
     );
     const paused = pauses.get(group) ?? [];
     const isUnknown = paused instanceof SordiniError;
-    if (isUnknown && !isDenial(paused)) warnings.add("Some queues may be paused", paused);
+    if (isUnknown) warnings.add("Some queues may be paused", paused);
     return {
       group,
       topics,
       pausedTopics: isUnknown ? null : topics.filter((topic) => paused.includes(topic)),
       ...totalBacklog(partitions),
-      scheduled: sumOf(scheduled),
+      scheduled: topics.length === 0 ? null : sumOf(scheduled),
       workers,
       partitions,
       coordinator,
@@ -173,6 +173,8 @@ function toBacklog(stored: StoredPartition | undefined, { lag, lagMs }: Backlog)
 }
 
 function totalBacklog(partitions: readonly QueueBacklog[]): QueueBacklog {
+  // The brokers hide the topics that the user may not describe, and those may well have jobs.
+  if (partitions.length === 0) return filledWith(null);
   return buildBacklog((field) => {
     const values = partitions.map((each) => each[field]);
     return field === "oldestAgeMs" ? maxOf(values) : sumOf(values);

@@ -4,6 +4,7 @@ import * as v from "valibot";
 import { change, query } from "../endpoint.ts";
 import { EndpointError } from "../failures.ts";
 import type { RawRecord, RecordContent } from "../messages/model.ts";
+import { describeDelivery } from "../queues/delivery.ts";
 import { inspectionOf } from "./messages.ts";
 
 const jobsPerPage = 20;
@@ -47,7 +48,9 @@ export const jobEndpoints = {
       action: v.picklist(["retry", "promote", "remove"]),
     }),
     async ({ queue, action, ...job }, { admin }) => {
-      if (await admin[`${action}Job`](queue, job)) return;
+      // This comes first, so that its failure cannot hide a change that was made.
+      const delivery = action === "remove" ? null : await describeDelivery(admin, queue);
+      if (await admin[`${action}Job`](queue, job)) return { delivery };
       throw new EndpointError(refusals[action], { status: 409, code: "INVALID_RECORD_STATE" });
     },
   ),

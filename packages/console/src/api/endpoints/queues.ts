@@ -1,6 +1,8 @@
 import type { QueueDescription } from "@sordini/client";
 import * as v from "valibot";
 import { change, query } from "../endpoint.ts";
+import { describeDelivery } from "../queues/delivery.ts";
+import { planPurge, purge, purgePlan, purgeScope } from "../queues/purge.ts";
 
 const ofQueue = v.object({ group: v.string() });
 const queueName = v.object({ group: v.string(), topic: v.string() });
@@ -8,8 +10,8 @@ const ofTopic = v.object({ group: v.string(), topic: v.nullish(v.string()) });
 
 export const queueEndpoints = {
   "queues.list": query(v.object({}), async (_, { admin }) => {
-    const { queues, warnings } = await admin.listQueues();
-    return { queues: queues.map(toRow), warnings };
+    const { queues, complete, warnings } = await admin.listQueues();
+    return { queues: queues.map(toRow), complete, warnings };
   }),
 
   /** With a topic, it counts only that one, and the group need not exist yet. */
@@ -31,15 +33,24 @@ export const queueEndpoints = {
     };
   }),
 
-  "queues.pause": change(queueName, (queue, { admin }) => admin.pauseQueue(queue)),
-
-  "queues.resume": change(queueName, (queue, { admin }) => admin.resumeQueue(queue)),
-
-  "queues.retryAll": change(queueName, (queue, { admin }) => admin.retryAllJobs(queue)),
-
-  "queues.purge": change(ofQueue, ({ group }, { admin }) =>
-    admin.resetQueue(group, { to: "latest" }),
+  /** Returns whether the queue was paused before, or null if that is unknown. */
+  "queues.setPaused": change(
+    v.object({ queue: queueName, verb: v.picklist(["pause", "resume"]) }),
+    async ({ queue, verb }, { admin }) => {
+      const { isPaused } = await describeDelivery(admin, queue);
+      await admin[`${verb}Queue`](queue);
+      return { wasPaused: isPaused };
+    },
   ),
+
+  "queues.retryAll": change(queueName, async (queue, { admin }) => {
+    const delivery = await describeDelivery(admin, queue);
+    return { count: await admin.retryAllJobs(queue), delivery };
+  }),
+
+  "queues.previewPurge": query(purgeScope, (scope, { admin }) => planPurge(admin, scope)),
+
+  "queues.purge": change(purgePlan, (plan, { admin }) => purge(admin, plan)),
 };
 
 function toRow({ partitions, workers, ...queue }: QueueDescription) {

@@ -1,4 +1,9 @@
-import { compatibilityLevels, registryModes, schemaTypes } from "@sordini/model/schemas";
+import {
+  compatibilityLevels,
+  outcomeOfRegistration,
+  registryModes,
+  schemaTypes,
+} from "@sordini/model/schemas";
 import { type SchemaRegistry, SordiniError } from "@sordini/client";
 import * as v from "valibot";
 import { change, query } from "../endpoint.ts";
@@ -60,9 +65,7 @@ export const schemaEndpoints = {
   "schemas.versions": query(v.object({ subject }), async (input, { client }) => {
     const registry = client.schemaRegistry();
     const all = await registry.listVersions(input.subject, { deleted: true });
-    const active = new Set(
-      await nullOnError("SUBJECT_NOT_FOUND", registry.listVersions(input.subject)),
-    );
+    const active = new Set(await activeVersions(registry, input.subject));
     return all.map((version) => ({ version, deleted: !active.has(version) }));
   }),
 
@@ -85,7 +88,9 @@ export const schemaEndpoints = {
       registry.checkCompatibility(input.subject, input.schema, { signal }),
       registry.getMode(input.subject, { defaultToGlobal: true, signal }),
     ]);
-    return { ...result, mode };
+    const found = nullOnError("SCHEMA_NOT_FOUND", registry.lookUp(input.subject, input.schema));
+    const existing = await nullOnError("SUBJECT_NOT_FOUND", found);
+    return { ...result, mode, existingVersion: existing?.version ?? null };
   }),
 
   "schemas.register": change(
@@ -95,8 +100,16 @@ export const schemaEndpoints = {
       id: v.optional(positiveInt32),
       version: v.optional(positiveInt32),
     }),
-    ({ id, version, ...input }, { client }) =>
-      client.schemaRegistry().register(input.subject, input.schema, { id, version }),
+    async ({ id, version, ...input }, { client }) => {
+      const registry = client.schemaRegistry();
+      const earlier = await activeVersions(registry, input.subject);
+      const stored = await registry.register(input.subject, input.schema, { id, version });
+      return {
+        version: stored.version,
+        id: stored.id,
+        ...outcomeOfRegistration(stored.version, earlier),
+      };
+    },
   ),
 
   /** Deletes one version, or the whole subject if there is no `version`. */
@@ -113,8 +126,11 @@ export const schemaEndpoints = {
     v.object({ subject: scope, level: v.nullable(v.picklist(compatibilityLevels)) }),
     async ({ level, ...input }, { client }) => {
       const registry = client.schemaRegistry();
-      if (level === null) await registry.clearCompatibility(input.subject);
-      else await registry.setCompatibility(input.subject, level);
+      const own = registry.getCompatibility(input.subject);
+      const earlier = await nullOnError("SUBJECT_COMPATIBILITY_NOT_SET", own);
+      if (level !== null) await registry.setCompatibility(input.subject, level);
+      else if (earlier !== null) await registry.clearCompatibility(input.subject);
+      return { isChanged: earlier !== level };
     },
   ),
 
@@ -122,8 +138,10 @@ export const schemaEndpoints = {
     v.object({ subject: scope, mode: v.nullable(v.picklist(registryModes)), force: v.boolean() }),
     async ({ mode, force, ...input }, { client }) => {
       const registry = client.schemaRegistry();
-      if (mode === null) await registry.clearMode(input.subject);
-      else await registry.setMode(input.subject, mode, { force });
+      const earlier = await nullOnError("SUBJECT_MODE_NOT_SET", registry.getMode(input.subject));
+      if (mode !== null) await registry.setMode(input.subject, mode, { force });
+      else if (earlier !== null) await registry.clearMode(input.subject);
+      return { isChanged: earlier !== mode };
     },
   ),
 
@@ -149,6 +167,11 @@ async function listSubjects(registry: SchemaRegistry, { deleted }: { deleted: bo
     deleted: !activeNames.has(name),
     latest: latest.get(name) ?? null,
   }));
+}
+
+/** A subject that does not exist, or is soft-deleted, has no active versions. */
+async function activeVersions(registry: SchemaRegistry, name: string): Promise<readonly number[]> {
+  return (await nullOnError("SUBJECT_NOT_FOUND", registry.listVersions(name))) ?? [];
 }
 
 /** Resolves to null if the call fails with the given code. */

@@ -1,7 +1,9 @@
+import { limitsOf } from "@sordini/model";
 import { operationsByType } from "@sordini/model/acls";
-import { SordiniError } from "@sordini/client";
+import { type Admin, type QuotaLimits, SordiniError } from "@sordini/client";
 import * as v from "valibot";
 import { change, query } from "../endpoint.ts";
+import { EndpointError } from "../failures.ts";
 
 // Kafka's tools can also create ACLs for features that Sordini lacks, and these must be deletable.
 const operations = [
@@ -49,16 +51,26 @@ export const securityEndpoints = {
 
   "security.users": query(v.object({}), (_, { admin }) => admin.describeUsers()),
   "security.setUser": change(
-    v.object({ name: v.string(), password: v.string() }),
-    (user, { admin }) => admin.setUser(user),
+    v.object({ name: v.string(), password: v.string(), isNew: v.boolean() }),
+    async ({ isNew, ...user }, { admin }) => {
+      await checkUser(admin, { name: user.name, isNew });
+      await admin.setUser(user);
+    },
   ),
   "security.deleteUser": change(v.object({ name: v.string() }), ({ name }, { admin }) =>
     admin.deleteUser(name),
   ),
 
   "security.acls": query(v.object({}), (_, { admin }) => admin.describeAcls()),
-  "security.createAcls": change(v.object({ acls: v.array(acl) }), ({ acls }, { admin }) =>
-    admin.createAcls(acls),
+  /** The brokers accept an ACL that exists, and do not report it. */
+  "security.createAcls": change(
+    v.object({ acls: v.pipe(v.array(acl), v.maxLength(100)) }),
+    async ({ acls }, { admin }) => {
+      const found = await Promise.all(acls.map((each) => admin.describeAcls(each)));
+      const existing = found.filter((matches) => matches.length > 0).length;
+      await admin.createAcls(acls);
+      return { created: acls.length - existing, existing };
+    },
   ),
   /** All fields are required, so the filter selects exactly one ACL. */
   "security.deleteAcl": change(acl, (filter, { admin }) => admin.deleteAcls([filter])),
@@ -84,6 +96,26 @@ export const securityEndpoints = {
         connectionCreationRate: limit,
       }),
     }),
-    (quotas, { admin }) => admin.alterQuotas([quotas]),
+    async ({ entity, limits }, { admin }) => {
+      const earlier = limitsOf(entity, await admin.describeQuotas(entity));
+      await admin.alterQuotas([{ entity, limits }]);
+      const isChanged = Object.entries(limits).some(
+        ([name, value]) => value !== (earlier[name as keyof QuotaLimits] ?? null),
+      );
+      return { isChanged };
+    },
   ),
 };
+
+/** One call both creates a user and replaces a password, so this checks which one it would do. */
+async function checkUser(admin: Admin, { name, isNew }: { name: string; isNew: boolean }) {
+  try {
+    await admin.describeUsers([name]);
+  } catch (error) {
+    if (isNew && error instanceof SordiniError && error.code === "RESOURCE_NOT_FOUND") return;
+    throw error;
+  }
+  if (!isNew) return;
+  const message = `User "${name}" already exists. Change its password, or choose another name.`;
+  throw new EndpointError(message, { status: 409, code: "DUPLICATE_RESOURCE" });
+}

@@ -1,13 +1,22 @@
 import { mirrorSourceOf } from "@sordini/model";
+import { checkAddedPartitions, checkDeletedTopics } from "@sordini/streams/tools";
 import * as v from "valibot";
 import { readConfigs, setConfig, toConfigValue } from "../configs.ts";
 import { change, query } from "../endpoint.ts";
-import { throwIfAllFailed } from "../failures.ts";
+import { EndpointError, throwIfAllFailed } from "../failures.ts";
 import { wholeNumber } from "../inputs.ts";
 import { describePartitions, readOffsets, readSizes } from "../topics/partitions.ts";
-import { deleteRecords, planDeletion, recordDeletion } from "../topics/record-deletion.ts";
+import {
+  deleteRecords,
+  deletionPlan,
+  planDeletion,
+  recordDeletion,
+} from "../topics/record-deletion.ts";
 
 const ofTopic = v.object({ topic: v.string() });
+
+/** `acceptsRisks` is true if the preview has shown risks, and is what `--yes` is in the CLI. */
+const confirmed = v.object({ topic: v.string(), acceptsRisks: v.boolean() });
 
 const newTopic = v.object({
   name: v.string(),
@@ -79,14 +88,18 @@ export const topicEndpoints = {
   ),
 
   "topics.addPartitions": change(
-    v.object({ topic: v.string(), count: wholeNumber }),
-    ({ topic, count }, { admin }) => admin.createPartitions([{ name: topic, count }]),
+    v.object({ ...confirmed.entries, count: wholeNumber }),
+    async ({ topic, count, acceptsRisks }, { admin, client }) => {
+      if (!acceptsRisks) refuseRisks((await checkAddedPartitions(client, topic)).risks);
+      await admin.createPartitions([{ name: topic, count }]);
+    },
   ),
 
   "topics.setReplicationFactor": change(
     v.object({ topic: v.string(), replicationFactor: wholeNumber }),
     async ({ topic, replicationFactor }, { admin }) => {
-      await admin.alterReplicationFactor(topic, replicationFactor);
+      const changes = await admin.alterReplicationFactor(topic, replicationFactor);
+      return { moves: changes.filter(({ from, to }) => from.length !== to.length).length };
     },
   ),
 
@@ -94,7 +107,18 @@ export const topicEndpoints = {
     planDeletion(admin, input),
   ),
 
-  "topics.deleteRecords": change(recordDeletion, (input, { admin }) => deleteRecords(admin, input)),
+  "topics.deleteRecords": change(deletionPlan, (plan, { admin }) => deleteRecords(admin, plan)),
 
-  "topics.delete": change(ofTopic, ({ topic }, { admin }) => admin.deleteTopics([topic])),
+  "topics.delete": change(confirmed, async ({ topic, acceptsRisks }, { admin, client }) => {
+    if (!acceptsRisks) refuseRisks(await checkDeletedTopics(client, [topic]));
+    await admin.deleteTopics([topic]);
+  }),
 };
+
+/** Stops a change whose risks have arisen since its preview. The dialog then shows them. */
+function refuseRisks(risks: readonly string[]): void {
+  if (risks.length === 0) return;
+  const message =
+    "Nothing was changed, because the change has a new risk. Read it, and confirm again.";
+  throw new EndpointError(message, { status: 409 });
+}

@@ -30,10 +30,14 @@ export async function readSizes(admin: Admin, topic: string) {
   const leaders = new Set(partitions.flatMap(({ leader }) => leader ?? []));
   const brokers = await admin.describeLogDirs([...leaders]);
   throwIfAllFailed(brokers);
-  return brokers.flatMap(({ nodeId, logDirs }) =>
+  const sizes = brokers.flatMap(({ nodeId, logDirs }) =>
     logDirs
       .flatMap(({ replicas }) => replicas)
       .filter((each) => each.topic === topic && partitions[each.partition]?.leader === nodeId)
       .map(({ partition, sizeBytes }) => ({ partition, sizeBytes })),
   );
+  const warnings = brokers.flatMap(({ nodeId, error }) =>
+    error === null ? [] : `The sizes on broker ${nodeId} are unknown: ${error.message}`,
+  );
+  return { sizes, warnings };
 }

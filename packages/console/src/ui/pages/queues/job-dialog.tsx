@@ -3,12 +3,13 @@ import type { ComponentChildren } from "preact";
 import type { Input } from "../../client/calls.ts";
 import { ChangeDialog } from "../../components/index.ts";
 import { cli } from "../../text/cli.ts";
+import { outlookOf } from "./outlook.ts";
 
 export type JobAction = Input<"jobs.change">["action"];
 
 export const jobActions = {
-  retry: { label: "Retry", icon: RotateCw, success: "The job is ready to run again." },
-  promote: { label: "Promote", icon: ChevronsUp, success: "The job is ready to run." },
+  retry: { label: "Retry", icon: RotateCw, success: "Retried the job." },
+  promote: { label: "Promote", icon: ChevronsUp, success: "Promoted the job." },
   remove: { label: "Remove", icon: Trash2, success: "Removed the job." },
 } as const;
 
@@ -39,7 +40,7 @@ export function JobDialog({
       input={{ action, queue, id, handle }}
       command={cli(`queue ${action}`, [queue.topic, id], { group: queue.group })}
       warning={action === "remove" ? `${loss} This cannot be undone.` : undefined}
-      success={success}
+      success={({ delivery }) => (delivery ? `${success} ${outlookOf(delivery)}` : success)}
       {...handlers}
     >
       {action === "retry" && (

@@ -1,4 +1,5 @@
 import type { JobState } from "@sordini/client";
+import { Unknown } from "../../components/index.ts";
 import { hrefWith } from "../../routing/location.ts";
 import { formatCompact, formatNumber } from "../../text/format.ts";
 import type { JobAction } from "./job-dialog.tsx";
@@ -64,7 +65,11 @@ export function StateTabs(props: {
           >
             <span class="muted small">{jobStates[state].label}</span>
             <span class="stat-value" title={formatNumber(count)}>
-              {(count ?? 0) < 100_000 ? formatNumber(count) : formatCompact(count)}
+              {count === null ? (
+                <Unknown />
+              ) : (
+                (count < 100_000 ? formatNumber : formatCompact)(count)
+              )}
             </span>
             <span class="muted small">{jobStates[state].detail}</span>
           </a>

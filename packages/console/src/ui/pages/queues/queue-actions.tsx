@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { Button, ChangeDialog } from "../../components/index.ts";
 import { cli } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
+import { outlookOf } from "./outlook.ts";
 
 const changes = {
   pause: {
@@ -27,10 +28,16 @@ export function PauseButton({ queue, isPaused }: { queue: QueueName; isPaused: b
         <ChangeDialog
           title={`${changes[verb].label} the queue`}
           action={`${changes[verb].label} queue`}
-          endpoint={`queues.${verb}`}
-          input={queue}
+          endpoint="queues.setPaused"
+          input={{ queue, verb }}
           command={cli(`queue ${verb}`, [queue.topic], { group: queue.group })}
-          success={`${changes[verb].label}d queue "${queue.topic}".`}
+          success={({ wasPaused }) => {
+            if (wasPaused !== (verb === "pause"))
+              return `${changes[verb].label}d queue "${queue.topic}".`;
+            return {
+              unchanged: `Queue "${queue.topic}" was ${wasPaused ? "already" : "not"} paused.`,
+            };
+          }}
           onClose={() => setVerb(null)}
         >
           <p>{changes[verb].effect}</p>
@@ -57,7 +64,10 @@ export function RetryAllButton({ queue, hasJobs }: { queue: QueueName; hasJobs: 
           endpoint="queues.retryAll"
           input={queue}
           command={cli("queue retry", [queue.topic], { group: queue.group, all: true })}
-          success={(count) => `Retried ${formatCount(count, "job")}.`}
+          success={({ count, delivery }) => {
+            if (count === 0) return { unchanged: "The queue has no dead jobs." };
+            return `Retried ${formatCount(count, "job")}. ${outlookOf(delivery)}`;
+          }}
           onClose={() => setOpen(false)}
         >
           <p>Each dead job runs again, with all of its attempts.</p>

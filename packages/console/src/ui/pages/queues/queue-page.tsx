@@ -1,14 +1,12 @@
 import type { QueueWorker } from "@sordini/client";
-import { Eraser, Users } from "lucide-preact";
+import { Users } from "lucide-preact";
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
 import { isSordini } from "../../client/features.ts";
 import { type Query, useQuery } from "../../client/hooks.ts";
 import {
   Badge,
-  Button,
   Card,
-  ChangeDialog,
   type Column,
   EmptyState,
   LinkButton,
@@ -25,14 +23,14 @@ import {
 } from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
 import { setUrlParameters, urlParameter } from "../../routing/location.ts";
-import { cli } from "../../text/cli.ts";
 import { formatCount, formatNumber, partitionName } from "../../text/format.ts";
 import { formatTimeLag } from "../groups/lag.tsx";
 import { formatAssignment } from "../groups/members.tsx";
 import { JobList } from "./job-list.tsx";
 import { stateNames, StateTabs } from "./job-states.tsx";
+import { PurgeButton } from "./purge-dialog.tsx";
 import { PauseButton, RetryAllButton } from "./queue-actions.tsx";
-import { backlogColumns } from "./queue-table.tsx";
+import { backlogColumns, PauseBadge } from "./queue-table.tsx";
 import "./queues.css";
 
 type Queue = Output<"queues.describe">;
@@ -62,7 +60,7 @@ export function QueuePage({ group }: ViewProps<"queue">) {
         />
       )}
       {data && <PauseAction queue={data} />}
-      {whole.data && <Purge queue={whole.data} />}
+      {whole.data && data && <PurgeButton group={group} topics={data.topics} />}
     </>
   );
   return (
@@ -76,6 +74,7 @@ export function QueuePage({ group }: ViewProps<"queue">) {
       <QueryView query={query}>
         {(queue) => (
           <>
+            <Warnings sentences={queue.warnings} />
             {Boolean(queue.expired) && (
               <Notice tone="warning">
                 Retention or a deletion of records has removed{" "}
@@ -107,7 +106,7 @@ function PauseAction({ queue: { group, topics, pausedTopics } }: { queue: Queue 
 function Badges({ queue }: { queue: Queue }) {
   return (
     <>
-      {Boolean(queue.pausedTopics?.length) && <Badge tone="warning">Paused</Badge>}
+      <PauseBadge queue={queue} />
       <WorkersBadge queue={queue} />
     </>
   );
@@ -152,7 +151,7 @@ function Jobs({ queue }: { queue: Queue }) {
         workers={queue.workers}
         actions={
           state === "dead" && (
-            <RetryAllButton queue={{ group: queue.group, topic }} hasJobs={Boolean(queue.dead)} />
+            <RetryAllButton queue={{ group: queue.group, topic }} hasJobs={queue.dead !== 0} />
           )
         }
       />
@@ -203,7 +202,7 @@ function DeadLetters({ queue: { deadLettering }, query }: { queue: Queue; query:
   );
 }
 
-function Partitions({ queue: { partitions, warnings } }: { queue: Queue }) {
+function Partitions({ queue: { partitions } }: { queue: Queue }) {
   const columns: Column<Queue["partitions"][number]>[] = [
     {
       id: "partition",
@@ -222,7 +221,6 @@ function Partitions({ queue: { partitions, warnings } }: { queue: Queue }) {
   );
   return (
     <Card title="Jobs by partition" flush>
-      <Warnings sentences={warnings} />
       <Table
         label="Partitions"
         rows={partitions}
@@ -258,38 +256,5 @@ function Workers({ workers }: { workers: readonly QueueWorker[] }) {
         empty={empty}
       />
     </Card>
-  );
-}
-
-function Purge({ queue: { group, topics, workers, partitions, unfinished } }: { queue: Queue }) {
-  const [isOpen, setOpen] = useState(false);
-  const count = unfinished === null ? "" : ` (${formatNumber(unfinished)} now)`;
-  return (
-    <>
-      <Button icon={Eraser} disabled={partitions.length === 0} onClick={() => setOpen(true)}>
-        Purge
-      </Button>
-      {isOpen && (
-        <ChangeDialog
-          title="Purge the queue"
-          action="Purge queue"
-          endpoint="queues.purge"
-          input={workers.length === 0 ? { group } : null}
-          command={topics.map((topic) => cli("queue reset", [topic], { group, to: "latest" }))}
-          warning={`The queue skips all of its unfinished jobs${count}.`}
-          confirmName={group}
-          success={`Purged queue "${group}".`}
-          onClose={() => setOpen(false)}
-        >
-          <p>The records stay in their topics, and scheduled jobs are still delivered.</p>
-          {workers.length > 0 && (
-            <Notice tone="warning">
-              <strong>The queue has {formatCount(workers.length, "worker")}.</strong> Stop all
-              workers before you purge it.
-            </Notice>
-          )}
-        </ChangeDialog>
-      )}
-    </>
   );
 }

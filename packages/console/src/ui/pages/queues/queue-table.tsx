@@ -17,9 +17,12 @@ type Row = Output<"queues.list">["queues"][number];
 
 export function QueueTable({
   queues,
+  incomplete = [],
   urlPrefix = "",
 }: {
   queues: readonly Row[];
+  /** Why queues may be missing. */
+  incomplete?: readonly string[];
   urlPrefix?: string;
 }) {
   const empty = (
@@ -36,6 +39,7 @@ export function QueueTable({
       filterBy={({ group, topics }) => [group, ...topics].join(" ")}
       urlPrefix={urlPrefix}
       empty={empty}
+      incomplete={incomplete}
     />
   );
 }
@@ -46,14 +50,10 @@ export function queueColumns(): Column<Row>[] {
       id: "name",
       header: "Name",
       sortBy: ({ group }) => group,
-      cell: ({ group, topics, pausedTopics }) => (
+      cell: (queue) => (
         <>
-          <a href={link("queue", { group })}>{group}</a>{" "}
-          {Boolean(pausedTopics?.length) && (
-            <Badge tone="warning">
-              {pausedTopics?.length === topics.length ? "Paused" : "Partly paused"}
-            </Badge>
-          )}
+          <a href={link("queue", { group: queue.group })}>{queue.group}</a>{" "}
+          <PauseBadge queue={queue} />
         </>
       ),
     },
@@ -64,6 +64,18 @@ export function queueColumns(): Column<Row>[] {
   ];
 }
 
+/** Shows nothing only for a queue that is known not to be paused. */
+export function PauseBadge({ queue }: { queue: Pick<Row, "topics" | "pausedTopics"> }) {
+  const { topics, pausedTopics } = queue;
+  if (pausedTopics === null) return <Badge>May be paused</Badge>;
+  if (pausedTopics.length === 0) return null;
+  return (
+    <Badge tone="warning">
+      {pausedTopics.length === topics.length ? "Paused" : "Partly paused"}
+    </Badge>
+  );
+}
+
 /** The columns that a queue and its partitions have in common. */
 export function backlogColumns(): Column<QueueBacklog>[] {
   if (!isSordini()) return [numberColumn("Unfinished", (row) => row.unfinished, { width: 110 })];
@@ -71,7 +83,11 @@ export function backlogColumns(): Column<QueueBacklog>[] {
     numberColumn("Ready", (row) => row.ready, { width: 92 }),
     numberColumn("Active", (row) => row.active, { width: 80, optional: true }),
     numberColumn("Retrying", (row) => row.retrying, { width: 88, wideOnly: true }),
-    numberColumn("Dead", (row) => row.dead, { width: 80, optional: true }),
-    numberColumn("Oldest", (row) => row.oldestAgeMs, { width: 108, format: formatTimeLag }),
+    numberColumn("Dead", (row) => row.dead, { width: 80 }),
+    numberColumn("Oldest", (row) => row.oldestAgeMs, {
+      width: 108,
+      format: formatTimeLag,
+      optional: true,
+    }),
   ];
 }

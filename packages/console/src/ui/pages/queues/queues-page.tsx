@@ -24,10 +24,10 @@ export function QueuesPage() {
     <Page title="Queues" actions={isSordini() && <OpenTopic />}>
       <Card flush>
         <QueryView query={query}>
-          {({ queues, warnings }) => (
+          {({ queues, complete, warnings }) => (
             <>
-              <Warnings sentences={warnings} />
-              <QueueTable queues={queues} />
+              <Warnings sentences={complete ? warnings : []} />
+              <QueueTable queues={queues} incomplete={complete ? [] : warnings} />
             </>
           )}
         </QueryView>

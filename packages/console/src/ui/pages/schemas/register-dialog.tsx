@@ -5,6 +5,7 @@ import { type Query, useQuery } from "../../client/hooks.ts";
 import {
   Button,
   ChangeDialog,
+  type ChangeReport,
   ErrorNotice,
   FieldRow,
   Notice,
@@ -60,7 +61,7 @@ export function RegisterDialog({ basedOn, onClose, ...props }: RegisterDialogPro
       endpoint="schemas.register"
       input={isImport || check.data?.isCompatible ? input : null}
       command={commandOf(input)}
-      success={({ version, id }) => `Registered version ${version} of "${subject}" (id ${id}).`}
+      success={(result) => reportOf(subject, result)}
       onDone={({ version }) => navigate(link("subject", { subject, version }))}
       onClose={onClose}
     >
@@ -92,10 +93,27 @@ export function RegisterDialog({ basedOn, onClose, ...props }: RegisterDialogPro
   );
 }
 
+function reportOf(subject: string, result: Output<"schemas.register">): ChangeReport {
+  const { version, id, isNew, latestVersion } = result;
+  const name = `version ${version} of "${subject}" (id ${id})`;
+  const latest = latestVersion === version ? "" : ` Version ${latestVersion} stays the latest.`;
+  return isNew
+    ? `Registered ${name}.${latest}`
+    : { unchanged: `This is already ${name}.${latest}` };
+}
+
 function CheckResult({ check: { data, error } }: { check: Query<Output<"schemas.check">> }) {
   if (error !== null) return <ErrorNotice error={error} />;
   if (data === undefined)
     return <p class="muted small">Check the schema before you register it.</p>;
+  if (data.isCompatible && data.existingVersion !== null) {
+    return (
+      <Notice tone="warning">
+        Version {data.existingVersion} already has this schema, and a subject gets no second version
+        with the same schema.
+      </Notice>
+    );
+  }
   if (data.isCompatible) return <Notice tone="success">The schema is compatible.</Notice>;
   return (
     <Notice tone={data.mode === "IMPORT" ? "warning" : "danger"}>

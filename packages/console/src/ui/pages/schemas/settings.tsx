@@ -91,7 +91,7 @@ function CompatibilityDialog({ subject, setting, onClose }: DialogProps<Compatib
       endpoint="schemas.setCompatibility"
       input={{ subject, level }}
       command={cli("schema compatibility", operandsOf(subject), { set: level, clear: !level })}
-      success={`The compatibility level is now ${level ?? setting.global}.`}
+      success={reportOf("The compatibility level", level ?? setting.global)}
       onClose={onClose}
     >
       <SettingField
@@ -116,7 +116,7 @@ function ModeDialog({ subject, setting, onClose }: DialogProps<RegistryMode>) {
       endpoint="schemas.setMode"
       input={{ subject, mode, force }}
       command={cli("schema mode", operandsOf(subject), { set: mode, clear: !mode, force })}
-      success={`The mode is now ${mode ?? setting.global}.`}
+      success={reportOf("The mode", mode ?? setting.global)}
       onClose={onClose}
     >
       <SettingField
@@ -152,6 +152,11 @@ function SettingField<Value extends string>(props: SettingFieldProps<Value>) {
       onChange={(value) => onChange(value === "" ? null : (value as Value))}
     />
   );
+}
+
+function reportOf(name: string, value: string) {
+  return ({ isChanged }: { isChanged: boolean }) =>
+    isChanged ? `${name} is now ${value}.` : { unchanged: `${name} was already ${value}.` };
 }
 
 function operandsOf(subject: string | null): string[] {

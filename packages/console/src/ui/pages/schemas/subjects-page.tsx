@@ -13,6 +13,8 @@ import {
   Page,
   QueryView,
   Table,
+  Unknown,
+  Warnings,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { useUrlFlag } from "../../routing/location.ts";
@@ -24,7 +26,14 @@ import { Settings } from "./settings.tsx";
 
 const formatId = (id: number | null) => String(id ?? unknownValue);
 
-const columns: readonly Column<Output<"schemas.subjects">[number]>[] = [
+type Row = Output<"schemas.subjects">[number];
+
+const isLatestUnknown = ({ deleted, latest }: Row) => !deleted && latest === null;
+const latestUnknown =
+  "Some latest versions are unknown, because the schemas are too large to list at once, " +
+  "or have just changed.";
+
+const columns: readonly Column<Row>[] = [
   {
     id: "subject",
     header: "Subject",
@@ -36,7 +45,7 @@ const columns: readonly Column<Output<"schemas.subjects">[number]>[] = [
     header: "Type",
     cell: ({ deleted, latest }) => {
       if (deleted) return <Badge tone="warning">Soft-deleted</Badge>;
-      return latest ? typeLabels[latest.schemaType] : unknownValue;
+      return latest ? typeLabels[latest.schemaType] : <Unknown />;
     },
     sortBy: ({ latest }) => latest?.schemaType ?? null,
     width: 120,
@@ -68,15 +77,18 @@ export function SubjectsPage() {
       <Card flush>
         <QueryView query={query}>
           {(subjects) => (
-            <Table
-              label="Subjects"
-              rows={subjects}
-              columns={columns}
-              rowKey={({ subject }) => subject}
-              filterBy={({ subject }) => subject}
-              toolbar={toolbar}
-              empty={empty}
-            />
+            <>
+              <Warnings sentences={subjects.some(isLatestUnknown) ? [latestUnknown] : []} />
+              <Table
+                label="Subjects"
+                rows={subjects}
+                columns={columns}
+                rowKey={({ subject }) => subject}
+                filterBy={({ subject }) => subject}
+                toolbar={toolbar}
+                empty={empty}
+              />
+            </>
           )}
         </QueryView>
       </Card>

@@ -1,4 +1,4 @@
-import { operationsByType } from "@sordini/model/acls";
+import { operationsByType, principalsFor } from "@sordini/model/acls";
 import type { Acl } from "@sordini/client";
 import { Plus, Shield, ShieldOff, Trash2 } from "lucide-preact";
 import { useState } from "preact/hooks";
@@ -100,21 +100,38 @@ function AclsDisabled() {
 
 function AclTable({ acls }: { acls: readonly Acl[] }) {
   const [type, setType] = useUrlState("type");
+  const [principal, setPrincipal] = useUrlState("for");
   const [deleting, setDeleting] = useState<Acl | null>(null);
   const rowActions = actionsColumn<Acl>([
     { icon: Trash2, label: (acl) => `Delete: ${describeAcl(acl)}`, onClick: setDeleting },
   ]);
+  const principals = new Set(["", principal, ...acls.map((acl) => acl.principal)]);
+  const principalOptions = [...principals].toSorted().map((value) => {
+    return { value, label: value === "" ? "All principals" : `Applies to ${value}` };
+  });
+  const isShown = (acl: Acl) =>
+    (type === "" || acl.resourceType === type) &&
+    (principal === "" || principalsFor(principal).includes(acl.principal));
   const toolbar = (
-    <SelectField
-      label="Filter by resource type"
-      hideLabel
-      value={type}
-      options={[{ value: "", label: "All resources" }, ...resourceOptions]}
-      onChange={setType}
-    />
+    <>
+      <SelectField
+        label="Filter by principal"
+        hideLabel
+        value={principal}
+        options={principalOptions}
+        onChange={setPrincipal}
+      />
+      <SelectField
+        label="Filter by resource type"
+        hideLabel
+        value={type}
+        options={[{ value: "", label: "All resources" }, ...resourceOptions]}
+        onChange={setType}
+      />
+    </>
   );
   const empty = (
-    <EmptyState title={type === "" ? "No ACLs" : "No ACLs for this type of resource"} icon={Shield}>
+    <EmptyState title={acls.length === 0 ? "No ACLs" : "No ACLs match the selection"} icon={Shield}>
       By default, only super users may use a resource that has no ACL.
     </EmptyState>
   );
@@ -122,7 +139,7 @@ function AclTable({ acls }: { acls: readonly Acl[] }) {
     <>
       <Table
         label="ACLs"
-        rows={acls.filter(({ resourceType }) => type === "" || resourceType === type)}
+        rows={acls.filter(isShown)}
         columns={[...columns, rowActions]}
         rowKey={(acl) => JSON.stringify(acl)}
         filterBy={(acl) => Object.values(acl).join(" ")}
@@ -144,7 +161,9 @@ function DeleteAclDialog({ acl, onClose }: { acl: Acl; onClose: () => void }) {
       input={acl}
       command={deleteCommands(acl)}
       warning={`Clients may ${effect} this access immediately, even on open connections.`}
-      success="Deleted the ACL."
+      success={(deleted) =>
+        deleted.length > 0 ? "Deleted the ACL." : { unchanged: "The ACL was already deleted." }
+      }
       onClose={onClose}
     >
       <p>{describeAcl(acl)}</p>

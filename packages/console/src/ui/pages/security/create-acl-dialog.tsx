@@ -48,7 +48,11 @@ export function CreateAclDialog({ onClose }: { onClose: () => void }) {
       endpoint="security.createAcls"
       input={acls && { acls }}
       command={commandOf(form)}
-      success={`Created ${formatCount(acls?.length ?? 0, "ACL")}.`}
+      success={({ created, existing }) => {
+        const existed = `${formatCount(existing, "ACL")} already existed.`;
+        if (created === 0) return { unchanged: existed };
+        return `Created ${formatCount(created, "ACL")}.${existing === 0 ? "" : ` ${existed}`}`;
+      }}
       onClose={onClose}
     >
       <FieldRow>

@@ -41,7 +41,10 @@ export function QuotaDialog({ quota, onClose }: QuotaDialogProps) {
       endpoint="security.alterQuotas"
       input={changes.length > 0 ? input : null}
       command={commandsOf(input)}
-      success={`Saved the quotas of ${describeEntity(entity)}.`}
+      success={({ isChanged }) => {
+        if (isChanged) return `Saved the quotas of ${describeEntity(entity)}.`;
+        return { unchanged: "The quotas already had these values." };
+      }}
       onClose={onClose}
     >
       {!quota && <EntityFields entity={entity} onChange={setEntity} />}

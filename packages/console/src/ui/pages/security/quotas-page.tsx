@@ -93,7 +93,10 @@ function DeleteQuotasDialog({ quota, onClose }: { quota: QuotaDescription; onClo
       input={input}
       command={commandsOf(input)}
       warning="These clients become unlimited, unless a more general quota applies to them."
-      success={`Deleted the quotas of ${nameOf(quota)}.`}
+      success={({ isChanged }) => {
+        if (isChanged) return `Deleted the quotas of ${nameOf(quota)}.`;
+        return { unchanged: "The quotas were already deleted." };
+      }}
       onClose={onClose}
     />
   );

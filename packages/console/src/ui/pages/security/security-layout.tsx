@@ -10,7 +10,9 @@ const tabs = [
 
 /** The header and the tabs of the security views, with a warning if ACLs protect nothing. */
 export function SecurityLayout({ actions, children }: Pick<PageProps, "actions" | "children">) {
-  const authorizer = useQuery("security.authorizer", {}, { refreshMs: null }).data;
+  const { data: authorizer, error } = useQuery("security.authorizer", {}, { refreshMs: null });
+  // A denial proves that ACLs are enforced.
+  const isUnknown = authorizer === undefined && error !== null && error.status !== 403;
   return (
     <Page title="Security" tabs={tabs} actions={actions}>
       {authorizer === "none" && (
@@ -23,6 +25,9 @@ export function SecurityLayout({ actions, children }: Pick<PageProps, "actions" 
           <strong>ACLs are not enforced.</strong> Because of <code>sordini.acl.audit.only</code>,
           the broker logs denied requests but serves them.
         </Notice>
+      )}
+      {isUnknown && (
+        <Notice tone="warning">It is unknown whether ACLs are enforced: {error.message}</Notice>
       )}
       {children}
     </Page>

@@ -30,7 +30,7 @@ const columns: readonly Column<UserDescription>[] = [
   {
     id: "acls",
     header: "Permissions",
-    cell: ({ name }) => <a href={link("acls", { filter: `User:${name}` })}>Show ACLs</a>,
+    cell: ({ name }) => <a href={link("acls", { for: `User:${name}` })}>Show ACLs</a>,
     width: 110,
   },
 ];
@@ -80,7 +80,7 @@ export function UsersPage() {
           )}
         </QueryView>
       </Card>
-      {dialog?.kind === "create" && <PasswordDialog users={query.data ?? []} onClose={onClose} />}
+      {dialog?.kind === "create" && <PasswordDialog users={query.data} onClose={onClose} />}
       {dialog?.kind === "password" && <PasswordDialog name={dialog.name} onClose={onClose} />}
       {dialog?.kind === "delete" && <DeleteUserDialog name={dialog.name} onClose={onClose} />}
     </SecurityLayout>
@@ -90,18 +90,18 @@ export function UsersPage() {
 interface PasswordDialogProps {
   /** The user whose password changes. Without it, the dialog creates a user. */
   readonly name?: string;
-  /** The existing users. Creating one of them again would replace its password. */
-  readonly users?: readonly UserDescription[];
+  /** The existing users, if they are known. The endpoint also refuses to create one of them. */
+  readonly users?: readonly UserDescription[] | undefined;
   readonly onClose: () => void;
 }
 
 /** The password is only ever sent in the request's body. The command prompts for it. */
-function PasswordDialog({ users = [], onClose, ...props }: PasswordDialogProps) {
+function PasswordDialog({ users, onClose, ...props }: PasswordDialogProps) {
   const [name, setName] = useState(props.name ?? "");
   const [password, setPassword] = useState("");
   const [repeated, setRepeated] = useState("");
   const isNew = props.name === undefined;
-  const isTaken = users.some((user) => user.name === name);
+  const isTaken = users?.some((user) => user.name === name) === true;
   const isComplete = name !== "" && !isTaken && password !== "" && password === repeated;
   const secret = { type: "password", autocomplete: "new-password", required: true } as const;
   return (
@@ -109,7 +109,7 @@ function PasswordDialog({ users = [], onClose, ...props }: PasswordDialogProps) 
       title={isNew ? "Create a user" : `Change the password of "${name}"`}
       action={isNew ? "Create user" : "Change password"}
       endpoint="security.setUser"
-      input={isComplete ? { name, password } : null}
+      input={isComplete ? { name, password, isNew } : null}
       command={cli("user set", [name || "NAME"])}
       success={isNew ? `Created user "${name}".` : `Changed the password of "${name}".`}
       onClose={onClose}

@@ -34,19 +34,23 @@ export function DeleteRecordsDialog({ topic, onClose }: { topic: string; onClose
   const input =
     before === null || !partitions || lacksPartition ? null : { topic, partitions, before };
   const preview = useQuery("topics.previewDeleteRecords", input);
+  const planned = preview.error === null ? preview.data : undefined;
   return (
     <ChangeDialog
       title="Delete records"
       action="Delete records"
       endpoint="topics.deleteRecords"
-      input={preview.data && !preview.error ? input : null}
+      input={planned && planned.offsetCount > 0 ? planned.plan : null}
       command={cli("topic delete-records", [topic], {
         before: before === null ? "POSITION" : positionArgument(before),
         partition: partitions,
       })}
-      warning={`${describePlan(preview.data)} This cannot be undone.`}
+      warning={warningOf(planned)}
       confirmName={topic}
-      success={`Deleted records from "${topic}".`}
+      success={(deleted) => {
+        if (deleted.offsetCount === 0) return { unchanged: "The records were already deleted." };
+        return `Deleted ${describeLoss(deleted)} of "${topic}".`;
+      }}
       onClose={onClose}
     >
       <SegmentedField label="Records to delete" options={kinds} value={kind} onChange={setKind} />
@@ -83,13 +87,17 @@ export function DeleteRecordsDialog({ topic, onClose }: { topic: string; onClose
   );
 }
 
-function describePlan(plan: Output<"topics.previewDeleteRecords"> | undefined): string {
-  if (plan === undefined) return "The records are deleted from all replicas.";
-  const counts = plan
-    .map((each) => each.beforeOffset - each.startOffset)
-    .filter((count) => count > 0);
-  const total = counts.reduce((sum, count) => sum + count, 0);
-  const partitions = formatCount(counts.length, "partition");
-  // There can be fewer records than offsets, because of transaction markers and compaction.
-  return `This deletes up to ${formatCount(total, "record")} from ${partitions}.`;
+type Deletion = Output<"topics.previewDeleteRecords">;
+
+function warningOf(planned: Deletion | undefined): string {
+  if (planned === undefined)
+    return "The records are deleted from all replicas. This cannot be undone.";
+  if (planned.offsetCount === 0) return "There are no such records, so there is nothing to delete.";
+  return `This deletes ${describeLoss(planned)}. This cannot be undone.`;
+}
+
+/** There can be fewer records than offsets, because of transaction markers and compaction. */
+function describeLoss({ plan, offsetCount }: Deletion): string {
+  const partitions = formatCount(plan.partitions.length, "partition");
+  return `up to ${formatCount(offsetCount, "record")} from ${partitions}`;
 }

@@ -24,7 +24,9 @@ export function AddPartitionsDialog({ topic, current, onClose }: Props) {
       title="Add partitions"
       action="Add partitions"
       endpoint="topics.addPartitions"
-      input={count > current && preview.data !== undefined ? { topic, count } : null}
+      input={
+        count > current && preview.data !== undefined ? { topic, count, acceptsRisks: yes } : null
+      }
       command={cli("topic alter", [topic], { partitions: text || "COUNT", yes })}
       confirmName={yes ? topic : undefined}
       warning={
@@ -65,7 +67,11 @@ export function ReplicationFactorDialog({ topic, current, onClose }: Props) {
       input={replicationFactor > 0 ? { topic, replicationFactor } : null}
       command={cli("topic alter", [topic], { "replication-factor": text || "COUNT" })}
       warning={isLower ? loss : undefined}
-      success={`Topic "${topic}" is changing to ${formatCount(replicationFactor, "replica")}.`}
+      success={({ moves }) => {
+        const replicas = formatCount(replicationFactor, "replica");
+        if (moves > 0) return `Topic "${topic}" is changing to ${replicas}.`;
+        return { unchanged: `Topic "${topic}" already has ${replicas}.` };
+      }}
       onClose={onClose}
     >
       <TextField

@@ -2,7 +2,7 @@ import type { PartitionDescription, PartitionMove } from "@sordini/client";
 import { Copy, Plus } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { isSordini } from "../../client/features.ts";
-import { useQuery } from "../../client/hooks.ts";
+import { type Query, useQuery } from "../../client/hooks.ts";
 import {
   Badge,
   Button,
@@ -14,10 +14,11 @@ import {
   Stat,
   Stats,
   Table,
+  Unknown,
   Warnings,
 } from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
-import { formatBytes, formatDuration, formatNumber } from "../../text/format.ts";
+import { formatBytes, formatCount, formatDuration, formatNumber } from "../../text/format.ts";
 import { replicasColumn } from "../cluster/plan-dialog.tsx";
 import { copiedFraction } from "../cluster/work-card.tsx";
 import { Traffic } from "../overview/traffic.tsx";
@@ -54,17 +55,27 @@ function Partitions({ topic, partitions }: Props) {
   const offsets = useQuery("topics.offsets", { topic });
   const sizes = useQuery("topics.sizes", { topic }, { refreshMs: sizesRefreshMs });
   const offsetsOf = new Map(offsets.data?.map((each) => [each.partition, each]));
-  const sizeOf = new Map(sizes.data?.map((each) => [each.partition, each]));
+  const sizeOf = new Map(sizes.data?.sizes.map((each) => [each.partition, each]));
   const rows = partitions.map((each): PartitionRow => {
+    // The offsets and sizes may be older than the loss of the leader.
+    if (each.leader === null) return each;
     return { ...each, ...offsetsOf.get(each.partition), ...sizeOf.get(each.partition) };
   });
   const inSync = partitions.filter(isFullyReplicated).length;
+  const offline = partitions.filter(({ leader }) => leader === null).length;
   const warnings = [
     offsets.error && `The offsets are unknown: ${offsets.error.message}`,
     sizes.error && `The sizes are unknown: ${sizes.error.message}`,
+    ...(sizes.data?.warnings ?? []),
+    offline > 0
+      ? `The records and the size of ${formatCount(offline, "partition")} without a leader are unknown.`
+      : null,
   ];
+  const records = sumOf(rows, recordsOf);
+  const sizeBytes = sumOf(rows, (row) => row.sizeBytes ?? null);
   return (
     <>
+      <Warnings sentences={warnings} />
       <Stats>
         <Stat
           label="Partitions"
@@ -74,12 +85,12 @@ function Partitions({ topic, partitions }: Props) {
         <Stat label="Replication factor" value={replicationFactorOf(partitions)} />
         <Stat
           label="Records"
-          value={formatNumber(sumOf(rows, recordsOf))}
+          value={records === null && !isLoading(offsets) ? <Unknown /> : formatNumber(records)}
           detail="Estimated from the offsets"
         />
         <Stat
           label="Size"
-          value={formatBytes(sumOf(rows, (row) => row.sizeBytes))}
+          value={sizeBytes === null && !isLoading(sizes) ? <Unknown /> : formatBytes(sizeBytes)}
           detail="Of one replica, on disk"
         />
       </Stats>
@@ -88,7 +99,6 @@ function Partitions({ topic, partitions }: Props) {
         <Moves topic={topic} />
       )}
       <Card title="Partitions" actions={<Actions topic={topic} partitions={partitions} />} flush>
-        <Warnings sentences={warnings} />
         <Table
           label="Partitions"
           rows={rows}
@@ -97,7 +107,7 @@ function Partitions({ topic, partitions }: Props) {
           empty={null}
         />
       </Card>
-      {isSordini() && <StoredPartitions topic={topic} />}
+      {isSordini() && <StoredPartitions topic={topic} partitionCount={rows.length} />}
     </>
   );
 }
@@ -183,12 +193,11 @@ const moveColumns: readonly Column<PartitionMove>[] = [
     id: "progress",
     header: "Progress",
     width: 130,
-    cell: (move) => (
-      <ProgressBar
-        label={`Move of partition ${move.partition}`}
-        fraction={copiedFraction(move) ?? 0}
-      />
-    ),
+    cell: (move) => {
+      const fraction = copiedFraction(move);
+      if (fraction === null) return <Unknown />;
+      return <ProgressBar label={`Move of partition ${move.partition}`} fraction={fraction} />;
+    },
   },
   {
     id: "waits",
@@ -208,11 +217,16 @@ function replicationFactorOf([first]: readonly PartitionDescription[]): number {
   return first ? first.replicas.length - first.removing.length : 0;
 }
 
-function recordsOf({ startOffset, endOffset }: PartitionRow): number {
-  return (endOffset ?? Number.NaN) - (startOffset ?? Number.NaN);
+function recordsOf({ startOffset = null, endOffset = null }: PartitionRow): number | null {
+  return startOffset === null || endOffset === null ? null : endOffset - startOffset;
 }
 
-/** Returns NaN, which is shown as unknown, if any value is missing. */
-function sumOf(rows: PartitionRow[], valueOf: (row: PartitionRow) => number | undefined): number {
-  return rows.reduce((sum, row) => sum + (valueOf(row) ?? Number.NaN), 0);
+/** Returns null if any value is unknown, because a partial sum would be too low. */
+function sumOf(rows: PartitionRow[], valueOf: (row: PartitionRow) => number | null): number | null {
+  const known = rows.flatMap((row) => valueOf(row) ?? []);
+  return known.length < rows.length ? null : known.reduce((sum, value) => sum + value, 0);
+}
+
+function isLoading({ data, error }: Query<unknown>): boolean {
+  return data === undefined && error === null;
 }

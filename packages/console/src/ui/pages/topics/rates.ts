@@ -19,6 +19,7 @@ export function topicRates(
   earlier: readonly BrokerCounters[],
   later: readonly BrokerCounters[],
 ): Map<string, number> | null {
+  if (earlier.some(({ nodeId }) => !later.some((broker) => broker.nodeId === nodeId))) return null;
   const rates = new Map<string, number>();
   for (const { nodeId, counters } of later) {
     const earlierCounters = earlier.find((broker) => broker.nodeId === nodeId)?.counters;

@@ -40,7 +40,7 @@ function DeleteTopicDialog({ topic, onClose }: { topic: string; onClose: () => v
       title="Delete the topic"
       action="Delete topic"
       endpoint="topics.delete"
-      input={preview.data === undefined ? null : { topic }}
+      input={preview.data === undefined ? null : { topic, acceptsRisks: risks.length > 0 }}
       command={cli("topic delete", [topic], { yes: risks.length > 0 })}
       warning="This deletes the topic with all of its records, and cannot be undone."
       confirmName={topic}

@@ -20,12 +20,19 @@ export function useTopicRows(listing: readonly Listing[]) {
   const summaries = useQuery("topics.summaries", {}, { refreshMs });
   const { rates, warning } = useRates(refreshMs);
   const topics = summaries.data?.topics ?? listing;
+  const { error } = summaries;
+  const isStale = error !== null;
   const rows = useMemo(
     () =>
-      topics.map((topic): TopicRow => ({ ...topic, rate: rates && (rates.get(topic.name) ?? 0) })),
-    [topics, rates],
+      topics.map(
+        (topic): TopicRow => ({
+          ...topic,
+          ...(isStale && { state: "unknown" }),
+          rate: rates && (rates.get(topic.name) ?? 0),
+        }),
+      ),
+    [topics, rates, isStale],
   );
-  const { error } = summaries;
   const failure = error && `The list may be incomplete or out of date: ${error.message}`;
   return { rows, warnings: [failure, ...(summaries.data?.warnings ?? []), warning] };
 }

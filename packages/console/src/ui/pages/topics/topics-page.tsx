@@ -82,6 +82,7 @@ const states = {
   offline: { tone: "danger", label: "Offline" },
   "under-replicated": { tone: "warning", label: "Under-replicated" },
   moving: { tone: "info", label: "Moving" },
+  unknown: { tone: "neutral", label: "Unknown" },
   online: { tone: "success", label: "Online" },
 } as const;
 
