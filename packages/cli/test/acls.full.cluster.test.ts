@@ -112,6 +112,16 @@ describe("sordini acl", () => {
     expect(await rowsOf("acl list --principal bi")).toHaveLength(3);
   });
 
+  test("a principal's list includes the ACLs for everyone, and a repeated ACL is reported", async () => {
+    await rowsOf("acl allow shop shop-admin * --topic carts --operation read");
+    expect(await rowsOf("acl list --principal shop")).toEqual([
+      "allow User:shop read topic:carts literal *",
+      "allow User:* read topic:carts literal *",
+    ]);
+    const repeated = await run("acl allow shop --topic carts --operation read --operation write");
+    expect(repeated).toMatchObject({ exitCode: 0, stderr: "sordini: 1 ACL already existed\n" });
+  });
+
   test("check names the deciding rule, and fails if anything is denied", async () => {
     await rowsOf("acl allow alice --topic pay --prefixed --operation all");
     await rowsOf("acl deny * --topic payroll --operation read --host 10.0.0.0/8");

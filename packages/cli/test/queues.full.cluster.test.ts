@@ -181,6 +181,7 @@ test("a dead job shows its decoded value and its cause, and is retried once", as
 test("a queue is paused before its first worker, and each dead job is retried once", async () => {
   await run("topic create texts --partitions 2");
   expect(await run("queue pause texts")).toContain("paused queue texts (group texts.queue)");
+  expect(await run("queue pause texts")).toContain("(group texts.queue) was already paused");
   await using queue = client.queue("texts");
   await queue.addMany(Array.from({ length: 20 }, () => ({ value: "text" })));
   let starts = 0;
@@ -198,6 +199,9 @@ test("a queue is paused before its first worker, and each dead job is retried on
   expect(await run("queue retry texts --all")).toBe("retried 20 jobs\n");
   await expect.poll(countDead, patient).toBe(20);
   expect(starts).toBe(40);
+  expect(await run("queue resume texts")).toContain("(group texts.queue) was not paused");
+  const purge = await run("queue reset texts --to latest --dry-run");
+  expect(purge).toContain("this would remove 20 dead jobs from the queue");
 
   expect(await run("queue jobs texts.queue")).toContain("texts --group texts.queue");
   await run("queue reset texts --create --group audit --to latest");

@@ -45,6 +45,10 @@ test("a schema is registered, listed, printed and compared", async () => {
   expect(await output(register, record(id))).toBe("registered version 1 of orders-value (id 1)\n");
   const second = JSON.parse(await output(`${register} -o json`, record(id, note)));
   expect(second).toMatchObject({ version: 2, id: 2, schemaType: "AVRO" });
+  expect(await output(register, record(id))).toBe(
+    "nothing changed: this is already version 1 of orders-value (id 1); " +
+      "version 2 stays the latest\n",
+  );
 
   expect(await rows("list")).toEqual(["orders-value 2 2 AVRO active"]);
   expect(await output("list --names")).toBe("orders-value\n");
