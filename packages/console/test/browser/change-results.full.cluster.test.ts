@@ -1,6 +1,6 @@
 // Each test changes the cluster behind an open dialog, or repeats a change, and reads the result.
 
-import { NonRetriableError } from "@sordini/client";
+import { NonRetriableError, planRedrive } from "@sordini/client";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { link } from "../../src/ui/routing/links.ts";
@@ -68,7 +68,8 @@ function testPurges(fixture: ConsoleFixture): void {
       { topic: "mails", ready: 1, dead: 0 },
       { topic: "texts", ready: 1 },
     ]);
-    expect(await admin.listOffsets([`${group}.dlq`], "earliest")).toMatchObject([{ offset: 0 }]);
+    const { destinations } = await planRedrive(fixture.client, { topic: `${group}.dlq` });
+    expect(destinations).toEqual([{ topic: "mails", count: 2 }]);
   });
 
   test("a purge is refused if jobs have failed since its preview", async () => {

@@ -51,6 +51,12 @@ export const topicEndpoints = {
 
   "topics.partitions": query(ofTopic, ({ topic }, { admin }) => describePartitions(admin, topic)),
 
+  /** Only an active controller notices a failed broker, and updates the leaders and replicas. */
+  "topics.areStatesCurrent": query(
+    v.object({}),
+    async (_, { admin }) => (await admin.describeCluster()).controllerId !== null,
+  ),
+
   "topics.offsets": query(ofTopic, ({ topic }, { admin }) => readOffsets(admin, topic)),
 
   "topics.sizes": query(ofTopic, ({ topic }, { admin }) => readSizes(admin, topic)),

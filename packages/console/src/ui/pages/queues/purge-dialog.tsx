@@ -63,8 +63,8 @@ function PurgeDialog({ scope, onClose }: { scope: Scope; onClose: () => void }) 
       {plan && plan.dead !== 0 && (
         <>
           <p>
-            A purge also empties the list of dead jobs, so first retry those that you need. Their
-            letters stay in the dead-letter topic, from which a redrive can still send them.
+            A purge cannot keep the list of dead jobs. Their letters stay in the dead-letter topic,
+            from which a redrive can still send them.
           </p>
           <CheckboxField
             label={`Also remove ${deadJobs(plan.dead)}`}

@@ -30,7 +30,7 @@ import { JobList } from "./job-list.tsx";
 import { stateNames, StateTabs } from "./job-states.tsx";
 import { PurgeButton } from "./purge-dialog.tsx";
 import { PauseButton, RetryAllButton } from "./queue-actions.tsx";
-import { backlogColumns, PauseBadge } from "./queue-table.tsx";
+import { backlogColumns, pauseLabelOf } from "./queue-table.tsx";
 import "./queues.css";
 
 type Queue = Output<"queues.describe">;
@@ -104,9 +104,10 @@ function PauseAction({ queue: { group, topics, pausedTopics } }: { queue: Queue 
 }
 
 function Badges({ queue }: { queue: Queue }) {
+  const pause = pauseLabelOf(queue);
   return (
     <>
-      <PauseBadge queue={queue} />
+      {pause && <Badge tone={queue.pausedTopics ? "warning" : "neutral"}>{pause}</Badge>}
       <WorkersBadge queue={queue} />
     </>
   );

@@ -3,7 +3,6 @@ import { ListChecks } from "lucide-preact";
 import type { Output } from "../../client/calls.ts";
 import { isSordini } from "../../client/features.ts";
 import {
-  Badge,
   type Column,
   EmptyState,
   numberColumn,
@@ -12,6 +11,7 @@ import {
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { formatTimeLag } from "../groups/lag.tsx";
+import "./queues.css";
 
 type Row = Output<"queues.list">["queues"][number];
 
@@ -50,10 +50,13 @@ export function queueColumns(): Column<Row>[] {
       id: "name",
       header: "Name",
       sortBy: ({ group }) => group,
+      // The pause has its own line, because a phone would cut it off after the name.
       cell: (queue) => (
         <>
-          <a href={link("queue", { group: queue.group })}>{queue.group}</a>{" "}
-          <PauseBadge queue={queue} />
+          <a href={link("queue", { group: queue.group })}>{queue.group}</a>
+          <div class={queue.pausedTopics === null ? "small muted" : "small queues-paused"}>
+            {pauseLabelOf(queue)}
+          </div>
         </>
       ),
     },
@@ -64,16 +67,11 @@ export function queueColumns(): Column<Row>[] {
   ];
 }
 
-/** Shows nothing only for a queue that is known not to be paused. */
-export function PauseBadge({ queue }: { queue: Pick<Row, "topics" | "pausedTopics"> }) {
-  const { topics, pausedTopics } = queue;
-  if (pausedTopics === null) return <Badge>May be paused</Badge>;
+/** Returns null only for a queue that is known not to be paused. */
+export function pauseLabelOf({ topics, pausedTopics }: Pick<Row, "topics" | "pausedTopics">) {
+  if (pausedTopics === null) return "May be paused";
   if (pausedTopics.length === 0) return null;
-  return (
-    <Badge tone="warning">
-      {pausedTopics.length === topics.length ? "Paused" : "Partly paused"}
-    </Badge>
-  );
+  return pausedTopics.length === topics.length ? "Paused" : "Partly paused";
 }
 
 /** The columns that a queue and its partitions have in common. */

@@ -54,8 +54,9 @@ export function TopicPartitionsPage({ topic }: ViewProps<"topicPartitions">) {
 function Partitions({ topic, partitions }: Props) {
   const offsets = useQuery("topics.offsets", { topic });
   const sizes = useQuery("topics.sizes", { topic }, { refreshMs: sizesRefreshMs });
-  const offsetsOf = new Map(offsets.data?.map((each) => [each.partition, each]));
-  const sizeOf = new Map(sizes.data?.sizes.map((each) => [each.partition, each]));
+  const isStale = useQuery("topics.areStatesCurrent", {}).data === false;
+  const offsetsOf = new Map(currentOf(offsets)?.map((each) => [each.partition, each]));
+  const sizeOf = new Map(currentOf(sizes)?.sizes.map((each) => [each.partition, each]));
   const rows = partitions.map((each): PartitionRow => {
     // The offsets and sizes may be older than the loss of the leader.
     if (each.leader === null) return each;
@@ -64,6 +65,7 @@ function Partitions({ topic, partitions }: Props) {
   const inSync = partitions.filter(isFullyReplicated).length;
   const offline = partitions.filter(({ leader }) => leader === null).length;
   const warnings = [
+    isStale ? "The leaders and replicas may be out of date: there is no active controller." : null,
     offsets.error && `The offsets are unknown: ${offsets.error.message}`,
     sizes.error && `The sizes are unknown: ${sizes.error.message}`,
     ...(sizes.data?.warnings ?? []),
@@ -80,7 +82,7 @@ function Partitions({ topic, partitions }: Props) {
         <Stat
           label="Partitions"
           value={formatNumber(rows.length)}
-          detail={`${formatNumber(inSync)} fully replicated`}
+          detail={isStale ? "Replication unknown" : `${formatNumber(inSync)} fully replicated`}
         />
         <Stat label="Replication factor" value={replicationFactorOf(partitions)} />
         <Stat
@@ -225,6 +227,11 @@ function recordsOf({ startOffset = null, endOffset = null }: PartitionRow): numb
 function sumOf(rows: PartitionRow[], valueOf: (row: PartitionRow) => number | null): number | null {
   const known = rows.flatMap((row) => valueOf(row) ?? []);
   return known.length < rows.length ? null : known.reduce((sum, value) => sum + value, 0);
+}
+
+/** Returns no data after a failed refresh, because the page then calls the values unknown. */
+function currentOf<Data>({ data, error }: Query<Data>): Data | undefined {
+  return error === null ? data : undefined;
 }
 
 function isLoading({ data, error }: Query<unknown>): boolean {

@@ -34,7 +34,11 @@ export function useTopicRows(listing: readonly Listing[]) {
     [topics, rates, isStale],
   );
   const failure = error && `The list may be incomplete or out of date: ${error.message}`;
-  return { rows, warnings: [failure, ...(summaries.data?.warnings ?? []), warning] };
+  const isOffline = rows.some(({ state, sizeBytes }) => state === "offline" && sizeBytes === null);
+  const offline = isOffline
+    ? "The size of a topic is unknown while all replicas of a partition are offline."
+    : null;
+  return { rows, warnings: [failure, ...(summaries.data?.warnings ?? []), offline, warning] };
 }
 
 function useRates(refreshMs: number) {

@@ -15,6 +15,7 @@ import {
   Page,
   QueryView,
   Table,
+  Unknown,
   Warnings,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
@@ -113,7 +114,10 @@ const columns: readonly Column<TopicRow & { readonly app?: string | undefined }>
   },
   numberColumn("Partitions", (row) => row.partitions, { wideOnly: true }),
   numberColumn("Replicas", (row) => row.replicationFactor, { wideOnly: true }),
-  numberColumn("Size", (row) => row.sizeBytes, { format: formatBytes, width: 90 }),
+  {
+    ...numberColumn<TopicRow>("Size", (row) => row.sizeBytes, { width: 90 }),
+    cell: ({ sizeBytes }) => (sizeBytes === null ? <Unknown /> : formatBytes(sizeBytes)),
+  },
   numberColumn("Records/s", (row) => row.rate, {
     format: formatCompact,
     optional: true,
