@@ -77,8 +77,11 @@ export const produceCallerFraction = 0.5;
  * Produce requests fail above this multiple of the budget, in case a listener ignores `canAccept`.
  */
 export const produceInFlightOverrunMax = 2;
-/** Small requests share buffers of up to this size, so each is charged only for its batches. */
-export const pooledBufferBytesMax = 64 << 10;
+/**
+ * Small requests share buffers of up to this size, so each is charged only for its batches. Node's
+ * pool of Buffers has 64 KiB, and some bytes more for alignment.
+ */
+export const pooledBufferBytesMax = 65 << 10;
 /** The records of one partition in a produce request. A segment's index counts in 32 bits. */
 export const produceRecordsMax = 1_000_000_000;
 

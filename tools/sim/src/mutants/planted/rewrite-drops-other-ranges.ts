@@ -14,8 +14,8 @@ export default {
   edits: [
     {
       file: "packages/storage/src/log/range-repair.ts",
-      fragment: "from < range.to; )",
-      replacement: "from < range.to && range.from === this.#task.range.from; )",
+      fragment: "from < range.to;)",
+      replacement: "from < range.to && range.from === this.#task.range.from;)",
     },
   ],
 } satisfies Mutant;
