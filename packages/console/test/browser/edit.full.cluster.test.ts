@@ -149,6 +149,25 @@ describeConsole("editing and producing records", { settings }, (fixture) => {
     await produce(page, "0 of drafts-0");
   });
 
+  test("the schema dialog keeps its draft too, and shows an error from below the fold", async () => {
+    const page = await fixture.open("/ui/schemas");
+    await page.setViewportSize({ width: 390, height: 560 });
+    await button(page, "Register schema").click();
+    await field(page, "Subject").fill("broken");
+    await field(page, "Schema").fill("{");
+    await page.keyboard.press("Escape");
+    await page.getByText("You have edits that were not sent.").waitFor();
+    await button(page, "Check compatibility").click();
+    const alert = page.getByRole("dialog").getByRole("alert");
+    await alert.waitFor();
+    await field(page, "Subject").scrollIntoViewIfNeeded();
+    const [error, footer] = [
+      await alert.boundingBox(),
+      await page.locator(".dialog-footer").boundingBox(),
+    ];
+    expect(error!.y + error!.height).toBeLessThanOrEqual(footer!.y);
+  });
+
   test("a column shows a late field of a wide record, and tells 5 from its text", async () => {
     const filler = Object.fromEntries(Array.from({ length: 400 }, (_, n) => [`field${n}`, n]));
     const values = [{ ...filler, late: "5" }, { ...filler, late: 5 }, filler];

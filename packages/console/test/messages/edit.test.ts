@@ -27,6 +27,7 @@ const texts: [SchemaType, string][] = [
   ["PROTOBUF", protobuf],
   ["AVRO", avro],
   ["JSON", '{"type":"object"}'],
+  ["PROTOBUF", 'syntax = "proto2"; message A { required string id = 1; }'],
 ];
 const schemas = new Map(
   texts.map(([schemaType, schema], index) => {
@@ -157,6 +158,11 @@ describe("an edited Protobuf value", () => {
     });
   });
 
+  test("may add a required field that the original lacks", () => {
+    const { value } = replaceInValue(writeFrame(4, hex("00")), ["{}", '{"id":"a"}']);
+    expect(value).toEqual(writeFrame(4, hex("00 0a0161")));
+  });
+
   test("keeps its id and index path in the header", () => {
     const headers = [["__value_schema_id", writeFrame(1, hex("0202"))]] as const;
     expect(replaceInValue(hex("0a0161"), ['"a"', '"b"'], headers)).toEqual({
@@ -199,7 +205,10 @@ test("an edited Avro value keeps union branches, NaN and bytes, or warns", () =>
 
 test("edited JSON keeps its numbers, spaces and escapes, with or without a schema", () => {
   const json = '{ "n": 1.0,\r\n "big": 9007199254740993, "s": "\\u00fc", "x": "a" }';
-  for (const frame of [utf8, (each: string) => writeFrame(3, utf8(each))]) {
+  for (const frame of [
+    utf8,
+    ...["", "\ufeff"].map((mark) => (each: string) => writeFrame(3, utf8(mark + each))),
+  ]) {
     const { value } = replaceInValue(frame(json), ['"a"', '"b"']);
     expect(value).toEqual(frame(json.replace('"a"', '"b"')));
   }

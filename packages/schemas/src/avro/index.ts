@@ -1,6 +1,6 @@
 // Avro, without a library and without generated code.
 import { parseJson, stringifyJson } from "../exact-json.ts";
-import type { SchemaFormat } from "../format.ts";
+import { SchemaError, type SchemaFormat } from "../format.ts";
 import { fieldTypeOf } from "../typed.ts";
 import { compareAvro } from "./compare.ts";
 import { avroToJson } from "./decode.ts";
@@ -9,6 +9,7 @@ import { normalizeAvro } from "./normalize.ts";
 import { parseAvro } from "./parse.ts";
 import { sampleAvro } from "./sample.ts";
 import { typedAvro } from "./typed.ts";
+import type { AvroType } from "./types.ts";
 
 export const avroFormat: SchemaFormat = {
   parse(schema, { strictness = "default" } = {}) {
@@ -31,15 +32,24 @@ export const avroFormat: SchemaFormat = {
     return {
       toJson: (payload) => avroToJson(type, payload),
       fromJson: (text) => avroFromJson(type, text),
-      edit(original, text) {
-        // A writer may split arrays into blocks, pad decimals, or set other bits in a NaN.
-        const baseline = avroFromJson(type, avroToJson(type, original));
-        const isExact = Buffer.compare(baseline, original) === 0;
-        return { payload: avroFromJson(type, text), isExact };
-      },
+      edit: (original, text) => ({
+        payload: avroFromJson(type, text),
+        isExact: survivesJson(type, original),
+      }),
       fieldType: () => fieldTypeOf(typedAvro(type)),
       sample: ({ nowMs }) => JSON.stringify(sampleAvro(type, nowMs), null, 2),
       typed: () => typedAvro(type),
     };
   },
 };
+
+/** A writer may split arrays into blocks, pad decimals, or set other bits in a NaN. */
+function survivesJson(type: AvroType, payload: Uint8Array): boolean {
+  try {
+    return Buffer.compare(avroFromJson(type, avroToJson(type, payload)), payload) === 0;
+  } catch (error) {
+    // An edit may repair what can be read but not written, such as a decimal that is too long.
+    if (error instanceof SchemaError) return false;
+    throw error;
+  }
+}

@@ -44,8 +44,9 @@ export const jsonFormat: SchemaFormat = {
         return new TextEncoder().encode(compact);
       },
       edit(_original, text) {
-        validate(JSON.parse(stringifyJson(parseJson(text, "The value"))));
-        return { payload: new TextEncoder().encode(text), isExact: true };
+        const payload = new TextEncoder().encode(text);
+        validate(JSON.parse(stringifyJson(parsePayload(payload))));
+        return { payload, isExact: true };
       },
     };
   },

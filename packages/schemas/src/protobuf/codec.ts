@@ -34,6 +34,15 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
     explainFailure(`The JSON is not a valid ${message.typeName}`, () =>
       toBinary(message, parseMessage(message, parseExactJson(text), registry)),
     );
+  const throughJson = (message: DescMessage, body: Uint8Array) => {
+    try {
+      return parse(message, print(message, body));
+    } catch (error) {
+      // An edit may repair what can be read but not written, such as a missing required field.
+      if (error instanceof SchemaError) return null;
+      throw error;
+    }
+  };
   return {
     toJson(payload) {
       const { message, body } = readIndexPath(schema, payload);
@@ -42,8 +51,11 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
     edit(payload, text) {
       const { message, body: original } = readIndexPath(schema, payload);
       const edited = parse(message, text);
-      const baseline = parse(message, print(message, original));
-      const { result, isExact } = mergeEdit(message, { original, baseline, edited });
+      const baseline = throughJson(message, original);
+      const { result, isExact } =
+        baseline === null
+          ? { result: edited, isExact: false }
+          : mergeEdit(message, { original, baseline, edited });
       // The merge could uncover a field that a later one had overridden, as in a oneof.
       const isRight = isDeepStrictEqual(
         JSON.parse(print(message, result)),

@@ -39,7 +39,7 @@ export async function* tail(
   let inspectionAtMs = performance.now();
   const { selection, conditions } = await resolveView(inspection, view);
   const hasConditions = Object.values(conditions).some(Boolean);
-  const wait = impatientWait();
+  const nextWait = impatientWaits();
   let previousAtMs: number | null = null;
   for (let round = 0, previous = cursor; ; round++) {
     const startedAtMs = performance.now();
@@ -47,7 +47,7 @@ export async function* tail(
       inspection = new Inspection(worker, client);
       inspectionAtMs = startedAtMs;
     }
-    const snapshot = await takeSnapshot(admin, selection, wait);
+    const snapshot = await takeSnapshot(admin, selection, nextWait());
     const snapshotAtMs = performance.now();
     const isRecreated = previous !== undefined && !isOfTopic(snapshot, previous);
     if (isRecreated) previous = undefined;
@@ -93,29 +93,38 @@ export async function* tail(
 }
 
 /**
- * Keeps one leader from stalling the other partitions. A lookup that is overdue keeps running, and
- * later rounds neither repeat it nor wait for it, but take its result once it has one.
+ * Makes the wait of each round, which keeps one leader from stalling the other partitions. An
+ * overdue lookup keeps running. The next rounds neither repeat it nor wait for it, but take its
+ * result once it has one. It is forgotten when a round does not want it, as after an election.
  */
-function impatientWait(): LeaderWait {
-  const overdue = new Map<string, Measured[] | null>();
-  return async (name, lookUp) => {
-    const late = overdue.get(name);
-    if (late) overdue.delete(name);
-    if (late !== undefined) return late;
-    const lookup = lookUp();
-    const timeout = Promise.withResolvers<null>();
-    const timer = setTimeout(timeout.resolve, tailLeaderMs, null);
-    const measured = await Promise.race([lookup, timeout.promise]).finally(() =>
-      clearTimeout(timer),
-    );
-    if (measured !== null) return measured;
-    overdue.set(name, null);
-    // After a failure, the partitions are still reported as unavailable, and are looked up again.
-    lookup.then(
-      (result) => overdue.set(name, result),
-      () => overdue.delete(name),
-    );
-    return null;
+export function impatientWaits(): () => LeaderWait {
+  let overdue = new Map<string, { result: Measured[] | "pending" | "failed" }>();
+  return () => {
+    const earlier = overdue;
+    overdue = new Map();
+    return async (name, lookUp) => {
+      const late = earlier.get(name);
+      if (Array.isArray(late?.result)) return late.result;
+      if (late?.result === "pending") {
+        overdue.set(name, late);
+        return null;
+      }
+      const lookup = lookUp();
+      const timeout = Promise.withResolvers<null>();
+      const timer = setTimeout(timeout.resolve, tailLeaderMs, null);
+      const measured = await Promise.race([lookup, timeout.promise]).finally(() =>
+        clearTimeout(timer),
+      );
+      if (measured !== null) return measured;
+      const entry: NonNullable<typeof late> = { result: "pending" };
+      overdue.set(name, entry);
+      // The partitions are reported as unavailable meanwhile, and a failed lookup is repeated.
+      lookup.then(
+        (result) => (entry.result = result),
+        () => (entry.result = "failed"),
+      );
+      return null;
+    };
   };
 }
 

@@ -47,3 +47,11 @@ export function useDestination(home: Home) {
 export function describeStored({ topic, partition, offset }: Output<"messages.produce">): string {
   return `Stored at offset ${offset} of ${topic}-${partition}.`;
 }
+
+/** Says which groups receive a copy. A redrive marks its own copies for one group. */
+export function describeAudience(headers: readonly { readonly name: string }[]): string {
+  const mark = "sordini.dead-letter.redriven-for";
+  return headers[0]?.name === mark
+    ? `While its partition, key and value stay the same, the header ${mark} limits it to one group.`
+    : "Every group of the topic will receive it.";
+}

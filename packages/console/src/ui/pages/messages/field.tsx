@@ -33,7 +33,11 @@ export function InlineField({ field, absent = "null" }: { field: Field | null; a
   return (
     <>
       {problem !== undefined && <Badge tone="warning">not decoded</Badge>}
-      {isLabeled && <span class="messages-format">{typeOf(field) ?? formatLabels[format]}</span>}
+      {isLabeled && (
+        <span class="messages-format">
+          {[formatLabels[format], typeOf(field)].filter(Boolean).join(" ")}
+        </span>
+      )}
       <bdi class="mono" dir="ltr">
         <VisibleText text={inlineText(field)} />
         {field.isTruncated && <span class="muted">…</span>}

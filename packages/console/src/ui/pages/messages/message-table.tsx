@@ -147,7 +147,7 @@ function widthFor(texts: readonly string[], lengthMax: number): number {
 function columnsOf(messages: readonly Message[], paths: readonly string[]): Column<Row>[] {
   // Most formats have a label in front of the text.
   const keys = messages.map(({ key }) =>
-    key?.format === "text" ? key.text : `${key?.format ?? ""} ${key?.text}`,
+    key?.format === "text" ? key.text : `${key?.format ?? ""} ${typeOf(key) ?? ""}${key?.text}`,
   );
   const fields = paths.map(fieldColumn).map((column) => {
     const texts = messages.map((each) => textAt(each, column.header));

@@ -5,7 +5,13 @@ import { useDebounced, useQuery } from "../../client/hooks.ts";
 import { ChangeDialog, Dialog, ErrorNotice, Notice, QueryView } from "../../components/index.ts";
 import { cli, withInput } from "../../text/cli.ts";
 import { type Content, ContentField, TooLong } from "./content-field.tsx";
-import { describeStored, type DialogHandlers, type Home, useDestination } from "./destination.tsx";
+import {
+  describeAudience,
+  describeStored,
+  type DialogHandlers,
+  type Home,
+  useDestination,
+} from "./destination.tsx";
 import { editOf, type Form, formOf } from "./edit.ts";
 import { HeaderFields } from "./header-fields.tsx";
 import { sides, useContent, useSchemaConfirmation, useTopicSchemas } from "./topic-schemas.tsx";
@@ -75,7 +81,7 @@ export function ProduceDialog(props: ProduceDialogProps) {
       onClose={props.onClose}
       wide
     >
-      {original && <Explanation source={original.source} />}
+      {original && <Explanation source={original.source} form={form} />}
       {sides.map((side) =>
         form[side] === null ? (
           <TooLong
@@ -101,11 +107,12 @@ export function ProduceDialog(props: ProduceDialogProps) {
   );
 }
 
-function Explanation({ source }: { source: Source }) {
+function Explanation({ source, form }: { source: Source; form: Form }) {
   return (
     <p class="muted">
-      This appends a copy for every group of the topic. What you do not edit keeps its bytes
-      {source.isDeadLetter && ", but the headers that describe the failure are left out"}.
+      This appends a copy. What you do not edit keeps its bytes
+      {source.isDeadLetter && ", but the headers that describe the failure are left out"}.{" "}
+      {describeAudience(form.headers)}
     </p>
   );
 }

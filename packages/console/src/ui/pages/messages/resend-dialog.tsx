@@ -2,7 +2,12 @@ import type { Message } from "../../../api/messages/model.ts";
 import type { Input, Output } from "../../client/calls.ts";
 import { ChangeDialog, Notice } from "../../components/index.ts";
 import { cli, pipe, withInput } from "../../text/cli.ts";
-import { describeStored, type DialogHandlers, useDestination } from "./destination.tsx";
+import {
+  describeAudience,
+  describeStored,
+  type DialogHandlers,
+  useDestination,
+} from "./destination.tsx";
 import { useRecipients } from "./recipients.tsx";
 import { sides, useSchemaConfirmation, useTopicSchemas } from "./topic-schemas.tsx";
 
@@ -50,9 +55,14 @@ export function ResendDialog(
         <LetterExplanation group={recipient} isRefused={isRefused} />
       ) : (
         <p>
-          This appends a record with exactly the same key, value and headers, and the current time.
-          Every consumer of the topic will receive it.
+          This appends a record with exactly the same key, value and headers, and the current time.{" "}
+          {describeAudience(original.headers)}
         </p>
+      )}
+      {original.headers.some(({ name }) => name.includes("\ufffd")) && (
+        <Notice tone="warning">
+          If a header's name has invalid UTF-8, U+FFFD replaces those bytes in the copy.
+        </Notice>
       )}
       {fields}
       {group !== null && fieldsFor(idleGroups)}
